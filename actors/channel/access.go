@@ -6,16 +6,34 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const maxCachedAccess = 8192 // users
+const (
+	maxCachedAccess = 8192   // users
+	refusalExpiry   = 10_000 // ms until the community is asked again about a user without any permission
+)
 
-// accessCache holds the answers of the community: what users may do in this channel.
+// cachedAccess is the answer of the community about a user.
+type cachedAccess struct {
+	protocol.Access
+	receivedAt protocol.Instant
+}
+
+// accessCache holds what users may do in this channel.
 type accessCache struct {
-	users      map[protocol.UserID]*protocol.Access
+	users      map[protocol.UserID]*cachedAccess
 	minVersion int64 // answers with a lower version are out of date
 }
 
+// get returns the answer about a user, or nil when the community must be asked, for example because a refusal expired.
+func (c *accessCache) get(user protocol.UserID, now protocol.Instant) *cachedAccess {
+	a := c.users[user]
+	if a != nil && a.Actions == 0 && now-a.receivedAt >= refusalExpiry {
+		return nil
+	}
+	return a
+}
+
 // put caches an answer. It returns false for an answer that is out of date.
-func (c *accessCache) put(user protocol.UserID, a *protocol.Access) bool {
+func (c *accessCache) put(now protocol.Instant, user protocol.UserID, a *protocol.Access) bool {
 	if a.Version < c.minVersion {
 		return false
 	}
@@ -25,18 +43,8 @@ func (c *accessCache) put(user protocol.UserID, a *protocol.Access) bool {
 			break
 		}
 	}
-	c.users[user] = a
+	c.users[user] = &cachedAccess{*a, now}
 	return true
-}
-
-// dropRefusals drops the answers about users who may do nothing here. They are used only once, because the community
-// does not notify the channel when such a user joins.
-func (c *accessCache) dropRefusals(users ...protocol.UserID) {
-	for _, u := range users {
-		if a := c.users[u]; a != nil && a.Actions == 0 {
-			delete(c.users, u)
-		}
-	}
 }
 
 // invalidate drops the answers about the users that m names, or about all users when m.Users is nil.
@@ -60,15 +68,14 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	case s.settings.Missing:
 		return turn.Deny
 	}
-	if a := s.access.users[user]; a != nil {
-		s.access.dropRefusals(user)
+	if a := s.access.get(user, t.Now); a != nil {
 		return turn.Verdict{Allowed: a.Actions.Has(op.Permission)}
 	}
 	ask := s.askAccess(user)
 	return turn.Verdict{
 		Key:         user, // requests of the same user wait for the same answer
 		Ask:         &ask,
-		StoreAnswer: func(_ turn.Turn, answer turn.Answer) { s.storeAccess(user, answer.Reply) }, // answer.Err is nil
+		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) }, // answer.Err is nil
 	}
 }
 
@@ -82,34 +89,38 @@ func (s *State) withAccess(t turn.Turn, users []protocol.UserID, next turn.Conti
 	var unknown []protocol.UserID
 	var asks []turn.Ask
 	for _, u := range users {
-		if s.access.users[u] == nil {
+		if s.access.get(u, t.Now) == nil {
 			unknown, asks = append(unknown, u), append(asks, s.askAccess(u))
 		}
 	}
 	if s.settings.Missing || len(asks) == 0 {
-		defer s.access.dropRefusals(users...)
 		return next(t)
 	}
 	return turn.Outcome{Asks: asks, OnAnswers: func(t turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 		for i, a := range answers {
 			if a.Err != nil {
-				s.access.dropRefusals(users...)
 				return turn.Outcome{}, a.Err
 			}
-			s.storeAccess(unknown[i], a.Reply)
+			s.storeAccess(t, unknown[i], a.Reply)
 		}
 		return s.withAccess(t, users, next) // asks again if an answer was out of date
 	}}, nil
 }
 
 // storeAccess stores the user's permissions and the channel's settings, unless the community's reply is out of date.
-func (s *State) storeAccess(user protocol.UserID, reply any) {
-	access := reply.(*protocol.Access)
-	if isCurrent := s.access.put(user, access); !isCurrent {
+func (s *State) storeAccess(t turn.Turn, user protocol.UserID, reply any) {
+	access, ok := reply.(*protocol.Access)
+	if !ok { // an unexpected answer gives no permission, and is never out of date: otherwise the channel would ask for ever
+		access = &protocol.Access{User: user, Settings: s.settings, Version: s.access.minVersion}
+	}
+	if isCurrent := s.access.put(t.Now, user, access); !isCurrent {
 		return
 	}
-	if s.settings = access.Settings; s.settings.Missing {
+	switch {
+	case access.Settings.Missing:
 		s.markDeleted()
+	case !s.settings.Missing: // a deleted channel stays deleted
+		s.settings = access.Settings
 	}
 }
 
@@ -117,7 +128,7 @@ func (s *State) storeAccess(user protocol.UserID, reply any) {
 // voice room check its participants again. The reply acknowledges the change to the community.
 func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outcome, error) {
 	s.access.invalidate(m)
-	if m.Settings != nil && !s.settings.Missing { // this message may arrive after that of the deletion
+	if m.Settings != nil && !s.settings.Missing { // a deleted channel stays deleted
 		s.settings = *m.Settings
 	}
 	if m.Deleted {

@@ -52,6 +52,10 @@ func TestAuthorize(t *testing.T) {
 			t.Errorf("AccessChanged for %v did not invalidate the answer", users)
 		}
 	}
+	v.StoreAnswer(turn.Turn{}, turn.Answer{Reply: &protocol.Done{}})
+	if got := s.authorize(byAlice, op); got.Allowed || got.Ask != nil {
+		t.Errorf("unknown answer: %+v", got)
+	}
 }
 
 // The voice room asks which participants may stay, and permissions change while the channel asks the community.
@@ -85,33 +89,25 @@ func TestCheckVoiceAsksAgain(t *testing.T) {
 	}
 }
 
-// A refusal is used once, because the community does not notify this channel when the user joins.
-func TestRefusalIsNotCached(t *testing.T) {
+// A refusal expires, because a community that was loaded again does not notify this channel when the user
+// joins.
+func TestRefusalExpires(t *testing.T) {
 	alice := protocol.UserID{2}
 	op := &protocol.MessageList.Operation
-	s := newStateWithoutDB(protocol.ChannelSettings{Voice: true})
-	byAlice := turn.Turn{Caller: by(alice)}
-	refusal := turn.Answer{Reply: &protocol.Access{User: alice, Settings: s.settings}}
-	s.authorize(byAlice, op).StoreAnswer(turn.Turn{}, refusal)
-	if v := s.authorize(byAlice, op); v.Allowed || v.Ask != nil {
-		t.Errorf("the request for which the channel has asked: %+v", v)
+	s := newStateWithoutDB(protocol.ChannelSettings{})
+	at := func(now protocol.Instant) turn.Turn { return turn.Turn{Now: now, Caller: by(alice)} }
+	s.authorize(at(1000), op).StoreAnswer(at(1000), turn.Answer{Reply: &protocol.Access{User: alice}})
+	if v := s.authorize(at(1000+refusalExpiry-1), op); v.Allowed || v.Ask != nil {
+		t.Errorf("before the expiry: %+v", v)
 	}
-	out, err := s.checkVoice(turn.Turn{}, &protocol.CheckVoice{Users: []protocol.UserID{alice}})
-	if err != nil || len(out.Asks) != 1 {
-		t.Fatalf("after a refusal: %+v, %v", out, err)
-	}
-	if out, err = out.OnAnswers(turn.Turn{}, []turn.Answer{refusal}); err != nil || len(out.Reply.(*protocol.VoiceAllowed).Users) != 0 {
-		t.Errorf("check of a call: %+v, %v", out, err)
-	}
-	v := s.authorize(byAlice, op)
+	v := s.authorize(at(1000+refusalExpiry), op)
 	if v.Allowed || v.Ask == nil {
-		t.Fatalf("after the check of a call: %+v", v)
+		t.Fatalf("after the expiry: %+v", v)
 	}
-	v.StoreAnswer(turn.Turn{}, turn.Answer{Reply: &protocol.Access{User: alice, Member: true, Actions: protocol.NewActionSet(op.Permission)}})
-	for range 2 {
-		if v := s.authorize(byAlice, op); !v.Allowed || v.Ask != nil {
-			t.Errorf("member: %+v", v)
-		}
+	joined := &protocol.Access{User: alice, Member: true, Actions: protocol.NewActionSet(op.Permission)}
+	v.StoreAnswer(at(1000+refusalExpiry), turn.Answer{Reply: joined})
+	if v := s.authorize(at(1000+100*refusalExpiry), op); !v.Allowed || v.Ask != nil {
+		t.Errorf("the permissions of a member expired: %+v", v)
 	}
 }
 
@@ -122,7 +118,7 @@ func TestMissingChannel(t *testing.T) {
 		t.Fatal(err)
 	}
 	unknown := newStateWithoutDB(protocol.ChannelSettings{})
-	unknown.storeAccess(alice, &protocol.Access{Settings: protocol.ChannelSettings{Missing: true}})
+	unknown.storeAccess(turn.Turn{}, alice, &protocol.Access{Settings: protocol.ChannelSettings{Missing: true}})
 	for name, s := range map[string]*State{
 		"never existed": newStateWithoutDB(protocol.ChannelSettings{Missing: true}), "deleted": deleted, "unknown to its community": unknown,
 	} {
@@ -143,7 +139,7 @@ func TestMissingChannel(t *testing.T) {
 func TestAccessCacheIsLimited(t *testing.T) {
 	s := newStateWithoutDB(protocol.ChannelSettings{})
 	for i := range maxCachedAccess + 100 {
-		s.storeAccess(protocol.UserID{byte(i), byte(i >> 8)}, &protocol.Access{})
+		s.storeAccess(turn.Turn{}, protocol.UserID{byte(i), byte(i >> 8)}, &protocol.Access{})
 	}
 	if len(s.access.users) > maxCachedAccess {
 		t.Errorf("%d users", len(s.access.users))
@@ -157,7 +153,7 @@ func TestCheckStillAllowed(t *testing.T) {
 	if err := s.CheckStillAllowed(by(alice), needs); !errors.Is(err, protocol.ErrUnavailable) {
 		t.Errorf("permissions unknown: %v", err)
 	}
-	s.storeAccess(alice, &protocol.Access{Actions: protocol.NewActionSet(needs)})
+	s.storeAccess(turn.Turn{}, alice, &protocol.Access{Actions: protocol.NewActionSet(needs)})
 	if err := s.CheckStillAllowed(by(alice), needs); err != nil {
 		t.Error(err)
 	}
@@ -196,7 +192,7 @@ func TestTimeoutAndSlowMode(t *testing.T) {
 		s := newStateWithoutDB(protocol.ChannelSettings{})
 		a := c.access
 		a.Settings.Slowmode = c.slowmode
-		s.storeAccess(alice, &a)
+		s.storeAccess(turn.Turn{Now: 10_000}, alice, &a)
 		at := turn.Turn{Now: 10_000, Caller: protocol.Caller{UserID: alice, Owner: c.owner}}
 		if err := s.CheckChange(at); (err == nil) != c.canChange || err != nil && !errors.Is(err, &protocol.Error{Code: protocol.CodeTimedOut}) {
 			t.Errorf("%s: change %v", name, err)

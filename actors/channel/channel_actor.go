@@ -42,7 +42,7 @@ func New() *turn.Kind[State] {
 
 // newState returns a channel without a conversation, which the caller must set.
 func newState(id protocol.ChannelID, settings protocol.ChannelSettings) *State {
-	access := accessCache{users: map[protocol.UserID]*protocol.Access{}}
+	access := accessCache{users: map[protocol.UserID]*cachedAccess{}}
 	return &State{id: id, settings: settings, access: access, call: conversation.Call{VoiceRoom: protocol.AnyID(id)}}
 }
 

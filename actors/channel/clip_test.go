@@ -42,7 +42,7 @@ func TestClipTarget(t *testing.T) {
 	} {
 		s := newStateWithoutDB(protocol.ChannelSettings{Private: c.private, Missing: c.missing})
 		a := c.access
-		s.access.put(alice, &a)
+		s.access.put(10_000, alice, &a)
 		out, err := s.checkClipTarget(turn.Turn{Now: 10_000}, &protocol.CheckClipTarget{User: alice, Owner: c.owner})
 		if (err == nil) != (c.want == nil) || err != nil && (!errors.Is(err, c.want) || len(out.Asks) > 0) {
 			t.Errorf("%s: %v", name, err)
@@ -54,7 +54,6 @@ func TestClipTarget(t *testing.T) {
 		if errorText(err) != text {
 			t.Errorf("%s: %v", name, err)
 		}
-		s.access.put(alice, &a) // again, because a refusal is used only once
 		if _, err := s.postClip(turn.Turn{Now: 10_000}, &protocol.PostClip{User: alice, Owner: c.owner}); errorText(err) != text {
 			t.Errorf("%s: post %v", name, err)
 		}

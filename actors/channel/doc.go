@@ -19,6 +19,8 @@
 // # Reasons
 //
 //   - An answer has the version of the community's state. If permissions have changed since, the channel asks again.
+//   - A cached answer that refuses a user expires after ten seconds. A community that was loaded again does not know
+//     which channels have such an answer, and cannot notify them when he joins.
 //   - A clip is a video that a user has cut from his recording (replay) of a call. Package dispatch posts it for him
 //     with messages that name him. The errors say exactly why he may not post here, because clients show them.
 package channel

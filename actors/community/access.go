@@ -9,8 +9,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// invalidationTimeout is how long a channel may take to acknowledge. Another node may have to load it first.
-const invalidationTimeout = 15 * time.Second
+const (
+	// maxRefusedUsers bounds State.refusedUsers: the non-members whom channels may have cached as refused. When such a
+	// user joins, publishMember invalidates that. Users beyond this number may be refused for ten seconds after joining.
+	maxRefusedUsers = 4096
+	// invalidationTimeout is how long a channel may take to acknowledge. Another node may have to load it first.
+	invalidationTimeout = 15 * time.Second
+)
 
 // allUsers, which is nil, makes the functions below invalidate the cached rights of every user.
 var allUsers []protocol.UserID
@@ -20,6 +25,9 @@ func (s *State) answerAccess(t turn.Turn, m *protocol.AskAccess) (turn.Outcome, 
 	access := s.access(t.Now, m)
 	if !access.Settings.Missing {
 		s.cachingChannels[m.Channel] = s.accessVersion
+	}
+	if !access.Member { // the channel will cache a refusal
+		s.refusedUsers.Add(m.User, struct{}{})
 	}
 	return turn.Outcome{Reply: &access}, nil
 }

@@ -115,3 +115,20 @@ func TestInvalidateAccess(t *testing.T) {
 		}
 	})
 }
+
+func TestRefusedUserJoins(t *testing.T) {
+	t.Parallel()
+	w, admin := newWorldWithCommunity(t)
+	otto := w.newUser("otto")
+	w.askAccess(w.s.channels[0].ID, otto)
+	r := w.add(admin, otto)
+	if len(r.asks) != 2 || r.trace[1] != "AccessChanged" || r.trace[2] != "MemberJoined" {
+		t.Fatalf("order = %v", r.trace)
+	}
+	if m := r.asks[0].Msg.(*protocol.AccessChanged); len(m.Users) != 1 || m.Users[0] != otto.UserID {
+		t.Errorf("invalidated %+v", m)
+	}
+	if r := w.add(admin, w.newUser("new")); len(r.asks) != 1 {
+		t.Errorf("no channel has cached anything about a new user: %v", r.trace)
+	}
+}

@@ -174,20 +174,18 @@ func (s *State) channelUpdated(
 	t turn.Turn, old, updated protocol.Channel, members []protocol.UserID,
 ) (turn.Outcome, error) {
 	s.replaceChannels(updated)
-	if updated.IsPrivate && !old.IsPrivate {
+	switch {
+	case updated.IsPrivate && !old.IsPrivate:
 		return s.closeToNonMembers(t, updated, members)
+	case old.IsPrivate && !updated.IsPrivate:
+		return s.openToMembers(t, updated)
 	}
-	success, e := turn.Outcome{Reply: &updated}, s.channelEvent("channelUpdated", updated)
-	if *s.channelSettings(old) == *s.channelSettings(updated) { // the channel's actor need not know of the change
-		success.Events = []protocol.Event{e}
-		return success, nil
+	out, e := turn.Outcome{Reply: &updated}, s.channelEvent("channelUpdated", updated)
+	if updated.SlowmodeSeconds != old.SlowmodeSeconds { // the channel's actor caches it with the rights
+		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, replyIfAcknowledged(out), e)
 	}
-	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, replyIfAcknowledged(success), e)
-	if becamePublic := old.IsPrivate && !updated.IsPrivate; becamePublic {
-		delete(s.privateMembers, updated.ID)
-		out.MoveSockets = s.joinPublic(updated.ID)
-	}
-	return out, err
+	out.Events = []protocol.Event{e}
+	return out, nil
 }
 
 func (s *State) replaceChannels(changed ...protocol.Channel) {

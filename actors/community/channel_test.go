@@ -263,7 +263,7 @@ func TestMakePrivate(t *testing.T) {
 	})
 	t.Run("public again", func(t *testing.T) {
 		r := w.update(admin, protocol.UpdateChannel{ID: news.ID, IsPrivate: ptr(false)})
-		if r.err != nil || !slices.Equal(r.trace, []string{"channelUpdated", "AccessChanged"}) {
+		if r.err != nil || !slices.Equal(r.trace, []string{"AccessChanged", "channelUpdated"}) {
 			t.Fatalf("order = %v, %v", r.trace, r.err)
 		}
 		if r.moveSockets[0].SocketsOf != protocol.CommunityTopic(w.s.id) || !slices.Equal(r.moveSockets[0].Join, []protocol.Topic{room}) {

@@ -41,15 +41,26 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 	}
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.AddChannelMember(ctx, t.Owner, m)
-	}, func(turn.Turn) (turn.Outcome, error) {
+	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.recordPrivateMember(c.ID, m.UserID)
-		if s.canRead(m.UserID) {
-			return s.joinPrivateChannel(m.UserID, c, &m), nil
-		}
-		payload := protocol.ChannelChanged{CommunityID: s.id, Channel: c}
-		e := turn.NewEvent("channelCreated", payload, protocol.UserTopic(m.UserID))
-		return turn.Outcome{Reply: &m, Events: []protocol.Event{e}}, nil
+		// An error is harmless: it means that the channel may refuse the user for some more seconds.
+		next := func(turn.Turn, error) (turn.Outcome, error) { return s.channelMemberAdded(m), nil }
+		return s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{m.UserID}, next)
 	})
+}
+
+// channelMemberAdded publishes a private channel to its new member, whose sockets join the room if he may read.
+func (s *State) channelMemberAdded(m protocol.ChannelMembership) turn.Outcome {
+	c, exists := s.channelByID(m.ChannelID)
+	switch {
+	case !exists || !s.canAccess(c, m.UserID): // the channel was deleted, or the user removed, in the meantime
+		return turn.Outcome{Reply: &m}
+	case s.canRead(m.UserID):
+		return s.joinPrivateChannel(m.UserID, c, &m)
+	}
+	payload := protocol.ChannelChanged{CommunityID: s.id, Channel: c}
+	e := turn.NewEvent("channelCreated", payload, protocol.UserTopic(m.UserID))
+	return turn.Outcome{Reply: &m, Events: []protocol.Event{e}}
 }
 
 // refuseNonMember refuses a request with errNonMember, or with errNoUser if the user does not exist.
@@ -196,4 +207,25 @@ func (s *State) closeToNonMembers(t turn.Turn, c protocol.Channel, members []pro
 		SocketsOf: protocol.CommunityTopic(s.id), Leave: []protocol.Topic{room}, Except: remaining,
 	}}
 	return out, err
+}
+
+// openToMembers updates the state after a private channel became public, and all sockets join its room. The channel is
+// published when its actor has dropped the cached rights, at the latest after invalidationTimeout. If the actor has not
+// answered by then, it may refuse the new users for some more seconds.
+func (s *State) openToMembers(t turn.Turn, c protocol.Channel) (turn.Outcome, error) {
+	delete(s.privateMembers, c.ID)
+	publish := func(turn.Turn, error) (turn.Outcome, error) { return s.publishPublic(c), nil }
+	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, publish)
+	out.MoveSockets = s.joinPublic(c.ID)
+	return out, err
+}
+
+// publishPublic publishes to all members a channel that became public, and replies with the channel.
+func (s *State) publishPublic(c protocol.Channel) turn.Outcome {
+	out := turn.Outcome{Reply: &c}
+	// The channel may have changed again while its actor acknowledged.
+	if current, exists := s.channelByID(c.ID); exists && !current.IsPrivate {
+		out.Events = []protocol.Event{s.channelEvent("channelUpdated", current)}
+	}
+	return out
 }

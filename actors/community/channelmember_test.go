@@ -47,13 +47,13 @@ func TestChannelMembers(t *testing.T) {
 		t.Fatal("already a member")
 	}
 	r := add(admin, secret.ID, mia)
-	if r.err != nil || !slices.Equal(r.trace, []string{"ChannelOpened"}) {
+	if r.err != nil || !slices.Equal(r.trace, []string{"AccessChanged", "ChannelOpened"}) {
 		t.Fatalf("result = %+v", r)
 	}
 	if m := r.reply.(*protocol.ChannelMembership); m.UserID != mia.UserID || m.ChannelID != secret.ID || *m.AddedBy != admin.UserID {
 		t.Errorf("reply = %+v", m)
 	}
-	if m := r.asks[0].Msg.(*protocol.ChannelOpened); !m.Announce || m.Channel != secret {
+	if m := r.asks[1].Msg.(*protocol.ChannelOpened); !m.Announce || m.Channel != secret {
 		t.Errorf("message = %+v", m)
 	}
 	if a := w.askAccess(secret.ID, mia); a.Actions == 0 {

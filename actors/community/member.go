@@ -42,11 +42,11 @@ func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, er
 	}
 	return turn.QueryThen(func(ctx context.Context) (isInstanceOwner bool, err error) {
 		return s.db.AddMember(ctx, t.Owner, added)
-	}, func(_ turn.Turn, isInstanceOwner bool) (turn.Outcome, error) {
+	}, func(t turn.Turn, isInstanceOwner bool) (turn.Outcome, error) {
 		s.addRole(added.Role)
 		s.roster.put(req.UserID, []protocol.RoleID{added.Role.ID})
 		s.setInstanceOwner(req.UserID, isInstanceOwner)
-		return s.publishMember(req.UserID, &added.Membership), nil
+		return s.publishMember(t, req.UserID, &added.Membership)
 	})
 }
 
@@ -61,21 +61,30 @@ func (s *State) admitMember(t turn.Turn, m *protocol.AdmitMember) (turn.Outcome,
 func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (protocol.Membership, error) {
 		return s.db.Membership(ctx, s.id, req.UserID)
-	}, func(_ turn.Turn, m protocol.Membership) (turn.Outcome, error) {
+	}, func(t turn.Turn, m protocol.Membership) (turn.Outcome, error) {
 		if m.ID != req.ID { // not a retry
 			return turn.Outcome{}, errAlreadyMember
 		}
-		return s.publishMember(m.UserID, &m), nil
+		return s.publishMember(t, m.UserID, &m)
 	})
 }
 
 // publishMember publishes a new member by the event roleAssigned. Then it makes the member's sockets join the rooms of
-// the community, and replies.
-func (s *State) publishMember(user protocol.UserID, reply any) turn.Outcome {
+// the community, and replies. In between, channels that have cached that the user has no rights must drop this answer.
+func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
 	role, _ := s.roleNamed(rules.RoleMember) // zero if the community has no such role
-	out := s.joinRoomsThenReply(user, reply)
-	out.Events = []protocol.Event{s.roleAssignedEvent(user, role)}
-	return out
+	e := s.roleAssignedEvent(user, role)
+	if wasRefused := s.refusedUsers.Remove(user); !wasRefused {
+		out := s.joinRoomsThenReply(user, reply)
+		out.Events = []protocol.Event{e}
+		return out, nil
+	}
+	return s.invalidateAccess(t, []protocol.UserID{user}, func(turn.Turn, error) (turn.Outcome, error) {
+		if !s.roster.has(user) { // removed in the meantime
+			return turn.Outcome{Reply: reply}, nil
+		}
+		return s.joinRoomsThenReply(user, reply), nil
+	}, e)
 }
 
 // getMember allows package dispatch to read a member from Postgres.
@@ -134,7 +143,7 @@ func (s *State) memberReloaded(t turn.Turn, user protocol.UserID, rows persisten
 		out.MoveSockets = s.updateRooms(user, couldRead)
 		return out, err
 	}
-	return s.publishMember(user, nil /* success */), nil
+	return s.publishMember(t, user, nil /* success */)
 }
 
 // authorizeClaimLink allows package dispatch to create a link with which a person can claim a placeholder. Postgres

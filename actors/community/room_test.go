@@ -148,7 +148,7 @@ func TestRoomsFollowTheRightToRead(t *testing.T) {
 	}
 }
 
-// Each subtest reverts a loss of rights before the channel has acknowledged it. The second change must win.
+// Each subtest reverts a change before the channel has acknowledged it. The second change must win.
 func TestRoomsChangeDuringInvalidation(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
@@ -164,7 +164,39 @@ func TestRoomsChangeDuringInvalidation(t *testing.T) {
 			return turn.Answer{Reply: &protocol.Done{}}
 		}
 	}
+	names := func(r result) (list []string) {
+		for _, e := range r.events {
+			list = append(list, e.Name)
+		}
+		return list
+	}
 
+	t.Run("public, then private", func(t *testing.T) {
+		c := w.newChannel(admin, "news", protocol.ChannelText, private)
+		w.askAccess(c.ID, mia)
+		duringInvalidation(func() {
+			if !w.isInRoom(mia, c.ID) {
+				t.Error("a member is not in the room of a public channel")
+			}
+			w.update(admin, protocol.UpdateChannel{ID: c.ID, IsPrivate: ptr(true)})
+		})
+		r := w.update(admin, protocol.UpdateChannel{ID: c.ID, IsPrivate: ptr(false)})
+		if r.err != nil || len(r.events) != 0 {
+			t.Errorf("events %v about a channel that is private again, %v", names(r), r.err)
+		}
+		if w.checkRooms(); w.isInRoom(mia, c.ID) || !w.isInRoom(admin, c.ID) {
+			t.Errorf("mia is in %v", w.socketRooms[mia.UserID])
+		}
+	})
+	t.Run("added, then removed", func(t *testing.T) {
+		c := w.newChannel(admin, "secret", protocol.ChannelText, private)
+		w.askAccess(c.ID, mia)
+		duringInvalidation(func() {
+			w.run(w.s.removeChannelMember(w.turn(admin), protocol.RemoveChannelMember{UserID: mia.UserID, ChannelID: c.ID}))
+		})
+		w.run(w.s.addChannelMember(w.turn(admin), protocol.AddChannelMember{UserID: mia.UserID, ChannelID: c.ID}))
+		w.checkRooms()
+	})
 	t.Run("removed, then added", func(t *testing.T) {
 		c := w.newChannel(admin, "secret too", protocol.ChannelText, private)
 		add := protocol.AddChannelMember{UserID: mia.UserID, ChannelID: c.ID}
@@ -192,6 +224,12 @@ func TestRoomsChangeDuringInvalidation(t *testing.T) {
 		if w.checkRooms(); !w.isInRoom(mia, general) {
 			t.Errorf("mia is in %v", w.socketRooms[mia.UserID])
 		}
+	})
+	t.Run("added, then kicked", func(t *testing.T) {
+		w.remove(admin, mia)
+		duringInvalidation(func() { w.remove(admin, mia) })
+		w.add(admin, mia)
+		w.checkRooms()
 	})
 }
 

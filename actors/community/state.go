@@ -6,6 +6,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/hashicorp/golang-lru/v2/simplelru"
+
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -35,7 +37,8 @@ type State struct {
 	// Channels cache what users may do; see invalidateAccess. Each change of rights increments accessVersion, which is
 	// in the answers to channels, so that they ignore answers from before the change.
 	accessVersion   int64
-	cachingChannels map[protocol.ChannelID]int64 // by channel that may cache rights: version when it asked
+	cachingChannels map[protocol.ChannelID]int64              // by channel that may cache rights: version when it asked
+	refusedUsers    *simplelru.LRU[protocol.UserID, struct{}] // non-members about whom a channel has asked
 
 	// Presence is in memory only. Members who were online shortly before the load count as reported at loadedAt.
 	online   map[protocol.UserID]protocol.Instant // when each online member was last reported
@@ -51,10 +54,12 @@ func load(ctx context.Context, db *persistence.DB, id protocol.CommunityID, t tu
 	if err != nil {
 		return nil, err
 	}
+	refused, _ := simplelru.NewLRU[protocol.UserID, struct{}](maxRefusedUsers, nil /* onEvict */) // never fails
 	s := &State{
 		db: db, id: id,
 		accessVersion:   t.Owner.Epoch << 32, // greater than all versions of the previous activation
 		cachingChannels: map[protocol.ChannelID]int64{},
+		refusedUsers:    refused,
 		online:          map[protocol.UserID]protocol.Instant{},
 		loadedAt:        t.Now,
 		namesReadAt:     t.Now,
