@@ -50,8 +50,7 @@ func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files 
 		rows = append(rows, &persistence.AttachedRow{ID: newRowID(), Message: changed.ID, File: *req.FileID})
 	}
 	if pending := valueOrZero(changed.PendingAttachments); pending > 0 {
-		changed.PendingAttachments = new(pending - 1)
-		rows = append(rows, &persistence.PendingUploadsRow{ID: changed.ID, Count: pending - 1})
+		rows = append(rows, s.setPendingUploads(t, &changed, pending-1))
 	}
 	return s.attachmentsChanged(t, e, &changed, rows), nil
 }
@@ -66,8 +65,23 @@ func (s *State) attachmentsChanged(t turn.Turn, e *entry, m *protocol.Message, r
 	}
 }
 
-// expireUploads ends the wait for missing uploads. A periodic job calls it for messages that still wait after
-// protocol.UploadTimeout. An upload that finishes later is attached nevertheless.
+// maxLastUploads limits State.lastUpload. For a message that is not in it, expireUploads uses the time of sending.
+const maxLastUploads = 1024
+
+// setPendingUploads sets how many uploads a message still waits for, and returns the row that stores the number.
+func (s *State) setPendingUploads(t turn.Turn, m *protocol.Message, n int) persistence.Row {
+	m.PendingAttachments = &n
+	if len(s.lastUpload) >= maxLastUploads {
+		clear(s.lastUpload)
+	}
+	s.lastUpload[m.ID] = t.Now
+	if n == 0 { // the message no longer waits
+		delete(s.lastUpload, m.ID)
+	}
+	return &persistence.PendingUploadsRow{ID: m.ID, Count: n}
+}
+
+// expireUploads ends the wait for missing uploads. A periodic job calls it for every old message that still waits.
 func (s *State) expireUploads(t turn.Turn, req *protocol.ExpireUploads) (turn.Outcome, error) {
 	if s.isDeleted() {
 		return turn.Outcome{}, nil
@@ -76,9 +90,12 @@ func (s *State) expireUploads(t turn.Turn, req *protocol.ExpireUploads) (turn.Ou
 		if e == nil || valueOrZero(e.msg.PendingAttachments) == 0 {
 			return turn.Outcome{}, nil
 		}
+		if lastUpload := max(s.lastUpload[req.Message], e.msg.SentAt); lastUpload+protocol.UploadTimeout > t.Now {
+			return turn.Outcome{}, nil
+		}
 		m := *e.msg
-		m.PendingAttachments = new(0)
-		return s.attachmentsChanged(t, e, &m, []persistence.Row{&persistence.PendingUploadsRow{ID: m.ID, Count: 0}}), nil
+		row := s.setPendingUploads(t, &m, 0 /* it waits for none */)
+		return s.attachmentsChanged(t, e, &m, []persistence.Row{row}), nil
 	})
 }
 

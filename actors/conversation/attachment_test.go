@@ -90,14 +90,18 @@ func TestUploads(t *testing.T) {
 	}
 }
 
-// The wait for uploads ends protocol.UploadTimeout after the message was sent. Later uploads are attached nevertheless.
+// The wait for uploads ends protocol.UploadTimeout after the last one. Every upload starts this time again.
 func TestExpireUploads(t *testing.T) {
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
 	alice := env.users[0]
-	m := conv.sendWithUploads(alice, 2)
+	withoutUpload, withUpload := conv.sendWithUploads(alice, 2), conv.sendWithUploads(alice, 2)
 	conv.now += protocol.UploadTimeout - 1
+	file := env.file(t, alice, withUpload.ID)
+	if _, err := do(conv, (*State).addAttachment, by(alice), protocol.AddAttachment{ID: withUpload.ID, FileID: &file}); err != nil {
+		t.Fatal(err)
+	}
 	expire := func() {
 		t.Helper()
 		conv.flush()
@@ -113,23 +117,21 @@ func TestExpireUploads(t *testing.T) {
 			}
 		}
 	}
-	pending := func() int { return *conv.storedMessage(m.ID).PendingAttachments }
-	if expire(); pending() != 2 {
-		t.Errorf("expired too early: %d pending", pending())
+	pending := func(m *protocol.Message) int { return *conv.storedMessage(m.ID).PendingAttachments }
+	if expire(); pending(withoutUpload) != 2 {
+		t.Errorf("expired too early: %d pending", pending(withoutUpload))
 	}
 	conv.now += 2
 	events := len(conv.events)
-	for range 2 { // the repetition changes nothing
-		if expire(); pending() != 0 || len(conv.events) != events+1 {
-			t.Errorf("%d pending, %d events", pending(), len(conv.events)-events)
-		}
+	if expire(); pending(withoutUpload) != 0 || pending(withUpload) != 1 || len(conv.events) != events+1 {
+		t.Errorf("%d and %d pending, %d events", pending(withoutUpload), pending(withUpload), len(conv.events)-events)
 	}
-	file := env.file(t, alice, m.ID)
-	if _, err := do(conv, (*State).addAttachment, by(alice), protocol.AddAttachment{ID: m.ID, FileID: &file}); err != nil {
-		t.Fatal(err)
+	conv.restart() // the new owner does not know when the upload came
+	if expire(); pending(withUpload) != 0 || len(conv.storedMessage(withUpload.ID).Attachments) != 1 {
+		t.Errorf("after a restart: %d pending", pending(withUpload))
 	}
-	if n := len(conv.storedMessage(m.ID).Attachments); n != 1 || pending() != 0 {
-		t.Errorf("after a late upload: %d attachments, %d pending", n, pending())
+	if expire(); len(conv.events) != events+2 {
+		t.Errorf("%d events", len(conv.events)-events)
 	}
 }
 

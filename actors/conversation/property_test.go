@@ -115,6 +115,9 @@ func (rt *randomTest) actions() map[string]func(*rapid.T) {
 		},
 		"attach file": func(*rapid.T) { rt.attachAny() },
 		"expire uploads": func(*rapid.T) {
+			if rapid.Bool().Draw(rt.r, "late") {
+				rt.now += protocol.UploadTimeout
+			}
 			_, _ = rt.perform(rt.state.expireUploads(rt.turn(protocol.Caller{}), &protocol.ExpireUploads{Message: rt.anyMessage()}))
 		},
 		"start page read":      func(*rapid.T) { rt.startPageRead() },

@@ -37,6 +37,7 @@ type State struct {
 	typing          map[protocol.UserID]typingState
 	pendingReceipts map[protocol.UserID]protocol.ReadPosition // newest message of each sender, until storeReceipts runs
 
+	lastUpload   map[protocol.MessageID]protocol.Instant    // time of the last upload to a message that waits for more
 	noticeFilter noticeFilter                               // decides which messages get a notice
 	throttled    map[protocol.MessageID]*throttledReactions // messages whose events about reactions are delayed
 
@@ -89,6 +90,7 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 		byID:              map[protocol.MessageID]*entry{},
 		lastSent:          lastSent,
 		typing:            map[protocol.UserID]typingState{},
+		lastUpload:        map[protocol.MessageID]protocol.Instant{},
 		throttled:         map[protocol.MessageID]*throttledReactions{},
 		queues:            map[queueKey]chan struct{}{},
 		deletedDuringLoad: map[protocol.MessageID]struct{}{},
@@ -154,6 +156,7 @@ func (s *State) removeEntry(id protocol.MessageID) {
 		return
 	}
 	delete(s.byID, id)
+	delete(s.lastUpload, id)
 	delete(s.throttled, id)
 	s.storage.pageCache.Changed(e.msg.Seq)
 	if e.isRecent {
