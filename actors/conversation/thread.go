@@ -82,7 +82,10 @@ func (s *State) withMessageAndParent(
 			return run(t, e)
 		}
 		return s.withMessage(t, *e.msg.ParentMessageID, needs, func(t turn.Turn, _ *entry) (turn.Outcome, error) {
-			return run(t, s.byID[id]) // it may have been deleted while the parent was loaded
+			if s.byID[id] == nil { // deleted or evicted while the parent was loaded
+				return s.withMessageAndParent(t, id, needs, run)
+			}
+			return run(t, s.byID[id])
 		})
 	})
 }

@@ -297,3 +297,22 @@ func TestRefusedDeletionOfReply(t *testing.T) {
 		t.Errorf("the next owner loads %+v", e)
 	}
 }
+
+// Loading the parent of a reply evicts the reply, which is the oldest in memory. The reply is deleted nevertheless.
+func TestDeleteReplyThatItsParentEvicts(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv, alice := env.newChannel(t), env.users[0]
+	parent := conv.send(alice, "parent")
+	reply := conv.reply(alice, parent.ID, "reply")
+	conv.sendUntilEvicted(alice)
+	other := conv.send(alice, "another thread")
+	for range maxNotRecent - 1 {
+		conv.reply(alice, other.ID, "reply")
+	}
+	conv.mustDelete(by(alice), reply.ID)
+	conv.flush()
+	if n := conv.countWithReplies(parent.ID); n != 1 {
+		t.Errorf("%d messages in the thread, want only the parent", n)
+	}
+}
