@@ -22,10 +22,6 @@ var (
 	errTooManyRolesOfMember = protocol.Conflict("The user has as many roles as a member can have")
 )
 
-func errUnknownRole(id protocol.RoleID) *protocol.Error {
-	return protocol.NotFound("Role with ID " + id.String() + " not found")
-}
-
 func errRoleNameTaken(name string) *protocol.Error {
 	return protocol.Conflict(`Role with name "` + name + `" already exists in this community`)
 }
@@ -129,11 +125,18 @@ func (s *State) checkGrant(t turn.Turn, actions []string) error {
 	return rules.CheckGrant(t.Caller.Owner, s.roster.actions(t.Caller.UserID), actions)
 }
 
+// refuseUnknownRole refuses a request about an unknown role. The text depends on whether another community has it.
+func (s *State) refuseUnknownRole(id protocol.RoleID) (turn.Outcome, error) {
+	exists := func(ctx context.Context) (bool, error) { return s.db.RoleExists(ctx, id) }
+	text := "Role with ID " + id.String() + " not found"
+	return refuseAfter(exists, protocol.NotFound(text+" in this community"), protocol.NotFound(text))
+}
+
 // updateRole changes the name or the actions of a role, or both. An empty name changes nothing.
 func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, error) {
 	role, ok := s.roleByID(req.RoleID)
 	if !ok {
-		return turn.Outcome{}, errUnknownRole(req.RoleID)
+		return s.refuseUnknownRole(req.RoleID)
 	}
 	renamed := req.Name != nil && *req.Name != "" && *req.Name != role.Name
 	if renamed && role.IsDefault {
@@ -201,7 +204,7 @@ func (s *State) publishAndInvalidate(
 func (s *State) deleteRole(t turn.Turn, req protocol.DeleteRole) (turn.Outcome, error) {
 	role, ok := s.roleByID(req.RoleID)
 	if !ok {
-		return turn.Outcome{}, errUnknownRole(req.RoleID)
+		return s.refuseUnknownRole(req.RoleID)
 	}
 	if role.IsDefault {
 		return turn.Outcome{}, errDeleteDefault

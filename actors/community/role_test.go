@@ -131,7 +131,7 @@ func TestUpdateRole(t *testing.T) {
 		want    *protocol.Error
 	}{
 		{"unknown", owner, unknown, "x", nil, protocol.NotFound("Role with ID " + unknown.String() + " not found")},
-		{"of elsewhere", owner, elsewhere, "x", nil, protocol.NotFound("Role with ID " + elsewhere.String() + " not found")},
+		{"of elsewhere", owner, elsewhere, "x", nil, protocol.NotFound("Role with ID " + elsewhere.String() + " not found in this community")},
 		{"rename a default role", owner, member.ID, "Peon", nil, errRenameDefault},
 		{"actions that the caller lacks", admin, vip.ID, "", []string{"READ_MEMBER", "BAN_USER"}, protocol.Forbidden("Cannot grant permissions you do not have: BAN_USER")},
 		{"rights before name", admin, vip.ID, "Other", []string{"BAN_USER"}, protocol.Forbidden("Cannot grant permissions you do not have: BAN_USER")},
