@@ -22,19 +22,23 @@ var (
 
 // authorize says whether the caller may use an operation. Package turn calls it before the handler. Former members may
 // still delete their own messages, so authorize allows everybody to delete: package conversation then refuses callers
-// who are not the author.
+// who are not the author. Verdict.Err explains a refusal to owners of the instance, who may do everything elsewhere.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
-	if s.isMember(t.Caller.UserID) || s.group != nil && op == &protocol.MessageDelete.Operation {
-		return turn.Allow
+	verdict := turn.Verdict{Allowed: s.isMember(t.Caller.UserID) || s.group != nil && op == &protocol.MessageDelete.Operation}
+	if verdict.Allowed || !t.Caller.Owner {
+		return verdict
 	}
 	switch op {
-	case &protocol.DirectGet.Operation, &protocol.DirectMessages.Operation, &protocol.DirectAdd.Operation,
-		&protocol.MessagePin.Operation, &protocol.MessageUnpin.Operation, &protocol.MessageDeleteByModerator.Operation:
-		if t.Caller.Owner { // existing clients expect this error for owners of the instance
-			return turn.Verdict{Err: protocol.ErrNotInGroup}
-		}
+	case &protocol.DirectGet.Operation, &protocol.DirectMessages.Operation, &protocol.DirectAdd.Operation:
+		verdict.Err = protocol.ErrNotInGroup
+	case &protocol.MessagePin.Operation:
+		verdict.Err = errPin
+	case &protocol.MessageUnpin.Operation:
+		verdict.Err = errUnpin
+	case &protocol.MessageDeleteByModerator.Operation:
+		verdict.Err = errModerate
 	}
-	return turn.Deny
+	return verdict
 }
 
 func (s *State) isMember(user protocol.UserID) bool {

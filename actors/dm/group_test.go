@@ -31,9 +31,13 @@ func TestAuthorize(t *testing.T) {
 			}
 		}
 	}
-	owner := turn.Turn{Caller: protocol.Caller{UserID: carol, Owner: true}}
-	if v := s.authorize(owner, &protocol.DirectGet.Operation); v.Allowed || v.Err != protocol.ErrNotInGroup {
-		t.Errorf("owner of the instance: %+v", v)
+	for op, want := range map[*protocol.Operation]*protocol.Error{
+		&protocol.DirectGet.Operation: protocol.ErrNotInGroup, &protocol.MessagePin.Operation: errPin,
+		&protocol.MessageUnpin.Operation: errUnpin, &protocol.MessageDeleteByModerator.Operation: errModerate,
+	} {
+		if v := s.authorize(turn.Turn{Caller: protocol.Caller{UserID: carol, Owner: true}}, op); v.Allowed || v.Err != want {
+			t.Errorf("owner of the instance, %s: %+v", op.Name, v)
+		}
 	}
 	missing := &State{}
 	if missing.authorize(turn.Turn{Caller: protocol.Caller{UserID: alice, Owner: true}}, &protocol.MessageGet.Operation).Allowed {
