@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 	"github.com/rookery-chat/rookery/protocol"
@@ -81,5 +82,15 @@ func TestShrunkGroupReadsBlock(t *testing.T) {
 	}
 	if _, ok := out.Timers[0].Msg.(*protocol.PairBlocked); !ok {
 		t.Errorf("timer %+v", out.Timers[0])
+	}
+}
+
+// A new block applies even if Postgres does not answer, but not to a group that a third member has joined.
+func TestBlockAppliesBeforeRead(t *testing.T) {
+	for _, members := range [][]protocol.UserID{{alice, bob}, {alice, bob, carol}} {
+		s := &State{group: &persistence.Group{IsGroup: true, Members: members}}
+		if _, err := s.updateBlock(turn.Turn{}, &protocol.PairBlocked{Blocked: true}); err != nil || s.isBlocked() != (len(members) == 2) {
+			t.Errorf("%d members: blocked %t, %v", len(members), s.isBlocked(), err)
+		}
 	}
 }

@@ -87,14 +87,17 @@ func (s *State) Community() protocol.CommunityID { return protocol.CommunityID{}
 
 // isBlocked reports whether nobody may write, because the group has two members and one blocks the other.
 func (s *State) isBlocked() bool {
-	return s.group != nil && s.group.Blocked
+	return s.group != nil && s.group.Blocked && len(s.group.Members) <= 2 // others may join while a block is stored
 }
 
 // updateBlock reads whether a block applies to the group, after one of two members has blocked or unblocked the other,
 // and after a group has shrunk to two members.
-func (s *State) updateBlock(turn.Turn, *protocol.PairBlocked) (turn.Outcome, error) {
+func (s *State) updateBlock(_ turn.Turn, m *protocol.PairBlocked) (turn.Outcome, error) {
 	if s.group == nil {
 		return turn.Outcome{}, nil
+	}
+	if m.Blocked { // at once, because the read may fail
+		s.group.Blocked = true
 	}
 	return turn.QueryThen(func(ctx context.Context) (bool, error) {
 		return s.db.IsGroupBlocked(ctx, s.id)
