@@ -31,11 +31,14 @@ func (d *Dispatcher) UnstoredPlaces(ctx context.Context, user protocol.UserID) (
 	return d.cfg.DB.PlacesWithUnstoredMessage(ctx, user, places, last)
 }
 
-// awaitUnstored waits until Postgres has the messages that the caller may have received.
-func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller) (waited bool) {
+// awaitUnstored waits until Postgres has the messages that the caller may have received, at least those in groups.
+func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller, alsoChannels bool) (waited bool) {
 	var asks sync.WaitGroup
-	places := d.cfg.Nodes.unstoredPlaces(ctx, caller.UserID)
-	for _, place := range places {
+	for _, place := range d.cfg.Nodes.unstoredPlaces(ctx, caller.UserID) {
+		if place.Group.IsZero() && !alsoChannels {
+			continue
+		}
+		waited = true
 		request := protocol.GetUnread{ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr()}
 		asks.Go(func() {
 			// The actor replies after it has stored its messages. After an error the caller may get outdated data.
@@ -43,13 +46,13 @@ func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller) 
 		})
 	}
 	asks.Wait()
-	return len(places) > 0
+	return waited
 }
 
 // finishUnreadCounts completes a reply with numbers of unread messages. If some were unstored, the actor counts again.
 func (d *Dispatcher) finishUnreadCounts(ctx context.Context, cmd, reply any) (any, error) {
 	caller := cmd.(protocol.AnyCommand).By()
-	if waited := d.awaitUnstored(ctx, caller); !waited {
+	if !d.awaitUnstored(ctx, caller, true) { // true: also messages in channels
 		return reply, nil
 	}
 	return d.cfg.Cluster.Ask(ctx, string(protocol.KindUser), caller.UserID.String(), cmd)
@@ -58,6 +61,6 @@ func (d *Dispatcher) finishUnreadCounts(ctx context.Context, cmd, reply any) (an
 // listGroups returns the groups of the caller with their last messages. It includes unstored messages, because clients
 // request the list when they receive a message in a group.
 func (d *Dispatcher) listGroups(c command[protocol.None]) ([]protocol.DirectGroup, error) {
-	d.awaitUnstored(c, c.Caller)
+	d.awaitUnstored(c, c.Caller, false) // false: only messages in groups
 	return d.cfg.DB.DirectGroups(c, c.Caller.UserID, protocol.MaxGroups)
 }
