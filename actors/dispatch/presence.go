@@ -78,8 +78,8 @@ func (o *onlineUsers) has(user protocol.UserID) bool {
 	return ok
 }
 
-// onlineAmong returns those of the users who are online and whose presence the caller may see. It asks the communities
-// that they have in common with the caller. For each other user it asks the user's actor.
+// onlineAmong returns those of the users who are online and whose presence the caller may see. If several of them are
+// in the same community as the caller, it asks the community about them. For each other user it asks the user's actor.
 func (d *Dispatcher) onlineAmong(ctx context.Context, caller protocol.UserID, ids []protocol.UserID) (*onlineUsers, error) {
 	found := &onlineUsers{}
 	visible, err := d.cfg.DB.UsersWithVisiblePresence(ctx, caller, ids)
@@ -95,6 +95,10 @@ func (d *Dispatcher) onlineAmong(ctx context.Context, caller protocol.UserID, id
 	work, ctx := errgroup.WithContext(ctx)
 	work.SetLimit(maxConcurrentAsks)
 	for community, users := range members {
+		if len(users) == 1 { // the user actor knows of a change before the community
+			others = append(others, users[0])
+			continue
+		}
 		work.Go(func() error { return d.askMembers(ctx, community, users, found) })
 	}
 	d.askUsers(ctx, work, others, found)
