@@ -48,6 +48,9 @@ func parseTicket(text string) protocol.AnyID {
 // setMuted mutes or unmutes a user for the rest of the call. A reconciliation then changes it at the media server.
 func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Outcome, error) {
 	_, connected := s.connections[request.User]
+	if _, claimed := s.claims[request.User]; claimed && s.outageSince == 0 {
+		connected = false // the media server answers and does not list the user, so it cannot mute the user
+	}
 	switch {
 	case !connected && request.Mute:
 		return turn.Outcome{}, protocol.NotFound("Failed to mute participant")

@@ -1,6 +1,7 @@
 package voiceroom_test
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -84,6 +85,11 @@ func TestClaims(t *testing.T) {
 	w.ask(&protocol.VoiceReport{HasJoined: true, Participant: protocol.VoiceParticipant{Identity: bob.String(), SID: "PA_1", Metadata: `{"isDeafened":true}`}})
 	w.wantEvent("voiceChannelUserJoined")
 	wantUsersToStay(alice, bob)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	if _, err := w.node.Ask(ctx, string(protocol.KindVoiceRoom), lounge.String(), &protocol.SetVoiceMuted{User: bob, Mute: true}); err == nil {
+		t.Error("a user whom the media server does not list was muted")
+	}
 	w.ask(&protocol.VoiceReport{HasLeft: true, Participant: protocol.VoiceParticipant{Identity: bob.String(), SID: "PA_1"}})
 	w.wantEvent("voiceChannelUserLeft")
 	w.setParticipants(w.participant(bob, "PA_2", 1)) // the media server lists somebody, so alice's claim ends
