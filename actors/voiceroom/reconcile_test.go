@@ -145,6 +145,12 @@ func TestHints(t *testing.T) {
 	if n := len(w.listed); n != 0 {
 		t.Errorf("%d reconciliations for a user who is shown", n)
 	}
+	for range many {
+		w.ask(&protocol.VoiceHint{User: bob, HasLeft: true})
+	}
+	if n := len(w.listed); n != 0 {
+		t.Errorf("%d reconciliations for a user who leaves but is not in the call", n)
+	}
 	for range many { // of a user who is not
 		w.ask(&protocol.VoiceHint{User: bob})
 	}

@@ -65,14 +65,17 @@ func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, rep
 // handleHint schedules a reconciliation, unless the user is already shown. A user who leaves is shown as left at once.
 // A user who says that they are in the call gets a claim.
 func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome, error) {
+	conn, connected := s.connections[hint.User]
 	if hint.HasLeft {
+		if _, claimed := s.claims[hint.User]; !connected && !claimed {
+			return turn.Outcome{}, nil
+		}
 		s.markLeaving(t, hint.User)
 		return s.reconcile(t), nil
 	}
 	if hint.HasJoined && s.isUnconfirmed(hint.User) {
 		s.addClaim(t, hint.User, "")
 	}
-	conn, connected := s.connections[hint.User]
 	isShown := connected && !s.isLeaving(hint.User)
 	if isShown && !hint.AskAtOnce {
 		return turn.Outcome{}, nil
