@@ -71,7 +71,8 @@ func (r *testRules) Community() protocol.CommunityID { return r.community }
 
 // stateWithoutDB returns a channel for turns that need no database. Its filter for notices is on.
 func stateWithoutDB() *State {
-	s := newState(protocol.InChannel(protocol.ChannelID{1}), newTestRules(), &persistence.Log{}, storage{})
+	st := storage{pageCache: new(persistence.DB).NewCachedPages()}
+	s := newState(protocol.InChannel(protocol.ChannelID{1}), newTestRules(), &persistence.Log{}, st)
 	s.noticeFilter.onUntil = 1 << 50
 	return s
 }
