@@ -102,3 +102,21 @@ func TestSimulatedCluster(t *testing.T) {
 		}
 	}
 }
+
+func TestMediansAndGoals(t *testing.T) {
+	runs := resultTable{
+		{name: "a", value: 9, base: 3, goal: ratioAtMost(2)}, {name: "b", value: 0.2, base: 0.05, goal: atMost(0.25)},
+		{name: "a", value: 4, base: 4, goal: ratioAtMost(2)}, {name: "a", value: 5, base: 2, goal: ratioAtMost(2)},
+	}
+	table := runs.medians()
+	if len(table) != 2 || table[0].value != 5 || table[0].base != 2 || table[0].note != "4.00 to 9.00" {
+		t.Fatalf("medians = %+v", table)
+	}
+	if a, b := table[0].verdict(), table[1].verdict(); a != "short" || b != "PASS" {
+		t.Errorf("verdicts = %s, %s; want short, PASS", a, b)
+	}
+	table.replaceBases(resultTable{{name: "a", value: 10}}, "old")
+	if table[0].ratio() != 0.5 || table[0].verdict() != "-" || table[1].base != 0.05 {
+		t.Errorf("compared with another build: %+v", table)
+	}
+}

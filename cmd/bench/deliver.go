@@ -44,6 +44,7 @@ type runningServer struct {
 }
 
 func (r *runningServer) addr() string                            { return r.server.addr }
+func (r *runningServer) pid() int                                { return r.server.cmd.Process.Pid }
 func (r *runningServer) waitUntilIdle(ctx context.Context) error { return r.server.waitUntilIdle(ctx) }
 func (r *runningServer) subscriberArgs() []string {
 	return []string{"--tokens", r.setup.tokenFile(), "--mode", cmp.Or(r.mode, "socketio")}
@@ -127,13 +128,12 @@ const deliveryRate = 10_000
 // serverFanout measures the processor time to deliver an event, at 1,000 and 10,000 clients, and
 // compares it with the floor.
 func serverFanout(ctx context.Context, s *setup) {
-	for _, conns := range []int{1000, 10_000} {
-		s.measureFanout(ctx, conns)
-	}
+	s.measureFanout(ctx, 1000, ratioAtMost(1.05))
+	s.measureFanout(ctx, 10_000, ratioAtMost(1.1))
 }
 
 // measureFanout compares the server with the floor at a number of clients.
-func (s *setup) measureFanout(ctx context.Context, conns int) {
+func (s *setup) measureFanout(ctx context.Context, conns int, goal goal) {
 	progress("fan-out: %d subscribers", conns)
 	server := s.startServer(ctx)
 	defer server.stop()
@@ -148,8 +148,8 @@ func (s *setup) measureFanout(ctx context.Context, conns int) {
 	printRow(measured, ratio)
 	s.results.add(result{
 		name:  fmt.Sprintf("fan-out, %d subscribers: server CPU s per million deliveries", conns),
-		value: measured.sent.perMillion(), base: floor.sent.perMillion(), baseName: "floor", ratio: ratio,
-		atMost: 1.3, otherCPUs: others.cpus(),
+		value: measured.sent.perMillion(), base: floor.sent.perMillion(), baseName: bareLoop,
+		goal: goal, otherCPUs: others.cpus(),
 		note: fmt.Sprintf("frames of %d B; Postgres %.2f s/M; p99 %.0f ms, lost %d", load.EventSize,
 			measured.sent.Postgres/float64(measured.sent.Deliveries)*1e6, measured.received.P99, measured.received.Lost),
 	})
@@ -174,10 +174,10 @@ func serverHighest(ctx context.Context, s *setup) {
 	printRow(floor, 1)
 	printRow(highest, ratio)
 	s.results.add(result{
-		name:  "highest rate, 1000 subscribers, nothing lost, p99 < 250 ms: messages/s",
-		value: highest.load.Rate, base: floor.load.Rate, baseName: "floor", ratio: ratio, atLeast: 5,
+		name:  "highest rate, 1000 subscribers, nothing lost, p99 < 250 ms: deliveries/s",
+		value: highest.perSecond(), base: floor.perSecond(), baseName: bareLoop, goal: atLeast(2_000_000),
 		otherCPUs: others.cpus(),
-		note: fmt.Sprintf("%.0f deliveries/s at p99 %.0f ms, %.2f CPU s/M, %.0f%% writes", highest.perSecond(),
+		note: fmt.Sprintf("p99 %.0f ms, %.2f CPU s per million, %.0f writes per 100 deliveries",
 			highest.received.P99, highest.sent.perMillion(), 100*float64(highest.sent.Writes)/float64(highest.sent.Deliveries)),
 	})
 }

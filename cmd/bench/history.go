@@ -55,19 +55,19 @@ func history(ctx context.Context, s *setup) {
 	first, deep, end := uncached[1], uncached[2], uncached[3]
 	s.results.add(result{
 		name:  "deep page against first page, both from Postgres (keyset): CPU ms of server and Postgres",
-		value: deep.cpu(), base: first.cpu(), baseName: "first page", ratio: deep.cpu() / first.cpu(), atMost: 1.3,
+		value: deep.cpu(), base: first.cpu(), baseName: "first page", goal: ratioAtMost(1.3),
 		note: fmt.Sprintf("p50 %.2f ms against %.2f ms; at the far end %.2f ms, CPU %.2f ms", deep.p50, first.p50, end.p50,
 			end.cpu()),
 	})
 	s.measureQueries(ctx, server)
 }
 
-// pageResult compares pages with the health check, which does the least that a request can do. atLeast is the target.
-func (s *setup) pageResult(name string, got, health requests, atLeast float64) result {
+// pageResult compares pages with the health check, which does the least that a request can do. minRatio is the goal.
+func (s *setup) pageResult(name string, got, health requests, minRatio float64) result {
 	return result{
 		name:  fmt.Sprintf("%s, %d clients: requests/s", name, readers),
-		value: got.perSecond(), base: health.perSecond(), baseName: "/healthz", ratio: got.perSecond() / health.perSecond(),
-		atLeast: atLeast, otherCPUs: got.others, note: got.String(),
+		value: got.perSecond(), base: health.perSecond(), baseName: "/healthz",
+		goal: ratioAtLeast(minRatio), otherCPUs: got.others, note: got.String(),
 	}
 }
 
@@ -83,7 +83,7 @@ func (s *setup) measureQueries(ctx context.Context, server *server) {
 	}
 	s.results.add(result{
 		name:  "queries per page: 100 messages against 10",
-		value: perPage[1], base: perPage[0], baseName: "page of 10", ratio: perPage[1] / perPage[0], atMost: 1.1,
+		value: perPage[1], base: perPage[0], baseName: "page of 10", goal: ratioAtMost(1.1),
 		note: "pg_stat_database.xact_commit, includes other queries of the server",
 	})
 }

@@ -39,7 +39,7 @@ var commands = map[string]func(ctx context.Context, args []string){
 }
 
 // measure returns a command that runs measurements of the whole server.
-func measure(name string, parts ...func(context.Context, *setup)) func(context.Context, []string) {
+func measure(name string, parts ...measurement) func(context.Context, []string) {
 	return func(ctx context.Context, args []string) { runMeasurements(ctx, name, args, parts...) }
 }
 

@@ -41,7 +41,6 @@ func notices(ctx context.Context, s *setup) {
 	s.results.add(result{
 		name:  "@channel to 10,000: ms until all notifications are stored, p50",
 		value: medianMs(stored), base: medianMs(plainAcks), baseName: "ack of a plain message",
-		ratio: medianMs(stored) / medianMs(plainAcks),
 		note: fmt.Sprintf("ack p50 %.2f ms; %.0f transactions each, including those of bench itself; "+
 			"CPU %.0f ms of the server, %.0f ms of Postgres; heap %.1f MB before, %.1f MB after",
 			medianMs(acks), float64(transactions)/mentionCount, 1000*cpu.server/mentionCount, 1000*cpu.postgres/mentionCount,

@@ -73,10 +73,11 @@ func treeCPU(root int) float64 {
 	return sum
 }
 
-// rss returns the resident memory of a process in bytes.
-func rss(pid int) int {
+// rss returns the resident memory of a process in bytes, and how much of it are pages of files.
+func rss(pid int) (all, ofFiles int) {
 	fields := strings.Fields(string(must(os.ReadFile(fmt.Sprintf("/proc/%d/statm", pid)))))
-	return must(strconv.Atoi(fields[1])) * os.Getpagesize() // the second field is the number of resident pages
+	residentPages, filePages := must(strconv.Atoi(fields[1])), must(strconv.Atoi(fields[2])) // see proc_pid_statm(5)
+	return residentPages * os.Getpagesize(), filePages * os.Getpagesize()
 }
 
 // peakRSS returns the highest resident memory of a process so far, in bytes. It returns 0 after the end of the process.

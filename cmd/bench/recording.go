@@ -73,7 +73,7 @@ func recording(ctx context.Context, s *setup) {
 	each := (busy - idle) / screenCount
 	s.results.add(result{
 		name: "CPU of a recording, 1080p30 at 4 Mbit/s, ms per second", value: 1000 * each, base: 1000,
-		baseName: "a core", ratio: each, atMost: 0.05,
+		baseName: "a core", goal: ratioAtMost(0.05),
 		note: fmt.Sprintf("%d at the same time; the server %.1f %% of a core with them, %.1f %% before, its media server "+
 			"apart",
 			screenCount, 100*busy, 100*idle),

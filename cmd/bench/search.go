@@ -99,7 +99,7 @@ func (s *setup) measureSearch(ctx context.Context, conn *httpConn, name, path st
 		found += strings.Count(string(body), `"sentAt"`) // each message has one
 	}
 	s.results.add(result{
-		name: "search: " + name + ": p99 ms", value: h.Quantile(0.99), atMost: maxSearchLatency, otherCPUs: others.cpus(),
+		name: "search: " + name + ": p99 ms", value: h.Quantile(0.99), goal: atMost(maxSearchLatency), otherCPUs: others.cpus(),
 		note: fmt.Sprintf("median %.1f ms, %d queries, %.1f found on average",
 			h.Quantile(0.5), h.Total(), float64(found)/float64(max(1, h.Total()))),
 	})

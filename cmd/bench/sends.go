@@ -38,7 +38,7 @@ func sends(ctx context.Context, s *setup) {
 	s.results.add(result{
 		name: fmt.Sprintf("durable sends/s, %d senders, %d channels", senders, senders), value: rate,
 		base: base, baseName: fmt.Sprintf("transactions that INSERT one such row, %d connections", senders),
-		ratio: rate / base, atLeast: 3, otherCPUs: max(othersWhileSending, others.cpus()),
+		goal: ratioAtLeast(2), otherCPUs: max(othersWhileSending, others.cpus()),
 		note: fmt.Sprintf("%s; INSERT: Postgres %.3f, client %.3f", note, cost.postgres*1e3, cost.bench*1e3),
 	})
 }

@@ -8,6 +8,9 @@ import (
 	"time"
 )
 
+// bareLoop is how the table of results names the command floor.
+const bareLoop = "bare epoll loop"
+
 // target is a sender of events that bench measures: the server, the floor or the transport.
 type target interface {
 	name() string
@@ -16,7 +19,9 @@ type target interface {
 
 // runningTarget is a target that has been started.
 type runningTarget interface {
+	name() string
 	addr() string
+	pid() int
 	subscriberArgs() []string                     // options for the command subscribers
 	waitUntilIdle(ctx context.Context) error      // called when all clients are connected
 	send(ctx context.Context, l load)             // sends all events of a round
@@ -46,7 +51,6 @@ func (r roundResult) perSecond() float64 { return float64(r.sent.Deliveries) / r
 // session is a running target with connected clients. It can run many rounds.
 type session struct {
 	runningTarget
-	target         string   // name
 	subscribers    *process // the process with the clients
 	conns          int      // number of clients
 	connectSeconds float64  // that connecting took
@@ -57,7 +61,12 @@ type session struct {
 // openSession starts a target and connects clients to it. maxHandshakes is the number of clients
 // that connect at the same time.
 func openSession(ctx context.Context, t target, conns, maxHandshakes int) *session {
-	s := &session{runningTarget: t.start(ctx), target: t.name(), conns: conns, idleSeconds: 5}
+	return connectClients(ctx, t.start(ctx), conns, maxHandshakes)
+}
+
+// connectClients is openSession for a target that runs already. Closing the session stops the target.
+func connectClients(ctx context.Context, t runningTarget, conns, maxHandshakes int) *session {
+	s := &session{runningTarget: t, conns: conns, idleSeconds: 5}
 	err := catch(func() {
 		s.subscribers = spawn(ctx, append([]string{
 			"subscribers", "--addr", s.addr(), "--conns", strconv.Itoa(conns), "--window", strconv.Itoa(maxHandshakes),
@@ -85,7 +94,7 @@ func (s *session) close() {
 func (s *session) runRound(ctx context.Context, load load) roundResult {
 	load.Conns, load.FirstEvent = s.conns, s.nextEvent
 	s.nextEvent += load.events()
-	round := roundResult{target: s.target, load: load}
+	round := roundResult{target: s.name(), load: load}
 	s.subscribers.writeOrder(roundOrder{First: load.FirstEvent, Expect: load.events(), Idle: s.idleSeconds})
 	s.subscribers.readResult("listening", nil)
 	s.send(ctx, load)
@@ -117,17 +126,19 @@ func (c childTarget) start(ctx context.Context) runningTarget {
 	p := spawn(ctx, c.command, "--tick", c.tick.String())
 	var hello listeningLine
 	p.readResult("listening", &hello)
-	return &runningChild{process: p, address: hello.Addr}
+	return &runningChild{childTarget: c, process: p, address: hello.Addr}
 }
 
 // runningChild is a childTarget that has been started.
 type runningChild struct {
+	childTarget
 	*process
 	address string
 	last    sendReport
 }
 
 func (r *runningChild) addr() string                             { return r.address }
+func (r *runningChild) pid() int                                 { return r.cmd.Process.Pid }
 func (r *runningChild) subscriberArgs() []string                 { return []string{"--mode", "socketio"} }
 func (r *runningChild) waitUntilIdle(context.Context) error      { return nil }
 func (r *runningChild) collectReport(context.Context) sendReport { return r.last }

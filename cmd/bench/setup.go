@@ -32,23 +32,24 @@ const (
 	maxMessages = 100_000_000
 )
 
+const maxRuns = 20 // limit of the flag --runs
+
 // setup is the data directory with users, channels and messages that the measurements use. Each
 // measurement starts the server again on it.
 type setup struct {
 	dataDir         string // of the server
-	binary          string // path of the server
-	otherBinary     string // path of another build of the server, with which storm compares it; empty: none
+	binary          string // path of the build of the server that is being measured
 	profileDir      string // directory for profiles; empty: write none
 	community       string // id
 	generalChannel  string // id of a public channel that all users are members of
 	users           []user
-	senderChannels  []string    // ids of the private channels of the senders
-	emptyChannels   []string    // ids of channels without members, which only bench writes to
-	historyChannel  string      // id of the channel with the long history
-	hasHistory      bool        // the long history is stored
-	generalMessages int         // that failover has sent to generalChannel
-	messages        int         // that importing and messageCounts store
-	results         resultTable // of all measurements
+	senderChannels  []string     // ids of the private channels of the senders
+	emptyChannels   []string     // ids of channels without members, which only bench writes to
+	historyChannel  string       // id of the channel with the long history
+	hasHistory      bool         // the long history is stored
+	generalMessages int          // that failover has sent to generalChannel
+	messages        int          // that importing and messageCounts store
+	results         *resultTable // of the build that is being measured
 }
 
 // user is a user with an access token.
@@ -57,12 +58,16 @@ type user struct {
 	token string
 }
 
+// measurement measures one subject, and adds its results to setup.results.
+type measurement = func(context.Context, *setup)
+
 // runMeasurements creates a setup, runs measurements on it and prints the results.
-func runMeasurements(ctx context.Context, name string, args []string, parts ...func(context.Context, *setup)) {
+func runMeasurements(ctx context.Context, name string, args []string, parts ...measurement) {
 	flags := flag.NewFlagSet(name, flag.ExitOnError)
 	s := &setup{}
 	flags.StringVar(&s.binary, "rookery", "bin/rookery", "the server's binary")
-	flags.StringVar(&s.otherBinary, "compare", "", "another build of the server: storm measures both in turns")
+	other := flags.String("compare", "", "another build of the server, which takes the place of the base in the table")
+	runs := flags.Int("runs", 1, "how often to measure; the table has the medians")
 	keep := flags.Bool("keep", false, "leave the data directory behind")
 	flags.StringVar(&s.profileDir, "profiles", "",
 		"directory for CPU profiles of the server, empty for none (they cost a little)")
@@ -70,6 +75,9 @@ func runMeasurements(ctx context.Context, name string, args []string, parts ...f
 	_ = flags.Parse(args)
 	if s.messages < minMessages || s.messages > maxMessages {
 		fail("--messages must be from %d to %d", minMessages, maxMessages)
+	}
+	if *runs < 1 || *runs > maxRuns {
+		fail("--runs must be from 1 to %d", maxRuns)
 	}
 	defer func() {
 		if *keep {
@@ -79,19 +87,39 @@ func runMeasurements(ctx context.Context, name string, args []string, parts ...f
 		_ = os.RemoveAll(s.dataDir)
 	}()
 	s.create(ctx)
-	failed := 0
-	for _, part := range parts {
-		err := catch(func() { part(ctx, s) })
-		check(ctx.Err())
-		if err != nil {
-			fmt.Fprintln(os.Stderr, "bench:", err)
-			failed++
-		}
+	binaries := []string{s.binary}
+	if *other != "" {
+		binaries = append(binaries, *other)
 	}
-	s.results.print(os.Stdout)
+	tables, failed := s.measureInTurns(ctx, parts, binaries, *runs)
+	table := tables[0].medians()
+	if *other != "" {
+		table.replaceBases(tables[1].medians(), *other)
+	}
+	table.print(os.Stdout)
 	if failed > 0 {
 		fail("%d measurements failed", failed)
 	}
+}
+
+// measureInTurns runs each measurement several times with each build of the server. The builds take turns, so that a
+// change in the machine's load affects all of them. It returns a table for each build, and the number of failures.
+func (s *setup) measureInTurns(ctx context.Context, parts []measurement, binaries []string, runs int) ([]resultTable, int) {
+	tables, failed := make([]resultTable, len(binaries)), 0
+	for _, part := range parts {
+		for range runs {
+			for i, binary := range binaries {
+				s.binary, s.results = binary, &tables[i]
+				err := catch(func() { part(ctx, s) })
+				check(ctx.Err())
+				if err != nil {
+					fmt.Fprintln(os.Stderr, "bench:", err)
+					failed++
+				}
+			}
+		}
+	}
+	return tables, failed
 }
 
 // create creates the data directory. The server sets itself up, and SQL adds the users.
@@ -114,12 +142,7 @@ func (s *setup) create(ctx context.Context) {
 
 // startServer starts the server on the data directory.
 func (s *setup) startServer(ctx context.Context, flags ...string) *server {
-	return s.startBinary(ctx, s.binary, flags...)
-}
-
-// startBinary is like startServer with another build of the server.
-func (s *setup) startBinary(ctx context.Context, binary string, flags ...string) *server {
-	server := startServer(ctx, binary, s.dataDir, flags...)
+	server := startServer(ctx, s.binary, s.dataDir, flags...)
 	server.profileDir = s.profileDir
 	return server
 }

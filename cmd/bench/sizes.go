@@ -79,7 +79,7 @@ func (s *setup) compareSizes(ctx context.Context, name, baseName string, base, v
 	baseMs, valueMs := medianMs(base), medianMs(value)
 	s.results.add(result{
 		name: "sizes: " + name + ": ms", value: valueMs, base: baseMs, baseName: baseName,
-		ratio: valueMs / baseMs, atMost: 1.2 * sizeFactor, note: fmt.Sprintf("slowest %.1f ms", float64(slices.Max(value))/1e6),
+		goal: ratioAtMost(1.2 * sizeFactor), note: fmt.Sprintf("slowest %.1f ms", float64(slices.Max(value))/1e6),
 	})
 	check(ctx.Err())
 }

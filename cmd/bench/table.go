@@ -3,50 +3,69 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"os"
+	"slices"
+	"strconv"
 	"strings"
 )
 
 // result is a row of the table.
 type result struct {
 	name      string
-	value     float64
-	base      float64 // value to compare with; 0: none
-	baseName  string  // what base measures
-	ratio     float64 // value / base
-	atLeast   float64 // target for the ratio, or for the value if there is no base; 0: none
-	atMost    float64 // like atLeast, but an upper limit
+	value     float64 // measured with Rookery
+	base      float64 // measured with something else, for comparison; 0: none
+	baseName  string  // what that is, such as the bare loop
+	goal      goal    // zero: none
 	otherCPUs float64 // processors that unrelated programs used
 	note      string
 }
 
-// verdict says whether the result reaches its target: "PASS", "short", or "-" if it has none.
+// goal is a limit that a result should keep.
+type goal struct {
+	limit    float64
+	isUpper  bool // less is better
+	forRatio bool // the limit is for value / base, and not for the value
+}
+
+func atMost(limit float64) goal       { return goal{limit: limit, isUpper: true} }
+func atLeast(limit float64) goal      { return goal{limit: limit} }
+func ratioAtMost(limit float64) goal  { return goal{limit: limit, isUpper: true, forRatio: true} }
+func ratioAtLeast(limit float64) goal { return goal{limit: limit, forRatio: true} }
+
+// String returns the goal as in the table, such as "<= 2.5" for a value and ">= 2 x" for a ratio.
+func (g goal) String() string {
+	if g.limit == 0 {
+		return ""
+	}
+	text := ">= "
+	if g.isUpper {
+		text = "<= "
+	}
+	text += strconv.FormatFloat(g.limit, 'f', -1, 64)
+	if g.forRatio {
+		text += " x"
+	}
+	return text
+}
+
+func (r result) ratio() float64 { return r.value / r.base }
+
+// verdict says whether the result reaches its goal: "PASS", "short", or "-" if it has none.
 func (r result) verdict() string {
-	v := r.ratio
-	if r.base == 0 {
-		v = r.value
+	measured := r.value
+	if r.goal.forRatio {
+		measured = r.ratio()
 	}
 	switch {
-	case r.atLeast == 0 && r.atMost == 0:
+	case r.goal.limit == 0:
 		return "-"
-	case r.atLeast > 0 && v < r.atLeast, r.atMost > 0 && v > r.atMost:
+	case r.goal.isUpper && measured > r.goal.limit, !r.goal.isUpper && measured < r.goal.limit:
 		return "short"
 	default:
 		return "PASS"
-	}
-}
-
-// target describes the target.
-func (r result) target() string {
-	switch {
-	case r.atLeast > 0:
-		return fmt.Sprintf(">= %g", r.atLeast)
-	case r.atMost > 0:
-		return fmt.Sprintf("<= %g", r.atMost)
-	default:
-		return ""
 	}
 }
 
@@ -58,23 +77,63 @@ func (t *resultTable) add(row result) {
 	progress("%s: %s", row.name, row.summary())
 }
 
+// medians returns a table with one row for each name. If a name was measured several times, its row is the one with the
+// median value, and its note begins with the range of all values.
+func (t *resultTable) medians() (medians resultTable) {
+	for _, first := range *t {
+		if medians.find(first.name) != nil {
+			continue
+		}
+		runs := slices.DeleteFunc(slices.Clone(*t), func(r result) bool { return r.name != first.name })
+		slices.SortFunc(runs, func(a, b result) int { return cmp.Compare(a.value, b.value) })
+		median := runs[len(runs)/2]
+		if len(runs) > 1 {
+			lowest, highest := formatNumber(runs[0].value), formatNumber(runs[len(runs)-1].value)
+			median.note = strings.TrimSuffix(fmt.Sprintf("%s to %s; %s", lowest, highest, median.note), "; ")
+		}
+		medians = append(medians, median)
+	}
+	return medians
+}
+
+// find returns the first row with a name, or nil.
+func (t *resultTable) find(name string) *result {
+	if i := slices.IndexFunc(*t, func(r result) bool { return r.name == name }); i >= 0 {
+		return &(*t)[i]
+	}
+	return nil
+}
+
+// replaceBases makes the results of another build of the server the base of each row. It removes the goals, because
+// some of them are ratios to the former base.
+func (t *resultTable) replaceBases(other resultTable, binary string) {
+	for i := range *t {
+		row := &(*t)[i]
+		if base := other.find(row.name); base != nil {
+			row.base, row.baseName, row.goal = base.value, binary+" ("+base.note+")", goal{}
+		}
+	}
+}
+
 // summary returns the numbers of the result for progress.
 func (r result) summary() string {
 	if r.base == 0 {
 		return formatNumber(r.value)
 	}
-	return fmt.Sprintf("%s, %s %s, ratio %.2f", formatNumber(r.value), r.baseName, formatNumber(r.base), r.ratio)
+	return fmt.Sprintf("%s, %s %s, ratio %.2f", formatNumber(r.value), r.baseName, formatNumber(r.base), r.ratio())
 }
 
-// formatNumber rounds a number to two decimals, to one from 10 on, and to none from 100 on.
+// formatNumber rounds a number to about three digits. It keeps all digits before the point.
 func formatNumber(v float64) string {
 	switch {
 	case v >= 100 || v == 0:
 		return fmt.Sprintf("%.0f", v)
 	case v >= 10:
 		return fmt.Sprintf("%.1f", v)
-	default:
+	case v >= 1:
 		return fmt.Sprintf("%.2f", v)
+	default:
+		return fmt.Sprintf("%.3f", v)
 	}
 }
 
@@ -85,13 +144,13 @@ func (t *resultTable) print(w io.Writer) {
 	}
 	load, _ := os.ReadFile("/proc/loadavg")
 	fmt.Fprintf(w, "\nload average %.14s; others: processors that unrelated programs used\n\n", load)
-	fmt.Fprintf(w, "%-88s %9s %9s %7s %8s %6s %6s\n", "", "value", "base", "ratio", "target", "", "others")
+	fmt.Fprintf(w, "%-88s %9s %9s %7s %10s %6s %6s\n", "", "base", "Rookery", "ratio", "goal", "", "others")
 	for _, row := range *t {
 		base, ratio := "", ""
 		if row.base != 0 {
-			base, ratio = formatNumber(row.base), fmt.Sprintf("%.2f", row.ratio)
+			base, ratio = formatNumber(row.base), fmt.Sprintf("%.2f", row.ratio())
 		}
-		fmt.Fprintf(w, "%-88s %9s %9s %7s %8s %6s %6.2f\n", row.name, formatNumber(row.value), base, ratio, row.target(),
+		fmt.Fprintf(w, "%-88s %9s %9s %7s %10s %6s %6.2f\n", row.name, base, formatNumber(row.value), ratio, row.goal,
 			row.verdict(), row.otherCPUs)
 		note := row.note
 		if row.baseName != "" {

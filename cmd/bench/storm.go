@@ -1,0 +1,75 @@
+//go:build linux
+
+package main
+
+import (
+	"context"
+	"fmt"
+)
+
+const (
+	stormClients    = 5000 // clients that connect at once
+	stormHandshakes = 512  // clients that are between their TCP connect and their subscription at the same time
+)
+
+// storm measures what it costs when many clients connect at once after a restart: the upgrade to a websocket, the check
+// of the token, joining rooms, and presence. The bare loop only upgrades and answers the handshake.
+func storm(ctx context.Context, s *setup) {
+	bare := measureBareStorm(ctx)
+	for _, mode := range []string{"socketio", "native"} {
+		others := watchOtherLoad()
+		cost := s.measureStorm(ctx, mode)
+		name, otherCPUs := fmt.Sprintf("%d %s clients connect: ", stormClients, mode), others.cpus()
+		s.results.add(result{
+			name: name + "server CPU s per 1000", value: cost.server, base: bare.server, baseName: bareLoop,
+			goal: atMost(0.25), otherCPUs: otherCPUs,
+		})
+		s.results.add(result{
+			name: name + "Postgres CPU s per 1000", value: cost.postgres, goal: atMost(0.05), otherCPUs: otherCPUs,
+			note: fmt.Sprintf("%.2f statements per client", cost.statements),
+		})
+		s.results.add(result{
+			name: name + "s until all are subscribed", value: cost.seconds, base: bare.seconds, baseName: bareLoop,
+			goal: atMost(1), otherCPUs: otherCPUs,
+		})
+	}
+}
+
+// stormCost is what a connection storm takes.
+type stormCost struct {
+	server, postgres float64 // processor seconds per 1000 clients
+	statements       float64 // of Postgres, per client
+	seconds          float64 // until all clients are subscribed
+}
+
+// measureBareStorm connects the clients to the bare loop.
+func measureBareStorm(ctx context.Context) stormCost {
+	bare := childTarget{command: "floor"}.start(ctx)
+	before := cpuOf(bare.pid())
+	session := connectClients(ctx, bare, stormClients, stormHandshakes)
+	defer session.close()
+	return stormCost{server: (cpuOf(bare.pid()) - before) / stormClients * 1000, seconds: session.connectSeconds}
+}
+
+// measureStorm starts the server and connects the clients. The processor time counts until the server is idle again, so
+// it includes work that follows the logins, such as publishing presence.
+func (s *setup) measureStorm(ctx context.Context, mode string) stormCost {
+	server := s.startServer(ctx)
+	defer server.stop()
+	target := &serverTarget{setup: s, server: server, mode: mode}
+	// Connect a few clients first, so that the server has loaded the community.
+	openSession(ctx, target, 10, 10).close()
+	check(server.waitUntilIdle(ctx)) // work after the start, such as indexing the names of the new users, does not count
+	waitForProfile := server.startCPUProfile(ctx, "storm-"+mode, 5)
+	startUsage := server.cpuUsage()
+	startStats := server.stats(ctx)
+	session := openSession(ctx, target, stormClients, stormHandshakes)
+	defer session.close()
+	spent := server.cpuUsage().since(startUsage)
+	statements := server.stats(ctx).Database.Uses - startStats.Database.Uses
+	waitForProfile()
+	return stormCost{
+		server: spent.server / stormClients * 1000, postgres: spent.postgres / stormClients * 1000,
+		statements: statements / stormClients, seconds: session.connectSeconds,
+	}
+}
