@@ -170,7 +170,8 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 	if version == 0 {
 		indexSize = 0
 	}
-	if version > 2 { // unknown
+	// Without lengths an extent may need no bytes at all, so a small index could list billions of them.
+	if version > 2 || lengthSize == 0 {
 		return nil, nil, ErrFormat
 	}
 	idSize := 2

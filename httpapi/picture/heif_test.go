@@ -93,7 +93,12 @@ func TestStripHEIF(t *testing.T) {
 	start := bytes.Index(content, []byte("meta")) - 4
 	end := bytes.Index(content, []byte("mdat")) - 4
 	early := append(bytes.Clone(content[:start]), append(bytes.Clone(content[end:]), content[start:end]...)...)
+	// The box iloc has one item at the offset 1, with 65,535 extents that have neither an offset nor a length.
+	emptyExtents := box("meta", "\x00\x00\x00\x00", box("iinf", "\x00\x00\x00\x00\x00\x01", box("infe", "\x02\x00\x00\x00\x00\x02\x00\x00Exif\x00")),
+		box("iloc", "\x00\x00\x00\x00\x00\x40\x00\x01", "\x00\x01\x00\x00\x00\x00\x00\x01\xff\xff"))
 	for name, bad := range map[string]string{
+		"extents without bytes": string(content[:start]) + emptyExtents,
+
 		"empty": "", "a PNG": "\x89PNG\r\n\x1a\n", "a malformed box": string(content[:start]) + "\x00\x00\x00\x03meta", "a truncated index": string(content[:end-9]),
 		"a large index": string(content[:start]) + "\x7f\x00\x00\x00meta" + strings.Repeat("x", 1000), "metadata before the index": string(early),
 	} {
