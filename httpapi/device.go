@@ -14,13 +14,14 @@ var (
 	desktopSystems = []agentName{{"windows", " (Windows)"}, {"mac", " (macOS)"}, {"linux", " (Linux)"}}
 	browsers       = []agentName{
 		{"edg/", "Edge"}, {"chrome", "Chrome"}, {"firefox", "Firefox"}, {"safari", "Safari"},
+		{"opera", "Opera"}, {"opr", "Opera"},
 	}
 	systems         = []agentName{{"windows", "Windows"}, {"mac os", "macOS"}, {"linux", "Linux"}, {"cros", "Chrome OS"}}
 	androidBrowsers = []agentName{{"chrome", "Chrome on Android"}, {"firefox", "Firefox on Android"}}
 )
 
 // deviceName returns the name of a client in the list of sessions, for example "Firefox on Linux". Existing clients
-// rely on these names.
+// rely on these names, even on that of Opera, which is "Chrome" for all present versions.
 func deviceName(agent string) string {
 	a := strings.ToLower(agent)
 	switch {

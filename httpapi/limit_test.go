@@ -535,6 +535,7 @@ func TestDeviceNames(t *testing.T) {
 		"Mozilla/5.0 (Macintosh; Intel Mac OS X) Firefox/120":                           "Firefox on macOS",
 		"Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15) AppleWebKit Version/17 Safari/6": "Safari on macOS",
 		"Mozilla/5.0 (X11; CrOS x86_64) Chrome/120":                                     "Chrome on Chrome OS",
+		"Opera/9.80 (X11; Linux x86_64) Presto/2.12":                                    "Opera on Linux",
 		"curl/8": "Browser",
 	} {
 		if got := deviceName(agent); got != want {
