@@ -7,7 +7,6 @@ import (
 	"log/slog"
 	"net/http"
 	"runtime/debug"
-	"strconv"
 	"strings"
 	"time"
 
@@ -75,7 +74,7 @@ func (x *exchange) fail(err error) {
 		return
 	}
 	if exceeded, ok := errors.AsType[*limitError](err); ok {
-		x.w.Header().Set("Retry-After-"+exceeded.limit, strconv.Itoa(int(clientErr.RetryAfter.Seconds())))
+		exceeded.setHeaders(x.w.Header())
 	}
 	writeError(x.w, clientErr)
 }

@@ -174,12 +174,28 @@ func (m *memoryLimiter) evict() {
 	delete(m.keys, firstKey)
 }
 
+// limitHeaders are the header names of one limit in canonical form.
+type limitHeaders struct{ limit, remaining, reset, retryAfter string }
+
+// headersByLimit has the header names by Limit.Name, so that no request has to build them.
+var headersByLimit = func() map[string]limitHeaders {
+	m := map[string]limitHeaders{}
+	for _, name := range []string{"short", "medium", "long"} {
+		m[name] = limitHeaders{
+			http.CanonicalHeaderKey("X-RateLimit-Limit-" + name), http.CanonicalHeaderKey("X-RateLimit-Remaining-" + name),
+			http.CanonicalHeaderKey("X-RateLimit-Reset-" + name), http.CanonicalHeaderKey("Retry-After-" + name),
+		}
+	}
+	return m
+}()
+
 // setHeaders sets the headers that show what the limits still allow. The hit must not have been refused.
 func (r *hitResult) setHeaders(h http.Header, limits []Limit) {
 	for i, l := range limits {
-		h.Set("X-RateLimit-Limit-"+l.Name, strconv.Itoa(l.Max))
-		h.Set("X-RateLimit-Remaining-"+l.Name, strconv.Itoa(r.states[i].remaining))
-		h.Set("X-RateLimit-Reset-"+l.Name, strconv.Itoa(secondsRoundedUp(r.states[i].resetIn)))
+		names := headersByLimit[l.Name]
+		h[names.limit] = []string{strconv.Itoa(l.Max)}
+		h[names.remaining] = []string{strconv.Itoa(r.states[i].remaining)}
+		h[names.reset] = []string{strconv.Itoa(secondsRoundedUp(r.states[i].resetIn))}
 	}
 }
 
@@ -214,3 +230,14 @@ type limitError struct {
 
 func (e *limitError) Error() string { return e.refusal.Error() }
 func (e *limitError) Unwrap() error { return e.refusal }
+
+// setHeaders sets Retry-After for the exceeded limit. It removes the headers of the route's limits. They are
+// present if the route accepted the request and a later check, such as that of login attempts, refused it.
+func (e *limitError) setHeaders(h http.Header) {
+	for _, names := range headersByLimit {
+		for _, name := range []string{names.limit, names.remaining, names.reset} {
+			delete(h, name)
+		}
+	}
+	h[headersByLimit[e.limit].retryAfter] = []string{strconv.Itoa(int(e.refusal.RetryAfter.Seconds()))}
+}

@@ -49,8 +49,8 @@ func TestLoginAttempts(t *testing.T) {
 	server.advanceClock(7 * time.Second)
 	res := login("ADA", password, "10.0.0.2")
 	want("an attempt over the limit", res, 429)
-	if res.Header.Get("Retry-After-medium") != "600" {
-		t.Errorf("headers = %v, want Retry-After-medium: 600", res.Header)
+	if res.Header.Get("Retry-After-medium") != "600" || res.Header.Get("X-RateLimit-Limit-short") != "" {
+		t.Errorf("headers = %v, want Retry-After-medium: 600 and no X-RateLimit-Limit-short", res.Header)
 	}
 	want("another account", login("bob", "wrong", "10.0.0.2"), 401)
 	for _, name := range []string{"ada", "nobody"} {
