@@ -63,6 +63,9 @@ func (rt *router) add(method, pattern string, r *route) {
 	n.routes[method] = r
 }
 
+// maxSegments limits the memory for the segments of a path that a client sends. No pattern has so many.
+const maxSegments = 16
+
 // splitPath returns the segments of a path. One trailing slash is ignored.
 func splitPath(path string) []string {
 	path = strings.TrimPrefix(path, "/")
@@ -77,6 +80,9 @@ func splitPath(path string) []string {
 func (rt *router) find(method, path string) (*route, map[string]string) {
 	if method == "HEAD" {
 		method = "GET"
+	}
+	if strings.Count(path, "/") > maxSegments {
+		return nil, nil
 	}
 	r, values := rt.root.find(method, splitPath(path), nil)
 	if r == nil || len(r.params) == 0 {
