@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"errors"
@@ -137,6 +138,10 @@ func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 	return u.receiveContent(part)
 }
 
+// writeSize is how many bytes are written to the storage at once. A form is read in pieces of 4 KiB, and a picture in
+// its blocks, which may have only a few bytes.
+const writeSize = 64 << 10
+
 // receiveContent detects the type of the file and stores its content without metadata. A file that is damaged or too
 // large is still read to its end, because the error for the client depends on its size.
 func (u *upload) receiveContent(part *multipart.Part) error {
@@ -154,7 +159,10 @@ func (u *upload) receiveContent(part *multipart.Part) error {
 	if stripped := picture.Strip(detectedTypeName(head), content); stripped != nil { // package picture supports this type
 		content = stripped
 	}
-	_, err = io.Copy(storageWriter{u}, content)
+	buffered := bufio.NewWriterSize(storageWriter{u}, writeSize)
+	if _, err = buffered.ReadFrom(content); err == nil {
+		err = buffered.Flush()
+	}
 	if errors.Is(err, picture.ErrFormat) {
 		u.discard()
 		u.isDamaged = true
