@@ -54,7 +54,7 @@ func TestFront(t *testing.T) {
 		{builtIn, "/join/abc", curl, 404, []string{unknown}},
 		{builtIn, "/assets/old.js", curl, 404, []string{unknown}},
 		{builtIn, "/api/nothing", browser, 404, []string{unknown}},
-		{other, "/", curl, 200, []string{"<script>start()</script></body>"}},
+		{other, "/", curl, 200, []string{"<script>start()</script>", about, "</noscript></body>"}},
 		{other, "/index.html", curl, 200, []string{"<title>Other"}}, // a service worker caches it
 		{other, "/some/place", browser, 200, []string{"<title>Other"}},
 		{other, "/worker.js", curl, 200, []string{"onfetch"}},

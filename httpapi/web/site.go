@@ -14,6 +14,7 @@ import (
 	"net/http"
 	"os"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -119,18 +120,26 @@ func (s *Site) serveOther(w http.ResponseWriter, r *http.Request, name string) {
 	http.ServeContent(w, r, name, info.ModTime(), content)
 }
 
-// ServePage sends the page of the client. For the built-in client, noScript is HTML that browsers without scripts show,
-// and connect has the addresses besides this server to which the client may connect.
+// ServePage sends the page of the client. noScript is HTML that browsers without scripts show. connect has the
+// addresses besides this server to which the client may connect.
 func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, noScript []byte, connect []string) {
 	content, _ := fs.ReadFile(s.files, page) // empty if the file was deleted while the server runs
 	w.Header().Set("Cache-Control", "no-cache")
 	if !s.isBuiltIn {
-		http.ServeContent(w, r, page, noTime, bytes.NewReader(content))
+		http.ServeContent(w, r, page, noTime, bytes.NewReader(appendNoScript(content, noScript)))
 		return
 	}
 	w.Header().Set("Content-Security-Policy", policy(connect))
 	content = bytes.Replace(content, []byte("<noscript>"), append([]byte("<noscript>"), noScript...), 1)
 	send(w, r, page, newFile(content)) // not kept like other files, because noScript may change
+}
+
+func appendNoScript(content, noScript []byte) []byte {
+	end := bytes.LastIndex(content, []byte("</body>"))
+	if end < 0 {
+		end = len(content)
+	}
+	return slices.Concat(content[:end], []byte("<noscript>"), noScript, []byte("</noscript>"), content[end:])
 }
 
 // policy returns the Content-Security-Policy of the built-in client.
