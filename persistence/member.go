@@ -200,9 +200,10 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 }
 
 // selectMemberOrder returns one row with two lists: all members sorted by name, and those who were online after $2. The
-// second line of folded_name is the display name, without case and accents. It is empty if the user has none.
+// second line of folded_name is the display name, without case and accents. Nodes of earlier releases do not store it.
 var selectMemberOrder = query(`
-	SELECT coalesce(array_agg(u.id ORDER BY coalesce(nullif(split_part(u.folded_name, E'\n', 2), ''), u.username) COLLATE "C", u.id), '{}'),
+	SELECT coalesce(array_agg(u.id ORDER BY coalesce(nullif(split_part(u.folded_name, E'\n', 2), ''),
+			lower(coalesce(nullif(u.display_name, ''), u.username))) COLLATE "C", u.id), '{}'),
 		coalesce(array_agg(u.id) FILTER (WHERE u.last_seen > $2), '{}')
 	FROM membership m JOIN app_user u ON u.id = m.user_id WHERE m.community_id = $1`)
 

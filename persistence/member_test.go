@@ -152,3 +152,15 @@ func TestCommunityPages(t *testing.T) {
 		t.Errorf("%d communities, %v, want 6", len(list), err)
 	}
 }
+
+// Members are sorted by their display names, even if a node of an earlier release has stored them without folded names.
+func TestMemberOrderWithoutFoldedNames(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.exec(`INSERT INTO membership (id, user_id, community_id) VALUES (gen_random_uuid(), $1, $2)`, r.user, protocol.CommunityID{1})
+	r.exec(`UPDATE app_user SET display_name = 'Zoe' WHERE id = $1`, r.me)
+	order, err := r.db.MemberOrder(t.Context(), protocol.CommunityID{1}, protocol.InstantOf(time.Now()))
+	if want := []protocol.UserID{r.user, r.me}; err != nil || !slices.Equal(order.ByName, want) {
+		t.Errorf("the order is %v, %v, want %v", order.ByName, err, want)
+	}
+}
