@@ -10,7 +10,9 @@ import (
 
 const (
 	maxPageCacheBytes = 64 << 20 // of all cached pages of a node
-	pageOverhead      = 256      // about how many bytes a cached page uses besides its text
+	// maxPageBytes limits a single cached page, because a very long one would displace many ordinary pages.
+	maxPageBytes = maxPageCacheBytes / 64
+	pageOverhead = 256 // about how many bytes a cached page uses besides its text
 )
 
 // pageCache keeps pages of messages, as JSON for clients, for the conversations whose actors run on this node. If it
@@ -135,12 +137,12 @@ func (p *CachedPages) Stale(page *StoredPage, since PageMark) bool {
 	return false
 }
 
-// Put caches a page that was read after the mark. It ignores pages that are stale or empty. It also ignores
+// Put caches a page that was read after the mark. It ignores pages that are stale, empty or too large. It also ignores
 // pages that begin at an end of the history or at a message ID (g.Cursor is 0), because pageKey does not identify them,
 // and the newest page, because each new message would change it.
 func (p *CachedPages) Put(g protocol.PageGrant, page *StoredPage, since PageMark) {
 	isNewest := g.Newer && !page.More
-	if g.Cursor == 0 || isNewest || page.HighestSeq == 0 || p.Stale(page, since) {
+	if g.Cursor == 0 || isNewest || page.HighestSeq == 0 || len(page.Text) > maxPageBytes || p.Stale(page, since) {
 		return
 	}
 	p.highest = max(p.highest, page.HighestSeq)

@@ -82,7 +82,7 @@ func TestPageCache(t *testing.T) {
 	}
 }
 
-// When the cache is full, the least recently used pages are dropped.
+// When the cache is full, the least recently used pages are dropped. A very large page is not cached.
 func TestPageCacheLimit(t *testing.T) {
 	t.Parallel()
 	var db persistence.DB
@@ -101,5 +101,9 @@ func TestPageCacheLimit(t *testing.T) {
 		if got := p.Get(protocol.PageGrant{Limit: 50, Cursor: cursor}) != nil; got != want {
 			t.Errorf("page %d is cached: %v", cursor, got)
 		}
+	}
+	large := protocol.PageGrant{Limit: 100, Cursor: 5}
+	if p.Put(large, &persistence.StoredPage{Text: make([]byte, 2<<20), HighestSeq: 1, More: true}, p.Mark()); p.Get(large) != nil {
+		t.Error("a very large page is cached")
 	}
 }
