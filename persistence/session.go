@@ -272,14 +272,15 @@ func nullIfEmpty(s string) *string {
 }
 
 // selectEndedSessions returns users whose sessions were ended after $1, each with a list of these sessions. The latest
-// end comes first. A banned user has an empty list, which means all sessions. The lists may also have IDs of single
-// access tokens, which are no sessions.
+// end comes first. A banned user has an empty list, which means all sessions, and then another row, because the ban has
+// also ended each session. The empty list comes first, so that clients get the error for a ban. The lists may also have
+// IDs of single access tokens, which are no sessions.
 var selectEndedSessions = query(`
 	SELECT user_id, sessions FROM (
 		SELECT id AS user_id, '{}'::uuid[] AS sessions, banned_at AS at FROM app_user WHERE banned AND banned_at > $1
 		UNION ALL
 		SELECT user_id, array_agg(id ORDER BY id), max(revoked_at) FROM revoked_token WHERE revoked_at > $1 GROUP BY user_id
-	) AS ended ORDER BY at DESC LIMIT $2`)
+	) AS ended ORDER BY at DESC, cardinality(sessions) LIMIT $2`)
 
 // EndedSessions lists the sessions of a user that were ended.
 type EndedSessions struct {

@@ -2,6 +2,7 @@ package persistence_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -27,5 +28,18 @@ func TestSessionsAreBounded(t *testing.T) {
 	}
 	if len(rows) != 250 || !kept[protocol.SessionID{1}] || !kept[protocol.SessionID{2}] || !kept[protocol.SessionID{3}] {
 		t.Errorf("%d sessions, want 250; kept: phone %v, laptop %v, new session %v", len(rows), kept[protocol.SessionID{1}], kept[protocol.SessionID{2}], kept[protocol.SessionID{3}])
+	}
+}
+
+// A ban ends the sessions at the same moment. It is listed first, so that clients get the error for a ban.
+func TestBanIsListedBeforeItsSessions(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	now := protocol.InstantOf(time.Now())
+	r.exec(`UPDATE app_user SET banned = true, banned_at = $1`, now)
+	r.exec(`INSERT INTO revoked_token (id, user_id, revoked_at, expires_at) SELECT gen_random_uuid(), id, $1, $1 FROM app_user`, now)
+	ended, err := r.db.SessionsEndedSince(t.Context(), now-1)
+	if err != nil || len(ended) != 4 || len(ended[0].Sessions) != 0 || len(ended[1].Sessions) != 0 {
+		t.Errorf("ended sessions: %+v, %v, want both bans first", ended, err)
 	}
 }
