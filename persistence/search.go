@@ -31,6 +31,7 @@ import (
 const (
 	maxSearches       = 4      // at the same time on a node
 	maxUnindexedRows  = 65_536 // messages to read that are not in the index yet; each conversation gets an equal part
+	minUnindexedRows  = 4096   // smallest part of a conversation; the total may then be twice as large as maxUnindexedRows
 	maxChangedRows    = 20_000 // messages to read that have changed since they were indexed
 	maxCandidateRows  = 30_000 // candidates to read
 	candidatesPerRead = 128    // candidates of each segment that one query reads
@@ -155,7 +156,8 @@ func (s *search) searchUnindexed(ctx context.Context) error {
 	addHits := func(rows pgx.Rows) error { return s.addHits(rows, nil /* these messages are no candidates */) }
 	b := &pgx.Batch{}
 	b.Queue(setSearchTimeout, fmt.Sprint(searchTimeout.Milliseconds()))
-	b.Queue(s.sql.unindexed, append(slices.Clone(s.filters), s.conversations, maxUnindexedRows/len(s.conversations))...).Query(addHits)
+	perConversation := max(minUnindexedRows, maxUnindexedRows/len(s.conversations))
+	b.Queue(s.sql.unindexed, append(slices.Clone(s.filters), s.conversations, perConversation, 2*maxUnindexedRows)...).Query(addHits)
 	b.Queue(s.sql.changed, append(slices.Clone(s.filters), s.conversations, maxChangedRows)...).Query(addHits)
 	queueList(b, &s.segments, s.scanSegment, selectSearchSegments, s.conversations, s.request.After.Ptr(), s.request.Before.Ptr())
 	return s.tx.SendBatch(ctx, b).Close()

@@ -2,7 +2,7 @@ package persistence
 
 // searchStatements read messages to compare them with the query. $1 to $5 are for searchFilters, $6 has conversations.
 type searchStatements struct {
-	unindexed  string // messages that are not in the index yet: the newest $7 of each conversation
+	unindexed  string // messages that are not in the index yet: the newest $7 of each conversation, at most $8 in total
 	changed    string // at most $7 messages that have changed since they were indexed
 	candidates string // the messages whose seqs are in the list $7, which is parallel to $6
 }
@@ -26,7 +26,7 @@ var searches = forChannelsAndGroups(func(column string) searchStatements {
 		CROSS JOIN LATERAL (
 			SELECT ` + searchedColumns + ` FROM message m WHERE m.` + column + ` = conversation.id AND m.seq > coalesce(s.indexed_seq, 0) AND` + searchFilters + `
 			ORDER BY m.seq DESC LIMIT $7
-		) AS newest`),
+		) AS newest LIMIT $8`),
 
 		changed: query(`SELECT c.context_id, ` + searchedColumns + ` FROM search_changed c JOIN message m ON m.` + column + ` = c.context_id AND m.seq = c.seq
 		WHERE c.context_id = ANY ($6::uuid[]) AND` + searchFilters + ` LIMIT $7`),

@@ -324,3 +324,16 @@ func TestSegmentsOfVersion0(t *testing.T) {
 		}
 	}
 }
+
+// A search in very many channels finds messages that are not in the index yet, even if one channel has most of them.
+func TestSearchInManyChannels(t *testing.T) {
+	t.Parallel()
+	s := newSearchModel(t)
+	s.add("needle")
+	s.addRandom(1000)
+	channels := slices.Clone(s.channels)
+	for range 500 {
+		channels = append(channels, protocol.ChannelID(protocol.NewID[tag]()))
+	}
+	s.check(persistence.MessageSearch{Query: "needle", Channels: channels, Limit: 10})
+}
