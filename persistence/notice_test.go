@@ -75,6 +75,18 @@ func TestNotifyOfWhatIsDeleted(t *testing.T) {
 	}
 }
 
+// A node whose clock is behind that of the database finds a message that was just stored.
+func TestNotifyAtOnce(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	m := r.message(1, "all")
+	r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
+	behind := protocol.InstantOf(time.Now().Add(-time.Minute))
+	if n, found, err := r.db.NotifyStep(t.Context(), behind, nil, nil); err != nil || !found || n.Notice.Message != m.ID {
+		t.Errorf("found %v %v, %v", found, n.Notice.Message, err)
+	}
+}
+
 // In a group of direct messages @here notifies all members, so nobody needs to know who is online.
 func TestNotifyHereInGroup(t *testing.T) {
 	t.Parallel()
