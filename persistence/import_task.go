@@ -26,6 +26,8 @@ const (
 	// Imports that no owner continues expire after unfinishedImportDays, and results after importResultDays.
 	unfinishedImportDays = 7
 	importResultDays     = 90
+
+	importPartsPerStep = 200 // that one call of SweepImports deletes
 )
 
 // importColumns are the fields of protocol.Import.
@@ -170,16 +172,18 @@ func (s *FileSweeper) SweepImports(ctx context.Context, now protocol.Instant) (m
 		return false, err
 	}
 	storageType := s.Blobs.NewFileStorageType()
-	err = s.Blobs.list(ctx, storageType, importFolder+id.String()+"/", func(parts []*blob.ListObject) error {
-		for _, part := range parts {
-			if err := s.Blobs.Delete(ctx, storageType, part.Key); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
+	opts := &blob.ListOptions{Prefix: importFolder + id.String() + "/"}
+	parts, next, err := s.Blobs.buckets[storageType].ListPage(ctx, blob.FirstPageToken, importPartsPerStep, opts)
 	if err != nil {
-		return false, err
+		return false, OneLine(fmt.Errorf("list uploaded parts: %w", err))
+	}
+	for _, part := range parts {
+		if err := s.Blobs.Delete(ctx, storageType, part.Key); err != nil {
+			return false, err
+		}
+	}
+	if len(next) > 0 {
+		return true, nil
 	}
 	b := &pgx.Batch{}
 	b.Queue(resetStoredParts, id)

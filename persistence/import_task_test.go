@@ -2,6 +2,7 @@ package persistence_test
 
 import (
 	"errors"
+	"path/filepath"
 	"testing"
 	"time"
 
@@ -172,5 +173,28 @@ func TestSweepImports(t *testing.T) {
 	x.expectState(complete, protocol.ImportDone)
 	if _, err := x.db.FindImport(t.Context(), expired); err == nil {
 		t.Error("an expired import is still listed")
+	}
+}
+
+// TestSweepLargeImport: one step deletes only some parts of a large export, so that other chores do not wait.
+func TestSweepLargeImport(t *testing.T) {
+	t.Parallel()
+	x := &importTest{T: t, db: pgtest.New(t)}
+	dir := t.TempDir()
+	s := openStorage(t, persistence.BlobConfig{Dir: dir}, dir)
+	id := x.create().ID
+	for number := range 250 {
+		write(t, s, persistence.ImportPartPath(id, number), []byte("part"))
+	}
+	if err := x.db.DeleteImport(t.Context(), id); err != nil {
+		t.Fatal(err)
+	}
+	sweeper := &persistence.FileSweeper{DB: x.db, Blobs: s.Blobs}
+	for _, want := range []int{50, 0} {
+		more, err := sweeper.SweepImports(t.Context(), protocol.InstantOf(time.Now()))
+		left, _ := filepath.Glob(filepath.Join(dir, "imports", id.String(), "*"))
+		if !more || err != nil || len(left) != want {
+			t.Fatalf("more %v, %v, %d parts are left, want %d", more, err, len(left), want)
+		}
 	}
 }
