@@ -88,8 +88,10 @@ func (db *DB) migrate(ctx context.Context, version int64) error {
 	start := time.Now()
 	for {
 		applied, err := provider.UpTo(ctx, version)
+		if len(applied) > 0 { // otherwise it has failed, or another node was faster
+			db.log.Info("database migrated", "schema", applied[len(applied)-1].Source.Version, "took", time.Since(start))
+		}
 		if err == nil {
-			db.log.Info("database migrated", "migrations", len(applied), "took", time.Since(start))
 			return nil
 		}
 		if refused, ok := errors.AsType[*pgconn.PgError](err); !ok || refused.Code != codeLockTimeout {
