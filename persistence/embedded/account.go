@@ -74,6 +74,19 @@ func (a account) chownTree(dir string) error {
 	return nil
 }
 
+// checkAccess runs a harmless command as the account. If that fails, its error names the cause and the remedy, which
+// the error of the server would not.
+func (a account) checkAccess(ctx context.Context, b binaries) error {
+	if a.user == nil {
+		return nil
+	}
+	if err := a.command(ctx, b.postgres, "--version").Run(); err != nil {
+		return fmt.Errorf("start embedded Postgres: user %s cannot run %s in %s: give everybody the right to pass "+
+			"through the parents of both (chmod o+x) or choose another directory: %w", a.name, b.postgres, a.dir.Name(), err)
+	}
+	return nil
+}
+
 // command prepares a program that runs as the account and ends with this process. It has its own session, so that
 // Ctrl-C in the terminal does not end it. When ctx ends, the program is killed with all processes that it has started.
 func (a account) command(ctx context.Context, name string, args ...string) *exec.Cmd {

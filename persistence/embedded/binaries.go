@@ -75,8 +75,7 @@ func findBinaries(ctx context.Context, version int, dirs []string) (binaries, er
 	switch {
 	case version != 0 && newest.version == 0:
 		return newest, fmt.Errorf("find Postgres: the database directory was made by Postgres %d, which is not installed "+
-			"(installed: %v); install it, if necessary from https://www.postgresql.org/download, and start again",
-			version, installed)
+			"(installed: %v); %s", version, installed, installAdvice(version, installed))
 	case newest.version == 0:
 		return newest, fmt.Errorf("find Postgres: no Postgres installation found: install one (%d or newer) "+
 			"or give a database URL", minVersion)
@@ -85,6 +84,32 @@ func findBinaries(ctx context.Context, version int, dirs []string) (binaries, er
 			newest.version, minVersion)
 	}
 	return newest, nil
+}
+
+// debianArchive is a script that adds the package archive of the Postgres project to Debian and Ubuntu. That archive
+// has all versions of Postgres, and the one of the distribution only one.
+const debianArchive = "/usr/share/postgresql-common/pgdg/apt.postgresql.org.sh"
+
+// installAdvice returns what the operator can do to open data of a version that is not installed. installed has the
+// versions that are, in ascending order.
+func installAdvice(version int, installed []int) string {
+	command := ""
+	if _, err := exec.LookPath("apt-get"); err == nil {
+		command = fmt.Sprintf("apt-get install postgresql-%d", version)
+		if _, err := os.Stat(debianArchive); err == nil {
+			command = debianArchive + " -y && " + command
+		}
+	} else if _, err := exec.LookPath("brew"); err == nil {
+		command = fmt.Sprintf("brew install postgresql@%d", version)
+	}
+	advice := fmt.Sprintf("install Postgres %d", version)
+	if len(installed) > 0 && installed[len(installed)-1] > version {
+		advice += " beside it and start again, which upgrades the data"
+	}
+	if command != "" {
+		advice += ": " + command
+	}
+	return advice
 }
 
 // versionText matches the output of postgres --version, such as "postgres (PostgreSQL) 15.4 (Debian 15.4-1)" and

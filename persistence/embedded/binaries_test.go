@@ -33,6 +33,7 @@ func TestFindBinaries(t *testing.T) {
 		{"first of equals", 0, []string{v16, install("16.9")}, v16},
 		{"the one that made the data", 14, []string{v17, v14}, v14},
 		{"not the one that made the data", 15, []string{v17, v14}, "made by Postgres 15, which is not installed (installed: [14 17])"},
+		{"the remedy", 15, []string{v17}, "install Postgres 15 beside it and start again, which upgrades the data"},
 		{"too old", 0, []string{v12}, "Postgres 12 is too old"},
 		{"none", 0, []string{t.TempDir()}, "no Postgres installation found"},
 	}

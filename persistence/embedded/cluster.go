@@ -95,6 +95,9 @@ func openCluster(
 	if err := c.account.chownData(dir); err != nil {
 		return nil, err
 	}
+	if err := c.account.checkAccess(ctx, c.binaries); err != nil {
+		return nil, err
+	}
 	if version != 0 {
 		c.password, err = readPassword(dir)
 	} else if err = c.create(ctx); err != nil {
