@@ -10,7 +10,6 @@ import (
 	"net/http"
 	"net/http/pprof"
 	"runtime"
-	"sync"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/activity"
@@ -170,17 +169,20 @@ func (s *server) serveStats(w http.ResponseWriter, r *http.Request) {
 
 const openFilesInterval = 10 * time.Second
 
-// watchOpenFiles returns a periodic task that warns once when the connections of clients need almost all files that this
+// watchOpenFiles returns a periodic task that warns when the connections of clients need almost all files that this
 // process may open. Beyond the limit no client can connect, and Postgres and uploads fail too. The Go runtime has
 // raised the limit as far as the system allows.
 func watchOpenFiles(log *slog.Logger, limit uint64, sockets func() int) func(context.Context) {
-	warn := sync.OnceFunc(func() {
-		log.Warn("almost no more clients can connect: raise the limit of open files, with systemd by LimitNOFILE=, "+
-			"in a shell by ulimit -Hn", "limit", limit)
-	})
+	warned := false // a warning was logged since the number was last well below the limit
 	return func(context.Context) {
-		if limit > 0 && uint64(sockets()) > limit/10*8 { // 80 %
-			warn()
+		open := uint64(sockets())
+		switch {
+		case limit > 0 && open > limit/10*8 && !warned: // 80 %
+			log.Warn("almost no more clients can connect: raise the limit of open files, with systemd by LimitNOFILE=, "+
+				"in a shell by ulimit -Hn", "connections", open, "limit", limit)
+			warned = true
+		case open < limit/10*7: // well below, so that small changes cause no new warnings
+			warned = false
 		}
 	}
 }

@@ -28,13 +28,13 @@ func TestOpenFileLimit(t *testing.T) {
 	}
 }
 
-// TestWatchOpenFiles: one warning when the connections approach the limit.
+// TestWatchOpenFiles: one warning each time that the connections approach the limit.
 func TestWatchOpenFiles(t *testing.T) {
 	t.Parallel()
 	var log bytes.Buffer
 	sockets := 0
 	watch := watchOpenFiles(slog.New(slog.NewTextHandler(&log, nil)), 1000, func() int { return sockets })
-	for _, step := range []struct{ sockets, warnings int }{{500, 0}, {850, 1}, {900, 1}} {
+	for _, step := range []struct{ sockets, warnings int }{{500, 0}, {850, 1}, {900, 1}, {100, 1}, {950, 2}} {
 		sockets = step.sockets
 		watch(t.Context())
 		if got := strings.Count(log.String(), "level=WARN"); got != step.warnings {
