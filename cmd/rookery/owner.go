@@ -20,8 +20,32 @@ func checkDataOwner(cfg *config) error {
 		inside, _ := filepath.Glob(filepath.Join(postgres, "*")) // fails only for a wrong pattern
 		parts = append(append(parts, postgres), inside...)
 	}
+	return checkOwner(cfg.data, parts)
+}
+
+// checkFilesOwner is like checkDataOwner, for the directory of uploaded files. It checks all folders, but only one file
+// in each, because checking all files would delay the start.
+func checkFilesOwner(cfg *config) error {
+	dir := cfg.blobConfig().Dir
+	parts := []string{dir}
+	folders, _ := filepath.Glob(filepath.Join(dir, "*"))
+	for _, folder := range folders {
+		parts = append(parts, folder)
+		if f, err := os.Open(folder); err == nil {
+			names, _ := f.Readdirnames(1) // an empty folder is fine
+			_ = f.Close()
+			for _, name := range names {
+				parts = append(parts, filepath.Join(folder, name))
+			}
+		}
+	}
+	return checkOwner(dir, parts)
+}
+
+// checkOwner returns an error for the first path that this process may not use because another user owns it.
+func checkOwner(dir string, paths []string) error {
 	const read, readWriteEnter = 4, 7 // as in chmod
-	for _, path := range parts {
+	for _, path := range paths {
 		info, err := os.Stat(path)
 		if err != nil {
 			continue // the file does not exist, or this process may not enter its directory, which was checked before
@@ -36,7 +60,7 @@ func checkDataOwner(cfg *config) error {
 			continue
 		}
 		return fmt.Errorf("%s belongs to user %s, but this server runs as %[3]s: run chown -R %[3]s %[4]s",
-			path, admin.UserName(int(stat.Uid)), admin.UserName(os.Geteuid()), cfg.data)
+			path, admin.UserName(int(stat.Uid)), admin.UserName(os.Geteuid()), dir)
 	}
 	return nil
 }

@@ -38,6 +38,9 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	if err := checkDataOwner(cfg); err != nil {
 		return err
 	}
+	if err := checkFilesOwner(cfg); err != nil { // the server can do everything else
+		log.Error("some uploaded files cannot be read or deleted", "error", err)
+	}
 	https, err := openHTTPS(ctx, cfg, log)
 	if err != nil {
 		return err
