@@ -135,6 +135,11 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 			return target, nil, err
 		}
 	}
+	if os.Geteuid() == 0 { // root can write into any directory, but the server could not read these files
+		if err := requireOwner(cfg.blobConfig().Dir); err != nil {
+			return target, nil, err
+		}
+	}
 	server, err := admin.FindServer(ctx, cfg.data)
 	if err != nil {
 		return target, nil, err
