@@ -2,8 +2,8 @@
 //
 // A source reads the exports of one chat program and passes on records, such as users and messages. The core, which is
 // the rest of this package, checks and repairs the records, chooses free names, copies files, sorts messages, stores
-// all of it in large batches, continues after an interruption, and reports. Package semaphore is different: it reads
-// the database of a server with nearly the same tables, and passes on rows of tables.
+// all of it in large batches, continues after an interruption, and writes a report. Package semaphore is different: it
+// reads the database of a server with nearly the same tables, and passes on table rows instead of records.
 //
 // # Words
 //
@@ -11,8 +11,8 @@
 //   - An owner manages the instance, and an administrator only a community.
 //   - A part is a piece of an export that a source reads in one go, such as a file.
 //   - A job is an import that is ready to begin. It consists of steps: one for each part, and then one for messages.
-//   - A placeholder is an imported user. Nobody can log in as one until a person claims it with a link, by a new
-//     account or an existing one.
+//   - A placeholder is an imported user. Nobody can log in as a placeholder. A person claims it with a claim link,
+//     either by registering or with an account that they already have.
 //   - The spool is the table import_message. Messages wait there until all parts are read, because they must be stored
 //     in the order of their times, and exports have another order.
 //   - The extra of a message is what it has besides text, reactions and files, such as embeds: boxes with a title, a
@@ -20,7 +20,7 @@
 //
 // # How to write a source
 //
-// A source implements Source. Its method Parts lists the parts, and this could be the function Read of one of them:
+// A source implements Source. Its method Parts lists the parts, and the Read function of a part could look like this:
 //
 //	func (s *export) readUsers(ctx context.Context, out importer.Output) error {
 //		for i, u := range users {
@@ -37,9 +37,9 @@
 //   - A Key is the id of a record in the export. It is the same in every export of the same server, and unique among
 //     the records of one type. A repeated import recognises records by it. The core turns keys into ids of this server.
 //   - A record may refer to other records by their keys. Add a record before those that refer to it: first users and
-//     communities, then channels, then members. Messages are different: they may come in any order, and before the
-//     message to which they reply.
-//   - Add the same record as often as you like, for instance the author with every message. The first one counts.
+//     communities, then channels, then members. Messages are different: they may come in any order, so a reply may
+//     come before the message to which it replies.
+//   - Add the same record as often as you like, for instance the author with every message. The first copy is stored.
 //   - location says where a record is in the export, so that people can find it: the file, and the line, number or id.
 //   - Pass on what the export says, even if it is strange. The core repairs or refuses long names, impossible times,
 //     wrong files, and control characters, and reports that. A source only reports what it cannot express as a record:
@@ -61,6 +61,6 @@
 //
 // # Concurrency
 //
-// The core calls the methods of a Source on one goroutine, and so must a Source call those of Output. It calls Parts
-// and Read twice: first to count what there is.
+// The core calls the methods of a Source on one goroutine. A Source must call those of Output on one goroutine too.
+// The core calls each Part.Read twice: first to count the records, then to import them.
 package importer

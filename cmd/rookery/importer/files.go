@@ -22,12 +22,12 @@ import (
 )
 
 const (
-	maxFilename  = 255 // characters that users see
+	maxFilename  = 255 // characters of the file name that users see
 	maxMediaType = 100 // bytes
 )
 
-// storedFile has what the row of a file needs besides the File of the export.
-type storedFile struct {
+// fileMetadata holds the values of a file's row that do not come from the export.
+type fileMetadata struct {
 	id         protocol.AnyID
 	resource   string  // resource type, such as protocol.FileAttachment
 	uploader   *string // id of a user; nil: unknown
@@ -36,20 +36,22 @@ type storedFile struct {
 	user, community, message *string // only one is set: the id of the user, community or message that shows the file
 }
 
-// newFile copies the content of a file into the storage, unless an earlier import has done so, and returns the row of
+// importFile copies the content of a file into the storage, unless an earlier import has done so, and returns the row of
 // the file. hasContent is false if the content is neither in the storage nor in the export.
-func (w *recordWriter) newFile(location string, f File, stored storedFile) (r *Row, hasContent bool, err error) {
+func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r *Row, hasContent bool, err error) {
 	r = &Row{Location: location, Kind: KindFile}
-	r.ForeignID = storable(string(f.Key[:min(len(f.Key), maxKey)]))
+	r.ForeignID = storableText(string(f.Key[:min(len(f.Key), maxKey)]))
 	name := cleanName(f.Name[strings.LastIndexAny(f.Name, `/\`)+1:], maxFilename, "file", &r.Changes)
-	id := stored.id.String()
+	id := meta.id.String()
 	complete, err := w.Import.CompleteFiles(w.ctx, []string{id})
 	if err != nil {
 		return nil, false, err
 	}
-	isStored := complete[id] // then the database keeps the row that it has, and ignores the values below
+	// A file is complete if an earlier import has copied its content, or if it was deleted here. The database then keeps
+	// the existing row, and ignores the values below.
+	isComplete := complete[id]
 	storagePath, content, mediaType := persistence.NewBlobPath(), Content{}, protocol.TypeUnknown
-	if !isStored {
+	if !isComplete {
 		content, mediaType, err = w.copyFile(f, storagePath)
 	}
 	if missing, ok := errors.AsType[*noContentError](err); ok {
@@ -60,10 +62,10 @@ func (w *recordWriter) newFile(location string, f File, stored storedFile) (r *R
 	r.Values = []*string{ // the id, and then the columns of persistence.ImportFiles
 		&id, name, &mediaType, new(protocol.FileTypeOf(mediaType)), new(strconv.FormatInt(content.Size, 10)),
 		&content.Checksum,
-		stored.uploader, new(stored.uploadedAt.String()), &stored.resource, new(w.Blobs.NewFileStorageType()), &storagePath,
-		nil /* path of the thumbnail */, stored.user, stored.community, stored.message,
+		meta.uploader, new(meta.uploadedAt.String()), &meta.resource, new(w.Blobs.NewFileStorageType()), &storagePath,
+		nil /* path of the thumbnail */, meta.user, meta.community, meta.message,
 	}
-	return r, isStored || content.Size > 0, nil // an empty file cannot be distinguished from missing content
+	return r, isComplete || content.Size > 0, nil // an empty file cannot be distinguished from missing content
 }
 
 // noContentError means that an export does not have the bytes of a file.
@@ -94,7 +96,8 @@ func (w *recordWriter) copyFile(f File, storagePath string) (content Content, me
 	return content, mediaTypeOf(f, head[:n]), err
 }
 
-// exportReader remembers an error of the export. Such an error must not stop the import, but one of the storage must.
+// exportReader remembers a read error, so that copyFile can distinguish a damaged export from a failure of the storage.
+// Only a failure of the storage stops the import.
 type exportReader struct {
 	io.Reader
 	err error
@@ -111,42 +114,42 @@ func (r *exportReader) Read(p []byte) (int, error) {
 // mediaTypeOf returns the media type of a file whose content begins with head. It does not trust the export if the
 // content is HTML: a program that downloaded the files may have stored an error page instead of a picture.
 func mediaTypeOf(f File, head []byte) string {
-	given, _, _ := mime.ParseMediaType(f.MediaType)
-	if given == "" {
-		given, _, _ = mime.ParseMediaType(mime.TypeByExtension(path.Ext(f.Name)))
+	declared, _, _ := mime.ParseMediaType(f.MediaType)
+	if declared == "" {
+		declared, _, _ = mime.ParseMediaType(mime.TypeByExtension(path.Ext(f.Name)))
 	}
-	found, _, _ := mime.ParseMediaType(http.DetectContentType(head))
-	if given == "" || found == "text/html" && !strings.HasPrefix(given, "text/") {
-		given = found
+	detected, _, _ := mime.ParseMediaType(http.DetectContentType(head))
+	if declared == "" || detected == "text/html" && !strings.HasPrefix(declared, "text/") {
+		declared = detected
 	}
-	if len(given) > maxMediaType {
+	if len(declared) > maxMediaType {
 		return protocol.TypeUnknown
 	}
-	return given
+	return declared
 }
 
-// addFile adds a file for the next flush. If hasContent is false, it has added nothing, so that a later import can add
-// the file: see newFile.
-func (w *recordWriter) addFile(location string, f File, stored storedFile) (hasContent bool, err error) {
-	r, hasContent, err := w.newFile(location, f, stored)
+// addFile copies a file into the storage, and queues its row for the next flush. If the content is missing, it queues
+// nothing and returns false, so that a later import can still add the file.
+func (w *recordWriter) addFile(location string, f File, meta fileMetadata) (hasContent bool, err error) {
+	r, hasContent, err := w.importFile(location, f, meta)
 	if err != nil || !hasContent {
 		return false, err
 	}
 	w.rows[persistence.ImportFiles] = append(w.rows[persistence.ImportFiles], r)
-	w.waiting++
+	w.pendingCount++
 	return true, nil
 }
 
-// addAvatar adds the avatar of the user or community with the key owner. The caller sets only the resource type, and
-// the id of this user or community, in stored.
-func (w *recordWriter) addAvatar(location string, f File, owner Key,
-	stored storedFile) (id protocol.FileID, hasContent bool, err error) {
-	stored.id, stored.uploader, stored.uploadedAt = w.idOf("file", owner, Key(stored.resource)), stored.user, w.now
-	hasContent, err = w.addFile(location, f, stored)
+// addAvatar adds the avatar of a user or community, whose key is ownerKey. In meta, the caller sets only the field
+// resource, and either user or community.
+func (w *recordWriter) addAvatar(location string, f File, ownerKey Key,
+	meta fileMetadata) (id protocol.FileID, hasContent bool, err error) {
+	meta.id, meta.uploader, meta.uploadedAt = w.idOf("file", ownerKey, Key(meta.resource)), meta.user, w.now
+	hasContent, err = w.addFile(location, f, meta)
 	if err == nil && !hasContent {
 		w.LeaveOut(location, KindFile, "the export does not have the content of this picture")
 	}
-	return protocol.FileID(stored.id), hasContent, err
+	return protocol.FileID(meta.id), hasContent, err
 }
 
 // Content describes the stored bytes of a file.
@@ -173,33 +176,35 @@ func StoreContent(ctx context.Context, blobs *persistence.Blobs, from io.Reader,
 	return Content{size, hex.EncodeToString(sum.Sum(nil))}, w.Close()
 }
 
-// messageAvatar adds the picture of a MessageAvatar. It returns nil if there is none, or no content in the export.
-func (w *recordWriter) messageAvatar(location string, a *MessageAvatar) (*protocol.FileID, error) {
+// addMessageAvatar adds the picture of a MessageAvatar, and returns the id of its file. It returns nil if there is no
+// avatar, or if the export does not have the picture.
+func (w *recordWriter) addMessageAvatar(location string, a *MessageAvatar) (*protocol.FileID, error) {
 	if a == nil {
-		return nil, nil //nolint:nilnil // none is no error
+		return nil, nil //nolint:nilnil // a missing avatar is not an error
 	}
 	id := w.idOf("file", a.Community, cmp.Or(a.File.Key, Key(a.File.Path)), protocol.FileMessageAvatar)
-	hasContent, isKnown := w.avatars[id]
+	hasContent, isKnown := w.avatarHasContent[id]
 	if !isKnown {
 		var err error
-		hasContent, err = w.addFile(location, a.File, storedFile{
-			id: id, resource: protocol.FileMessageAvatar, uploadedAt: w.now, community: w.ref("community", a.Community),
+		hasContent, err = w.addFile(location, a.File, fileMetadata{
+			id: id, resource: protocol.FileMessageAvatar, uploadedAt: w.now, community: w.optionalID("community", a.Community),
 		})
 		if err != nil {
 			return nil, err
 		}
-		w.avatars[id] = hasContent
+		w.avatarHasContent[id] = hasContent
 	}
 	if !hasContent {
-		return nil, nil //nolint:nilnil // none is no error
+		return nil, nil //nolint:nilnil // a missing avatar is not an error
 	}
 	return new(protocol.FileID(id)), nil
 }
 
 const kindAttachment Kind = "attachments"
 
-// addFiles copies the files of a message and the pictures of its Extra, and appends their rows to files and
-// attachments. Pictures must be attachments, too: see rules.FitExtra.
+// addFiles copies the uploaded files of a message, and the pictures of its embeds and stickers, into the storage. It
+// appends their rows to files and attachments. Pictures get attachment rows too, because a protocol.MessageExtra may
+// refer only to attachments of its message.
 func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage, files, attachments *Rows) error {
 	m := entry.Message
 	all := slices.Clone(m.Files)
@@ -208,13 +213,15 @@ func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage
 	}
 	for i, f := range all {
 		isPicture := i >= len(m.Files)
-		if isPicture && i >= protocol.MaxAttachments { // uploaded files may exceed the limit, because they have no links
-			return nil // clients show the links of the other pictures
+		// The limit applies only to pictures, because clients can show a link in place of a picture. An uploaded file has
+		// no link, and would be lost.
+		if isPicture && i >= protocol.MaxAttachments {
+			return nil
 		}
 		key := cmp.Or(f.Key, Key(strconv.Itoa(i)))
 		id, message := w.idOf("file", m.Key, key), new(stored.ID.String())
-		r, hasContent, err := w.newFile(entry.Location, f, storedFile{
-			id: id, resource: protocol.FileAttachment, uploader: w.ref("app_user", m.Author), uploadedAt: stored.SentAt,
+		r, hasContent, err := w.importFile(entry.Location, f, fileMetadata{
+			id: id, resource: protocol.FileAttachment, uploader: w.optionalID("app_user", m.Author), uploadedAt: stored.SentAt,
 			message: message,
 		})
 		if err != nil {
@@ -233,7 +240,8 @@ func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage
 	return nil
 }
 
-// setPicture makes a file the picture of an embed or a sticker. It returns false if the message does not have that.
+// setPicture makes a file the picture of the embed or sticker that p names. It returns false if e has no such embed or
+// sticker.
 func setPicture(e *protocol.MessageExtra, p Picture, file protocol.FileID) bool {
 	switch {
 	case e == nil || p.Index < 0:

@@ -23,23 +23,23 @@ const (
 	maxAbout       = 4000
 )
 
-// cleanName returns a name without invisible characters, with at most limit characters. If nothing remains, it returns
-// byDefault. If it shortens the name, it adds that to changes, for the report.
-func cleanName(name string, limit int, byDefault string, changes *[]string) *string {
-	clean := names.Clean(storable(name))
+// cleanName removes invisible characters from a name, and shortens it to limit characters. If nothing remains, it
+// returns fallback. If it shortens the name, it appends a note for the report to changes.
+func cleanName(name string, limit int, fallback string, changes *[]string) *string {
+	clean := names.Clean(storableText(name))
 	if runes := []rune(clean); len(runes) > limit {
 		clean = strings.TrimSpace(string(runes[:limit]))
 		*changes = append(*changes, "its name is too long: shortened")
 	}
 	if clean == "" {
-		clean = byDefault
+		clean = fallback
 	}
 	return &clean
 }
 
-// optionalText returns a text with at most limit characters; nil: it is empty.
+// optionalText shortens a text to limit characters. It returns nil, which is stored as NULL, if the text is empty.
 func optionalText(text string, limit int) *string {
-	text = storable(text)
+	text = storableText(text)
 	if runes := []rune(text); len(runes) > limit {
 		text = string(runes[:limit])
 	}
@@ -49,9 +49,9 @@ func optionalText(text string, limit int) *string {
 	return &text
 }
 
-// cleanWord returns a name with only letters from A to Z, digits, _ and -, as usernames and names of groups have. If
-// fewer than two characters remain, it returns byDefault.
-func cleanWord(name string, limit int, byDefault string) string {
+// cleanWord reduces a name to the characters that usernames and group names allow: ASCII letters, digits, _ and -. If
+// fewer than two characters remain, it returns fallback.
+func cleanWord(name string, limit int, fallback string) string {
 	word := strings.Map(func(r rune) rune {
 		switch {
 		case r >= 'a' && r <= 'z', r >= 'A' && r <= 'Z', r >= '0' && r <= '9', r == '_', r == '-':
@@ -63,7 +63,7 @@ func cleanWord(name string, limit int, byDefault string) string {
 	}, name)
 	word = strings.Trim(word[:min(len(word), limit)], "_")
 	if len(word) < 2 {
-		return byDefault
+		return fallback
 	}
 	return word
 }
@@ -71,7 +71,9 @@ func cleanWord(name string, limit int, byDefault string) string {
 // placeholderSuffix ends the usernames of placeholders, so that the names stay free for people who register.
 const placeholderSuffix = "-imported"
 
-// The last arguments of addRow are the columns of the table after its id, in the order of persistence/import_schema.go.
+// The functions below queue rows with addRow and addRowWithoutKey. Both return false if the row was already added. Their
+// last arguments are the values of the columns after the id, in the order of persistence/import_schema.go.
+// idOf derives an id from a table name and keys. optionalID returns such an id as a column value: nil for an empty key.
 
 // addUser adds a user as a placeholder.
 func (w *recordWriter) addUser(location string, u User) error {
@@ -82,15 +84,16 @@ func (w *recordWriter) addUser(location string, u User) error {
 	display := cleanName(cmp.Or(u.DisplayName, u.Username), maxDisplayName, username, &changes)
 	added := w.addRow(persistence.ImportUsers, location, KindUser, u.Key, id, changes,
 		&username, nil /* email */, new("false") /* verified */, new("") /* password */, new(protocol.RoleUser),
-		w.timeOrStart(u.CreatedAt), nil /* last seen */, display,
-		optionalText(u.About, maxAbout), nil /* status */, nil /* its time */, new(strconv.FormatInt(w.defaults.Quota, 10)),
-		new("false") /* banned */, nil /* since when */, new("true") /* placeholder */)
+		w.timeOrImportStart(u.CreatedAt), nil /* last seen */, display,
+		optionalText(u.About, maxAbout), nil /* status */, nil, /* time of the status */
+		new(strconv.FormatInt(w.defaults.Quota, 10)),
+		new("false") /* banned */, nil /* time of the ban */, new("true") /* placeholder */)
 	if !added || u.Avatar == nil {
 		return nil
 	}
 	file, hasContent, err := w.addAvatar(location, *u.Avatar, u.Key,
-		storedFile{resource: protocol.FileUserAvatar, user: new(id.String())})
-	if hasContent { // the file refers to the user, so flush stores this link after both
+		fileMetadata{resource: protocol.FileUserAvatar, user: new(id.String())})
+	if hasContent { // the user and the file refer to each other, so flush sets the avatar after it has stored both
 		w.userLinks = append(w.userLinks, persistence.UserLinks{User: protocol.UserID(id), Avatar: file})
 	}
 	return err
@@ -102,13 +105,13 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 	var changes []string
 	name := cleanName(c.Name, maxName, "Community", &changes)
 	if !w.addRow(persistence.ImportCommunities, location, KindCommunity, c.Key, id, changes,
-		name, w.timeOrStart(c.CreatedAt), optionalText(c.Description, maxAbout)) {
+		name, w.timeOrImportStart(c.CreatedAt), optionalText(c.Description, maxAbout)) {
 		return nil
 	}
-	for _, role := range rules.DefaultCommunityRoles(0) { // without a time: addRow gets it
+	for _, role := range rules.DefaultCommunityRoles(0) { // 0: the creation time of the result is not used
 		w.addRowWithoutKey(persistence.ImportRoles, location, kindRole, w.roleOf(c.Key, role.Name),
 			&role.Name, new(id.String()), new("true") /* default role */, new("{"+strings.Join(role.Actions, ",")+"}"),
-			w.timeOrStart(c.CreatedAt))
+			w.timeOrImportStart(c.CreatedAt))
 	}
 	for _, owner := range w.defaults.Owners { // owners of this instance: somebody must be able to manage the community
 		w.addMembership(location, c.Key, protocol.AnyID(owner), rules.RoleCommunityAdmin, time.Time{} /* joins now */)
@@ -117,7 +120,7 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 		return nil
 	}
 	file, hasContent, err := w.addAvatar(location, *c.Avatar, c.Key,
-		storedFile{resource: protocol.FileCommunityAvatar, community: new(id.String())})
+		fileMetadata{resource: protocol.FileCommunityAvatar, community: new(id.String())})
 	if hasContent {
 		w.communityLinks = append(w.communityLinks,
 			persistence.CommunityLinks{Community: protocol.CommunityID(id), Avatar: file})
@@ -144,9 +147,10 @@ func (w *recordWriter) addMember(location string, m Member) {
 	}
 }
 
-// mayJoin returns whether the import may make a user a member of something. If not, it reports the membership as left
-// out. An administrator of a community may have sent the link that claims a placeholder to the wrong person. So a user who
-// has claimed one with such a link gets no new memberships, and only keeps those from earlier imports.
+// mayJoin reports whether the import may give a user a new membership. If not, it reports the membership as left out.
+// The import may not if the user has claimed their placeholder with a link from an administrator of a community,
+// because the administrator may have sent the link to the wrong person. Such a user keeps the memberships from earlier
+// imports.
 func (w *recordWriter) mayJoin(location string, kind Kind, user protocol.AnyID) bool {
 	if w.communityClaims[user] {
 		w.LeaveOut(location, kind, "an administrator of a community has made the link for this person: nothing new is added")
@@ -158,10 +162,11 @@ func (w *recordWriter) mayJoin(location string, kind Kind, user protocol.AnyID) 
 // addMembership makes a placeholder, or an owner of the instance, a member of a community with a default role.
 func (w *recordWriter) addMembership(location string, community Key, user protocol.AnyID, role string,
 	joinedAt time.Time) {
-	id, account := w.idOf("membership", community, Key(user.String())), new(w.claimantOr(user).String())
-	communityID := new(w.idOf("community", community).String()) // not ref: with nil, the role would count everywhere
+	id, account := w.idOf("membership", community, Key(user.String())), new(w.currentAccount(user).String())
+	// optionalID would return nil for an empty key, and a role assignment without a community applies to the whole instance.
+	communityID := new(w.idOf("community", community).String())
 	if !w.addRowWithoutKey(persistence.ImportMembers, location, KindMember, id,
-		w.timeOrStart(joinedAt), account, communityID) {
+		w.timeOrImportStart(joinedAt), account, communityID) {
 		return
 	}
 	w.addRowWithoutKey(persistence.ImportRoleAssignments, location, kindAssignment,
@@ -181,7 +186,7 @@ func (w *recordWriter) addChannel(location string, c Channel) {
 	}
 	position := min(max(c.Position, 0), math.MaxInt32)
 	w.addRow(persistence.ImportChannels, location, KindChannel, c.Key, w.idOf("channel", c.Key), changes,
-		name, w.ref("community", c.Community), w.timeOrStart(c.CreatedAt), &kind, new(strconv.Itoa(position)),
+		name, w.optionalID("community", c.Community), w.timeOrImportStart(c.CreatedAt), &kind, new(strconv.Itoa(position)),
 		new("0") /* slow mode */, new(strconv.FormatBool(c.Private)))
 	if !c.Private {
 		return
@@ -196,20 +201,20 @@ func (w *recordWriter) addChannelMember(location string, channel Key, user proto
 		return
 	}
 	w.addRowWithoutKey(persistence.ImportChannelMembers, location, KindChannelMember,
-		w.idOf("channel_membership", channel, Key(user.String())), w.timeOrStart(time.Time{} /* unknown */),
-		new(w.claimantOr(user).String()), w.ref("channel", channel), nil /* added by */)
+		w.idOf("channel_membership", channel, Key(user.String())), w.timeOrImportStart(time.Time{} /* unknown */),
+		new(w.currentAccount(user).String()), w.optionalID("channel", channel), nil /* added by */)
 }
 
 func (w *recordWriter) addAliasGroup(location string, g AliasGroup) {
 	id := w.idOf("alias_group", g.Key)
 	name := cleanWord(g.Name, maxAlias, "group-"+id.String()[:8])
 	if !w.addRow(persistence.ImportAliasGroups, location, KindAliasGroup, g.Key, id, nil, /* no changes */
-		&name, w.ref("community", g.Community), w.timeOrStart(time.Time{} /* unknown */)) {
+		&name, w.optionalID("community", g.Community), w.timeOrImportStart(time.Time{} /* unknown */)) {
 		return
 	}
 	for _, member := range g.Members {
 		w.addRowWithoutKey(persistence.ImportAliasMembers, location, kindAliasMember,
-			w.idOf("alias_group_member", g.Key, member), new(id.String()), w.ref("app_user", member))
+			w.idOf("alias_group_member", g.Key, member), new(id.String()), w.optionalID("app_user", member))
 	}
 }
 
@@ -221,22 +226,22 @@ func (w *recordWriter) addConversation(location string, c Conversation) {
 	members = slices.DeleteFunc(members,
 		func(m Key) bool { return !w.mayJoin(location, kindConversationMember, w.idOf("app_user", m)) })
 	id := w.idOf("direct_message_group", c.Key)
-	// The server finds the conversation of two users by the lower and the higher of their ids. If one of them may not
-	// join this conversation, the server must not find it for their next messages.
+	// The server looks up the conversation of two users by the lower and the higher of their ids. Both columns stay NULL if
+	// one of the users may not join, so that the server does not use this conversation for their future messages.
 	var low, high *string
-	if !isGroup && len(members) == 2 && members[0] != "" { // an empty key, of an unknown user, is sorted first
-		low, high = w.ref("app_user", members[0]), w.ref("app_user", members[1])
+	if !isGroup && len(members) == 2 && members[0] != "" { // an unknown user has the empty key, which sorts first
+		low, high = w.optionalID("app_user", members[0]), w.optionalID("app_user", members[1])
 		if *low > *high {
 			low, high = high, low
 		}
 	}
 	if !w.addRow(persistence.ImportGroups, location, KindConversation, c.Key, id, nil, /* no changes */
-		optionalText(c.Name, maxName), w.timeOrStart(c.CreatedAt), new(strconv.FormatBool(isGroup)), low, high) {
+		optionalText(c.Name, maxName), w.timeOrImportStart(c.CreatedAt), new(strconv.FormatBool(isGroup)), low, high) {
 		return
 	}
 	for _, member := range members {
 		w.addRowWithoutKey(persistence.ImportGroupMembers, location, kindConversationMember,
 			w.idOf("direct_message_group_member", c.Key, member),
-			new(id.String()), w.ref("app_user", member), w.timeOrStart(c.CreatedAt))
+			new(id.String()), w.optionalID("app_user", member), w.timeOrImportStart(c.CreatedAt))
 	}
 }

@@ -8,10 +8,12 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// This server has no answers outside of threads. So an imported answer begins with a quote of the other message.
+// This server has replies only in threads. So any other imported reply becomes an ordinary message that begins with a
+// quote of the message to which it replies.
 
 const maxQuote = 100 // characters
 
+// spoiler matches hidden text, which is written ||like this||. Without closing bars, it matches the rest of the line.
 var spoiler = regexp.MustCompile(`\|\|.*?(?:\|\||$)`)
 
 // Quote returns a line that quotes a message, such as "> **Mia**: Who comes tomorrow?". It contains only the
@@ -25,7 +27,7 @@ func Quote(author, text string) string {
 			break
 		}
 	}
-	line = spoiler.ReplaceAllString(line, "…") // shortening could uncover it
+	line = spoiler.ReplaceAllString(line, "…") // shortening could cut off the closing bars, and reveal the text
 	if utf8.RuneCountInString(line) > maxQuote {
 		line = string([]rune(line)[:maxQuote]) + "…"
 	}
@@ -38,14 +40,14 @@ func Bold(name string) string {
 	return "**" + strings.Join(strings.Fields(string(runes[:min(len(runes), maxName)])), " ") + "**"
 }
 
-// addQuote begins the text of a message with a quote of the message that it answers, if there is one. channel is the
-// id of the channel or direct conversation.
+// addQuote puts a quote of Message.ReplyTo, if that is set, in front of the text of a message. channel is the id of the
+// message's channel or direct conversation.
 func (w *recordWriter) addQuote(entry *spooled, channel protocol.AnyID) error {
-	answered := entry.Message.ReplyTo
-	if answered == "" {
+	replyTo := entry.Message.ReplyTo
+	if replyTo == "" {
 		return nil
 	}
-	author, text, err := w.Import.TextToQuote(w.ctx, protocol.MessageID(w.idOf("message", answered)), channel)
+	author, text, err := w.Import.TextToQuote(w.ctx, protocol.MessageID(w.idOf("message", replyTo)), channel)
 	if err != nil {
 		return err
 	}

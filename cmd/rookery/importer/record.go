@@ -31,13 +31,14 @@ type Record interface {
 	keys() []Key // together they identify the record among all of its kind
 }
 
-// Key is the id of a record in its export, or whatever identifies it there. Empty: none. It has at most 500 bytes.
+// Key is the id of a record in its export, or whatever identifies it there. An empty Key refers to no record.
+// A Key has at most 500 bytes.
 type Key string
 
 // User is an account on the other server. It becomes a placeholder.
 type User struct {
 	Key         Key
-	Username    string // any text: the core makes a valid name of it that is free
+	Username    string // any text: the core turns it into a valid username that is not taken
 	DisplayName string
 	About       string
 	Avatar      *File
@@ -53,7 +54,8 @@ type Community struct {
 	CreatedAt   time.Time // zero: unknown
 }
 
-// Category is a heading above channels. This server has none: give the channels of a category adjacent positions.
+// Category is a heading above channels. This server has no categories, so a source should give the channels of a
+// category adjacent positions.
 type Category struct {
 	Key       Key
 	Community Key
@@ -68,13 +70,13 @@ type Channel struct {
 	Name      string
 	Topic     string    // this server has no topics: the report says that it is left out
 	Position  int       // among all channels of the community
-	Voice     bool      // people talk there
+	Voice     bool      // it is a voice channel
 	Private   bool      // only its members (ChannelMember) can read it
 	CreatedAt time.Time // zero: unknown
 }
 
-// Member is a member of a community. He can only read and write, even if he was an administrator on the other server,
-// because the wrong person may get the link that claims the placeholder.
+// Member is a member of a community. The user gets only the role Member, even if they were an administrator on the
+// other server, because the link that claims the placeholder may reach the wrong person.
 type Member struct {
 	Community Key
 	User      Key
@@ -99,7 +101,7 @@ type AliasGroup struct {
 type Conversation struct {
 	Key       Key
 	Name      string    // empty: clients show the names of the members
-	Members   []Key     // with two members it is a conversation between these, otherwise a group
+	Members   []Key     // more than two members make it a group conversation
 	CreatedAt time.Time // zero: unknown
 }
 
@@ -115,15 +117,15 @@ type Message struct {
 	EditedAt time.Time // zero: never. If it has changed since an earlier import, the text is replaced
 	Text     []Span
 	Thread   Key // the message that began the thread; empty: this message is no thread reply
-	// ReplyTo is a message that this one answers outside of threads; empty: none. The core puts a quote of it in front
-	// of Text. It finds the quoted text in the database, which does not have the last few hundred messages yet. So for
-	// an answer to a recent message, the source leaves ReplyTo empty, and begins Text with the result of Quote.
+	// ReplyTo is the message to which this one replies outside of a thread; empty: none. The core puts a quote of that
+	// message in front of Text. The core reads the quoted text from the database, which does not have the last few
+	// hundred messages yet. So for a reply to a recent message, the source leaves ReplyTo empty and calls Quote itself.
 	ReplyTo   Key
 	Reactions []Reaction
 	Files     []File
 
-	// Extra may be nil. The core puts the file ids of Avatar and Pictures into it, shortens it, and describes it in
-	// words for clients of earlier releases.
+	// Extra may be nil. The core puts the file ids of Avatar and Pictures into it, and shortens its texts. For older
+	// clients, which cannot show an Extra, the core also appends a description of it to the text of the message.
 	Extra    *protocol.MessageExtra
 	Avatar   *MessageAvatar
 	Pictures []Picture
@@ -138,7 +140,7 @@ func (m *Message) HasContent() bool {
 // MessageAvatar is the picture that an author has only in some messages, such as those of a webhook.
 type MessageAvatar struct {
 	File      File // files with the same Key are stored once
-	Community Key  // whose members can see it
+	Community Key  // the members of this community can see the picture
 }
 
 // Picture is a picture of Message.Extra.
@@ -170,7 +172,7 @@ type Span struct {
 
 // Reaction is the emoji of one user.
 type Reaction struct {
-	Emoji string // the character itself; of a custom emoji its name, such as :party:
+	Emoji string // the character itself, or the name of a custom emoji, such as :party:
 	User  Key
 	At    time.Time // zero: unknown
 }
@@ -185,7 +187,7 @@ type Pin struct {
 // File is an uploaded file.
 type File struct {
 	Key       Key    // empty: the file is identified by its message and its position there
-	Name      string // that users see
+	Name      string // the file name that users see
 	MediaType string // such as image/png; empty: taken from the content and the name
 	Path      string // for Source.OpenFile; empty: the export does not have the content
 }

@@ -15,9 +15,9 @@ import (
 )
 
 const (
-	batchRecords = 2000
-	batchBytes   = 4 << 20 // of messages
-	maxRemember  = 100_000 // ids in recordWriter.seen, and in its avatars: beyond it flush clears the map
+	batchRecords = 2000    // Add flushes when this many rows and messages are pending
+	batchBytes   = 4 << 20 // Add also flushes when the pending messages have this size
+	maxCachedIDs = 100_000 // flush clears recordWriter.seen or avatarHasContent if the map has more ids
 	maxKey       = 500     // bytes
 )
 
@@ -34,7 +34,7 @@ type recordWriter struct {
 	*Store
 	ctx    context.Context //nolint:containedctx // Output.Add has none, and a recordWriter lives only for one step
 	source Source
-	now    protocol.Instant // later times are impossible
+	now    protocol.Instant // when the step began; a later time in a record is treated as impossible
 
 	defaults persistence.ImportDefaults
 	claimed  map[protocol.AnyID]protocol.AnyID // accounts that have claimed placeholders, by the ids of the placeholders
@@ -47,11 +47,11 @@ type recordWriter struct {
 	messages       []persistence.SpooledMessage
 	userLinks      []persistence.UserLinks // avatars: stored last, because user and file refer to each other
 	communityLinks []persistence.CommunityLinks
-	waiting        int // number of these rows and messages
-	waitingBytes   int // size of these messages
+	pendingCount   int // number of these rows and messages
+	pendingBytes   int // size of these messages
 
-	seen    map[protocol.AnyID]bool // ids of rows that need not be stored again
-	avatars map[protocol.AnyID]bool // pictures of MessageAvatar, by id of the file: whether the export has the content
+	seen             map[protocol.AnyID]bool // ids of rows that need not be stored again
+	avatarHasContent map[protocol.AnyID]bool // by file id: whether the picture of a MessageAvatar was found
 
 	toRecords func(done int64) int64 // converts the unit of Part.Size into that of Step.Size: a number of records
 }
@@ -69,12 +69,13 @@ func newRecordWriter(ctx context.Context, s *Store, source Source) (*recordWrite
 	return &recordWriter{
 		Store: s, ctx: ctx, source: source, now: protocol.InstantOf(time.Now()),
 		defaults: defaults, claimed: claimed, communityClaims: communityClaims,
-		rows: map[*persistence.ImportTable][]*Row{}, seen: map[protocol.AnyID]bool{}, avatars: map[protocol.AnyID]bool{},
+		rows: map[*persistence.ImportTable][]*Row{}, seen: map[protocol.AnyID]bool{},
+		avatarHasContent: map[protocol.AnyID]bool{},
 	}, err
 }
 
-// idOf returns the id of a record: a hash of the origin, the table and the keys. It is the same in each import, so
-// records can refer to others without a search.
+// idOf returns the id of a record: a hash of the origin, the table and the keys. The id is the same in each import, so
+// a record can refer to another one without a database query.
 func (w *recordWriter) idOf(table string, keys ...Key) protocol.AnyID {
 	sum := sha256.New()
 	fmt.Fprintf(sum, "%q %q", w.source.Origin(), table)
@@ -82,12 +83,13 @@ func (w *recordWriter) idOf(table string, keys ...Key) protocol.AnyID {
 		fmt.Fprintf(sum, " %q", string(k))
 	}
 	id := protocol.AnyID(sum.Sum(nil)[:16])
-	id[6], id[8] = id[6]&0x0f|0x80, id[8]&0x3f|0x80 // UUIDv8 (RFC 9562): a value of our own
+	id[6], id[8] = id[6]&0x0f|0x80, id[8]&0x3f|0x80 // version and variant of a UUIDv8, the custom format of RFC 9562
 	return id
 }
 
-// ref returns the id of a record as text, or nil if the key is empty. For a user it is that of userOf.
-func (w *recordWriter) ref(table string, key Key) *string {
+// optionalID returns the id of a record as a column value, or nil (NULL) if the key is empty. For a claimed placeholder
+// it returns the id of the account that has claimed it.
+func (w *recordWriter) optionalID(table string, key Key) *string {
 	if key == "" {
 		return nil
 	}
@@ -99,11 +101,12 @@ func (w *recordWriter) ref(table string, key Key) *string {
 
 // userOf returns the id of a placeholder, or of the account that has claimed it.
 func (w *recordWriter) userOf(key Key) protocol.UserID {
-	return protocol.UserID(w.claimantOr(w.idOf("app_user", key)))
+	return protocol.UserID(w.currentAccount(w.idOf("app_user", key)))
 }
 
-// claimantOr returns the account that has claimed a placeholder. If there is none, it returns the given id.
-func (w *recordWriter) claimantOr(user protocol.AnyID) protocol.AnyID {
+// currentAccount returns the account that has claimed the user, if the user is a claimed placeholder. Otherwise it
+// returns the given id.
+func (w *recordWriter) currentAccount(user protocol.AnyID) protocol.AnyID {
 	if account, isClaimed := w.claimed[user]; isClaimed {
 		return account
 	}
@@ -115,7 +118,7 @@ func (w *recordWriter) Progress(done int64) { w.Store.Progress(w.toRecords(done)
 
 // Add implements Output.
 func (w *recordWriter) Add(location string, r Record) error {
-	if why := refusal(r); why != "" {
+	if why := refusalReason(r); why != "" {
 		w.LeaveOut(location, r.kind(), why)
 		return nil
 	}
@@ -142,14 +145,14 @@ func (w *recordWriter) Add(location string, r Record) error {
 	case Pin:
 		w.addPin(location, r)
 	}
-	if err == nil && (w.waiting >= batchRecords || w.waitingBytes >= batchBytes) {
+	if err == nil && (w.pendingCount >= batchRecords || w.pendingBytes >= batchBytes) {
 		return w.flush()
 	}
 	return err
 }
 
-// refusal returns why a record cannot be stored. It returns "" if the record itself has no fault.
-func refusal(r Record) string {
+// refusalReason returns why a record cannot be stored. It returns "" if the record itself has no fault.
+func refusalReason(r Record) string {
 	if m, ok := r.(Message); ok && (m.Channel == "") == (m.Conversation == "") {
 		return "it is not in exactly one channel or direct conversation"
 	}
@@ -164,8 +167,9 @@ func refusal(r Record) string {
 	return ""
 }
 
-// addRow adds a row for the next flush, unless a row with this id was added recently. values are the columns after the
-// id, as texts and in the order of persistence/import_schema.go; nil is NULL. changes says how the record was repaired.
+// addRow queues a row for the next flush, unless a row with this id was added recently. changes lists how the record
+// was repaired. The last arguments are the columns after the id, in the order of persistence/import_schema.go; nil is
+// NULL.
 func (w *recordWriter) addRow(t *persistence.ImportTable, location string, kind Kind, key Key, id protocol.AnyID,
 	changes []string, values ...*string) (added bool) {
 	if w.seen[id] {
@@ -173,13 +177,13 @@ func (w *recordWriter) addRow(t *persistence.ImportTable, location string, kind 
 	}
 	w.seen[id] = true
 	r := &Row{Location: location, Kind: kind}
-	r.Values, r.ForeignID, r.Changes = append([]*string{new(id.String())}, values...), storable(string(key)), changes
+	r.Values, r.ForeignID, r.Changes = append([]*string{new(id.String())}, values...), storableText(string(key)), changes
 	w.rows[t] = append(w.rows[t], r)
-	w.waiting++
+	w.pendingCount++
 	return true
 }
 
-// addRowWithoutKey is addRow for a row that only links others, such as a membership.
+// addRowWithoutKey is addRow for a row that has no key of its own in the export, such as a membership.
 func (w *recordWriter) addRowWithoutKey(t *persistence.ImportTable, location string, kind Kind, id protocol.AnyID,
 	values ...*string) (added bool) {
 	return w.addRow(t, location, kind, "", id, nil, values...)
@@ -187,7 +191,7 @@ func (w *recordWriter) addRowWithoutKey(t *persistence.ImportTable, location str
 
 // flush stores everything that was added.
 func (w *recordWriter) flush() error {
-	if w.waiting == 0 {
+	if w.pendingCount == 0 {
 		return nil
 	}
 	var lists []Rows
@@ -209,14 +213,14 @@ func (w *recordWriter) flush() error {
 			return err
 		}
 		return w.Import.Spool(w.ctx, tx, w.messages)
-	}, lists...) // for the report; the messages are counted when they leave the spool
+	}, lists...) // Do counts these rows for the report; messages are counted later, when they leave the spool
 	clear(w.rows)
-	w.messages, w.userLinks, w.communityLinks, w.waiting, w.waitingBytes = nil, nil, nil, 0, 0
-	if len(w.seen) > maxRemember {
+	w.messages, w.userLinks, w.communityLinks, w.pendingCount, w.pendingBytes = nil, nil, nil, 0, 0
+	if len(w.seen) > maxCachedIDs {
 		clear(w.seen)
 	}
-	if len(w.avatars) > maxRemember {
-		clear(w.avatars)
+	if len(w.avatarHasContent) > maxCachedIDs {
+		clear(w.avatarHasContent)
 	}
 	return err
 }
@@ -224,12 +228,12 @@ func (w *recordWriter) flush() error {
 // earliest is the earliest possible time of a record: no chat server that could be imported is older.
 var earliest = protocol.InstantOf(time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC))
 
-// timeOrStart returns a time as text. If it is unknown or impossible, the result is the time when the import began.
-func (w *recordWriter) timeOrStart(t time.Time) *string {
+// timeOrImportStart returns a time as text. If it is unknown or impossible, the result is the time when the import began.
+func (w *recordWriter) timeOrImportStart(t time.Time) *string {
 	return new(cmp.Or(instantOrZero(possibleTime(t, w.now)), w.Import.Started).String())
 }
 
-// storable removes what Postgres cannot store from a text.
-func storable(text string) string {
+// storableText removes what Postgres cannot store from a text.
+func storableText(text string) string {
 	return strings.ToValidUTF8(strings.ReplaceAll(text, "\x00", ""), "\uFFFD")
 }

@@ -11,7 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// maxLocations is how many locations in the export the report names for each reason. The file of --report has all.
+// maxLocations is how many locations in the export the report names for each reason. The file that the flag --report
+// writes lists all locations.
 const maxLocations = 3
 
 // report counts what has happened to the records of an import, or of one of its steps.
@@ -31,10 +32,10 @@ type counts struct {
 // reason is why some records were repaired or left out.
 type reason struct {
 	Count     int64    `json:"count"`
-	Locations []string `json:"places"` // of the first ones in the export
+	Locations []string `json:"places"` // of the first maxLocations records
 }
 
-// of returns the counts of a kind, and adds them to the report if there are none.
+// of returns the counts of a kind. It creates them on first use.
 func (r report) of(kind Kind) *counts {
 	if r[kind] == nil {
 		r[kind] = &counts{}
@@ -76,8 +77,8 @@ func (r report) merge(step report) {
 	}
 }
 
-// restarted returns what stays in the report of a step that was interrupted and is read again from its beginning: the
-// counts of records that this import has added. Everything else is counted again.
+// restarted returns the report with which an interrupted step starts over. It keeps only the counts of the records that
+// were added, because the step does not add those again. The step counts all other records again as it rereads them.
 func (r report) restarted() report {
 	kept := report{}
 	for kind, c := range r {
@@ -128,7 +129,7 @@ func writeReasons(out io.Writer, title string, kinds []Kind, reasons func(Kind) 
 		for _, text := range slices.Sorted(maps.Keys(list)) {
 			if title != "" {
 				fmt.Fprintf(out, "\n%s\n", title)
-				title = "" // once
+				title = "" // print it only above the first reason
 			}
 			why := list[text]
 			more := ""
@@ -151,8 +152,8 @@ func (r report) result() protocol.ImportResult {
 				Kind: string(kind), Imported: c.Added, Known: c.Known, LeftOut: leftOut, Repaired: c.Changed + sum(c.SourceChanges),
 			})
 		}
-		result.Reasons = appendReasons(result.Reasons, kind, true, c.LeftOut)
-		result.Reasons = appendReasons(result.Reasons, kind, false, c.allChanges())
+		result.Reasons = appendReasons(result.Reasons, kind, true /* left out */, c.LeftOut)
+		result.Reasons = appendReasons(result.Reasons, kind, false /* repaired */, c.allChanges())
 	}
 	return result
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Target is the instance into which an import copies. Its nodes may run or not.
+// Target is the instance into which an import copies. Its nodes may be running or stopped.
 type Target struct {
 	DB    *persistence.DB
 	Blobs *persistence.Blobs
@@ -44,15 +44,17 @@ type Found struct {
 type Step struct {
 	Name string // unique in a job, and the same after an interruption
 	Size int64  // how much work it is: about the number of rows
-	// Run is called again if it was interrupted. It may then read everything again, but must store no record twice.
+	// Run does the work. After an interruption it is called again, and must not store a record twice.
 	Run func(ctx context.Context, s *Store) error
-	// DeletesInput is true if Run deletes what it has stored from its input. So a second call reads only the rest.
+	// DeletesInput is true if Run deletes each record from its input after storing it, so a second call reads only the
+	// rest.
 	DeletesInput bool
-	// Repeats is true if Run is called after an interruption even if this step was complete: the source may have more now.
+	// Repeats is true if the step runs again after an interruption even though it was complete, because the import may
+	// be continued with a newer export.
 	Repeats bool
 }
 
-// isDone reports whether a step need not run, because this import has completed it before an interruption. earlier has
+// isDone reports whether a step can be skipped, because this import completed it before an interruption. The map holds
 // the steps that began before the interruption, by name.
 func (s Step) isDone(earlier map[string]persistence.ImportStep) bool {
 	return earlier[s.Name].Done && !s.Repeats
@@ -64,8 +66,8 @@ type Options struct {
 	DryRun  bool      // print only the plan
 	Details io.Writer // gets a line for each record that was repaired or left out; nil: none
 	Status  *os.File  // for the progress; nil: none
-	// OnProgress gets the progress several times a second: the done share of the work, from 0 to 1, and an estimate of
-	// the remaining time, 0 if there is none yet. It must not block. Nil: nothing is called.
+	// OnProgress is called several times a second, unless it is nil. share is the completed fraction of the work, from
+	// 0 to 1. remaining is the estimated time to the end, or 0 if there is no estimate yet. OnProgress must not block.
 	OnProgress func(share float64, remaining time.Duration)
 }
 
@@ -94,7 +96,7 @@ func Run(ctx context.Context, target Target, job Job, options Options) error {
 	return errors.Join(imported.write(options.Out), target.Reload(ctx))
 }
 
-// Copy is Run for programs: it writes no text, and the caller calls Target.Reload afterwards.
+// Copy is like Run, but returns the result instead of printing it. The caller must call Target.Reload afterwards.
 func Copy(ctx context.Context, target Target, job Job, options Options) (protocol.ImportResult, error) {
 	options.Out = io.Discard
 	imported, err := copyRecords(ctx, target, job, options)
@@ -148,7 +150,7 @@ func runSteps(ctx context.Context, target Target, run *persistence.Import, job J
 	if err != nil {
 		return nil, err
 	}
-	earlier := make(map[string]persistence.ImportStep, len(stored)) // see Step.isDone
+	earlier := make(map[string]persistence.ImportStep, len(stored)) // the steps that began before an interruption
 	for _, s := range stored {
 		earlier[s.Name] = s
 	}
@@ -187,7 +189,8 @@ func (s *Store) runStep(ctx context.Context, step Step) error {
 		func() persistence.ImportStep { return s.state(true /* done */) })
 }
 
-// UpdateSearch is the last step of a job. Without it, searches would find the imported messages only later.
+// UpdateSearch adds the imported messages to the search index, so that searches find them at once. It is the last step
+// of a job.
 func UpdateSearch(ctx context.Context, s *Store) error {
 	for {
 		hasMore, err := s.DB.IndexMessages(ctx, protocol.InstantOf(time.Now()))

@@ -23,9 +23,9 @@ type Source interface {
 
 // Part is a part of an export that is read in one go.
 type Part struct {
-	// Name is unique within the export. An import that continues after an interruption skips parts whose names it has
-	// completed before. People may continue it with a newer export, in which parts have grown. So a name must contain
-	// the size: see SizedName.
+	// Name is unique within the export. An import that continues after an interruption skips the parts that it has
+	// completed, and recognises them by name. It may be given a newer export, in which a part has grown and must be
+	// read again. So the name must contain the size: see SizedName.
 	Name string
 	Size int64 // how much work it is, in any unit, such as bytes: for the estimate of the remaining time
 	Read func(ctx context.Context, out Output) error
@@ -43,7 +43,7 @@ type Output interface {
 	// ...". Reports with the same kind and reason are counted together, so a reason must not contain names or numbers.
 	LeaveOut(location string, kind Kind, reason string)
 
-	// Repaired reports that a record is passed on without a part of it, or with another value. change says what was
+	// Repaired reports that the source passes on a record incompletely, or with a changed value. change says what was
 	// wrong and what was done, such as "it has no title: left empty". It is counted like the reasons of LeaveOut.
 	Repaired(location string, kind Kind, change string)
 

@@ -19,7 +19,7 @@ import (
 
 const (
 	batchMessages = 500
-	maxText       = 100_000 // characters of a message; clients can send fewer
+	maxText       = 100_000 // characters of an imported message; the limit for clients is lower
 	maxEmoji      = 64      // characters of a reaction
 )
 
@@ -31,10 +31,11 @@ type spooled struct {
 	Pin      *Pin     `json:"pin,omitempty"`
 }
 
-// pinPlace stands for the channel of all pins in the spool. It is sorted last, so that messages are stored before pins.
-var pinPlace = protocol.AnyID(bytes.Repeat([]byte{0xff}, 16))
+// pinChannel is a made-up channel id under which all pins are spooled. The spool is read in the order of the channel
+// ids, and this is the highest id. So every message is stored before its pin.
+var pinChannel = protocol.AnyID(bytes.Repeat([]byte{0xff}, 16))
 
-// addMessage adds a message to the spool. It changes impossible times.
+// addMessage adds a message to the spool. A time before 1980 or in the future is impossible, and is changed.
 func (w *recordWriter) addMessage(location string, m Message) (err error) {
 	entry := spooled{Location: printable(location), Message: &m}
 	place := w.idOf("channel", m.Channel) // channel or direct conversation
@@ -55,7 +56,7 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 	}
 	if m.Extra != nil {
 		m.Extra = withPossibleTimes(*m.Extra)
-		if m.Extra.AvatarID, err = w.messageAvatar(location, m.Avatar); err != nil {
+		if m.Extra.AvatarID, err = w.addMessageAvatar(location, m.Avatar); err != nil {
 			return err
 		}
 	}
@@ -67,18 +68,19 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 func (w *recordWriter) addPin(location string, p Pin) {
 	p.At = possibleTime(p.At, w.now)
 	w.spool(spooled{Location: printable(location), Pin: &p},
-		persistence.SpooledMessage{ID: protocol.MessageID(w.idOf("pin", p.Message)), Place: pinPlace})
+		persistence.SpooledMessage{ID: protocol.MessageID(w.idOf("pin", p.Message)), Place: pinChannel})
 }
 
-// possibleTime returns zero instead of a time that is impossible.
+// possibleTime returns t, or the zero time if t is before 1980 or in the future.
 func possibleTime(t time.Time, now protocol.Instant) time.Time {
-	if t.Year() < 1980 || t.Year() > 9999 || protocol.InstantOf(t) > now {
+	if t.Year() < 1980 || t.Year() > 9999 /* could overflow an Instant */ || protocol.InstantOf(t) > now {
 		return time.Time{}
 	}
 	return t
 }
 
-// withPossibleTimes returns a copy of e without times before 1980 or after the year 9999, which JSON cannot express.
+// withPossibleTimes returns a copy of e without times before 1980, and without times after the year 9999, which
+// encoding/json refuses.
 func withPossibleTimes(e protocol.MessageExtra) *protocol.MessageExtra {
 	possible := func(at *protocol.Instant) *protocol.Instant {
 		if at == nil || *at < earliest || at.Time().Year() > 9999 {
@@ -105,8 +107,8 @@ func (w *recordWriter) spool(entry spooled, m persistence.SpooledMessage) {
 	}
 	m.Data = data
 	w.messages = append(w.messages, m)
-	w.waiting++
-	w.waitingBytes += len(m.Data)
+	w.pendingCount++
+	w.pendingBytes += len(m.Data)
 }
 
 // storeMessages returns the function Step.Run that stores the messages of the spool in the order of their times.
@@ -181,8 +183,9 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 	}, files, attachments, reactions, pinRows)
 }
 
-// setPinned sets the outcomes of pins. rows[i] belongs to pins[i], and pinned has the messages that were pinned: only
-// those that this import has added, because users may have changed what earlier imports have pinned.
+// setPinned sets the outcome of each pin for the report. rows[i] belongs to pins[i], and pinned lists the messages that
+// were really pinned. An import pins only messages that it has added itself, because users may have unpinned a message
+// of an earlier import.
 func setPinned(rows []*Row, pins []persistence.ImportedPin, pinned []protocol.MessageID) {
 	for i, r := range rows {
 		r.Outcome, r.Reason = persistence.ImportAdded, ""
@@ -218,27 +221,28 @@ func (w *recordWriter) convertMessage(entry spooled, stored persistence.SpooledM
 	m.EditedAt = instantOrZero(exported.EditedAt).Ptr()
 	m.Spans = w.convertText(m, exported.Text)
 	if exported.Extra != nil {
-		m.Extra = rules.FitExtra(*exported.Extra)
+		m.Extra = rules.FitExtra(*exported.Extra) // shortens it to the limits; nil if nothing remains
 	}
 	if m.Extra != nil {
-		m.Spans = rules.AddFallback(m.ID, m.Spans, m.Extra) // describes Extra for clients of earlier releases
+		m.Spans = rules.AddFallback(m.ID, m.Spans, m.Extra) // appends a description of Extra for older clients
 	}
 	m.SearchText = rules.SearchText(m.Spans)
 	return m
 }
 
-// convertText converts the text of the message m. If it has too many spans, the last one has the rest as plain text.
+// convertText converts the text of the message m, and merges adjacent plain spans. The last span that protocol.MaxSpans
+// allows takes all the remaining text, with mentions as plain text.
 func (w *recordWriter) convertText(m *MessageRow, list []Span) []protocol.Span {
 	spans := []protocol.Span{}
 	remaining, isShortened := maxText, false // characters that still fit
 	for _, exported := range list {
-		text := storable(exported.Text)
+		text := storableText(exported.Text)
 		if n := utf8.RuneCountInString(text); n > remaining {
 			text, isShortened = string([]rune(text)[:remaining]), true
 		}
 		remaining -= utf8.RuneCountInString(text)
 		s := protocol.Span{Type: protocol.SpanPlaintext, Text: &text}
-		if len(spans) < protocol.MaxSpans-1 {
+		if isLastSpan := len(spans) >= protocol.MaxSpans-1; !isLastSpan {
 			w.setMention(&s, exported)
 		}
 		if last := len(spans) - 1; last >= 0 && s.Type == protocol.SpanPlaintext &&
@@ -260,7 +264,7 @@ func (w *recordWriter) setMention(s *protocol.Span, exported Span) {
 	switch {
 	case exported.User != "":
 		s.Type, s.UserID = protocol.SpanUser, new(w.userOf(exported.User))
-	case exported.Channel != "": // clients expect the id of a channel in the field of communities
+	case exported.Channel != "": // clients expect a channel mention as SpanCommunity, with its id in CommunityID
 		s.Type, s.CommunityID = protocol.SpanCommunity, new(w.idOf("channel", exported.Channel))
 	case exported.Group != "":
 		s.Type, s.AliasID = protocol.SpanAlias, new(w.idOf("alias_group", exported.Group))
@@ -283,8 +287,8 @@ func (w *recordWriter) reactionRows(entry spooled, stored persistence.SpooledMes
 		r := &Row{Location: entry.Location, Kind: KindReaction}
 		id := w.idOf("message_reaction", entry.Message.Key, exported.User, Key(exported.Emoji))
 		// The id, and then the columns of persistence.ImportReactions.
-		r.Values = []*string{new(id.String()), new(stored.ID.String()), new(exported.Emoji), w.ref("app_user", exported.User),
-			new(at.String())}
+		r.Values = []*string{new(id.String()), new(stored.ID.String()), new(exported.Emoji),
+			w.optionalID("app_user", exported.User), new(at.String())}
 		rows = append(rows, r)
 	}
 	return rows

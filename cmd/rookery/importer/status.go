@@ -10,15 +10,16 @@ import (
 
 // status shows the progress of an import with an estimate of the remaining time.
 type status struct {
-	out         *os.File // nil: none
-	isTerminal  bool
-	onProgress  func(share float64, remaining time.Duration) // Options.OnProgress; callers set either it or out
-	started     time.Time
-	updated     time.Time // the last time when progress was shown
-	total, done int64     // sizes of the steps that this process runs, and of the complete ones among them
+	out        *os.File // nil: none
+	isTerminal bool
+	onProgress func(share float64, remaining time.Duration) // Options.OnProgress; callers set either it or out
+	started    time.Time
+	updated    time.Time // the last time when progress was shown
+	total      int64     // sum of Step.Size of the steps that this process has to run
+	done       int64     // sum of Step.Size of the steps that this process has completed
 }
 
-// Time between two updates. Without a terminal each of them is a line of its own, for logs.
+// Time between two updates. If the output is not a terminal, each update adds a line to a log, so updates are rarer.
 const (
 	terminalInterval = 200 * time.Millisecond
 	logInterval      = 30 * time.Second
@@ -27,7 +28,8 @@ const (
 // eraseLine makes a terminal delete the current line, and continue at its beginning.
 const eraseLine = "\r\x1b[K"
 
-// newStatus returns the status at the beginning. earlier is for Step.isDone.
+// newStatus returns the status before the first step. earlier holds the steps that began before an interruption, by
+// name.
 func newStatus(options Options, steps []Step, earlier map[string]persistence.ImportStep) *status {
 	s := &status{out: options.Status, onProgress: options.OnProgress, started: time.Now(), updated: time.Now()}
 	if s.out != nil {
@@ -42,7 +44,7 @@ func newStatus(options Options, steps []Step, earlier map[string]persistence.Imp
 	return s
 }
 
-// show shows how much of a step is done, unless the last update was a moment ago. So it may be called very often.
+// show shows how much of a step is done, unless the last update was a moment ago. It is cheap to call often.
 func (s *status) show(step Step, stepDone int64) {
 	interval := logInterval
 	if s.isTerminal || s.onProgress != nil {

@@ -13,9 +13,9 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// maxFenced limits the attempts to store messages. An attempt fails with persistence.ErrFenced if somebody uses the
-// channel at the same time, because an actor of the running server has then taken over the right to write into it.
-const maxFenced = 20
+// maxStoreAttempts limits the attempts to store a batch of messages. An attempt fails with persistence.ErrFenced if
+// somebody uses the channel at the same time, because the running server then takes over the right to write to it.
+const maxStoreAttempts = 20
 
 // Store is where a step stores what it reads. It counts everything for the report, and is not safe for concurrent use.
 type Store struct {
@@ -61,7 +61,8 @@ func (s *Store) InsertIn(ctx context.Context, tx pgx.Tx, rows Rows) error {
 	return s.Import.Insert(ctx, tx, rows.Table, list)
 }
 
-// Do runs f in a transaction, and counts the rows that f has stored.
+// Do runs f in a transaction. Then it counts the given rows, which f must have inserted, for the report. The same
+// transaction stores the report.
 func (s *Store) Do(ctx context.Context, f func(tx pgx.Tx) error, rows ...Rows) error {
 	return s.Import.Store(ctx, f, func() persistence.ImportStep {
 		for _, list := range rows {
@@ -74,7 +75,8 @@ func (s *Store) Do(ctx context.Context, f func(tx pgx.Tx) error, rows ...Rows) e
 }
 
 // InsertMessages stores messages, which must come in the order of their times within each channel. Then it calls
-// storeMore, which may store rows in the same transaction. InsertMessages counts both for the report.
+// storeMore in the same transaction. It counts the messages for the report, and also the given rows, which storeMore
+// must insert.
 func (s *Store) InsertMessages(ctx context.Context, messages []*MessageRow, storeMore func(tx pgx.Tx) error,
 	rows ...Rows) error {
 	list := make([]*persistence.ImportMessage, len(messages))
@@ -94,7 +96,7 @@ func (s *Store) InsertMessages(ctx context.Context, messages []*MessageRow, stor
 			}
 			return nil
 		}, rows...)
-		if !errors.Is(err, persistence.ErrFenced) || attempt == maxFenced {
+		if !errors.Is(err, persistence.ErrFenced) || attempt == maxStoreAttempts {
 			return err
 		}
 	}
@@ -117,8 +119,8 @@ func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutc
 		c.Known++
 	case persistence.ImportRefused:
 		s.LeaveOut(location, kind, why)
-	case persistence.ImportCounted: // the report has the record from before an interruption
-	case persistence.ImportPending: // impossible, but without a reason the numbers would not add up
+	case persistence.ImportCounted: // this import has already counted the record
+	case persistence.ImportPending: // cannot happen; report it anyway, so that the totals add up
 		s.LeaveOut(location, kind, "it was not processed")
 	}
 }

@@ -41,8 +41,8 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 		job.Found = append(job.Found, Found{kind, found.counts[kind]})
 	}
 	messages := found.counts[KindMessage]
-	// To store a message is about twice as much work as to read a record, and to index it a tenth. Both steps repeat:
-	// people may continue an interrupted import with a newer export, which has more messages.
+	// The unit of Size is the work of reading one record. Storing a message costs about 2 units, and indexing it about 0.1.
+	// Both steps repeat, because an interrupted import may be continued with a newer export, which has more messages.
 	job.Steps = append(job.Steps,
 		Step{Name: "messages", Size: 2 * messages, Run: storeMessages(source), DeletesInput: true, Repeats: true},
 		Step{Name: "search index", Size: messages / 10, Run: UpdateSearch, Repeats: true})
@@ -67,7 +67,7 @@ func readPart(source Source, p Part, records int64) Step {
 // survey counts the records of an export, for Job.Found. It implements Output.
 type survey struct {
 	counts   map[Kind]int64
-	records  int64           // how often a record was added, which is the work of reading a part
+	records  int64           // calls of Add and LeaveOut, including duplicates; it measures the work of reading
 	seen     map[uint64]bool // hashes of the keys of records, because sources may add the same record repeatedly
 	seed     maphash.Seed    // of these hashes
 	progress func(done int64)
@@ -79,7 +79,7 @@ const maxSeen = 5_000_000
 // Add implements Output.
 func (s *survey) Add(_ string, r Record) error {
 	s.records++
-	if m, isMessage := r.(Message); isMessage { // too many to remember, and sources rarely repeat one
+	if m, isMessage := r.(Message); isMessage { // not checked for duplicates: messages are too many, and rarely repeat
 		s.counts[KindReaction] += int64(len(m.Reactions))
 		s.counts[KindFile] += int64(len(m.Files))
 	} else if len(s.seen) < maxSeen {
