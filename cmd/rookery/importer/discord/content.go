@@ -13,15 +13,15 @@ import (
 
 // content collects what a message shows.
 type content struct {
-	reader     *placeReader
-	id         string
-	mentions   []mentioned
-	text       *text
-	summary    string // what a quote of the message shows: its text or, if it has none, the name of a file or picture
-	files      []importer.File
-	pictures   []importer.Picture // of extra
-	extra      protocol.MessageExtra
-	lacksQuote bool // the message answers one that is not in recentMessages: the core adds the quote
+	reader             *placeReader
+	id                 string // of the message
+	mentions           []mentioned
+	text               *text
+	summary            string // what a quote of the message shows: its text or, if it has none, the name of a file or picture
+	files              []importer.File
+	pictures           []importer.Picture // of the embeds and stickers in extra
+	extra              protocol.MessageExtra
+	needsQuoteFromCore bool // the message replies to a message that is not in recentMessages
 }
 
 func (r *placeReader) newContent(m *message, mentions []mentioned) *content {
@@ -30,8 +30,8 @@ func (r *placeReader) newContent(m *message, mentions []mentioned) *content {
 
 // addAll adds everything that a message shows. It returns false if there is nothing.
 func (c *content) addAll(m *message) bool {
-	c.addContext(m)
-	c.summary = c.addMarkdown(notices[m.Type] + m.Content)
+	c.addHeading(m)
+	c.summary = c.addMarkdown(noticeTexts[m.Type] + m.Content)
 	c.addFiles(m.Attachments)
 	c.addEmbeds(m.Embeds, m.Content)
 	c.addStickers(m.Stickers)
@@ -49,10 +49,12 @@ func (c *content) addAll(m *message) bool {
 	return strings.TrimSpace(c.summary) != ""
 }
 
-// addContext adds the lines above the text: what the message answers, or the title of a post in a forum.
-func (c *content) addContext(m *message) {
+// addHeading adds the lines above the text: the title of a forum post, and a quote of the command or message to which m
+// replies.
+func (c *content) addHeading(m *message) {
 	p := c.reader.place
-	if p.parent != "" && m.ID == p.channel.ID && c.reader.places[p.parent] == nil { // posts of a forum have titles
+	beginsThread := p.parent != "" && m.ID == p.channel.ID // a thread has the id of its first message
+	if beginsThread && c.reader.places[p.parent] == nil {  // the parent has no export, so it is taken for a forum
 		c.text.AddText(threadTitle(p) + "\n")
 	}
 	if i := m.Interaction; i != nil && i.Name != "" { // a bot answers the command of a user
@@ -63,10 +65,10 @@ func (c *content) addContext(m *message) {
 	}
 	quoted := c.reader.recentMessages.quote(m.Reference.MessageID)
 	c.text.AddText(quoted)
-	c.lacksQuote = quoted == ""
+	c.needsQuoteFromCore = quoted == ""
 }
 
-// addMarkdown adds text that somebody wrote. It returns the text without marks of mentions.
+// addMarkdown adds text that somebody wrote. It returns the same text as a plain string, with mentions as names.
 func (c *content) addMarkdown(markdown string) string {
 	written := c.reader.newText(c.mentions)
 	written.addMarkdown(markdown)
@@ -76,14 +78,15 @@ func (c *content) addMarkdown(markdown string) string {
 	return markup.Plain(written.Spans())
 }
 
-// plain converts Markdown of Discord to text without mentions.
+// plain converts Discord's Markdown to a plain string, with mentions as names. It adds nothing to the message.
 func (c *content) plain(markdown string) string {
 	t := c.reader.newText(c.mentions)
 	t.addMarkdown(markdown)
 	return markup.Plain(t.Spans())
 }
 
-// addFile adds a file with the name that users see. reference is for findMedia; a missing file has no content.
+// addFile adds an attachment. name is what users see, and reference is the path or URL that the export gives. If the
+// file was not downloaded, it is added without content.
 func (c *content) addFile(id, name, reference string) {
 	found, leavesFolder := c.reader.findMedia(folderOf(c.reader.file), reference)
 	if leavesFolder {
@@ -99,15 +102,16 @@ func (c *content) addFile(id, name, reference string) {
 
 // addPicture adds a picture of an embed or a sticker if it was downloaded. index is that of the embed or sticker.
 func (c *content) addPicture(of importer.PictureOf, index int, name, reference string) {
-	found, _ := c.reader.findMedia(folderOf(c.reader.file), reference) // clients show the link or name of a missing one
+	// If the picture is missing, clients show its link, or the name of the sticker.
+	found, _ := c.reader.findMedia(folderOf(c.reader.file), reference)
 	if found != "" {
 		file := importer.File{Name: shorten(name, maxText) + path.Ext(found), Path: found}
 		c.pictures = append(c.pictures, importer.Picture{File: file, Of: of, Index: index})
 	}
 }
 
-// An answer outside of a thread begins with a quote of what it answers. Most answers are to recent messages, which are
-// quoted here. The core can quote only older ones: see importer.Message.ReplyTo.
+// A reply begins with a quote of the message to which it replies. The core can quote only messages that it has already
+// stored in the database. So this package remembers the most recent messages, and quotes those itself.
 
 const (
 	maxRecent   = 5000 // messages that can be quoted
@@ -116,16 +120,16 @@ const (
 
 // recentMessages are the messages of a place that can be quoted.
 type recentMessages struct {
-	last   string // id
+	last   string // id of the message that was added last
 	quotes map[string]quotable
-	ids    []string // of quotes: a ring buffer
+	ids    []string // the keys of quotes, as a ring buffer
 	next   int      // index in ids of the oldest message, which the next one replaces
 }
 
 // quotable is what a quote needs of a message.
 type quotable struct{ author, text string }
 
-// quote returns the quote of a message; empty: it is not remembered.
+// quote returns the quote of a message, or "" if the message is not among the recent ones.
 func (m *recentMessages) quote(id string) string {
 	q, known := m.quotes[id]
 	if !known {

@@ -9,9 +9,9 @@ import (
 	"time"
 )
 
-// The types of the JSON document, with the fields that the import uses. All but the ids may be missing: older exporters
-// do not write all, and other programs write the format too. Lists stay JSON until eachOf decodes one element after the
-// other, so that a message of many tiny elements does not need many times its size in memory.
+// The types of the JSON document, with the fields that the import uses. Any field except the ids may be missing, because
+// older exporters and other programs write fewer fields. Lists stay raw JSON, and eachOf decodes them one element at a time.
+// Decoded all at once, a list of many tiny elements would need far more memory than its JSON.
 type (
 	guild struct {
 		ID      string `json:"id"`
@@ -22,8 +22,8 @@ type (
 	channel struct {
 		ID         string `json:"id"`
 		Type       string `json:"type"`
-		CategoryID string `json:"categoryId"` // of a thread: its channel
-		Category   string `json:"category"`   // the name of CategoryID
+		CategoryID string `json:"categoryId"` // for a thread, this is the id of its parent channel
+		Category   string `json:"category"`   // name of that category or parent channel
 		Name       string `json:"name"`
 		Topic      string `json:"topic"`
 	}
@@ -124,7 +124,7 @@ type (
 	}
 
 	embedPicture struct {
-		URL          string `json:"url"`          // of the file, if it was downloaded
+		URL          string `json:"url"`          // path of the file, if it was downloaded
 		CanonicalURL string `json:"canonicalUrl"` // on the web
 	}
 
@@ -135,25 +135,26 @@ type (
 	}
 )
 
-// eachOf decodes at most limit elements of a list, and calls f for each. If an element has wrong types, eachOf calls
-// wrong, and f gets what could be decoded. It also calls wrong if the list is longer, or is no list in JSON.
-func eachOf[T any](list json.RawMessage, limit int, wrong func(), f func(v T)) {
+// eachOf decodes at most limit elements of a JSON array, and calls f for each. If a field of an element has the wrong
+// type, eachOf calls onInvalid, and f still gets the other fields. eachOf also calls onInvalid if list has more than
+// limit elements, or is not an array.
+func eachOf[T any](list json.RawMessage, limit int, onInvalid func(), f func(v T)) {
 	if len(list) <= len("[]") || bytes.Equal(list, []byte("null")) { // empty or missing
 		return
 	}
 	d := json.NewDecoder(bytes.NewReader(list))
 	if start, err := d.Token(); err != nil || start != json.Delim('[') {
-		wrong()
+		onInvalid()
 		return
 	}
 	for n := 1; d.More(); n++ {
 		if n > limit {
-			wrong()
+			onInvalid()
 			return
 		}
 		var v T
 		if err := d.Decode(&v); err != nil {
-			wrong()
+			onInvalid()
 			if _, isWrongType := errors.AsType[*json.UnmarshalTypeError](err); !isWrongType {
 				return
 			}
@@ -170,7 +171,8 @@ func isID(id string) bool {
 // discordEpoch is the time of id 0, in milliseconds since 1970.
 const discordEpoch = 1_420_070_400_000
 
-// timeOf returns when the record with an id was made. The id has this time in all but its lowest 22 bits.
+// timeOf returns the creation time that is encoded in a Discord id. The bits above the lowest 22 are the milliseconds
+// since discordEpoch.
 func timeOf(id string) time.Time {
 	return time.UnixMilli(int64(numberOf(id)>>22) + discordEpoch).UTC()
 }

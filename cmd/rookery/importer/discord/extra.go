@@ -13,7 +13,7 @@ import (
 )
 
 func (c *content) addFiles(list json.RawMessage) {
-	eachOf(list, maxAttachments, c.reader.onWrong(c.id, "an attachment"), func(a attachment) {
+	eachOf(list, maxAttachments, c.reader.invalidElementReporter(c.id, "an attachment"), func(a attachment) {
 		if a.URL != "" || a.FileName != "" {
 			c.addFile(a.ID, a.FileName, a.URL)
 		}
@@ -22,7 +22,7 @@ func (c *content) addFiles(list json.RawMessage) {
 
 // addEmbeds adds the embeds of a message. Previews of links in its text are left out: they only repeat the linked page.
 func (c *content) addEmbeds(list json.RawMessage, text string) {
-	eachOf(list, protocol.MaxEmbeds, c.reader.onWrong(c.id, "an embed"), func(exported embed) {
+	eachOf(list, protocol.MaxEmbeds, c.reader.invalidElementReporter(c.id, "an embed"), func(exported embed) {
 		if exported.URL != "" && strings.Contains(text, exported.URL) {
 			return
 		}
@@ -33,7 +33,8 @@ func (c *content) addEmbeds(list json.RawMessage, text string) {
 			Image:     c.embedPicture(importer.EmbedImage, exported.Image),
 			Thumbnail: c.embedPicture(importer.EmbedThumbnail, exported.Thumbnail),
 		}
-		eachOf(exported.Fields, protocol.MaxEmbedFields, c.reader.onWrong(c.id, "a field of an embed"), func(f embedField) {
+		onInvalid := c.reader.invalidElementReporter(c.id, "a field of an embed")
+		eachOf(exported.Fields, protocol.MaxEmbedFields, onInvalid, func(f embedField) {
 			field := protocol.EmbedField{Name: c.plain(f.Name), Value: c.plain(f.Value), Inline: f.IsInline}
 			converted.Fields = append(converted.Fields, field)
 		})
@@ -41,8 +42,8 @@ func (c *content) addEmbeds(list json.RawMessage, text string) {
 	})
 }
 
-// embedPicture adds a picture of the embed that addEmbeds converts. It returns the link of the picture, which clients
-// show if the picture was not downloaded.
+// embedPicture adds a picture of the embed that addEmbeds is about to append. It returns the link of the picture, which
+// clients show if the picture was not downloaded.
 func (c *content) embedPicture(of importer.PictureOf, p *embedPicture) *protocol.EmbedPicture {
 	if p == nil {
 		return nil
@@ -61,7 +62,7 @@ func instantOf(t time.Time) *protocol.Instant {
 
 // addStickers adds stickers with their pictures, except animations in the format Lottie, which no client can show.
 func (c *content) addStickers(list json.RawMessage) {
-	eachOf(list, protocol.MaxStickers, c.reader.onWrong(c.id, "a sticker"), func(s sticker) {
+	eachOf(list, protocol.MaxStickers, c.reader.invalidElementReporter(c.id, "a sticker"), func(s sticker) {
 		if s.Format != "Lottie" {
 			c.addPicture(importer.StickerImage, len(c.extra.Stickers), s.Name, s.SourceURL)
 		}
@@ -84,11 +85,12 @@ func (c *content) addForwarded(f *forwarded, from *reference) string {
 	return text
 }
 
-// describeExtra returns embeds, stickers and the origin of a forwarded message in words; empty: there are none.
+// describeExtra describes the embeds, the stickers and the origin of a forwarded message in words, or returns "" if
+// there are none. It reuses the description that rules.AddFallback writes for older clients.
 func (c *content) describeExtra() string {
 	var described strings.Builder
-	if fitting := rules.FitExtra(c.extra); fitting != nil {
-		for _, s := range rules.AddFallback(protocol.MessageID{}, nil /* no other spans */, fitting) {
+	if trimmed := rules.FitExtra(c.extra); trimmed != nil { // FitExtra applies the size limits; nil: the extra is empty
+		for _, s := range rules.AddFallback(protocol.MessageID{}, nil /* no other spans */, trimmed) {
 			described.WriteString(*s.Text)
 		}
 	}

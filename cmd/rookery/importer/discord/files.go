@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	maxFiles        = 200_000 // exports; a thread needs one of its own
-	maxMediaFolders = 20      // that findMedia searches for files whose folder was renamed or moved
+	maxFiles        = 200_000 // exports; high, because every thread has its own export
+	maxMediaFolders = 20      // folders in which findMedia looks for a file that is not at its recorded path
 	maxText         = 4000    // bytes of a name or topic
 )
 
@@ -33,10 +33,11 @@ type file struct {
 // mediaName matches the end of the name of a downloaded file: a hash, which older exporters write in upper case.
 var mediaName = regexp.MustCompile(`-(?:[0-9A-F]{5}|[0-9a-f]{16})\.[^.]*$`)
 
-// isMedia returns whether the exporter has downloaded a file, such as an attachment. It can be a JSON file, too.
+// isMedia reports whether a name is that of a file which the exporter has downloaded, such as an attachment. The
+// extension does not show this, because an attachment can be a JSON file too.
 func isMedia(name string) bool {
 	hash := mediaName.FindString(name)
-	// Digits alone may be a number that somebody has added to the name of an export.
+	// The hash must contain a letter. Otherwise an export named general-20240.json would be taken for a download.
 	return strings.ContainsAny(strings.TrimSuffix(hash, path.Ext(hash)), "abcdefABCDEF")
 }
 
@@ -45,12 +46,12 @@ var mediaFolder = regexp.MustCompile(`(?i)^.*?_files/`)
 
 // findFiles fills e.files with all exports.
 func (e *Export) findFiles(ctx context.Context) error {
-	for _, s := range e.archive.Skipped { // people may have links of their own in the folder: only JSON files matter
+	for _, s := range e.archive.Skipped { // symbolic links and devices are reported only if they are named like an export
 		if s.Reason != archive.NotRegular || strings.EqualFold(path.Ext(s.Name), ".json") {
 			e.skip(s.Name, s.Reason)
 		}
 	}
-	guilds := map[guild]*guild{} // one copy of each, for all its exports
+	guilds := map[guild]*guild{} // lets all exports of a guild share one copy of it
 	others := map[string]int{}   // how many other files there are, by extension
 	for entry := range e.archive.WithPrefix("") {
 		extension := strings.ToLower(path.Ext(entry.Name))
@@ -97,7 +98,8 @@ func (e *Export) addMedia(folder, name string) {
 		e.mediaFolders = append(e.mediaFolders, folder)
 	}
 	isASCII := !strings.ContainsFunc(name, func(r rune) bool { return r >= utf8.RuneSelf })
-	if hash := longHash.FindString(name); hash != "" && !isASCII { // see byHash
+	// Zip programs may garble a name that is not ASCII. Such a file can still be found by the hash in its name.
+	if hash := longHash.FindString(name); hash != "" && !isASCII {
 		e.byHash[hash] = name
 	}
 }
@@ -114,8 +116,8 @@ var (
 	errNoChannel = errors.New("its channel has no valid id")
 )
 
-// readHeader reads the fields of an export that are not messages. They stand before the messages, but other programs
-// may write them after these.
+// readHeader reads the fields of an export other than the messages. DiscordChatExporter writes these fields before the
+// messages, but other programs may write them after the messages.
 func (e *Export) readHeader(entry archive.File) (*file, error) {
 	in, err := e.archive.Open(entry.Name)
 	if err != nil {
@@ -124,7 +126,7 @@ func (e *Export) readHeader(entry archive.File) (*file, error) {
 	defer in.Close()
 	f := &file{path: entry.Name, size: entry.Size, guild: &guild{}}
 	hasGuild, hasChannel, hasMessages := false, false, false
-	readField := func(name string, value []byte) (needsMore bool) {
+	readField := func(name string, value []byte) (keepReading bool) {
 		switch name { // wrong types leave fields empty
 		case "guild":
 			hasGuild = json.Unmarshal(value, f.guild) == nil || f.guild.ID != ""
@@ -186,7 +188,8 @@ func (e *Export) explainNoExports(others map[string]int) error {
 	return errors.New("there are no JSON files of DiscordChatExporter: " + remedy)
 }
 
-// maxPath is how much of a path reports show, in characters, so that the id of the message has room.
+// maxPath is how many characters of a path a report shows. Reports shorten long locations, and the message id after the
+// path must still fit.
 const maxPath = 120
 
 // shortPath returns the end of a path.

@@ -39,10 +39,10 @@ func (t *text) addMarkdown(content string) {
 		if next < 0 {
 			break
 		}
-		before, _ := utf8.DecodeLastRuneInString(content[:next])
+		previous, _ := utf8.DecodeLastRuneInString(content[:next])
 		t.AddText(content[:next])
 		content = content[next:]
-		length := 0
+		length := 0 // bytes of content that the switch consumes
 		switch content[0] {
 		case '`':
 			length = codeLength(content)
@@ -53,11 +53,12 @@ func (t *text) addMarkdown(content string) {
 		case '<':
 			length = t.addTag(content)
 		case '@', '#':
-			if next == 0 || unicode.IsSpace(before) || strings.ContainsRune(`([{*_~|"'>,`, before) { // else it is an address
+			beginsWord := next == 0 || unicode.IsSpace(previous) || strings.ContainsRune(`([{*_~|"'>,`, previous)
+			if beginsWord { // inside a word, the character belongs to an email address or a URL
 				length = t.addName(content)
 			}
 		}
-		if length == 0 { // nothing was found
+		if length == 0 { // the character begins no markup, so it is ordinary text
 			length = 1
 			t.AddText(content[:1])
 		}
@@ -91,38 +92,40 @@ func convertLines(content string) string {
 	return strings.Join(lines, "\n")
 }
 
-// codeLength returns the length of the code with which a text begins, or of its backticks if nothing closes it.
+// codeLength returns the length of the code span at the start of content, including its backticks. If the span is never
+// closed, it returns the number of opening backticks.
 func codeLength(content string) int {
-	marks := len(content) - len(strings.TrimLeft(content, "`"))
-	if end := strings.Index(content[marks:], content[:marks]); end >= 0 {
-		return marks + end + marks
+	backticks := len(content) - len(strings.TrimLeft(content, "`"))
+	if end := strings.Index(content[backticks:], content[:backticks]); end >= 0 {
+		return backticks + end + backticks
 	}
-	return marks
+	return backticks
 }
 
 const maxTag = 2048 // bytes; the longest are links
 
-// addTag appends what a tag such as <@123> means. It returns the length of the tag; 0: it is none.
+// addTag converts the tag at the start of content, such as <@123>, and appends the result. It returns the length of the
+// tag, or 0 if content does not begin with a tag.
 func (t *text) addTag(content string) int {
 	end := strings.IndexByte(content[:min(len(content), maxTag)], '>')
-	if end < 2 {
+	if end < 2 { // there is no >, or nothing between < and >
 		return 0
 	}
 	inner := content[1:end]
 	kind, value, _ := strings.Cut(inner, ":")
 	switch {
-	case strings.HasPrefix(inner, "@&"):
+	case strings.HasPrefix(inner, "@&"): // a role
 		if !isID(inner[2:]) {
 			return 0
 		}
 		t.AddText("@" + cmp.Or(t.export.roles[inner[2:]], "role"))
-	case inner[0] == '@':
+	case inner[0] == '@': // a user
 		id := strings.TrimPrefix(inner[1:], "!") // older clients write <@!123>
 		if !isID(id) {
 			return 0
 		}
 		t.addUser(id)
-	case inner[0] == '#':
+	case inner[0] == '#': // a channel
 		if !isID(inner[1:]) {
 			return 0
 		}
@@ -131,8 +134,8 @@ func (t *text) addTag(content string) int {
 		if strings.ContainsAny(inner, blanks) {
 			return 0
 		}
-		t.AddText(inner) // the brackets prevent a preview
-	case kind == "" || kind == "a": // custom emoji; a: animated
+		t.AddText(inner) // on Discord, the brackets only suppress the link preview
+	case kind == "" || kind == "a": // a custom emoji: <:name:123>, or <a:name:123> if it is animated
 		name, id, found := strings.Cut(value, ":")
 		if !found || !isID(id) {
 			return 0
@@ -146,7 +149,7 @@ func (t *text) addTag(content string) int {
 		t.AddText(shown)
 	case kind == "id": // a page of Discord's client, such as <id:guide>
 		t.AddText("#" + value)
-	case inner[0] == '/' && isID(value): // a command
+	case inner[0] == '/' && isID(value): // a command, such as </play:123>
 		t.AddText(kind)
 	default:
 		return 0
@@ -154,7 +157,8 @@ func (t *text) addTag(content string) int {
 	return end + 1
 }
 
-// showTime returns the time of a tag such as t:1700000000:R. It is in UTC, because a text cannot adapt to its readers.
+// showTime formats the value of a time tag: "1700000000:R" for <t:1700000000:R>. It uses UTC, because stored text
+// cannot adapt to the time zone of each reader.
 func showTime(value string) (shown string, ok bool) {
 	seconds, style, _ := strings.Cut(value, ":")
 	n, err := strconv.ParseInt(seconds, 10, 64)
@@ -181,7 +185,8 @@ func (t *text) addUser(id string) {
 	t.Add(importer.Span{Text: "@" + name, User: importer.Key(id)})
 }
 
-// addChannel appends a mention of a channel. Threads are no channels here, so only their names are left.
+// addChannel appends a mention of a channel. Threads and direct conversations are not channels on this server, so a
+// mention of them becomes plain text.
 func (t *text) addChannel(id string) {
 	p := t.export.places[id]
 	switch {
@@ -194,8 +199,8 @@ func (t *text) addChannel(id string) {
 	}
 }
 
-// addName appends a mention that the exporter has replaced by a name, as it does by default. It returns the length of
-// the name; 0: there is no mention.
+// addName appends the mention at the start of content that is written as a name, such as @Ann or #general. By default
+// the exporter writes such names in place of tags. addName returns the length of the mention, or 0 if there is none.
 func (t *text) addName(content string) int {
 	switch {
 	case strings.HasPrefix(content, "@everyone"):
@@ -214,8 +219,8 @@ func (t *text) addName(content string) int {
 		return 0
 	}
 	name := content[1:]
-	isOther := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '-' && r != '_' }
-	if end := strings.IndexFunc(name, isOther); end >= 0 {
+	endsName := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '-' && r != '_' }
+	if end := strings.IndexFunc(name, endsName); end >= 0 {
 		name = name[:end]
 	}
 	id := t.export.channelNames[name]

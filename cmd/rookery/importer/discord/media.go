@@ -17,10 +17,10 @@ const maxReference = 4096
 // before 2.47 write shorter hashes, which are not unique.
 var longHash = regexp.MustCompile(`-[0-9a-f]{16}\.[^./]*$`)
 
-// findMedia returns the path of a downloaded file. reference is what the export in the folder base says: a path
-// relative to it, an absolute one of the machine that exported, both with either kind of slashes, or a URL if the file
-// was not downloaded. The path is empty if there is no such file. leavesFolder is true if the reference points to a
-// place outside of the folder, and nothing else is found.
+// findMedia returns the path of a downloaded file, or "" if the file is not found. base is the folder of the export
+// that refers to the file. reference is the text in that export: a path relative to base, an absolute path on the
+// machine that made the export, or a URL if the file was not downloaded. Paths may use slashes or backslashes.
+// leavesFolder is true if the file is not found and reference is a relative path that leads out of the imported folder.
 func (e *Export) findMedia(base, reference string) (found string, leavesFolder bool) {
 	if reference == "" || len(reference) > maxReference || strings.Contains(reference, "://") {
 		return "", false
@@ -29,7 +29,8 @@ func (e *Export) findMedia(base, reference string) (found string, leavesFolder b
 	isAbsolute := path.IsAbs(reference) || len(reference) > 1 && reference[1] == ':' // such as C:/Users
 	if !isAbsolute {
 		direct := path.Join(base, reference)
-		if leavesFolder = direct == ".." || strings.HasPrefix(direct, "../"); !leavesFolder && e.hasFile(direct) {
+		leavesFolder = direct == ".." || strings.HasPrefix(direct, "../")
+		if !leavesFolder && e.hasFile(direct) {
 			return direct, false
 		}
 	}
@@ -37,22 +38,23 @@ func (e *Export) findMedia(base, reference string) (found string, leavesFolder b
 	if name == "." || name == ".." || name == "/" {
 		return "", leavesFolder
 	}
-	// The folder with the file was moved or renamed. Look for a folder of its name beside the export and at the top, and
-	// then for the file in all folders with downloaded files.
+	// The file's folder may have been moved or renamed. Try a folder of the same name next to the export, then one at the
+	// top level, and then the known folders with downloaded files.
 	formerFolder := path.Base(path.Dir(reference))
 	for _, folder := range append([]string{path.Join(base, formerFolder), formerFolder}, e.mediaFolders...) {
 		if moved := path.Join(folder, name); e.hasFile(moved) {
 			return moved, false
 		}
 	}
+	// A zip program may have garbled the name of the file, but not the hash at its end.
 	if renamed := e.byHash[longHash.FindString(name)]; e.hasFile(renamed) {
 		return renamed, false
 	}
 	return "", leavesFolder
 }
 
-// hasFile returns whether the folder has a file that may be imported. Hidden files and folders may not: the exporter
-// makes none, and they can have secrets. Package archive finds no file outside of the folder.
+// hasFile reports whether the imported folder has this file. It ignores hidden files and folders, because the exporter
+// creates none and they can hold secrets. Package archive never finds a file outside of the folder.
 func (e *Export) hasFile(name string) bool {
 	if strings.HasPrefix(name, ".") || strings.Contains(name, "/.") {
 		return false

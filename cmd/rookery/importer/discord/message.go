@@ -18,12 +18,13 @@ const (
 	maxReactionUsers = 100_000 // of each reaction
 )
 
-// threadStarter is the type of a message that only points to the one on which a thread was started.
+// threadStarter is the type of a message without content of its own. It only refers to the message on which a thread
+// was started, so it is not imported.
 const threadStarter = "21"
 
-// notices are the texts of notices for which the exporter writes none. The keys are their types: the exporter writes
-// numbers for types that it does not know.
-var notices = map[string]string{
+// noticeTexts supplies a text for the notices that the exporter writes without one. The key is the message type, which
+// the exporter writes as a number if it does not know the type.
+var noticeTexts = map[string]string{
 	"8":  "Boosted the server.",
 	"9":  "Boosted the server. It has level 1 now.",
 	"10": "Boosted the server. It has level 2 now.",
@@ -69,14 +70,17 @@ func (r *placeReader) addMessage(m *message) error {
 			r.pins.addNotice(importer.Pin{Message: importer.Key(m.Reference.MessageID), User: author, At: converted.SentAt})
 		}
 	case "ThreadCreated":
-		if r.holdThreadNotice(location, m.Reference, converted) {
-			return nil // addThreadStarts passes it on if no other message begins the thread
+		// Every thread needs a first message in its channel, and this notice can stand in for a missing one. So the notice
+		// is held back until the whole channel is read. Then addThreadStarts passes it on, but only if it is needed.
+		if isHeld := r.holdThreadNotice(location, m.Reference, converted); isHeld {
+			return nil
 		}
 	}
 	return r.out.Add(location, converted)
 }
 
-// convertMessage converts everything but the reactions of a message.
+// convertMessage converts everything but the reactions of a message. If a thread was started on the message, it also
+// records that this thread has its first message.
 func (r *placeReader) convertMessage(m *message, author importer.Key, c *content) importer.Message {
 	converted := importer.Message{
 		Key: importer.Key(m.ID), Author: author, SentAt: sentAt(m), Order: int64(numberOf(m.ID)),
@@ -86,28 +90,30 @@ func (r *placeReader) convertMessage(m *message, author importer.Key, c *content
 		c.extra.Name, converted.Avatar = m.Author.shownName(), r.messageAvatar(&m.Author)
 	}
 	c.extra.Bot = m.Author.IsBot
-	if hasExtra := rules.FitExtra(c.extra) != nil || len(c.pictures) > 0; hasExtra {
-		converted.Extra = &c.extra // the core calls FitExtra again, after it has set the pictures
+	trimmedExtra := rules.FitExtra(c.extra) // shortened to the size limits; nil if it has nothing to show
+	if trimmedExtra != nil || len(c.pictures) > 0 {
+		converted.Extra = &c.extra // not trimmed: the core trims it after it has added the pictures
 	}
 	if r.place.isDirect() {
 		converted.Conversation = r.place.destination()
 	} else {
 		converted.Channel = r.place.destination()
 	}
-	switch {
-	case r.place.parent != "" && m.ID != r.place.channel.ID: // a reply: only the first message has the id of its thread
+	// On Discord, a thread has the same id as the message on which it was started.
+	isThreadReply := r.place.parent != "" && m.ID != r.place.channel.ID
+	if isThreadReply {
 		converted.Thread = importer.Key(r.place.channel.ID)
-	case r.places[m.ID] != nil: // a thread was started on this message
-		r.places[m.ID].hasStart = true
+	} else if startedThread := r.places[m.ID]; startedThread != nil {
+		startedThread.hasFirstMessage = true
 	}
-	if c.lacksQuote { // the core adds it
+	if c.needsQuoteFromCore { // m replies to a message that is not among the recent ones, which this package quotes itself
 		converted.ReplyTo = importer.Key(m.Reference.MessageID)
 	}
 	return converted
 }
 
-// messageAvatar returns the picture that a webhook has in one message; nil: there is none. It needs a community whose
-// members can see it, so direct messages have none.
+// messageAvatar returns the picture that a webhook uses for one message, or nil if there is none. Only the members of a
+// community can see such a picture, so it returns nil in direct conversations.
 func (r *placeReader) messageAvatar(author *user) *importer.MessageAvatar {
 	picture := r.picture(folderOf(r.file), author.AvatarURL)
 	if picture == nil || r.place.isDirect() {
@@ -117,7 +123,7 @@ func (r *placeReader) messageAvatar(author *user) *importer.MessageAvatar {
 	return &importer.MessageAvatar{File: *picture, Community: importer.Key(r.place.guild.ID)}
 }
 
-// sentAt returns the time of a message. If the field is wrong, it takes the time in the id.
+// sentAt returns the time of a message. If the timestamp is invalid, it uses the time encoded in the id.
 func sentAt(m *message) time.Time {
 	if t := parseTime(m.Timestamp); t.UnixMilli() >= discordEpoch && t.Year() < 2200 {
 		return t
@@ -127,40 +133,41 @@ func sentAt(m *message) time.Time {
 
 // mentions passes on the mentioned users and returns their names.
 func (r *placeReader) mentions(location string, m *message) (list []mentioned, err error) {
-	eachOf(m.Mentions, maxMentions, r.onWrong(m.ID, "a mention"), func(u user) {
+	eachOf(m.Mentions, maxMentions, r.invalidElementReporter(m.ID, "a mention"), func(u user) {
 		if err != nil || !isID(u.ID) {
 			return
 		}
 		list = append(list, mentioned{u.ID, u.shownName()})
-		_, err = r.addUser(location, &u, false /* may not be able to read the place */)
+		_, err = r.addUser(location, &u, false /* a mention does not prove read access */)
 	})
 	return list, err
 }
 
-// onWrong returns the argument wrong of eachOf: it reports an element of a message. what is "a mention", for instance.
-func (r *placeReader) onWrong(id, what string) func() {
-	return func() { r.reportRepair(id, what+" has a wrong type, or there are too many") }
+// invalidElementReporter returns a callback for eachOf, which reports an invalid element in a list of a message.
+// elementName is the text for the report, such as "a mention".
+func (r *placeReader) invalidElementReporter(messageID, elementName string) func() {
+	return func() { r.reportRepair(messageID, elementName+" has a wrong type, or there are too many") }
 }
 
 func (r *placeReader) reactions(location string, m *message) (list []importer.Reaction, err error) {
-	wrong := r.onWrong(m.ID, "a reaction")
-	eachOf(m.Reactions, maxReactions, wrong, func(exported reaction) {
+	onInvalid := r.invalidElementReporter(m.ID, "a reaction")
+	eachOf(m.Reactions, maxReactions, onInvalid, func(exported reaction) {
 		emoji := exported.Emoji.Name
 		if exported.Emoji.ID != "" {
 			emoji = ":" + emoji + ":"
 		}
-		known := 0
-		eachOf(exported.Users, maxReactionUsers, wrong, func(u user) {
+		usersFound := 0
+		eachOf(exported.Users, maxReactionUsers, onInvalid, func(u user) {
 			if err != nil {
 				return
 			}
 			var key importer.Key
 			if key, err = r.addUser(location, &u, true /* can read the place */); key != "" {
-				known++
+				usersFound++
 				list = append(list, importer.Reaction{Emoji: emoji, User: key})
 			}
 		})
-		if known < exported.Count {
+		if usersFound < exported.Count {
 			r.out.LeaveOut(location, importer.KindReaction, "the export does not say from whom they are")
 		}
 	})
@@ -172,7 +179,7 @@ type contentCounts struct{ filled, empty int }
 
 func (c *contentCounts) add(messageType string, hasContent bool) {
 	switch {
-	case messageType != "Default" && messageType != "Reply": // a notice, which every bot can read
+	case messageType != "Default" && messageType != "Reply": // not counted: a bot can read notices without any permission
 	case hasContent:
 		c.filled++
 	default:
@@ -180,10 +187,12 @@ func (c *contentCounts) add(messageType string, hasContent bool) {
 	}
 }
 
-// minEmpty is how many empty messages reportUnreadable needs, because a few can have another reason, such as polls.
+// minEmpty is the number of empty messages from which reportUnreadable warns. A few empty messages are normal: polls
+// are exported without content, for example.
 const minEmpty = 20
 
-// reportUnreadable reports an export by a bot that was not allowed to read the content of messages.
+// reportUnreadable warns if more than 90% of the messages are empty. This happens if the bot that made the export was
+// not allowed to read the content of messages.
 func (r *placeReader) reportUnreadable() {
 	if c := r.contents; c.empty >= minEmpty && c.empty > 9*c.filled {
 		r.out.LeaveOut(shortPath(r.place.path), archive.KindExport,
@@ -210,7 +219,10 @@ func (p *pins) addMessage(id, location string) {
 // addNotice remembers the last notice for each message, because users may unpin a message and pin it again.
 func (p *pins) addNotice(pin importer.Pin) {
 	id := string(pin.Message)
-	if before, known := p.notices[id]; known && before.At.After(pin.At) || !known && len(p.notices) >= maxPins {
+	previous, known := p.notices[id]
+	isOutdated := known && previous.At.After(pin.At)
+	hasNoRoom := !known && len(p.notices) >= maxPins
+	if isOutdated || hasNoRoom {
 		return
 	}
 	p.notices[id] = pin

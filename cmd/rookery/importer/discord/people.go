@@ -29,18 +29,18 @@ func (u *user) key() importer.Key {
 	return importer.Key(u.ID)
 }
 
-// addUser passes on a user as a member of the community, and returns his key. canRead is true if the export proves that
-// the user can read the place.
+// addUser passes on a user as a member of the community, and returns their key. canRead is true if the export proves
+// that the user can read the place. In a private channel, the user then becomes a member of the channel too.
 func (r *placeReader) addUser(location string, u *user, canRead bool) (importer.Key, error) {
 	key := u.key()
 	if key == "" {
 		return "", nil
 	}
-	if !r.users[string(key)] {
-		if len(r.users) >= maxRemembered {
-			clear(r.users)
+	if !r.addedUsers[string(key)] {
+		if len(r.addedUsers) >= maxRemembered {
+			clear(r.addedUsers)
 		}
-		r.users[string(key)] = true
+		r.addedUsers[string(key)] = true
 		r.rememberRoles(u.Roles)
 		if err := r.out.Add(location, importer.User{
 			Key: key, Username: u.Name, DisplayName: u.shownName(), Avatar: r.picture(folderOf(r.file), u.AvatarURL),
@@ -53,23 +53,26 @@ func (r *placeReader) addUser(location string, u *user, canRead bool) (importer.
 			}
 		}
 	}
-	if !canRead || r.readers[string(key)] {
+	if !canRead || r.participants[string(key)] {
 		return key, nil
 	}
-	if len(r.readers) >= maxRemembered {
-		clear(r.readers)
+	if len(r.participants) >= maxRemembered {
+		clear(r.participants)
 	}
-	r.readers[string(key)] = true
-	if r.place.isDirect() || r.options.Public && !r.place.isPrivateThread() {
-		return key, nil // addConversation passes on the members, or all members of the community can read the channel
+	r.participants[string(key)] = true
+	if r.place.isDirect() {
+		return key, nil // addConversation passes on the members later
+	}
+	if r.options.Public && !r.place.isPrivateThread() {
+		return key, nil // a public channel needs no members: the whole community can read it
 	}
 	return key, r.out.Add(location, importer.ChannelMember{Channel: r.place.destination(), User: key})
 }
 
 // rememberRoles stores the names of a user's roles, for mentions of them.
 func (r *placeReader) rememberRoles(list json.RawMessage) {
-	ignoreWrong := func() {} // a mention of a role without a known name becomes "@role"
-	eachOf(list, maxRoles, ignoreWrong, func(found role) {
+	ignoreInvalid := func() {} // a mention of a role without a known name becomes "@role"
+	eachOf(list, maxRoles, ignoreInvalid, func(found role) {
 		if isID(found.ID) && len(r.roles) < maxRemembered {
 			r.roles[found.ID] = shorten(found.Name, 200)
 		}
@@ -84,7 +87,7 @@ const maxDirectMembers = 100
 func (r *placeReader) addConversation() error {
 	c := importer.Conversation{Key: r.place.destination(), CreatedAt: timeOf(r.place.channel.ID)}
 	location := shortPath(r.place.path)
-	for id := range r.readers {
+	for id := range r.participants {
 		if len(c.Members) < maxDirectMembers {
 			c.Members = append(c.Members, importer.Key(id))
 		}
@@ -92,7 +95,7 @@ func (r *placeReader) addConversation() error {
 	if r.place.channel.Type == "DirectGroupTextChat" {
 		c.Name = r.place.channel.Name
 	}
-	if len(c.Members) == 1 { // the other one never wrote or reacted; usually the conversation is named after that user
+	if len(c.Members) == 1 { // the other user never wrote or reacted, but the conversation usually has their name
 		silent := importer.User{Key: "silent/" + c.Key, Username: r.place.channel.Name}
 		if err := r.out.Add(location, silent); err != nil {
 			return err
@@ -100,7 +103,7 @@ func (r *placeReader) addConversation() error {
 		c.Members = append(c.Members, silent.Key)
 	}
 	if len(c.Members) == 0 {
-		return nil // nobody could read the conversation
+		return nil // without members, nobody would be able to read the conversation
 	}
 	return r.out.Add(location, c)
 }

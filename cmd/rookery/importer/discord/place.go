@@ -13,15 +13,20 @@ import (
 
 // place is a channel, thread or direct conversation with all its exports.
 type place struct {
-	*file          // the newest one
-	files  []*file // the newest one first, because the core keeps the first copy of each message
-	parent string  // of a thread: id of the channel that gets its messages; empty: the place itself gets a channel
+	*file         // the newest export
+	files []*file // all exports, newest first, because the core keeps the first copy of each message
 
-	hasStart  bool // of a thread: the message on which it was started was found
-	hasNotice bool // if hasStart is false: a notice about the start of the thread was found
+	// parent is the id of the channel into which a thread is imported. It is empty if the place becomes a channel or
+	// direct conversation of its own.
+	parent string
+
+	hasFirstMessage bool // for a thread: an export has the message on which the thread was started
+	hasNotice       bool // for a thread without that message: the notice "Started a thread" stands in for it
 }
 
-// Types of channels are names, or numbers if the exporter did not know them.
+// The exporter writes the type of a channel as a name, or as a number if it does not know the type. The numbers 10, 11
+// and 12 are threads, and 12 is a private thread.
+
 func (p *place) isDirect() bool {
 	return strings.HasPrefix(p.channel.Type, "Direct") || p.guild.ID == ""
 }
@@ -38,7 +43,7 @@ func (p *place) isThread() bool {
 // destination returns the key of the channel or conversation that gets the messages.
 func (p *place) destination() importer.Key { return importer.Key(cmp.Or(p.parent, p.channel.ID)) }
 
-// findPlaces groups the exports by place, and finds the channels of threads.
+// findPlaces groups the exports by place, fills e.channelNames, and sets the parent of each thread.
 func (e *Export) findPlaces() {
 	for _, f := range e.files {
 		p := e.places[f.channel.ID]
@@ -60,17 +65,18 @@ func (e *Export) findPlaces() {
 				e.channelNames[p.channel.Name] = p.channel.ID
 			}
 		}
-		id := p.channel.CategoryID
-		parent := e.places[id]
-		isNested := id == p.channel.ID || parent != nil && (parent.isThread() || parent.isDirect()) // a damaged export
-		if p.isThread() && !p.isPrivateThread() && !p.isDirect() && !isNested {
-			p.parent = id
+		parentID := p.channel.CategoryID // for a thread, this field holds its channel
+		parent := e.places[parentID]
+		// Only a damaged export puts a thread into itself, into another thread or into a direct conversation.
+		hasInvalidParent := parentID == p.channel.ID || parent != nil && (parent.isThread() || parent.isDirect())
+		if p.isThread() && !p.isPrivateThread() && !p.isDirect() && !hasInvalidParent {
+			p.parent = parentID
 		}
 	}
 }
 
 // sortedPlaces returns all places in the order of their creation, because exports do not have the order that users saw.
-// Threads that belong to a channel come last: see thread.go.
+// Threads that belong to a channel come last, because reading the channel shows whether they have a first message.
 func (e *Export) sortedPlaces() []*place {
 	return slices.SortedFunc(maps.Values(e.places), func(a, b *place) int {
 		if (a.parent == "") != (b.parent == "") {
@@ -89,7 +95,7 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 	paths, categories := map[importer.Key]string{}, map[importer.Key]bool{}
 	for _, p := range e.sortedPlaces() {
 		if p.isDirect() {
-			continue // it needs its members, see addConversation
+			continue // addConversation passes it on later, when its members are known
 		}
 		if err := e.addCommunity(out, p); err != nil { // the core ignores repeated ones
 			return err
@@ -102,7 +108,8 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 		if _, known := paths[c.Key]; known { // p is a thread of a channel that was added
 			continue
 		}
-		if p.parent != "" { // a forum, or a channel that was not exported: only its threads know it
+		// The parent of this thread has no export, as with a forum. The thread has the name of its parent in Category.
+		if p.parent != "" {
 			c.Name, c.Topic, c.Category = p.channel.Category, "", ""
 		}
 		paths[c.Key] = p.path

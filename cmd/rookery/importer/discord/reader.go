@@ -24,23 +24,23 @@ type placeReader struct {
 	*Export
 	place *place
 	out   importer.Output
-	file  *file // that is read now
+	file  *file // the export that is being read
 	done  int64 // bytes of the files that were read before
 
-	users          map[string]bool // ids of users that were passed on
-	readers        map[string]bool // ids of users who have written or reacted, and so can read the place
+	addedUsers     map[string]bool // ids of users that were passed on
+	participants   map[string]bool // ids of users who have written or reacted, and so can read the place
 	recentMessages recentMessages
 	pins           pins
-	threads        map[string]threadNotice // by the ids of the new threads
+	threads        map[string]threadNotice // notices "Started a thread" that are held back, by thread id
 	contents       contentCounts
 }
 
-// reader returns the function that reads the part of a place.
+// reader returns the importer.Part.Read function for a place.
 func (p *place) reader(e *Export) func(ctx context.Context, out importer.Output) error {
 	return func(ctx context.Context, out importer.Output) error {
 		r := &placeReader{
 			Export: e, place: p, out: out,
-			users: map[string]bool{}, readers: map[string]bool{}, threads: map[string]threadNotice{},
+			addedUsers: map[string]bool{}, participants: map[string]bool{}, threads: map[string]threadNotice{},
 			recentMessages: recentMessages{quotes: map[string]quotable{}},
 			pins:           pins{map[string]string{}, map[string]importer.Pin{}},
 		}
@@ -79,9 +79,9 @@ func (r *placeReader) readFile(ctx context.Context) error {
 	}
 	defer in.Close()
 	counted := &countingReader{Reader: in}
-	var stop error // why the import must stop
+	var fatalErr error // stops the whole import, while an error of the splitter ends only this file
 	damaged := 0
-	skipField := func(string, []byte) (needsMore bool) { return true }
+	skipField := func(string, []byte) (keepReading bool) { return true }
 	err = newSplitter(counted).document(skipField, func(raw []byte, problem error) error {
 		r.out.Progress(r.done + counted.n)
 		var m *message
@@ -95,11 +95,11 @@ func (r *placeReader) readFile(ctx context.Context) error {
 			}
 			return nil
 		}
-		stop = errors.Join(ctx.Err(), r.addMessage(m))
-		return stop
+		fatalErr = errors.Join(ctx.Err(), r.addMessage(m))
+		return fatalErr
 	})
-	if stop != nil {
-		return stop
+	if fatalErr != nil {
+		return fatalErr
 	}
 	if err != nil {
 		r.out.LeaveOut(shortPath(r.file.path), archive.KindExport, incompleteReasons[err])
@@ -151,8 +151,8 @@ func (r *placeReader) decode(raw []byte) (*message, error) {
 
 var errNoID = errors.New("it has no valid id")
 
-// isWindows1252 returns whether an editor has stored a text in the encoding of old Windows programs. The text is not
-// valid UTF-8. If it nevertheless has a character that UTF-8 stores in several bytes, it is damaged UTF-8.
+// isWindows1252 guesses whether an editor has saved a text in Windows-1252. Call it only for text that is not valid
+// UTF-8. If the text contains any valid multi-byte UTF-8 character, it is taken for damaged UTF-8 instead.
 func isWindows1252(raw []byte) bool {
 	for len(raw) > 0 {
 		_, size := utf8.DecodeRune(raw)
@@ -166,7 +166,8 @@ func isWindows1252(raw []byte) bool {
 
 var firstID = regexp.MustCompile(`"id"\s*:\s*"([^"]*)"`)
 
-// idOf finds the id of a message that cannot be decoded; empty: there is none. Later ids are those of users and files.
+// idOf finds the id of a message that cannot be decoded, or returns "". It takes the first "id" field, because later
+// ones belong to users and files.
 func idOf(raw []byte) string {
 	if found := firstID.FindSubmatch(raw[:min(len(raw), 1024)]); found != nil && isID(string(found[1])) {
 		return string(found[1])

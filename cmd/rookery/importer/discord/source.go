@@ -23,12 +23,13 @@ type Export struct {
 	places       map[string]*place // by their ids
 	channelNames map[string]string // ids of channels by their names; empty: several have the name
 
-	// byHash has the paths of downloaded files with letters outside of ASCII, by the end of their names (longHash).
-	// Programs that pack or unpack zip files may change these letters, and then no file has the name in the export.
+	// byHash holds the paths of downloaded files that contain non-ASCII characters. The key is the hash and extension
+	// at the end of the file name. Zip programs may garble such characters, and then only the hash still matches the
+	// export.
 	byHash map[string]string
 
-	// roles are the names of roles by their ids, for mentions of roles. Only the authors of messages have them. The core
-	// reads all parts once before it imports them, so the names are complete then.
+	// roles holds the names of roles by id, for mentions of roles. An export lists roles only with the users who have
+	// them. The core reads all parts once before it imports them, so the map is complete when the import begins.
 	roles map[string]string
 }
 
@@ -38,7 +39,7 @@ func Open(ctx context.Context, path string, options Options) (*Export, error) {
 	if err != nil {
 		return nil, err
 	}
-	a.RemoveTop()
+	a.RemoveTop() // in a zip file, removes the enclosing folder from all paths
 	e := &Export{
 		options: options, archive: a,
 		byHash: map[string]string{}, places: map[string]*place{}, channelNames: map[string]string{},

@@ -33,13 +33,13 @@ var (
 // a JSON string cannot contain a line break. In a file without indentation, everything after the damage is lost.
 type splitter struct {
 	in        *bufio.Reader
-	err       error  // of in
-	rest      []byte // what was not used yet of the current line, or of a piece of a long line
+	err       error  // the error that ended reading, such as io.EOF
+	rest      []byte // the unconsumed bytes of the current line; a long line is read in several pieces
 	lineStart bool   // rest is the beginning of a line
 	lineEnded bool   // this piece has the end of the line, so the next one begins a line
 
-	value        []byte // what readValue returns: the next call overwrites it
-	messageStart []byte // the indentation of messages with their first bracket; nil: unknown
+	value         []byte // what readValue returns: the next call overwrites it
+	messagePrefix []byte // how the first line of each message begins, such as "    {"; nil: unknown
 }
 
 func newSplitter(in io.Reader) *splitter {
@@ -48,8 +48,8 @@ func newSplitter(in io.Reader) *splitter {
 	return &splitter{in: bufio.NewReaderSize(decoded, pieceSize), lineEnded: true}
 }
 
-// more reads the next line if rest is empty. It returns false at the end of the file.
-func (s *splitter) more() bool {
+// fill reads the next line into s.rest if that is empty. It returns false at the end of the file.
+func (s *splitter) fill() bool {
 	for len(s.rest) == 0 && s.err == nil {
 		s.lineStart = s.lineEnded
 		s.rest, s.err = s.in.ReadSlice('\n')
@@ -66,10 +66,11 @@ func (s *splitter) skip(n int) {
 	s.lineStart = s.lineStart && n == 0
 }
 
-// peek skips all characters that are in skipped. It returns the next one without skipping it; 0: the file ends.
-func (s *splitter) peek(skipped string) byte {
-	for s.more() {
-		s.skip(len(s.rest) - len(bytes.TrimLeft(s.rest, skipped)))
+// peek skips all leading characters that are in cutset. It returns the next character without consuming it, or 0 at the
+// end of the file.
+func (s *splitter) peek(cutset string) byte {
+	for s.fill() {
+		s.skip(len(s.rest) - len(bytes.TrimLeft(s.rest, cutset)))
 		if len(s.rest) > 0 {
 			return s.rest[0]
 		}
@@ -83,11 +84,12 @@ const (
 	maxFields  = 1000 // of a document
 )
 
-// document reads a document until field returns false. It calls message for each message, with the problem if the
-// message is damaged, and field for each field. The value is nil for the field "messages", and for fields that are too
-// large. field and message must not keep the values, whose memory is used again.
-func (s *splitter) document(field func(name string, value []byte) (needsMore bool),
-	message func(raw []byte, problem error) error) error {
+// document reads the JSON document. It calls onField for each top-level field, and stops when onField returns false.
+// The value is nil for the field "messages", and for a field that is too large. It calls onMessage for each message;
+// problem is set if the message is damaged. The callbacks must not keep the byte slices, because their memory is
+// reused.
+func (s *splitter) document(onField func(name string, value []byte) (keepReading bool),
+	onMessage func(raw []byte, problem error) error) error {
 	if s.peek(blanks) != '{' {
 		return errDamaged
 	}
@@ -97,8 +99,8 @@ func (s *splitter) document(field func(name string, value []byte) (needsMore boo
 		case '}':
 			return nil
 		case 0:
-			return s.atEnd()
-		case '"':
+			return s.endError()
+		case '"': // the name of the next field
 		default:
 			return errDamaged
 		}
@@ -108,14 +110,14 @@ func (s *splitter) document(field func(name string, value []byte) (needsMore boo
 			return errDamaged
 		}
 		if s.peek(blanks+":") == '[' && name == "messages" {
-			if !field(name, nil) {
+			if !onField(name, nil) {
 				return nil
 			}
 			s.skip(1)
-			if err := s.messages(message); err != nil {
+			if err := s.messages(onMessage); err != nil {
 				return err
 			}
-			s.messageStart = nil // from here on, no line begins a message
+			s.messagePrefix = nil // from here on, no line begins a message
 			continue
 		}
 		value, err := s.readValue(maxField)
@@ -125,7 +127,7 @@ func (s *splitter) document(field func(name string, value []byte) (needsMore boo
 		case err != nil:
 			return err
 		}
-		if !field(name, value) {
+		if !onField(name, value) {
 			return nil
 		}
 	}
@@ -133,8 +135,8 @@ func (s *splitter) document(field func(name string, value []byte) (needsMore boo
 }
 
 // messages reads the elements of the array of messages, and its end.
-func (s *splitter) messages(message func(raw []byte, problem error) error) error {
-	for s.more() {
+func (s *splitter) messages(onMessage func(raw []byte, problem error) error) error {
+	for s.fill() {
 		start := len(s.rest) - len(bytes.TrimLeft(s.rest, separators))
 		if start == len(s.rest) {
 			s.skip(start)
@@ -145,12 +147,12 @@ func (s *splitter) messages(message func(raw []byte, problem error) error) error
 			s.skip(start + 1)
 			return nil
 		case '{':
-			if s.messageStart == nil && s.lineStart && start > 0 {
-				s.messageStart = bytes.Clone(s.rest[:start+1])
+			if s.messagePrefix == nil && s.lineStart && start > 0 {
+				s.messagePrefix = bytes.Clone(s.rest[:start+1])
 			}
 			s.skip(start)
 			raw, err := s.readValue(maxMessage)
-			if err := message(raw, err); err != nil {
+			if err := onMessage(raw, err); err != nil {
 				return err
 			}
 		default: // an element of another type, or what is left of a damaged message
@@ -160,21 +162,22 @@ func (s *splitter) messages(message func(raw []byte, problem error) error) error
 			} else if _, err := s.readValue(maxField); errors.Is(err, errTruncated) {
 				return err
 			}
-			if err := message(nil, errDamaged); err != nil {
+			if err := onMessage(nil, errDamaged); err != nil {
 				return err
 			}
-			s.findMessage()
+			s.skipToNextMessage()
 		}
 	}
-	return s.atEnd()
+	return s.endError()
 }
 
-// findMessage skips what is damaged, up to the next message or the end of the array, if it knows the indentation.
-func (s *splitter) findMessage() {
-	for s.messageStart != nil && s.more() {
+// skipToNextMessage skips damaged lines, up to the next message or the end of the array. It does nothing if the
+// indentation of messages is unknown.
+func (s *splitter) skipToNextMessage() {
+	for s.messagePrefix != nil && s.fill() {
 		if s.lineStart {
-			indent := s.messageStart[:len(s.messageStart)-1]
-			if bytes.HasPrefix(s.rest, s.messageStart) || !bytes.HasPrefix(s.rest, indent) /* the array ends */ {
+			indent := s.messagePrefix[:len(s.messagePrefix)-len("{")]
+			if bytes.HasPrefix(s.rest, s.messagePrefix) || !bytes.HasPrefix(s.rest, indent) /* the array ends */ {
 				return
 			}
 		}
@@ -182,13 +185,14 @@ func (s *splitter) findMessage() {
 	}
 }
 
-// readValue reads the value with which rest begins. If it returns an error, the value is only the beginning.
+// readValue reads the next JSON value, of at most limit bytes. With an error, it returns only the beginning of the
+// value.
 func (s *splitter) readValue(limit int) ([]byte, error) {
 	s.value = s.value[:0]
 	var state valueState
 	tooLarge := false
-	for s.more() {
-		if s.lineStart && s.messageStart != nil && bytes.HasPrefix(s.rest, s.messageStart) {
+	for s.fill() {
+		if s.lineStart && s.messagePrefix != nil && bytes.HasPrefix(s.rest, s.messagePrefix) {
 			return s.value, errDamaged // the next message begins inside of this one
 		}
 		n, ended := state.scan(s.rest)
@@ -203,11 +207,11 @@ func (s *splitter) readValue(limit int) ([]byte, error) {
 			return s.value, nil
 		}
 	}
-	return s.value, s.atEnd()
+	return s.value, s.endError()
 }
 
-// atEnd returns why there is no more to read.
-func (s *splitter) atEnd() error {
+// endError returns why there is no more to read.
+func (s *splitter) endError() error {
 	if s.err != nil && !errors.Is(s.err, io.EOF) {
 		return errUnreadable
 	}
@@ -244,7 +248,7 @@ func (v *valueState) scan(piece []byte) (n int, ended bool) {
 		case '{', '[':
 			v.depth++
 		case '}', ']':
-			if v.depth == 0 { // it closes what contains the value
+			if v.depth == 0 { // the bracket closes the enclosing object or array, and is not part of the value
 				return i, true
 			}
 			if v.depth--; v.depth == 0 {

@@ -9,7 +9,8 @@ import (
 
 // A thread of Discord has the id of the message on which it was started. That message is in the export of the channel,
 // or, in a forum, in that of the thread. Some threads have no such message, because it was deleted or the thread was
-// started without one. Then another message must begin the thread here, with the same key:
+// started without one. On this server every thread needs a first message, so the import uses a substitute, whose key is
+// the id of the thread:
 //
 //  1. the notice "Started a thread" in the channel, which is passed on at the end of the channel,
 //  2. otherwise a message with the name of the thread, which is passed on at the end of the thread.
@@ -39,11 +40,11 @@ func (r *placeReader) holdThreadNotice(location string, about *reference, m impo
 	return true
 }
 
-// addThreadStarts passes on the messages that begin threads in place of missing ones, as described above: for the
-// threads of a channel the notices, and for a thread its name.
+// addThreadStarts passes on the substitutes for missing first messages, as described above. After a channel was read,
+// these are the notices that were held back. After a thread was read, it is a message with the name of the thread.
 func (r *placeReader) addThreadStarts() error {
 	for _, id := range slices.Sorted(maps.Keys(r.threads)) {
-		if r.places[id].hasStart {
+		if r.places[id].hasFirstMessage {
 			continue
 		}
 		r.places[id].hasNotice = true
@@ -52,7 +53,7 @@ func (r *placeReader) addThreadStarts() error {
 			return err
 		}
 	}
-	if r.place.parent == "" || r.place.hasStart || r.place.hasNotice {
+	if r.place.parent == "" || r.place.hasFirstMessage || r.place.hasNotice {
 		return nil
 	}
 	id := r.place.channel.ID
@@ -62,5 +63,5 @@ func (r *placeReader) addThreadStarts() error {
 	})
 }
 
-// threadTitle returns the line with which a thread begins, if it has no other place for its name.
+// threadTitle returns the name of a thread as a bold line, for the text of its first message.
 func threadTitle(p *place) string { return importer.Bold(p.channel.Name) }
