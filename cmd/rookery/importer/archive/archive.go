@@ -21,13 +21,14 @@ import (
 type Archive struct {
 	// Skipped are the files that Open has refused. The source reports them.
 	Skipped []Skipped
-	// Top is the folder with the whole export, and a slash at its end. ReadList leaves it out of the paths in reports.
+	// Top is the folder inside the archive that holds the whole export, with a slash at its end. A source may set it,
+	// so that ReadList removes this prefix from the paths in reports. RemoveTop does not use it.
 	Top string
 	// Incomplete is true for a zip file whose end is missing.
 	Incomplete bool
 
 	isZip bool
-	files []File // in the order of their names, as compareNames says
+	files []File // sorted by compareNames
 	open  func(f File) (io.ReadCloser, error)
 	close func() error
 }
@@ -37,8 +38,8 @@ type File struct {
 	Name string // path with slashes from the top of the export
 	Size int64  // in bytes, unpacked
 
-	stored string // if the export is a folder: the name on the disk
-	index  int    // if it is a zip file: the place in its list of files
+	diskName string // if the export is a folder: the path on the disk, before cleanName
+	index    int    // if it is a zip file: the position in its list of files
 }
 
 // Skipped is a file that cannot be read.
@@ -47,7 +48,7 @@ type Skipped struct {
 	Reason string // completes the sentence "It was left out because ..."
 }
 
-// NotRegular is the Reason for devices, and for links that lead to anything but a file of the export.
+// NotRegular is the Reason for devices, and for symbolic links that do not lead to a file inside the export.
 const NotRegular = "it is a link or no ordinary file"
 
 const (
@@ -56,7 +57,7 @@ const (
 	maxFiles = 5_000_000 // of an export: each needs about 200 bytes of memory
 )
 
-// ErrIncomplete is the error for a zip file that could have been an export if its end were not missing.
+// ErrIncomplete is the error for a truncated zip file in whose remaining part no export was found.
 var ErrIncomplete = errors.New("the end of the zip file is missing: download or copy it again")
 
 var errTooManyFiles = fmt.Errorf("it has more than %d files", maxFiles)
@@ -104,7 +105,8 @@ func (a *Archive) RemoveTop() {
 	}
 }
 
-// IncompleteOr returns ErrIncomplete if the end of the zip file is missing, which may explain err, and otherwise err.
+// IncompleteOr returns ErrIncomplete if the zip file is truncated, because that is the likely cause of err. Otherwise
+// it returns err.
 func (a *Archive) IncompleteOr(err error) error {
 	if a.Incomplete {
 		return ErrIncomplete
@@ -115,7 +117,7 @@ func (a *Archive) IncompleteOr(err error) error {
 // Close closes the export.
 func (a *Archive) Close() error { return a.close() }
 
-// Open opens a file by its path, in any case of letters. The error wraps fs.ErrNotExist if the export does not have it.
+// Open opens a file by its path, as Find finds it. The error wraps fs.ErrNotExist if the export does not have it.
 func (a *Archive) Open(name string) (io.ReadCloser, error) {
 	f, found := a.Find(name)
 	if !found {
@@ -124,7 +126,7 @@ func (a *Archive) Open(name string) (io.ReadCloser, error) {
 	return a.open(f)
 }
 
-// Find returns the file with a path. The case of letters matters only if several files differ in nothing else.
+// Find returns the file with a path. It prefers an exact match, and otherwise ignores the case of ASCII letters.
 func (a *Archive) Find(name string) (f File, found bool) {
 	name, reason := cleanName(name)
 	if reason != "" {
@@ -159,7 +161,7 @@ func (a *Archive) search(name string) int {
 	return sort.Search(len(a.files), func(i int) bool { return compareFolded(a.files[i].Name, name) >= 0 })
 }
 
-// add lists a file, unless its name is unsafe or it belongs to an operating system.
+// add lists a file, unless its name is unsafe or it is clutter such as .DS_Store.
 func (a *Archive) add(f File) {
 	name, reason := cleanName(f.Name)
 	switch {
@@ -190,8 +192,8 @@ func cleanName(name string) (clean, reason string) {
 		return "", "its name is too long"
 	}
 	if !utf8.ValidString(name) {
-		// Names in zip files are in UTF-8 or this encoding (APPNOTE.TXT D.1). It has a character for each byte, so
-		// nothing fails.
+		// Names in zip files are in UTF-8 or in code page 437 (zip specification APPNOTE.TXT, D.1). That code page has a
+		// character for every byte, so decoding cannot fail.
 		name, _ = charmap.CodePage437.NewDecoder().String(name)
 	}
 	clean = norm.NFC.String(strings.ReplaceAll(name, `\`, "/")) // programs for Windows write backslashes

@@ -18,14 +18,14 @@ var ErrTooLong = fmt.Errorf("it is larger than %d MB", MaxValue>>20)
 // ErrNoList is the error for a text that is not a list in JSON.
 var ErrNoList = errors.New("it is not a list in JSON")
 
-// Elements reads the elements of a list in JSON one after the other. It only looks for their ends: the caller finds out
-// which of them are valid. So a damaged one does not affect the others.
+// Elements reads the elements of a JSON array one at a time. It only finds where each element ends, and leaves
+// validation to the caller. So an invalid element does not affect the others.
 type Elements struct {
 	r      *bufio.Reader
 	limit  int    // MaxValue, or less in tests
 	value  []byte // the last element
 	count  int
-	inside bool // the list has begun
+	inList bool // the opening bracket of the list was read
 }
 
 // NewElements returns a reader of a list.
@@ -36,10 +36,10 @@ func NewElements(r io.Reader) *Elements {
 // Count returns how many elements were read: the number of the last one, beginning with 1.
 func (e *Elements) Count() int { return e.count }
 
-// Next returns the next element, which is valid until the next call. At the end of the list the error is io.EOF. After
-// ErrTooLong the next element can be read, after other errors nothing.
+// Next returns the next element, which is valid until the next call. At the end of the list the error is io.EOF. The
+// caller can continue after ErrTooLong, but not after any other error.
 func (e *Elements) Next() ([]byte, error) {
-	if !e.inside {
+	if !e.inList {
 		c, err := e.skip(blanks + "\ufeff") // a byte order mark
 		switch {
 		case err != nil && !errors.Is(err, io.EOF):
@@ -47,7 +47,7 @@ func (e *Elements) Next() ([]byte, error) {
 		case c != '[':
 			return nil, ErrNoList
 		}
-		e.inside = true
+		e.inList = true
 	}
 	c, err := e.skip(blanks + ",")
 	if err != nil {
@@ -62,11 +62,11 @@ func (e *Elements) Next() ([]byte, error) {
 
 const blanks = " \t\r\n"
 
-// skip returns the first byte that is not one of the skipped ones.
-func (e *Elements) skip(skipped string) (byte, error) {
+// skip consumes bytes up to and including the first one that is not in cutset, and returns that byte.
+func (e *Elements) skip(cutset string) (byte, error) {
 	for {
 		c, err := e.r.ReadByte()
-		if err != nil || strings.IndexByte(skipped, c) < 0 {
+		if err != nil || strings.IndexByte(cutset, c) < 0 {
 			return c, err
 		}
 	}
@@ -75,7 +75,7 @@ func (e *Elements) skip(skipped string) (byte, error) {
 // read returns the value whose first byte is c, which skip has read already.
 func (e *Elements) read(c byte) ([]byte, error) {
 	e.value = e.value[:0]
-	depth, inText, escaped, tooLong := 0, false, false, false
+	depth, inString, escaped, tooLong := 0, false, false, false
 	for {
 		if len(e.value) < e.limit {
 			e.value = append(e.value, c)
@@ -85,17 +85,18 @@ func (e *Elements) read(c byte) ([]byte, error) {
 		switch {
 		case escaped:
 			escaped = false
-		case inText:
-			inText, escaped = c != '"', c == '\\'
+		case inString:
+			inString, escaped = c != '"', c == '\\'
 		case c == '"':
-			inText = true
+			inString = true
 		case c == '{' || c == '[':
 			depth++
 		case c == '}' || c == ']':
 			depth--
 		}
-		if !inText && depth <= 0 {
-			if c == '}' { // an object ends here, and other values in front of a comma or bracket
+		if !inString && depth <= 0 {
+			// An object ends with its closing brace. Any other value ends before the next comma or closing bracket.
+			if c == '}' {
 				break
 			}
 			next, err := e.r.Peek(1)
@@ -117,7 +118,8 @@ func (e *Elements) read(c byte) ([]byte, error) {
 	return e.value, nil
 }
 
-// unexpectedEOF replaces io.EOF, which callers take for the end of the list, if a file ends too early.
+// unexpectedEOF turns io.EOF into io.ErrUnexpectedEOF, because callers would take io.EOF for the regular end of the
+// list.
 func unexpectedEOF(err error) error {
 	if errors.Is(err, io.EOF) {
 		return io.ErrUnexpectedEOF
@@ -143,8 +145,8 @@ func (l *Lines) Count() int { return l.count }
 // Offset returns how many bytes were read.
 func (l *Lines) Offset() int64 { return l.offset }
 
-// Next returns the next line without its end, valid until the next call. At the end of the text the error is io.EOF.
-// After ErrTooLong the next line can be read, after other errors nothing.
+// Next returns the next line, including its line break. The line is valid until the next call. At the end of the text
+// the error is io.EOF. The caller can continue after ErrTooLong, but not after any other error.
 func (l *Lines) Next() ([]byte, error) {
 	l.value = l.value[:0]
 	tooLong := false
@@ -155,10 +157,11 @@ func (l *Lines) Next() ([]byte, error) {
 			part, tooLong = part[:room], true
 		}
 		l.value = append(l.value, part...)
+		isUnterminatedLastLine := errors.Is(err, io.EOF) && len(l.value) > 0
 		switch {
 		case errors.Is(err, bufio.ErrBufferFull):
 			continue
-		case err != nil && (!errors.Is(err, io.EOF) || len(l.value) == 0):
+		case err != nil && !isUnterminatedLastLine:
 			return nil, err
 		}
 		l.count++

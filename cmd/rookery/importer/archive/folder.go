@@ -28,7 +28,7 @@ func (a *Archive) openFolder(name string) error {
 			return errTooManyFiles
 		}
 		if info, err := root.Stat(name); err == nil && info.Mode().IsRegular() {
-			a.add(File{Name: name, Size: info.Size(), stored: name})
+			a.add(File{Name: name, Size: info.Size(), diskName: name})
 		} else {
 			a.skip(name, NotRegular)
 		}
@@ -39,17 +39,17 @@ func (a *Archive) openFolder(name string) error {
 		return err
 	}
 	a.close = root.Close
-	a.open = func(f File) (io.ReadCloser, error) { return openRegular(root, f.stored) }
+	a.open = func(f File) (io.ReadCloser, error) { return openRegular(root, f.diskName) }
 	return nil
 }
 
-// Beside opens the attachments of an export if somebody has named only its main file. They lie in some folders beside
-// that file. Beside refuses all others, because they may have private files.
+// Beside opens the attachments of an export when the user has given only the path of its main file. The attachments are
+// in known folders next to that file. Beside refuses all other folders, because they may hold private files.
 type Beside struct{ folders map[string]*os.Root }
 
-// OpenBeside opens the folders with these names that lie beside the main file name. Some or all may be missing.
-func OpenBeside(name string, folders ...string) (*Beside, error) {
-	parent, err := os.OpenRoot(filepath.Dir(name))
+// OpenBeside opens the given folders next to mainFile. It ignores folders that are missing or cannot be opened.
+func OpenBeside(mainFile string, folders ...string) (*Beside, error) {
+	parent, err := os.OpenRoot(filepath.Dir(mainFile))
 	if err != nil {
 		return nil, err
 	}

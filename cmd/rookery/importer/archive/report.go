@@ -17,12 +17,13 @@ const KindExport importer.Kind = "exported files"
 // WrongType is what sources report with Output.Repaired if Decode has left a field empty.
 const WrongType = "a field has another type than expected: left out"
 
-// ReadList reads a list in JSON, and calls the function each for every element. It reports to out what cannot be read.
-// A missing file is an empty list. ReadList returns an error only if that function returns one or ctx is done.
+// ReadList reads the JSON array in the named file, and calls onElement for every element. It reports what it cannot
+// read to out. A missing file counts as an empty array. ReadList returns an error only if onElement returns one or ctx
+// is done.
 func ReadList[T any](ctx context.Context, a *Archive, name string, kind importer.Kind, out importer.Output,
-	each func(location string, v *T) error) error {
+	onElement func(location string, v *T) error) error {
 	file, err := a.Open(name)
-	name = strings.TrimPrefix(name, a.Top)
+	name = strings.TrimPrefix(name, a.Top) // reports omit the folder that holds the whole export
 	if err != nil {
 		if !errors.Is(err, fs.ErrNotExist) {
 			out.LeaveOut(name, KindExport, "the file cannot be read: "+ReasonOf(err))
@@ -54,7 +55,7 @@ func ReadList[T any](ctx context.Context, a *Archive, name string, kind importer
 		if wrongField != "" {
 			out.Repaired(location+", "+wrongField, kind, WrongType)
 		}
-		if err := each(location, v); err != nil {
+		if err := onElement(location, v); err != nil {
 			return err
 		}
 	}

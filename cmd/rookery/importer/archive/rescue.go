@@ -17,12 +17,12 @@ import (
 // beginning can be read.
 
 const (
-	localHeader     = "PK\x03\x04"
+	localHeader     = "PK\x03\x04" // signature of the header in front of each file
 	localHeaderSize = 30
-	descriptor      = "PK\x07\x08" // begins the sizes that stand after a content
-	hasDescriptor   = 1 << 3       // flag: the file has such sizes
+	descriptor      = "PK\x07\x08" // signature of a data descriptor, which follows the content and holds its sizes
+	hasDescriptor   = 1 << 3       // flag: the sizes are in a data descriptor instead of the header
 	isEncrypted     = 1 << 0       // flag
-	unknownSize     = 1<<32 - 1
+	unknownSize     = 1<<32 - 1    // in a header: the real size is in the Zip64 extra field
 )
 
 // packedFile is the content of a file in a zip file without a list.
@@ -42,7 +42,7 @@ func (a *Archive) rescue(file *os.File, size int64) error {
 		}
 		sizeFollows := flags&hasDescriptor != 0
 		if remaining := size - content.at; sizeFollows || content.size > remaining {
-			content.size = remaining // at most: measure finds out how much of it belongs to the content
+			content.size = remaining // an upper bound: measure finds the real end of compressed content
 		}
 		unpacked, isBomb := content.size, false
 		if content.method == zip.Deflate {
@@ -85,7 +85,8 @@ func (a *Archive) rescue(file *os.File, size int64) error {
 
 var errNoHeader = errors.New("there is no file")
 
-// readLocalHeader reads what stands in front of a content. With the flag hasDescriptor, the size is unknown.
+// readLocalHeader reads the header in front of the content of a file. If the flag hasDescriptor is set, content.size is
+// not valid.
 func readLocalHeader(file io.ReaderAt, at int64) (name string, content packedFile, flags uint16, err error) {
 	var header [localHeaderSize]byte
 	if _, err := file.ReadAt(header[:], at); err != nil {
@@ -94,18 +95,18 @@ func readLocalHeader(file io.ReaderAt, at int64) (name string, content packedFil
 	if string(header[:4]) != localHeader {
 		return "", content, 0, errNoHeader
 	}
-	field := binary.LittleEndian
-	flags, content.method = field.Uint16(header[6:]), field.Uint16(header[8:])
-	nameSize, extraSize := int64(field.Uint16(header[26:])), int64(field.Uint16(header[28:]))
+	littleEndian := binary.LittleEndian
+	flags, content.method = littleEndian.Uint16(header[6:]), littleEndian.Uint16(header[8:])
+	nameSize, extraSize := int64(littleEndian.Uint16(header[26:])), int64(littleEndian.Uint16(header[28:]))
 	rest := make([]byte, nameSize+extraSize)
 	if _, err := file.ReadAt(rest, at+localHeaderSize); err != nil {
 		return "", content, 0, err
 	}
-	content.at, content.size = at+localHeaderSize+nameSize+extraSize, int64(field.Uint32(header[18:]))
-	// A file of more than 4 GB has its sizes in an extra field: the number 1 and the length of the field (2 bytes
-	// each), and the unpacked and the packed size (8 bytes each).
-	if extra := rest[nameSize:]; content.size == unknownSize && len(extra) >= 20 && field.Uint16(extra) == 1 {
-		content.size = int64(min(field.Uint64(extra[12:]), 1<<62)) // not negative, whatever the file contains
+	content.at, content.size = at+localHeaderSize+nameSize+extraSize, int64(littleEndian.Uint32(header[18:]))
+	// A file of more than 4 GB has its sizes in the Zip64 extra field. Its layout is: the tag 1 (2 bytes), the length of
+	// the field (2 bytes), the unpacked size (8 bytes), the packed size (8 bytes).
+	if extra := rest[nameSize:]; content.size == unknownSize && len(extra) >= 20 && littleEndian.Uint16(extra) == 1 {
+		content.size = int64(min(littleEndian.Uint64(extra[12:]), 1<<62)) // the limit keeps the int64 from being negative
 	}
 	if content.method != zip.Store && content.method != zip.Deflate {
 		return "", content, 0, zip.ErrAlgorithm
@@ -113,13 +114,13 @@ func readLocalHeader(file io.ReaderAt, at int64) (name string, content packedFil
 	return string(rest[:nameSize]), content, flags, nil
 }
 
-// measure unpacks a content to find out where it ends. If it is damaged, incomplete or a decompression bomb, packed is
-// the size that it has at most.
+// measure decompresses the content of a file to find its packed and unpacked sizes. If the content is damaged,
+// incomplete or a decompression bomb, its end is unknown, and packed is the upper bound content.size.
 func measure(file io.ReaderAt, content packedFile) (packed, unpacked int64, isBomb bool) {
 	from := &countingReader{r: bufio.NewReaderSize(io.NewSectionReader(file, content.at, content.size), 1<<16)}
 	unpack := flate.NewReader(from)
 	for {
-		n, err := io.CopyN(io.Discard, unpack, minBomb+1) // after the first call, unpacked can already exceed minBomb
+		n, err := io.CopyN(io.Discard, unpack, minBomb+1) // +1, so that the first round can already detect a bomb
 		unpacked += n
 		switch {
 		case unpacked > minBomb && unpacked/maxRatio > from.count:
@@ -132,7 +133,8 @@ func measure(file io.ReaderAt, content packedFile) (packed, unpacked int64, isBo
 	}
 }
 
-// countingReader counts what flate reads: nothing after the end of the content, because this is an io.ByteReader.
+// countingReader counts the bytes that flate reads. It implements io.ByteReader, because flate would otherwise read
+// ahead, past the end of the content.
 type countingReader struct {
 	r     *bufio.Reader
 	count int64
@@ -152,14 +154,17 @@ func (c *countingReader) ReadByte() (byte, error) {
 	return b, err
 }
 
-// descriptorSize returns the length of the sizes after a content. It depends on the program: the signature is optional,
-// and large files have longer numbers. So descriptorSize looks for the length after which the next header begins.
+// descriptorSize returns the length of the data descriptor at an offset. A descriptor has 12 bytes, or 20 with 64-bit
+// sizes, and 4 more if it begins with the optional signature. descriptorSize picks the length after which the next
+// header begins.
 func descriptorSize(file io.ReaderAt, at int64) int64 {
 	var data [28]byte
 	n, _ := file.ReadAt(data[:], at)
-	isSigned := string(data[:4]) == descriptor
+	hasSignature := string(data[:4]) == descriptor
 	for _, size := range []int{16, 24, 12, 20} {
-		if n >= size+4 && isSigned == (size == 16 || size == 24) && string(data[size:size+2]) == localHeader[:2] {
+		includesSignature := size == 16 || size == 24
+		headerFollows := n >= size+4 && string(data[size:size+2]) == localHeader[:2] // every zip header begins with "PK"
+		if includesSignature == hasSignature && headerFollows {
 			return int64(size)
 		}
 	}

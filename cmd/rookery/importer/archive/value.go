@@ -25,8 +25,8 @@ func Decode(data []byte, to any) (wrongField string, err error) {
 	return "", nil
 }
 
-// Text is a text. Programs that rewrite exports turn texts such as "1.50" into numbers: Text keeps these with all their
-// digits. Lists and objects are an empty text.
+// Text is a string that also accepts a JSON number or boolean. Programs that rewrite exports turn strings such as
+// "1.50" into numbers, and Text keeps all their digits. null, an array or an object leaves the Text empty.
 type Text string
 
 // UnmarshalJSON implements json.Unmarshaler. It returns no error, because that would end the decoding of the whole
@@ -42,7 +42,8 @@ func (t *Text) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
-// Number is a whole number. It accepts texts and fractions too. Everything else is 0.
+// Number is an integer that also accepts a number in a JSON string, and a fraction, which it truncates. Anything else
+// is 0.
 type Number int64
 
 // UnmarshalJSON implements json.Unmarshaler. It returns no error, because that would end the decoding of the whole

@@ -29,13 +29,13 @@ func (a *Archive) openZip(name string, size int64) error {
 	if err != nil {
 		return err
 	}
-	limited := &limitedReaderAt{file: file, left: maxDirectory}
+	limited := &limitedReaderAt{file: file, remaining: maxDirectory}
 	r, err := zip.NewReader(limited, size)
 	if err == nil {
 		err = a.listZip(r, size)
 	}
 	if errors.Is(err, zip.ErrFormat) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) {
-		if err = a.rescue(file, size); err == nil { // the list is missing or damaged, but not the files
+		if err = a.rescue(file, size); err == nil { // the list is missing or damaged, but rescue has found files without it
 			return nil
 		}
 	}
@@ -43,7 +43,7 @@ func (a *Archive) openZip(name string, size int64) error {
 		_ = file.Close()
 		return err
 	}
-	limited.left = -1 // the limit is only for the list, which was read
+	limited.remaining = -1 // the limit is only for the list, which was read
 	a.close = file.Close
 	a.open = func(f File) (io.ReadCloser, error) {
 		from := r.File[f.index]
@@ -62,7 +62,10 @@ func (a *Archive) listZip(r *zip.Reader, size int64) error {
 	}
 	packed := uint64(0)
 	for i, f := range r.File {
-		if packed += f.CompressedSize64; f.CompressedSize64 > uint64(size) || packed > uint64(size) { // the sum may overflow
+		// Files that do not overlap cannot be larger together than the zip file. Each file is checked on its own too,
+		// because a huge size could overflow the sum.
+		packed += f.CompressedSize64
+		if f.CompressedSize64 > uint64(size) || packed > uint64(size) {
 			return errOverlap
 		}
 		switch {
@@ -82,14 +85,14 @@ func (a *Archive) listZip(r *zip.Reader, size int64) error {
 
 // limitedReaderAt limits how much is read from a file.
 type limitedReaderAt struct {
-	file io.ReaderAt
-	left int64 // bytes that may still be read; negative: no limit
+	file      io.ReaderAt
+	remaining int64 // bytes that may still be read; negative: no limit
 }
 
 func (r *limitedReaderAt) ReadAt(b []byte, at int64) (int, error) {
-	if r.left >= 0 {
-		if r.left -= int64(len(b)); r.left < 0 {
-			r.left = 0
+	if r.remaining >= 0 {
+		if r.remaining -= int64(len(b)); r.remaining < 0 {
+			r.remaining = 0
 			return 0, errLongList
 		}
 	}

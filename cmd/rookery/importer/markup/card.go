@@ -11,7 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Card is what a program attaches to a message, in the format of Slack. Exports call cards attachments.
+// Card is a box that a bot or a link preview adds to a message, in the format of Slack. Exports call cards attachments.
+// archive.Text is a string that also accepts a number in JSON.
 type Card struct {
 	Fallback   archive.Text      `json:"fallback"` // the whole card as plain text
 	Pretext    archive.Text      `json:"pretext"`
@@ -27,18 +28,18 @@ type Card struct {
 	ImageURL   archive.Text      `json:"image_url"`
 	ThumbURL   archive.Text      `json:"thumb_url"`
 	Footer     archive.Text      `json:"footer"`
-	At         archive.Text      `json:"ts"`     // seconds, with or without a fraction
+	At         archive.Text      `json:"ts"`     // seconds since 1970, with or without a fraction
 	Blocks     []json.RawMessage `json:"blocks"` // package slack makes Text from them if Text is empty
 }
 
-// CardField is a row of a Card, or a cell if it is short.
+// CardField is a labelled value in a Card. It fills a whole row, unless Short is set.
 type CardField struct {
 	Title archive.Text `json:"title"`
 	Value archive.Text `json:"value"`
 	Short bool         `json:"short"`
 }
 
-// Embed converts a card. plain removes the markup from a text.
+// Embed converts a card to an embed. The callback plain must remove the markup from a text.
 func (c Card) Embed(plain func(text string) string) protocol.Embed {
 	e := protocol.Embed{
 		Author: plain(string(cmp.Or(c.AuthorName, c.Service))), AuthorURL: string(c.AuthorLink),
@@ -68,7 +69,7 @@ func (c Card) Embed(plain func(text string) string) protocol.Embed {
 // maxSeconds is the end of the year 9999 in seconds since 1970.
 const maxSeconds = 253402300800
 
-// Color returns a colour such as "#2eb886" or one of Slack's names as a number; 0: there is none.
+// Color returns a colour such as "#2eb886" or one of Slack's names as a number. It returns 0 for any other text.
 func Color(text string) int {
 	switch text {
 	case "good":

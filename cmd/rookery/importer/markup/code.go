@@ -8,12 +8,13 @@ import (
 // MaxText is how much of a text is converted, in bytes. It is more than a message can have.
 const MaxText = 500_000
 
-// Pieces splits a text into code and everything else. Code includes its backticks. One or two backticks mark code
-// within a line, more of them any code.
+// Pieces splits a text into pieces, and yields each piece with whether it is code. Code includes its backticks. Code in
+// one or two backticks must end on the same line. Code in three or more can span several lines.
 func Pieces(text string) iter.Seq2[string, bool] {
 	return func(yield func(piece string, isCode bool) bool) {
-		begin := 0                // of the text that was not yielded yet
-		missing := map[int]bool{} // numbers of backticks for which nothing follows that closes them, to search only once
+		begin := 0 // of the text that was not yielded yet
+		// neverClosed[n] is true if the rest of the text has no run of n backticks. It avoids repeating a failed search.
+		neverClosed := map[int]bool{}
 		for at := 0; at < len(text); {
 			next := strings.IndexByte(text[at:], '`')
 			if next < 0 {
@@ -22,15 +23,18 @@ func Pieces(text string) iter.Seq2[string, bool] {
 			at += next
 			length := countBackticks(text[at:])
 			end := -1
-			if !missing[length] {
+			if !neverClosed[length] {
 				end = findCodeEnd(text, at+length, length)
-				missing[length] = end < 0 && length > 2 // one or two may be closed in a later line
+				neverClosed[length] = end < 0 && length > 2 // for one or two backticks, only this line was searched
 			}
 			if end < 0 {
 				at += length
 				continue
 			}
-			if at > begin && !yield(text[begin:at], false) || !yield(text[at:end], true) {
+			if at > begin && !yield(text[begin:at], false) {
+				return
+			}
+			if !yield(text[at:end], true) {
 				return
 			}
 			at, begin = end, end
@@ -44,16 +48,17 @@ func Pieces(text string) iter.Seq2[string, bool] {
 // countBackticks returns with how many backticks a text begins.
 func countBackticks(text string) int { return len(text) - len(strings.TrimLeft(text, "`")) }
 
-// findCodeEnd returns where the code ends that begins at from, after length backticks. It ends after the next sequence
-// of exactly as many. The result is -1 if there is none.
-func findCodeEnd(text string, from, length int) int {
+// findCodeEnd returns the index just after the backticks that close a piece of code, or -1 if there are none. codeStart
+// is the index just after the opening backticks. The closing run must have exactly as many backticks as the opening
+// run.
+func findCodeEnd(text string, codeStart, backticks int) int {
 	limit := len(text)
-	if length <= 2 { // code within a line
-		if line := strings.IndexByte(text[from:], '\n'); line >= 0 {
-			limit = from + line
+	if backticks <= 2 { // code within a line
+		if line := strings.IndexByte(text[codeStart:], '\n'); line >= 0 {
+			limit = codeStart + line
 		}
 	}
-	for at := from; at < limit; {
+	for at := codeStart; at < limit; {
 		next := strings.IndexByte(text[at:limit], '`')
 		if next < 0 {
 			return -1
@@ -61,7 +66,7 @@ func findCodeEnd(text string, from, length int) int {
 		at += next
 		found := countBackticks(text[at:])
 		at += found
-		if found == length {
+		if found == backticks {
 			return at
 		}
 	}

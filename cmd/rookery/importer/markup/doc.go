@@ -1,8 +1,8 @@
 // Package markup has what messages of Slack and Mattermost have in common: names of emoji, code in texts, and the cards
 // that programs attach to messages. Package discord uses only SpanWriter, Plain and Color.
 //
-// emoji.txt lists the names with their characters, one pair a line, in the order of the names. They are those of the
-// package emoji-datasource 16.0 (MIT licence), from which both programs have taken them, with _ in place of -.
+// emoji.txt lists the names with their characters, one pair a line, in the order of the names. The names come from
+// the package emoji-datasource 16.0 (MIT licence), which Slack and Mattermost use too. The file has _ in place of -.
 //
 // # Concurrency
 //

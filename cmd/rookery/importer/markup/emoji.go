@@ -28,8 +28,8 @@ var tones = []struct{ suffix, character string }{
 	{"_light_skin_tone", "🏻"}, {"_medium_skin_tone", "🏽"}, {"_dark_skin_tone", "🏿"},
 }
 
-// Emoji returns the character for a name without colons at its ends, such as "wave::skin-tone-3". found is false for
-// emoji of one server: these have no character.
+// Emoji returns the character for a name without colons at its ends, such as "wave::skin-tone-3". found is false for an
+// unknown name, such as that of a custom emoji.
 func Emoji(name string) (character string, found bool) {
 	name = strings.ReplaceAll(strings.ToLower(name), "-", "_")
 	if character, found = emoji()[name]; found {
@@ -46,10 +46,11 @@ func Emoji(name string) (character string, found bool) {
 	return "", false
 }
 
-// withoutSecondTone shortens a name such as "handshake::skin_tone_2_3": both people get the first tone.
+// withoutSecondTone drops the second skin tone of an emoji with two people: "handshake::skin_tone_2_3" becomes
+// "handshake::skin_tone_2".
 func withoutSecondTone(name string) string {
 	if at := strings.LastIndex(name, "::skin_tone_"); at >= 0 && len(name) == at+len("::skin_tone_2_3") {
-		return name[:len(name)-2]
+		return name[:len(name)-len("_3")]
 	}
 	return name
 }
@@ -71,7 +72,8 @@ func Reaction(name string) string {
 
 var emojiInText = regexp.MustCompile(`:([\w+'-]{1,100}(?:::skin-tone-[2-6](?:-[2-6])?)?):`)
 
-// ReplaceEmoji replaces names between colons with characters. The text must not contain code, which stays as it is.
+// ReplaceEmoji replaces names such as :wave: with their characters. It does not recognise code, so the caller must pass
+// only text outside of code.
 func ReplaceEmoji(text string) string {
 	if strings.Count(text, ":") < 2 {
 		return text

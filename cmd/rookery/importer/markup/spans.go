@@ -6,10 +6,10 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 )
 
-// SpanWriter collects the text of a message. It joins texts that follow each other.
+// SpanWriter collects the text of a message. It merges adjacent plain texts into one span.
 type SpanWriter struct {
 	spans []importer.Span
-	text  strings.Builder // that follows the last of the spans
+	text  strings.Builder // plain text after the last span, which is not a span yet
 }
 
 // AddText adds text without mentions.
@@ -17,7 +17,7 @@ func (w *SpanWriter) AddText(text string) { w.text.WriteString(text) }
 
 // Add adds a mention, or a span with only a text.
 func (w *SpanWriter) Add(span importer.Span) {
-	if span == (importer.Span{Text: span.Text}) {
+	if isPlainText := span == (importer.Span{Text: span.Text}); isPlainText {
 		w.AddText(span.Text)
 		return
 	}

@@ -17,7 +17,7 @@ import (
 // Files are the texts of the files of an export by their paths.
 type Files map[string]string
 
-// With returns the files with others added or changed.
+// With returns a copy of f with the given files added or replaced.
 func (f Files) With(others Files) Files {
 	all := maps.Clone(f)
 	maps.Copy(all, others)
@@ -94,7 +94,7 @@ func (o *Output) Repaired(location string, kind importer.Kind, change string) {
 // Progress implements importer.Output.
 func (o *Output) Progress(done int64) { o.progress = done }
 
-// HasLeftOut reports whether something was left out whose report contains all the texts.
+// HasLeftOut reports whether one entry of o.LeftOut contains all the given texts.
 func (o *Output) HasLeftOut(texts ...string) bool {
 	return slices.ContainsFunc(o.LeftOut, func(report string) bool {
 		isMissing := func(text string) bool { return !strings.Contains(report, text) }
@@ -133,7 +133,7 @@ func Of[T importer.Record](o *Output) []T {
 	return list
 }
 
-// TextOf returns the text of a message, with everything else in brackets.
+// TextOf returns the text of a message, with mentions, embeds and the name of a bot in square brackets.
 func TextOf(m importer.Message) string {
 	var b strings.Builder
 	if m.Extra != nil {
