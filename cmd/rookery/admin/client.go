@@ -20,12 +20,13 @@ var errNoServer = errors.New("no server runs")
 
 // client calls the API of a server as an owner of the instance.
 type client struct {
-	State
-	host string // sent as Host header; without a public URL, the server makes links with this host
-	http *http.Client
+	State        // what the server reported when the client connected
+	host  string // the Host header; a server without a public URL uses it in the links that it creates
+	http  *http.Client
 }
 
-// connect connects to the server that uses a directory. It returns errNoServer if there is none.
+// connect connects to the server whose socket is in dir, and fetches its State. It returns errNoServer if no server
+// listens there.
 func connect(ctx context.Context, dir string) (*client, error) {
 	c := &client{host: "localhost", http: &http.Client{Transport: &http.Transport{
 		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) { return dial(ctx, dir) },
@@ -68,7 +69,8 @@ func call[Req, Rep any](ctx context.Context, c *client, op *protocol.Op[Req, Rep
 	return reply, nil
 }
 
-// encode puts the fields of a request where REST has them: into the path, the query (GET) or the body (other methods).
+// encode converts a request to its REST form. A field that op.Path names, such as {id}, goes into the path. The other
+// fields go into the query for GET, and into the body for all other methods.
 func encode(op *protocol.Operation, req any) (path string, body []byte, err error) {
 	raw, err := json.Marshal(req)
 	if err != nil {
@@ -121,25 +123,26 @@ func (c *client) send(ctx context.Context, method, path string, body []byte) ([]
 	case err != nil:
 		return nil, fmt.Errorf("read the reply of the server: %w", err)
 	case res.StatusCode >= http.StatusMultipleChoices:
-		return nil, &refusal{res.StatusCode, messageOf(reply)}
+		return nil, &responseError{res.StatusCode, messageOf(reply)}
 	}
 	return reply, nil
 }
 
-// refusal is an error response of the server.
-type refusal struct {
+// responseError is an error response of the server.
+type responseError struct {
 	status int
 	text   string
 }
 
-func (r *refusal) Error() string { return r.text }
+func (r *responseError) Error() string { return r.text }
 
 func isNotFound(err error) bool {
-	r, ok := errors.AsType[*refusal](err)
+	r, ok := errors.AsType[*responseError](err)
 	return ok && r.status == http.StatusNotFound
 }
 
-// messageOf returns the text of an error response, or the whole response if it has another form.
+// messageOf returns the message of an error response. The JSON field "message" is a string or a list of strings. If the
+// response is not such JSON, messageOf returns its whole text.
 func messageOf(reply []byte) string {
 	var one struct{ Message string }
 	var several struct{ Message []string }

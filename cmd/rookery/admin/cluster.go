@@ -24,8 +24,8 @@ func clusterCommand() cli.Command {
 	}
 }
 
-// showCluster is the command cluster.
-func showCluster(ctx context.Context, h *Host, command *cli.Command) error {
+// runCluster implements "rookery cluster", which lists the nodes, and "rookery cluster drain [NODE]".
+func runCluster(ctx context.Context, h *Host, command *cli.Command) error {
 	args := command.Args().Slice()
 	switch {
 	case len(args) > 0 && args[0] != "drain":
@@ -33,7 +33,7 @@ func showCluster(ctx context.Context, h *Host, command *cli.Command) error {
 	case len(args) > 2:
 		return fmt.Errorf("cluster drain drains one node at a time, %w", ErrUsage)
 	}
-	// Unlike Host.open, do not start a server in this process: it would show only itself.
+	// Do not start a temporary server as other commands do: it would list only itself.
 	c, err := connectAsOwner(ctx, h.Settings.Data)
 	if errors.Is(err, errNoServer) {
 		return fmt.Errorf("no server runs with the data directory %s: start it, or name another with --data", h.Settings.Data)
@@ -47,10 +47,10 @@ func showCluster(ctx context.Context, h *Host, command *cli.Command) error {
 	case len(args) > 0:
 		return drain(ctx, c, nodes, command)
 	}
-	return show(command, nodes, func(out io.Writer) { writeNodes(out, nodes) })
+	return printResult(command, nodes, func(out io.Writer) { writeNodes(out, nodes) })
 }
 
-// writeNodes prints a table of nodes, with a column for each kind of actor. A star marks the node that has answered.
+// writeNodes prints a table of nodes, with a column for each kind of actor. A star marks the node that the command called.
 func writeNodes(out io.Writer, nodes []protocol.ClusterNode) {
 	kinds := map[string]bool{}
 	for i := range nodes {
@@ -72,10 +72,10 @@ func writeNodes(out io.Writer, nodes []protocol.ClusterNode) {
 		}
 		rows = append(rows, row)
 	}
-	table(out, rows)
+	writeTable(out, rows)
 }
 
-// drain drains the node that the second argument names.
+// drain implements "rookery cluster drain [NODE]".
 func drain(ctx context.Context, c *client, nodes []protocol.ClusterNode, command *cli.Command) error {
 	n, err := findNode(nodes, command.Args().Get(1))
 	if err != nil {
@@ -88,26 +88,31 @@ func drain(ctx context.Context, c *client, nodes []protocol.ClusterNode, command
 	if _, err := call(ctx, c, protocol.NodeDrain, protocol.DrainNode{ID: n.ID}); err != nil {
 		return err
 	}
-	return show(command, protocol.Success{Success: true}, func(out io.Writer) {
+	return printResult(command, protocol.Success{Success: true}, func(out io.Writer) {
 		fmt.Fprintf(out,
 			"Node %s has no clients and actors any more: you can stop it. Calls on its media server last until then.\n", n.ID)
 	})
 }
 
-// findNode finds a node by the beginning of its id. If name is empty, it returns the node that answers the command.
-func findNode(nodes []protocol.ClusterNode, name string) (found *protocol.ClusterNode, err error) {
+// findNode returns the only node whose id begins with idPrefix. If idPrefix is empty, it returns the node that this
+// command is connected to.
+func findNode(nodes []protocol.ClusterNode, idPrefix string) (found *protocol.ClusterNode, err error) {
 	for i := range nodes {
 		n := &nodes[i]
-		if name == "" && !n.Self || !strings.HasPrefix(n.ID, name) {
+		matches := n.Self
+		if idPrefix != "" {
+			matches = strings.HasPrefix(n.ID, idPrefix)
+		}
+		if !matches {
 			continue
 		}
 		if found != nil {
-			return nil, fmt.Errorf("several nodes have an id that begins with %s: add more of it", name)
+			return nil, fmt.Errorf("several nodes have an id that begins with %s: add more of it", idPrefix)
 		}
 		found = n
 	}
 	if found == nil {
-		return nil, fmt.Errorf("no node has the id %s: rookery cluster lists all", name)
+		return nil, fmt.Errorf("no node has the id %s: rookery cluster lists all", idPrefix)
 	}
 	return found, nil
 }

@@ -13,24 +13,24 @@ import (
 
 // Host is the machine on which a command runs, with the settings of its server.
 type Host struct {
-	// Start starts the parts of a server in this process, without an address for clients. They serve commands in the
-	// directory socketDir, as Serve does, until stop is called.
+	// Start starts a temporary server in this process. That server opens no port for clients. It answers commands on a
+	// socket in socketDir, as Serve does, until stop is called.
 	Start    func(ctx context.Context, socketDir string) (stop func(), err error)
 	Settings Settings
 }
 
-// Settings are settings of a server. Package main has checked their form.
+// Settings are the settings of a server that commands need. Package main has already validated them.
 type Settings struct {
 	Data        string // directory
-	DatabaseURL string // empty: the server starts a Postgres of its own
-	Postgres    string // directory of that Postgres
+	DatabaseURL string // empty: the server starts its embedded Postgres
+	Postgres    string // directory of the embedded Postgres
 	Secrets     string // path of the file with the secrets
 	Files       string // directory of --files; empty: uploaded files are in Data or in a bucket
 	Ports       []Port
 	Blobs       persistence.BlobConfig // where uploaded files are
 	Join        []string               // gossip addresses of other nodes
 	HasVoice    bool
-	Push        persistence.VAPID // without keys: the server has generated them
+	Push        persistence.VAPID // keys for web push; if they are empty, the server generates its own
 	PublicURL   string
 }
 
@@ -44,11 +44,12 @@ type Port struct {
 // Action carries out a command.
 type Action func(ctx context.Context, h *Host, command *cli.Command) error
 
-// ErrUsage is wrapped by errors in the command line. It ends their text: "--uses must not be negative, see --help".
+// ErrUsage marks a mistake in the command line. Wrap it at the end of the message, for example "--uses must not be
+// negative, see --help".
 var ErrUsage = errors.New("see --help")
 
-// Commands returns all commands of this package. configure adds the flags of the server's settings to a command, and
-// passes their values to its action as Host.Settings.
+// Commands returns all commands of this package. The caller supplies configure, which must add the flags for the
+// server's settings to a command and pass their values to the action as Host.Settings.
 func Commands(configure func(command cli.Command, action Action) *cli.Command) []*cli.Command {
 	return []*cli.Command{
 		{
@@ -56,12 +57,13 @@ func Commands(configure func(command cli.Command, action Action) *cli.Command) [
 			HideHelpCommand: true, Action: NoSubcommand,
 		},
 		configure(inviteCommand(), invite),
-		configure(clusterCommand(), showCluster),
+		configure(clusterCommand(), runCluster),
 		configure(doctorCommand(), doctor),
 	}
 }
 
-// NoSubcommand is the action of a command that only has subcommands, for command lines without a known one.
+// NoSubcommand is the action of a command that only groups subcommands. It runs when the command line names no known
+// subcommand. It prints the help, or returns an error if the name is unknown.
 func NoSubcommand(_ context.Context, command *cli.Command) error {
 	name := command.Args().First()
 	if name == "" || name == "help" {
@@ -74,16 +76,18 @@ func NoSubcommand(_ context.Context, command *cli.Command) error {
 	return fmt.Errorf("%s, %w", text, ErrUsage)
 }
 
-// open connects to the server that runs, or starts one in this process. closeServer must be called at the end.
-func (h *Host) open(ctx context.Context) (c *client, closeServer func(), err error) {
+// connectOrStart connects to the running server as an owner. If no server is running, it starts a temporary one in this
+// process. After a success, the caller must call closeServer.
+func (h *Host) connectOrStart(ctx context.Context) (c *client, closeServer func(), err error) {
 	c, err = connectAsOwner(ctx, h.Settings.Data)
-	if !errors.Is(err, errNoServer) { // a server runs; if it has refused the connection, err is not nil
+	if !errors.Is(err, errNoServer) { // connected, or failed for another reason than a missing server
 		return c, func() {}, err
 	}
 	if err := h.Settings.CheckUser(); err != nil {
 		return nil, nil, err
 	}
-	// Other commands must not find the socket, because its server ends with this command.
+	// The socket is not put into the data directory. Other commands would find it there, and would lose their server
+	// when this command ends.
 	socketDir, err := os.MkdirTemp("", "rookery-")
 	if err != nil {
 		return nil, nil, fmt.Errorf("make directory for a socket: %w", err)

@@ -8,17 +8,29 @@
 //	connect ── POST /admin/state ───────────► token of an owner
 //	call ───── PATCH /api/users/admin/ID/ban ► the same code as for browsers
 //
-// If no server runs, the command starts the parts of one in its own process (Host.Start) and does the same. So a
-// command has the same effects in both cases, and needs no rules of its own. doctor is an exception: it examines the
-// machine, and starts nothing. Its checks report by the methods ok, note and problem; the second argument of note and
-// problem is the remedy.
+// If no server is running, the commands user and invite start a temporary server in their own process (Host.Start) and
+// call it in the same way. So a command has the same effects in both cases, and needs no rules of its own.
+//
+// An "owner" is an account that may do everything in the instance. The "server's user" is the Unix user that the server
+// runs as.
+//
+// # Doctor
+//
+// The command doctor examines the machine and starts no server. Its checks are methods of the type examination, which
+// embeds the server's Settings. The field examination.server is a client of the running server, or nil if none is
+// running. A check records each finding with one of these methods:
+//
+//	ok(subject, format, args...)
+//	note(subject, remedy, format, args...)     a problem, unless the operator intends it
+//	problem(subject, remedy, format, args...)  makes doctor exit with code 1
 //
 // # Reasons
 //
-//   - Only the user of the server can open the socket. He can read the keys of all tokens anyway, so the socket gives
-//     him no new rights.
-//   - The token says that its holder is an operator (protocol.Caller.Operator). Only an operator may set a new password
-//     for the owner as whom he acts. So an owner who has forgotten it gets one here, but a stolen login cannot set one.
+//   - Only the server's user can open the socket. That user can read the keys that sign all tokens anyway, so the socket
+//     grants no new rights.
+//   - The token marks its holder as an operator (protocol.Caller.Operator). Only such a token may reset the password of
+//     the owner that it belongs to. So an owner who has forgotten their password can reset it with a command, but
+//     somebody who has stolen the owner's login cannot.
 //   - Commands do not use the port for clients: a proxy, TLS or a firewall may be in front of it.
 //   - A password is never an argument, because other users of a machine can see arguments.
 //

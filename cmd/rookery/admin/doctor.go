@@ -29,24 +29,24 @@ type finding struct {
 	Remedy  string `json:"remedy,omitempty"`
 }
 
-// examination collects findings.
+// examination is one run of doctor. It holds what the checks need, and collects their findings.
 type examination struct {
-	Settings                        // of the server that runs; if none runs, of this command
-	server   *client                // nil: no server runs
-	nodes    []protocol.ClusterNode // of the server that runs
+	Settings                        // the running server's settings, or this command's if no server is running
+	server   *client                // client of the running server; nil: no server is running
+	nodes    []protocol.ClusterNode // the nodes that the running server lists
 	findings []finding
 }
 
-func (e *examination) ok(subject, text string, args ...any) {
-	e.findings = append(e.findings, finding{stateOK, subject, fmt.Sprintf(text, args...), ""})
+func (e *examination) ok(subject, format string, args ...any) {
+	e.findings = append(e.findings, finding{stateOK, subject, fmt.Sprintf(format, args...), ""})
 }
 
-func (e *examination) note(subject, remedy, text string, args ...any) {
-	e.findings = append(e.findings, finding{stateNote, subject, fmt.Sprintf(text, args...), remedy})
+func (e *examination) note(subject, remedy, format string, args ...any) {
+	e.findings = append(e.findings, finding{stateNote, subject, fmt.Sprintf(format, args...), remedy})
 }
 
-func (e *examination) problem(subject, remedy, text string, args ...any) {
-	e.findings = append(e.findings, finding{stateProblem, subject, fmt.Sprintf(text, args...), remedy})
+func (e *examination) problem(subject, remedy, format string, args ...any) {
+	e.findings = append(e.findings, finding{stateProblem, subject, fmt.Sprintf(format, args...), remedy})
 }
 
 func doctorCommand() cli.Command {
@@ -56,9 +56,10 @@ func doctorCommand() cli.Command {
 	}
 }
 
-// doctor is the command doctor.
+// doctor implements "rookery doctor". It returns an error if a check finds a problem.
 func doctor(ctx context.Context, h *Host, command *cli.Command) error {
-	// Another user could read nothing, and would find problems where there are none. root can read everything.
+	// Only root and the server's user can read the data directory. For any other user, the checks would report false
+	// problems.
 	if _, err := os.Stat(h.Settings.Data); err == nil && os.Geteuid() != 0 {
 		if err := h.Settings.CheckUser(); err != nil {
 			return err
@@ -72,7 +73,7 @@ func doctor(ctx context.Context, h *Host, command *cli.Command) error {
 	} {
 		check(ctx)
 	}
-	if err := show(command, e.findings, e.write); err != nil {
+	if err := printResult(command, e.findings, e.write); err != nil {
 		return err
 	}
 	problems := 0
@@ -82,7 +83,7 @@ func doctor(ctx context.Context, h *Host, command *cli.Command) error {
 		}
 	}
 	if problems > 0 {
-		return errors.New("doctor found " + count(problems, "problem"))
+		return errors.New("doctor found " + pluralize(problems, "problem"))
 	}
 	return nil
 }
@@ -96,10 +97,11 @@ func (e *examination) write(out io.Writer) {
 			rows = append(rows, "\t\t-> "+f.Remedy)
 		}
 	}
-	table(out, rows)
+	writeTable(out, rows)
 }
 
-// checkServer finds out whether the server runs, and whether it is ready for clients.
+// checkServer finds out whether the server is running and ready for clients. It must be the first check: if a server is
+// running, it sets e.server, e.Settings and e.nodes for the other checks.
 func (e *examination) checkServer(ctx context.Context) {
 	const subject = "server"
 	c, err := connect(ctx, e.Data)

@@ -11,15 +11,15 @@ import (
 )
 
 const (
-	minFree      = 2 << 30 // bytes: room for the log of Postgres and a few uploads
-	minOpenFiles = 8192    // each connection of a client is one
-	maxExamined  = 100_000 // files whose owner is checked, so that doctor takes seconds
+	minFreeBytes = 2 << 30 // enough for the write-ahead log of Postgres and a few uploads
+	minOpenFiles = 8192    // each client connection counts as an open file
+	maxExamined  = 100_000 // doctor checks the owner of at most this many files, so that it ends within seconds
 )
 
 // checkFiles checks that the server can read its own files, and that others cannot read its secrets.
 func (e *examination) checkFiles(context.Context) {
 	const subject = "files"
-	owner, err := e.serverUser()
+	serverUID, err := e.serverUser()
 	if errors.Is(err, fs.ErrNotExist) {
 		e.note(subject, "name the data directory with --data, unless this server is new", "%s does not exist", e.Data)
 		return
@@ -27,39 +27,41 @@ func (e *examination) checkFiles(context.Context) {
 		e.problem(subject, "run doctor as the user of the server", "%v", err)
 		return
 	}
-	foreign, err := e.findForeignFile(owner)
+	foreign, err := e.findForeignFile(serverUID)
 	switch {
 	case err != nil:
-		e.problem(subject, "run doctor as user "+UserName(owner), "%v", err)
+		e.problem(subject, "run doctor as user "+UserName(serverUID), "%v", err)
 	case foreign != "":
-		e.problem(subject, "chown -R "+UserName(owner)+" "+filepath.Dir(foreign),
-			"%s does not belong to user %s, as whom the server runs", foreign, UserName(owner))
+		e.problem(subject, "chown -R "+UserName(serverUID)+" "+filepath.Dir(foreign),
+			"%s does not belong to user %s, as whom the server runs", foreign, UserName(serverUID))
 	default:
-		e.ok(subject, "all belong to user %s", UserName(owner))
+		e.ok(subject, "all belong to user %s", UserName(serverUID))
 	}
-	if info, err := os.Stat(e.Secrets); err == nil && info.Mode().Perm()&0o077 != 0 {
+	const groupAndOthers = 0o077 // permission bits
+	if info, err := os.Stat(e.Secrets); err == nil && info.Mode().Perm()&groupAndOthers != 0 {
 		e.problem("secrets", "chmod 600 "+e.Secrets, "other users of this machine may read the keys of all logins")
 	}
 }
 
-// findForeignFile returns a file in the data directory that does not belong to a user; empty: there is none. It leaves
-// out the data of Postgres, which may run as a user of its own, and what belongs to the file system of a volume.
-func (e *examination) findForeignFile(owner int) (foreign string, err error) {
+// findForeignFile returns the first file in the data directory that does not belong to serverUID, or "" if there is
+// none. It skips the subdirectories of e.Postgres, because the embedded Postgres may run as a different user. It also
+// skips lost+found, which the file system of a volume creates.
+func (e *examination) findForeignFile(serverUID int) (foreign string, err error) {
 	examined := 0
 	err = filepath.WalkDir(e.Data, func(path string, entry fs.DirEntry, err error) error {
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
-			return nil // the server has deleted it
+			return nil // the server deleted the file during the walk
 		case err != nil:
 			return err
-		case entry.IsDir() && filepath.Dir(path) == e.Postgres: // the directory of Postgres itself belongs to the server
+		case entry.IsDir() && filepath.Dir(path) == e.Postgres: // e.Postgres itself is checked: it belongs to the server
 			return filepath.SkipDir
-		case path == e.Data: // its owner may be root, see serverUser
+		case path == e.Data: // may belong to root, as a Kubernetes volume does
 			return nil
 		case path == filepath.Join(e.Data, "lost+found"):
 			return filepath.SkipDir
 		}
-		if info, err := entry.Info(); err == nil && uidOf(info) != owner {
+		if info, err := entry.Info(); err == nil && uidOf(info) != serverUID {
 			foreign = path
 		}
 		if examined++; foreign != "" || examined == maxExamined {
@@ -78,32 +80,32 @@ func (e *examination) checkDisks(context.Context) {
 		if dir == "" || unix.Statfs(dir, &disk) != nil {
 			continue // checkFiles reports a missing data directory
 		}
-		free := disk.Bavail * uint64(disk.Bsize)
-		if free < minFree {
+		freeBytes := disk.Bavail * uint64(disk.Bsize)
+		if freeBytes < minFreeBytes {
 			e.problem(subject, "delete something or add space: Postgres stops when the disk is full",
-				"only %d MB are free in %s", free>>20, dir)
+				"only %d MB are free in %s", freeBytes>>20, dir)
 		} else {
-			e.ok(subject, "%d GB are free in %s", free>>30, dir)
+			e.ok(subject, "%d GB are free in %s", freeBytes>>30, dir)
 		}
 	}
 }
 
-// checkOpenFiles checks how many connections the process can have.
+// checkOpenFiles checks that the limit on open files allows the server enough client connections.
 func (e *examination) checkOpenFiles(context.Context) {
 	const subject = "open files"
-	limit, whose := OpenFileLimit(), "a server that is started here"
+	limit, process := OpenFileLimit(), "a server that is started here"
 	if e.server != nil {
-		limit, whose = e.server.OpenFileLimit, "the server"
+		limit, process = e.server.OpenFileLimit, "the server"
 	}
 	if limit < minOpenFiles {
 		e.problem(subject, "set LimitNOFILE=1048576 in the systemd unit, or run ulimit -n 1048576 before the server",
-			"%s may have only %d, and each client needs one", whose, limit)
+			"%s may have only %d, and each client needs one", process, limit)
 		return
 	}
-	e.ok(subject, "%s may have %d", whose, limit)
+	e.ok(subject, "%s may have %d", process, limit)
 }
 
-// OpenFileLimit returns how many files and connections this process may have open.
+// OpenFileLimit returns how many files and connections this process may have open, or 0 if that is unknown.
 func OpenFileLimit() uint64 {
 	var limit unix.Rlimit
 	if unix.Getrlimit(unix.RLIMIT_NOFILE, &limit) != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// seedTimeout limits the attempt to connect to a seed, which is a gossip address given with --join.
 const seedTimeout = 3 * time.Second
 
 // checkPorts checks that a stopped server could open its ports. A running server has opened them.
@@ -24,14 +25,14 @@ func (e *examination) checkPorts(ctx context.Context) {
 		err := tryListen(ctx, p)
 		allFree = allFree && err == nil
 		switch {
-		case errors.Is(err, syscall.EACCES): // such as port 443: the service of the server may have more rights
+		case errors.Is(err, syscall.EACCES): // a privileged port such as 443; the server may have the right to open it
 			e.note(subject, "nothing, if the systemd unit has AmbientCapabilities=CAP_NET_BIND_SERVICE", "%v", err)
 		case err != nil:
 			e.problem(subject, "stop the process that uses it, or choose another "+p.Setting, "%v", err)
 		}
 	}
 	if allFree {
-		e.ok(subject, "%s can be opened", count(len(e.Ports), "port"))
+		e.ok(subject, "%s can be opened", pluralize(len(e.Ports), "port"))
 	}
 }
 
@@ -51,8 +52,9 @@ func tryListen(ctx context.Context, p Port) error {
 	return l.Close()
 }
 
-// checkCluster checks that this node finds the others, and that they answer. A node that is alone
-// gets only a note, because it may be the first one. If it is not, /readyz fails, which checkServer reports.
+// checkCluster checks that this node can reach the other nodes. A node that reaches none gets only a note, because it
+// may be the first node of a new cluster. If it is not the first node, its /readyz fails, and checkServer reports that
+// problem.
 func (e *examination) checkCluster(ctx context.Context) {
 	const (
 		subject = "gossip"
@@ -91,13 +93,13 @@ func anyAnswers(ctx context.Context, seeds []string) bool {
 	return false
 }
 
-// checkVoice checks that calls work, as far as this machine can know.
+// checkVoice checks that voice calls work, as far as that can be seen from this machine.
 func (e *examination) checkVoice(ctx context.Context) {
 	const subject = "voice"
 	switch {
 	case !e.HasVoice:
 		e.ok(subject, "it is off")
-	case e.server == nil || e.server.Token == "": // only a running server that has an owner can be asked
+	case e.server == nil || e.server.Token == "": // the health check needs a running server and an owner's token
 		e.ok(subject, "the media server starts with the server")
 	default:
 		health, err := call(ctx, e.server, protocol.VoiceHealthGet, protocol.None{})

@@ -12,14 +12,15 @@ import (
 
 const (
 	postgresTimeout = 15 * time.Second
-	// maxClockDifference is small, because bans, invites and logins end by these clocks.
+	// maxClockDifference is how far the clock of Postgres may differ from this machine's. It is small, because these
+	// clocks decide when bans, invites and logins expire.
 	maxClockDifference = time.Second
 )
 
 // checkPostgres checks the database, and the keys of web push, which may be stored there.
 func (e *examination) checkPostgres(ctx context.Context) {
 	const subject = "postgres"
-	if e.DatabaseURL == "" { // the embedded Postgres; while the server runs, its URL is known
+	if e.DatabaseURL == "" { // a running server always reports a URL, so this is a stopped server with embedded Postgres
 		e.checkStoppedPostgres(ctx)
 		e.checkPush(e.Push)
 		return
@@ -53,7 +54,7 @@ func (e *examination) checkPostgres(ctx context.Context) {
 	e.checkPush(keys)
 }
 
-// checkStoppedPostgres checks the Postgres that starts with the server.
+// checkStoppedPostgres checks that the embedded Postgres is installed. It is not running, so it cannot be queried.
 func (e *examination) checkStoppedPostgres(ctx context.Context) {
 	version, err := embedded.Installed(ctx, e.Postgres)
 	if err != nil {
@@ -63,7 +64,7 @@ func (e *examination) checkStoppedPostgres(ctx context.Context) {
 	e.ok("postgres", "version %d starts with the server; run doctor again then to check the database", version)
 }
 
-// checkRights checks what the role of --database-url may do, and the collation of the database.
+// checkRights checks the privileges of the Postgres role in --database-url, and the collation of the database.
 func (e *examination) checkRights(ctx context.Context, db *persistence.DB, d *persistence.Diagnosis) {
 	const subject = "rights"
 	if err := db.CheckWritable(ctx); err != nil {
@@ -88,26 +89,27 @@ func (e *examination) checkRights(ctx context.Context, db *persistence.DB, d *pe
 	}
 }
 
-// checkConnections compares the limit of Postgres with what all nodes together open. Each node opens up to perNode.
+// checkConnections checks that Postgres allows enough connections for all nodes. Each node opens up to perNode
+// connections.
 func (e *examination) checkConnections(perNode int, d *persistence.Diagnosis) {
 	const subject = "connections"
-	nodes := max(1, len(e.nodes)) // e.nodes may be empty, but this node counts
+	nodes := max(1, len(e.nodes)) // e.nodes is empty if the server is stopped
 	needed := nodes * perNode
 	const minPerNode = 5 // a server refuses to start with fewer
 	remedy := fmt.Sprintf("raise max_connections of Postgres, or add ?pool_max_conns=%d to --database-url",
 		max(minPerNode, d.MaxConnections/nodes))
 	switch {
 	case needed > d.MaxConnections:
-		e.problem(subject, remedy, "Postgres allows %d, but %s may open %d", d.MaxConnections, count(nodes, "node"), needed)
-	case e.server == nil && d.Connections+perNode > d.MaxConnections: // a server that runs has opened its connections
+		e.problem(subject, remedy, "Postgres allows %d, but %s may open %d", d.MaxConnections, pluralize(nodes, "node"), needed)
+	case e.server == nil && d.Connections+perNode > d.MaxConnections: // Connections already includes a running server
 		e.problem(subject, remedy, "Postgres allows %d, and others have opened %d, but this node may open %d",
 			d.MaxConnections, d.Connections, perNode)
 	default:
-		e.ok(subject, "Postgres allows %d, %s may open %d", d.MaxConnections, count(nodes, "node"), needed)
+		e.ok(subject, "Postgres allows %d, %s may open %d", d.MaxConnections, pluralize(nodes, "node"), needed)
 	}
 }
 
-// checkPush checks the keys by which push services know this instance.
+// checkPush checks the VAPID keys, with which this instance identifies itself to web push services.
 func (e *examination) checkPush(keys persistence.VAPID) {
 	const subject = "push keys"
 	if keys.PublicKey == "" {
@@ -118,6 +120,7 @@ func (e *examination) checkPush(keys persistence.VAPID) {
 		e.problem(subject, "set both keys of one pair, or neither", "%v", err)
 		return
 	}
+	// A VAPID subject is the URL or e-mail address at which push services can contact the operator.
 	if push.FirstValidSubject(e.Push.Subject, e.PublicURL, keys.Subject) == push.DefaultSubject {
 		e.note(subject, "set --public-url or --vapid-subject",
 			"they are valid, but push services do not know whom to ask about this instance")

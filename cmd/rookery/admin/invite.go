@@ -27,7 +27,7 @@ type createdInvite struct {
 	protocol.Invite
 }
 
-// invite is the command invite.
+// invite implements "rookery invite".
 func invite(ctx context.Context, h *Host, command *cli.Command) error {
 	uses, days := command.Int("uses"), command.Int("days")
 	switch {
@@ -43,7 +43,7 @@ func invite(ctx context.Context, h *Host, command *cli.Command) error {
 	if days > 0 {
 		request.ValidUntil = protocol.InstantOf(time.Now().AddDate(0, 0, days)).Ptr()
 	}
-	c, closeServer, err := h.open(ctx)
+	c, closeServer, err := h.connectOrStart(ctx)
 	if err != nil {
 		return err
 	}
@@ -51,13 +51,13 @@ func invite(ctx context.Context, h *Host, command *cli.Command) error {
 	if request.CommunityIDs, err = findCommunities(ctx, c, command.StringSlice("community")); err != nil {
 		return err
 	}
-	made, err := call(ctx, c, protocol.InviteCreate, request)
+	created, err := call(ctx, c, protocol.InviteCreate, request)
 	if err != nil {
 		return err
 	}
-	url := c.URL + "/join/" + made.Code
-	return show(command, createdInvite{url, made}, func(out io.Writer) {
-		fmt.Fprintf(out, "%s\n\n%s\n", url, validity(&made))
+	url := c.URL + "/join/" + created.Code
+	return printResult(command, createdInvite{url, created}, func(out io.Writer) {
+		fmt.Fprintf(out, "%s\n\n%s\n", url, validity(&created))
 		c.warnIfLocalURL(out)
 	})
 }
@@ -66,7 +66,7 @@ func invite(ctx context.Context, h *Host, command *cli.Command) error {
 func validity(i *protocol.Invite) string {
 	text := "Any number of users can register with it"
 	if i.MaxUses != nil {
-		text = count(*i.MaxUses, "user") + " can register with it"
+		text = pluralize(*i.MaxUses, "user") + " can register with it"
 	}
 	if i.ValidUntil != nil {
 		text += ", until " + localMinute(*i.ValidUntil)
@@ -74,14 +74,14 @@ func validity(i *protocol.Invite) string {
 	return text + "."
 }
 
-// findCommunities finds communities by id, or by name without regard to capital letters.
+// findCommunities finds communities by id, or by name ignoring case.
 func findCommunities(ctx context.Context, c *client, names []string) ([]protocol.CommunityID, error) {
 	found := []protocol.CommunityID{}
 	if len(names) == 0 {
 		return found, nil
 	}
 	var all []protocol.CommunityStats
-	request := protocol.ListCommunities{Limit: protocol.MaxCommunities} // a page
+	request := protocol.ListCommunities{Limit: protocol.MaxCommunities} // Limit is the page size
 	for {
 		page, err := call(ctx, c, protocol.CommunityPages, request)
 		if err != nil {

@@ -10,8 +10,8 @@ import (
 	"syscall"
 )
 
-// CheckUser returns an error if this process runs as another user than the server. The server could not read what this
-// process writes into the data directory.
+// CheckUser returns an error unless this process runs as the server's user. If a different user wrote files into the
+// data directory, the server could not read them.
 func (s *Settings) CheckUser() error {
 	owner, err := s.serverUser()
 	switch {
@@ -25,8 +25,9 @@ func (s *Settings) CheckUser() error {
 	return nil
 }
 
-// serverUser returns the user of the server: the owner of the data directory. A Kubernetes volume belongs to root, and
-// the server only owns what it has made in it, such as the file with the secrets.
+// serverUser returns the uid of the server's user. Normally that user owns the data directory. A Kubernetes volume
+// belongs to root, however. So if root owns the directory, serverUser returns the owner of the secrets file, which the
+// server has created.
 func (s *Settings) serverUser() (int, error) {
 	info, err := os.Stat(s.Data)
 	if err != nil {
@@ -39,8 +40,8 @@ func (s *Settings) serverUser() (int, error) {
 	return owner, nil
 }
 
-// uidOf returns the owner of a file. If the system does not know the owner, it returns this user, so that the checks of
-// owners find nothing wrong.
+// uidOf returns the uid of a file's owner. If the system does not report owners, it returns the uid of this process, so
+// that ownership checks pass.
 func uidOf(info fs.FileInfo) int {
 	if stat, ok := info.Sys().(*syscall.Stat_t); ok {
 		return int(stat.Uid)
@@ -48,7 +49,7 @@ func uidOf(info fs.FileInfo) int {
 	return os.Geteuid()
 }
 
-// UserName returns the name of a user of this machine, or his number if he has none.
+// UserName returns the name of a Unix user, or the uid as text if the user has no name.
 func UserName(uid int) string {
 	number := strconv.Itoa(uid)
 	if u, err := user.LookupId(number); err == nil {

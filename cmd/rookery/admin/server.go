@@ -20,7 +20,7 @@ const (
 type Config struct {
 	API    http.Handler // the same as for clients
 	State  func(context.Context) (State, error)
-	Reload func(context.Context) error // makes all nodes load everything again that they have in memory
+	Reload func(context.Context) error // makes all nodes reload their in-memory state from the database
 	Log    *slog.Logger
 }
 
@@ -37,7 +37,7 @@ type State struct {
 }
 
 // Serve answers commands on a socket in a directory until stop is called. Only the user of this process can connect to
-// it, so everybody who asks may get a token of an owner.
+// it, so Serve gives an owner's token to every caller.
 func Serve(ctx context.Context, dir string, cfg Config) (stop func(), err error) {
 	l, remove, err := listen(ctx, dir)
 	if err != nil {
@@ -53,7 +53,7 @@ func Serve(ctx context.Context, dir string, cfg Config) (stop func(), err error)
 			return
 		}
 		w.Header().Set("Content-Type", "application/json")
-		_ = json.NewEncoder(w).Encode(state) // if it fails, the command has ended
+		_ = json.NewEncoder(w).Encode(state) // fails only if the command has disconnected
 	})
 	paths.HandleFunc("POST "+reloadPath, func(w http.ResponseWriter, r *http.Request) {
 		if err := cfg.Reload(r.Context()); err != nil {
@@ -75,9 +75,9 @@ func Serve(ctx context.Context, dir string, cfg Config) (stop func(), err error)
 // Server is a server that runs on this machine.
 type Server struct{ client *client }
 
-// FindServer returns the server that uses a data directory; nil: none runs.
-func FindServer(ctx context.Context, data string) (*Server, error) {
-	c, err := connect(ctx, data)
+// FindServer returns the running server that uses a data directory, or nil if there is none.
+func FindServer(ctx context.Context, dataDir string) (*Server, error) {
+	c, err := connect(ctx, dataDir)
 	if errors.Is(err, errNoServer) {
 		return nil, nil //nolint:nilnil // no server is no error
 	}

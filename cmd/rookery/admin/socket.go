@@ -15,27 +15,29 @@ import (
 // socketName is the name of the socket in a data directory.
 const socketName = "admin.sock"
 
-// maxDirectory is the longest path of a directory whose socket is reached by its full path. Systems allow about 100
-// bytes for this path and the name of the socket.
-const maxDirectory = 60
+// maxDirPathBytes is the longest directory path that shortPath returns unchanged. Operating systems limit the path of a
+// Unix socket to about 100 bytes, including the name of the socket.
+const maxDirPathBytes = 60
 
-// shortPath returns a path of a directory that is short enough for sockets in it. It is valid until release is called.
+// shortPath returns a path to dir that is short enough to address a socket in dir. The path is valid until release is
+// called.
 func shortPath(dir string) (path string, release func(), err error) {
-	if len(dir) <= maxDirectory {
+	if len(dir) <= maxDirPathBytes {
 		return dir, func() {}, nil
 	}
 	directory, err := os.Open(dir)
 	if err != nil {
 		return "", nil, err
 	}
-	// Linux offers each open directory of a process under this path, too.
+	// On Linux, this path leads to the directory for as long as the directory is open.
 	return fmt.Sprintf("/proc/self/fd/%d", directory.Fd()), func() { _ = directory.Close() }, nil
 }
 
-// listen makes the socket of a directory. It replaces an existing one, because the socket of a killed server still
-// exists. Only this user can connect to it. The socket exists until remove is called.
+// listen creates the socket in dir. Only the user of this process can connect to it. An existing socket is replaced,
+// because a killed server leaves its socket behind. The new socket exists until remove is called.
 func listen(ctx context.Context, dir string) (l net.Listener, remove func(), err error) {
-	// The socket gets its mode in a directory that others cannot enter: they never see it with another mode.
+	// Create the socket in a private directory, restrict its permissions, and only then move it into dir. That way
+	// other users have no chance to connect before the permissions are set.
 	private, err := os.MkdirTemp(dir, ".admin-*")
 	if err != nil {
 		return nil, nil, err
@@ -50,7 +52,7 @@ func listen(ctx context.Context, dir string) (l net.Listener, remove func(), err
 		return nil, nil, err
 	}
 	privatePath, path := filepath.Join(private, socketName), filepath.Join(dir, socketName)
-	info, err := os.Lstat(privatePath)
+	created, err := os.Lstat(privatePath)
 	if err == nil {
 		err = os.Chmod(privatePath, 0o600)
 	}
@@ -62,7 +64,8 @@ func listen(ctx context.Context, dir string) (l net.Listener, remove func(), err
 		return nil, nil, err
 	}
 	return l, func() {
-		if now, err := os.Lstat(path); err == nil && os.SameFile(info, now) { // another server may have replaced it
+		// Another server may have replaced the socket. Do not remove that server's socket.
+		if current, err := os.Lstat(path); err == nil && os.SameFile(created, current) {
 			_ = os.Remove(path)
 		}
 	}, nil
@@ -80,7 +83,8 @@ func dial(ctx context.Context, dir string) (net.Conn, error) {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ECONNREFUSED):
 		return nil, errNoServer
 	case errors.Is(err, fs.ErrPermission):
-		return nil, cmp.Or((&Settings{Data: dir}).CheckUser(), err) // the first names the user who may connect
+		wrongUser := (&Settings{Data: dir}).CheckUser() // a better error: it says which user must run the command
+		return nil, cmp.Or(wrongUser, err)
 	}
 	return conn, err
 }

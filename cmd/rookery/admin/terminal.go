@@ -14,13 +14,14 @@ import (
 	"golang.org/x/term"
 )
 
-// jsonFlag returns the flag of commands that can print JSON; see show.
+// jsonFlag returns the flag of commands that can print JSON; see printResult.
 func jsonFlag() cli.Flag { return &cli.BoolFlag{Name: "json", Usage: "print JSON"} }
 
 // yesFlag returns the flag of commands that ask for confirmation; see confirm.
 func yesFlag() cli.Flag { return &cli.BoolFlag{Name: "yes", Usage: "do not ask for confirmation"} }
 
-// confirm asks the person at the terminal a question, unless --yes answers it.
+// confirm asks a yes-or-no question on the terminal, and returns an error unless the answer is yes. With --yes it does
+// not ask.
 func confirm(command *cli.Command, question string) error {
 	if command.Bool("yes") {
 		return nil
@@ -62,8 +63,8 @@ func askPassword(username string) (string, error) {
 	return typed[0], nil
 }
 
-// show prints a value as JSON with --json, and otherwise what text writes.
-func show(command *cli.Command, value any, text func(out io.Writer)) error {
+// printResult prints the result of a command. With --json it prints value as JSON. Otherwise it calls writeText.
+func printResult(command *cli.Command, value any, writeText func(out io.Writer)) error {
 	out := command.Root().Writer
 	if command.Bool("json") {
 		encoder := json.NewEncoder(out)
@@ -71,21 +72,22 @@ func show(command *cli.Command, value any, text func(out io.Writer)) error {
 		encoder.SetEscapeHTML(false)
 		return encoder.Encode(value)
 	}
-	text(out)
+	writeText(out)
 	return nil
 }
 
-// table writes rows in columns. The cells of a row are separated by tabs.
-func table(out io.Writer, rows []string) {
-	columns := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+// writeTable writes rows in columns. The cells of a row are separated by tabs.
+func writeTable(out io.Writer, rows []string) {
+	const minWidth, tabWidth, padding, flags = 0, 0, 2, 0
+	columns := tabwriter.NewWriter(out, minWidth, tabWidth, padding, ' ', flags)
 	for _, row := range rows {
 		fmt.Fprintln(columns, row)
 	}
 	_ = columns.Flush() // it fails only if the output is closed, and then nobody reads the table
 }
 
-// count returns a number with its noun, such as "1 login" and "2 logins".
-func count(n int, noun string) string {
+// pluralize returns a number with its noun, such as "1 login" and "2 logins".
+func pluralize(n int, noun string) string {
 	if n != 1 {
 		noun += "s"
 	}

@@ -12,7 +12,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// userCommands returns the subcommands of user. See Commands for configure.
+// userCommands returns the subcommands of "rookery user". configure adds the flags for the server's settings to a
+// command, and sets its action.
 func userCommands(configure func(cli.Command, Action) *cli.Command) []*cli.Command {
 	withUser := func(name, usage string, run userAction, flags ...cli.Flag) *cli.Command {
 		return configure(cli.Command{Name: name, Usage: usage, ArgsUsage: "USER", Flags: flags}, onUser(run))
@@ -39,13 +40,14 @@ func userCommands(configure func(cli.Command, Action) *cli.Command) []*cli.Comma
 // userAction carries out a command for one user.
 type userAction func(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error
 
-// onUser returns the action of a command whose only argument names the user for run.
+// onUser returns the action of a command whose only argument is a username or user id. The action connects to the
+// server, looks the user up and calls run.
 func onUser(run userAction) Action {
 	return func(ctx context.Context, h *Host, command *cli.Command) error {
 		if command.Args().Len() != 1 {
 			return fmt.Errorf("name one user, by username or id, %w", ErrUsage)
 		}
-		c, closeServer, err := h.open(ctx)
+		c, closeServer, err := h.connectOrStart(ctx)
 		if err != nil {
 			return err
 		}
@@ -58,11 +60,11 @@ func onUser(run userAction) Action {
 	}
 }
 
-// findUser finds a user by id, or by username without regard to capital letters.
+// findUser finds a user by id, or by username ignoring case.
 func findUser(ctx context.Context, c *client, name string) (u protocol.AdminUser, err error) {
-	var user protocol.UserID
-	if id, parseErr := protocol.ParseID[struct{}](name); parseErr == nil {
-		user = protocol.UserID(id)
+	var userID protocol.UserID
+	if id, parseErr := protocol.ParseID[struct{}](name); parseErr == nil { // struct{}: an id of no particular kind
+		userID = protocol.UserID(id)
 	} else {
 		named, err := call(ctx, c, protocol.UserByName, protocol.GetUserByName{Name: strings.ToLower(name)})
 		if isNotFound(err) {
@@ -70,18 +72,18 @@ func findUser(ctx context.Context, c *client, name string) (u protocol.AdminUser
 		} else if err != nil {
 			return u, err
 		}
-		user = named.ID
+		userID = named.ID
 	}
-	u, err = call(ctx, c, protocol.UserAdminGet, protocol.GetAccount{ID: user})
+	u, err = call(ctx, c, protocol.UserAdminGet, protocol.GetAccount{ID: userID})
 	if isNotFound(err) {
 		err = fmt.Errorf("there is no user with the id %s: rookery user list shows all", name)
 	}
 	return u, err
 }
 
-// listUsers is the command user list.
+// listUsers implements "rookery user list".
 func listUsers(ctx context.Context, h *Host, command *cli.Command) error {
-	c, closeServer, err := h.open(ctx)
+	c, closeServer, err := h.connectOrStart(ctx)
 	if err != nil {
 		return err
 	}
@@ -101,7 +103,7 @@ func listUsers(ctx context.Context, h *Host, command *cli.Command) error {
 		}
 		users = append(users, page.Users...)
 		if page.ContinuationToken == nil {
-			return show(command, users, func(out io.Writer) { writeUsers(out, users) })
+			return printResult(command, users, func(out io.Writer) { writeUsers(out, users) })
 		}
 		request.ContinuationToken = page.ContinuationToken.String()
 	}
@@ -118,7 +120,7 @@ func writeUsers(out io.Writer, users []protocol.AdminUser) {
 		rows = append(rows, fmt.Sprintf("%s\t%s\t%s\t%s\t%d MB\t%s", u.Username, name, stateOf(u), localDay(u.CreatedAt),
 			u.StorageUsedBytes>>20, u.ID))
 	}
-	table(out, rows)
+	writeTable(out, rows)
 }
 
 func stateOf(u *protocol.AdminUser) string {
@@ -132,11 +134,12 @@ func stateOf(u *protocol.AdminUser) string {
 	}
 }
 
-// localDay and localMinute return a time in the time zone of the terminal.
+// localDay and localMinute format a time in the local time zone.
 func localDay(t protocol.Instant) string { return t.Time().Local().Format("2006-01-02") }
 
 func localMinute(t protocol.Instant) string { return t.Time().Local().Format("2006-01-02 15:04") }
 
+// setRole implements "rookery user make-owner".
 func setRole(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
 	role, text := protocol.RoleOwner, " is an owner of the instance now."
 	if command.Bool("undo") {
@@ -146,10 +149,10 @@ func setRole(ctx context.Context, c *client, u protocol.AdminUser, command *cli.
 	if err != nil {
 		return err
 	}
-	return show(command, changed, func(out io.Writer) { fmt.Fprintln(out, u.Username+text) })
+	return printResult(command, changed, func(out io.Writer) { fmt.Fprintln(out, u.Username+text) })
 }
 
-// confirmUnlessOwner asks for confirmation. For owners of the instance it fails: nobody can ban or delete them.
+// confirmUnlessOwner asks for confirmation. It fails without asking if u is an owner: owners cannot be banned or deleted.
 func confirmUnlessOwner(command *cli.Command, u *protocol.AdminUser, question string) error {
 	if u.Role == protocol.RoleOwner {
 		return fmt.Errorf("%[1]s is an owner of the instance: first run rookery user make-owner --undo %[1]s", u.Username)
@@ -169,13 +172,13 @@ func unban(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Co
 	return setBan(ctx, c, command, protocol.SetUserBan{ID: u.ID, Banned: false}, u.Username+" is not banned any more.")
 }
 
-// setBan bans a user or ends his ban. Without --json it then prints text.
-func setBan(ctx context.Context, c *client, command *cli.Command, request protocol.SetUserBan, text string) error {
+// setBan bans or unbans a user. It then prints successText, or the changed user if --json is set.
+func setBan(ctx context.Context, c *client, command *cli.Command, request protocol.SetUserBan, successText string) error {
 	changed, err := call(ctx, c, protocol.UserBan, request)
 	if err != nil {
 		return err
 	}
-	return show(command, changed, func(out io.Writer) { fmt.Fprintln(out, text) })
+	return printResult(command, changed, func(out io.Writer) { fmt.Fprintln(out, successText) })
 }
 
 func deleteUser(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
@@ -197,8 +200,9 @@ type passwordReset struct {
 	ExpiresAt *protocol.Instant `json:"expiresAt,omitempty"` // of the link
 }
 
-// resetPassword prints a link, or sets the password that the person at the terminal enters. The server accepts a new
-// password only with the token of such a link.
+// resetPassword prints a link with which the user can set a new password. With --set, it asks for the password on the
+// terminal and sets it. It creates a link in that case too, because the server accepts a new password only together
+// with the token of a link.
 func resetPassword(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
 	var password string
 	var err error
@@ -216,15 +220,15 @@ func resetPassword(ctx context.Context, c *client, u protocol.AdminUser, command
 			protocol.ResetPassword{Token: link.Token, NewPassword: password}); err != nil {
 			return err
 		}
-		return show(command, passwordReset{Username: u.Username}, func(out io.Writer) {
+		return printResult(command, passwordReset{Username: u.Username}, func(out io.Writer) {
 			fmt.Fprintf(out, "%s has a new password. All earlier logins have ended.\n", u.Username)
 		})
 	}
-	// A new password ends the logins by itself, but the user may open the link much later.
+	// End the user's logins now. Setting the new password ends them too, but the user may open the link much later.
 	if _, err := call(ctx, c, protocol.SessionRevokeAll, protocol.RevokeUserSessions{ID: u.ID}); err != nil {
 		return errors.Join(fmt.Errorf("the old logins of %s continue", u.Username), err)
 	}
-	return show(command, passwordReset{u.Username, link.URL, &link.ExpiresAt}, func(out io.Writer) {
+	return printResult(command, passwordReset{u.Username, link.URL, &link.ExpiresAt}, func(out io.Writer) {
 		fmt.Fprintf(out, "%s\n\nWhoever opens this link sets a new password for %s. It works once, until %s.\nAll earlier "+
 			"logins have ended.\n",
 			link.URL, u.Username, localMinute(link.ExpiresAt))
@@ -232,14 +236,14 @@ func resetPassword(ctx context.Context, c *client, u protocol.AdminUser, command
 	})
 }
 
-// warnIfLocalURL says why a link may not work on other machines.
+// warnIfLocalURL prints a warning if the server has no public URL: its links might not work on other machines.
 func (c *client) warnIfLocalURL(out io.Writer) {
 	if c.Settings.PublicURL == "" {
 		fmt.Fprintln(out, "The link begins with the address of this machine, because --public-url is not set.")
 	}
 }
 
-// sessions is the command user sessions.
+// sessions implements "rookery user sessions". It lists the user's logins, or ends them all if --end is set.
 func sessions(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
 	if command.Bool("end") {
 		if err := confirm(command, "End all logins of "+u.Username+"?"); err != nil {
@@ -249,15 +253,15 @@ func sessions(ctx context.Context, c *client, u protocol.AdminUser, command *cli
 		if err != nil {
 			return err
 		}
-		return show(command, ended, func(out io.Writer) {
-			fmt.Fprintf(out, "Ended %s of %s.\n", count(ended.RevokedCount, "login"), u.Username)
+		return printResult(command, ended, func(out io.Writer) {
+			fmt.Fprintf(out, "Ended %s of %s.\n", pluralize(ended.RevokedCount, "login"), u.Username)
 		})
 	}
 	list, err := call(ctx, c, protocol.SessionListOf, protocol.ListUserSessions{ID: u.ID})
 	if err != nil {
 		return err
 	}
-	return show(command, list, func(out io.Writer) {
+	return printResult(command, list, func(out io.Writer) {
 		rows := []string{"DEVICE\tADDRESS\tSINCE\tLAST USED"}
 		for i := range list {
 			address := "-"
@@ -267,6 +271,6 @@ func sessions(ctx context.Context, c *client, u protocol.AdminUser, command *cli
 			rows = append(rows, fmt.Sprintf("%s\t%s\t%s\t%s", list[i].DeviceName, address, localMinute(list[i].CreatedAt),
 				localMinute(list[i].LastUsedAt)))
 		}
-		table(out, rows)
+		writeTable(out, rows)
 	})
 }

@@ -11,22 +11,23 @@ import (
 )
 
 const (
-	// lifetime is how long callers get the same answer.
-	lifetime = time.Second
+	// defaultCacheTime is how long Get reuses a result.
+	defaultCacheTime = time.Second
 
-	// nodeTimeout is shorter than that of package metrics, because the page should soon show that a node has failed.
+	// nodeTimeout is how long Get waits for the other nodes. It is shorter than the timeout of package metrics, so that
+	// the page soon shows that a node has failed.
 	nodeTimeout = 800 * time.Millisecond
 )
 
 // Console describes the cluster. Use New to create one.
 type Console struct {
-	node     *cluster.Node
-	lifetime time.Duration // the constant of this name, or more in tests
+	node      *cluster.Node
+	cacheTime time.Duration // defaultCacheTime; longer in tests
 
-	mu       sync.Mutex // held while the nodes are asked, so that other callers wait for the same answer
-	answer   protocol.Console
-	readAt   time.Time
-	previous map[string]processorTime // by node
+	mu       sync.Mutex // held while the nodes are asked, so that other callers wait for the same result
+	cached   protocol.Console
+	cachedAt time.Time
+	previous map[string]processorTime // the previous sample of each node, by node id
 }
 
 // processorTime is how much processor time a node had used at some moment.
@@ -36,26 +37,27 @@ type processorTime struct {
 }
 
 // New returns a Console of the cluster that the node belongs to.
-func New(n *cluster.Node) *Console { return &Console{node: n, lifetime: lifetime} }
+func New(n *cluster.Node) *Console { return &Console{node: n, cacheTime: defaultCacheTime} }
 
-// Get returns what the cluster does. It takes at most a second, even if nodes do not answer.
+// Get returns the current overview of the cluster. It takes at most a second, even if nodes do not answer.
 func (c *Console) Get(ctx context.Context) protocol.Console {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if time.Since(c.readAt) < c.lifetime {
-		return c.answer
+	if time.Since(c.cachedAt) < c.cacheTime {
+		return c.cached
 	}
-	// Others wait for this answer, so it must not fail when this caller leaves.
+	// Other callers share this result, so the query must go on even if this caller's ctx is cancelled.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), nodeTimeout)
 	defer cancel()
 	nodes := metrics.OfAllNodes(ctx, c.node)
-	c.answer = describeCluster(time.Now(), c.node.View(), nodes, c.processorShares(nodes))
-	c.readAt = time.Now()
-	return c.answer
+	c.cached = describeCluster(time.Now(), c.node.View(), nodes, c.processorShares(nodes))
+	c.cachedAt = time.Now()
+	return c.cached
 }
 
-// processorShares returns which share of its processors each node has used since the previous call, from 0 to 1. For a
-// new node it is the share since the start of the node.
+// processorShares returns the CPU utilization of each node since the previous call, by node id. The value 1 means that
+// the node kept all its processors busy. For a node without a previous sample, it is the utilization since the node
+// started.
 func (c *Console) processorShares(nodes []metrics.NodeStats) map[string]float64 {
 	shares, latest := map[string]float64{}, map[string]processorTime{}
 	for _, n := range nodes {
@@ -68,9 +70,12 @@ func (c *Console) processorShares(nodes []metrics.NodeStats) map[string]float64 
 			before = processorTime{at: s.Started}
 		}
 		latest[n.Node] = processorTime{s.Time, s.ProcessorSeconds}
-		if passed := s.Time.Sub(before.at).Seconds() * float64(s.Processors); passed > 0 {
-			// The processor time is read a moment after s.Time, and is 0 if it cannot be read.
-			shares[n.Node] = min(max((s.ProcessorSeconds-before.seconds)/passed, 0), 1)
+		usedSeconds := s.ProcessorSeconds - before.seconds
+		availableSeconds := s.Time.Sub(before.at).Seconds() * float64(s.Processors)
+		if availableSeconds > 0 {
+			// The ratio can exceed 1, because ProcessorSeconds is read a moment after s.Time. It can be negative, because
+			// a node that cannot read its processor time reports 0.
+			shares[n.Node] = min(max(usedSeconds/availableSeconds, 0), 1)
 		}
 	}
 	c.previous = latest

@@ -30,7 +30,7 @@ func TestCallersShareAnAnswer(t *testing.T) {
 		t.Fatal(err)
 	}
 	c := New(n)
-	c.lifetime = time.Hour
+	c.cacheTime = time.Hour
 	var callers sync.WaitGroup
 	for range 100 {
 		callers.Go(func() {

@@ -13,9 +13,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol/histogram"
 )
 
-// describeCluster summarizes the figures of all nodes. processors has the share that each node uses of its processors.
+// describeCluster summarizes the statistics of all nodes. cpuShares has each node's CPU utilization (0 to 1), by node id.
 func describeCluster(now time.Time, view cluster.View, nodes []metrics.NodeStats,
-	processors map[string]float64) protocol.Console {
+	cpuShares map[string]float64) protocol.Console {
 	c := protocol.Console{At: protocol.InstantOf(now), NodeCount: len(nodes)}
 	c.Total.Actors = map[string]int64{}
 	names := nodeNames(view, nodes)
@@ -23,11 +23,12 @@ func describeCluster(now time.Time, view cluster.View, nodes []metrics.NodeStats
 	var histories []activity.History
 	var channels []activity.Channel
 	for _, n := range nodes {
-		c.Nodes = append(c.Nodes, describeNode(n, view, names, processors))
+		described := describeNode(n, view, names, cpuShares)
+		c.Nodes = append(c.Nodes, described)
 		if n.Stats == nil { // the node did not answer
 			continue
 		}
-		addFigures(&c.Total, c.Nodes[len(c.Nodes)-1].Figures)
+		addFigures(&c.Total, described.Figures)
 		mailboxWait = append(mailboxWait, n.Stats.Cluster.MailboxWait)
 		commitTime = append(commitTime, n.Stats.Writer.CommitTime)
 		histories = append(histories, n.Stats.Activity.History)
@@ -47,7 +48,7 @@ func describeCluster(now time.Time, view cluster.View, nodes []metrics.NodeStats
 func firstOf[T any](list []T, limit int) []T { return list[:min(len(list), limit)] }
 
 func describeNode(n metrics.NodeStats, view cluster.View, names map[string]string,
-	processors map[string]float64) protocol.ConsoleNode {
+	cpuShares map[string]float64) protocol.ConsoleNode {
 	d := protocol.ConsoleNode{ID: n.Node, Name: names[n.Node], State: protocol.NodeUnknown, Rates: []float64{}}
 	d.Figures.Actors = map[string]int64{}
 	s := n.Stats
@@ -59,11 +60,11 @@ func describeNode(n metrics.NodeStats, view cluster.View, names map[string]strin
 		d.State = protocol.NodeDraining
 	}
 	d.Version, d.StartedAt, d.Memory = s.Version, protocol.InstantOf(s.Started).Ptr(), s.Heap
-	d.Processor = math.Round(processors[n.Node]*1000) / 1000
+	d.Processor = math.Round(cpuShares[n.Node]*1000) / 1000 // three decimal places
 	for _, c := range firstOf(s.Activity.Busiest, protocol.MaxConsoleRates) {
 		d.Rates = append(d.Rates, c.PerMinute)
 	}
-	addFigures(&d.Figures, protocol.ConsoleFigures{ // adds them, so that Actors is never nil
+	addFigures(&d.Figures, protocol.ConsoleFigures{ // adding, unlike assigning, keeps the map Actors non-nil
 		Connections: s.Sockets.Open, Resumable: int64(s.Sessions.Parked), Actors: s.Cluster.Activations,
 		Calls: s.Voice.Rooms, Recordings: s.Voice.Recordings,
 		QueuedRows: s.Writer.QueuedRows, DatabaseUsed: s.Database.Used, DatabaseCapacity: s.Database.Max,
@@ -85,7 +86,7 @@ func addFigures(sum *protocol.ConsoleFigures, f protocol.ConsoleFigures) {
 }
 
 // busiestChannels returns the busiest of the channels of all nodes. A channel that has just moved may be in the lists
-// of two nodes; then its messages are added.
+// of two nodes; its two rates are then summed.
 func busiestChannels(all []activity.Channel) []protocol.ConsoleChannel {
 	rates := map[protocol.ChannelID]float64{}
 	for _, c := range all {
@@ -103,7 +104,7 @@ func busiestChannels(all []activity.Channel) []protocol.ConsoleChannel {
 	return firstOf(list, protocol.MaxConsoleChannels)
 }
 
-// channelID parses the id of a channel; nil if it is none.
+// channelID parses the id of a channel. It returns nil if text is not a valid id.
 func channelID(text string) *protocol.ChannelID {
 	id, err := protocol.ParseID[struct{}](text)
 	if err != nil {
@@ -113,7 +114,8 @@ func channelID(text string) *protocol.ChannelID {
 	return &channel
 }
 
-// sumHistories adds the numbers of messages of all nodes for each period. The last count is for the period lastPeriod.
+// sumHistories sums the message counts of all nodes, period by period. Periods last 10 seconds and are numbered since
+// 1970. The last element of counts belongs to the period with the number lastPeriod.
 func sumHistories(histories []activity.History) (lastPeriod int64, counts []int64) {
 	counts = []int64{}
 	for _, h := range histories {
@@ -122,8 +124,9 @@ func sumHistories(histories []activity.History) (lastPeriod int64, counts []int6
 		}
 	}
 	for _, h := range histories {
+		periodsBehind := int(lastPeriod - h.Last) // not always 0, because the clocks of the nodes differ
 		for i, count := range h.Counts {
-			index := i - int(lastPeriod-h.Last) // h may end some periods earlier, because clocks differ
+			index := i - periodsBehind
 			if index >= 0 && index < len(counts) {
 				counts[index] += count
 			}
@@ -132,7 +135,7 @@ func sumHistories(histories []activity.History) (lastPeriod int64, counts []int6
 	return lastPeriod, counts
 }
 
-// sumTimes adds histograms of nanoseconds.
+// sumTimes merges histograms of durations, and converts their bucket bounds from nanoseconds to milliseconds.
 func sumTimes(list []histogram.Snapshot) protocol.ConsoleTimes {
 	sum := protocol.ConsoleTimes{Bounds: []float64{}, Counts: []uint64{}}
 	for _, s := range list {
@@ -142,7 +145,7 @@ func sumTimes(list []histogram.Snapshot) protocol.ConsoleTimes {
 			}
 			sum.Counts = make([]uint64, len(s.Counts))
 		}
-		if len(s.Counts) != len(sum.Counts) { // a node of another release with other ranges
+		if len(s.Counts) != len(sum.Counts) { // the node runs another release, which has different buckets
 			continue
 		}
 		for i, count := range s.Counts {

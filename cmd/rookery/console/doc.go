@@ -1,12 +1,12 @@
-// Package console describes what the cluster does at the moment, for administrators who watch it in the web client. It
-// reads the figures of package metrics, so both show the same.
+// Package console builds the live overview of the cluster that administrators see in the web client. It takes its
+// numbers from package metrics, so the overview and the metrics agree.
 //
 // # Concurrency
 //
-// Any goroutine may call Get. Callers at the same time share one answer.
+// Any goroutine may call Get. Concurrent callers share one result.
 //
 // # Cost
 //
-// Nothing happens unless somebody asks. Then a node asks the others at most once a second, however many ask it. The answer
-// has a fixed maximum size; see protocol.Console.
+// The package does no work unless Get is called. A node queries the other nodes at most once a second, no matter how
+// many callers it has. The result has a fixed maximum size; see protocol.Console.
 package console

@@ -12,10 +12,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// events returns the last changes of the cluster, the newest first. Each node has recorded the changes that it noticed.
+// events returns the latest changes in the cluster, newest first: nodes that started or left, and actors that moved. It
+// merges what the nodes have recorded. names has the display name of each node, by id.
 func events(nodes []metrics.NodeStats, names map[string]string) []protocol.ConsoleEvent {
 	list := []protocol.ConsoleEvent{}
-	departures := map[string]activity.Departure{} // by node that has left; of several reports the earliest
+	departures := map[string]activity.Departure{} // the earliest report about each node that left, by node id
 	for _, n := range nodes {
 		if n.Stats == nil {
 			continue
@@ -23,7 +24,7 @@ func events(nodes []metrics.NodeStats, names map[string]string) []protocol.Conso
 		list = append(list, protocol.ConsoleEvent{
 			Type: protocol.NodeStarted, At: protocol.InstantOf(n.Stats.Started), Node: n.Node, Name: names[n.Node],
 		})
-		for _, m := range n.Stats.Activity.Moves { // of actors that this node took over
+		for _, m := range n.Stats.Activity.Moves { // each Move counts actors that n took over from one other node
 			list = append(list, describeMove(m, n.Node, names))
 		}
 		for _, d := range n.Stats.Activity.Departures {
@@ -34,7 +35,7 @@ func events(nodes []metrics.NodeStats, names map[string]string) []protocol.Conso
 	}
 	for id, d := range departures {
 		kind := protocol.NodeFailed
-		if d.Node.Draining { // a node drains before it stops
+		if d.Node.Draining { // a node drains before an orderly stop, but not before a crash
 			kind = protocol.NodeStopped
 		}
 		list = append(list, protocol.ConsoleEvent{Type: kind, At: protocol.InstantOf(d.At), Node: id, Name: names[id]})
@@ -57,7 +58,8 @@ func describeMove(m activity.Move, newNode string, names map[string]string) prot
 	return e
 }
 
-// nodeNames returns a name for every node that an answer mentions, by id. Nodes with the same name also get their port.
+// nodeNames returns a display name for every node that the view or the statistics mention, by node id. If nodes with
+// different ports have the same name, the port is appended to tell them apart.
 func nodeNames(view cluster.View, nodes []metrics.NodeStats) map[string]string {
 	known := map[string]cluster.Member{}
 	for _, n := range nodes {
@@ -75,16 +77,18 @@ func nodeNames(view cluster.View, nodes []metrics.NodeStats) map[string]string {
 	for _, m := range view.Members {
 		known[m.ID] = m
 	}
-	names, ports := map[string]string{}, map[string]map[int]bool{} // ports has the ports of all nodes with the same name
+	names := map[string]string{}
+	portsByName := map[string]map[int]bool{} // counts ports, not ids: a restarted node has a new id but the same port
 	for id, m := range known {
-		names[id] = cmp.Or(m.Name, m.Host, id)
-		if ports[names[id]] == nil {
-			ports[names[id]] = map[int]bool{}
+		name := cmp.Or(m.Name, m.Host, id)
+		names[id] = name
+		if portsByName[name] == nil {
+			portsByName[name] = map[int]bool{}
 		}
-		ports[names[id]][m.Port] = true
+		portsByName[name][m.Port] = true
 	}
 	for id, m := range known {
-		if len(ports[names[id]]) > 1 { // a node that was started again has the same port
+		if len(portsByName[names[id]]) > 1 {
 			names[id] += ":" + strconv.Itoa(m.Port)
 		}
 	}

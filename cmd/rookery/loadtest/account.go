@@ -11,9 +11,9 @@ import (
 )
 
 const (
-	// minRetry is the shortest pause after a request that a rate limit refused. The server may demand a longer one.
-	minRetry = time.Second
-	// requestTimeout is for a request, without the pauses that rate limits demand.
+	// minRetryPause is the shortest pause after a request that a rate limit refused. The server may demand a longer one.
+	minRetryPause = time.Second
+	// requestTimeout limits one attempt of a request. The pauses between attempts do not count.
 	requestTimeout = 15 * time.Second
 )
 
@@ -21,7 +21,7 @@ const (
 type account struct {
 	name      string
 	id        string
-	api       load.API // without a token
+	api       load.API // has no token; call adds the current one
 	onLimited func()   // called when a rate limit refuses a request
 
 	mu    sync.Mutex
@@ -41,7 +41,7 @@ func (a *account) login(ctx context.Context) error {
 	})
 }
 
-// call sends a request with the token of the account.
+// call sends a request with the account's token. If the server answers 401, call logs in again and retries once.
 func (a *account) call(ctx context.Context, method, path string, body, reply any) error {
 	send := func() error {
 		return a.retryLimited(ctx, func(ctx context.Context) error {
@@ -64,21 +64,22 @@ func (a *account) accessToken() string {
 	return a.token
 }
 
-// retryLimited repeats a request as long as rate limits refuse it, after the pauses that the server demands. The end of
-// ctx prevents requests, but does not cancel them: see the package comment.
+// retryLimited calls request, and retries for as long as a rate limit refuses it. Before each retry it waits as long as
+// the server demands. When ctx ends, no new attempt starts. An attempt in flight is not cancelled, because the test
+// must learn what it created in order to delete it.
 func (a *account) retryLimited(ctx context.Context, request func(context.Context) error) error {
 	for {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		sending, cancel := context.WithTimeout(context.WithoutCancel(ctx), requestTimeout)
-		err := request(sending)
+		attemptCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), requestTimeout)
+		err := request(attemptCtx)
 		cancel()
 		if !hasStatus(err, http.StatusTooManyRequests) {
 			return err
 		}
 		a.onLimited()
-		wait := minRetry
+		wait := minRetryPause
 		if refused, ok := errors.AsType[*load.StatusError](err); ok {
 			wait = max(wait, refused.RetryAfter)
 		}
@@ -93,7 +94,7 @@ func hasStatus(err error, status int) bool {
 	return ok && refused.Status == status
 }
 
-// pause waits for some time, or returns the error of ctx.
+// pause waits for d. If ctx ends first, it returns the error of ctx.
 func pause(ctx context.Context, d time.Duration) error {
 	timer := time.NewTimer(d)
 	defer timer.Stop()

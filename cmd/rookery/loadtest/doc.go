@@ -1,17 +1,19 @@
-// Package loadtest finds out how many people a server can carry. It adds users who connect, read, type and send, until
-// they have to wait longer than a limit, and reports how many they were before.
+// Package loadtest finds out how many users a server can handle. It adds simulated users who connect, read, type and
+// send messages. The test runs in rounds: each round adds users and then measures their latencies. When the latency
+// exceeds a limit, the test reports the number of users of the last good round.
 //
 // All users are members of one new community and read the same channel. So the number of deliveries grows with the
-// square of the number of users, and real communities of the same size need less.
+// square of the number of users. A real community of the same size causes less load.
 //
 // # What remains on the server
 //
-// Nothing: it deletes its users, its community and its invite, also when the operator stops it. Requests that create
-// something are therefore never cancelled: after a cancelled one it would be unknown whether there is something to
-// delete. Only after a killed process do users remain, whose names begin with "loadtest-".
+// Nothing. The test deletes its users, its community and its invite (together called the fixture), even when the
+// operator interrupts it. For that reason it never cancels a request that is in flight: it would not know whether the
+// request had created something to delete. Only a killed process leaves users behind. Their names begin with
+// "loadtest-".
 //
 // # Concurrency
 //
-// Each user has two goroutines, one that acts and one that reads his socket. They share the histograms of latencies.
-// The memory of a user does not grow with the duration of the test.
+// Each user has two goroutines: one acts, and the other reads the user's socket. All users share the latency
+// histograms. The memory that a user needs does not grow with the duration of the test.
 package loadtest

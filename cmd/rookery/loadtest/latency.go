@@ -7,13 +7,13 @@ import (
 	"github.com/rookery-chat/rookery/cmd/load"
 )
 
-// kind is something for which users wait.
+// kind is a kind of latency.
 type kind int
 
 const (
-	arrival kind = iota // until another user sees a message
-	storage             // until the server has stored a message
-	history             // for a page of messages
+	arrival kind = iota // from sending a message until a user receives it
+	storage             // from sending a message until the server has stored it
+	history             // from requesting a page of messages until the reply
 	kinds               // number of kinds
 )
 
@@ -21,7 +21,7 @@ const (
 type latencies struct {
 	mu     sync.Mutex
 	waits  [kinds]load.Histogram
-	failed int   // requests
+	failed int   // number of failed requests
 	err    error // the first failure
 }
 
@@ -40,15 +40,15 @@ func (l *latencies) fail(err error) {
 	l.mu.Unlock()
 }
 
-// result is what a number of users experienced.
+// result is the outcome of one measurement.
 type result struct {
 	users  int
-	waits  [kinds]time.Duration // 99 % of the waits of each kind were not longer
-	failed int                  // requests
+	waits  [kinds]time.Duration // 99th percentile of each kind of latency
+	failed int                  // number of failed requests
 	err    error                // the first failure
 }
 
-// take returns the result since the last call.
+// take returns what was collected since the previous call, and resets l. users is only copied into the result.
 func (l *latencies) take(users int) result {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -61,7 +61,7 @@ func (l *latencies) take(users int) result {
 	return r
 }
 
-// worst returns the longest wait.
+// worst returns the highest of the three percentiles.
 func (r result) worst() time.Duration {
 	return max(r.waits[arrival], r.waits[storage], r.waits[history])
 }

@@ -21,11 +21,11 @@ import (
 const MaxUsers = 20_000
 
 const (
-	firstUsers   = 10
-	requestConns = 100 // idle connections that stay open for the next requests
-	// stepTime is how long a number of users is measured at least, so that each of them sends. settleTime is how long
-	// new users get before that.
-	stepTime   = 10 * time.Second
+	firstUsers   = 10  // users in the first round, and the smallest increase between rounds
+	maxIdleConns = 100 // idle connections that stay open for the next requests
+	// minMeasureTime is the shortest measurement of a round.
+	minMeasureTime = 10 * time.Second
+	// settleTime is the pause between addCtx users and measuring.
 	settleTime = 3 * time.Second
 )
 
@@ -35,16 +35,15 @@ type Config struct {
 	Owner      string // name of an owner of the instance
 	Password   string
 	MaxUsers   int
-	MaxLatency time.Duration // that 99 % of all waits may have
-	Interval   time.Duration // between two messages of a user
+	MaxLatency time.Duration // limit for the 99th percentile of each kind of latency
+	Interval   time.Duration // average time between two messages of a user
 	Out        io.Writer     // for the progress and the result
 }
 
-// Check returns an error that names the wrong value.
+// Check validates c, and reduces c.URL to its scheme and host. An error names the invalid value.
 func (c *Config) Check() error {
 	u, err := url.Parse(c.URL)
-	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" ||
-		u.RawQuery != "" || u.User != nil {
+	if err != nil || !isHTTPOrigin(u) {
 		return fmt.Errorf("the URL %q must look like https://chat.example.com", c.URL)
 	}
 	c.URL = u.Scheme + "://" + u.Host
@@ -54,40 +53,47 @@ func (c *Config) Check() error {
 	case c.MaxLatency < time.Millisecond || c.MaxLatency > requestTimeout:
 		return fmt.Errorf("--max-latency must be from 1ms to %s", requestTimeout)
 	case c.Interval < 2*typingTime || c.Interval > time.Hour:
-		return fmt.Errorf("--interval must be from %s to 1h", 2*typingTime) // the shortest pause is half of it
+		// A user's random pause can be as short as half the interval, and the time for typing must fit into that pause.
+		return fmt.Errorf("--interval must be from %s to 1h", 2*typingTime)
 	}
 	return nil
+}
+
+// isHTTPOrigin reports whether u is an HTTP or HTTPS URL with a host and without a path, query or user.
+func isHTTPOrigin(u *url.URL) bool {
+	isHTTP := u.Scheme == "https" || u.Scheme == "http"
+	return isHTTP && u.Hostname() != "" && strings.Trim(u.Path, "/") == "" && u.RawQuery == "" && u.User == nil
 }
 
 // test is a running test.
 type test struct {
 	cfg       Config
-	stage     *stage
+	fixture   *fixture
 	latencies latencies
-	begin     time.Time      // messages contain the time since then
+	begin     time.Time      // each message contains its send time, as nanoseconds since begin
 	running   sync.WaitGroup // counts the users for whom user.run is running
 }
 
-// Run runs a test. The end of ctx stops it. It deletes what it has created in any case.
+// Run runs a load test, which stops early if ctx ends. Run always deletes what it has created on the server.
 func Run(ctx context.Context, cfg Config) (err error) {
 	t := &test{cfg: cfg, begin: time.Now()}
 	noteLimits := sync.OnceFunc(func() {
 		t.print("The rate limits of the server slow the test down. For its time, start the server with --rate-limits off.")
 	})
-	// The users share connections for their requests. Otherwise most of these would need a new one.
+	// The users share connections for their requests. With the default pool size, most requests would open a new one.
 	client := &http.Client{Transport: &http.Transport{
-		Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: requestConns, ForceAttemptHTTP2: true,
+		Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: maxIdleConns, ForceAttemptHTTP2: true,
 	}}
 	defer client.CloseIdleConnections()
 	owner, err := logInOwner(ctx, load.API{Base: cfg.URL, Password: cfg.Password, HTTP: client}, cfg.Owner, noteLimits)
 	if err != nil {
 		return err
 	}
-	t.stage, err = newStage(ctx, owner, cfg.MaxUsers)
+	t.fixture, err = newFixture(ctx, owner, cfg.MaxUsers)
 	defer func() {
-		t.print("Deleting the %d users of the test ...", len(t.stage.users))
-		if clearErr := t.stage.clear(ctx); clearErr != nil {
-			err = errors.Join(err, fmt.Errorf("delete what has a name with %s yourself: %w", t.stage.prefix, clearErr))
+		t.print("Deleting the %d users of the test ...", len(t.fixture.users))
+		if clearErr := t.fixture.clear(ctx); clearErr != nil {
+			err = errors.Join(err, fmt.Errorf("delete what has a name with %s yourself: %w", t.fixture.prefix, clearErr))
 		}
 	}()
 	if err != nil {
@@ -99,23 +105,23 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	return t.grow(usersCtx, t.add, t.measure)
 }
 
-// grow adds users until they wait too long, and prints how many there may be. add and measure are the methods of t,
-// which its test replaces.
+// grow runs rounds with more and more users until the latency is too high, and prints how many users the server can
+// handle. The arguments add and measure are t.add and t.measure, except in unit tests.
 func (t *test) grow(ctx context.Context, add func(context.Context, int) error,
 	measure func(context.Context, int) (result, error)) error {
 	t.print("99 %% of all waits are at most so long:\n%8s %12s %12s %12s", "users", "a message", "storing", "a page")
-	var good result // of the largest number of users without a problem; zero: of none yet
+	var good result // the last round without a problem; zero if there was none yet
 	for users := firstUsers; ; users = t.nextUsers(good) {
 		err := add(ctx, users-good.users)
-		var now result
+		var current result
 		if err == nil {
-			now, err = measure(ctx, users)
+			current, err = measure(ctx, users)
 		}
-		if err == nil && t.findProblem(now) != "" {
-			now, err = measure(ctx, users) // a single pause of the server is no limit
+		if err == nil && t.findProblem(current) != "" {
+			current, err = measure(ctx, users) // measure again: one brief stall of the server should not end the test
 		}
 		end := "" // why the test ends
-		switch problem := t.findProblem(now); {
+		switch problem := t.findProblem(current); {
 		case ctx.Err() != nil:
 			end = "Stopped."
 		case err != nil && good.users == 0:
@@ -125,7 +131,8 @@ func (t *test) grow(ctx context.Context, add func(context.Context, int) error,
 		case problem != "":
 			end = fmt.Sprintf("%d users are too many: %s", users, problem)
 		default:
-			if good = now; users == t.cfg.MaxUsers {
+			good = current
+			if users == t.cfg.MaxUsers {
 				end = "--max-users ends the test, so the server may carry more."
 			}
 		}
@@ -137,8 +144,8 @@ func (t *test) grow(ctx context.Context, add func(context.Context, int) error,
 	}
 }
 
-// nextUsers returns the number of users of the next round. Far below the limit the number grows faster, because each
-// round takes half a minute.
+// nextUsers returns the number of users for the next round: 25 % more than in the last good round. While the latency is
+// below half of the limit, it adds 50 % to save time, because each round takes about half a minute.
 func (t *test) nextUsers(good result) int {
 	more := good.users / 4
 	if good.worst() < t.cfg.MaxLatency/2 {
@@ -147,7 +154,7 @@ func (t *test) nextUsers(good result) int {
 	return min(good.users+max(firstUsers, more), t.cfg.MaxUsers)
 }
 
-// conclude prints the result of the test. Good is the largest number of users that the server carried.
+// conclude prints the result of the test. The argument is the last round without a problem.
 func (t *test) conclude(good result) {
 	if good.users > 0 {
 		t.print("\nThe server carries %d users who send a message every %s: 99 %% of all waits are at most %s.\n",
@@ -169,15 +176,15 @@ func (t *test) findProblem(r result) string {
 
 // add registers and connects n users, who run until ctx ends. It returns the first error.
 func (t *test) add(ctx context.Context, n int) error {
-	group, adding := errgroup.WithContext(ctx)
-	group.SetLimit(parallel)
+	group, addCtx := errgroup.WithContext(ctx)
+	group.SetLimit(parallelRequests)
 	for range n {
 		group.Go(func() error {
-			a, err := t.stage.register(adding)
+			a, err := t.fixture.register(addCtx)
 			if err != nil {
 				return err
 			}
-			u, err := t.connect(adding, a)
+			u, err := t.connect(addCtx, a)
 			if err != nil {
 				return err
 			}
@@ -188,13 +195,14 @@ func (t *test) add(ctx context.Context, n int) error {
 	return group.Wait()
 }
 
-// measure measures how long the users wait for stepTime or longer, and prints the result.
+// measure collects the latencies of one round and prints them as a row of the table.
 func (t *test) measure(ctx context.Context, users int) (result, error) {
 	if err := pause(ctx, settleTime); err != nil {
 		return result{}, err
 	}
 	t.latencies.take(users) // discard what was measured while users were added
-	if err := pause(ctx, max(stepTime, 2*t.cfg.Interval)); err != nil {
+	// Two intervals are long enough for every user to send a message.
+	if err := pause(ctx, max(minMeasureTime, 2*t.cfg.Interval)); err != nil {
 		return result{}, err
 	}
 	r := t.latencies.take(users)

@@ -13,10 +13,10 @@ import (
 	"github.com/rookery-chat/rookery/cmd/load"
 )
 
-// typingTime is how long a user types before he sends.
+// typingTime is how long a user types before sending a message.
 const typingTime = time.Second
 
-// sentMark is before the time of sending in the text of each message.
+// sentMark begins the text of each message. The send time follows it, in nanoseconds since the test began.
 const sentMark = "load test "
 
 // user is a simulated person.
@@ -26,7 +26,7 @@ type user struct {
 	socket *load.Socket
 }
 
-// connect opens the socket of a user and subscribes to his channels.
+// connect opens the socket of a user and subscribes to the user's channels.
 func (t *test) connect(ctx context.Context, a *account) (*user, error) {
 	options := load.Options{Token: a.accessToken(), OnFrame: t.receive}
 	server, err := url.Parse(t.cfg.URL)
@@ -56,9 +56,9 @@ func (t *test) connect(ctx context.Context, a *account) (*user, error) {
 func (u *user) run(ctx context.Context) {
 	defer u.socket.Close()
 	for {
-		// Random pauses keep the users from acting all at once.
+		// Wait between 0.5 and 1.5 intervals. The randomness keeps the users from acting all at once.
 		wait := time.Duration((0.5 + rand.Float64()) * float64(u.test.cfg.Interval))
-		if pause(ctx, wait-typingTime) != nil { // act types in the rest of the time
+		if pause(ctx, wait-typingTime) != nil { // act spends typingTime itself
 			return
 		}
 		if err := u.act(ctx); ctx.Err() != nil {
@@ -71,7 +71,7 @@ func (u *user) run(ctx context.Context) {
 
 // act reads a page of messages, types, sends a message and marks it as read.
 func (u *user) act(ctx context.Context) error {
-	channel := u.test.stage.channel
+	channel := u.test.fixture.channel
 	begin := time.Now()
 	if err := u.call(ctx, "GET", "/api/messages/channel/"+channel+"?limit=50", nil, nil); err != nil {
 		return err
@@ -83,11 +83,13 @@ func (u *user) act(ctx context.Context) error {
 	if err := pause(ctx, typingTime); err != nil {
 		return err
 	}
-	// The end of the test does not interrupt this: the server would still store the message while the user is deleted.
-	sending, cancel := context.WithTimeout(context.WithoutCancel(ctx), requestTimeout)
+	// Do not cancel the send when the test ends. The server would store the message anyway, possibly while the cleanup
+	// is already deleting the user.
+	sendCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), requestTimeout)
 	defer cancel()
 	begin = time.Now()
-	message, err := u.socket.SendMessage(sending, channel, sentMark+strconv.FormatInt(int64(begin.Sub(u.test.begin)), 10))
+	sentAt := begin.Sub(u.test.begin)
+	messageID, err := u.socket.SendMessage(sendCtx, channel, sentMark+strconv.FormatInt(sentAt.Nanoseconds(), 10))
 	if err != nil {
 		return fmt.Errorf("send a message: %w", err)
 	}
@@ -95,18 +97,18 @@ func (u *user) act(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	return u.socket.Emit("markAsRead", map[string]string{"channelId": channel, "lastReadMessageId": message})
+	return u.socket.Emit("markAsRead", map[string]string{"channelId": channel, "lastReadMessageId": messageID})
 }
 
-// receive handles a frame that a socket of any user has received. From the text of a new message it measures how long
-// the message took to arrive.
+// receive handles the frames of all users' sockets. For a new message, it reads the send time from the text and records
+// how long the message took to arrive.
 func (t *test) receive(frame []byte) {
-	_, sent, found := bytes.Cut(frame, []byte(sentMark))
+	_, afterMark, found := bytes.Cut(frame, []byte(sentMark))
 	if !found || !bytes.HasPrefix(frame, []byte(`42["newMessage"`)) { // Socket.IO writes 42 before each event
 		return
 	}
-	digits := len(sent) - len(bytes.TrimLeft(sent, "0123456789"))
-	if ns, err := strconv.ParseInt(string(sent[:digits]), 10, 64); err == nil {
-		t.latencies.add(arrival, time.Since(t.begin)-time.Duration(ns))
+	digits := len(afterMark) - len(bytes.TrimLeft(afterMark, "0123456789"))
+	if sentAt, err := strconv.ParseInt(string(afterMark[:digits]), 10, 64); err == nil {
+		t.latencies.add(arrival, time.Since(t.begin)-time.Duration(sentAt))
 	}
 }
