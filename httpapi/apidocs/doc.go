@@ -7,8 +7,9 @@
 //		ID UserID `path:"id" rule:"pathUUID"`
 //	}
 //
-// become GET /api/users/{id} with a parameter "id" of the format "uuid". The rules of a field become keywords of JSON
-// Schema. The permission and the rate limits of an operation become errors that it may return.
+// become GET /api/users/{id} with a parameter "id" of the format "uuid". The tag "rule" lists the validation rules of a
+// field, which become JSON Schema keywords. The permission and the rate limits of an operation determine which error
+// responses the document lists for it.
 //
 // Many clients are generated from the document. So the ids of operations and the names of schemas
 // must not change; see names.go.
@@ -18,8 +19,9 @@
 // # Decisions
 //
 //   - The schemas come from jsonschema-go by swaggest, because it lets us add keywords for each field.
-//   - Errors have no schema, only a description that refers to the schema "Error". Otherwise generated clients would
-//     use it as the error type of their queries, and existing code that expects JavaScript's Error would not compile.
+//   - Errors have no schema, only a description that refers to the schema "Error". If errors had a schema, generated
+//     clients would use it as the error type of their queries. Existing code that expects JavaScript's Error would then
+//     not compile.
 //   - The page is our own, because Swagger UI and Redoc have megabytes of code and need a
 //     Content-Security-Policy that allows inline styles or eval.
 package apidocs

@@ -22,7 +22,7 @@ type Entry struct {
 	Summary       string
 	Type          string       // media type of a text body; not used with Reply
 	Reply         reflect.Type // type of a JSON body; nil: the body is text
-	OtherStatuses []int        // besides 200, with the same body
+	OtherStatuses []int        // statuses that the route returns besides 200; they have the same body
 }
 
 // Config configures Document.
@@ -39,19 +39,19 @@ const jsonType = "application/json"
 // object is a JSON object in the document.
 type object = map[string]any
 
-// document is an OpenAPI document while it is made.
+// document is an OpenAPI document under construction.
 type document struct {
 	cfg     Config
 	schemas *schemas
 	paths   map[string]object // descriptions of routes, by path and method
-	tags    map[string]bool   // of all routes
+	tags    map[string]bool   // set of the tags that the routes use
 }
 
 // Document returns the OpenAPI 3.1 document. It fails if a type cannot be described.
 func Document(cfg Config) ([]byte, error) {
 	d := &document{cfg: cfg, schemas: newSchemas(), paths: map[string]object{}, tags: map[string]bool{}}
 	for _, op := range cfg.Operations {
-		if op.Method != "" {
+		if op.Method != "" { // an operation without a method is not available over REST
 			d.add(op.Method, op.Path, operationID(op.Name), d.operation(op))
 		}
 	}
@@ -112,7 +112,7 @@ func (d *document) operation(op *protocol.Operation) object {
 	return o
 }
 
-// entry describes a route that is no operation.
+// entry describes a route that is not an operation of package protocol.
 func (d *document) entry(e Entry) object {
 	body := content(e.Type, object{"type": "string"})
 	if e.Reply != nil {
@@ -130,7 +130,7 @@ func content(mediaType string, schema object) object {
 	return object{mediaType: object{"schema": schema}}
 }
 
-// response describes a response; without a body, content is nil.
+// response describes a response. Pass nil as content if the response has no body.
 func response(status int, content object) object {
 	r := object{"description": http.StatusText(status)}
 	if content != nil {
@@ -149,8 +149,8 @@ func titleOf(verb string) string {
 	return strings.ToUpper(words[:1]) + words[1:]
 }
 
-// description returns the text for what OpenAPI has no fields for: the permission, the limits, and
-// the names that the operation has over sockets.
+// description returns the free text about an operation. It covers what OpenAPI has no fields for: the permission, the
+// rate limits, and the operation's names in the socket protocols.
 func (d *document) description(op *protocol.Operation) string {
 	var b strings.Builder
 	b.WriteString(remarks[op.Name])
@@ -178,7 +178,8 @@ const (
 	signedLinkScheme = "signedLink"
 )
 
-var noSecurity = []object{{}} // one way to authenticate, which needs nothing
+// noSecurity is how OpenAPI says that a route needs no authentication: a list with one empty requirement.
+var noSecurity = []object{{}}
 
 // security returns the ways in which a client may authenticate. Each has a list of the scopes that it needs, which is
 // always empty here.
@@ -194,15 +195,15 @@ func security(op *protocol.Operation) []object {
 	return ways
 }
 
-// splitRequest returns the fields of a request that are parameters of the path or query, and a type
-// with the other fields, which are the body. The type is nil if there are none.
+// splitRequest splits the fields of a request type into parameters (of the path or query) and body fields. body is a
+// struct type with only the body fields, or nil if there are none.
 func splitRequest(request reflect.Type) (parameters []reflect.StructField, body reflect.Type) {
 	var bodyFields []reflect.StructField
 	for i := range request.NumField() {
 		f := request.Field(i)
 		name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
 		switch {
-		case name == "-" || !f.IsExported():
+		case name == "-" || !f.IsExported(): // clients cannot set this field
 		case f.Tag.Get("path") != "" || f.Tag.Get("query") != "":
 			parameters = append(parameters, f)
 		default:
@@ -218,9 +219,9 @@ func splitRequest(request reflect.Type) (parameters []reflect.StructField, body 
 	return parameters, reflect.StructOf(bodyFields)
 }
 
-// typesOfTexts has the types that clients see for parameters whose Go type is string. The server parses these texts
-// itself, to return special errors for malformed values.
-var typesOfTexts = map[string]string{"durationMinutes": "integer", "unreadOnly": "boolean"}
+// parsedParameterTypes has the documented types of some parameters that are strings in Go, by parameter name. The
+// server parses these strings itself, so that it can return specific errors for malformed values.
+var parsedParameterTypes = map[string]string{"durationMinutes": "integer", "unreadOnly": "boolean"}
 
 // parameter is the description of a parameter of the path or query.
 type parameter struct {
@@ -230,22 +231,24 @@ type parameter struct {
 	Schema   object `json:"schema"`
 }
 
-// parameter describes a field that is a parameter of the path or query. It takes the field's schema from that of a
-// struct with only this field, because the schema package applies rules only to fields of structs.
+// parameter describes a field that is a parameter of the path or query. Validation rules are applied only to the fields
+// of a struct. So parameter wraps the field in a struct, builds the schema of that struct, and extracts the field's
+// schema.
 func (d *document) parameter(f reflect.StructField) parameter {
 	name, in := f.Tag.Get("path"), "path"
 	if name == "" {
 		name, in = f.Tag.Get("query"), "query"
 	}
-	f.Tag = reflect.StructTag(fmt.Sprintf(`json:%q rule:%q parameter:"true"`, name, f.Tag.Get("rule"))) // for applyRules
+	// The tag "parameter" keeps applyRules from allowing null.
+	f.Tag = reflect.StructTag(fmt.Sprintf(`json:%q rule:%q parameter:"true"`, name, f.Tag.Get("rule")))
 	f.Type = dereference(f.Type)
 	structSchema := d.schemas.of(reflect.StructOf([]reflect.StructField{f}), inRequest)
 	properties, _ := structSchema["properties"].(object)
 	schema, _ := properties[name].(object)
-	if schema == nil { // after an error, which d.schemas keeps for Document
+	if schema == nil { // building the schema failed; Document returns the error from d.schemas.err
 		schema = object{}
 	}
-	if parsedType := typesOfTexts[name]; parsedType != "" {
+	if parsedType := parsedParameterTypes[name]; parsedType != "" {
 		schema["type"] = parsedType
 	}
 	_, isRequired := structSchema["required"]
@@ -262,7 +265,7 @@ func (d *document) requestBody(op *protocol.Operation, body reflect.Type) object
 		return nil
 	}
 	schema := d.schemas.of(body, inRequest)
-	if body != op.Request() {
+	if body != op.Request() { // splitRequest built an unnamed struct, so its schema is not a component yet
 		schema = d.schemas.add(componentName(op.Request()), schema)
 	}
 	described := object{"content": content(jsonType, schema)}
@@ -284,8 +287,8 @@ func (d *document) hasRequiredField(schema object) bool {
 	return isRequired
 }
 
-// successes describes the responses of an operation that are no errors, by status. For a file it also describes those
-// to requests for ranges.
+// successes describes the successful responses of an operation, by status. For a file, it includes the responses to
+// range requests (206, 416) and conditional requests (304).
 func (d *document) successes(op *protocol.Operation) object {
 	if op.Serves != "" { // the response is a file of this type
 		file := content(op.Serves, fileSchema)
@@ -293,9 +296,10 @@ func (d *document) successes(op *protocol.Operation) object {
 			"200": response(200, file), "206": response(206, file), "304": response(304, nil), "416": response(416, nil),
 		}
 	}
-	status, body := op.SuccessStatus(), object(nil)
-	if op.Body() != reflect.TypeFor[protocol.None]() && status != http.StatusNoContent { // Body: type of the reply
-		body = content(jsonType, d.schemas.of(op.Body(), inReply))
+	status, replyType := op.SuccessStatus(), op.Body()
+	var body object
+	if replyType != reflect.TypeFor[protocol.None]() && status != http.StatusNoContent {
+		body = content(jsonType, d.schemas.of(replyType, inReply))
 	}
 	return object{strconv.Itoa(status): response(status, body)}
 }
@@ -307,17 +311,20 @@ func errorStatuses(op *protocol.Operation, hasParameters, hasBody bool) []int {
 	if hasParameters || hasBody {
 		all = append(all, http.StatusBadRequest)
 	}
-	// Key is the field that names the resource, or a constant such as KeyCaller, which begins with "@".
+	// op.Key is either the name of the request field that identifies a resource, or a placeholder that begins with "@",
+	// such as protocol.KeyCaller. Only a resource that the request identifies can be missing.
 	namesResource := op.Key != "" && !strings.HasPrefix(string(op.Key), "@")
 	if hasParameters || namesResource {
 		all = append(all, http.StatusNotFound)
 	}
-	mayCheckPassword := op.Home == protocol.KindEdge && hasBody // no actor runs the operation, such as session.login
+	// A public operation can return 401 too, if it checks a password as session.login does. Such operations have a body,
+	// and run on the node that receives the request (KindEdge), not in an actor.
+	mayCheckPassword := op.Home == protocol.KindEdge && hasBody
 	if !op.Public || mayCheckPassword {
 		all = append(all, http.StatusUnauthorized)
 	}
-	mayNameDataOfOthers := !op.Public && (hasParameters || hasBody)
-	if op.Permission != protocol.ActionNone || mayNameDataOfOthers {
+	mayAccessOthersData := !op.Public && (hasParameters || hasBody)
+	if op.Permission != protocol.ActionNone || mayAccessOthersData {
 		all = append(all, http.StatusForbidden)
 	}
 	if op.Method != http.MethodGet {

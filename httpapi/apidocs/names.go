@@ -33,7 +33,8 @@ func schemaName(typeName string) string {
 	return typeName + "Dto"
 }
 
-// schemaAliases has further names of schemas. Existing clients use several names where the server has one type.
+// schemaAliases maps additional schema names to the schemas that they stand for. Existing clients use several names
+// where the server has one type.
 var schemaAliases = map[string]string{
 	"AliasGroupMemberDto": "AuthorDto", "EnrichedThreadReplyDto": "EnrichedMessageDto",
 	"LogoutRequestDto": "RefreshRequestDto", "ModerationUserDto": "UserEntity", "NotificationAuthorDto": "AuthorDto",
@@ -98,7 +99,8 @@ var schemaNames = map[string]string{
 	"report": "HealthDto",
 }
 
-// methods has the names of operations in the document, by tag.
+// methods maps a tag and an operation name to the method part of the operation id. For example, the entry
+// "alias.addMember": "addMember" under "AliasGroups" gives the id "AliasGroupsController_addMember".
 var methods = map[string]map[string]string{
 	"AliasGroups": {
 		"alias.addMember": "addMember", "alias.create": "createAliasGroup", "alias.delete": "deleteAliasGroup",

@@ -28,7 +28,7 @@ func Page() (html []byte, policy string, err error) {
 		"'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'", err
 }
 
-// hashSource returns the source by which a policy allows an inline script or style.
+// hashSource returns the hash with which a Content-Security-Policy allows the inline script or style s.
 func hashSource(s string) string {
 	sum := sha256.Sum256([]byte(s))
 	return "sha256-" + base64.StdEncoding.EncodeToString(sum[:])

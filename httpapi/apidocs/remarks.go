@@ -9,7 +9,7 @@ const retentionRule = "Messages and their files are deleted after messageRetenti
 	"Of the periods of the instance, the community and the channel, the shortest applies. " +
 	"Pinned messages stay, and a message with replies stays as long as one of them does. "
 
-// remarks explain what the types of an operation do not show.
+// remarks has additional text for the descriptions of some operations, by operation name.
 var remarks = map[string]string{
 	protocol.InstanceUpdate.Name: retentionRule +
 		"The period for logs also shortens how long data about earlier logins is kept. ",
@@ -19,6 +19,7 @@ var remarks = map[string]string{
 	protocol.UserErase.Name:       "Only for instance owners. " + erasure,
 }
 
+// erasure explains the two operations that erase an account.
 const erasure = "Deletes the account with all its messages, their files and the replies to them. " +
 	"The logins end at once. A job then deletes about 100,000 messages an hour at least, and the account at the end. " +
 	"Until then administrators see deletingSince. "

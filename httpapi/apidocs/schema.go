@@ -21,16 +21,17 @@ const componentPrefix = "#/components/schemas/"
 // refer.
 type schemas struct {
 	reflector  jsonschema.Reflector
-	components map[string]object // by name; for a type in requests and replies, the schema that was made last
-	err        error             // the first one
+	components map[string]object // by name; if both requests and replies use a type, the schema built last wins
+	err        error             // the first error that occurred
 }
 
 const inRequest, inReply = true, false // for the argument isRequest
 
 func newSchemas() *schemas { return &schemas{components: map[string]object{}} }
 
-// of returns the schema of a type. The rules of its fields apply to requests only: they say which fields are required
-// and which values are valid. In replies every field is required unless it is omitted when empty.
+// of returns the schema of a type. In a request, the validation rules of the fields say which fields are required and
+// which values are valid. In a reply, the rules are ignored, and every field is required unless its JSON tag has
+// omitempty or omitzero.
 func (s *schemas) of(t reflect.Type, isRequest bool) object {
 	if special := specialSchema(t); special != nil {
 		return s.toMap(*special)
@@ -47,8 +48,8 @@ func (s *schemas) of(t reflect.Type, isRequest bool) object {
 	return s.toMap(schema)
 }
 
-// collect adds the schema of a named type to the components. Types with a special schema, and
-// protocol.Patch, are described where they are used.
+// collect adds the schema of a named type to the components. It skips protocol.Patch and the types that specialSchema
+// knows, because their schemas are inlined wherever they are used.
 func (s *schemas) collect(name string, schema jsonschema.Schema) {
 	if t := schema.ReflectType; t != nil && (specialSchema(t) != nil || isPatch(t)) {
 		return
@@ -62,7 +63,7 @@ func (s *schemas) add(name string, schema object) object {
 	return object{"$ref": componentPrefix + name}
 }
 
-// toMap returns a schema as the document contains it.
+// toMap converts a schema to a plain JSON object for the document.
 func (s *schemas) toMap(schema jsonschema.Schema) object {
 	m, err := schema.ToSchemaOrBool().ToSimpleMap()
 	if err != nil && s.err == nil {
@@ -78,7 +79,7 @@ func componentName(t reflect.Type) string {
 
 var invalidInNames = regexp.MustCompile(`[^A-Za-z0-9._-]+`)
 
-// dereference returns the type to which a pointer points.
+// dereference returns the type that t points to, through any number of pointers. It returns other types unchanged.
 func dereference(t reflect.Type) reflect.Type {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
@@ -139,7 +140,7 @@ var actionNames = func() (names []any) {
 
 // completeProperty adds to the schema of a field what the reflector does not know.
 func completeProperty(p jsonschema.InterceptPropParams, isRequest bool) error {
-	if !p.Processed || p.ParentSchema == nil { // the reflector also calls this function before it has made the schema
+	if !p.Processed || p.ParentSchema == nil { // the reflector calls twice: before and after it builds the field's schema
 		return nil
 	}
 	t, isNullable := p.Field.Type, p.Field.Type.Kind() == reflect.Pointer
@@ -153,7 +154,7 @@ func completeProperty(p jsonschema.InterceptPropParams, isRequest bool) error {
 		*p.PropertySchema = spansSchema()
 	case t == rawJSON:
 		*p.PropertySchema, isNullable = *special, true
-	case p.Name == "actions": // some types have the names of actions as plain strings
+	case p.Name == "actions": // a list of permissions, even where the Go type is []string
 		*p.PropertySchema = *specialSchema(reflect.TypeFor[protocol.ActionSet]())
 	case special != nil:
 		*p.PropertySchema = *special
@@ -163,13 +164,14 @@ func completeProperty(p jsonschema.InterceptPropParams, isRequest bool) error {
 		applyRules(p, isNullable)
 		return nil
 	}
-	isOmitted := strings.Contains(p.Field.Tag.Get("json"), ",omit")
-	if !isOmitted {
+	omitsEmpty := strings.Contains(p.Field.Tag.Get("json"), ",omit") // omitempty or omitzero
+	if !omitsEmpty {
 		p.ParentSchema.Required = append(p.ParentSchema.Required, p.Name)
 	}
 	isPointer := func(t reflect.Type) bool { return t.Kind() == reflect.Pointer }
-	isDoublePointer := isPointer(t) && isPointer(t.Elem()) // nil is omitted, and a pointer to nil becomes null
-	if isNullable && !isOmitted || isDoublePointer {
+	nilBecomesNull := isNullable && !omitsEmpty
+	isDoublePointer := isPointer(t) && isPointer(t.Elem()) // a pointer to a nil pointer becomes null even with omitempty
+	if nilBecomesNull || isDoublePointer {
 		allowNull(p.PropertySchema)
 	}
 	return nil
@@ -181,12 +183,13 @@ func applyRules(p jsonschema.InterceptPropParams, isNullable bool) {
 	rules := p.Field.Tag.Get("rule")
 	isRequired := rules != ""
 	for _, rule := range protocol.SplitRules(rules) {
-		rule, _, _ = strings.Cut(rule, "|") // the text of the error may follow
+		rule, _, _ = strings.Cut(rule, "|") // drop the error message: a rule is name[=argument][|message]
 		name, argument, _ := strings.Cut(rule, "=")
 		if strings.HasPrefix(name, "optional") {
 			isRequired, isNullable = false, true
 		}
-		if strings.HasPrefix(name, "query") && name != "queryLimit" { // these have a default, but queryLimit has none
+		// A rule such as queryInt lets clients omit the parameter. queryLimit is the exception, because it has no default.
+		if strings.HasPrefix(name, "query") && name != "queryLimit" {
 			isRequired = false
 		}
 		applyRule(p.PropertySchema, name, argument)

@@ -16,10 +16,10 @@ type Files struct {
 
 	mu      sync.Mutex
 	current *tls.Certificate
-	seen    [2]version // of the files when they were last read, with or without success
+	seen    [2]version // versions of the cert and key files at the last attempt to read them
 }
 
-// version identifies the content of a file.
+// version is what Files compares to detect that a file has changed.
 type version struct {
 	modified time.Time
 	size     int64
@@ -40,13 +40,13 @@ func OpenFiles(cert, key string, log *slog.Logger) (*Files, error) {
 // TLS returns the configuration of a listener.
 func (f *Files) TLS() *tls.Config {
 	return &tls.Config{
-		MinVersion: tls.VersionTLS12, NextProtos: protocols,
+		MinVersion: tls.VersionTLS12, NextProtos: httpProtocols,
 		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return f.newest(), nil },
 	}
 }
 
-// newest returns the certificate in the files. If the certificate and the key do not belong together, because only one
-// of the files has been replaced, it returns the previous certificate.
+// newest returns the certificate, and reloads it first if a file has changed. If the reload fails, newest returns the
+// previous certificate. That happens, for example, while only one of the two files has been replaced.
 func (f *Files) newest() *tls.Certificate {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -17,24 +17,24 @@ import (
 	"go.uber.org/zap"
 )
 
-// protocols are those that clients may speak over TLS.
-var protocols = []string{"h2", "http/1.1"}
+// httpProtocols are the protocols that the server offers to clients in the TLS handshake (ALPN).
+var httpProtocols = []string{"h2", "http/1.1"}
 
 // LetsEncrypt is the URL of the default authority's ACME directory, which lists the addresses of its API.
 const LetsEncrypt = certmagic.LetsEncryptProductionCA
 
-// loadTimeout is for reading the stored certificate.
+// loadTimeout is how long Start waits for a stored certificate to be loaded.
 const loadTimeout = 30 * time.Second
 
 // OrderConfig describes a certificate to order. All fields but HTTPAddress and CheckInterval are required.
 type OrderConfig struct {
 	Domain       string // at which the authority must reach this server
-	Directory    string // of the authority, such as LetsEncrypt
+	Directory    string // URL of the authority's ACME directory, such as LetsEncrypt
 	HTTPSAddress string // host:port on which this server listens
 	HTTPAddress  string // the same for HTTP; empty: the authority can check only the HTTPS port
 	Storage      certmagic.Storage
 	Log          *slog.Logger
-	// CheckInterval is how often the order looks whether the certificate must be renewed; 0: every 10 minutes.
+	// CheckInterval is how often the Order checks whether the certificate must be renewed; 0: every 10 minutes.
 	CheckInterval time.Duration
 }
 
@@ -50,7 +50,8 @@ type Order struct {
 	markUsable func()        // closes usable
 }
 
-// Check returns an error if the authority with this ACME directory certainly refuses a domain.
+// Check returns an error if the authority is certain to refuse the domain. directory is the URL of the authority's ACME
+// directory. Check knows only the rules of Let's Encrypt, and accepts every domain for other authorities.
 func Check(domain, directory string) error {
 	if directory == LetsEncrypt && (!strings.Contains(domain, ".") || !certmagic.SubjectQualifiesForPublicCert(domain)) {
 		return fmt.Errorf("%q is no public name, so Let's Encrypt gives no certificate for it", domain)
@@ -69,7 +70,7 @@ func NewOrder(cfg OrderConfig) *Order {
 	})
 	o.magic = certmagic.New(o.cache, certmagic.Config{
 		Storage: cfg.Storage, Logger: silent, OnEvent: o.logEvent,
-		DefaultServerName: cfg.Domain,                                  // for clients that name none
+		DefaultServerName: cfg.Domain,                                  // for clients that send no server name (SNI)
 		OCSP:              certmagic.OCSPConfig{DisableStapling: true}, // Let's Encrypt and browsers no longer use it
 	})
 	host, httpsPort := splitAddress(cfg.HTTPSAddress)
@@ -89,16 +90,16 @@ func splitAddress(address string) (host string, port int) {
 	return host, port
 }
 
-// TLS returns the configuration of the HTTPS port. It also answers the authority.
+// TLS returns the configuration of the HTTPS port. It also answers the authority's TLS-ALPN challenge.
 func (o *Order) TLS() *tls.Config {
-	c := o.magic.TLSConfig() // its NextProtos has the protocol with which the authority checks the domain
-	c.MinVersion, c.NextProtos = tls.VersionTLS12, slices.Concat(protocols, c.NextProtos)
+	c := o.magic.TLSConfig() // its NextProtos contains the protocol of that challenge, which must be kept
+	c.MinVersion, c.NextProtos = tls.VersionTLS12, slices.Concat(httpProtocols, c.NextProtos)
 	return c
 }
 
-// Challenges returns a handler for the HTTP port. It answers the authority, and passes all other requests on.
-func (o *Order) Challenges(others http.Handler) http.Handler {
-	return o.issuer.HTTPChallengeHandler(others)
+// Challenges returns a handler for the HTTP port. It answers the authority's challenge, and passes other requests to next.
+func (o *Order) Challenges(next http.Handler) http.Handler {
+	return o.issuer.HTTPChallengeHandler(next)
 }
 
 // Start uses the stored certificate, or orders one in the background. It renews the certificate until Close. The
@@ -123,14 +124,14 @@ func (o *Order) Start() error {
 	}
 }
 
-// Close ends an order, so that another node can continue it. The storage must still be open.
+// Close stops ordering and renewing, so that another node can take over. Call it after Start and before closing the storage.
 func (o *Order) Close() {
 	o.cancel()
 	certmagic.CleanUpOwnLocks(context.Background(), zap.NewNop()) // otherwise another node would wait until they expire
 	o.cache.Stop()
 }
 
-// logEvent logs the end of each order, and notes when a certificate is loaded, so that clients can connect.
+// logEvent receives the events of certmagic. It logs the outcome of each order, and wakes Start once a certificate is loaded.
 func (o *Order) logEvent(_ context.Context, event string, data map[string]any) error {
 	switch event {
 	case "cached_managed_cert":
@@ -138,7 +139,7 @@ func (o *Order) logEvent(_ context.Context, event string, data map[string]any) e
 	case "cert_obtained":
 		o.cfg.Log.Info("certificate obtained", "domain", o.cfg.Domain, "renewal", data["renewal"])
 	case "cert_failed":
-		reason := strings.Join(strings.Fields(fmt.Sprint(data["error"])), " ")
+		reason := strings.Join(strings.Fields(fmt.Sprint(data["error"])), " ") // as one line
 		o.cfg.Log.Error("no certificate: the domain must lead to this server, at port 80 or 443 from the internet; "+
 			"it tries again by itself", "domain", o.cfg.Domain, "renewal", data["renewal"], "error", reason)
 	}

@@ -30,17 +30,17 @@ const Domain = "chat.example.org"
 
 // Authority is a running certificate authority.
 type Authority struct {
-	Directory string // URL
-	HTTPAddr  string // where it expects the server of Domain
-	HTTPSAddr string // likewise, for HTTPS
-	APIRoot   []byte // certificate of its own API, in PEM
+	Directory string // URL of the ACME directory
+	HTTPAddr  string // where the server under test must listen for the HTTP challenge
+	HTTPSAddr string // where it must listen for the TLS-ALPN challenge
+	APIRoot   []byte // PEM certificate that a client must trust to call the authority's API
 
 	client     *http.Client
-	management string // URL of a second API, which has the root certificate
-	log        output // of the process
+	management string // URL of pebble's management API, which serves the root certificate
+	log        output // what pebble has printed
 }
 
-// Start starts an authority whose certificates are valid for some time. If pebble is not built, it skips the test.
+// Start starts an authority whose certificates have the given validity. If pebble is not built, it skips the test.
 func Start(t *testing.T, validity time.Duration) *Authority {
 	t.Helper()
 	program := findProgram(t)
@@ -92,7 +92,7 @@ func Start(t *testing.T, validity time.Duration) *Authority {
 	return a
 }
 
-// newAPICertificate returns a certificate for 127.0.0.1 and its key, both in PEM: those that net/http uses in tests.
+// newAPICertificate returns a certificate for 127.0.0.1 and its key, both in PEM. It borrows them from package httptest.
 func newAPICertificate(t *testing.T) (cert, key []byte) {
 	t.Helper()
 	server := httptest.NewTLSServer(nil)
@@ -199,7 +199,7 @@ func (o *output) String() string {
 	return string(o.text)
 }
 
-// NewPool returns a pool with a certificate in PEM.
+// NewPool returns a pool that contains the given PEM certificate.
 func NewPool(t *testing.T, pem []byte) *x509.CertPool {
 	t.Helper()
 	pool := x509.NewCertPool()
