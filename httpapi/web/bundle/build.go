@@ -21,7 +21,7 @@ var browsers = []api.Engine{
 	{Name: api.EngineChrome, Version: "123"}, {Name: api.EngineSafari, Version: "17.5"}, {Name: api.EngineFirefox, Version: "120"},
 }
 
-// build bundles the client and returns its files by URL path without the first slash.
+// build bundles the sources in the directory client. It returns the files by URL path, without the leading slash.
 func build(client string) (map[string][]byte, error) {
 	client, err := filepath.Abs(client)
 	if err != nil {
@@ -32,9 +32,9 @@ func build(client string) (map[string][]byte, error) {
 		return nil, err
 	}
 	const asFile = api.LoaderFile
-	result, err := run(api.BuildOptions{
+	result, err := runEsbuild(api.BuildOptions{
 		AbsWorkingDir:     client,
-		EntryPoints:       []string{"main.tsx", "look.ts" /* runs before the first paint */, "worker.ts"},
+		EntryPoints:       []string{"main.tsx", "look.ts" /* applies the theme before the first paint */, "worker.ts"},
 		Outdir:            assets,
 		Bundle:            true,
 		Splitting:         true,
@@ -75,15 +75,16 @@ func build(client string) (map[string][]byte, error) {
 			delete(files, name) // main.css contains these styles too, see allStyles
 		}
 	}
-	// A service worker controls only the pages below its own URL, and this URL must never change.
+	// Move the service worker to /worker.js. It must be at the root, because it controls only the pages below its own
+	// URL. Its name must have no hash, because its URL must never change.
 	worker := strings.TrimPrefix(placeholders["worker.ts"], "/")
 	files["worker.js"] = files[worker]
 	delete(files, worker)
 	return files, addPublic(files, client, placeholders)
 }
 
-// run runs esbuild. It returns errors and warnings as one error.
-func run(options api.BuildOptions) (api.BuildResult, error) {
+// runEsbuild runs a build. Warnings count as errors, and all of them are joined into one error.
+func runEsbuild(options api.BuildOptions) (api.BuildResult, error) {
 	result := api.Build(options)
 	if messages := slices.Concat(result.Errors, result.Warnings); len(messages) > 0 {
 		return result, errors.New(strings.Join(api.FormatMessages(messages, api.FormatMessagesOptions{}), ""))
@@ -91,9 +92,10 @@ func run(options api.BuildOptions) (api.BuildResult, error) {
 	return result, nil
 }
 
-// allStyles makes the shell (view/app.tsx) import the styles of all modules, except those for which isLate is true.
-// Otherwise browsers would not load the styles of modules that are imported dynamically. With a file for each module,
-// the order of the rules would depend on which module was imported first.
+// allStyles returns a plugin that collects all styles, except the late ones, in main.css. It does so by making
+// view/app.tsx import them. Without the plugin, browsers would not load the styles of dynamically imported modules. A
+// separate style file for each module is no alternative: the order of the rules would depend on which module was
+// imported first.
 func allStyles(client string) api.Plugin {
 	return api.Plugin{Name: "styles", Setup: func(b api.PluginBuild) {
 		b.OnLoad(api.OnLoadOptions{Filter: `/view/app\.tsx$`}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
@@ -132,9 +134,12 @@ type outputs map[string]struct {
 	Imports    []struct{ Path, Kind string }
 }
 
-// findPlaceholders returns the texts that replace placeholders in client/public. For an entry point such as "main.tsx"
-// this is the URL path of the bundled script, and for "main.css" that of its styles. For "preload" it is HTML that
-// makes browsers load everything that main.tsx imports at the same time as main.tsx.
+// findPlaceholders returns the values of the placeholders, such as {{main.tsx}}, that the files in client/public use.
+// metafile is esbuild's JSON report of the build.
+//
+//   - An entry point such as "main.tsx": the URL path of its bundled script.
+//   - "main.css": the URL path of the styles of main.tsx.
+//   - "preload": HTML links that make browsers fetch the imports of main.tsx in parallel with main.tsx itself.
 func findPlaceholders(metafile string) (map[string]string, error) {
 	var meta struct{ Outputs outputs }
 	if err := json.Unmarshal([]byte(metafile), &meta); err != nil {
@@ -151,7 +156,8 @@ func findPlaceholders(metafile string) (map[string]string, error) {
 		}
 	}
 	var links []string
-	for _, name := range meta.Outputs.appendImports(nil, strings.TrimPrefix(placeholders["main.tsx"], "/")) {
+	mainScript := strings.TrimPrefix(placeholders["main.tsx"], "/")
+	for _, name := range meta.Outputs.appendImports(nil, mainScript) {
 		links = append(links, fmt.Sprintf(`<link rel="modulepreload" href="/%s">`, name))
 	}
 	placeholders["preload"] = strings.Join(links, "\n")

@@ -18,9 +18,9 @@ var dynamicImport = regexp.MustCompile(`\bimport\("(\.[^"]+)"\)`)
 // fewChunks returns a plugin that bundles all scripts of the first page into one file.
 //
 // By default, esbuild puts two modules into the same file only if the same entry points import them. A module that is
-// imported dynamically counts as an entry point, so the first page would load dozens of files. The plugin makes each of
-// these modules import the shell. Then all entry points import all modules of the shell, so esbuild puts these into one
-// file. When the client runs, the additional import has no effect.
+// imported dynamically counts as an entry point, so the first page would load dozens of files. The plugin makes every
+// dynamically imported module import the shell. All modules of the shell are then imported by the same entry points, so
+// esbuild puts them into one file. At run time the extra import has no effect, because the shell is already loaded.
 func fewChunks(client string) (api.Plugin, error) {
 	isDynamic, err := findDynamicImports(client)
 	if err != nil {
@@ -35,7 +35,7 @@ func fewChunks(client string) (api.Plugin, error) {
 			if err != nil {
 				return api.OnLoadResult{}, err
 			}
-			// An export, because esbuild removes unused imports.
+			// Use a re-export, because esbuild would remove a plain import that is not used.
 			contents := fmt.Sprintf("%s\nexport { App as shell } from %q;", source, filepath.Join(client, shell))
 			return api.OnLoadResult{Contents: &contents, Loader: api.LoaderTSX}, nil
 		})
@@ -52,7 +52,9 @@ func findDynamicImports(client string) (map[string]bool, error) {
 		if entry.IsDir() && entry.Name() == "node_modules" {
 			return fs.SkipDir
 		}
-		if ext := filepath.Ext(path); entry.IsDir() || ext != ".ts" && ext != ".tsx" {
+		ext := filepath.Ext(path)
+		isTypeScript := ext == ".ts" || ext == ".tsx"
+		if entry.IsDir() || !isTypeScript {
 			return nil
 		}
 		source, err := os.ReadFile(path)

@@ -10,7 +10,8 @@
 // # Decisions
 //
 //   - The names of scripts and styles contain a hash of the content, so browsers may cache them forever.
-//     A page that was loaded before an update may import a script that no longer exists. It then reloads.
+//     A page that was loaded before an update might import a script that no longer exists. The page then reloads.
 //   - All scripts that the first page needs are one file, and all styles are one file, because many small
-//     files are larger and load more slowly.
+//     files are larger in total and load more slowly.
+//   - Some styles that the first page does not need are "late": they load with the scripts that use them.
 package main

@@ -12,8 +12,8 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// isLate reports whether the styles of a file load together with the scripts that import them. The first page needs
-// none of these styles. Those of embeds are late, too, because few conversations have embeds.
+// isLate reports whether a style file is late: it loads together with the script that imports it, not with the first
+// page. Late styles are those that the first page does not need, and those of embeds, which few conversations have.
 func isLate(style string) bool {
 	return slices.Contains([]string{"console", "import", "manage", "settings"}, filepath.Base(filepath.Dir(style))) ||
 		slices.Contains([]string{"embed.module.css", "cut.module.css", "clips.module.css"}, filepath.Base(style))
@@ -30,14 +30,16 @@ var lateStyles = api.Plugin{Name: "late styles", Setup: func(b api.PluginBuild) 
 	})
 }}
 
-// localClass matches a class in the output of esbuild. It consists of the name of the file and the name in the source.
+// localClass matches a class selector in the output of esbuild, which prefixes each class with its file name: .title in
+// embed.module.css becomes .embed_title. Group 1 is the whole name (embed_title), and group 2 the name in the source
+// (title).
 var localClass = regexp.MustCompile(`\.([a-z]+_([A-Za-z]+))`)
 
-// styleScript returns a script that exports the classes of a CSS module and adds its rules to the page. The names of
-// classes begin with that of the folder, because a module in another folder may have the same file name and classes.
+// styleScript returns a script that exports the class names of a CSS module and adds its rules to the page. It prefixes
+// each class with the name of the folder, because a module in another folder may have the same file name and classes.
 func styleScript(path string) (string, error) {
 	folder := filepath.Dir(path)
-	result, err := run(api.BuildOptions{
+	result, err := runEsbuild(api.BuildOptions{
 		EntryPoints: []string{path}, Bundle: true, Outdir: folder, Engines: browsers,
 		MinifyWhitespace: true, MinifySyntax: true,
 	})
@@ -48,7 +50,8 @@ func styleScript(path string) (string, error) {
 	rules = localClass.ReplaceAllString(rules, "."+filepath.Base(folder)+"$1")
 	classes := map[string]string{}
 	for _, match := range localClass.FindAllStringSubmatch(rules, -1) {
-		classes[match[2]] = match[1]
+		fullName, sourceName := match[1], match[2]
+		classes[sourceName] = fullName
 	}
 	var script strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(classes)) {

@@ -34,24 +34,24 @@ func main() {
 	}
 }
 
-// buildInto replaces the content of the directory out by the files that builder returns by name. It keeps the directory
-// itself, because a server that serves it has opened it.
-func buildInto(out, client string, builder func(client string) (files map[string][]byte, err error)) error {
-	files, err := builder(client)
+// buildInto builds the sources in clientDir with builder, and replaces the contents of outDir with the resulting files.
+// It does not delete outDir itself, because a running server may have that directory open.
+func buildInto(outDir, clientDir string, builder func(clientDir string) (files map[string][]byte, err error)) error {
+	files, err := builder(clientDir)
 	if err != nil {
 		return err
 	}
-	old, err := os.ReadDir(out)
+	old, err := os.ReadDir(outDir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 	for _, entry := range old {
-		if err := os.RemoveAll(filepath.Join(out, entry.Name())); err != nil {
+		if err := os.RemoveAll(filepath.Join(outDir, entry.Name())); err != nil {
 			return err
 		}
 	}
 	for name, content := range files {
-		path := filepath.Join(out, name)
+		path := filepath.Join(outDir, name)
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil { //nolint:gosec // read by everybody
 			return err
 		}

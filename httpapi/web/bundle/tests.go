@@ -16,7 +16,7 @@ func buildTests(client string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	result, err := run(api.BuildOptions{
+	result, err := runEsbuild(api.BuildOptions{
 		AbsWorkingDir: client, EntryPoints: tests, Outdir: ".", Bundle: true, Platform: api.PlatformNode,
 		Format: api.FormatESModule, Target: api.ES2022, JSX: api.JSXAutomatic, JSXImportSource: "preact",
 		OutExtension: map[string]string{".js": ".mjs"},

@@ -17,7 +17,7 @@ const typesFile = "client/wire/types.ts"
 // typeWriter translates Go types of the protocol to TypeScript.
 type typeWriter struct {
 	declarations map[string]string       // TypeScript, by name of the type
-	goTypes      map[string]reflect.Type // of the interfaces in declarations
+	goTypes      map[string]reflect.Type // the Go type behind each declared interface, by name
 }
 
 const inRequest, inReply = true, false // for the argument isRequest; events count as replies
@@ -31,7 +31,7 @@ func clientTypes() string {
 		if op.RESTOnly || op.Debug {
 			continue
 		}
-		reply := op.Body()
+		reply := op.Body() // the type of the response body
 		if slices.Contains(sendOperations, op.Name) {
 			reply = reflect.TypeFor[protocol.Sent]()
 		}
@@ -49,7 +49,7 @@ func clientTypes() string {
 	return fmt.Sprintf(typesTemplate, &operations, &events, &declarations)
 }
 
-// typesTemplate has the format of typesFile: with the operations, the events and the declarations.
+// typesTemplate is the format string for typesFile. Its arguments are the operations, the events and the declarations.
 const typesTemplate = `// Written by ` + "`make web`" + ` from the operations table. Do not edit.
 
 /** What each operation is given, and what it answers. */
@@ -69,18 +69,18 @@ var (
 	instantType = reflect.TypeFor[protocol.Instant]()
 	actionType  = reflect.TypeFor[protocol.Action]()
 	actionsType = reflect.TypeFor[protocol.ActionSet]()
-	rawType     = reflect.TypeFor[json.RawMessage]()
+	rawJSONType = reflect.TypeFor[json.RawMessage]()
 	noneType    = reflect.TypeFor[protocol.None]()
 )
 
-// reference returns the TypeScript for a use of a type. It adds the declarations that this needs. isRequest is needed
-// for the fields of structs, see fields.
+// reference returns the TypeScript expression for a Go type, such as "string" or "Message[]". It also declares the
+// named types that the expression uses. isRequest matters for structs: in requests, validation rules shape the fields.
 func (w *typeWriter) reference(t reflect.Type, isRequest bool) string {
 	isID := t.Kind() == reflect.Array && t.Elem().Kind() == reflect.Uint8
 	switch {
 	case t == noneType && isRequest:
 		return "Record<string, never>"
-	case t == noneType, t == rawType:
+	case t == noneType, t == rawJSONType:
 		return "unknown"
 	case t == instantType, isID:
 		return "string"
@@ -122,7 +122,8 @@ func (w *typeWriter) reference(t reflect.Type, isRequest bool) string {
 func (w *typeWriter) declare(t reflect.Type, isRequest bool) string {
 	name, _, _ := strings.Cut(t.Name(), "[")            // without type parameters
 	if known, ok := w.goTypes[name]; ok && known != t { // another package has a type with this name
-		name += "Of" + strings.ToUpper(t.PkgPath()[strings.LastIndexByte(t.PkgPath(), '/')+1:])
+		packageName := t.PkgPath()[strings.LastIndexByte(t.PkgPath(), '/')+1:]
+		name += "Of" + strings.ToUpper(packageName)
 	}
 	if _, ok := w.declarations[name]; ok {
 		return name
@@ -151,10 +152,10 @@ func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 			fieldType, isNullable = value.Type, true
 		}
 		definition := w.reference(fieldType, isRequest)
-		if fieldType == rawType && name == "spans" { // the server does not decode it; inReply, because a Span has no rules
+		if fieldType == rawJSONType && name == "spans" { // inReply even in a request: a Span has no validation rules
 			definition = w.reference(reflect.TypeFor[[]protocol.Span](), inReply)
 		}
-		if fieldType == rawType && (name == "message" || name == "reply") { // a Message that was encoded earlier
+		if fieldType == rawJSONType && (name == "message" || name == "reply") { // a Message that was encoded earlier
 			definition = w.reference(reflect.TypeFor[protocol.Message](), inReply)
 		}
 		if name == "actions" { // the Go type of some of these fields is []string
@@ -170,7 +171,7 @@ func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 				definition = unionOf(values)
 			}
 		}
-		if isNullable && (isRequest || !isOptional) { // replies omit an optional field instead of null
+		if isNullable && (isRequest || !isOptional) { // a reply omits an empty optional field, so it is never null
 			definition += " | null"
 		}
 		if isOptional {
@@ -189,8 +190,9 @@ func isRequired(tag reflect.StructTag) bool {
 	}
 	for _, item := range protocol.SplitRules(rules) {
 		name, _, _ := strings.Cut(item, "=")
-		// The other rules for queries have a default.
-		if strings.HasPrefix(name, "optional") || strings.HasPrefix(name, "query") && name != "queryLimit" {
+		// A rule such as queryInt lets clients omit the parameter. queryLimit is the exception, because it has no default.
+		isOptionalQuery := strings.HasPrefix(name, "query") && name != "queryLimit"
+		if strings.HasPrefix(name, "optional") || isOptionalQuery {
 			return false
 		}
 	}

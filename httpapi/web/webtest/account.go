@@ -8,21 +8,21 @@ import (
 	"testing"
 )
 
-// Tests create accounts with REST requests, because the pages for it take longer than most tests.
-// TestSetUpAndFirstMessages uses the pages.
+// Tests create accounts with REST requests, because going through the pages would take longer than most tests do.
+// TestSetUpAndFirstMessages covers those pages.
 
 // Ask sends a REST request from the open page, as the user who is logged in there, and returns the answer.
 func Ask[T any](p *Person, method, path string, body any) T {
 	p.t.Helper()
-	raw := "undefined"
+	jsBody := "undefined"
 	if body != nil {
 		b, err := json.Marshal(body)
 		if err != nil {
 			p.t.Fatal(err)
 		}
-		raw = string(b)
+		jsBody = string(b)
 	}
-	return Eval[T](p, fmt.Sprintf(`ask(%q, %q, %s)`, method, path, raw))
+	return Eval[T](p, fmt.Sprintf(`ask(%q, %q, %s)`, method, path, jsBody))
 }
 
 // object is the body of a request.
@@ -42,7 +42,8 @@ func (p *Person) SetUpInstance(name, community string) {
 		"adminUsername": name, "adminPassword": Password,
 		"instanceName": community, "defaultCommunityName": community, "createDefaultCommunity": true,
 	})
-	// On a busy machine the request may time out although the server completes the setup.
+	// On a busy machine the request can time out although the server completes the setup. So the script checks the status
+	// again before each retry.
 	Eval[bool](p, fmt.Sprintf(`(async () => {
 		for (let status; (status = await ask("GET", "/api/onboarding/status")).needsSetup; )
 			await ask("POST", "/api/onboarding/setup", { ...%s, setupToken: status.setupToken }).catch((reason) => {
@@ -68,11 +69,11 @@ func (p *Person) SetUp(name, community string) {
 }
 
 // Join registers a user with an invite, in a new browser window, and opens the client there.
-func (s *Server) Join(t testing.TB, w Window, name, code string) *Person {
+func (s *Server) Join(t testing.TB, w Window, name, inviteCode string) *Person {
 	t.Helper()
 	p := s.NewVisitor(t, w)
-	p.Open("/healthz") // as in SetUpInstance
-	p.Register(name, code)
+	p.Open("/healthz") // REST requests need an open page of the server, and this one is small
+	p.Register(name, inviteCode)
 	p.login(name)
 	p.Open("/")
 	p.See("general")
@@ -80,12 +81,12 @@ func (s *Server) Join(t testing.TB, w Window, name, code string) *Person {
 }
 
 // Register creates an account with an invite, without logging in.
-func (p *Person) Register(name, code string) {
+func (p *Person) Register(name, inviteCode string) {
 	p.t.Helper()
-	Ask[any](p, "POST", "/api/users", object{"username": name, "password": Password, "code": code})
+	Ask[any](p, "POST", "/api/users", object{"username": name, "password": Password, "code": inviteCode})
 }
 
-// Invite creates an invite to the owner's first community and returns its code.
+// Invite creates an invite to the user's first community and returns its code.
 func (p *Person) Invite() string {
 	p.t.Helper()
 	return Ask[struct{ Code string }](p, "POST", "/api/invite", object{"communityIds": []string{p.firstCommunity()}}).Code
@@ -96,7 +97,7 @@ func (p *Person) firstCommunity() string {
 	return Ask[[]struct{ ID string }](p, "GET", "/api/community/mine", nil)[0].ID
 }
 
-// PathOf returns the path of a channel in the user's first community.
+// PathOf returns the client's URL path of the channel with this name in the user's first community.
 func (p *Person) PathOf(channel string) string {
 	p.t.Helper()
 	community := p.firstCommunity()
@@ -109,12 +110,12 @@ func (p *Person) PathOf(channel string) string {
 	return ""
 }
 
-// Post sends a message with a REST request to the channel with this path.
+// Post sends a message with a REST request. path is the URL path of the channel, as PathOf returns it.
 func (p *Person) Post(path, text string) {
 	p.t.Helper()
-	channel := path[strings.LastIndexByte(path, '/')+1:]
+	channelID := path[strings.LastIndexByte(path, '/')+1:]
 	spans := []object{{"type": "PLAINTEXT", "text": text}}
-	Ask[any](p, "POST", "/api/messages", object{"channelId": channel, "spans": spans, "attachments": []string{}})
+	Ask[any](p, "POST", "/api/messages", object{"channelId": channelID, "spans": spans, "attachments": []string{}})
 }
 
 // Upload uploads a file that is not attached to a message yet, and returns its ID.

@@ -10,8 +10,8 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// command sends a command of the DevTools protocol to the browser and returns the result.
-func command[P, R any](p *Person, c cdp.Command[P, R], params P) (result R) {
+// callDevTools sends a command of the DevTools protocol to the browser and returns the result.
+func callDevTools[P, R any](p *Person, c cdp.Command[P, R], params P) (result R) {
 	p.t.Helper()
 	p.do(chromedp.Func(func(ctx context.Context, t *chromedp.Target) (err error) {
 		result, err = cdp.Call(ctx, t, c, params)
@@ -23,26 +23,26 @@ func command[P, R any](p *Person, c cdp.Command[P, R], params P) (result R) {
 // Memory returns how many bytes the scripts of the page use after a garbage collection.
 func (p *Person) Memory() int {
 	p.t.Helper()
-	command(p, heapprofiler.CollectGarbage, cdp.Empty{})
-	return int(command(p, runtime.GetHeapUsage, cdp.Empty{}).UsedSize)
+	callDevTools(p, heapprofiler.CollectGarbage, cdp.Empty{})
+	return int(callDevTools(p, runtime.GetHeapUsage, cdp.Empty{}).UsedSize)
 }
 
 // Offline disconnects the user's browser from the network, or connects it again.
 func (p *Person) Offline(off bool) {
 	p.t.Helper()
 	conditions := &network.Conditions{Offline: off, DownloadThroughput: -1, UploadThroughput: -1} // -1: no limit
-	command(p, network.EmulateNetworkConditionsByRule,
+	callDevTools(p, network.EmulateNetworkConditionsByRule,
 		network.EmulateNetworkConditionsByRuleParams{MatchedNetworkConditions: []*network.Conditions{conditions}})
-	command(p, network.OverrideNetworkState,
+	callDevTools(p, network.OverrideNetworkState,
 		network.OverrideNetworkStateParams{Offline: off, DownloadThroughput: -1, UploadThroughput: -1})
 }
 
-// Block makes the browser's requests for matching URLs fail. Without patterns none fail.
+// Block makes the browser's requests fail if their URL matches a pattern. Call it without patterns to unblock all URLs.
 func (p *Person) Block(patterns ...string) {
 	p.t.Helper()
 	var list []*network.BlockPattern
 	for _, pattern := range patterns {
 		list = append(list, &network.BlockPattern{URLPattern: pattern, Block: true})
 	}
-	command(p, network.SetBlockedURLs, network.SetBlockedURLsParams{URLPatterns: list})
+	callDevTools(p, network.SetBlockedURLs, network.SetBlockedURLsParams{URLPatterns: list})
 }

@@ -1,6 +1,9 @@
-// Package webtest lets tests use the web client like users: in a real browser, with a real server, and
-// by the texts on buttons and fields. What a test needs but does not check, such as accounts and earlier
-// messages, it creates with REST requests or SQL.
+// Package webtest lets tests drive the web client as a user would. A test uses a real browser and a real server, and
+// finds buttons and fields by their visible text. It creates its setup data, such as accounts and earlier messages, with
+// REST requests or SQL.
+//
+// A Person is a simulated user with a browser tab. Every page in that tab gets the JavaScript functions find, centerOf,
+// select and sees (from find.js), and ask (from ask.js), which sends a REST request as the logged-in user.
 //
 // # Concurrency
 //

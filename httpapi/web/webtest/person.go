@@ -37,15 +37,15 @@ const Password = "larch-tern-oakum"
 
 // Person is a user with a separate browser window, cookies and storage.
 type Person struct {
-	t   testing.TB
-	ctx context.Context
-	s   *Server
+	t      testing.TB
+	ctx    context.Context // identifies the tab to chromedp
+	server *Server
 
 	mu     sync.Mutex
 	errors []string // that the browser reported
 }
 
-// Window is the size of a browser window. That of a phone has a touch screen.
+// Window is the size of a browser window. If Phone is set, the window emulates a mobile device with a touch screen.
 type Window struct {
 	Width, Height int64
 	Phone         bool
@@ -57,21 +57,21 @@ var (
 	Phone   = Window{Width: 390, Height: 844, Phone: true}
 )
 
-// Both browsers are shared by all tests that use them. headlessShell has neither windows nor calls, and uses half the
-// processor time of Chromium.
+// Each of these functions starts a browser at its first call, and all tests share that browser. headlessShell uses half
+// the processor time of the full Chromium, but supports neither windows nor voice calls.
 var (
 	headlessShell = sync.OnceValue(func() context.Context {
 		if path, err := exec.LookPath("chromium-headless-shell"); err == nil {
 			return startBrowser(chromedp.ExecPath(path))
 		}
-		return fullBrowser() // the system has no such package
+		return fullBrowser() // the headless shell is not installed
 	})
 	fullBrowser = sync.OnceValue(func() context.Context { return startBrowser() })
 )
 
 func startBrowser(additional ...chromedp.ExecAllocatorOption) context.Context {
 	options := slices.Concat(chromedp.DefaultExecAllocatorOptions[:], []chromedp.ExecAllocatorOption{
-		chromedp.WSURLReadTimeout(deadline),
+		chromedp.WSURLReadTimeout(waitTimeout),
 		chromedp.Flag("use-fake-ui-for-media-stream", true), chromedp.Flag("use-fake-device-for-media-stream", true),
 		chromedp.Flag("lang", "en-GB"),
 		// Animations use much processor time, and no test checks them.
@@ -98,14 +98,14 @@ func (s *Server) NewVisitor(t testing.TB, w Window) *Person {
 // SecondTab opens another tab in the browser of the same person.
 func (p *Person) SecondTab(w Window) *Person {
 	p.t.Helper()
-	return p.s.newTab(p.ctx, p.t, w)
+	return p.server.newTab(p.ctx, p.t, w)
 }
 
 // newTab opens a tab. Without options it has the same cookies and storage as the tab of the parent context.
 func (s *Server) newTab(parent context.Context, t testing.TB, w Window, options ...chromedp.ContextOption) *Person {
 	t.Helper()
 	ctx, cancel := chromedp.NewContext(parent, options...)
-	p := &Person{t: t, ctx: ctx, s: s}
+	p := &Person{t: t, ctx: ctx, server: s}
 	t.Cleanup(func() {
 		if t.Failed() {
 			p.Screenshot(fmt.Sprintf("failed-%s-%d", strings.ReplaceAll(t.Name(), "/", "-"), screenshotCount.Add(1)))
@@ -122,7 +122,7 @@ func (s *Server) newTab(parent context.Context, t testing.TB, w Window, options 
 		t.Fatal(err)
 	}
 	p.Resize(w)
-	command(p, page.AddScriptToEvaluateOnNewDocument,
+	callDevTools(p, page.AddScriptToEvaluateOnNewDocument,
 		page.AddScriptToEvaluateOnNewDocumentParams{Source: findScript + askScript})
 	return p
 }
@@ -172,19 +172,19 @@ func (p *Person) listen(event any) {
 // do runs steps in the browser. It fails the test if one of them fails, or after a timeout.
 func (p *Person) do(steps ...chromedp.Action[chromedp.Void]) {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.ctx, deadline)
+	ctx, cancel := context.WithTimeout(p.ctx, waitTimeout)
 	defer cancel()
 	if err := chromedp.Do(ctx, steps...); err != nil {
 		p.t.Fatal(err)
 	}
 }
 
-// Open loads a path of the server. Before that it waits while the open page would ask a user whether to leave it, for
-// instance because a file is still being stored.
+// Open loads a path of the server. It first waits until the current page can be left without a confirmation prompt. The
+// page shows such a prompt, for example, while a file is still being stored.
 func (p *Person) Open(path string) {
 	p.t.Helper()
-	p.Until(`dispatchEvent(new Event("beforeunload", { cancelable: true }))`)
-	p.do(chromedp.Navigate(p.s.URL + path))
+	p.Until(`dispatchEvent(new Event("beforeunload", { cancelable: true }))`) // false if the page cancels the event
+	p.do(chromedp.Navigate(p.server.URL + path))
 }
 
 // Go opens a path within the client without loading the page again.
@@ -196,7 +196,7 @@ func (p *Person) Go(path string) {
 // Eval evaluates an expression in the page. If the value is a promise, Eval waits for it.
 func Eval[T any](p *Person, expression string) T {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.ctx, deadline)
+	ctx, cancel := context.WithTimeout(p.ctx, waitTimeout)
 	defer cancel()
 	value, err := chromedp.Run(ctx, chromedp.Evaluate[T](expression, chromedp.EvalAwaitPromise))
 	if err != nil {
@@ -214,7 +214,7 @@ func (p *Person) Until(expression string) {
 // waitFor waits until an expression has a value that JavaScript counts as true, and returns that value.
 func waitFor[T any](p *Person, expression string) T {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.ctx, deadline)
+	ctx, cancel := context.WithTimeout(p.ctx, waitTimeout)
 	defer cancel()
 	// The content security policy forbids chromedp's own polling, which compiles text to functions. The
 	// pauses become longer, because each check uses processor time that the page needs.
@@ -226,7 +226,7 @@ func waitFor[T any](p *Person, expression string) T {
 		}
 	})()`, expression)
 	value, err := chromedp.Run(ctx, chromedp.Evaluate[T](wait, chromedp.EvalAwaitPromise))
-	for err != nil && ctx.Err() == nil && strings.Contains(err.Error(), "navigated") { // the page loads again
+	for err != nil && ctx.Err() == nil && strings.Contains(err.Error(), "navigated") { // a page load aborted the script
 		value, err = chromedp.Run(ctx, chromedp.Evaluate[T](wait, chromedp.EvalAwaitPromise))
 	}
 	if err != nil {
@@ -260,20 +260,21 @@ func (p *Person) Sees(text string) bool {
 	return Eval[bool](p, "sees("+quoted(text)+")")
 }
 
-// element is a JavaScript expression for the element with a name, or undefined. The kinds are in find.js. A step must
-// find and use its element in one evaluation, because the page may replace the element at any time.
+// element returns a JavaScript expression that finds the element with this name, or yields undefined. kind is
+// "control", "field" or "file". Find and use an element in the same evaluation, because the page may replace it at any
+// time.
 func element(kind, name string) string {
 	return fmt.Sprintf("find(%s, %s)", quoted(kind), quoted(name))
 }
 
-// Click clicks on the button, link, tab or menu item with a name.
+// Click clicks on the button, link, tab or menu item with this name.
 func (p *Person) Click(name string) {
 	p.t.Helper()
 	center := waitFor[struct{ X, Y float64 }](p, fmt.Sprintf(`centerOf("control", %s)`, quoted(name)))
 	p.do(chromedp.MouseClickXY(center.X, center.Y))
 }
 
-// Fill replaces the content of the field with a label.
+// Fill replaces the content of the field with this label.
 func (p *Person) Fill(label, value string) {
 	p.t.Helper()
 	p.Until("select(" + element("field", label) + ")")
@@ -284,7 +285,7 @@ func (p *Person) Fill(label, value string) {
 	p.do(chromedp.KeyEvent(value))
 }
 
-// Attach selects a file with this content in the file input with a label, or in the only one if label is empty.
+// Attach creates a file with this name and content, and selects it as AttachFile does.
 func (p *Person) Attach(label, name string, content []byte) {
 	p.t.Helper()
 	path := filepath.Join(p.t.TempDir(), name)
@@ -294,11 +295,12 @@ func (p *Person) Attach(label, name string, content []byte) {
 	p.AttachFile(label, path)
 }
 
-// AttachFile selects the file with this path. Attach explains the label.
+// AttachFile selects the file at path in the file input with this label. label can be empty if the page has only one
+// file input.
 func (p *Person) AttachFile(label, path string) {
 	p.t.Helper()
 	input := waitFor[*runtime.RemoteObject](p, element("file", label))
-	command(p, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{path}, ObjectID: input.ObjectID})
+	callDevTools(p, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{path}, ObjectID: input.ObjectID})
 }
 
 // keys are the keys that Press knows by name.
@@ -311,7 +313,7 @@ var modifiers = map[string]chromedp.Modifier{
 	"Ctrl": chromedp.ModifierCtrl, "Shift": chromedp.ModifierShift, "Alt": chromedp.ModifierAlt,
 }
 
-// Press presses a key, also with modifiers, such as Ctrl+K.
+// Press presses a key or a key combination, such as "Enter" or "Ctrl+K".
 func (p *Person) Press(key string) {
 	p.t.Helper()
 	parts := strings.Split(key, "+")

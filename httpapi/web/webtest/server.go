@@ -19,25 +19,25 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// deadline limits each wait of a test. It is long, because the machine may be busy.
-const deadline = 2 * time.Minute
+// waitTimeout limits each wait of a test. It is long, because the machine may be busy.
+const waitTimeout = 2 * time.Minute
 
 // Server is a running server with the web client.
 type Server struct {
 	URL  string
 	Data string // directory
 
-	database string
+	database string // URL
 	binary   string
 	args     []string
 	cmd      *exec.Cmd
-	browser  func() context.Context // of the visitors
+	browser  func() context.Context // returns the shared browser in which NewVisitor opens windows
 }
 
-// buildDir is the directory of the server that binary builds. Run removes it.
+// buildDir is the directory into which the server under test is built. Run removes it.
 var buildDir = filepath.Join(os.TempDir(), fmt.Sprintf("rookery-webtest-%d", os.Getpid()))
 
-// Run runs the tests of a package and returns the exit code.
+// Run runs the tests of a package, removes the built server and returns the exit code. Call it from TestMain.
 func Run(m *testing.M) int {
 	defer func() { _ = os.RemoveAll(buildDir) }()
 	return m.Run()
@@ -46,7 +46,8 @@ func Run(m *testing.M) int {
 // binary returns the path of the server under test. That is $ROOKERY_TEST_BINARY or, if this is not set, a new build.
 var binary = sync.OnceValues(func() (string, error) {
 	if given := os.Getenv("ROOKERY_TEST_BINARY"); given != "" {
-		_, err := os.Stat(given) // also so that go test does not reuse the results of an older server
+		// go test tracks the files that a test stats, so this call also invalidates cached results when the binary changes.
+		_, err := os.Stat(given)
 		return given, err
 	}
 	path := filepath.Join(buildDir, "rookery")
@@ -108,7 +109,7 @@ func start(t testing.TB, database string, args []string) *Server {
 func (s *Server) Launch(t testing.TB) {
 	t.Helper()
 	s.cmd = exec.CommandContext(context.Background(), s.binary, s.args...)
-	s.cmd.Env = append(os.Environ(), "LIVEKIT_URL=") // the server must not use a LiveKit of the machine
+	s.cmd.Env = append(os.Environ(), "LIVEKIT_URL=") // ignore an external media server that the environment names
 	logs, err := s.cmd.StderrPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -136,11 +137,11 @@ func (s *Server) Kill() {
 	_ = s.cmd.Wait()
 }
 
-// ExecSQL executes SQL in the server's database. The server does not notice the changes, so it must not have
-// loaded the same data. With several statements there can be no arguments.
+// ExecSQL executes SQL in the server's database. The server does not notice the changes, so change only data that it
+// has not loaded yet. If sql has several statements, args must be empty.
 func (s *Server) ExecSQL(t testing.TB, sql string, args ...any) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), deadline)
+	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
 	db, err := pgx.Connect(ctx, s.database)
 	if err != nil {
