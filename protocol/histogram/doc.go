@@ -1,5 +1,5 @@
-// Package histogram counts values, such as the time of each commit, in a few ranges. Metrics show from the counts how
-// many values were large, which an average hides.
+// Package histogram counts values, such as the time of each commit, in a few buckets. The counts show how many
+// values were large, which an average would hide.
 //
 // # Concurrency
 //
@@ -7,6 +7,6 @@
 //
 // # Reasons
 //
-// The packages that measure must not import the package for Prometheus, and nodes send each other their counts. So this
-// package depends on nothing, and a Snapshot is plain data.
+// This package has no dependencies, so that the packages that measure need not import Prometheus. A Snapshot is plain
+// data, because nodes send each other their counts.
 package histogram

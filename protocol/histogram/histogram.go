@@ -9,18 +9,18 @@ import (
 // Histogram counts values. Use New or NewTimes to create one.
 type Histogram struct {
 	bounds []int64
-	counts []atomic.Uint64 // of the values in each range, see Snapshot
+	counts []atomic.Uint64 // number of values in each bucket, see Snapshot
 	sum    atomic.Int64
 }
 
 // Snapshot has the counts of a Histogram at one moment.
 type Snapshot struct {
-	Bounds []int64  // the largest value of each range, except the last one, which has no end
-	Counts []uint64 // of the values in each range, one more than Bounds
+	Bounds []int64  // upper bound of each bucket, inclusive; the last bucket has no bound
+	Counts []uint64 // number of values in each bucket; one element longer than Bounds
 	Sum    int64    // of all values
 }
 
-// New returns a histogram whose ranges end at the bounds, which must be ascending.
+// New returns a histogram whose buckets have these upper bounds, which must be ascending.
 func New(bounds ...int64) *Histogram {
 	return &Histogram{bounds: bounds, counts: make([]atomic.Uint64, len(bounds)+1)}
 }
@@ -41,7 +41,7 @@ func (h *Histogram) Observe(value int64) {
 	h.sum.Add(value)
 }
 
-// Snapshot returns the present counts.
+// Snapshot returns the current counts.
 func (h *Histogram) Snapshot() Snapshot {
 	s := Snapshot{Bounds: h.bounds, Counts: make([]uint64, len(h.counts)), Sum: h.sum.Load()}
 	for i := range h.counts {

@@ -20,7 +20,9 @@ func Readable(text string) string {
 		switch {
 		case isSpace(r):
 			r = ' '
-		case unicode.IsControl(r), isInvisible(r) && !isNeeded(kept, r, runes[i+1:]):
+		case unicode.IsControl(r):
+			continue
+		case isInvisible(r) && !affectsNeighbours(kept, r, runes[i+1:]):
 			continue
 		}
 		kept = append(kept, r)
@@ -28,7 +30,7 @@ func Readable(text string) string {
 	if !Visible(string(kept)) {
 		return ""
 	}
-	return norm.NFC.String(string(kept)) // a letter and its accent may now be next to each other
+	return norm.NFC.String(string(kept)) // removing characters may have brought a letter and its accent together
 }
 
 // Visible reports whether a text contains a visible character.
@@ -50,14 +52,14 @@ func isFiller(r rune) bool {
 // isInvisible reports whether a character has no form of its own. Some change how the characters next to them look.
 // Format characters (Cf) are invisible, except for Prepended_Concatenation_Marks such as the Arabic number sign.
 func isInvisible(r rune) bool {
-	return unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector) ||
-		unicode.Is(unicode.Cf, r) && !unicode.Is(unicode.Prepended_Concatenation_Mark, r)
+	isInvisibleFormat := unicode.Is(unicode.Cf, r) && !unicode.Is(unicode.Prepended_Concatenation_Mark, r)
+	return isInvisibleFormat || unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector)
 }
 
 const (
 	nonJoiner = 0x200c // separates two letters that would otherwise be connected
 	joiner    = 0x200d // connects letters, or emoji to one picture, such as 👩 and 💻
-	virama    = 9      // combining class of marks that connect two letters in Indian scripts
+	virama    = 9      // Unicode's combining class (CCC) of marks that connect two letters in Indian scripts
 
 	// The flag of a region such as Scotland is a black flag, followed by invisible letters (tags) that name the region,
 	// and a tag that ends the name.
@@ -66,9 +68,9 @@ const (
 	endTag    = 0xe007f
 )
 
-// isNeeded reports whether the invisible character r changes how the word or emoji around it looks. before and after
-// are the other characters of the text.
-func isNeeded(before []rune, r rune, after []rune) bool {
+// affectsNeighbours reports whether the invisible character r changes how the word or emoji around it looks. The slices
+// before and after hold the characters to the left and to the right of r.
+func affectsNeighbours(before []rune, r rune, after []rune) bool {
 	if len(before) == 0 {
 		return false
 	}
@@ -76,9 +78,9 @@ func isNeeded(before []rune, r rune, after []rune) bool {
 	switch {
 	case unicode.Is(unicode.Variation_Selector, r): // it selects a form of the character before it
 		return last != ' ' && !isInvisible(last)
-	case r >= firstTag && r <= endTag: // a part of a flag
-		return last == blackFlag || last >= firstTag && last < endTag
-	case r != joiner && r != nonJoiner:
+	case r >= firstTag && r <= endTag: // a tag is part of a flag if it follows the black flag or an earlier tag
+		return last == blackFlag || (last >= firstTag && last < endTag)
+	case r != joiner && r != nonJoiner: // the remaining cases are about these two
 		return false
 	case norm.NFC.PropertiesString(string(last)).CCC() == virama: // r decides how the letters around the mark connect
 		return true
@@ -86,8 +88,9 @@ func isNeeded(before []rune, r rune, after []rune) bool {
 		return false
 	case usesJoiners(last) && usesJoiners(after[0]):
 		return true
-	default: // a joiner between two emoji
-		return r == joiner && (isPicture(last) || unicode.Is(unicode.Variation_Selector, last)) && isPicture(after[0])
+	default: // keep only a joiner between two emoji
+		followsEmoji := isEmoji(last) || unicode.Is(unicode.Variation_Selector, last)
+		return r == joiner && followsEmoji && isEmoji(after[0])
 	}
 }
 
@@ -100,8 +103,8 @@ func usesJoiners(r rune) bool {
 		unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul)
 }
 
-// isPicture reports whether r is an emoji or the skin colour of one. Other symbols, such as ©, count as emoji, too.
-func isPicture(r rune) bool {
+// isEmoji reports whether r is an emoji or the skin colour of one. Other symbols, such as ©, count as emoji, too.
+func isEmoji(r rune) bool {
 	isSkinColour := r >= 0x1f3fb && r <= 0x1f3ff
 	return unicode.Is(unicode.So, r) || isSkinColour
 }

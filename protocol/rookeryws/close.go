@@ -12,7 +12,7 @@ const Subprotocol = "rookery.v1.json"
 
 // Limits of the protocol.
 const (
-	MaxFrame     = 64 << 10         // bytes of an inbound frame; a larger one closes the socket with CloseBadFrame
+	MaxFrame     = 64 << 10         // largest frame from a client, in bytes; a larger one closes the socket with CloseBadFrame
 	HelloTimeout = 10 * time.Second // without a hello in this time, the server closes the socket with CloseNoHello
 	MaxFocus     = 20               // channels in focus
 	MaxResumeAt  = 1000             // positions in Resume.At

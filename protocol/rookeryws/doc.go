@@ -21,7 +21,7 @@
 //
 // "limits" contains the size of the largest frame, and how many frames the client may send within frameWindowMs.
 //
-// The token may expire after the hello. The socket stays open until the login ends. To get a new token, call
+// The socket stays open until the login ends, even if the token expires before that. To get a new token, call
 // session.refresh here, or POST /api/auth/refresh with the cookie refresh_token of the login.
 //
 // The server sends a websocket ping at least every heartbeatMs. A client can test the connection, too:
@@ -34,7 +34,7 @@
 //
 // # Options of hello
 //
-// "unread" and "mentions" in ready are the sums of receipt.counts for each community.
+// "unread" and "mentions" in ready are the results of the operation receipt.counts, summed per community.
 // The server counts at most 100 messages per channel or group. It counts after the session has begun to receive events.
 // So a message that is sent at this moment may be in the count and also arrive as an event.
 //
@@ -42,8 +42,8 @@
 // instead. It returns the counts of each channel, and everything else for a first screen.
 //
 // "reactions":"counts" shortens reactions in replies and events. userIds has only the first ten users, and "count" is
-// the number of all. In replies, "me":true means that the user has reacted. In events, userId names the user who added
-// or removed a reaction. GET /api/messages/{id} returns all users.
+// the total number of users. In replies, "me":true means that the user has reacted. In events, userId names the user
+// who added or removed a reaction. GET /api/messages/{id} returns all users.
 //
 // # Requests
 //
@@ -77,7 +77,7 @@
 //	message.send, dm.send, thread.reply
 //	                            ok is {"id","seq","sentAt"}; the message itself arrives as an event
 //	dm.send                     exists only here; it sends a direct message
-//	presence.bulk               the user is online, because this socket is open
+//	presence.bulk               includes the user, who is online because this socket is open
 //	session.login, session.refresh, account.password
 //	                            there are no cookies: refresh tokens are in the body of request and
 //	                            reply, as for desktop clients. The socket keeps its user and login.
@@ -86,7 +86,7 @@
 //	session.logout, account.delete, account.erase
 //	                            the socket may close with 4004 before the reply
 //	session.list, session.revokeOthers
-//	                            the current login is the one of the hello
+//	                            the current login is the one whose token was in the hello
 //	account.resetLink           url is a path: add the address of the server
 //	voice.token, voice.tokenGroup, voice.info
 //	                            url is absent when calls go through this server
@@ -123,8 +123,8 @@
 //   - ch is the stream: a channel or a direct message group.
 //   - ep is the epoch. One server process owns each stream, and ep grows with each new owner.
 //   - seq counts the messages and thread replies of the stream.
-//   - rev counts the changes of messages within an epoch: edits, deletions, reactions, pins and threads. A message has
-//     the rev of the last change before it, or none if there was no change.
+//   - rev counts the changes of messages within an epoch: edits, deletions, reactions, pins and threads. A new message
+//     carries the rev of the stream's latest change, or none if there was no change.
 //
 // Typing indicators and read receipts have neither ep, seq nor rev.
 //
@@ -149,18 +149,18 @@
 //
 //	S {"n":8,"ev":"unread","ch":"channel:<id>","d":{"lastSeq":90,"unread":3,"mentions":1}}
 //
-// "unread" and "mentions" count what this session has not received. Add them to the counts of ready. They continue when
-// the session resumes. They start again at 0 when the channel comes into focus, and when the user reads it on another
-// device. A thread reply changes lastSeq and can be a mention, but does not count as unread. Mentions are notifications
-// of type USER_MENTION, which arrive shortly after their message.
+// "unread" and "mentions" count what this session has not received. Add them to the counts of ready. They keep their
+// values when the session resumes. They start again at 0 when the channel comes into focus, and when the user reads it
+// on another device. A thread reply changes lastSeq and can be a mention, but does not count as unread. Mentions are
+// notifications of type USER_MENTION, which arrive shortly after their message.
 //
 // Mode and focus belong to the socket. Every hello must name them again, also one that
-// resumes: "mode":"focused","focus":["<id>"]. Without a mode it is "all". This focus lists
-// channels; only the operation focus sets the community.
+// resumes: "mode":"focused","focus":["<id>"]. Without a mode it is "all". The focus in a hello lists
+// only channels. To set the community in focus, use the operation focus.
 //
 // # What events carry
 //
-// This table lists the fields of d. /api-docs describes their types; what has a ? may be absent:
+// This table lists the fields of d. /api-docs describes their types; a field with a ? may be absent:
 //
 //	newMessage, newDirectMessage, updateMessage   message
 //	deleteMessage              messageId, channelId, directMessageGroupId
@@ -259,17 +259,18 @@
 //	C {"op":"hello","d":{"token":"..","resume":{"session":"s_..","n":4711,"at":{"channel:<id>":[3,42,18,3]}}}}
 //	S {"ev":"resumed","d":{"session":"s_..","replayed":17}}
 //
-// The missed events follow in order, each exactly once, and n continues. Use the session of this answer next time,
-// because it may differ. The token must belong to the same login. The server closes the old socket if it is still open.
+// The missed events follow in order, each exactly once, and n continues. The session id in "resumed" may be a new one,
+// so use it for the next resume. The token must belong to the same login. The server closes the old socket if it is
+// still open.
 //
-// A client that closes with 1000 ends its session. So does the server with 4004. After every
-// other end the session can resume for resumeMs. The user is offline ten seconds after the last
-// socket has closed, or immediately if it closed with 1000 or its login ended.
+// A session ends when the client closes with code 1000, or the server with code 4004. After any
+// other disconnect, the client can resume within resumeMs. The user is offline ten seconds after
+// the last socket has closed, or immediately if it closed with 1000 or its login ended.
 //
 // "at" is useful when the session itself is lost, for example because its node has failed. It contains the client's
-// place in each stream (at most 1000) as [ep, seq, rev, revEp]. ep and seq are those of the last event with a seq.
+// position in each stream (at most 1000) as [ep, seq, rev, revEp]. ep and seq are those of the last event with a seq.
 // revEp is the latest epoch of which the client has received events, and rev the highest rev in it, or 0 if there was
-// none. The server collects the events after these places from the owners of the streams. If it cannot collect
+// none. The server collects the events after these positions from the owners of the streams. If it cannot collect
 // everything, the first event is a gap:
 //
 //	S {"n":4712,"ev":"gap","d":{"messages":["channel:<id>"],"changes":["channel:<id>"],"others":true}}
@@ -287,9 +288,9 @@
 // stream, because the deletions have no events of their own.
 //
 // For all other streams in "at" every event follows, in order and once. Messages that have been deleted since are left
-// out, with their seq. The shorter place [ep, seq] is allowed, too. Some changes may then arrive a second time, which
-// does no harm, because each contains the new state. Owners keep their last 128 messages, and the changes of the last
-// five minutes: at most 128, or 64 KiB.
+// out, so their seqs are skipped. The shorter position [ep, seq] is allowed, too. Some changes may then arrive a second
+// time, which does no harm, because each contains the new state. For this purpose the owner of a stream keeps its last
+// 128 messages, and the changes of the last five minutes, up to 128 changes or 64 KiB.
 //
 // If nothing can be resumed, the server starts a new session:
 //

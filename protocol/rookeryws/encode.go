@@ -67,8 +67,8 @@ func appendFields(dst []byte, fields []protocol.FieldError) []byte {
 	return append(dst, '}')
 }
 
-// Event is an event of a session. Its place in a stream is optional. Without a Stream the frame has
-// neither "ch", "ep", "seq" nor "rev". With a Stream, but without Seq and Rev, it has only "ch".
+// Event is an event of a session. If Stream is empty, the frame has none of "ch", "ep", "seq" and "rev". If the event
+// has a Stream but neither Seq nor Rev, the frame has only "ch".
 type Event struct {
 	Name   string
 	Stream string          // empty for none
@@ -94,14 +94,15 @@ func AppendEventTail(dst []byte, e Event) []byte {
 		dst = append(dst, `,"ch":`...)
 		dst = jsontext.AppendString(dst, e.Stream)
 	}
-	if e.Stream != "" && (e.Seq >= 0 || e.Rev > 0) {
+	hasSeq, hasRev := e.Seq >= 0, e.Rev > 0
+	if e.Stream != "" && (hasSeq || hasRev) {
 		dst = append(dst, `,"ep":`...)
 		dst = strconv.AppendInt(dst, e.Epoch, 10)
-		if e.Seq >= 0 {
+		if hasSeq {
 			dst = append(dst, `,"seq":`...)
 			dst = strconv.AppendInt(dst, e.Seq, 10)
 		}
-		if e.Rev > 0 {
+		if hasRev {
 			dst = append(dst, `,"rev":`...)
 			dst = strconv.AppendInt(dst, e.Rev, 10)
 		}
@@ -113,7 +114,7 @@ func AppendEventTail(dst []byte, e Event) []byte {
 	return append(dst, '}')
 }
 
-// AppendResumed appends the frame that continues a session. Replayed is the number of missed events that follow.
+// AppendResumed appends the frame that continues a session. It announces how many missed events will be replayed.
 func AppendResumed(dst []byte, session string, replayed int) []byte {
 	dst = append(dst, `{"ev":"resumed","d":{"session":`...)
 	dst = jsontext.AppendString(dst, session)

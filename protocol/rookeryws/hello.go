@@ -12,7 +12,7 @@ type Mode string
 // The modes. The default is ModeAll.
 const (
 	ModeAll     Mode = "all"     // all events for the user
-	ModeFocused Mode = "focused" // of channels that are not in focus, only counts of unread messages
+	ModeFocused Mode = "focused" // for channels that are not in focus, only counts of unread messages
 )
 
 // Hello is the content of the first frame.
@@ -29,7 +29,7 @@ type Hello struct {
 // ReactionForm is the form of reactions in replies and events. The default lists all users.
 type ReactionForm string
 
-// ReactionCounts lists only the first users of a reaction and adds their number.
+// ReactionCounts lists only the first users of a reaction and adds the total number of users.
 const ReactionCounts ReactionForm = "counts"
 
 // Resume names a session that the client wants to resume.
@@ -39,8 +39,9 @@ type Resume struct {
 	At      map[string]Position `json:"at,omitempty"` // by stream; the server uses it if the session is lost
 }
 
-// Position is the place of a client in a stream: its last message and its last change, each with its epoch. In JSON it
-// is [ep, seq, rev, ep of rev], or shorter: [ep, seq, rev] when the epochs are equal, and [ep, seq] without a change.
+// Position says how far a client has got in a stream: its last message and its last change, each with its epoch. In
+// JSON it is [Epoch, Seq, Rev, RevEpoch]. The client can leave out RevEpoch if it equals Epoch, and also Rev if it does
+// not know it.
 type Position struct {
 	Epoch, Seq int64
 	Rev        int64 // -1 if unknown

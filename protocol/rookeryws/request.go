@@ -23,7 +23,7 @@ const (
 type Request struct {
 	Op string
 	ID int64           // 1 to 2^53-1, or 0 when the client wants no reply
-	N  int64           // of ack: number of the last event that the client has processed
+	N  int64           // only for OpAck: number of the last event that the client has processed
 	D  json.RawMessage // an object or nil; shares memory with the frame
 }
 
@@ -47,8 +47,7 @@ var (
 	ErrAgain    = &Error{"hello was said before"}
 )
 
-// DecodeRequest decodes a text frame. An error is always an *Error. Only the name of the
-// operation needs an allocation. The functions of jsontext return the index at which the next part of b begins.
+// DecodeRequest decodes a text frame. An error is always an *Error. Only the name of the operation needs an allocation.
 func DecodeRequest(b []byte) (Request, error) {
 	if len(b) > MaxFrame {
 		return Request{}, ErrTooLarge
@@ -56,6 +55,7 @@ func DecodeRequest(b []byte) (Request, error) {
 	if !json.Valid(b) {
 		return Request{}, ErrJSON
 	}
+	// The JSON is valid, so the indexes below stay within b. Each Skip function returns the index after what it skips.
 	next := jsontext.SkipSpace(b, 0)
 	if b[next] != '{' {
 		return Request{}, ErrShape
@@ -66,9 +66,9 @@ func DecodeRequest(b []byte) (Request, error) {
 		keyEnd := jsontext.SkipValue(b, next)
 		key := b[next:keyEnd]
 		colon := jsontext.SkipSpace(b, keyEnd)
-		value := jsontext.SkipSpace(b, colon+1)
-		valueEnd := jsontext.SkipValue(b, value)
-		if err := r.setField(key, b[value:valueEnd]); err != nil {
+		valueStart := jsontext.SkipSpace(b, colon+1)
+		valueEnd := jsontext.SkipValue(b, valueStart)
+		if err := r.setField(key, b[valueStart:valueEnd]); err != nil {
 			return Request{}, err
 		}
 		if next = jsontext.SkipSpace(b, valueEnd); b[next] == ',' {
@@ -81,7 +81,8 @@ func DecodeRequest(b []byte) (Request, error) {
 	return r, nil
 }
 
-// setField sets the field for a key of the frame. It ignores unknown keys. Both arguments are JSON.
+// setField sets the field for a key of the frame. It ignores unknown keys. Both arguments are raw JSON, so key
+// includes its quotes.
 func (r *Request) setField(key, value []byte) error {
 	var ok bool
 	switch string(key) {

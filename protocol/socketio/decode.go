@@ -35,14 +35,14 @@ func decodeMessage(b []byte) (Packet, error) {
 	packetType := b[0]
 	namespace, b := cutNamespace(b[1:])
 	switch packetType {
-	case '0':
+	case '0': // CONNECT
 		return decodeConnect(namespace, b)
-	case '1':
+	case '1': // DISCONNECT
 		if len(b) != 0 {
 			return Packet{}, ErrDisconnect
 		}
 		return Packet{Kind: Disconnect, Namespace: namespace}, nil
-	case '2':
+	case '2': // EVENT
 		return decodeEvent(namespace, b)
 	default:
 		return Packet{}, ErrPacketType
@@ -56,7 +56,7 @@ func cutNamespace(b []byte) (namespace string, rest []byte) {
 		return "", b
 	}
 	name, rest, _ := bytes.Cut(b, []byte{','})
-	if len(name) == 1 {
+	if string(name) == "/" {
 		return "", rest
 	}
 	return string(name), rest
@@ -109,14 +109,14 @@ func decodeEvent(namespace string, b []byte) (Packet, error) {
 	return p, nil
 }
 
-// splitEvent returns the name and the argument of the event ["name",argument] or ["name"]. B must be valid JSON.
+// splitEvent returns the name and the argument of the event ["name",argument] or ["name"]. b must be valid JSON.
 func splitEvent(b []byte) (name string, argument json.RawMessage, err error) {
 	start := jsontext.SkipSpace(b, 0)
 	if b[start] != '[' {
 		return "", nil, ErrEventShape
 	}
 	start = jsontext.SkipSpace(b, start+1)
-	end := jsontext.SkipValue(b, start) // for [], this skips the bracket, which Unquote refuses
+	end := jsontext.SkipValue(b, start) // for an empty array the "value" is the closing bracket, which Unquote refuses
 	name, ok := jsontext.Unquote(b[start:end])
 	if !ok {
 		return "", nil, ErrEventShape

@@ -16,7 +16,7 @@ const (
 
 // Open is the content of the Engine.IO OPEN packet.
 type Open struct {
-	SID          string // id of the Engine.IO session; the Socket.IO socket has another one
+	SID          string // id of the Engine.IO session; the Socket.IO socket has a different id
 	PingInterval time.Duration
 	PingTimeout  time.Duration
 	MaxPayload   int // bytes
@@ -35,8 +35,9 @@ func AppendOpen(dst []byte, o Open) []byte {
 	return append(dst, '}')
 }
 
-// AppendConnect appends the packet that accepts a CONNECT to the main namespace. Sid is the id of
-// the Socket.IO socket. With an empty pid the client does not use connection state recovery.
+// AppendConnect appends the packet that accepts a CONNECT to the main namespace. sid is the id of
+// the Socket.IO socket, and pid is the secret id of the session. If pid is empty, the client does not use connection
+// state recovery.
 func AppendConnect(dst []byte, sid, pid string) []byte {
 	dst = append(dst, `40{"sid":`...)
 	dst = jsontext.AppendString(dst, sid)

@@ -1,6 +1,7 @@
 package socketio
 
-// Refusal is a reason for refusing an HTTP request to /socket.io/. The answer has RefusalStatus and Body.
+// Refusal is a reason for refusing an HTTP request to /socket.io/. The response has the status RefusalStatus and
+// the body that the method Body returns.
 type Refusal int
 
 // The refusals. The codes are those of the official server.
@@ -8,7 +9,7 @@ const (
 	TransportUnknown   Refusal = 0 // polling, which official clients try first, or an unknown transport
 	SessionUnknown     Refusal = 1 // the request has a sid, which only polling clients get
 	BadRequest         Refusal = 3 // transport=websocket without an upgrade
-	UnsupportedVersion Refusal = 5 // EIO is not 4
+	UnsupportedVersion Refusal = 5 // the query parameter EIO, the version of Engine.IO, is not 4
 )
 
 // RefusalStatus is the HTTP status of every refusal.

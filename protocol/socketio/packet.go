@@ -5,7 +5,8 @@ import "encoding/json"
 // Kind is the type of an inbound packet.
 type Kind uint8
 
-// The kinds, with the first characters of a packet. Only servers may send Ping, which the caller of Decode must check.
+// The kinds, with the characters that such a packet begins with. Only servers are allowed to send Ping. Decode accepts
+// it anyway, so its caller must refuse it.
 const (
 	Close      Kind = iota + 1 // 1   Engine.IO close
 	Ping                       // 2   Engine.IO ping
@@ -49,7 +50,7 @@ var (
 type Auth struct {
 	Token  string // "token": access token, usually after "Bearer "
 	PID    string // "pid": secret id of the session, for connection state recovery
-	Offset string // "offset": that of the last event that the client has received
+	Offset string // "offset": the offset of the last event that the client has received
 }
 
 // DecodeAuth decodes the auth object of a CONNECT packet. Nil gives a zero Auth. Members that are not

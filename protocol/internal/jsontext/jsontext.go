@@ -35,7 +35,7 @@ func skipString(b []byte, i int) int {
 	for i++; i < len(b); i++ {
 		switch b[i] {
 		case '\\':
-			i++
+			i++ // skip the escaped character, which may be a quote
 		case '"':
 			return i + 1
 		}
@@ -111,7 +111,7 @@ func Integer(literal []byte) (int64, bool) {
 // characters as encoding/json does. Invalid UTF-8 becomes U+FFFD.
 func AppendString(dst []byte, s string) []byte {
 	dst = append(dst, '"')
-	written := 0 // bytes of s that dst contains already
+	written := 0 // s[:written] is already in dst
 	for i := 0; i < len(s); {
 		c := s[i]
 		if c >= utf8.RuneSelf {
@@ -137,8 +137,11 @@ func AppendString(dst []byte, s string) []byte {
 
 // appendEscape appends the escape sequence of a control character, a quote or a backslash.
 func appendEscape(dst []byte, c byte) []byte {
-	const short, letters = "\"\\\n\r\t\b\f", `"\nrtbf` // characters with a short escape, and the letters of these escapes
-	if i := strings.IndexByte(short, c); i >= 0 {
+	const (
+		withShortEscape = "\"\\\n\r\t\b\f"
+		letters         = `"\nrtbf` // letters[i] follows the backslash in the escape of withShortEscape[i]
+	)
+	if i := strings.IndexByte(withShortEscape, c); i >= 0 {
 		return append(dst, '\\', letters[i])
 	}
 	const hex = "0123456789abcdef"
