@@ -11,9 +11,9 @@ type AskAccess struct {
 // Access says what a user may do in a channel.
 type Access struct {
 	User         UserID          `json:"u"`
-	Actions      ActionSet       `json:"a"` // empty when the user cannot see the channel
+	Actions      ActionSet       `json:"a"` // what the user may do; empty when the user cannot see the channel
 	Member       bool            `json:"m"` // the user is a member of the community
-	TimeoutUntil Instant         `json:"t"` // until then a moderator forbids the user to write; 0: no timeout
+	TimeoutUntil Instant         `json:"t"` // a moderator forbids the user to write until this time; 0: no timeout
 	Settings     ChannelSettings `json:"s"`
 	Version      int64           `json:"v"` // of the community's data; it grows with each change
 }
@@ -27,8 +27,8 @@ type ChannelSettings struct {
 	Voice     bool        `json:"v"` // a voice channel
 }
 
-// AccessChanged asks a channel to drop Access values from its cache. The channel answers with *Done.
-// Only then does the moderator who made the change get a reply.
+// AccessChanged asks a channel to drop Access values from its cache. The channel answers with *Done. The community
+// waits for that answer before it replies to the moderator who made the change.
 type AccessChanged struct {
 	Users   []UserID `json:"u"` // whose access changed; nil: everybody's
 	Version int64    `json:"v"` // see Access.Version; the channel must not cache older values any more

@@ -5,10 +5,15 @@ type ChangePassword struct {
 	CurrentPassword string `json:"currentPassword" rule:"string,nonempty"`
 	NewPassword     string `json:"newPassword" rule:"nfc,max=128,min=8,string"`
 
-	// The edge checks CurrentPassword and hashes NewPassword. Then it empties both and sets these fields.
-	VerifiedHash string `json:"-" cbor:"proven"` // the stored hash of CurrentPassword. If another request has replaced it since, the password does not change
-	Hash         string `json:"-" cbor:"hash"`   // of NewPassword
-	EndOwnLogin  bool   `json:"-" cbor:"anew"`   // end the caller's login, too, because the edge creates a new one; false from nodes of the previous release
+	// The edge checks CurrentPassword and hashes NewPassword. Then it empties both and sets the fields below.
+
+	// VerifiedHash is the stored hash that CurrentPassword matched. If another request has replaced the stored hash
+	// since the check, the password does not change.
+	VerifiedHash string `json:"-" cbor:"proven"`
+	Hash         string `json:"-" cbor:"hash"` // of NewPassword
+	// EndOwnLogin means that the caller's own login ends, too, because the edge creates a new login for the caller. It
+	// is false only in requests from nodes of the previous release.
+	EndOwnLogin bool `json:"-" cbor:"anew"`
 }
 
 // DeleteAccount deletes the caller's account.
@@ -19,7 +24,7 @@ type DeleteAccount struct {
 // EraseAccount deletes the caller's account together with its messages.
 type EraseAccount DeleteAccount
 
-// MakeResetLink creates a link with which somebody can set the password of an account once.
+// MakeResetLink creates a link that can be used once to set the password of an account.
 type MakeResetLink struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"`
 }
@@ -74,11 +79,14 @@ type AccountDeleted struct {
 	Reason string `json:"r"` // shown to the clients whose sockets are closed
 }
 
-// AuthorDeleted notifies a conversation that an account was deleted. The conversation removes the user from messages in
-// its memory: author, mentions, pins and reactions. If this notification gets lost, the conversation shows the old
-// state until it is loaded again. The user's groups get another one, without SentToAll, which also removes the member.
+// AuthorDeleted notifies a conversation that an account was deleted. The conversation removes the user from the
+// messages in its memory: as author, and from mentions, pins and reactions. If this notification gets lost, the
+// conversation shows the old state until it is loaded again.
+//
+// All conversations in memory get it with SentToAll. The user's direct message groups get a second AuthorDeleted
+// without SentToAll, which also removes the user from the group's members.
 type AuthorDeleted struct {
 	User       UserID  `json:"u"`
-	SentToAll  bool    `json:"a"`           // sent to all conversations in memory, to change only their messages
-	MergedInto *UserID `json:"m,omitempty"` // everything that the user wrote belongs to this account now; nil: to nobody
+	SentToAll  bool    `json:"a"`           // only the messages change, not the members
+	MergedInto *UserID `json:"m,omitempty"` // the account that takes over everything that the user wrote; nil: none
 }

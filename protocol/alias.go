@@ -6,7 +6,7 @@ const (
 	MaxAliasMembers = 1000 // per group
 )
 
-// AliasGroup is a named group of members. A message can mention all of them at once by the name.
+// AliasGroup is a named group of members. A message can mention all of them at once by the group's name.
 type AliasGroup struct {
 	ID          AliasGroupID `json:"id"`
 	Name        string       `json:"name"`
@@ -106,11 +106,11 @@ var (
 )
 
 // AliasDeleted notifies a conversation that an alias group was deleted, so that the messages in its memory no longer
-// mention the group. If this notification gets lost, they mention it until they are read from Postgres again.
+// mention the group. If this notification gets lost, the mentions stay until the messages are loaded again.
 type AliasDeleted struct {
 	Group AliasGroupID `json:"g"`
 }
 
 // TopicsChanged notifies a user actor that a community has moved the user's sockets into or out of topics. A socket
-// that is just connecting may have read its topics before that, so it reads them again.
+// that is still connecting may have fetched its list of topics before the move, so it must fetch the list again.
 type TopicsChanged struct{}

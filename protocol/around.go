@@ -4,11 +4,11 @@ package protocol
 type AroundMessage struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
-	Limit     int       `query:"limit" json:"limit" rule:"queryInt=50"` // of all messages together
+	Limit     int       `query:"limit" json:"limit" rule:"queryInt=50"` // for the whole page, not for each direction
 }
 
-// AroundPage contains messages, the newest first. To get the next page in a direction, a client passes
-// the token to ListMessages or ListGroupMessages. Without more messages, the token is absent.
+// AroundPage contains messages, the newest first. To get the next page in a direction, a client passes that direction's
+// token to ListMessages or ListGroupMessages. A token is absent if its direction has no more messages.
 type AroundPage struct {
 	Messages               []Message `json:"messages"`
 	OlderContinuationToken string    `json:"olderContinuationToken,omitempty"`
@@ -42,7 +42,7 @@ type Around struct {
 	text []byte
 }
 
-// Add appends a message. Call it for the newest message first.
+// Add appends a message. Add the messages in order, from the newest to the oldest.
 func (a *Around) Add(message []byte) {
 	if a.text == nil {
 		a.text = append(a.text, `{"messages":[`...)

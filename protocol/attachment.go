@@ -1,10 +1,11 @@
 package protocol
 
-// UploadTimeout is how long a message waits for its next upload, in milliseconds. Then the message counts as complete.
+// UploadTimeout is how long a message waits for its next upload, in milliseconds. When that time has passed, the
+// message counts as complete.
 const UploadTimeout Instant = 10 * 60 * 1000
 
-// AddAttachment adds an uploaded file to a message that has announced it in PendingAttachments. Without
-// a file it reports that one of the uploads has failed.
+// AddAttachment adds an uploaded file to a message. A client can send a message first and upload its files afterwards;
+// Message.PendingAttachments counts the outstanding uploads. A request without FileID reports that an upload failed.
 type AddAttachment struct {
 	ID     MessageID `path:"id" json:"id" rule:"pathUUID"`
 	FileID *FileID   `json:"fileId" rule:"optional,uuid"`

@@ -1,6 +1,6 @@
 package protocol
 
-// BlockUser blocks another user. The two can then send each other neither friend requests nor
+// BlockUser blocks another user. The two users can then no longer send each other friend requests or
 // direct messages. In a group of three or more members the block has no effect.
 type BlockUser struct {
 	UserID UserID `path:"userId" json:"userId" rule:"pathUUID"`

@@ -7,22 +7,23 @@ import "net/netip"
 type Caller struct {
 	UserID  UserID
 	Owner   bool      // instance owner: has every permission in communities
-	Actions ActionSet // that the caller's instance roles allow
+	Actions ActionSet // what the caller's instance roles allow
 	Session SessionID // the login, which keeps this id when its tokens are renewed
-	Token   AnyID     // id (jti) of the access token
+	Token   AnyID     // id of the access token (its JWT claim jti)
 	Conn    ConnID    // the socket that sent the request; zero for REST
 	Address string    // of the client; behind a trusted proxy, the address that the proxy reports
 	Agent   string    // User-Agent
 
-	// Operator means that an operator acts as an instance owner, by a command on the server's machine. He may
-	// replace the owner's password without knowing it. Only the edge uses this field.
+	// Operator means that the request comes from a command that an operator runs on the server's machine. The operator
+	// acts as an instance owner, and may replace that owner's password without knowing it. Only the edge uses this
+	// field.
 	Operator bool `cbor:"-"`
 }
 
 // Anonymous reports whether nobody is logged in.
 func (c Caller) Anonymous() bool { return c.UserID.IsZero() }
 
-// Network returns the NetworkOf the caller's address. It is empty when the address is unknown.
+// Network returns NetworkOf for the caller's address. It returns "" when the address is unknown.
 func (c Caller) Network() string {
 	a, err := netip.ParseAddr(c.Address)
 	if err != nil {
@@ -31,8 +32,9 @@ func (c Caller) Network() string {
 	return NetworkOf(a)
 }
 
-// NetworkOf returns what rate limits count requests by: the IPv4 address, or the first 64 bits of the IPv6 address,
-// because one customer usually has all addresses that begin with them. IPv4-mapped addresses arrive here as IPv4.
+// NetworkOf returns the key under which rate limits count the requests of an address. For IPv4 it is the address
+// itself. For IPv6 it is the /64 prefix, because one customer usually has a whole /64. The caller must already have
+// converted an IPv4-mapped IPv6 address to IPv4.
 func NetworkOf(a netip.Addr) string {
 	if a.Is6() {
 		a = netip.PrefixFrom(a, 64).Masked().Addr()

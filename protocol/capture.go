@@ -4,12 +4,13 @@ import "time"
 
 // Requests for parts of the recording of a screen share.
 type (
-	// StreamReplay returns the last minutes of the caller's recording as MP4. A malformed number gets ErrReplayMinutes.
+	// StreamReplay returns the last minutes of the caller's recording as MP4. If Minutes is malformed, the error is
+	// ErrReplayMinutes.
 	StreamReplay struct {
 		Minutes string `query:"durationMinutes" json:"durationMinutes" rule:"optional"`
 	}
-	// CaptureReplay stores a part of the caller's recording as a clip. The part is either the last
-	// minutes, or a range in seconds from the start of the playlist that the client received last.
+	// CaptureReplay stores a part of the caller's recording as a clip. Either Minutes selects the end of the recording,
+	// or Start and End select a range. They count seconds from the start of the playlist that the client received last.
 	CaptureReplay struct {
 		Minutes     *float64   `json:"durationMinutes" rule:"optional,number"`
 		Start       *float64   `json:"startSeconds" rule:"optional,min=0,number"`
@@ -35,12 +36,12 @@ type CapturedReplay struct {
 type (
 	// ReplayRange selects a part of a recording.
 	ReplayRange struct {
-		Last time.Duration `json:"l"` // the last part of the recording, with this length; 0: the part between From and To
-		From time.Duration `json:"f"` // from the start of the playlist that the recorder has returned last
+		Last time.Duration `json:"l"` // selects this much of the end of the recording; 0: From and To select the part
+		From time.Duration `json:"f"` // counted from the start of the playlist that the recorder returned last
 		To   time.Duration `json:"t"`
 	}
 	// OpenReplay asks the recorder to open a part of a recording as a video file, which the sender then reads with
-	// ReadReplay. Repeated with the same id, it returns the same file. The answer is *OpenedReplay.
+	// ReadReplay. A retry with the same ID gets the same file. The answer is *OpenedReplay.
 	OpenReplay struct {
 		ID      AnyID       `json:"i"` // of the file
 		Session AnyID       `json:"s"` // of the recording
@@ -66,7 +67,7 @@ type (
 		ID      AnyID       `json:"i"` // of the clip
 		Session AnyID       `json:"s"` // of the recording
 		User    UserID      `json:"u"`
-		Channel ChannelID   `json:"c"` // whose call was recorded
+		Channel ChannelID   `json:"c"` // the channel whose call was recorded
 		Range   ReplayRange `json:"r"`
 	}
 	// MadeClip describes a clip that is stored, together with its file.
@@ -90,7 +91,8 @@ var (
 	})
 )
 
-// Errors of StreamReplay and CaptureReplay. Clients see the texts. A cut is a clip or a download of a part.
+// Errors of StreamReplay and CaptureReplay. Clients see the texts. In the names, "cut" means extracting a part of a
+// recording, for a clip or for a download.
 var (
 	ErrReplayMinutes   = BadRequest("Duration must be 1, 2, 5, or 10 minutes")
 	ErrNoReplayToCut   = NotFound("No active replay buffer session found. Start screen sharing first.")

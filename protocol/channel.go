@@ -20,7 +20,8 @@ type Channel struct {
 	SlowmodeSeconds int         `json:"slowmodeSeconds"`
 	IsPrivate       bool        `json:"isPrivate"`
 
-	// Days after which messages, or only their files, are deleted; null: the channel has no period of its own.
+	// The retention periods: messages, or only their files, are deleted after this many days. null means that the
+	// channel has no period of its own.
 	MessageRetentionDays *int `json:"messageRetentionDays"`
 	FileRetentionDays    *int `json:"fileRetentionDays"`
 }
@@ -55,7 +56,8 @@ type UpdateChannel struct {
 	Position        *int      `json:"position" rule:"optional,min=0,int"`
 	IsPrivate       *bool     `json:"isPrivate" rule:"optional,bool"`
 
-	// A short period deletes a lot, so to change it, the caller also needs the right to delete the channel.
+	// A short retention period deletes many messages or files. So to change these two fields, the caller also needs the
+	// permission to delete the channel.
 	MessageRetentionDays Patch[int] `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
 	FileRetentionDays    Patch[int] `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
 }
@@ -75,7 +77,8 @@ type MoveChannelUp struct {
 // MoveChannelDown swaps a channel with the next one of the same type.
 type MoveChannelDown MoveChannelUp
 
-// Operations on channels. The community owns the list and settings of its channels, and each channel its messages.
+// Operations on channels. The community's actor owns the list of its channels and their settings. The actor of each
+// channel owns only the messages.
 var (
 	ChannelCreate = Define[CreateChannel, Channel](Operation{
 		Name: "channel.create", Method: "POST", Path: "/api/channels",

@@ -19,11 +19,13 @@ type AddChannelMember struct {
 // ListChannelMembers returns the members of a private channel, page by page as ListMembers does.
 type ListChannelMembers struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
-	After     string    `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"` // see ListMembers.After
-	Limit     int       `query:"limit" json:"limit" rule:"queryWindow=1000"`
+	// After is "<joinedAt>,<id>" of the last membership on the previous page, which is what the pattern checks. It is
+	// empty for the first page.
+	After string `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"`
+	Limit int    `query:"limit" json:"limit" rule:"queryWindow=1000"`
 }
 
-// ListChannelMemberships returns the private channels of a user. Callers can ask for themselves only.
+// ListChannelMemberships returns the private channels of a user. UserID must be the caller's own id.
 type ListChannelMemberships struct {
 	UserID UserID `path:"userId" json:"userId" rule:"pathUUID"`
 }
@@ -45,7 +47,7 @@ type LeaveChannel struct {
 // ChannelMembersGrant means that the caller may read the members. The edge reads them from Postgres.
 type ChannelMembersGrant struct{}
 
-// Operations on memberships of private channels. Callers need no permission for their own.
+// Operations on memberships of private channels. Callers need no permission to list their own memberships or to leave.
 var (
 	ChannelMemberAdd = Define[AddChannelMember, ChannelMembership](Operation{
 		Name: "channelmember.add", Method: "POST", Path: "/api/channel-membership",

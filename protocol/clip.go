@@ -3,9 +3,9 @@ package protocol
 // MaxClips is the largest number of clips in one reply. Older clips are left out.
 const MaxClips = 500
 
-// Destinations of a new clip. Every clip is in the library, the list of its owner's clips.
+// Destinations of a new clip. Whatever its destination, a clip is added to the library: the list of the user's clips.
 const (
-	ClipToLibrary = "library" // only there
+	ClipToLibrary = "library" // only the library
 	ClipToChannel = "channel" // a message in a channel shows it, too
 	ClipToGroup   = "dm"      // a message in a direct message group shows it, too
 )
@@ -42,7 +42,7 @@ type (
 	Clip struct {
 		ID          AnyID      `json:"id"`
 		FileID      FileID     `json:"fileId"`
-		ChannelID   *ChannelID `json:"channelId"` // whose call was recorded; null: the channel was deleted
+		ChannelID   *ChannelID `json:"channelId"` // the channel whose call was recorded; null: the channel was deleted
 		Seconds     int        `json:"durationSeconds"`
 		IsPublic    bool       `json:"isPublic"`
 		CapturedAt  Instant    `json:"capturedAt"`
@@ -61,8 +61,8 @@ type (
 // ClipURL returns the path of a clip's file, without the prefix /api.
 func ClipURL(file FileID) string { return "/file/" + file.String() }
 
-// ClipPlace returns the conversation to which a clip is sent. Destination is ClipToChannel or ClipToGroup. It
-// fails if the id for the destination is nil.
+// ClipPlace returns the conversation to which a clip is sent. destination must be ClipToChannel or ClipToGroup.
+// ClipPlace returns a validation error if the id that the destination needs is nil.
 func ClipPlace(destination string, channel *ChannelID, group *GroupID) (Place, error) {
 	switch {
 	case destination == ClipToChannel && channel != nil:
@@ -70,7 +70,8 @@ func ClipPlace(destination string, channel *ChannelID, group *GroupID) (Place, e
 	case destination == ClipToGroup && group != nil:
 		return InGroup(*group), nil
 	}
-	missing := map[string]string{ClipToChannel: "targetChannelId", ClipToGroup: "targetDirectMessageGroupId"}[destination]
+	idFields := map[string]string{ClipToChannel: "targetChannelId", ClipToGroup: "targetDirectMessageGroupId"}
+	missing := idFields[destination]
 	return Place{}, Invalid([]FieldError{{Field: missing, Rule: "isUuid", Message: missing + " must be a UUID"}})
 }
 
@@ -81,8 +82,8 @@ type (
 		User  UserID `json:"u"`
 		Owner bool   `json:"o"` // the user is an instance owner
 	}
-	// PostClip sends a message that shows a clip, with the user as its author. Repeated with the
-	// same id, it sends no second message. The answer is *ClipPosted.
+	// PostClip sends a message that shows a clip, with the user as its author. A retry with the same message id sends
+	// no second message. The answer is *ClipPosted.
 	PostClip struct {
 		User    UserID    `json:"u"`
 		Owner   bool      `json:"o"` // the user is an instance owner

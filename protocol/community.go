@@ -9,10 +9,10 @@ type Community struct {
 	Banner      *FileID     `json:"banner"`
 	Description *string     `json:"description"`
 
-	// Of the periods of the instance, the community and the channel, the shortest applies.
-	MessageRetentionDays *int `json:"messageRetentionDays"` // after which messages and their files are deleted; null: never
-	FileRetentionDays    *int `json:"fileRetentionDays"`    // after which files of messages are deleted; null: with their messages
-	LogRetentionDays     *int `json:"logRetentionDays"`     // after which the moderation log is deleted; null: never
+	// Retention periods in days. The instance and each channel can have periods, too; the shortest one applies.
+	MessageRetentionDays *int `json:"messageRetentionDays"` // for messages with their files; null: no limit
+	FileRetentionDays    *int `json:"fileRetentionDays"`    // for the files of messages; null: as long as their messages
+	LogRetentionDays     *int `json:"logRetentionDays"`     // for the moderation log; null: no limit
 }
 
 // CreateCommunity creates a community. The caller becomes its admin.
@@ -38,7 +38,8 @@ type UpdateCommunity struct {
 	Avatar      Patch[string] `json:"avatar" rule:"optional,string"`
 	Banner      Patch[string] `json:"banner" rule:"optional,string"`
 
-	// A short period deletes a lot, so to change it, the caller also needs the right to delete the community.
+	// A short retention period deletes much data. So to change these three fields, the caller also needs the permission
+	// to delete the community.
 	MessageRetentionDays Patch[int] `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
 	FileRetentionDays    Patch[int] `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
 	LogRetentionDays     Patch[int] `json:"logRetentionDays" rule:"optional,max=36500,min=1,int"`
@@ -54,7 +55,8 @@ type CommunityStats struct {
 	ChannelCount int `json:"channelCount"`
 }
 
-// CommunityDetail also has the number of messages. Counting them takes too long for a list of communities.
+// CommunityDetail is CommunityStats plus the number of messages. Lists of communities leave that number out, because
+// counting takes too long.
 type CommunityDetail struct {
 	CommunityStats
 	MessageCount int `json:"messageCount"` // without deleted messages
@@ -139,6 +141,6 @@ type CommunityDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 }
 
-// ReloadCommunity is a message of a community's actor to itself, if a channel has not confirmed a change of rights. The
-// community reads its rows again and asks all its channels to drop cached access.
+// ReloadCommunity is no longer sent or handled. In earlier releases, a community's actor sent it to itself to read its
+// rows again.
 type ReloadCommunity struct{}

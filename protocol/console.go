@@ -1,6 +1,6 @@
 package protocol
 
-// Limits of a Console. With them its size does not depend on the number of nodes, actors and users.
+// Limits of a Console. They keep its size independent of the number of nodes, actors and users.
 const (
 	MaxConsoleNodes    = 24
 	MaxConsoleChannels = 8
@@ -8,55 +8,58 @@ const (
 	MaxConsoleRates    = 64 // channels in ConsoleNode.Rates
 )
 
-// Console shows administrators what the cluster does at the moment.
+// Console is the data of the administrators' dashboard, which shows what the cluster is doing right now.
 type Console struct {
-	At          Instant          `json:"at"`
-	NodeCount   int              `json:"nodeCount"`
-	Nodes       []ConsoleNode    `json:"nodes"`       // the first 24, by name
-	Total       ConsoleFigures   `json:"total"`       // of all nodes
-	Channels    []ConsoleChannel `json:"channels"`    // the 8 busiest, the busiest first
-	Messages    []int64          `json:"messages"`    // new messages in each 10 seconds of the last 15 minutes; the last number still grows
-	LastPeriod  int64            `json:"lastPeriod"`  // number of the last of these periods, counted since 1970
-	MailboxWait ConsoleTimes     `json:"mailboxWait"` // how long requests waited in the mailbox of their actor
-	CommitTime  ConsoleTimes     `json:"commitTime"`  // how long Postgres took to store queued rows
-	Events      []ConsoleEvent   `json:"events"`      // the last 12, newest first
+	At        Instant          `json:"at"`
+	NodeCount int              `json:"nodeCount"`
+	Nodes     []ConsoleNode    `json:"nodes"`    // the first 24, by name
+	Total     ConsoleFigures   `json:"total"`    // of all nodes
+	Channels  []ConsoleChannel `json:"channels"` // the 8 busiest, the busiest first
+	// Messages counts the new messages of the last 15 minutes, in periods of 10 seconds. The last period is still
+	// running.
+	Messages    []int64        `json:"messages"`
+	LastPeriod  int64          `json:"lastPeriod"`  // identifies the last period in Messages: its Unix time divided by 10
+	MailboxWait ConsoleTimes   `json:"mailboxWait"` // how long requests waited in the mailbox of their actor
+	CommitTime  ConsoleTimes   `json:"commitTime"`  // how long Postgres took to store queued rows
+	Events      []ConsoleEvent `json:"events"`      // the last 12, newest first
 }
 
 // ConsoleNode is a node of the cluster.
 type ConsoleNode struct {
-	ID        string         `json:"id"` // new after each start
-	Name      string         `json:"name"`
-	State     string         `json:"state" enum:"ACTIVE,DRAINING,UNKNOWN"` // in the state UNKNOWN the rest is empty
-	Version   string         `json:"version"`
-	StartedAt *Instant       `json:"startedAt"`
-	Processor float64        `json:"processor"` // share of its processors that the server uses, from 0 to 1
-	Memory    uint64         `json:"memory"`    // bytes that the server uses for its data
-	Rates     []float64      `json:"rates"`     // messages a minute of its 64 busiest channels, the busiest first; clients draw a dot for each
-	Figures   ConsoleFigures `json:"figures"`
+	ID        string   `json:"id"` // new after each start
+	Name      string   `json:"name"`
+	State     string   `json:"state" enum:"ACTIVE,DRAINING,UNKNOWN"` // UNKNOWN: the fields below are empty
+	Version   string   `json:"version"`
+	StartedAt *Instant `json:"startedAt"`
+	Processor float64  `json:"processor"` // share of its processors that the server uses, from 0 to 1
+	Memory    uint64   `json:"memory"`    // bytes that the server uses for its data
+	// Rates has the messages per minute of each of the node's 64 busiest channels, the busiest first.
+	Rates   []float64      `json:"rates"`
+	Figures ConsoleFigures `json:"figures"`
 }
 
-// ConsoleFigures are figures of one node, or their sums.
+// ConsoleFigures are the statistics of one node, or the sums over all nodes.
 type ConsoleFigures struct {
 	Connections      int              `json:"connections"`      // of clients
 	Resumable        int64            `json:"resumable"`        // sessions that wait for a client whose connection broke
 	Actors           map[string]int64 `json:"actors"`           // in memory, by kind
-	Calls            int64            `json:"calls"`            // that run now, each in a channel or direct message group
-	Recordings       int              `json:"recordings"`       // screen shares that are recorded
-	QueuedRows       int64            `json:"queuedRows"`       // rows that wait for Postgres
+	Calls            int64            `json:"calls"`            // running calls in channels and direct message groups
+	Recordings       int              `json:"recordings"`       // screen shares that are being recorded
+	QueuedRows       int64            `json:"queuedRows"`       // rows that wait to be written to Postgres
 	DatabaseUsed     int              `json:"databaseUsed"`     // connections to Postgres in use
 	DatabaseCapacity int              `json:"databaseCapacity"` // size of the connection pools
 }
 
-// ConsoleChannel is a busy channel. A user who may see the channel finds its name with channel.get.
+// ConsoleChannel is a busy channel. The client can look up its name with the operation channel.get.
 type ConsoleChannel struct {
 	ID        ChannelID `json:"id"`
 	PerMinute float64   `json:"perMinute"` // messages
 }
 
-// ConsoleTimes counts durations since the nodes have started.
+// ConsoleTimes is a histogram of durations, counted since the nodes started.
 type ConsoleTimes struct {
-	Bounds []float64 `json:"bounds"` // the longest duration of each range in milliseconds; the last range has none
-	Counts []uint64  `json:"counts"` // durations in each range, one more than bounds
+	Bounds []float64 `json:"bounds"` // upper bound of each bucket in milliseconds; the last bucket has no bound
+	Counts []uint64  `json:"counts"` // number of durations in each bucket; one element longer than Bounds
 }
 
 // Types of a ConsoleEvent.
@@ -64,7 +67,7 @@ const (
 	NodeStarted = "STARTED"
 	NodeStopped = "STOPPED"
 	NodeFailed  = "FAILED"
-	ActorsMoved = "MOVED" // to the node, from another one
+	ActorsMoved = "MOVED" // actors have moved from ConsoleEvent.From to ConsoleEvent.Node
 )
 
 // ConsoleEvent is a change of the cluster. The fields after Name are only for MOVED.
@@ -74,7 +77,7 @@ type ConsoleEvent struct {
 	Node      string           `json:"node"`                // id
 	Name      string           `json:"name"`                // of the node
 	From      string           `json:"from,omitempty"`      // id of the node on which the actors ran before
-	FromName  string           `json:"fromName,omitempty"`  // name of this node
+	FromName  string           `json:"fromName,omitempty"`  // name of the node in From
 	Actors    map[string]int64 `json:"actors,omitempty"`    // number of moved actors by kind
 	Channel   *ChannelID       `json:"channel,omitempty"`   // the channel that moved last
 	SlowestMs int64            `json:"slowestMs,omitempty"` // the longest time that one of the actors needed to load

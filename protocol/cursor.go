@@ -6,7 +6,8 @@ import (
 	"strconv"
 )
 
-// Cursor is a position in a conversation. Pages begin after or before the message with this seq, which may be deleted.
+// Cursor is a position in a conversation. A page begins after or before the message with this seq. The cursor stays
+// valid if that message is deleted.
 type Cursor struct {
 	In  Place
 	Seq int64
@@ -17,9 +18,9 @@ const maxCursorSeq = 1<<56 - 1
 
 // Token returns the continuation token that clients send back for the next page.
 //
-// It has the form of a UUID, because clients treat it as a message id: version 8 (vendor specific, RFC 9562), 56 bits
-// for the seq, and a checksum that ties it to the conversation. The checksum detects mistakes and not forgery, which
-// would gain nothing: a caller who may read the conversation may start at any message.
+// The token has the form of a UUID, because clients treat it as a message id. It has version 8 (vendor specific, RFC
+// 9562), and contains the seq in 56 bits and a checksum that ties it to the conversation. The checksum only detects
+// mistakes. Forging a token would gain nothing: a caller who may read the conversation may start at any message.
 func (c Cursor) Token() string { return AnyID(c.bytes()).String() }
 
 // bytes returns the token as the 16 bytes of a UUID.
@@ -59,15 +60,15 @@ func ReadToken(place Place, token string) (TokenKind, Cursor, MessageID) {
 	if seq, err := strconv.ParseUint(token, 10, 56); err == nil && seq > 0 {
 		return TokenCursor, Cursor{In: place, Seq: int64(seq)}, MessageID{}
 	}
-	id, err := ParseID[messageTag](token)
+	id, err := ParseID[messageTag](token) // parses a MessageID
 	if err != nil || id.IsZero() {
 		return TokenInvalid, Cursor{}, MessageID{}
 	}
-	if id[6]>>4 != 8 { // message ids have other versions
+	if uuidVersion := id[6] >> 4; uuidVersion != 8 { // only a cursor's token has version 8
 		return TokenMessage, Cursor{}, id
 	}
 	c := Cursor{In: place, Seq: int64(binary.BigEndian.Uint64(id[8:]) & maxCursorSeq)}
-	if c.bytes() != id {
+	if c.bytes() != id { // the checksum does not match
 		return TokenInvalid, Cursor{}, MessageID{}
 	}
 	return TokenCursor, c, MessageID{}

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// DebugEnabled is the answer of a server that has the debug routes.
+// DebugEnabled is the reply to DebugStatus.
 type DebugEnabled struct {
 	Enabled bool `json:"enabled"`
 }
@@ -40,12 +40,12 @@ func (e *EmitEvent) Room() string {
 
 // Topic returns the topic of the room. It returns false if the id is malformed, or if a raw name has an unknown prefix.
 func (e *EmitEvent) Topic() (Topic, bool) {
-	prefix, text, ok := strings.Cut(e.Room(), ":")
+	prefix, idText, ok := strings.Cut(e.Room(), ":")
 	if !ok { // the room of a channel, which has no prefix
-		prefix, text = "channel", prefix
+		prefix, idText = "channel", e.Room()
 	}
-	id, err := ParseID[struct{}](text)
-	kind := slices.Index(topicPrefixes[:], prefix+":") // topicPrefixes has the prefix of each TopicKind
+	id, err := ParseID[anyTag](idText)                 // parses an AnyID
+	kind := slices.Index(topicPrefixes[:], prefix+":") // topicPrefixes is indexed by TopicKind
 	if err != nil || kind < 0 {
 		return Topic{}, false
 	}

@@ -6,8 +6,8 @@ const (
 	MaxGroups       = 1000 // per user
 )
 
-// CreateDirect creates a direct message group with other users. For one other user and without IsGroup, it
-// returns the conversation of the two users if there is one.
+// CreateDirect creates a direct message group with other users. If UserIDs names one other user and IsGroup is not true,
+// it returns the existing conversation of the two users, if they have one.
 type CreateDirect struct {
 	UserIDs []UserID `json:"userIds" rule:"arrayMax=50,eachUUID,array"`
 	Name    *string  `json:"name" rule:"optional,name,atMost=100,string"`
@@ -26,10 +26,11 @@ type GetDirectMessages struct {
 	ID                GroupID `path:"id" json:"id" rule:"pathUUID"`
 	Limit             int     `query:"limit" json:"limit" rule:"queryInt=50"`
 	ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
-	Direction         string  `query:"direction" json:"direction"` // "newer", or older for anything else
+	Direction         string  `query:"direction" json:"direction"` // "newer"; any other value means older
 }
 
-// UpdateDirect changes the name and the picture of a group. Only a conversation that was created as a group has them.
+// UpdateDirect changes the name and the picture of a group. Only a conversation that was created as a group
+// (DirectGroup.IsGroup) can have a name and a picture.
 type UpdateDirect struct {
 	ID     GroupID       `path:"id" json:"id" rule:"pathUUID"`
 	Name   Patch[string] `json:"name" rule:"optional,name,atMost=100,string"`
@@ -50,7 +51,7 @@ type ListGroupMessages struct {
 	GroupID           GroupID `path:"groupId" json:"groupId" rule:"pathUUID"`
 	Limit             int     `query:"limit" json:"limit" rule:"queryInt=50"`
 	ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
-	Direction         string  `query:"direction" json:"direction"` // "newer", or older for anything else
+	Direction         string  `query:"direction" json:"direction"` // "newer"; any other value means older
 }
 
 // DirectGroup is a direct message group as its members see it.
@@ -141,14 +142,14 @@ var (
 	})
 )
 
-// GroupOpened notifies a group that a user has requested it with CreateDirect. The group makes all Users members, even
-// those who had left, and their sockets join its topic. The answer is *Done when the members are stored.
+// GroupOpened notifies a group that a user has created or reopened it with CreateDirect. All Users become members, even
+// those who had left, and their sockets join the group's topic. The answer is *Done when the members are stored.
 type GroupOpened struct {
 	Users []UserID `json:"u"`
 }
 
-// PairBlocked notifies a group of two that one member has blocked or unblocked the other. After the
-// answer, *Done, the group accepts or refuses messages accordingly.
+// PairBlocked notifies a group of two that one member has blocked or unblocked the other. The answer is *Done. From
+// then on, the group refuses messages if Blocked is true, and accepts them otherwise.
 type PairBlocked struct {
 	Blocked bool `json:"b"`
 }

@@ -4,14 +4,14 @@ package protocol
 // author erases them. It answers with *Done when they are deleted in Postgres.
 type EraseMessages struct {
 	Messages []MessageID `json:"m"` // at most MaxErased
-	Expired  bool        `json:"e"` // they have expired, so those that are pinned or have replies stay; false: delete all
+	Expired  bool        `json:"e"` // the retention period has ended: keep messages that are pinned or have replies
 }
 
 // MaxErased is the largest number of messages in one EraseMessages.
 const MaxErased = 200
 
-// MessagesErased notifies the instance that an account has no messages any more, so that the account can be deleted.
-// If this notification gets lost, the instance finds the account later.
+// MessagesErased notifies the instance that all messages of an account are erased, so the account itself can now be
+// deleted. If this notification gets lost, the instance notices it later on its own.
 type MessagesErased struct {
 	User UserID `json:"u"`
 }

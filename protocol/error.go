@@ -20,15 +20,15 @@ const (
 	CodeConflict       Code = "conflict"  // the name is taken, or the current state does not allow the change
 	CodeTooLarge       Code = "too_large" // the body or the websocket frame exceeds its limit
 	CodeRateLimited    Code = "rate_limited"
-	CodeSlowMode       Code = "slow_mode"       // the next message in this channel must wait for RetryAfter
-	CodeTimedOut       Code = "timed_out"       // a moderator forbids the user to write for RetryAfter
+	CodeSlowMode       Code = "slow_mode"       // the user must wait for Error.RetryAfter before writing here again
+	CodeTimedOut       Code = "timed_out"       // a moderator forbids the user to write; Error.RetryAfter says how long
 	CodeUnavailable    Code = "unavailable"     // an actor moves to another node, Postgres is down or a queue is full: retry
-	CodeDeadline       Code = "deadline"        // no answer in time: retry with the same nonce
+	CodeDeadline       Code = "deadline"        // no answer in time: retry, with the same SendMessage.Nonce
 	CodeInternal       Code = "internal"        // a fault of the server
 	CodeUnknownRoute   Code = "unknown_route"   // no such path
 	CodeMalformed      Code = "malformed"       // the body is not JSON
 	CodeMethodNotFound Code = "unknown_op"      // native websocket: no such operation
-	CodeSessionExpired Code = "session_expired" // native websocket: the server refused the token of hello
+	CodeSessionExpired Code = "session_expired" // native websocket: the server refused the token in the first frame, hello
 	CodeFileTooLarge   Code = "file_too_large"  // the file exceeds a size limit or the user's quota
 	CodeUnprocessable  Code = "unprocessable"   // the file has a wrong type or is damaged
 	CodeUnsupported    Code = "unsupported"     // this server cannot do that
@@ -54,7 +54,7 @@ func (c Code) Status() int {
 type Error struct {
 	Code         Code          `json:"code"`
 	Message      string        `json:"message"`
-	OmitErrorKey bool          `json:"plain,omitempty"`      // the HTTP body has no key "error", as existing clients expect it for some 401s
+	OmitErrorKey bool          `json:"plain,omitempty"`      // leave "error" out of the HTTP body; existing clients expect that for some 401s
 	Fields       []FieldError  `json:"fields,omitempty"`     // only for CodeInvalid, in the order in which clients expect them
 	RetryAfter   time.Duration `json:"retryAfter,omitempty"` // 0: not known
 }
@@ -77,8 +77,8 @@ func (e *Error) Is(target error) bool {
 // Status returns the HTTP status of the error.
 func (e *Error) Status() int { return e.Code.Status() }
 
-// Retryable reports whether a temporary problem may have prevented the request, so that a repetition may succeed. It is
-// false for CodeSlowMode and CodeTimedOut: these are refusals, although the user may write again later.
+// Retryable reports whether the request failed because of a temporary problem, so that a retry may succeed. It is false
+// for CodeSlowMode and CodeTimedOut: these are deliberate refusals, even though they expire.
 func (e *Error) Retryable() bool {
 	return e.Code == CodeUnavailable || e.Code == CodeDeadline || e.Code == CodeRateLimited
 }
@@ -136,9 +136,8 @@ func (e *Error) HTTPBody() []byte {
 	}
 	status := e.Status()
 	b := response{Message: e.Message, StatusCode: status}
-	switch {
-	case e.OmitErrorKey, e.Code == CodeTooLarge, status == 429, status == 500: // existing clients expect no "error" here
-	default:
+	omitErrorKey := e.OmitErrorKey || e.Code == CodeTooLarge || status == 429 || status == 500 // as existing clients expect
+	if !omitErrorKey {
 		b.Error = statusNames[status]
 	}
 	if len(e.Fields) > 0 {
@@ -159,7 +158,7 @@ func (e *Error) HTTPBody() []byte {
 const maxEchoed = 4 << 10
 
 // Exception returns the payload of Socket.IO's "exception" event, which reports that an event of the client
-// has failed. pattern is the name of that event, and data its payload, or nil.
+// has failed. The parameter pattern is the name of the failed event, and data is its payload, or nil.
 func (e *Error) Exception(pattern string, data json.RawMessage) []byte {
 	if e.Code == CodeInvalid && len(e.Fields) > 0 {
 		return e.fieldsException()
@@ -196,8 +195,8 @@ func (e *Error) fieldsException() []byte {
 	}
 	var list []property
 	for _, f := range e.Fields {
-		if n := len(list); n > 0 && list[n-1].Property == f.Field { // errors of one field follow each other
-			list[n-1].Constraints[f.Rule] = f.Message
+		if last := len(list) - 1; last >= 0 && list[last].Property == f.Field { // the errors of one field are adjacent
+			list[last].Constraints[f.Rule] = f.Message
 			continue
 		}
 		list = append(list, property{f.Field, []struct{}{}, map[string]string{f.Rule: f.Message}})

@@ -14,7 +14,7 @@ const (
 	TopicKindAlias                          // of the members of an alias group
 )
 
-// topicPrefixes has the text before the id in Topic.String, by TopicKind.
+// topicPrefixes has the text before the id in Topic.String. The index is the TopicKind.
 var topicPrefixes = [...]string{"", "user:", "community:", "channel:", "dm:", "alias:"}
 
 // Topic names a set of sockets. An event that is published to a topic reaches all of them.
@@ -48,22 +48,23 @@ func AliasTopic(id AliasGroupID) Topic { return Topic{TopicKindAlias, id} }
 
 // Event is an event for clients. The actor that publishes it encodes the payload once for all receivers.
 type Event struct {
-	Name         string          `json:"n"`
-	Topics       []Topic         `json:"t"` // the receivers; a socket in several topics gets one copy
-	Payload      json.RawMessage `json:"p"`
-	Except       ConnID          `json:"x"`          // a socket that does not get the event; zero: none
-	AuthorSocket ConnID          `json:"a"`          // the socket whose request caused the event; it receives the event together with the reply to the request
-	Without      Topic           `json:"w"`          // the sockets of this topic do not get the event; zero: none
-	Stream       Topic           `json:"s"`          // the conversation that the event belongs to; zero: none
-	Epoch        int64           `json:"e"`          // of the conversation's owner
-	Seq          int64           `json:"q"`          // of a new message or reply; 0: the event has none
-	Rev          int64           `json:"v"`          // how often the owner has changed messages of the conversation, for example by an edit
-	Message      MessageID       `json:"m,omitzero"` // id of a new message
+	Name    string          `json:"n"`
+	Topics  []Topic         `json:"t"` // the receivers; a socket in several topics gets one copy
+	Payload json.RawMessage `json:"p"`
+	Except  ConnID          `json:"x"` // a socket that does not get the event; zero: none
+	// AuthorSocket is the socket whose request caused the event. It receives the event together with the reply.
+	AuthorSocket ConnID    `json:"a"`
+	Without      Topic     `json:"w"`          // the sockets of this topic do not get the event; zero: none
+	Stream       Topic     `json:"s"`          // the conversation that the event belongs to; zero: none
+	Epoch        int64     `json:"e"`          // of the conversation's owner
+	Seq          int64     `json:"q"`          // of a new message or reply; 0: the event has none
+	Rev          int64     `json:"v"`          // how often the owner has changed messages of the conversation, for example by an edit
+	Message      MessageID `json:"m,omitzero"` // id of a new message
 }
 
 // OwnerReplaced is the name of an event that a conversation's new owner sends to the relays after the previous owner
-// has failed. Clients never see it. Its Seq is that of the last stored message. If the previous owner has published
-// later messages, these were not stored. The relays withdraw them, because the new owner will use their seqs again.
+// has failed. Clients never see it. Its Seq is that of the last stored message. The previous owner may have published
+// later messages without storing them. The relays withdraw those messages, because the new owner will reuse their seqs.
 const OwnerReplaced = "succeeded"
 
 // Origin identifies the actor that publishes an event.
@@ -75,12 +76,13 @@ type Origin struct {
 // Fanout carries one event to the relay of a node.
 type Fanout struct {
 	Event
-	Origin Origin `json:"o"`           // where relays of the previous release send Prune; zero: they must not send it
+	Origin Origin `json:"o"`           // the actor to which relays of the previous release send Prune; zero: send none
 	Serial Serial `json:"l"`           // identifies the event on all nodes
-	Trace  string `json:"r,omitempty"` // the span that continues at the relay; empty: the request is not traced
+	Trace  string `json:"r,omitempty"` // the parent of the relay's tracing span; empty: the request is not traced
 }
 
-// MoveSockets moves sockets into and out of topics. Relays keep the order of an actor's events and MoveSockets.
+// MoveSockets moves sockets into and out of topics. A relay handles the events and the MoveSockets of one actor in the
+// order in which the actor sent them.
 type MoveSockets struct {
 	SocketsOf Topic    `json:"o"` // the sockets of this topic move
 	Join      []Topic  `json:"j"` // the topics that they join
@@ -89,22 +91,25 @@ type MoveSockets struct {
 	Except    []UserID `json:"b"` // do not move the sockets of these users
 }
 
-// RemoveSockets removes sockets from topics that were deleted, or that fewer users may receive now.
+// RemoveSockets removes sockets from topics, for example because a channel was deleted or has become private.
 type RemoveSockets struct {
-	Topics         []Topic  `json:"t"`
-	Keep           []UserID `json:"k"` // the sockets of these users stay
-	PublicChannels []Topic  `json:"i"` // public channels of the community in Topics[0]; sockets that are not in Topics[0] afterwards leave these, too
+	Topics []Topic  `json:"t"`
+	Keep   []UserID `json:"k"` // the sockets of these users stay
+	// PublicChannels is set only if Topics[0] is the topic of a community, and lists the community's public channels. A
+	// socket that is no longer in the community's topic leaves the topics of these channels, too.
+	PublicChannels []Topic `json:"i"`
 }
 
-// Prune asks an actor to send a node no more events, because the node has no socket in the actor's
-// topic. Only nodes of the previous release send Prune and Graft.
+// Prune asks an actor to send a node no more events, because the node has no socket in the actor's topic. Only nodes of
+// the previous release use Prune and Graft for this purpose. Actors of this release ignore Prune, so nodes also send an
+// empty Prune just to load an actor.
 type Prune struct {
 	Node   string `json:"n"`
-	Serial Serial `json:"l"` // of the event that reached no socket. The actor ignores Prune if it has moved sockets into the topic since
+	Serial Serial `json:"l"` // of the event that reached no socket
 }
 
-// Graft reverts Prune. The answer is *Done. The node waits for it before it reports to a socket that it has
-// joined the topic, so that the socket misses no event.
+// Graft reverts Prune. The answer is *Done. The node waits for the answer before it confirms to a socket that the
+// socket has joined the topic, so that the socket misses no event.
 type Graft struct {
 	Node string `json:"n"`
 }
@@ -114,7 +119,8 @@ type Done struct{}
 
 // CloseSockets asks the relays to close the sockets that a user has opened with certain logins.
 type CloseSockets struct {
-	Logins
+	Logins // selects the logins
+
 	User        UserID `json:"u"`
 	Reason      string `json:"r"`           // shown to the clients
 	HasNewLogin bool   `json:"n,omitempty"` // the user connects again at once, and so stays online

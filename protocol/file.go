@@ -29,7 +29,8 @@ const (
 	StorageGCS   = "GCS"
 )
 
-// Errors of files. Clients see the texts. ErrFileUnsupported is for a storage type that this server does not use.
+// Errors of files. Clients see the texts. ErrFileUnsupported means that the file is in a type of storage that this
+// server does not have.
 var (
 	ErrFileNotFound    = NotFound("File not found")
 	ErrFileDenied      = Forbidden("Access denied")
@@ -56,12 +57,12 @@ type File struct {
 	UserID       *UserID      `json:"fileUserId"`      // the user whose avatar or banner it is
 	CommunityID  *CommunityID `json:"fileCommunityId"` // the community whose avatar or banner it is
 	MessageID    *MessageID   `json:"fileMessageId"`   // the message that shows it
-	StorageType  string       `json:"storageType"`     // see StorageLocal
+	StorageType  string       `json:"storageType"`     // one of the storage types, such as StorageLocal
 	Width        *int         `json:"-" cbor:"width"`  // pixels; nil or 0: not a picture or video, or not known
 	Height       *int         `json:"-" cbor:"height"`
 }
 
-// ScaledWidths are the widths, in pixels, in which pictures can be requested besides their own.
+// ScaledWidths are the widths, in pixels, to which the server scales pictures down on request.
 var ScaledWidths = []int{96, 320, 960}
 
 // UploadFile contains the form fields of an upload. The file itself is another part of the form.
@@ -77,7 +78,7 @@ type UploadGrant struct {
 	MessageID   *MessageID
 }
 
-// UploadForMessage checks before an upload whether the caller may add a file to a message. Only the author may.
+// UploadForMessage checks before an upload whether the caller may add a file to a message. Only its author can.
 type UploadForMessage struct {
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 }
@@ -97,10 +98,11 @@ type GetFile struct {
 	ID FileID `path:"id" json:"id" rule:"pathID"`
 }
 
-// GetContent returns the content of a file. Still pictures are scaled to the next larger width of ScaledWidths.
+// GetContent returns the content of a file. A picture that is not animated is scaled to the smallest of ScaledWidths
+// that is at least Width. If there is no such width, the client gets the original.
 type GetContent struct {
 	ID    FileID `path:"id" json:"id" rule:"pathID"`
-	Width string `query:"w" json:"w"` // that the client needs; empty: the original
+	Width string `query:"w" json:"w"` // the width in pixels that the client needs; empty: the original
 }
 
 // FileGrant means that the caller may read a file. It says where the content is.
@@ -158,8 +160,8 @@ var (
 	})
 )
 
-// FileChanged makes a conversation read a message from Postgres again, because a file of it has a thumbnail
-// now, or was deleted. If FileChanged gets lost, the conversation shows the old state until it is loaded again.
+// FileChanged makes a conversation read a message from Postgres again, because one of the message's files has got a
+// thumbnail or was deleted. If FileChanged gets lost, the conversation shows the old state until it is loaded again.
 type FileChanged struct {
 	Message MessageID `json:"m"`
 }
@@ -179,13 +181,14 @@ const SignedURLSeconds = 3600
 // FileSigner signs links to files. It is a secret key, which is the same on all nodes.
 type FileSigner []byte
 
-// Sign returns the signature of a link. Until exp (Unix seconds), anybody with the link can read what the user could.
+// Sign returns the signature of a link. Until the time exp (Unix seconds), anybody who has the link can read the file
+// with the permissions of this user.
 func (k FileSigner) Sign(file FileID, user UserID, exp int64) string {
 	return hex.EncodeToString(k.sum(file.String(), user.String(), strconv.FormatInt(exp, 10)))
 }
 
 // Verify reports whether a signature is valid for the other parts of the link. It does not check whether exp has
-// passed. An empty key accepts no signature, because everybody could make one.
+// passed. With an empty key it always returns false, because anybody could sign with that key.
 func (k FileSigner) Verify(signature, file, user, exp string) bool {
 	got, err := hex.DecodeString(signature)
 	return err == nil && len(k) > 0 && hmac.Equal(got, k.sum(file, user, exp))

@@ -33,7 +33,8 @@ func sizeLimit(mimeType string) int64 {
 }
 
 // CheckFileType refuses files that are too large for their media type, and unusual media types such as font/woff.
-// Attachments may have any media type. Call CheckResourceLimits, too, for the limits of the resource type.
+// Attachments may have any media type. The resource type says what the file is for, such as FileUserAvatar. Call
+// CheckResourceLimits, too, for the limits of the resource type.
 func CheckFileType(resourceType, mimeType string, size int64) error {
 	if limit := sizeLimit(mimeType); size > limit {
 		return unprocessable("File too large (%.2fMB). Maximum allowed size for %s is %.2fMB",
@@ -56,35 +57,36 @@ func CheckInstanceLimit(size, limit int64) error {
 	if size <= limit {
 		return nil
 	}
-	return &Error{Code: CodeFileTooLarge, Message: "File exceeds maximum size of " + byteText(limit)}
+	return &Error{Code: CodeFileTooLarge, Message: "File exceeds maximum size of " + formatBytes(limit)}
 }
 
-// ErrQuota returns the error for an upload that exceeds the user's quota. unused is the rest of the quota in bytes; it
-// is negative if the quota was reduced.
+// ErrQuota returns the error for an upload that exceeds the user's quota. The parameter unused is the remaining quota in
+// bytes. It is negative if the quota was reduced below what the user already stores.
 func ErrQuota(unused int64) error {
-	text := "Upload would exceed storage quota. " + byteText(max(unused, 0)) + " remaining"
+	text := "Upload would exceed storage quota. " + formatBytes(max(unused, 0)) + " remaining"
 	return &Error{Code: CodeFileTooLarge, Message: text}
 }
 
 // resourceRule says which files are allowed for a resource type.
 type resourceRule struct {
-	types   []string // allowed media types; nil: all
-	maxSize int64    // bytes; 0: only the limits of CheckFileType apply
-	about   string   // the rule in words, for errors
+	types       []string // allowed media types; nil: all
+	maxSize     int64    // bytes; 0: only the limits of CheckFileType apply
+	description string   // the rule in words, for error messages
 }
 
 var (
-	pictures = []string{"image/jpeg", "image/jpg", "image/png", "image/gif", "image/webp"}
+	pictureTypes = []string{"image/jpeg", "image/jpg", "image/png", "image/gif", "image/webp"}
 
-	resourceRules = map[string]resourceRule{ // only of files that users upload: the server itself makes the others
-		FileUserAvatar:      {pictures, 10 * mib, "Images only (JPEG, PNG, GIF, WebP), max 10MB"},
-		FileUserBanner:      {pictures, 10 * mib, "Images only (JPEG, PNG, GIF, WebP), max 10MB"},
-		FileCommunityAvatar: {pictures, 25 * mib, "Images only (JPEG, PNG, GIF, WebP), max 25MB"},
-		FileGroupAvatar:     {pictures, 25 * mib, "Images only (JPEG, PNG, GIF, WebP), max 25MB"},
-		FileCommunityBanner: {pictures, 25 * mib, "Images only (JPEG, PNG, GIF, WebP), max 25MB"},
+	// resourceRules has the resource types that users can upload. Files of the other types are created by the server.
+	resourceRules = map[string]resourceRule{
+		FileUserAvatar:      {pictureTypes, 10 * mib, "Images only (JPEG, PNG, GIF, WebP), max 10MB"},
+		FileUserBanner:      {pictureTypes, 10 * mib, "Images only (JPEG, PNG, GIF, WebP), max 10MB"},
+		FileCommunityAvatar: {pictureTypes, 25 * mib, "Images only (JPEG, PNG, GIF, WebP), max 25MB"},
+		FileGroupAvatar:     {pictureTypes, 25 * mib, "Images only (JPEG, PNG, GIF, WebP), max 25MB"},
+		FileCommunityBanner: {pictureTypes, 25 * mib, "Images only (JPEG, PNG, GIF, WebP), max 25MB"},
 		FileEmoji: {[]string{"image/png", "image/gif", "image/webp"}, 256 * kib,
 			"PNG, GIF, or WebP only, max 256KB, small square dimensions recommended"},
-		FileAttachment: {nil, 0, "Images (25MB), Videos (500MB), Documents/Archives (100MB), Audio (50MB)"},
+		FileAttachment: {description: "Images (25MB), Videos (500MB), Documents/Archives (100MB), Audio (50MB)"},
 	}
 )
 
@@ -106,7 +108,7 @@ func CheckResourceLimits(resourceType, mimeType string, size int64) error {
 
 // ErrWrongFileType returns the error for a file with the wrong media type.
 func ErrWrongFileType(resourceType string) error {
-	return unprocessable("Invalid file type. %s", resourceRules[resourceType].about)
+	return unprocessable("Invalid file type. %s", resourceRules[resourceType].description)
 }
 
 // ErrDamagedPicture is for a picture from which the server cannot remove metadata, such as where it was taken.
@@ -132,8 +134,8 @@ func unprocessable(format string, args ...any) error {
 
 func megabytes(n int64) float64 { return float64(n) / mib }
 
-// byteText formats a size for people, such as "1.5 MB".
-func byteText(n int64) string {
+// formatBytes formats a size for people, such as "1.5 MB".
+func formatBytes(n int64) string {
 	size, unit := float64(n), 0
 	for size >= 1024 && unit < len(byteUnits)-1 {
 		size /= 1024

@@ -16,7 +16,7 @@ var shownTypes = []string{
 	"application/pdf",
 }
 
-// IsShownType reports whether browsers can show files of a media type safely.
+// IsShownType reports whether browsers can safely display files of a media type.
 func IsShownType(mimeType string) bool { return slices.Contains(shownTypes, mimeType) }
 
 // harmlessTypes are further media types that cannot run scripts in a browser. Browsers save most of these files.
@@ -25,11 +25,11 @@ var harmlessTypes = append([]string{
 	"application/zip", "application/x-zip-compressed", "application/vnd.rar", "application/x-rar-compressed",
 	"application/x-rar", "application/rar", "application/x-7z-compressed", "application/x-compressed",
 	"application/gzip", "application/x-gzip", "application/x-tar", "application/x-bzip", "application/x-bzip2",
-}, documents...)
+}, documentTypes...)
 
-// SentType returns the media type with which the server sends a stored file, and whether a browser
-// may show the file instead of saving it. A type that may contain scripts becomes TypeUnknown.
-// Otherwise an uploaded page could run scripts with the rights of the web client.
+// SentType returns the media type with which the server sends a stored file, and whether a browser is allowed to
+// display the file instead of saving it. A type that can contain scripts becomes TypeUnknown, so that an uploaded web
+// page cannot run scripts with the rights of the web client.
 func SentType(stored string) (sent string, inline bool) {
 	switch {
 	case stored == "image/svg+xml": // can run scripts when it is opened as a page, but not inside of an <img> element
@@ -41,8 +41,8 @@ func SentType(stored string) (sent string, inline bool) {
 	}
 }
 
-// documents are the media types with the FileType "DOCUMENT".
-var documents = []string{
+// documentTypes are the media types with the FileType "DOCUMENT".
+var documentTypes = []string{
 	"application/pdf", "application/msword", "application/vnd.ms-excel", "application/vnd.ms-powerpoint",
 	"application/vnd.openxmlformats-officedocument.wordprocessingml.document",
 	"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
@@ -58,7 +58,7 @@ func FileTypeOf(mimeType string) string {
 		return "VIDEO"
 	case kind == "audio":
 		return "AUDIO"
-	case kind == "text", slices.Contains(documents, mimeType):
+	case kind == "text", slices.Contains(documentTypes, mimeType):
 		return "DOCUMENT"
 	default:
 		return "OTHER"

@@ -1,6 +1,7 @@
 package protocol
 
-// States of a friendship. Existing clients also know BLOCKED, which the server does not use: see BlockUser.
+// States of a friendship. Existing clients also know BLOCKED, which the server never sends, because it keeps blocks
+// (BlockUser) apart from friendships.
 const (
 	FriendPending  = "PENDING"
 	FriendAccepted = "ACCEPTED"

@@ -18,7 +18,7 @@ import (
 // exchange them as 16 bytes, and Postgres stores them as uuid.
 type ID[T any] [16]byte
 
-// Type parameters of the ids below. They have no values.
+// These empty types only serve as type parameters, to make the ids below distinct types.
 type (
 	userTag       struct{}
 	communityTag  struct{}
@@ -55,9 +55,10 @@ type (
 // ErrBadID is the error for text that is not a UUID.
 var ErrBadID = errors.New("not a UUID")
 
-// NewID returns a new UUIDv7 (RFC 9562): the time in milliseconds, a counter and random bits. Each
-// id of a process is greater than the one before. So rows that are written together are close to
-// each other in an index. Other packages cannot name the tags above, so they write UserID(NewID[struct{}]()).
+// NewID returns a new UUIDv7 (RFC 9562): the time in milliseconds, a counter and random bits. Each id that a process
+// creates is greater than the previous one, so rows that are written together are close to each other in an index.
+//
+// Other packages cannot name unexported types such as userTag, so they convert: UserID(NewID[struct{}]()).
 func NewID[T any]() ID[T] {
 	var id ID[T]
 	idClock.next((*[16]byte)(&id))
@@ -77,8 +78,10 @@ func NewRandomID[T any]() ID[T] {
 // ids of the same millisecond (RFC 9562 section 6.2, method 1).
 type clock struct {
 	mu   sync.Mutex
-	last uint64 // of the previous id: milliseconds << 12 | counter
+	last uint64 // of the previous id: milliseconds << counterBits | counter
 }
+
+const counterBits = 12
 
 var idClock clock
 
@@ -86,18 +89,15 @@ var idClock clock
 func (c *clock) next(id *[16]byte) {
 	_, _ = rand.Read(id[8:]) // never fails
 	c.mu.Lock()
-	next := uint64(time.Now().UnixMilli()) << 12
-	if next <= c.last {
-		next = c.last + 1
-	}
-	c.last = next
+	stamp := max(uint64(time.Now().UnixMilli())<<counterBits, c.last+1)
+	c.last = stamp
 	c.mu.Unlock()
 	var ms [8]byte
-	binary.BigEndian.PutUint64(ms[:], next>>12)
-	copy(id[:6], ms[2:])
-	id[6] = 0x70 | byte(next>>8)&0x0f // version 7 and the first 4 bits of the counter
-	id[7] = byte(next)
-	id[8] = id[8]&0x3f | 0x80 // variant of RFC 9562
+	binary.BigEndian.PutUint64(ms[:], stamp>>counterBits)
+	copy(id[:6], ms[2:])               // the low 48 bits
+	id[6] = 0x70 | byte(stamp>>8)&0x0f // version 7 and the first 4 bits of the counter
+	id[7] = byte(stamp)                // the other 8 bits of the counter
+	id[8] = id[8]&0x3f | 0x80          // variant of RFC 9562
 }
 
 // ParseID parses the form xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx, in upper or lower case, and no other.
@@ -149,7 +149,8 @@ func (id ID[T]) Ptr() *ID[T] {
 
 // MarshalJSON returns the text form in quotes.
 func (id ID[T]) MarshalJSON() ([]byte, error) {
-	return appendID(make([]byte, 0, 38), &id), nil // with quotes, unlike id.append
+	const size = 36 + len(`""`)
+	return appendID(make([]byte, 0, size), &id), nil // appendID adds the quotes
 }
 
 // MarshalText lets ids be keys of JSON objects.
@@ -194,7 +195,7 @@ func (id ID[T]) Value() (driver.Value, error) {
 
 // Time returns when a UUIDv7 was created, and the zero time for other versions.
 func (id ID[T]) Time() time.Time {
-	if id[6]>>4 != 7 {
+	if version := id[6] >> 4; version != 7 {
 		return time.Time{}
 	}
 	var ms [8]byte

@@ -2,41 +2,42 @@ package protocol
 
 // Limits of imports.
 const (
-	// ImportPartSize is the size of an uploaded part of an export, in bytes. Only the last part is smaller. Cloud storage,
-	// such as S3, takes such a part with one request.
+	// ImportPartSize is the size of an uploaded part of an export, in bytes. Only the last part is smaller. Cloud storage
+	// such as S3 can store a part of this size with a single request.
 	ImportPartSize = 4 << 20
-	// MaxImports is how many imports may exist that are not complete.
+	// MaxImports is the largest number of unfinished imports.
 	MaxImports = 10
 )
 
 // States of an Import.
 const (
 	ImportUploading = "UPLOADING"
-	ImportChecking  = "CHECKING" // the server reads the export to find out what it has
-	ImportReady     = "READY"    // an owner has to start the import
+	ImportChecking  = "CHECKING" // the server reads the export to find out what it contains
+	ImportReady     = "READY"    // an instance owner has to start the import
 	ImportRunning   = "IMPORTING"
 	ImportDone      = "DONE"
-	ImportFailed    = "FAILED"  // an owner can start it again
-	ImportDeleted   = "DELETED" // no client sees it; the server still deletes the parts of the export
+	ImportFailed    = "FAILED"  // an instance owner can start it again
+	ImportDeleted   = "DELETED" // no client sees it; the server has yet to delete the uploaded parts
 )
 
 // ImportFromSemaphore is the Import.Source for Semaphore Chat, another chat server. Such imports read its database.
 const ImportFromSemaphore = "semaphore"
 
-// Import copies another chat server into this one. An instance owner uploads the export in parts. For Semaphore, this
-// server reads the database of the old server, and the uploaded file has only the old server's files.
+// Import copies the data of another chat server into this server. An instance owner uploads the other server's export
+// file in parts. Semaphore is different: this server reads the old server's database directly, and the upload contains
+// only the files that the old server stored.
 type Import struct {
 	ID             AnyID           `json:"id"`
 	Source         string          `json:"source" enum:"slack,mattermost,discord,semaphore"`
-	Name           string          `json:"name"` // see CreateImport, like Public; Semaphore: address and name of the old database
-	Public         bool            `json:"public"`
+	Name           string          `json:"name"`   // see CreateImport.Name; for Semaphore: address and name of the old database
+	Public         bool            `json:"public"` // see CreateImport.Public
 	FileName       string          `json:"fileName"`
 	FileSize       int64           `json:"fileSize"` // 0: nothing is uploaded
 	FileModifiedAt Instant         `json:"fileModifiedAt"`
-	ReceivedParts  int             `json:"receivedParts"` // the number of the next part
+	ReceivedParts  int             `json:"receivedParts"` // also the number of the next part, because parts count from 0
 	State          string          `json:"state" enum:"UPLOADING,CHECKING,READY,IMPORTING,DONE,FAILED"`
 	Found          []ImportCount   `json:"found"`    // what the export has; null until the server has checked it
-	Progress       *ImportProgress `json:"progress"` // of the states CHECKING and IMPORTING; null while the import waits
+	Progress       *ImportProgress `json:"progress"` // only in the states CHECKING and IMPORTING; null while the import waits
 	Result         *ImportResult   `json:"result"`   // only in the state DONE
 	Error          *string         `json:"error"`    // only in the state FAILED
 	CreatedAt      Instant         `json:"createdAt"`
@@ -48,7 +49,7 @@ type ImportCount struct {
 	Count int64  `json:"count"`
 }
 
-// ImportProgress is how far a running import is. Each phase begins at 0 again.
+// ImportProgress says how far a running import has got. Share starts at 0 in each phase.
 type ImportProgress struct {
 	Phase       string  `json:"phase" enum:"COPYING,CHECKING,IMPORTING"`
 	Share       float64 `json:"share"`       // from 0 to 1
@@ -65,7 +66,7 @@ type ImportResult struct {
 type ImportedKind struct {
 	Kind     string `json:"kind"`
 	Imported int64  `json:"imported"`
-	Known    int64  `json:"known"` // they were there before
+	Known    int64  `json:"known"` // records that this server already had
 	LeftOut  int64  `json:"leftOut"`
 	Repaired int64  `json:"repaired"`
 }
@@ -76,23 +77,27 @@ type ImportReason struct {
 	LeftOut bool     `json:"leftOut"` // false: they were repaired
 	Text    string   `json:"text"`    // English
 	Count   int64    `json:"count"`
-	Places  []string `json:"places"` // where the first ones are in the export
+	Places  []string `json:"places"` // locations of the first such records in the export
 }
 
 // Requests about imports.
 type (
-	// CreateImport announces the upload of an export. Clients compare the file's fields before they continue an upload.
+	// CreateImport announces the upload of an export. A client that resumes an upload compares FileName, FileSize and
+	// FileModifiedAt with the user's file, to be sure that it is the same file.
 	CreateImport struct {
 		Source         string  `json:"source" rule:"enum=slack;mattermost;discord"`
 		FileName       string  `json:"fileName" rule:"trim,max=200,string,nonempty"`
 		FileSize       int64   `json:"fileSize" rule:"max=107374182400,min=1,number,whole"` // at most 100 GiB
 		FileModifiedAt Instant `json:"fileModifiedAt" rule:"isoDate"`
-		Name           string  `json:"name" rule:"optional,name,max=100,string"` // Slack: of the new community; Mattermost: of the old server, if you import several
-		Public         bool    `json:"public" rule:"optional,bool"`              // Discord: every member can read the channels
+		// For Slack, Name is the name of the new community. For Mattermost, it names the old server, to tell the
+		// imports of several servers apart.
+		Name   string `json:"name" rule:"optional,name,max=100,string"`
+		Public bool   `json:"public" rule:"optional,bool"` // Discord: every member can read the channels
 	}
-	// CreateSemaphoreImport connects to the database of a Semaphore server, and announces the upload of a zip file with
-	// its files. Without a FileSize, nothing is uploaded, and the import has no files. No reply has the DatabaseURL,
-	// which contains a password, or the RefreshSecret. The server deletes both when the import ends.
+	// CreateSemaphoreImport connects to the database of a Semaphore server, and announces the upload of a zip archive
+	// with that server's files. Without a FileSize, nothing is uploaded, and the import has no files. DatabaseURL
+	// contains a password. So no reply contains DatabaseURL or RefreshSecret, and the server deletes both when the
+	// import ends.
 	CreateSemaphoreImport struct {
 		DatabaseURL    string  `json:"databaseUrl" rule:"trim,max=2000,string,nonempty"`
 		RefreshSecret  string  `json:"refreshSecret" rule:"optional,trim,max=2000,string"` // JWT_REFRESH_SECRET of the old server; with it, users stay logged in
@@ -100,8 +105,8 @@ type (
 		FileSize       int64   `json:"fileSize" rule:"optional,max=107374182400,min=0,number,whole"`
 		FileModifiedAt Instant `json:"fileModifiedAt" rule:"optional,isoDate"`
 	}
-	// SendImportPart uploads a part of an export as its body. The server ignores every part but the next one, whose
-	// number is in the reply.
+	// SendImportPart uploads a part of an export as the request body. Parts must arrive in order: the server ignores
+	// any part but the one that it expects next. Import.ReceivedParts in the reply is the number of that part.
 	SendImportPart struct {
 		ID     AnyID `path:"id" json:"id" rule:"pathUUID"`
 		Number int   `query:"number" json:"number" rule:"queryOffset=0"` // the first part is 0
@@ -122,7 +127,7 @@ type (
 type ImportPartGrant struct {
 	ID     AnyID // of the import
 	Number int
-	Size   int64 // that the part must have, in bytes; 0: it is not the next part, so the server ignores it
+	Size   int64 // required size of the part in bytes; 0: it is not the expected part, so the server ignores it
 }
 
 // Operations on imports.

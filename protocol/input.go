@@ -14,7 +14,7 @@ type Input struct {
 
 type requestKey struct{}
 
-// WithRequestID adds the id that log lines about a request contain.
+// WithRequestID adds a request's id to the context. Log lines about the request contain this id.
 func WithRequestID(ctx context.Context, id string) context.Context {
 	return context.WithValue(ctx, requestKey{}, id)
 }
@@ -30,8 +30,8 @@ type Peer struct {
 	Address string // IP address of the client, not of a proxy
 	Agent   string // User-Agent
 	Origin  string // scheme and host that the client has connected to; empty for requests over a socket
-	// CountSocket counts a socket of the address as open until release is called. If an address has too many, the edge
-	// refuses further requests for sockets.
+	// CountSocket counts one more open socket for the client's address, until release is called. If an address has too
+	// many open sockets, the edge refuses to open more.
 	CountSocket func() (release func())
 }
 
@@ -42,7 +42,7 @@ func WithPeer(ctx context.Context, p Peer) context.Context {
 	return context.WithValue(ctx, peerKey{}, p)
 }
 
-// PeerOf returns the client from WithPeer. If that has no CountSocket, the result has one that counts nothing.
+// PeerOf returns the client from WithPeer. The result's CountSocket is never nil: by default it does nothing.
 func PeerOf(ctx context.Context) Peer {
 	p, _ := ctx.Value(peerKey{}).(Peer)
 	if p.CountSocket == nil {

@@ -10,11 +10,13 @@ type InstanceSettings struct {
 	UpdatedAt                Instant `json:"updatedAt"`
 	DefaultStorageQuotaBytes int64   `json:"defaultStorageQuotaBytes"`
 	MaxFileSizeBytes         int64   `json:"maxFileSizeBytes"`
-	VapidPublicKey           *string `json:"vapidPublicKey"`       // for web push (RFC 8292); null: push is off
-	VapidSubject             *string `json:"vapidSubject"`         // URL or mail address of the operator
-	MessageRetentionDays     *int    `json:"messageRetentionDays"` // after which messages and their files are deleted; null: never
-	FileRetentionDays        *int    `json:"fileRetentionDays"`    // after which files of messages are deleted; null: with their messages
-	LogRetentionDays         *int    `json:"logRetentionDays"`     // after which moderation logs and old logins are deleted; null: never
+	VapidPublicKey           *string `json:"vapidPublicKey"` // for web push (RFC 8292); null: push is off
+	VapidSubject             *string `json:"vapidSubject"`   // URL or mail address of the operator
+
+	// Retention periods: after how many days data is deleted.
+	MessageRetentionDays *int `json:"messageRetentionDays"` // for messages with their files; null: no limit
+	FileRetentionDays    *int `json:"fileRetentionDays"`    // for the files of messages; null: as long as their messages
+	LogRetentionDays     *int `json:"logRetentionDays"`     // for moderation logs and old logins; null: no limit
 }
 
 // GetInstanceSettings returns the settings of the instance.

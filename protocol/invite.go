@@ -2,15 +2,17 @@ package protocol
 
 // Invite is an invitation to register on this instance and to join communities.
 type Invite struct {
-	ID                 InviteID          `json:"id"`
-	Code               string            `json:"code"`
-	CreatedByID        *UserID           `json:"createdById"`
-	MaxUses            *int              `json:"maxUses"` // null: no limit
-	Uses               int               `json:"uses"`
-	ValidUntil         *Instant          `json:"validUntil"` // null: no limit
-	CreatedAt          Instant           `json:"createdAt"`
-	Disabled           bool              `json:"disabled"`
-	CreatedBy          **InviteCreator   `json:"createdBy,omitempty" cbor:"-"` // nil: absent, as in the answer to CreateInvite; pointer to nil: null, because the account was deleted
+	ID          InviteID `json:"id"`
+	Code        string   `json:"code"`
+	CreatedByID *UserID  `json:"createdById"`
+	MaxUses     *int     `json:"maxUses"` // null: no limit
+	Uses        int      `json:"uses"`
+	ValidUntil  *Instant `json:"validUntil"` // null: no limit
+	CreatedAt   Instant  `json:"createdAt"`
+	Disabled    bool     `json:"disabled"`
+	// CreatedBy is a double pointer, because its JSON has three forms. With nil the key is absent, as in the answer to
+	// CreateInvite. A pointer to nil gives null: the creator's account was deleted. Otherwise it is the creator.
+	CreatedBy          **InviteCreator   `json:"createdBy,omitempty" cbor:"-"`
 	DefaultCommunities []InviteCommunity `json:"defaultCommunities"`
 	Usages             []InviteUsage     `json:"usages"`
 
@@ -46,7 +48,9 @@ type InvitedTo struct {
 
 // IsOpen reports whether the invite can still be used.
 func (i *Invite) IsOpen(now Instant) bool {
-	return !i.Disabled && (i.ValidUntil == nil || *i.ValidUntil >= now) && (i.MaxUses == nil || i.Uses < *i.MaxUses)
+	expired := i.ValidUntil != nil && *i.ValidUntil < now
+	usedUp := i.MaxUses != nil && i.Uses >= *i.MaxUses
+	return !i.Disabled && !expired && !usedUp
 }
 
 // InviteUsage is one use of an invite.
@@ -74,7 +78,8 @@ type GetInvite struct {
 // DeleteInvite deletes an invite and the list of its uses.
 type DeleteInvite GetInvite
 
-// AcceptInvite adds the caller to the communities of an invite. People without an account register with its code.
+// AcceptInvite adds the caller to the communities of an invite. People without an account pass the invite's code to
+// RegisterUser instead.
 type AcceptInvite GetInvite
 
 // AcceptedInvite lists the communities of the invite, also those that the caller had joined before.
@@ -92,12 +97,12 @@ type CreateCommunityInvite struct {
 	ValidUntil  *Instant    `json:"validUntil" rule:"optional,jsDate,endOfDay"`
 }
 
-// ListCommunityInvites returns the caller's invites to a community.
+// ListCommunityInvites returns the invites to a community that the caller has created.
 type ListCommunityInvites struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
-// DeleteCommunityInvite deletes an invite of the caller to a community.
+// DeleteCommunityInvite deletes an invite to a community that the caller has created.
 type DeleteCommunityInvite struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Code        string      `path:"code" json:"code" rule:"trim"`
@@ -112,7 +117,7 @@ type AdmitMember struct {
 	User UserID `json:"u"`
 }
 
-// Operations on invites. To list or delete his own invites to a community, a user needs the permission to create them.
+// Operations on invites. To list or delete their own invites to a community, users need the permission to create them.
 var (
 	InviteCreate = Define[CreateInvite, Invite](Operation{
 		Name: "invite.create", Method: "POST", Path: "/api/invite",

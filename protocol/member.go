@@ -32,18 +32,20 @@ type AddMember struct {
 	CommunityID CommunityID `json:"communityId" rule:"uuid,string,nonempty"`
 }
 
-// ListMembers returns at most MaxMembers members of a community. The member who joined first comes first.
+// ListMembers returns at most MaxMembers members of a community. They are in the order in which they joined.
 type ListMembers struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-	After       string      `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"` // for the next page: "<joinedAt>,<id>" of the last row; empty: the first page
-	Limit       int         `query:"limit" json:"limit" rule:"queryWindow=1000"`
+	// After is "<joinedAt>,<id>" of the last membership on the previous page, which is what the pattern checks. It is
+	// empty for the first page.
+	After string `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"`
+	Limit int    `query:"limit" json:"limit" rule:"queryWindow=1000"`
 }
 
 // MaxMembers is the largest page of ListMembers.
 const MaxMembers = 1000
 
-// MemberCursor is a position in the list of members: after the membership with this id, which may have ended. The
-// zero MemberCursor is the start of the list.
+// MemberCursor is the position just after a membership in the list of members. It stays valid if that member leaves.
+// The zero MemberCursor is the start of the list.
 type MemberCursor struct {
 	JoinedAt Instant
 	ID       AnyID
@@ -53,7 +55,7 @@ type MemberCursor struct {
 func ParseMemberCursor(text string) MemberCursor {
 	joinedAt, id, _ := strings.Cut(text, ",")
 	at, errTime := time.Parse(instantLayout, joinedAt)
-	membership, errID := ParseID[anyTag](id)
+	membership, errID := ParseID[anyTag](id) // parses an AnyID
 	if errTime != nil || errID != nil {
 		return MemberCursor{}
 	}
@@ -68,7 +70,7 @@ type SearchMembers struct {
 	ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // for the next page: the user id of the last row
 }
 
-// ListMemberships returns the memberships of a user. Callers can ask for themselves only.
+// ListMemberships returns the memberships of a user. UserID must be the caller's own id.
 type ListMemberships struct {
 	UserID UserID `path:"userId" json:"userId" rule:"pathUUID"`
 }
@@ -149,14 +151,14 @@ type UserKicked struct {
 }
 
 // MemberJoined notifies a user actor that the user has joined a community. The user's sockets join
-// its topics and receive memberAddedToCommunity. The answer is *Done.
+// the topics of the community and of Channels, and receive memberAddedToCommunity. The answer is *Done.
 type MemberJoined struct {
 	Community CommunityID `json:"c"`
 	Channels  []ChannelID `json:"ch"` // those that the user may read
 }
 
-// MemberLeft notifies a user actor that the user has left a community. The user's sockets leave its
-// topics. The answer is *Done.
+// MemberLeft notifies a user actor that the user has left a community. The user's sockets leave the
+// topics of the community and of its channels and alias groups. The answer is *Done.
 type MemberLeft struct {
 	Community CommunityID    `json:"c"`
 	Channels  []ChannelID    `json:"ch"` // all channels of the community
@@ -176,7 +178,7 @@ func (m *MemberLeft) Topics() []Topic {
 	return topics
 }
 
-// ChannelOpened notifies a user actor that the user may read another channel.
+// ChannelOpened notifies a user actor that the user has gained access to a channel.
 type ChannelOpened struct {
 	Community CommunityID `json:"c"`
 	Channel   Channel     `json:"ch"`
@@ -190,14 +192,16 @@ type ChannelClosed struct {
 	Channel   ChannelID   `json:"ch"`
 }
 
-// OwnerChanged notifies a community of a new or former instance owner, because instance owners may read all channels.
+// OwnerChanged notifies a community that a user has become an instance owner, or is no longer one. The community must
+// know, because instance owners may read all channels.
 type OwnerChanged struct {
 	User  UserID `json:"u"`
-	Owner bool   `json:"o"` // false: the user is no longer one
+	Owner bool   `json:"o"` // whether the user is an instance owner now
 }
 
-// NotMember notifies a user actor, which has sent MemberPresence to a community, that the user is no member there. The
-// actor reads the user's memberships from Postgres. If the user is a member, it sends ReloadMember to the community.
+// NotMember notifies a user actor that a community does not know the user as a member, although the actor has reported
+// the user as online there (MemberPresence). One of the two actors is out of date, so the user actor reads the
+// memberships from Postgres. If the user is a member after all, it sends ReloadMember to the community.
 type NotMember struct {
 	Community CommunityID `json:"c"`
 }

@@ -53,11 +53,11 @@ type Span struct {
 // Reaction is an emoji on a message, with the users who added it.
 type Reaction struct {
 	Emoji   string   `json:"emoji"`
-	UserIDs []UserID `json:"userIds"` // the one who added it first comes first
+	UserIDs []UserID `json:"userIds"` // in the order in which the users reacted
 
-	// Only for native clients that want counts of reactions, see CountReactions.
-	Count int  `json:"count,omitempty"` // number of all users
-	Me    bool `json:"me,omitempty"`    // the receiver of the message is one of them
+	// These two fields are only for native clients that have asked for shortened reactions, see CountReactions.
+	Count int  `json:"count,omitempty"` // number of users who reacted; UserIDs then lists only the first few
+	Me    bool `json:"me,omitempty"`    // the user who receives this JSON has reacted
 }
 
 // Attachment is a file of a message.
@@ -81,7 +81,7 @@ type Message struct {
 	SentAt               Instant      `json:"sentAt"`
 	EditedAt             *Instant     `json:"editedAt"`
 	DeletedAt            *Instant     `json:"deletedAt"`
-	PendingAttachments   *int         `json:"pendingAttachments"` // announced uploads that have not arrived
+	PendingAttachments   *int         `json:"pendingAttachments"` // number of files that the author has yet to upload
 	SearchText           *string      `json:"searchText"`         // the text of all spans
 	Pinned               bool         `json:"pinned"`
 	PinnedAt             *Instant     `json:"pinnedAt"`
@@ -97,7 +97,7 @@ type Message struct {
 	Seq                  int64        `json:"-" cbor:"seq"`   // position in the conversation
 	Nonce                string       `json:"-" cbor:"nonce"` // see SendMessage
 
-	Extra *MessageExtra `json:"extra,omitempty"` // nil for messages that users have written here
+	Extra *MessageExtra `json:"extra,omitempty"` // only in messages of bots and webhooks, and in imported messages
 }
 
 // SendMessage sends a message to a channel or a direct message group.
@@ -106,8 +106,11 @@ type SendMessage struct {
 	DirectMessageGroupID *GroupID    `json:"directMessageGroupId" rule:"optional,uuid"`
 	Spans                []SpanInput `json:"spans" rule:"arrayMin=1|At least one span is required,array,spans"`
 	Attachments          []FileID    `json:"attachments" rule:"arrayMax=10,array,eachUUID"`
-	PendingAttachments   *int        `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"` // uploads that follow with AddAttachment; the message keeps at most MaxAttachments
-	Nonce                string      `json:"nonce" rule:"optional,atMost=64,string"`                  // chosen by the client; a repetition with the same nonce stores nothing and returns the first message
+	// PendingAttachments is the number of files that the client will add later with AddAttachment. The message keeps at
+	// most MaxAttachments files.
+	PendingAttachments *int `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"`
+	// Nonce is chosen by the client. A retry with the same nonce stores nothing and returns the first message.
+	Nonce string `json:"nonce" rule:"optional,atMost=64,string"`
 
 	ID MessageID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
@@ -124,10 +127,10 @@ type ListMessages struct {
 	ChannelID         ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	Limit             int       `query:"limit" json:"limit" rule:"queryInt=50"`
 	ContinuationToken string    `query:"continuationToken" json:"continuationToken"`
-	Direction         string    `query:"direction" json:"direction"` // "newer", or older for anything else
+	Direction         string    `query:"direction" json:"direction"` // "newer"; any other value means older
 }
 
-// MessagePage contains messages, the newest first, in both directions.
+// MessagePage contains messages, the newest first, whichever direction was requested.
 type MessagePage struct {
 	Messages          []Message `json:"messages"`
 	ContinuationToken string    `json:"continuationToken,omitempty"` // for the next page in the same direction; absent on the last one
@@ -142,8 +145,8 @@ type PageGrant struct {
 	CursorID MessageID       `json:"after"`  // instead of Cursor, a message id that the client has sent as its token
 }
 
-// MessageNotInMemory is the owner's answer if it does not have the requested message in memory. The edge may
-// then read the message from Postgres, and must check that it is in the conversation In.
+// MessageNotInMemory is the owner's answer if it does not have the requested message in memory. The edge then reads the
+// message from Postgres, and must check that the message belongs to the conversation in the field In.
 type MessageNotInMemory struct {
 	ID MessageID `json:"i"`
 	In Place     `json:"c"` // where the message must be
@@ -252,7 +255,8 @@ type (
 		ParentMessageID      *MessageID `json:"parentMessageId"`
 		UserID               UserID     `json:"userId"` // who added the reaction
 	}
-	// ReactionRemoved is the payload of reactionRemoved. For a popular message, one event stands for many changes.
+	// ReactionRemoved is the payload of reactionRemoved. If a message gets many reactions, one event
+	// can combine several changes.
 	ReactionRemoved struct {
 		MessageID            MessageID  `json:"messageId"`
 		Emoji                string     `json:"emoji"`

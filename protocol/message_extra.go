@@ -14,12 +14,12 @@ const (
 	MaxEmbedText        = 20_000 // texts of all embeds of a message together, without links
 )
 
-// MessageExtra is what some messages have besides text, reactions and attachments: messages of bots, of webhooks, and
-// messages that were imported from other programs. Descriptions and values of embeds may have the Markdown of messages;
-// other texts are plain. All links begin with http:// or https://.
+// MessageExtra is additional content that only messages of bots, messages of webhooks and imported messages have.
+// Embed.Description and EmbedField.Value can contain the same Markdown as messages; other texts are plain. All links
+// begin with http:// or https://.
 //
-// Clients of an earlier release show only the spans of the message. So the last FallbackSpans spans describe in words
-// what the MessageExtra contains. Clients that show the MessageExtra leave out these spans.
+// Clients of an earlier release show only the spans of a message. For them, the message ends with spans that describe
+// the MessageExtra in words. FallbackSpans is the number of these spans. Clients that show the MessageExtra skip them.
 //
 // The pictures of embeds and stickers are attachments of the message. So everybody who can read the message can read
 // the pictures, and they are deleted with the message. Clients do not show these pictures a second time among the
@@ -34,12 +34,12 @@ type MessageExtra struct {
 	FallbackSpans int        `json:"fallbackSpans,omitempty"`
 }
 
-// Size returns about how many bytes of memory e uses, for the limits of caches; 0 for nil.
+// Size estimates how many bytes of memory e uses, so that caches can limit their size. It returns 0 for nil.
 func (e *MessageExtra) Size() int {
 	if e == nil {
 		return 0
 	}
-	const extraSize, stickerSize, embedSize, fieldSize = 256, 96, 512, 48 // of the structs without long texts
+	const extraSize, stickerSize, embedSize, fieldSize = 256, 96, 512, 48 // estimated bytes, without the long texts
 	size := extraSize + len(e.Name) + stickerSize*len(e.Stickers)
 	for i := range e.Embeds {
 		embed := &e.Embeds[i]

@@ -8,8 +8,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol/internal/jsontext"
 )
 
-// These functions write the JSON of messages without reflection. With encoding/json, this would take a tenth of the
-// processor time that each sent message costs. A test checks that both write the same.
+// These functions write the JSON of messages by hand. With encoding/json and its reflection, encoding would take a
+// tenth of the CPU time of sending a message. A test checks that the output equals that of encoding/json.
 
 // AppendJSON appends the message as a JSON object.
 func (m *Message) AppendJSON(b []byte) []byte {
@@ -37,9 +37,9 @@ func (e *MessageExtra) AppendJSON(b []byte) []byte {
 	return append(b, bytes.TrimSuffix(text.Bytes(), []byte{'\n'})...)
 }
 
-// AppendHead appends the beginning of the JSON object, for messages whose other parts Postgres returns as JSON. To
-// complete it, append ,"spans":[...],"reactions":[...],"attachments":[...]}, and ,"extra":{...} before the bracket if
-// there is one.
+// AppendHead appends the JSON object up to "lastReplyAt" and leaves it open. It is for callers that get the other parts
+// from Postgres as JSON. They must append ,"spans":[...],"reactions":[...],"attachments":[...], then ,"extra":{...} if
+// the message has a MessageExtra, and finally the closing brace.
 func (m *Message) AppendHead(b []byte) []byte {
 	b = appendID(append(b, `{"id":`...), &m.ID)
 	b = appendID(append(b, `,"channelId":`...), m.ChannelID)

@@ -54,7 +54,7 @@ type (
 	RemoveTimeout UnbanMember
 )
 
-// Requests for lists of moderation.
+// Requests that read bans, timeouts and the moderation log.
 type (
 	// ListBans returns the current bans, the newest first.
 	ListBans struct {
@@ -77,9 +77,10 @@ type (
 	}
 )
 
-// TimedGrant means that the caller may read lists of moderation. The edge reads them from Postgres.
+// TimedGrant means that the caller may list bans, timeouts, pins or the moderation log. The edge reads the list from
+// Postgres.
 type TimedGrant struct {
-	Now Instant `json:"n"` // the reply omits bans and timeouts that ended before this time; it has no meaning for logs and pins
+	Now Instant `json:"n"` // the edge omits bans and timeouts that ended before this time; unused for logs and pins
 }
 
 // Ban is a current ban.
@@ -113,7 +114,7 @@ type Timeout struct {
 type TimeoutStatus struct {
 	IsTimedOut bool     `json:"isTimedOut"`
 	ExpiresAt  *Instant `json:"expiresAt,omitempty"`
-	Reason     *string  `json:"reason,omitempty"` // only for the member concerned
+	Reason     *string  `json:"reason,omitempty"` // only if the caller is the timed-out member
 }
 
 // ModerationEntry is an entry of the moderation log.

@@ -13,7 +13,7 @@ type ClusterNode struct {
 	Address string           `json:"address"` // host:port at which other nodes reach it; empty: the server is a single node
 	Self    bool             `json:"self"`    // the node that answers this request
 	State   string           `json:"state" enum:"ACTIVE,DRAINING,UNKNOWN"`
-	Version string           `json:"version"` // of the server; like the rest it is empty in the state UNKNOWN
+	Version string           `json:"version"` // of the server; in the state UNKNOWN, this and the fields below are empty
 	Sockets int              `json:"sockets"` // open connections of clients
 	Actors  map[string]int64 `json:"actors"`  // running actors by kind
 }
@@ -35,7 +35,7 @@ var (
 	})
 )
 
-// AskNodeLoad asks a node for what it runs. The answer is *NodeLoad.
+// AskNodeLoad asks a node for its version and its numbers of sockets and actors. The answer is *NodeLoad.
 type AskNodeLoad struct{}
 
 // NodeLoad answers AskNodeLoad. Its fields are those of ClusterNode.
@@ -48,6 +48,6 @@ type NodeLoad struct {
 // StartDrain asks a node to move its actors and clients to other nodes. The answer is *Done when it has done so.
 type StartDrain struct{}
 
-// ReloadData asks a node to load everything again that it has in memory, because an import has changed the database.
+// ReloadData asks a node to reload all data that it has in memory, because an import has changed the database.
 // The answer is *Done when it has done so.
 type ReloadData struct{}

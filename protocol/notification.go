@@ -21,7 +21,7 @@ const (
 	LevelNone     = "none"
 )
 
-// Special mentions that notify several users at once: @here the members who are online, @channel all members.
+// Special mentions that notify several users at once: @here notifies the members who are online, and @channel all members.
 const (
 	SpecialHere    = "here"
 	SpecialChannel = "channel"
@@ -29,8 +29,8 @@ const (
 
 // Limits of notifications.
 const (
-	// LargeCommunityAbove is the largest number of members with which LevelAll has an effect in public
-	// channels. In a larger community, only mentions cause notifications there.
+	// LargeCommunityAbove is the number of members above which a community counts as large. In the public channels of a
+	// large community, LevelAll has no effect: only mentions cause notifications.
 	LargeCommunityAbove = 500
 	// MaxNotifications is how many notifications of a user are stored. Newer ones replace the oldest.
 	MaxNotifications = 500
@@ -68,7 +68,7 @@ type NoticeChannel struct {
 type ShownNotification struct {
 	Notification
 	Author      Author         `json:"author"`
-	Message     *NoticeMessage `json:"message"` // null: deleted, or the user may not read it any more
+	Message     *NoticeMessage `json:"message"` // null: the message was deleted, or the user may not read it any more
 	Channel     *NoticeChannel `json:"channel"`
 	CommunityID *CommunityID   `json:"communityId"`
 }
@@ -92,7 +92,7 @@ type NotificationSettings struct {
 	DesktopEnabled      bool    `json:"desktopEnabled"`
 	PlaySound           bool    `json:"playSound"`
 	SoundType           string  `json:"soundType"`
-	DoNotDisturb        bool    `json:"doNotDisturb"`        // all day, or only between the next two times
+	DoNotDisturb        bool    `json:"doNotDisturb"`        // all day, or from DNDStartTime to DNDEndTime if these are set
 	DNDStartTime        *string `json:"dndStartTime"`        // HH:mm
 	DNDEndTime          *string `json:"dndEndTime"`          // HH:mm
 	DefaultChannelLevel string  `json:"defaultChannelLevel"` // for channels without a ChannelOverride
@@ -114,7 +114,7 @@ type ChannelOverride struct {
 
 // Requests about the caller's notifications.
 type (
-	// ListNotifications returns a page of notifications, of 50 if there is no Limit.
+	// ListNotifications returns a page of notifications. The default Limit is 50.
 	ListNotifications struct {
 		UnreadOnly string `query:"unreadOnly" json:"unreadOnly"` // all notifications if this is "false", "0" or empty
 		Limit      *int   `query:"limit" json:"limit" rule:"optional,numeric,max=100,min=1,number,whole"`
@@ -284,7 +284,7 @@ type AddedNotifications struct {
 type AddedNotification struct {
 	User UserID `json:"u"`
 	ID   AnyID  `json:"n"` // of the notification
-	Type string `json:"t"` // see NoticeUserMention
+	Type string `json:"t"` // a type of notification, such as NoticeUserMention
 }
 
 // Payload returns the payload for Items[i].
@@ -300,10 +300,10 @@ func (n *AddedNotifications) Payload(i int) []byte {
 	return append(b, n.Tail...)
 }
 
-// EncodeAddedNotifications encodes an event for many users. AddedNotifications.Payload then puts the id and type of
-// each item in place of those in event.
+// EncodeAddedNotifications encodes one newNotification event for many users. It ignores event.NotificationID and
+// event.Type: AddedNotifications.Payload takes both from each item.
 func EncodeAddedNotifications(event NewNotification, items []AddedNotification) (*AddedNotifications, error) {
-	event.Type = "" // marks where the rest of the JSON begins
+	event.Type = "" // makes the JSON contain "type":"", after which the shared tail begins
 	text, err := json.Marshal(event)
 	if err != nil {
 		return nil, err
@@ -324,14 +324,15 @@ type WithdrawnNotification struct {
 	User UserID `json:"u"`
 }
 
-// NotificationsRead notifies a user actor that the user has read notifications by sending a
-// message. The user's devices receive notificationRead. Only nodes of the previous release send it.
+// NotificationsRead notifies a user actor that some notifications count as read, because the user has sent a message in
+// their conversation. The user's devices receive notificationRead. Only nodes of the previous release send it.
 type NotificationsRead struct {
 	IDs []AnyID `json:"n"`
 }
 
-// ConfirmNotices makes sure that a node has received all AddedNotifications of the sender before another node sends
-// later ones. The node answers with the same message. Messages between two nodes keep their order.
+// ConfirmNotices asks a node to confirm that it has received all AddedNotifications from the sender. The node answers
+// with the same message, which is proof enough because messages between two nodes keep their order. The sender waits
+// for the answer, so that later notifications from another node cannot overtake its own.
 type ConfirmNotices struct{}
 
 // AskOnlineMembers asks a community which of its members are online. The answer is *OnlineMembers.

@@ -13,8 +13,9 @@ type OnboardingStatus struct {
 	SetupToken string `json:"setupToken,omitempty"` // see SetupInstance; absent when the instance is set up
 }
 
-// SetupInstance creates the first instance owner and, by default, a first community. Anybody may call it until then.
-// But the web page of another site cannot, because a browser does not let it read the SetupToken.
+// SetupInstance creates the first instance owner and, by default, a first community. Anybody may call it until the
+// instance is set up. The SetupToken keeps web pages of other sites from calling it: a browser does not let them read
+// the token from OnboardingStatus.
 type SetupInstance struct {
 	AdminUsername          string  `json:"adminUsername" rule:"trim,max=32,min=3,string,nonempty"`
 	AdminPassword          string  `json:"adminPassword" rule:"nfc,min=8,string,nonempty"`
@@ -25,7 +26,7 @@ type SetupInstance struct {
 	CreateDefaultCommunity *bool   `json:"createDefaultCommunity" rule:"optional,bool"`
 	SetupToken             string  `json:"setupToken" rule:"trim,string,nonempty"`
 
-	Hash string `json:"-" cbor:"hash"` // argon2id of AdminPassword, which the edge empties
+	Hash string `json:"-" cbor:"hash"` // argon2id hash of AdminPassword; the edge sets it and empties AdminPassword
 }
 
 // SetupDone is the answer to SetupInstance.
@@ -42,7 +43,7 @@ type PublicSettings struct {
 	RegistrationMode string `json:"registrationMode" enum:"OPEN,INVITE_ONLY,CLOSED"`
 	MaxFileSizeBytes int64  `json:"maxFileSizeBytes"`
 
-	MessageRetentionDays *int `json:"messageRetentionDays,omitempty"` // after which messages are deleted; absent: never
+	MessageRetentionDays *int `json:"messageRetentionDays,omitempty"` // messages are deleted after this many days; absent: never
 }
 
 // Operations on onboarding and public settings.

@@ -10,7 +10,7 @@ import (
 // Kind names a kind of actor, or the edge.
 type Kind string
 
-// Kinds of actors. KindVoiceRoom, for calls, and KindReplay are defined beside their messages.
+// Kinds of actors. There are two more: KindVoiceRoom in voice.go and KindReplay in replay.go.
 const (
 	KindEdge      Kind = "edge" // no actor: the edge that receives the request answers it
 	KindInstance  Kind = "instance"
@@ -23,7 +23,8 @@ const (
 // InstanceKey is the id of the only actor of KindInstance.
 const InstanceKey = "instance"
 
-// Key says which actor of a kind receives a request: the JSON name of the field with its id, or one of the constants.
+// Key says which actor of a kind receives a request. It is either the JSON name of the request field that contains the
+// actor's id, or one of the constants below.
 type Key string
 
 // Keys that are not names of fields.
@@ -36,7 +37,7 @@ const (
 // Locator says how the edge finds the actor from the key field.
 type Locator uint8
 
-// Locators. Edges cache what they have found, because a message never moves to another channel, nor a channel to
+// Locators. Edges can cache the result of a lookup, because a message never moves to another channel, nor a channel to
 // another community.
 const (
 	LocateDirect  Locator = iota // the field contains the actor's id
@@ -61,7 +62,7 @@ const (
 	ResourceGroup // a direct message group
 )
 
-// Define takes the Resource of an operation from the first map that has one, unless the operation sets it.
+// The defaults for Operation.Resource. Define tries resourceByLocator first, and then resourceByHome.
 var (
 	resourceByLocator = map[Locator]Resource{
 		LocateMessage: ResourceMessage, LocateChannel: ResourceChannel, LocateAlias: ResourceAliasGroup,
@@ -86,16 +87,16 @@ const (
 	RateInvite // uses of invites, and of links with which people claim imported accounts
 	RateExempt // no limit
 
-	RatePassword // requests that contain the caller's password, and PushTest, which is expensive
+	RatePassword // requests that contain the caller's password; also the expensive operation PushTest
 	RateReset    // uses of links that reset a password
 	RateExport   // AccountExport
-	RatePerItem  // requests that a page repeats for each picture, user or call that it shows
+	RatePerItem  // requests that a client repeats for each picture, user or call that it shows
 
 	// RateBurst has the limits of RatePerItem, but for REST only. It is for requests that clients repeat
 	// for each conversation or event.
 	RateBurst
 
-	// RateCapture is for ReplayCapture. It counts all requests from one address, whatever their user.
+	// RateCapture is for ReplayCapture. It counts all requests from one address together, even those of different users.
 	RateCapture
 )
 
@@ -136,8 +137,8 @@ type Operation struct {
 	Public     bool     // callers need no login
 	RESTOnly   bool     // not available over sockets, because the request or the reply is a file
 	Permission Action   // ActionNone: every user may call it, unless the actor refuses
-	Resource   Resource // where the caller needs Permission; by default for what the key names
-	OwnersOnly bool     // only instance owners may call it, whatever the roles of others allow
+	Resource   Resource // where the caller needs Permission; by default on the thing that Key identifies
+	OwnersOnly bool     // only instance owners may call it; a role with the Permission is not enough
 
 	Debug  bool // only if the operator has enabled debugging, and only for instance owners
 	Rate   RateClass
@@ -145,7 +146,7 @@ type Operation struct {
 
 	ClientReply reflect.Type // what clients get if the owner's reply is only a grant; nil: the owner's reply
 
-	Multipart string // name of the form field that contains the file; empty: the request is no multipart/form-data
+	Multipart string // name of the form field that contains the file; empty: the request is not multipart/form-data
 	Receives  string // media type of the request body if it is neither JSON nor a form: the handler reads it
 	Serves    string // media type of the response if it is not JSON
 
@@ -194,11 +195,11 @@ type Op[Req, Rep any] struct{ Operation }
 
 // Command carries a request from the edge to the actor that executes it. Nodes exchange it under these field names.
 type Command[Req any] struct {
-	ID      uint64 // random; an actor executes a repeated command only once. 0: a read, which may run twice
+	ID      uint64 // random; lets the actor execute a retried command only once. 0: a read, which may run twice
 	Caller  Caller
 	Req     Req
 	Invalid *Error // why the request breaks a rule; nil: it is valid. Only callers with the permission may see this error
-	Trace   string `json:",omitempty"` // the span that continues at the actor; empty: the request is not traced
+	Trace   string `json:",omitempty"` // the parent of the actor's tracing span; empty: the request is not traced
 }
 
 // AnyCommand gives access to the parts of a Command that do not depend on the request's type.
@@ -219,10 +220,10 @@ func (c *Command[Req]) By() Caller { return c.Caller }
 // ValidationError returns why the request is invalid, or nil.
 func (c *Command[Req]) ValidationError() *Error { return c.Invalid }
 
-// TraceParent returns the span that continues at the actor, or nothing if the request is not traced.
+// TraceParent returns the parent of the actor's tracing span, or "" if the request is not traced.
 func (c *Command[Req]) TraceParent() string { return c.Trace }
 
-// SetTraceParent makes the actor continue a span.
+// SetTraceParent sets the parent of the actor's tracing span.
 func (c *Command[Req]) SetTraceParent(parent string) { c.Trace = parent }
 
 // None is a request or reply without content.
@@ -240,6 +241,7 @@ func Define[Req, Rep any](o Operation) *Op[Req, Rep] {
 	o.command = reflect.TypeFor[Command[Req]]()
 	op := &Op[Req, Rep]{o}
 	operations = append(operations, &op.Operation)
+	// Register the command and the reply as types that nodes may send each other.
 	addWireType("op/"+o.Name, op.command)
 	addWireType("re/"+o.Name, op.reply)
 	return op

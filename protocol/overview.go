@@ -9,7 +9,7 @@ type AskOverview struct {
 
 // Overview is the answer to AskOverview.
 type Overview struct {
-	Communities []CommunityOverview `json:"c"` // the one that the user joined first comes first
+	Communities []CommunityOverview `json:"c"` // in the order in which the user joined them
 	Groups      []GroupOverview     `json:"g"` // only those with unread messages; empty without AskOverview.Unread
 }
 
@@ -29,5 +29,5 @@ type GroupOverview struct {
 }
 
 // MaxOverviewUnread is the highest count of unread messages for one channel or group in an
-// overview. Counting ends there, because every new session needs these counts.
+// overview. Counting stops at this number to keep it cheap, because every new session needs these counts.
 const MaxOverviewUnread = 100

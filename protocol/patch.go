@@ -1,7 +1,7 @@
 package protocol
 
-// Patch is a field of a request that changes something. The field can be absent (no change), null
-// (remove the value) or a new value. The edge makes it from what the client has sent. Nodes exchange it as this struct.
+// Patch is a field of an update request. The client can leave the field out (no change), send null (remove the value)
+// or send a new value. The edge builds the Patch from the client's JSON. The tags below are only for other nodes.
 type Patch[T any] struct {
 	Given bool `json:"g"` // false: the field is absent
 	Value *T   `json:"v"` // nil: the field is null or absent

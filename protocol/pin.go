@@ -1,6 +1,6 @@
 package protocol
 
-// Requests of moderators about messages: to pin them, and to delete those of others.
+// Requests of moderators about messages: to pin them, and to delete the messages of other users.
 type (
 	// PinMessage pins a message to its channel.
 	PinMessage struct {

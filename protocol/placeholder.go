@@ -1,16 +1,17 @@
 package protocol
 
-// A placeholder is the author of imported messages who has no account yet. Nobody can log in as a placeholder. The
-// person claims it with a link, and then owns everything that it wrote: either the placeholder becomes a new account
-// (see RegisterUser.Code), or its messages and memberships move to the account that the person has (ClaimPlaceholder).
+// A placeholder is a user record for an author of imported messages who has no account yet. Nobody can log in as a
+// placeholder. The real person claims it with a link, and then owns its messages. There are two ways: the placeholder
+// becomes a new account (see RegisterUser.Code), or its messages and memberships move to the person's existing account
+// (ClaimPlaceholder).
 
 // MakeClaimLink creates a link with which a person can claim a placeholder once. It replaces an older link.
 type MakeClaimLink struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"` // the placeholder
 }
 
-// MakeMemberClaimLink is MakeClaimLink for administrators of a community. The placeholder must be a member there, and
-// nowhere else, because the person gets all its memberships.
+// MakeMemberClaimLink is MakeClaimLink for administrators of a community. The placeholder must be a member of this
+// community only, because the person who claims it gets all its memberships.
 type MakeMemberClaimLink struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
@@ -26,7 +27,7 @@ type ClaimLink struct {
 // ClaimLinkGrant means that the caller may create a link for a member of the community. The edge creates it.
 type ClaimLinkGrant struct{}
 
-// GetClaim describes a link to its holder.
+// GetClaim returns what the holder of a link can claim.
 type GetClaim struct {
 	Token string `json:"token" rule:"trim,max=128,string,nonempty"`
 }
@@ -36,15 +37,15 @@ type Claim struct {
 	Username           string   `json:"username"`
 	DisplayName        *string  `json:"displayName"`
 	AvatarLink         *string  `json:"avatarLink"`         // a path that works for an hour without a login
-	Communities        []string `json:"communities"`        // names of those that the placeholder is a member of
+	Communities        []string `json:"communities"`        // names of the placeholder's communities
 	AllowsRegistration bool     `json:"allowsRegistration"` // people without an account can register with the link
 
 	ID     UserID  `json:"-" cbor:"id"`
 	Avatar *FileID `json:"-" cbor:"avatar"` // the edge makes AvatarLink from it
 }
 
-// ClaimPlaceholder gives everything that a placeholder wrote to the caller's account. Memberships change at once, the
-// authors of messages within minutes.
+// ClaimPlaceholder gives everything that a placeholder wrote to the caller's account. The memberships move at once. The
+// messages get their new author within minutes.
 type ClaimPlaceholder GetClaim
 
 // Operations on placeholders.

@@ -19,10 +19,12 @@ type GetPresences struct {
 	UserIDs string `path:"userIds" json:"userIds"`
 }
 
-// MaxPresences is the largest number of users in one GetPresences. A request line of 128 KiB cannot contain more.
+// MaxPresences is the largest number of users in one GetPresences. More ids do not fit into the 128 KiB that an HTTP
+// request line may have.
 const MaxPresences = 4000
 
-// Presences says which users are online: true for all whom ListOnline finds, true or false for those in GetPresences.
+// Presences says which users are online, by user id. For ListOnline it contains only the online users. For GetPresences
+// it contains each requested user, with true or false.
 type Presences struct {
 	Presence map[string]bool `json:"presence"`
 }
@@ -33,13 +35,14 @@ type AskOnline struct{}
 // AskOnlineCount asks a community how many of its members are online. The answer is *PresenceAnswer.
 type AskOnlineCount struct{}
 
-// MemberListChanged notifies a connection of a change in the member list that its client shows. It never leaves a node.
+// MemberListChanged notifies a connection of a change in the member list that its client shows. It is only sent
+// within a node.
 type MemberListChanged struct{ Topic Topic }
 
 // IsOnline answers AskOnline.
 type IsOnline struct {
 	Online bool `json:"o"`
-	Active bool `json:"a"` // in at least one client the user is not idle
+	Active bool `json:"a"` // the user is active (not idle) in at least one client
 }
 
 // Operations on presence.

@@ -38,9 +38,10 @@ type UserPage struct {
 	ContinuationToken *UserID      `json:"continuationToken,omitempty"` // for the next page; absent on the last one
 }
 
-// UpdateProfile changes the caller's profile. An empty text removes a value, as null does, but DisplayName refuses it.
+// UpdateProfile changes the caller's profile. null or an empty text removes a value. The exception is DisplayName,
+// where an empty text is an error.
 type UpdateProfile struct {
-	DisplayName Patch[string] `json:"displayName" rule:"optional,name,max=32,min=1,string"` // null: the username
+	DisplayName Patch[string] `json:"displayName" rule:"optional,name,max=32,min=1,string"` // null: use the username
 	Avatar      Patch[string] `json:"avatar" rule:"optional,string"`
 	Banner      Patch[string] `json:"banner" rule:"optional,string"`
 	Bio         Patch[string] `json:"bio" rule:"optional,max=500,string"`

@@ -7,7 +7,7 @@ const (
 	MaxSubscriptionKey = 512  // bytes
 )
 
-// PushKey is the public VAPID key that browsers need to subscribe to push messages.
+// PushKey is the server's public key for web push (VAPID, RFC 8292), which browsers need to subscribe.
 type PushKey struct {
 	PublicKey *string `json:"publicKey"`
 	Enabled   bool    `json:"enabled"`
@@ -39,7 +39,7 @@ type DebugSubscriptions struct {
 
 // Requests about push subscriptions.
 type (
-	// Subscribe makes a browser receive the caller's push messages, and no longer those of another user.
+	// Subscribe makes a browser receive the caller's push messages. It replaces another user's subscription of that browser.
 	Subscribe struct {
 		Endpoint  string           `json:"endpoint" rule:"atMost=2048,nonempty,string"`
 		Keys      SubscriptionKeys `json:"keys" rule:"object,strings=p256dh;auth"`
@@ -91,12 +91,12 @@ var (
 	PushStatusGet = Define[None, PushStatus](Operation{
 		Name: "push.status", Method: "GET", Path: "/api/push/status", Home: KindEdge,
 	})
-	// PushTest sends a message to all browsers of the caller. Its limits are strict, because the server then sends a
+	// PushTest sends a message to all browsers of the caller. It has the strict rate limits of passwords, because it sends a
 	// request to the push service of each browser.
 	PushTest = Define[None, PushTested](Operation{
 		Name: "push.test", Method: "POST", Path: "/api/push/test", Status: 200, Rate: RatePassword, Home: KindEdge,
 	})
-	// PushDebug does the same for instance owners only, as its handler checks.
+	// PushDebug is PushTest for instance owners only. Its handler checks that the caller is one.
 	PushDebug = Define[None, PushTested](Operation{
 		Name: "push.debug", Method: "POST", Path: "/api/push/debug/send-test", Status: 200, Home: KindEdge,
 	})

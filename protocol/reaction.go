@@ -22,12 +22,12 @@ func SameEmoji(a, b string) bool {
 	return a == b || variationSelectors.Replace(a) == variationSelectors.Replace(b)
 }
 
-// Same reports whether both are the same emoji of the same user.
+// Same reports whether r and o are the same emoji from the same user.
 func (r Reacted) Same(o Reacted) bool { return r.User == o.User && SameEmoji(r.Emoji, o.Emoji) }
 
 // GroupReactions groups reactions by emoji, as clients see them. The reactions must be in the order
 // in which they were added. The result keeps this order for the emoji and for the users of each,
-// and is never nil. Different forms of an emoji are one group, which shows the first form.
+// and is never nil. The forms of an emoji (see SameEmoji) share one group, which shows the form that came first.
 func GroupReactions(reactions []Reacted) []Reaction {
 	groups := []Reaction{}
 	groupOf := map[string]int{}       // index in groups, by emoji as it was sent
@@ -44,29 +44,29 @@ func GroupReactions(reactions []Reacted) []Reaction {
 			}
 			groupOf[r.Emoji] = i
 		}
-		if g := &groups[i]; !hasSeveralForms[i] || !slices.Contains(g.UserIDs, r.User) {
+		g := &groups[i]
+		if isDuplicate := hasSeveralForms[i] && slices.Contains(g.UserIDs, r.User); !isDuplicate {
 			g.UserIDs = append(g.UserIDs, r.User)
 		}
 	}
 	return groups
 }
 
-// NamedReactions is how many users of an emoji CountReactions keeps in the text.
+// NamedReactions is how many user ids CountReactions keeps for each emoji.
 const NamedReactions = 10
 
-// CountReactions counts the ids in texts like ID","ID","ID". Each id takes userLength bytes with the separator after
-// it. Only the last one lacks separatorRest bytes, because a quote ends the text.
-var (
-	userListStart = []byte(`"userIds":["`) // never part of a JSON string, where quotes have a backslash
-	userLength    = len(`00000000-0000-0000-0000-000000000000","`)
-	separatorRest = len(`,"`)
-)
+// userListStart begins a list of users that is not empty. A user's text cannot contain it, because quotes inside a
+// JSON string are escaped.
+var userListStart = []byte(`"userIds":["`)
+
+// bytesPerUser is the length of one entry in a list of users, with the comma that follows it.
+const bytesPerUser = len(`"00000000-0000-0000-0000-000000000000",`)
 
 // CountReactions shortens the reactions in the JSON text of messages, for native clients that ask for it. It keeps the
-// first NamedReactions users of each emoji, and adds the count of all. If me is not zero, it also adds "me":true to the
-// emoji that this user has chosen.
+// first NamedReactions users of each emoji, and adds the total number of users. If the user id me is not zero, it also
+// adds "me":true to each emoji that this user has chosen.
 //
-// The text must contain no spaces between its parts.
+// The JSON must be compact, without white space between tokens.
 func CountReactions(text []byte, me UserID) []byte {
 	if !bytes.Contains(text, userListStart) {
 		return text // most messages have no reactions
@@ -78,10 +78,12 @@ func CountReactions(text []byte, me UserID) []byte {
 		if !hasList || end < 0 {
 			return append(out, text...)
 		}
-		users := list[:end] // for example ID","ID","ID"
-		count := (len(users) + separatorRest) / userLength
+		users := list[:end]       // for example ID","ID","ID"
+		const missing = len(`",`) // users lacks the first id's opening quote, and a comma after the last id
+		count := (len(users) + missing) / bytesPerUser
+		kept := min(count, NamedReactions)
 		out = append(append(out, before...), userListStart...)
-		out = append(out, users[:min(count, NamedReactions)*userLength-separatorRest]...)
+		out = append(out, users[:kept*bytesPerUser-missing]...)
 		out = strconv.AppendInt(append(out, `],"count":`...), int64(count), 10)
 		if !me.IsZero() && bytes.Contains(users, []byte(me.String())) {
 			out = append(out, `,"me":true`...)

@@ -11,7 +11,7 @@ var (
 
 // Requests about read messages. Exactly one of ChannelID and DirectMessageGroupID must be set.
 type (
-	// MarkRead stores that the caller has read a conversation up to a message, unless he has already read further.
+	// MarkRead stores that the caller has read a conversation up to a message, unless they have already read further.
 	MarkRead struct {
 		LastReadMessageID    MessageID  `json:"lastReadMessageId" rule:"uuid"`
 		ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
@@ -100,21 +100,22 @@ type Reader struct {
 	ReadAt      Instant `json:"readAt"`
 }
 
-// MaxReaders is the largest number of users in one ListReaders: those who read the message last.
+// MaxReaders is the largest number of users in the reply to ListReaders. It lists the most recent readers.
 const MaxReaders = 1000
 
-// ReadGrant means that the caller may read the conversation. The owner sends it when Postgres contains all messages
-// that were sent before the request. The edge then reads the answer from Postgres, or asks the caller's user actor to
-// change how far the caller has read.
+// ReadGrant means that the caller may read the conversation. The owner sends it only after Postgres has stored all
+// messages that were sent before the request. The edge then reads the result from Postgres, or asks the caller's user
+// actor to move the caller's read position.
 type ReadGrant struct {
 	In Place `json:"i"`
 
-	// The position of the requested message. Seq is 0 if the owner does not have the message in
-	// memory. Then the edge reads it from Postgres.
+	// Seq and SentAt belong to the message that the request names. Seq is 0 if the owner does not have that message in
+	// memory. The edge then reads both from Postgres.
 	Seq    int64   `json:"s"`
 	SentAt Instant `json:"t"`
 
-	// How far the caller has read by writing messages, if that is not stored yet; otherwise the zero ReadPosition.
+	// Sending a message moves the sender's read position to that message. UnstoredPosition is this new position of the
+	// caller while Postgres has not stored it yet. Otherwise it is zero.
 	UnstoredPosition ReadPosition `json:"o"`
 }
 
@@ -132,7 +133,7 @@ type AdvanceReadPosition struct {
 	Message       MessageID `json:"m"` // the last message that the user has read
 	Seq           int64     `json:"s"`
 	SentAt        Instant   `json:"t"`
-	ReadByWriting bool      `json:"k"` // the user has written this or a later message, so other users know already and need no event
+	ReadByWriting bool      `json:"k"` // the user sent this or a later message, so other users need no read receipt
 }
 
 // MoveReadPositionBack asks a user actor to count a message and all later ones as unread, after MarkUnread.
@@ -143,8 +144,9 @@ type MoveReadPositionBack struct {
 	UnstoredPosition ReadPosition `json:"o"` // see ReadGrant
 }
 
-// SendersHaveRead is a message of a conversation's actor to itself. Users who send a message have read all earlier
-// ones, and the actor has stored that. It then marks their notifications about the earlier messages as read.
+// SendersHaveRead is a message that a conversation's actor sends to itself. A user who sends a message counts as having
+// read all earlier messages. Once the read positions of such senders are stored, SendersHaveRead makes the actor mark
+// their notifications about the earlier messages as read.
 type SendersHaveRead struct {
 	Users []UserID `json:"u"`
 }
@@ -199,8 +201,8 @@ type (
 	}
 )
 
-// AskUnstored asks a node for the conversations of a user in which it has accepted messages that Postgres may not
-// contain yet, because unread counts must include these. The answer is *Unstored.
+// AskUnstored asks a node which of a user's conversations have messages that the node has accepted but may not have
+// stored in Postgres yet. Unread counts must include these messages. The answer is *Unstored.
 type AskUnstored struct {
 	User UserID `json:"u"`
 }

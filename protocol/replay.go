@@ -5,8 +5,8 @@ import "time"
 // KindReplay is the kind of actor that owns the recording of a user's screen share. The actor's id is the user's id.
 //
 // Such a recording is called a replay. It runs while the user shares the screen in a call, and keeps only the last
-// minutes. The user can watch it and store parts as clips. The recorder of a node writes it to disk, in video files of
-// some seconds, called segments. If the operator has configured LiveKit Egress, that server writes them.
+// minutes. The user can watch it and store parts as clips. The recorder of a node writes it to disk as segments: video
+// files that are a few seconds long. If the operator has configured LiveKit Egress, Egress writes the segments.
 const KindReplay Kind = "replay"
 
 // ReplayChunk is the largest part of a file that one message between nodes contains, in bytes.
@@ -14,7 +14,7 @@ const ReplayChunk = 256 << 10
 
 // Requests about recordings.
 type (
-	// StartReplay starts to record the caller's screen share. The tracks must belong to the caller.
+	// StartReplay starts to record the caller's screen share. The video and audio tracks must belong to the caller.
 	StartReplay struct {
 		ChannelID   ChannelID `json:"channelId" rule:"uuid"`
 		RoomName    string    `json:"roomName" rule:"string"` // must be equal to ChannelID
@@ -48,7 +48,7 @@ type (
 	// ReplayLocation says where the edge can read the caller's recording.
 	ReplayLocation struct {
 		Session AnyID         `json:"s"`           // of the recording
-		Node    string        `json:"n"`           // whose recorder has it
+		Node    string        `json:"n"`           // the node whose recorder has the recording
 		Last    time.Duration `json:"l,omitempty"` // for StreamReplay: how much of the end of the recording the caller gets
 	}
 )
@@ -99,7 +99,7 @@ type (
 	}
 	// StartedRecording answers StartRecording.
 	StartedRecording struct {
-		EgressID string `json:"e"` // of LiveKit Egress, if that records; otherwise empty
+		EgressID string `json:"e"` // id of the recording in LiveKit Egress; empty: Egress is not used
 	}
 	// EgressEnded notifies a recorder that LiveKit Egress has ended a recording. The answer is *Done. Only nodes of the
 	// previous release send it.
@@ -108,7 +108,8 @@ type (
 		Failed  bool   `json:"f"`
 		Reason  string `json:"r"`
 	}
-	// ExpireReplay asks a replay actor to end a recording that takes too long, or that no recorder continues.
+	// ExpireReplay asks a replay actor to end a recording that has run for too long, or that no recorder is
+	// writing any more.
 	ExpireReplay struct {
 		Session AnyID  `json:"s"`
 		Reason  string `json:"r"` // why the recording failed; empty: it did not fail
@@ -116,13 +117,15 @@ type (
 	// StopRecording asks a recorder to end a recording and to delete its files.
 	StopRecording struct {
 		Session       AnyID  `json:"s"`
-		EgressID      string `json:"e"` // id of the recording in LiveKit Egress, if that records
+		EgressID      string `json:"e"` // id of the recording in LiveKit Egress; empty: Egress is not used
 		OnlyIfRunning bool   `json:"r"` // fail with NotFound if the recording does not run any more
 	}
 	// AskRecording asks a recorder for the state of a recording. The answer is *Recording, or a NotFound.
 	AskRecording struct {
-		Session   AnyID `json:"s"`
-		ForViewer bool  `json:"h"` // the user sees the answer and may select a part of the recording, so the recorder keeps all of it for some minutes
+		Session AnyID `json:"s"`
+		// ForViewer means that the answer is shown to the user, who may then select a part for a clip. So the recorder
+		// deletes no segments for some minutes.
+		ForViewer bool `json:"h"`
 	}
 	// Recording answers AskRecording.
 	Recording struct {
@@ -176,7 +179,7 @@ var (
 	})
 )
 
-// Errors of recordings. Clients see the texts, and existing ones expect the full stops.
+// Errors of recordings. Clients see the texts, and existing clients expect them exactly, with or without a full stop.
 var (
 	ErrNoReplay       = NotFound("No active replay buffer session found")
 	ErrNoReplayToShow = NotFound("No active replay buffer session found.") // for the playlist and segments

@@ -8,26 +8,27 @@ import (
 	"strings"
 )
 
-// In this file, a session is the state of a websocket connection on a node, and not a login. If the connection breaks,
+// In this file, a session is the state of a websocket connection on a node, not a login. If the connection breaks,
 // the node keeps the session and collects events for it. The client can connect to any node, which takes the session
-// over and sends the missed events. If the old node has failed, the new one gets them from the owners, with AskMissed.
+// over and sends the missed events. If the old node has failed, the new one gets them from the conversations (AskMissed).
 
-// NodeTag returns a short name for a node. It is part of Socket.IO offsets, so that a client that reconnects sends the
-// name of the node that has its session.
+// NodeTag returns a short name for a node: 8 characters of a hash of its id. The tag is part of every Socket.IO offset
+// (see JoinOffset). So the offset that a reconnecting client sends also identifies the node that has its session.
 func NodeTag(nodeID string) string {
 	h := fnv.New64a()
 	_, _ = h.Write([]byte(nodeID)) // never fails
 	return strings.ToLower(base32.StdEncoding.EncodeToString(binary.BigEndian.AppendUint64(nil, h.Sum64()))[:8])
 }
 
-// JoinOffset returns the offset of an event for Socket.IO: the number that a relay gave to the event (position), and
-// the tag of the relay's node. A client that reconnects sends the offset of the last event that it received.
+// JoinOffset builds the Socket.IO offset of an event, "<position in base 36>.<tag>". The position is the number that a
+// relay gave to the event, and the tag is the NodeTag of the relay's node. A client that reconnects sends the offset of
+// the last event that it received.
 func JoinOffset(position uint64, tag string) string {
 	b := strconv.AppendUint(make([]byte, 0, 24), position, 36)
 	return string(append(append(b, '.'), tag...))
 }
 
-// SplitOffset parses an offset. Ok is false when it is malformed.
+// SplitOffset parses an offset. It returns false if the offset is malformed.
 func SplitOffset(offset string) (position uint64, tag string, ok bool) {
 	number, tag, ok := strings.Cut(offset, ".")
 	if !ok {
@@ -62,7 +63,7 @@ type TakeSession struct {
 // SessionFate is the result of TakeSession.
 type SessionFate uint8
 
-// Results of TakeSession. Except after SessionUnknown, the node has given up the session.
+// Results of TakeSession. With every result but SessionUnknown, the node has given up the session.
 const (
 	SessionUnknown  SessionFate = iota // the node does not have the session, or it belongs to another user or login
 	SessionResumed                     // Events contains what the client has missed
@@ -72,17 +73,25 @@ const (
 
 // SessionTaken answers TakeSession. It contains the missed events and what the new node needs to continue the session.
 type SessionTaken struct {
-	Fate        SessionFate        `json:"f"`
-	SocketID    string             `json:"i"` // Socket.IO id of the old socket, which the new socket keeps
-	StartOffset string             `json:"o"` // Socket.IO: offset of the event before the first of Events
-	Events      []MissedEvent      `json:"e"`
-	LastEvent   int64              `json:"n"` // native protocol: number of the last event in Events
-	Marks       []SerialMark       `json:"m"` // the last event from each actor that the session has received; the new node skips earlier ones
-	Seqs        map[string]SeqMark `json:"w"` // the last message of each stream in the answer to AskMissed; the new node skips all up to it
-	Newest      map[string]SeqMark `json:"b"` // newest received message of each stream, with which the new node finds missing ones after a failover; earlier ones may still be on their way
-	Revs        map[string]RevMark `json:"v"` // like Seqs for the last change
-	RequestIDs  []AnyID            `json:"t"` // TakeSession.RequestID of the latest requests that have taken the session, including this one
-	Unshown     []OutOfFocusCount  `json:"h"` // counts for the channels outside of the client's Focus
+	Fate        SessionFate   `json:"f"`
+	SocketID    string        `json:"i"` // Socket.IO id of the old socket, which the new socket keeps
+	StartOffset string        `json:"o"` // Socket.IO: offset of the event before the first of Events
+	Events      []MissedEvent `json:"e"`
+	LastEvent   int64         `json:"n"` // native protocol: number of the last event in Events
+	// Marks has the last event that the session has received from each actor. The new node skips events up to these.
+	Marks []SerialMark `json:"m"`
+	// Seqs is set if the missed events were fetched with AskMissed. For each stream it has the last message that the
+	// answer covered. The new node skips messages up to that one.
+	Seqs map[string]SeqMark `json:"w"`
+	// Newest has the newest message that the session has received in each stream. Earlier messages may still be in
+	// transit. After a failover, the new node uses Newest to find out which messages the client lacks.
+	Newest map[string]SeqMark `json:"b"`
+	// Revs is like Seqs, but for changes of messages.
+	Revs map[string]RevMark `json:"v"`
+	// RequestIDs has the TakeSession.RequestID of the latest requests that took the session, including this request.
+	RequestIDs []AnyID `json:"t"`
+	// Unshown has the counts for the channels that are outside the client's Focus.
+	Unshown []OutOfFocusCount `json:"h"`
 }
 
 // OutOfFocusCount counts the messages that a session has not received, because their channel is outside of its Focus.
@@ -106,7 +115,7 @@ type RevMark struct {
 	Rev   int64 `json:"v"`
 }
 
-// MissedEvent is the part of an Event that a client has missed and needs, on its way to the client's new node.
+// MissedEvent carries an event that a client has missed to the client's new node. Most fields are those of Event.
 type MissedEvent struct {
 	Name    string `json:"n"`
 	Payload []byte `json:"p"`
@@ -129,7 +138,7 @@ type Missed struct {
 	HasAllMessages bool          `json:"w"` // Events contains all missed messages; false: there are too many, or the position is not known
 	HasAllChanges  bool          `json:"c"` // Events also contains all missed changes of older messages
 	Events         []MissedEvent `json:"e"`
-	Epoch          int64         `json:"p"` // of the conversation now, as are Seq and Rev
+	Epoch          int64         `json:"p"` // Epoch, Seq and Rev are the conversation's current values
 	Seq            int64         `json:"q"`
 	Rev            int64         `json:"v"`
 }
@@ -137,8 +146,8 @@ type Missed struct {
 // Focus says which channels a client shows. For other channels it receives only counts of unread messages.
 type Focus struct {
 	Only      bool        // false: the client receives the events of all channels
-	Channels  []Topic     // that the client shows
-	Community CommunityID // that the client shows
+	Channels  []Topic     // the channels that the client shows
+	Community CommunityID // the community that the client shows
 }
 
 // SerialMark is the last event that a session has received from an actor, in one topic.
@@ -164,7 +173,7 @@ type Flushed struct {
 // Gap is the payload of the event gap. It lists the streams that a client must load again, because it may not have
 // received all their events.
 type Gap struct {
-	Messages  []string `json:"messages"` // streams of which messages may be missing; the streams may be deleted, too
-	Changes   []string `json:"changes"`  // streams of which only changes, such as edits, deletions and reactions, may be missing
+	Messages  []string `json:"messages"` // streams in which messages may be missing, or that may have been deleted
+	Changes   []string `json:"changes"`  // streams in which only changes, such as edits, deletions and reactions, may be missing
 	OtherData bool     `json:"others"`   // anything else may be missing: streams that the client did not name, communities, the user's own data
 }

@@ -6,7 +6,7 @@ type Role struct {
 	Name      string   `json:"name"`
 	Actions   []string `json:"actions"` // such as READ_MESSAGE; without actions that this release does not know
 	CreatedAt Instant  `json:"createdAt"`
-	IsDefault bool     `json:"isDefault"` // created by the server, and cannot be deleted
+	IsDefault bool     `json:"isDefault"` // the server has created the role, and it cannot be deleted
 }
 
 // Names of the default roles that the server assigns to users.

@@ -12,7 +12,7 @@ type GetRoster struct {
 // Roster is a part of a community's member list.
 type Roster struct {
 	Groups []RosterGroup `json:"groups"` // all groups that have members, in order
-	Offset int           `json:"offset"` // of the first row, counted over all groups
+	Offset int           `json:"offset"` // index of the first row in the whole list
 	Rows   []RosterRow   `json:"rows"`
 }
 

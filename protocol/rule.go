@@ -2,15 +2,16 @@ package protocol
 
 import "strings"
 
-// SplitRules splits the rule tag of a field at its commas. A comma after a backslash belongs to the rule.
+// SplitRules splits the rule tag of a field at its commas. An escaped comma (\,) does not split: it becomes a comma
+// inside the rule.
 func SplitRules(tag string) []string {
 	if tag == "" {
 		return nil
 	}
-	const escapedComma = "\x00" // a character that no tag contains
-	rules := strings.Split(strings.ReplaceAll(tag, `\,`, escapedComma), ",")
+	const placeholder = "\x00" // stands in for escaped commas during the split; no tag contains it
+	rules := strings.Split(strings.ReplaceAll(tag, `\,`, placeholder), ",")
 	for i, rule := range rules {
-		rules[i] = strings.ReplaceAll(rule, escapedComma, ",")
+		rules[i] = strings.ReplaceAll(rule, placeholder, ",")
 	}
 	return rules
 }

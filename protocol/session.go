@@ -9,8 +9,8 @@ const (
 	RefreshLifetime     = 30 * 24 * time.Hour
 )
 
-// Login logs a user in. An unknown username and a wrong password have the same answer, which does not reveal which
-// usernames exist.
+// Login logs a user in. An unknown username and a wrong password get the same error, so that callers cannot find out
+// which usernames exist.
 type Login struct {
 	Username string `json:"username" required:"true"`
 	Password string `json:"password" required:"true"`
@@ -88,7 +88,7 @@ var (
 	SessionRevokeOthers = Define[None, RevokedSessions](Operation{
 		Name: "session.revokeOthers", Method: "DELETE", Path: "/api/auth/sessions", Home: KindEdge,
 	})
-	// The next two are OwnersOnly: a role with the Permission is not enough.
+	// The next two operations are for instance owners only: a role with the Permission is not enough.
 	SessionListOf = Define[ListUserSessions, []Session](Operation{
 		Name: "session.listOf", Method: "GET", Path: "/api/users/admin/{id}/sessions",
 		Home: KindEdge, Permission: ActionReadUser, OwnersOnly: true,
@@ -102,7 +102,7 @@ var (
 // AccountChanged asks a node to drop a user's account from its cache, because the user's role, bans or logins
 // have changed. The answer is *Done.
 type AccountChanged struct {
-	User UserID `json:"u"` // or Everybody
+	User UserID `json:"u"` // the value Everybody drops all accounts
 	From string `json:"f"` // the node that made the change; only nodes of the previous release read it
 }
 
@@ -113,5 +113,5 @@ var Everybody UserID
 type DropCachedPages struct{}
 
 // NodeLost notifies the instance actor that a node has failed. The failed node may have ended logins without notifying
-// the others, so the actor closes the sockets of all ended logins.
+// the other nodes, so the actor closes the sockets of all ended logins.
 type NodeLost struct{}

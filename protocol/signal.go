@@ -2,8 +2,8 @@ package protocol
 
 import "strings"
 
-// SignalPath is where clients connect to the media server for the signalling of calls. They append /rtc. The path is
-// below that of Socket.IO, because every proxy in front of this server forwards websockets there.
+// SignalPath is the path at which clients connect to the media server to set up calls (signalling). Clients append /rtc
+// to it. It lies under /socket.io, because every proxy in front of this server already forwards websockets there.
 const SignalPath = "/socket.io/voice"
 
 // SignalURL returns the URL for the signalling of calls, for clients that reach this server at an origin such as

@@ -2,9 +2,10 @@ package protocol
 
 // Limits of Start. Few users reach them.
 const (
-	// MaxStartChannels is for all communities together. If there are more, some communities have no channels in Start.
+	// MaxStartChannels limits the channels of all communities together. If the user has more, Start omits the
+	// channels of some communities.
 	MaxStartChannels = 2000
-	// MaxStartGroups is the number of direct message groups: those with the newest messages. dm.list returns all.
+	// MaxStartGroups limits the direct message groups. Start has those with the newest messages; dm.list returns all.
 	MaxStartGroups = 100
 	// MaxStartCalls is the largest number of calls.
 	MaxStartCalls = 50
@@ -18,7 +19,7 @@ type GetStart struct {
 // Start is the answer to GetStart.
 type Start struct {
 	User           PublicUser         `json:"user"`
-	Communities    []StartCommunity   `json:"communities"`    // the one that the user joined first comes first
+	Communities    []StartCommunity   `json:"communities"`    // in the order in which the user joined them
 	DirectMessages []StartGroup       `json:"directMessages"` // the one with the newest message comes first
 	Notifications  StartNotifications `json:"notifications"`
 	Calls          []StartCall        `json:"calls"` // running calls that the user can join
@@ -61,7 +62,7 @@ type StartNotifications struct {
 type StartCall struct {
 	ChannelID            *ChannelID  `json:"channelId"`
 	DirectMessageGroupID *GroupID    `json:"directMessageGroupId"`
-	Users                []VoiceUser `json:"users"` // the one who joined first comes first
+	Users                []VoiceUser `json:"users"` // in the order in which they joined
 }
 
 // StartGet returns everything that a client would otherwise request one by one when it starts.

@@ -5,7 +5,7 @@ import "encoding/json"
 // AskStatistics asks a node for its statistics. The answer is *Statistics.
 type AskStatistics struct{}
 
-// Statistics are the figures of a node. They are JSON, because nodes of two releases may have different figures.
+// Statistics contains the statistics of a node. They are raw JSON, because different releases may report different values.
 type Statistics struct {
 	JSON json.RawMessage `json:"j"`
 }

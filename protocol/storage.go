@@ -16,7 +16,8 @@ type UserStorageList struct {
 	Total int64         `json:"total"` // number of users who match the request
 }
 
-// StorageDistribution counts users by how much of their quota they use. Each user counts once.
+// StorageDistribution counts users by how much of their quota they use. The ranges do not overlap: for example,
+// Under50Percent counts the users from 25 % to under 50 %.
 type StorageDistribution struct {
 	Under25Percent int64 `json:"under25Percent"`
 	Under50Percent int64 `json:"under50Percent"`
@@ -25,7 +26,7 @@ type StorageDistribution struct {
 	Over90Percent  int64 `json:"over90Percent"`
 }
 
-// TypeStorage says how much the files of one resource type take.
+// TypeStorage says how much space the files of one resource type take.
 type TypeStorage struct {
 	Type  string `json:"type"` // such as USER_AVATAR
 	Bytes int64  `json:"bytes"`

@@ -5,19 +5,20 @@ type SendThreadReply struct {
 	ParentMessageID    MessageID   `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
 	Spans              []SpanInput `json:"spans" rule:"array,spans"`
 	Attachments        []FileID    `json:"attachments" rule:"optional,arrayMax=10,array,eachUUID"`
-	PendingAttachments *int        `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"` // uploads that follow with AddAttachment
+	PendingAttachments *int        `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"` // number of files that follow with AddAttachment
 	Nonce              string      `json:"nonce" rule:"optional,atMost=64,string"`                  // chosen by the client, so that a repeated request sends no second reply
 
 	ID MessageID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
-// ListReplies returns a page of a thread. In the direction "older" it returns the newest replies,
-// or those before the token. Otherwise it returns the oldest replies, or those after the token.
+// ListReplies returns a page of a thread. In the direction "older" it returns the replies before the continuation
+// token, or the newest replies if there is no token. Otherwise it returns the replies after the token, or the oldest
+// replies.
 type ListReplies struct {
 	ParentMessageID   MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
 	Limit             int       `query:"limit" json:"limit" rule:"queryInt=50"`
 	ContinuationToken string    `query:"continuationToken" json:"continuationToken"`
-	Direction         string    `query:"direction" json:"direction"` // "older", or newer for anything else
+	Direction         string    `query:"direction" json:"direction"` // "older"; any other value means newer
 }
 
 // GetThread returns information about a thread.
@@ -31,7 +32,7 @@ type SubscribeThread GetThread
 // UnsubscribeThread ends the caller's notifications about new replies in a thread.
 type UnsubscribeThread GetThread
 
-// ThreadPage contains replies, the oldest first, in both directions.
+// ThreadPage contains replies, the oldest first, whichever direction was requested.
 type ThreadPage struct {
 	Replies           []Message `json:"replies"`
 	ContinuationToken string    `json:"continuationToken,omitempty"` // for the next page in the same direction; absent on the last one
@@ -45,8 +46,8 @@ type ThreadMetadata struct {
 	IsSubscribed    bool      `json:"isSubscribed"`
 }
 
-// ThreadGrant means that the caller may read a thread. The owner sends it when Postgres contains all replies that
-// were sent before the request. The edge then reads the thread there.
+// ThreadGrant means that the caller may read a thread. The owner sends it only after Postgres has stored all replies
+// that were sent before the request. The edge then reads the thread from Postgres.
 type ThreadGrant struct {
 	In          Place     `json:"p"`
 	Parent      MessageID `json:"m"` // the message that the thread belongs to

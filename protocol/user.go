@@ -9,7 +9,7 @@ const (
 	RoleUser  = "USER"
 )
 
-// PublicUser is a user as other users see him.
+// PublicUser is a user as other users see them.
 type PublicUser struct {
 	ID          UserID   `json:"id"`
 	Username    string   `json:"username"`
@@ -23,7 +23,7 @@ type PublicUser struct {
 	Placeholder bool     `json:"placeholder,omitempty"` // the author of imported messages, who has no account yet
 }
 
-// AdminUser is a user as administrators see him.
+// AdminUser is a user as administrators see them.
 type AdminUser struct {
 	PublicUser
 	Email             *string  `json:"email"`
@@ -40,13 +40,16 @@ type AdminUser struct {
 
 // RegisterUser creates an account.
 type RegisterUser struct {
-	Code     string  `json:"code" rule:"trim,optional,string"` // of an invite, or the token of a ClaimLink; may be absent while registration is open
+	// Code is the code of an invite, or the token of a ClaimLink. It is optional while registration is open.
+	Code     string  `json:"code" rule:"trim,optional,string"`
 	Username string  `json:"username" rule:"trim,pattern=^[a-zA-Z0-9_-]+$|Username can only contain letters\\, numbers\\, underscores\\, and hyphens,max=32|Username must be at most 32 characters,min=2|Username must be at least 2 characters,string"`
 	Password string  `json:"password" rule:"nfc,max=128|Password must be at most 128 characters,min=8|Password must be at least 8 characters,string"`
 	Email    *string `json:"email" rule:"trim,optionalBlank,email"`
 
-	ID   UserID `json:"-" cbor:"id"`   // chosen by the edge, the same for every retry
-	Hash string `json:"-" cbor:"hash"` // argon2id of Password. The edge makes it and empties Password, because hashing would block an actor for too long
+	ID UserID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
+	// Hash is the argon2id hash of Password. The edge computes it and empties Password, because hashing would block an
+	// actor for too long.
+	Hash string `json:"-" cbor:"hash"`
 }
 
 // SetUserBan bans an account from the instance, or ends the ban.
@@ -75,7 +78,7 @@ type GetAccount struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"`
 }
 
-// SetUserRole makes a user an instance owner, or ends that.
+// SetUserRole makes a user an instance owner, or an ordinary user again.
 type SetUserRole struct {
 	ID   UserID `path:"id" json:"id" rule:"pathUUID"`
 	Role string `json:"role" rule:"enum=OWNER;USER"`
@@ -84,7 +87,7 @@ type SetUserRole struct {
 // DeleteUser deletes the account of another user.
 type DeleteUser GetAccount
 
-// EraseUser deletes the account of another user together with its messages. Only instance owners may.
+// EraseUser deletes the account of another user together with its messages. Only instance owners can do this.
 type EraseUser GetAccount
 
 // Operations on accounts.
@@ -128,8 +131,9 @@ type Connect struct {
 	Parked bool `json:"p"`
 }
 
-// Connected lists the topics that a socket joins. The list can change before the socket has joined them all. So after
-// joining, the connection sends SyncTopics with both versions, and joins the new topics if a version has changed.
+// Connected lists the topics that a socket must join. The list can change while the socket is joining them. So
+// afterwards the connection sends SyncTopics with Version and CommunitiesVersion. If either version has changed, it
+// joins the new topics.
 type Connected struct {
 	User               PublicUser `json:"u"`
 	Topics             []Topic    `json:"t"`
@@ -138,7 +142,7 @@ type Connected struct {
 }
 
 // SyncTopics asks a user actor whether the topics of a socket have changed. The answer is
-// *Connected, without Topics if they have not.
+// *Connected. Its Topics are empty if nothing has changed.
 type SyncTopics struct {
 	Conn               ConnID `json:"c"`
 	Version            int64  `json:"v"` // see Connected
@@ -158,8 +162,8 @@ type Heartbeat struct {
 
 // Logins selects logins of a user. If both fields are zero, it selects all.
 type Logins struct {
-	Only   []SessionID `json:"o,omitempty"` // only these; empty: all but Except
-	Except SessionID   `json:"b,omitzero"`  // all except this one
+	Only   []SessionID `json:"o,omitempty"` // selects only these logins; if it is set, Except is ignored
+	Except SessionID   `json:"b,omitzero"`  // selects all logins except this one
 }
 
 // Has reports whether a login is selected.
@@ -175,7 +179,7 @@ func (l Logins) Has(session SessionID) bool {
 type EndSessions struct {
 	Logins
 	Reason      string `json:"r"`           // shown to the clients
-	HasNewLogin bool   `json:"n,omitempty"` // the user has a new login on the device and connects again at once, so he stays online
+	HasNewLogin bool   `json:"n,omitempty"` // the user reconnects at once with a new login, and so stays online
 }
 
 // UserPresence is the payload of userOnline and userOffline.
@@ -199,8 +203,9 @@ type PresenceAnswer struct {
 	Changed       bool `json:"c"` // MemberPresence has changed the member's state, so the community's members need an event
 }
 
-// RepeatMemberPresence asks a user actor to send MemberPresence again, because the community has not received it for
-// some time. So a user goes offline even if the user's actor and sockets were lost with a node.
+// RepeatMemberPresence asks a user actor to send MemberPresence again, because the community has not received one for
+// some time. This way the community learns that a user is offline even if the user's actor and sockets were lost when a
+// node failed.
 type RepeatMemberPresence struct {
 	Community CommunityID `json:"c"`
 }

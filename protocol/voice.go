@@ -12,7 +12,7 @@ const (
 
 // Requests about calls. "Voice" stands for a call, which can also have video.
 type (
-	// GetVoiceToken returns a token to join the call of a channel. It always contains the caller's own id and name.
+	// GetVoiceToken returns a token for joining the call of a channel. The token always has the caller's own id and name.
 	GetVoiceToken struct {
 		Identity string    `json:"identity" rule:"nonempty,string"` // not used, but clients must send it
 		RoomID   ChannelID `json:"roomId" rule:"nonempty,string"`
@@ -30,8 +30,8 @@ type (
 	ListVoice struct {
 		ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	}
-	// JoinVoice says that the caller has joined the call. The server needs this only while the media server does not
-	// answer or reports nobody in the room.
+	// JoinVoice says that the caller has joined the call. Normally the server learns that from the media server. It
+	// needs JoinVoice only while the media server does not answer or reports an empty room.
 	JoinVoice ListVoice
 	// LeaveVoice says that the caller leaves the call.
 	LeaveVoice ListVoice
@@ -60,7 +60,7 @@ type (
 	DeclineGroupCall ListGroupVoice
 	// RefreshGroupVoice says that the caller is in the call of a direct message group.
 	RefreshGroupVoice ListGroupVoice
-	// ListMyVoice returns the channels in whose calls the caller is.
+	// ListMyVoice returns the channels in which the caller is in a call.
 	ListMyVoice struct{}
 )
 
@@ -79,8 +79,10 @@ type VoiceUser struct {
 type (
 	// VoiceGrant means that the caller may join a call. The edge makes a VoiceToken from it.
 	VoiceGrant struct {
-		Muted  bool  `json:"m"` // the user may not use the microphone
-		Ticket AnyID `json:"t"` // random id of this permission. It ends when the user's login ends, and the user must then leave the call
+		Muted bool `json:"m"` // the user may not use the microphone
+		// Ticket is a random id for this permission to join, and becomes part of the token. The ticket expires when the
+		// user's login ends, and the user must then leave the call.
+		Ticket AnyID `json:"t"`
 	}
 	// VoiceToken contains what a client needs to join a call.
 	VoiceToken struct {
@@ -97,9 +99,9 @@ type (
 	// VoiceHealth says whether calls work.
 	VoiceHealth struct {
 		Status     string `json:"status"`     // "healthy" or "unhealthy"
-		Configured bool   `json:"configured"` // the server has a media server
+		Configured bool   `json:"configured"` // a media server is configured
 	}
-	// ChannelVoiceUsers lists the users in the call of a channel. The one who joined first comes first.
+	// ChannelVoiceUsers lists the users in the call of a channel, in the order in which they joined.
 	ChannelVoiceUsers struct {
 		ChannelID ChannelID   `json:"channelId"`
 		Users     []VoiceUser `json:"users"`
@@ -192,7 +194,7 @@ type VoiceParticipant struct {
 	Ticket   string // see VoiceGrant
 	Metadata string // set by the client
 	Active   bool   // false: still connecting
-	Muted    bool   // must not publish a microphone
+	Muted    bool   // the user is not allowed to send microphone audio
 }
 
 // Messages to the actors of KindVoiceRoom, unless the comment names another receiver.
@@ -215,7 +217,7 @@ type (
 		User      UserID `json:"u"` // zero: not known
 		HasJoined bool   `json:"h"` // the user's client says that it has joined
 		HasLeft   bool   `json:"l"` // the user's client says that it leaves
-		AskAtOnce bool   `json:"o"` // permissions in the conversation have changed, so the actor must not delay its question to the media server
+		AskAtOnce bool   `json:"o"` // ask the media server without delay, because permissions have changed
 	}
 	// VoiceReport is an event that the media server has sent. The actor then asks the media server who is in the room. If
 	// the media server does not answer, the actor relies on the reports. The answer to VoiceReport is *Done.
@@ -256,7 +258,7 @@ type (
 		ID string `json:"i"` // of the node
 	}
 	// CheckVoice asks a channel or direct message group which users may be in its call. The answer
-	// is *VoiceAllowed. The channel or group then sends VoiceHint when that changes.
+	// is *VoiceAllowed. Afterwards the channel or group sends VoiceHint when permissions change.
 	CheckVoice struct {
 		Users  []UserID `json:"u"`
 		Owners []UserID `json:"o"` // those of Users who are instance owners

@@ -55,6 +55,7 @@ var wireTypes = typesOf(map[string]any{ // these names must never change, even i
 	"askMedia": AskMediaServerAddress{}, "mediaAt": MediaServerAddress{},
 })
 
+// typesOf returns the Go type of each value, under the same key.
 func typesOf(values map[string]any) map[string]reflect.Type {
 	types := make(map[string]reflect.Type, len(values))
 	for name, value := range values {
