@@ -14,7 +14,8 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/markup"
 )
 
-// line is a line of the JSONL file. At most one pointer is set: lines of other types, such as roles, are ignored.
+// line is a line of the JSONL file. At most one of the pointers is set. None is set for a type of line that the import
+// ignores, such as a role.
 type line struct {
 	Type          archive.Text   `json:"type"`
 	Team          *team          `json:"team"`
@@ -45,13 +46,15 @@ type channel struct {
 	DeletedAt   archive.Number `json:"deleted_at"`
 }
 
+func (c *channel) isPrivate() bool { return c.Type != "O" }
+
 type user struct {
 	Username  archive.Text   `json:"username"`
 	Nickname  archive.Text   `json:"nickname"`
 	FirstName archive.Text   `json:"first_name"`
 	LastName  archive.Text   `json:"last_name"`
-	Position  archive.Text   `json:"position"` // in the company
-	Roles     archive.Text   `json:"roles"`    // names with spaces between them, as all roles
+	Position  archive.Text   `json:"position"` // job title
+	Roles     archive.Text   `json:"roles"`    // separated by spaces, here and in Teams
 	DeletedAt archive.Number `json:"delete_at"`
 	Picture   archive.Text   `json:"profile_image"`
 	Teams     []struct {
@@ -96,7 +99,7 @@ type post struct {
 	Type      archive.Text   `json:"type"` // of a notice: "system_..."; usually empty
 	Message   archive.Text   `json:"message"`
 	Props     props          `json:"props"`
-	CreatedAt archive.Number `json:"create_at"` // milliseconds, as all times
+	CreatedAt archive.Number `json:"create_at"` // Unix milliseconds, like all times in the export
 	EditedAt  archive.Number `json:"edit_at"`
 	Pinned    bool           `json:"is_pinned"`
 	Reactions []struct {
@@ -110,7 +113,7 @@ type post struct {
 	Replies []post `json:"replies"`
 }
 
-// props are what programs add to messages.
+// props are the properties that webhooks and bots add to a post.
 type props struct {
 	Cards       []markup.Card `json:"attachments"`
 	FromWebhook archive.Text  `json:"from_webhook"` // "true"
@@ -118,28 +121,30 @@ type props struct {
 	Name        archive.Text  `json:"override_username"`
 }
 
-// UnmarshalJSON implements json.Unmarshaler. It ignores values with other types, because programs may add anything.
+// UnmarshalJSON implements json.Unmarshaler. It ignores values of unexpected types, because programs can put anything
+// into props.
 func (p *props) UnmarshalJSON(data []byte) error {
-	type plain props // without this method
+	type plain props // has no UnmarshalJSON, which avoids endless recursion
 	var text string
-	if json.Unmarshal(data, &text) == nil { // a text with the JSON in it
+	if json.Unmarshal(data, &text) == nil { // the object may be encoded inside of a JSON string
 		data = []byte(text)
 	}
 	_ = json.Unmarshal(data, (*plain)(p))
 	return nil
 }
 
-// eachLine calls each for the lines of the export until it returns false or an error. It reports damage to out.
+// eachLine decodes the lines of the JSONL file and calls onLine for each, until onLine returns false or an error. It
+// reports damaged lines and its progress to out.
 func (s *Source) eachLine(ctx context.Context, out importer.Output,
-	each func(location string, number int, l *line) (more bool, err error)) error {
-	file, err := s.open()
+	onLine func(location string, lineNumber int, l *line) (keepReading bool, err error)) error {
+	file, err := s.openJSONL()
 	if err != nil {
-		return fmt.Errorf("%s: %w", s.name, err)
+		return fmt.Errorf("%s: %w", s.jsonlPath, err)
 	}
 	defer func() { _ = file.Close() }()
 	for lines := archive.NewLines(file); ; {
 		data, err := lines.Next()
-		location := fmt.Sprintf("%s: line %d", s.name, lines.Count())
+		location := fmt.Sprintf("%s: line %d", s.jsonlPath, lines.Count())
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
@@ -151,7 +156,7 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 		case err != nil:
 			out.LeaveOut(location, archive.KindExport, "the file is damaged from there on")
 			return nil
-		case len(strings.TrimSpace(string(data[:min(len(data), 100)]))) == 0: // an empty line
+		case len(strings.TrimSpace(string(data[:min(len(data), 100)]))) == 0: // blank; only the first 100 bytes are checked
 			continue
 		}
 		l := &line{}
@@ -160,10 +165,10 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 			out.LeaveOut(location, kindLine, err.Error())
 			continue
 		}
-		if wrongField != "" { // its value has another type, and is left out
+		if wrongField != "" { // this field has a value of an unexpected type, so Decode has left it empty
 			out.Repaired(location+", "+wrongField, kindLine, archive.WrongType)
 		}
-		if more, err := each(location, lines.Count(), l); err != nil || !more {
+		if keepReading, err := onLine(location, lines.Count(), l); err != nil || !keepReading {
 			return err
 		}
 		out.Progress(lines.Offset())

@@ -20,7 +20,7 @@ func (s *Source) addChannel(location string, c *channel, out importer.Output) er
 	}
 	record := importer.Channel{
 		Key: channelKey(c.Team, c.Name), Community: importer.Key(c.Team), Name: string(cmp.Or(c.DisplayName, c.Name)),
-		Topic: string(cmp.Or(c.Header, c.Purpose)), Private: c.Type != "O",
+		Topic: string(cmp.Or(c.Header, c.Purpose)), Private: c.isPrivate(),
 	}
 	if known := s.known.channels[record.Key]; known != nil {
 		record.Position = known.position
@@ -28,7 +28,8 @@ func (s *Source) addChannel(location string, c *channel, out importer.Output) er
 	return out.Add(location, record)
 }
 
-// addUser adds a user, and the memberships of one that is not deleted.
+// addUser passes on a user. Unless the user is deleted, it also passes on their memberships in teams and in private
+// channels.
 func (s *Source) addUser(location string, u *user, out importer.Output) error {
 	key := importer.Key(u.Username)
 	err := out.Add(location, importer.User{
@@ -71,7 +72,7 @@ func (s *Source) addBot(location string, b *bot, out importer.Output) error {
 	})
 }
 
-// picture returns the file of a picture; nil: there is none.
+// picture returns the record for the picture file at path, or nil if path is empty.
 func picture(path archive.Text) *importer.File {
 	if path == "" {
 		return nil

@@ -16,11 +16,12 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// maxReplies is the difference in importer.Message.Order between two lines. Replies get the numbers between them.
-const maxReplies = 1 << 20
+// ordersPerLine is how many values of importer.Message.Order, which sorts messages with the same time, each line of the
+// export gets. The post of line n has the order n*ordersPerLine, and its replies have the following numbers.
+const ordersPerLine = 1 << 20
 
-// addThread passes on a message and the replies to it. number is the number of its line, which decides the order.
-func (s *Source) addThread(location string, number int, p *post, out importer.Output) error {
+// addThread passes on a post and its replies.
+func (s *Source) addThread(location string, lineNumber int, p *post, out importer.Output) error {
 	root := s.convertPost(p)
 	if len(p.Members) > 0 {
 		root.Conversation = conversationKey(p.Members)
@@ -29,8 +30,8 @@ func (s *Source) addThread(location string, number int, p *post, out importer.Ou
 		root.Channel = channelKey(p.Team, p.Channel)
 		root.Key = messageKey(root.Channel, p)
 	}
-	root.Order = int64(number) * maxReplies
-	if strings.HasPrefix(string(p.Type), "system_") && len(p.Replies) == 0 { // replies need the message
+	root.Order = int64(lineNumber) * ordersPerLine
+	if strings.HasPrefix(string(p.Type), "system_") && len(p.Replies) == 0 { // a notice with replies is kept for them
 		out.LeaveOut(location, importer.KindMessage, "it is only a notice, such as that somebody has joined")
 		return nil
 	}
@@ -49,13 +50,13 @@ func (s *Source) addThread(location string, number int, p *post, out importer.Ou
 	return nil
 }
 
-// addMessage passes on a message, and whether it is pinned.
+// addMessage passes on m, which is the converted post p. If the post is pinned, it also passes on the pin.
 func (s *Source) addMessage(location string, p *post, m importer.Message, out importer.Output) error {
 	switch {
 	case p.CreatedAt == 0:
 		out.LeaveOut(location, importer.KindMessage, "it has no time, which is a part of its id")
 		return nil
-	case !m.HasContent() && len(p.Replies) == 0: // replies need the message
+	case !m.HasContent() && len(p.Replies) == 0: // an empty message with replies is kept for them
 		out.LeaveOut(location, importer.KindMessage, "it is empty")
 		return nil
 	}
@@ -89,15 +90,16 @@ func (s *Source) convertPost(p *post) importer.Message {
 		extra.Bot = true
 		extra.Name = string(p.Props.Name)
 	}
+	keepText := func(text string) string { return text } // the texts of cards are Markdown already
 	for _, card := range p.Props.Cards {
-		extra.Embeds = append(extra.Embeds, card.Embed(func(text string) string { return text } /* it is Markdown */))
+		extra.Embeds = append(extra.Embeds, card.Embed(keepText))
 	}
-	m.Extra = rules.FitExtra(extra)
+	m.Extra = rules.FitExtra(extra) // shortened to the limits of this server; nil if it is empty
 	return m
 }
 
-// messageKey identifies a message by its channel or conversation, its author and its time, as Mattermost does when it
-// imports an export. For a reply, parent is the message to which it replies.
+// messageKey identifies a message by its parent, its author and its time, as Mattermost does when it imports an export.
+// parent is the key of the channel or conversation or, for a reply, the key of the first message of the thread.
 func messageKey(parent importer.Key, p *post) importer.Key {
 	return parent + importer.Key("/"+string(p.User)+"/"+strconv.FormatInt(int64(p.CreatedAt), 10))
 }
@@ -111,8 +113,8 @@ func conversation(members []archive.Text) importer.Conversation {
 	return c
 }
 
-// conversationKey identifies a direct conversation by its members, whose order varies. A conversation with oneself may
-// list the user twice.
+// conversationKey identifies a direct conversation by its members. It sorts them, because their order varies within an
+// export. It removes duplicates, because a conversation with oneself may list the user twice.
 func conversationKey(members []archive.Text) importer.Key {
 	sorted := slices.Clone(members)
 	slices.Sort(sorted)
@@ -125,5 +127,6 @@ func millis(at archive.Number) time.Time {
 	return time.UnixMilli(max(-maxMillis, min(int64(at), maxMillis)))
 }
 
-// maxMillis is a time after the year 9999, which the core changes to a possible one. Later times would overflow.
+// maxMillis caps Unix times so that they cannot overflow. It is after the year 9999, so the core still recognises a
+// capped time as impossible, and repairs it.
 const maxMillis = 1e15

@@ -19,20 +19,21 @@ import (
 // Config says what to import.
 type Config struct {
 	Path string // of a zip file, a folder or a JSONL file
-	// Server distinguishes the exports of several servers, which do not say where they are from. Empty: there is one.
+	// Server names the Mattermost server, because an export does not say where it comes from. It is needed only to
+	// import the exports of several servers.
 	Server string
 }
 
 // Source is an open export. It implements importer.Source.
 type Source struct {
-	cfg     Config
-	files   files
-	skipped []archive.Skipped // files that cannot be read
-	top     string            // folder with the JSONL file, with a slash at its end; empty: the top of the archive
-	name    string            // of the JSONL file, with its path
-	size    int64
-	open    func() (io.ReadCloser, error)
-	known   survey
+	cfg       Config
+	files     files
+	skipped   []archive.Skipped // files that cannot be read
+	top       string            // folder with the JSONL file, with a slash at its end; empty: the top of the archive
+	jsonlPath string            // within the export
+	jsonlSize int64             // in bytes
+	openJSONL func() (io.ReadCloser, error)
+	known     survey // the users and channels of the export
 }
 
 // files opens files by their paths.
@@ -43,11 +44,11 @@ type files interface {
 
 const extension = ".jsonl"
 
-// attachmentFolders are the folders with files beside the JSONL file: of Mattermost, and of the program that converts
-// other exports.
+// attachmentFolders are the folders next to the JSONL file that can contain attachments. Mattermost writes the first
+// one. The tool that converts the exports of other chat servers writes the second one.
 var attachmentFolders = []string{"data", "bulk-export-attachments"}
 
-// Open opens an export, and reads the beginning of it.
+// Open opens an export, and reads its users and channels.
 func Open(ctx context.Context, cfg Config) (*Source, error) {
 	s := &Source{cfg: cfg}
 	if err := s.openFiles(); err != nil {
@@ -71,8 +72,8 @@ func (s *Source) openFiles() error {
 		if err != nil {
 			return err
 		}
-		s.files, s.name, s.size = beside, filepath.Base(s.cfg.Path), info.Size()
-		s.open = func() (io.ReadCloser, error) { return os.Open(s.cfg.Path) }
+		s.files, s.jsonlPath, s.jsonlSize = beside, filepath.Base(s.cfg.Path), info.Size()
+		s.openJSONL = func() (io.ReadCloser, error) { return os.Open(s.cfg.Path) }
 		return nil
 	}
 	a, err := archive.Open(s.cfg.Path)
@@ -80,18 +81,20 @@ func (s *Source) openFiles() error {
 		return err
 	}
 	for f := range a.WithPrefix("") {
-		isHigher := s.name == "" || strings.Count(f.Name, "/") < strings.Count(s.name, "/") // others may be attachments
-		if isHigher && strings.EqualFold(path.Ext(f.Name), extension) {
-			s.name, s.size = f.Name, f.Size
+		// Take the least deeply nested JSONL file, because deeper ones may be attachments.
+		isNearerToRoot := s.jsonlPath == "" || strings.Count(f.Name, "/") < strings.Count(s.jsonlPath, "/")
+		if isNearerToRoot && strings.EqualFold(path.Ext(f.Name), extension) {
+			s.jsonlPath, s.jsonlSize = f.Name, f.Size
 		}
 	}
-	if s.name == "" {
+	if s.jsonlPath == "" {
 		_ = a.Close()
-		return fmt.Errorf("%s: %w", s.cfg.Path, a.IncompleteOr(errNoJSONL)) // the missing end may have the JSONL file
+		// If the zip file is truncated, IncompleteOr reports that instead: the JSONL file may be in the missing part.
+		return fmt.Errorf("%s: %w", s.cfg.Path, a.IncompleteOr(errNoJSONL))
 	}
-	s.top, _ = path.Split(s.name)
+	s.top, _ = path.Split(s.jsonlPath)
 	s.files, s.skipped = a, a.Skipped
-	s.open = func() (io.ReadCloser, error) { return a.Open(s.name) }
+	s.openJSONL = func() (io.ReadCloser, error) { return a.Open(s.jsonlPath) }
 	return nil
 }
 
@@ -100,20 +103,21 @@ var errNoJSONL = errors.New("it is no bulk export of Mattermost: it has no file 
 // Close closes the export.
 func (s *Source) Close() error { return s.files.Close() }
 
-// Origin implements importer.Source.
+// Origin implements importer.Source. It identifies the server from which the export comes.
 func (s *Source) Origin() string {
 	server := cmp.Or(s.cfg.Server, "server")
 	server = server[:min(len(server), 100)]                // an origin has at most 200 bytes
-	return "mattermost/" + strings.ToValidUTF8(server, "") // without a character that the limit has cut
+	return "mattermost/" + strings.ToValidUTF8(server, "") // the cut may have split a character
 }
 
-// Parts implements importer.Source. The name has the size, so that a resumed import reads an export that has grown.
+// Parts implements importer.Source. The whole JSONL file is one part. A resumed import skips completed parts by their
+// names, so the name includes the size: if the export has grown, it is read again.
 func (s *Source) Parts(context.Context) ([]importer.Part, error) {
-	return []importer.Part{{Name: importer.SizedName(s.name, s.size), Size: s.size, Read: s.read}}, nil
+	return []importer.Part{{Name: importer.SizedName(s.jsonlPath, s.jsonlSize), Size: s.jsonlSize, Read: s.read}}, nil
 }
 
-// OpenFile implements importer.Source. The paths of attachments are relative to the folder data, or to the folder that
-// contains it.
+// OpenFile implements importer.Source. The path of an attachment is relative either to the folder "data" or to the
+// folder of the JSONL file.
 func (s *Source) OpenFile(_ context.Context, name string) (io.ReadCloser, error) {
 	file, err := s.files.Open(s.top + "data/" + name)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -122,12 +126,12 @@ func (s *Source) OpenFile(_ context.Context, name string) (io.ReadCloser, error)
 	return file, err
 }
 
-// read is the function Part.Read of the only part. It passes on everything.
+// read passes on all records of the export. It is the importer.Part.Read of the only part.
 func (s *Source) read(ctx context.Context, out importer.Output) error {
 	for _, f := range s.skipped {
 		out.LeaveOut(f.Name, importer.KindFile, f.Reason)
 	}
-	return s.eachLine(ctx, out, func(location string, number int, l *line) (more bool, err error) {
+	return s.eachLine(ctx, out, func(location string, lineNumber int, l *line) (keepReading bool, err error) {
 		switch {
 		case l.Team != nil:
 			err = out.Add(location,
@@ -139,13 +143,13 @@ func (s *Source) read(ctx context.Context, out importer.Output) error {
 		case l.Bot != nil:
 			err = s.addBot(location, l.Bot, out)
 		case l.Post != nil:
-			err = s.addThread(location, number, l.Post, out)
+			err = s.addThread(location, lineNumber, l.Post, out)
 		case l.DirectChannel != nil:
 			err = out.Add(location, conversation(l.DirectChannel.members()))
 		case l.DirectPost != nil:
 			// Some exports have no direct_channel for the conversation.
 			if err = out.Add(location, conversation(l.DirectPost.Members)); err == nil {
-				err = s.addThread(location, number, l.DirectPost, out)
+				err = s.addThread(location, lineNumber, l.DirectPost, out)
 			}
 		case l.Emoji != nil:
 			out.LeaveOut(location, kindEmoji, "this server has no emoji of its own")

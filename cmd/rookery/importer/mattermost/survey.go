@@ -13,26 +13,27 @@ import (
 
 // survey is what the package remembers of users and channels.
 type survey struct {
-	users    map[string]string // names that people see, by username
-	bots     map[string]bool
+	users    map[string]string // display names by username
+	bots     map[string]bool   // by username
 	channels map[importer.Key]*knownChannel
 }
 
 type knownChannel struct {
 	title     string
 	isPrivate bool
-	rank      int // -1: comes first, 0: usual, 1: comes last
+	rank      int // for sorting: -1 for the default channel, 1 for archived channels, 0 for all others
 	position  int // among all channels
 }
 
 var errNotExport = errors.New("it is no bulk export of Mattermost: it has neither teams nor direct conversations")
 
-// readSurvey reads the lines before the first message. It reports no damage: the import reads these lines again.
+// readSurvey fills s.known from the lines before the first message. It ignores damaged lines, because the import reads
+// them again and reports them.
 func (s *Source) readSurvey(ctx context.Context) error {
 	s.known = survey{users: map[string]string{}, bots: map[string]bool{}, channels: map[importer.Key]*knownChannel{}}
 	var channels []*knownChannel
 	isExport := false
-	err := s.eachLine(ctx, archive.Discard{}, func(_ string, _ int, l *line) (more bool, err error) {
+	err := s.eachLine(ctx, archive.Discard{}, func(_ string, _ int, l *line) (keepReading bool, err error) {
 		isExport = isExport || l.Team != nil || l.Post != nil || l.DirectChannel != nil || l.DirectPost != nil
 		switch {
 		case l.User != nil:
@@ -41,10 +42,10 @@ func (s *Source) readSurvey(ctx context.Context) error {
 			s.known.users[string(l.Bot.Username)] = string(cmp.Or(l.Bot.DisplayName, l.Bot.Username))
 			s.known.bots[string(l.Bot.Username)] = true
 		case l.Channel != nil:
-			c := &knownChannel{title: string(cmp.Or(l.Channel.DisplayName, l.Channel.Name)), isPrivate: l.Channel.Type != "O"}
+			c := &knownChannel{title: string(cmp.Or(l.Channel.DisplayName, l.Channel.Name)), isPrivate: l.Channel.isPrivate()}
 			if l.Channel.DeletedAt > 0 {
 				c.rank = 1
-			} else if l.Channel.Name == "town-square" { // everybody is in this channel
+			} else if l.Channel.Name == "town-square" { // the default channel, which has all members of the team
 				c.rank = -1
 			}
 			s.known.channels[channelKey(l.Channel.Team, l.Channel.Name)] = c

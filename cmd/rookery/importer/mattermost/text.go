@@ -9,8 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/markup"
 )
 
-// possibleMention matches what may be the name of a user or a channel. There must be no letter in front of it, because
-// otherwise it is part of a mail or web address.
+// possibleMention matches a word that could mention a user (@name) or a channel (~name). The word must not directly
+// follow a letter, a digit or a character such as "/", because then it is part of an e-mail address or a URL.
 var possibleMention = regexp.MustCompile(`(?:^|[^\w@~/.=-])([@~][\w.-]{1,100})`)
 
 // spans converts a text, which is Markdown already. Only mentions become spans of their own.
@@ -27,8 +27,8 @@ func (s *Source) spans(text string, team archive.Text) []importer.Span {
 			if found == nil {
 				break
 			}
-			start, end := found[2], found[3] // of the name with its @ or ~
-			span, length := s.mentioned(piece[start:end], team)
+			start, end := found[2], found[3] // of the first capture group: the name with its @ or ~
+			span, length := s.parseMention(piece[start:end], team)
 			w.AddText(markup.ReplaceEmoji(piece[:start]))
 			w.Add(span)
 			piece = piece[start+length:]
@@ -38,9 +38,12 @@ func (s *Source) spans(text string, team archive.Text) []importer.Span {
 	return w.Spans()
 }
 
-// mentioned returns the mention with which a word begins, and its length. If there is none, it returns the whole word
-// as text. The word may end with the punctuation of a sentence, which is also allowed in names.
-func (s *Source) mentioned(word string, team archive.Text) (importer.Span, int) {
+// parseMention returns the mention at the start of word, and the number of bytes of word that it covers. If word
+// mentions nothing, the span is the whole word as ordinary text.
+//
+// A name can end with ".", "_" or "-", but these can also be punctuation. So for "@mia." it tries "mia." first, and
+// then "mia".
+func (s *Source) parseMention(word string, team archive.Text) (importer.Span, int) {
 	for name := word[1:]; name != ""; {
 		span, lower := importer.Span{Text: word[:1] + name}, strings.ToLower(name)
 		if word[0] == '~' {

@@ -7,24 +7,23 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 )
 
-// block is a part of a text in Slack's structured form, with all fields that any type of block has. Messages of people
-// have the same text in Slack's markup, but those of programs may have only blocks.
+// block is an element of Block Kit, Slack's structured form of a message. The struct combines the fields of all block
+// types. A message from a person also has the same content as a text in Slack's markup, but a message from a program
+// may have only blocks.
 type block struct {
 	Type     archive.Text    `json:"type"`
-	Text     json.RawMessage `json:"text"` // a text, or a block with one
-	Title    json.RawMessage `json:"title"`
+	Text     json.RawMessage `json:"text"` // either a string or a nested block
 	Elements []block         `json:"elements"`
 	Fields   []block         `json:"fields"`
 	URL      archive.Text    `json:"url"`
-	ImageURL archive.Text    `json:"image_url"`
 	Alt      archive.Text    `json:"alt_text"`
 	User     archive.Text    `json:"user_id"`
 	Channel  archive.Text    `json:"channel_id"`
 	Name     archive.Text    `json:"name"`
-	Range    archive.Text    `json:"range"`
-	Style    json.RawMessage `json:"style"` // of a list, a text
+	Range    archive.Text    `json:"range"` // whom a broadcast mentions, such as "here"
 }
 
+// escape escapes the three characters that are special in Slack's markup.
 var escape = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
 
 // textOfBlocks returns the text of blocks in Slack's markup.
@@ -64,29 +63,29 @@ func (b *block) markup() string {
 	case "actions", "button", "input", "divider": // nothing to read
 		return ""
 	case "rich_text_preformatted":
-		return "```\n" + b.inside("") + "\n```\n"
+		return "```\n" + b.joinChildren("") + "\n```\n"
 	case "rich_text_quote":
-		return "&gt; " + strings.ReplaceAll(b.inside(""), "\n", "\n&gt; ") + "\n"
+		return "&gt; " + strings.ReplaceAll(b.joinChildren(""), "\n", "\n&gt; ") + "\n"
 	case "rich_text_list":
-		return "- " + b.inside("\n- ") + "\n"
+		return "- " + b.joinChildren("\n- ") + "\n"
 	case "context", "section":
-		return b.inside("\n")
+		return b.joinChildren("\n")
 	}
-	return b.inside("")
+	return b.joinChildren("")
 }
 
-// inside returns the texts of the blocks within a block.
-func (b *block) inside(separator string) string {
+// joinChildren returns the markup of the blocks that are nested in b, joined by separator.
+func (b *block) joinChildren(separator string) string {
 	var texts []string
 	add := func(text string) {
 		if text != "" {
 			texts = append(texts, text)
 		}
 	}
-	var own block
-	if len(b.Text) > 0 && b.Text[0] == '{' {
-		if _, err := archive.Decode(b.Text, &own); err == nil {
-			add(own.markup())
+	var nested block
+	if len(b.Text) > 0 && b.Text[0] == '{' { // Text is a block, not a string
+		if _, err := archive.Decode(b.Text, &nested); err == nil {
+			add(nested.markup())
 		}
 	}
 	for _, list := range [][]block{b.Elements, b.Fields} {
@@ -97,7 +96,7 @@ func (b *block) inside(separator string) string {
 	return strings.Join(texts, separator)
 }
 
-// textOf returns a text in JSON; empty: it is something else.
+// textOf decodes a JSON string. It returns "" for any other JSON value.
 func textOf(data json.RawMessage) string {
 	var text string
 	if len(data) == 0 || json.Unmarshal(data, &text) != nil {

@@ -13,26 +13,27 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 )
 
-// conversationList is a list of conversations of one kind.
+// conversationList describes a file of the export that lists the conversations of one kind.
 type conversationList struct {
 	file      string
 	isPrivate bool
 	isDirect  bool
 }
 
-// conversationLists are the lists of a workspace. Only exports that owners must apply for have private conversations.
+// conversationLists are the lists of a workspace. The private ones exist only in the extended export, which the owner
+// of a workspace has to request from Slack.
 var conversationLists = []conversationList{
 	{file: "channels.json"},
-	{file: "groups.json", isPrivate: true},
-	{file: "mpims.json", isPrivate: true, isDirect: true},
+	{file: "groups.json", isPrivate: true},                // private channels
+	{file: "mpims.json", isPrivate: true, isDirect: true}, // direct conversations of more than two users
 	{file: "dms.json", isPrivate: true, isDirect: true},
 }
 
-// listed is a conversation in a conversationList.
-type listed struct {
+// listEntry is a conversation as the file of a conversationList describes it.
+type listEntry struct {
 	ID       archive.Text   `json:"id"`
 	Name     archive.Text   `json:"name"`
-	Created  archive.Number `json:"created"` // seconds
+	Created  archive.Number `json:"created"` // Unix time in seconds
 	Archived bool           `json:"is_archived"`
 	General  bool           `json:"is_general"`
 	Members  []archive.Text `json:"members"`
@@ -45,7 +46,7 @@ type listed struct {
 	Pins []struct {
 		ID      archive.Text   `json:"id"` // ts of the message
 		User    archive.Text   `json:"user"`
-		Created archive.Number `json:"created"` // seconds
+		Created archive.Number `json:"created"` // Unix time in seconds
 	} `json:"pins"`
 }
 
@@ -54,23 +55,24 @@ type conversation struct {
 	id, name              string
 	isDirect              bool
 	isGeneral, isArchived bool
-	hasPins               bool   // a list has its pins, and addChannel passes them on; otherwise addMessage does
+	hasPins               bool   // its listEntry has pins, which addChannel passes on; otherwise addMessage finds the pins
 	position              int    // among the channels of the workspace
-	folder                string // with its messages, without a slash at its end; empty: it has none
-	size                  int64  // of the files in it
+	folder                string // contains the day files; no trailing slash; empty: there are no day files
+	size                  int64  // of all day files, in bytes
 }
 
-// listConversations reads the lists of a workspace before the import. readConversations reports what is wrong in them.
+// listConversations fills w.conversations from the lists of the workspace, before the import begins. It ignores invalid
+// entries, because readConversations reads the lists again and reports them.
 func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 	seen := map[string]bool{}
 	for _, list := range conversationLists {
 		file := w.folder + list.file
-		err := archive.ReadList(ctx, s.files, file, importer.KindChannel, archive.Discard{}, func(_ string, l *listed) error {
+		err := archive.ReadList(ctx, s.files, file, importer.KindChannel, archive.Discard{}, func(_ string, l *listEntry) error {
 			c := &conversation{
 				id: string(l.ID), name: string(l.Name), isDirect: list.isDirect, isGeneral: l.General, isArchived: l.Archived,
 				hasPins: len(l.Pins) > 0 && !list.isDirect,
 			}
-			if at := seconds(l.Created); !at.IsZero() && (w.createdAt.IsZero() || at.Before(w.createdAt)) {
+			if at := unixTime(l.Created); !at.IsZero() && (w.createdAt.IsZero() || at.Before(w.createdAt)) {
 				w.createdAt = at
 			}
 			if c.id != "" && !seen[c.id] {
@@ -84,14 +86,16 @@ func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 			return err
 		}
 	}
-	slices.SortStableFunc(w.conversations, func(a, b *conversation) int { // the general channel comes first
+	// Channels come before direct conversations, and active ones before archived ones. The general channel comes before
+	// the other channels, which are sorted by name.
+	slices.SortStableFunc(w.conversations, func(a, b *conversation) int {
 		return cmp.Or(toInt(a.isDirect)-toInt(b.isDirect), toInt(a.isArchived)-toInt(b.isArchived),
 			toInt(b.isGeneral)-toInt(a.isGeneral), strings.Compare(a.name, b.name))
 	})
-	folders := map[string]bool{}
+	takenFolders := map[string]bool{}
 	for i, c := range w.conversations {
 		c.position = i
-		s.findFolder(w, c, folders)
+		s.findFolder(w, c, takenFolders)
 	}
 	return nil
 }
@@ -104,16 +108,16 @@ func toInt(b bool) int {
 	return 0
 }
 
-// day matches the files with messages. Other files in the same folders are canvases and uploads.
-var day = regexp.MustCompile(`(?i)^\d{4}-\d\d-\d\d.*\.json$`)
+// dayFileName matches the names of day files. Other files in the same folders are uploads and canvases (documents).
+var dayFileName = regexp.MustCompile(`(?i)^\d{4}-\d\d-\d\d.*\.json$`)
 
-// isDay reports whether a file has the messages of a day in a conversation of the workspace.
-func (w *workspace) isDay(f archive.File) bool {
-	return strings.Count(f.Name, "/") == strings.Count(w.folder, "/")+1 && day.MatchString(path.Base(f.Name))
+// isDayFile reports whether f, a file below w.folder, is a day file in a direct subfolder of w.folder.
+func (w *workspace) isDayFile(f archive.File) bool {
+	return strings.Count(f.Name, "/") == strings.Count(w.folder, "/")+1 && dayFileName.MatchString(path.Base(f.Name))
 }
 
-// findFolder finds the folder with the messages of a conversation. The folder has the name or the id of the
-// conversation. taken has the folders that belong to conversations already: several can have the same name.
+// findFolder sets c.folder and c.size. The folder of a conversation is named after its name or its id. Several
+// conversations can have the same name, so findFolder skips the folders in taken, and adds the one that it chooses.
 func (s *Source) findFolder(w *workspace, c *conversation, taken map[string]bool) {
 	for _, name := range []string{c.name, c.id} {
 		if name == "" || strings.Contains(name, "/") {
@@ -121,8 +125,8 @@ func (s *Source) findFolder(w *workspace, c *conversation, taken map[string]bool
 		}
 		for f := range s.files.WithPrefix(w.folder + name + "/") {
 			folder := path.Dir(f.Name)
-			isOfOther := taken[folder] && c.folder != folder
-			if !w.isDay(f) || isOfOther {
+			belongsToAnother := taken[folder] && c.folder != folder
+			if !w.isDayFile(f) || belongsToAnother {
 				continue
 			}
 			taken[folder], c.folder = true, folder
@@ -134,7 +138,7 @@ func (s *Source) findFolder(w *workspace, c *conversation, taken map[string]bool
 	}
 }
 
-// readConversations returns the function Part.Read that passes on the conversations of a workspace.
+// readConversations returns a function for importer.Part.Read that passes on the conversations of a workspace.
 func (s *Source) readConversations(w *workspace) func(ctx context.Context, out importer.Output) error {
 	return func(ctx context.Context, out importer.Output) error {
 		known := make(map[string]*conversation, len(w.conversations))
@@ -146,7 +150,7 @@ func (s *Source) readConversations(w *workspace) func(ctx context.Context, out i
 			if list.isDirect {
 				kind = importer.KindConversation
 			}
-			err := archive.ReadList(ctx, s.files, w.folder+list.file, kind, out, func(location string, l *listed) error {
+			err := archive.ReadList(ctx, s.files, w.folder+list.file, kind, out, func(location string, l *listEntry) error {
 				c := known[string(l.ID)]
 				if c == nil {
 					out.LeaveOut(location, kind, "it has no id")
@@ -154,7 +158,7 @@ func (s *Source) readConversations(w *workspace) func(ctx context.Context, out i
 				}
 				if list.isDirect {
 					return out.Add(location,
-						importer.Conversation{Key: importer.Key(l.ID), Members: keys(l.Members), CreatedAt: seconds(l.Created)})
+						importer.Conversation{Key: importer.Key(l.ID), Members: keys(l.Members), CreatedAt: unixTime(l.Created)})
 				}
 				return s.addChannel(location, w, list, l, c.position, out)
 			})
@@ -167,12 +171,13 @@ func (s *Source) readConversations(w *workspace) func(ctx context.Context, out i
 	}
 }
 
-func (s *Source) addChannel(location string, w *workspace, list conversationList, l *listed, position int,
+// addChannel passes on a channel with its members and its pins.
+func (s *Source) addChannel(location string, w *workspace, list conversationList, l *listEntry, position int,
 	out importer.Output) error {
 	key := importer.Key(l.ID)
 	err := out.Add(location, importer.Channel{
 		Key: key, Community: w.key, Name: string(l.Name), Topic: string(cmp.Or(l.Topic.Value, l.Purpose.Value)),
-		Position: position, Private: list.isPrivate, CreatedAt: seconds(l.Created),
+		Position: position, Private: list.isPrivate, CreatedAt: unixTime(l.Created),
 	})
 	if err != nil {
 		return err
@@ -184,7 +189,8 @@ func (s *Source) addChannel(location string, w *workspace, list conversationList
 				return err
 			}
 		}
-		// A workspace of an organisation has no list of users, so the members of its channels become its members.
+		// A workspace within an organisation may have no users.json. In that case the members of its channels become
+		// the members of the community.
 		if !hasUsers && !s.people.cannotJoin[string(member)] {
 			if err := out.Add(location, importer.Member{Community: w.key, User: member}); err != nil {
 				return err
@@ -196,24 +202,24 @@ func (s *Source) addChannel(location string, w *workspace, list conversationList
 			continue // a pinned file
 		}
 		if err := out.Add(location, importer.Pin{Message: messageKey(string(l.ID), pin.ID), User: importer.Key(pin.User),
-			At: seconds(pin.Created)}); err != nil {
+			At: unixTime(pin.Created)}); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// reportUnlisted reports folders with messages that belong to no conversation of the lists. They are not imported,
-// because the lists say who may read them.
+// reportUnlisted reports the folders with day files that belong to no listed conversation. Their messages are not
+// imported, because only the lists say who is allowed to read a conversation.
 func (s *Source) reportUnlisted(w *workspace, out importer.Output) {
-	reported := map[string]bool{}
+	skip := map[string]bool{} // folders that are listed, or already reported
 	for _, c := range w.conversations {
-		reported[c.folder] = true
+		skip[c.folder] = true
 	}
 	for f := range s.files.WithPrefix(w.folder) {
 		folder := path.Dir(f.Name)
-		if w.isDay(f) && !reported[folder] {
-			reported[folder] = true
+		if w.isDayFile(f) && !skip[folder] {
+			skip[folder] = true
 			out.LeaveOut(strings.TrimPrefix(folder, s.top), importer.KindChannel,
 				"it is in no list of the export, so nobody knows who may read it")
 		}
@@ -231,13 +237,14 @@ func keys(ids []archive.Text) []importer.Key {
 	return list
 }
 
-// seconds returns a time; zero: unknown.
-func seconds(at archive.Number) time.Time {
+// unixTime converts seconds since 1970. If the export has no valid number, it returns the zero time.
+func unixTime(at archive.Number) time.Time {
 	if at <= 0 {
 		return time.Time{}
 	}
 	return time.Unix(min(int64(at), maxSeconds), 0)
 }
 
-// maxSeconds is a time after the year 9999, which the core changes to a possible one. Later times would overflow.
+// maxSeconds caps Unix times so that they cannot overflow. It is after the year 9999, so the core still recognises a
+// capped time as impossible, and repairs it.
 const maxSeconds = 1e12

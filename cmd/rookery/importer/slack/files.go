@@ -21,7 +21,7 @@ type file struct {
 	URL      archive.Text `json:"url_private"`
 }
 
-// addFiles adds the files of a message. Files that lie elsewhere become links.
+// addFiles adds the files in list to record. A file that is hosted outside of Slack becomes a link in the text.
 func (s *Source) addFiles(location string, c *conversation, list []file, record *importer.Message,
 	out importer.Output) {
 	for _, f := range list {
@@ -40,14 +40,16 @@ func (s *Source) addFiles(location string, c *conversation, list []file, record 
 	}
 }
 
-// findUpload returns the path of a file that another program has added to the export; empty: there is none.
+// findUpload returns the path of the uploaded file with the given id, or "" if the export does not contain it. Programs
+// that add uploads to an export put them at __uploads/ID/NAME or at CONVERSATION/attachments/ID-NAME.
 func (s *Source) findUpload(c *conversation, id string) string {
 	return cmp.Or(s.firstFile(s.top+"__uploads/", id, "/"), s.firstFile(c.folder+"/attachments/", id, "-"))
 }
 
+// plainID matches the ids that are safe to use in a path.
 var plainID = regexp.MustCompile(`^\w{1,100}$`)
 
-// firstFile returns the path of the first file whose path begins with a folder, an id and a separator.
+// firstFile returns the first path in the export that begins with folder+id+separator, or "" if there is none.
 func (s *Source) firstFile(folder, id, separator string) string {
 	if plainID.MatchString(id) {
 		for f := range s.files.WithPrefix(folder + id + separator) {
@@ -57,7 +59,8 @@ func (s *Source) firstFile(folder, id, separator string) string {
 	return ""
 }
 
-// linkTo returns a link with its text. Addresses at Slack are left out: the token in them lets anybody read the file.
+// linkTo returns a Markdown link. It returns only the text if the address is not an HTTP(S) URL, or could contain a
+// token of Slack, with which anybody could read the file.
 func linkTo(address, text string) string {
 	const tokenPrefix = "xoxe-" // of the tokens in exports
 	u, err := url.Parse(address)
@@ -74,11 +77,12 @@ func isSlackHost(host string) bool {
 		strings.HasSuffix(host, ".slack-edge.com")
 }
 
-// markdownLink returns a link in Markdown, or the text and the address if they cannot be parts of such a link.
+// markdownLink returns "[text](address)". It returns the bare address if the text adds nothing to it, and "text
+// (address)" if either of the two does not fit the syntax of a link.
 func markdownLink(address, text string) string {
-	isHost := !strings.Contains(text, "/") && strings.HasSuffix(address, "://"+text) // such as example.com
+	textIsHost := !strings.Contains(text, "/") && strings.HasSuffix(address, "://"+text) // such as example.com
 	switch {
-	case text == "" || text == address || isHost:
+	case text == "" || text == address || textIsHost:
 		return address
 	case strings.ContainsAny(text, "[]\n") || strings.ContainsAny(address, " ()<>") || len(text) > 300:
 		return text + " (" + address + ")"

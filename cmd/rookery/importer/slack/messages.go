@@ -16,15 +16,15 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// message is an element of a file with the messages of a day.
+// message is an element of a day file.
 type message struct {
 	Subtype  archive.Text `json:"subtype"`
 	User     archive.Text `json:"user"`
 	Bot      archive.Text `json:"bot_id"`
 	Username archive.Text `json:"username"` // of a bot, for this message
 	Text     archive.Text `json:"text"`
-	TS       archive.Text `json:"ts"` // id in the conversation, and time
-	Thread   archive.Text `json:"thread_ts"`
+	TS       archive.Text `json:"ts"`        // id in the conversation, and time
+	Thread   archive.Text `json:"thread_ts"` // ts of the first message of the thread
 	Edited   struct {
 		TS archive.Text `json:"ts"`
 	} `json:"edited"`
@@ -33,9 +33,9 @@ type message struct {
 		Users []archive.Text `json:"users"`
 	} `json:"reactions"`
 	Replies     archive.Number    `json:"reply_count"`
-	PinnedTo    []archive.Text    `json:"pinned_to"` // conversations
+	PinnedTo    []archive.Text    `json:"pinned_to"` // ids of conversations
 	Files       []file            `json:"files"`
-	File        *file             `json:"file"` // before there could be several
+	File        *file             `json:"file"` // in older exports, where a message has at most one file
 	Cards       []markup.Card     `json:"attachments"`
 	Blocks      []json.RawMessage `json:"blocks"`
 	UserProfile *profile          `json:"user_profile"`
@@ -46,17 +46,17 @@ type message struct {
 		User archive.Text `json:"user"`
 		Text archive.Text `json:"comment"`
 	} `json:"comment"`
-	Room struct {
+	Room struct { // of the subtype huddle_thread, which is a call
 		Creator archive.Text `json:"created_by"`
 	} `json:"room"`
 }
 
-// readMessages returns the function Part.Read that passes on the messages of a conversation.
+// readMessages returns a function for importer.Part.Read that passes on the messages of a conversation.
 func (s *Source) readMessages(c *conversation) func(ctx context.Context, out importer.Output) error {
 	return func(ctx context.Context, out importer.Output) error {
-		done := int64(0)
+		bytesRead := int64(0)
 		for f := range s.files.WithPrefix(c.folder + "/") {
-			if path.Dir(f.Name) != c.folder || !day.MatchString(path.Base(f.Name)) {
+			if path.Dir(f.Name) != c.folder || !dayFileName.MatchString(path.Base(f.Name)) {
 				continue
 			}
 			err := archive.ReadList(ctx, s.files, f.Name, importer.KindMessage, out, func(location string, m *message) error {
@@ -68,21 +68,22 @@ func (s *Source) readMessages(c *conversation) func(ctx context.Context, out imp
 			if err != nil {
 				return err
 			}
-			done += f.Size
-			out.Progress(done)
+			bytesRead += f.Size
+			out.Progress(bytesRead)
 		}
 		return nil
 	}
 }
 
-// addMessage passes on a message with its pin, and before that its author, if no list has him.
+// addMessage passes on a message, and its pin if it has one. If the author is in no list of users, addMessage passes on
+// the author first.
 func (s *Source) addMessage(location string, c *conversation, m *message, out importer.Output) error {
 	at, order, ok := parseTS(string(m.TS))
 	switch {
 	case !ok:
 		out.LeaveOut(location, importer.KindMessage, "its ts, which is its id and time, is missing or not valid")
 		return nil
-	case isNotice(string(m.Subtype)) && m.Replies == 0 && m.Thread == "": // a thread needs its first message
+	case isNotice(string(m.Subtype)) && m.Replies == 0 && m.Thread == "": // a notice in a thread is kept
 		out.LeaveOut(location, importer.KindMessage, "it is only a notice, such as that somebody has joined")
 		return nil
 	}
@@ -107,7 +108,7 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	record.Author = author.Key
 	for _, r := range m.Reactions {
 		for _, user := range keys(r.Users) {
-			// The export has no times of reactions. They get different ones, because the server sorts them by time.
+			// The export has no times of reactions. The server sorts reactions by time, so each gets 1 ms more.
 			reaction := importer.Reaction{Emoji: markup.Reaction(string(r.Name)), User: user}
 			reaction.At = at.Add(time.Duration(len(record.Reactions)) * time.Millisecond)
 			record.Reactions = append(record.Reactions, reaction)
@@ -122,14 +123,15 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 		return err
 	}
 	for _, conversationID := range m.PinnedTo {
-		if string(conversationID) == c.id && !c.hasPins {
+		if string(conversationID) == c.id && !c.hasPins { // with hasPins, addChannel has passed on the pins
 			return out.Add(location, importer.Pin{Message: record.Key})
 		}
 	}
 	return nil
 }
 
-// addContent adds everything that a message shows.
+// addContent sets the text, the files and the extra of record. The extra has the cards, and says whether a bot wrote
+// the message.
 func (s *Source) addContent(location string, c *conversation, m *message, record *importer.Message,
 	out importer.Output) {
 	text := cmp.Or(string(m.Text), string(m.Comment.Text), textOfBlocks(m.Blocks))
@@ -138,7 +140,7 @@ func (s *Source) addContent(location string, c *conversation, m *message, record
 		text = cmp.Or(text, "This message was deleted.")
 	case "huddle_thread": // a call
 		text = cmp.Or(text, "A huddle")
-	case "file_comment": // Text also has the name of the file
+	case "file_comment": // prefer the bare comment, because m.Text also has the name of the file
 		text = cmp.Or(string(m.Comment.Text), text)
 	case "me_message": // sent with the command /me
 		if !strings.ContainsAny(text, "_\n") { // these would end the italics
@@ -153,26 +155,28 @@ func (s *Source) addContent(location string, c *conversation, m *message, record
 	s.addFiles(location, c, files, record, out)
 	extra := protocol.MessageExtra{Bot: m.Bot != "" || m.Subtype == "bot_message" || s.people.isBot[string(record.Author)]}
 	usualName := cmp.Or(s.people.names[string(record.Author)], string(m.BotProfile.Name))
-	if extra.Bot && string(m.Username) != usualName && record.Author != botKey(m.Username) {
+	isUsualName := string(m.Username) == usualName || record.Author == botKey(m.Username)
+	if extra.Bot && !isUsualName {
 		extra.Name = string(m.Username) // the bot has chosen this name only for this message
 	}
 	for _, card := range m.Cards {
 		if card.Text == "" {
 			card.Text = archive.Text(textOfBlocks(card.Blocks))
 		}
-		extra.Embeds = append(extra.Embeds, card.Embed(s.plain))
+		extra.Embeds = append(extra.Embeds, card.Embed(s.plainText))
 	}
-	record.Extra = rules.FitExtra(extra)
+	record.Extra = rules.FitExtra(extra) // shortened to the limits of this server; nil if it is empty
 }
 
-// author returns who has written a message. If no list has him, the result has a DisplayName, and must be passed on.
+// author returns the author of a message. For a user from the lists, only Key is set. For any other author DisplayName
+// is set too, and the caller must pass that user on. The result is empty if the message has no author.
 func (s *Source) author(m *message) importer.User {
 	id := string(cmp.Or(m.User, m.Comment.User))
 	if m.Subtype == "huddle_thread" {
 		id = cmp.Or(string(m.Room.Creator), id)
 	}
 	if id == "" {
-		id = s.people.bots[string(m.Bot)]
+		id = s.people.userIDByBotID[string(m.Bot)]
 	}
 	switch {
 	case m.Subtype == "tombstone":
@@ -190,7 +194,7 @@ func (s *Source) author(m *message) importer.User {
 	return importer.User{} // the message has no author, as after the deletion of an account
 }
 
-// botKey returns the key of a bot that is in no list. It has an id or only a name.
+// botKey returns the key of a bot that is in no list. If the bot has no id, the caller passes its name.
 func botKey(id archive.Text) importer.Key { return importer.Key("bot/" + id) }
 
 // isNotice reports whether messages of a subtype are notices.
@@ -200,8 +204,8 @@ func isNotice(subtype string) bool {
 		"message_changed", "message_deleted", "message_replied", "ekm_access_denied":
 		return true
 	}
-	for _, about := range []string{"channel_", "group_", "joiner_", "bot_"} {
-		if strings.HasPrefix(subtype, about) {
+	for _, prefix := range []string{"channel_", "group_", "joiner_", "bot_"} {
+		if strings.HasPrefix(subtype, prefix) {
 			return subtype != "bot_message"
 		}
 	}
@@ -212,23 +216,26 @@ func messageKey(conversation string, ts archive.Text) importer.Key {
 	return importer.Key(conversation + "/" + string(ts))
 }
 
-// parseTS returns the time of a message. After the dot, Slack counts the messages of a second, or writes microseconds.
-// order is this number. A float would lose digits of it.
+// parseTS parses a ts such as "1700000001.000200". The digits after the dot are either microseconds or a counter of the
+// messages within that second. order is these digits as a number, here 200, and sorts messages with the same time. The
+// ts is not parsed as a float, which would lose digits.
 func parseTS(ts string) (at time.Time, order int64, ok bool) {
+	const microDigits = 6
 	whole, fraction, _ := strings.Cut(ts, ".")
 	second, err := strconv.ParseInt(whole, 10, 64)
 	if err != nil || len(fraction) > 9 {
 		return at, 0, false
 	}
 	if fraction != "" {
-		padded := (fraction + "00000")[:max(6, len(fraction))] // with at least 6 digits: microseconds
+		padded := fraction + strings.Repeat("0", max(0, microDigits-len(fraction))) // ".5" means 500000 microseconds
 		if order, err = strconv.ParseInt(padded, 10, 64); err != nil || order < 0 {
 			return at, 0, false
 		}
 	}
 	micros := order
-	for range max(0, len(fraction)-6) {
+	for range max(0, len(fraction)-microDigits) { // drop the digits that are finer than microseconds
 		micros /= 10
 	}
-	return time.Unix(max(-maxSeconds, min(second, maxSeconds)), micros*1000), order, true
+	second = max(-maxSeconds, min(second, maxSeconds)) // prevents an overflow
+	return time.Unix(second, micros*1000), order, true
 }

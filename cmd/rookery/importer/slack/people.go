@@ -29,7 +29,7 @@ type user struct {
 	} `json:"enterprise_user"`
 }
 
-// profile is also part of messages whose authors are not in the list.
+// profile is the profile of a user. A message may contain one too, which is used if its author is in no list.
 type profile struct {
 	Name        archive.Text `json:"name"`
 	RealName    archive.Text `json:"real_name"`
@@ -44,10 +44,11 @@ func (u *user) displayName() string {
 
 // people is what the conversion of messages needs to know about users.
 type people struct {
-	names map[string]string // by id of the user
-	bots  map[string]string // ids of users by the ids that they have as bots
-	isBot map[string]bool   // by id of the user
-	// cannotJoin are guests and others who must not become members of a community, even if a channel lists them.
+	names         map[string]string // by id of the user
+	userIDByBotID map[string]string // a bot has both a user id and a bot id
+	isBot         map[string]bool   // by id of the user
+	// cannotJoin has the ids of the users who must not become members of a community, even if a channel lists them:
+	// Slackbot, guests, deleted users, and users of other workspaces.
 	cannotJoin map[string]bool
 	team       string // id of the organisation or workspace to which most users belong
 }
@@ -63,13 +64,14 @@ func (s *Source) userLists() []string {
 	return names
 }
 
-// listPeople reads the lists of users before the import. readPeople reports what is wrong in them.
+// listPeople fills s.people from the lists of users, before the import begins. It ignores invalid entries, because
+// readPeople reads the lists again and reports them.
 func (s *Source) listPeople(ctx context.Context) error {
 	s.people = people{
-		names: map[string]string{slackbot: "Slackbot"}, bots: map[string]string{}, isBot: map[string]bool{slackbot: true},
-		cannotJoin: map[string]bool{slackbot: true},
+		names: map[string]string{slackbot: "Slackbot"}, userIDByBotID: map[string]string{},
+		isBot: map[string]bool{slackbot: true}, cannotJoin: map[string]bool{slackbot: true},
 	}
-	teams, organisations, members := map[string]int{}, map[string]int{}, 0
+	usersByTeam, usersByOrganisation, userCount := map[string]int{}, map[string]int{}, 0 // a team is a workspace
 	for _, name := range s.userLists() {
 		err := archive.ReadList(ctx, s.files, name, importer.KindUser, archive.Discard{}, func(_ string, u *user) error {
 			id := string(u.ID)
@@ -84,12 +86,12 @@ func (s *Source) listPeople(ctx context.Context) error {
 				s.people.cannotJoin[id] = true
 			}
 			if u.Profile.Bot != "" {
-				s.people.bots[string(u.Profile.Bot)] = id
+				s.people.userIDByBotID[string(u.Profile.Bot)] = id
 			}
 			if !u.IsStranger {
-				teams[string(u.Team)]++
-				organisations[string(u.Enterprise.ID)]++
-				members++
+				usersByTeam[string(u.Team)]++
+				usersByOrganisation[string(u.Enterprise.ID)]++
+				userCount++
 			}
 			return nil
 		})
@@ -97,15 +99,16 @@ func (s *Source) listPeople(ctx context.Context) error {
 			return err
 		}
 	}
-	s.people.team = mostFrequent(teams)
-	// A few people of an organisation, with which a channel is shared, do not make this workspace a part of it.
-	if organisation := mostFrequent(organisations); 2*organisations[organisation] > members {
+	s.people.team = mostFrequent(usersByTeam)
+	// The workspace counts as part of an organisation only if more than half of its users belong to that organisation.
+	// A few such users may only be here because of a shared channel.
+	if organisation := mostFrequent(usersByOrganisation); 2*usersByOrganisation[organisation] > userCount {
 		s.people.team = organisation
 	}
 	return nil
 }
 
-// mostFrequent returns the text with the highest count; empty: there is none. It deletes the count of the empty text.
+// mostFrequent returns the key with the highest count, or "" if there is none. It first deletes the key "" from counts.
 func mostFrequent(counts map[string]int) string {
 	delete(counts, "")
 	best := ""
@@ -117,7 +120,8 @@ func mostFrequent(counts map[string]int) string {
 	return best
 }
 
-// readPeople is the function Part.Read that passes on workspaces and users.
+// readPeople passes on the workspaces, the users and their memberships. It also reports the files of the export that
+// cannot be read. It is a function for importer.Part.Read.
 func (s *Source) readPeople(ctx context.Context, out importer.Output) error {
 	for _, f := range s.files.Skipped {
 		out.LeaveOut(f.Name, importer.KindFile, f.Reason)
@@ -159,7 +163,8 @@ func (s *Source) convertUser(u *user) importer.User {
 	return r
 }
 
-// addMember makes a user a member of the community, unless that would show him channels that he could not read.
+// addMember makes a user a member of the community. It leaves out deleted users. It also leaves out guests and users of
+// other workspaces, because as members they would see channels that they could not read in Slack.
 func (s *Source) addMember(location string, w *workspace, u *user, out importer.Output) error {
 	switch {
 	case u.Deleted:

@@ -19,7 +19,8 @@ import (
 // Config says what to import.
 type Config struct {
 	Path string // of a zip file or a folder
-	Name string // of the community, which the export does not have; empty: made from the name of the file
+	// Name is the name of the community, because an export does not contain one. Empty: derive it from Path.
+	Name string
 }
 
 // Source is an open export. It implements importer.Source.
@@ -33,7 +34,7 @@ type Source struct {
 
 // workspace is a workspace of an organisation, or the only one.
 type workspace struct {
-	folder        string // like Source.top
+	folder        string // with the lists of the workspace, in the same form as Source.top
 	key           importer.Key
 	name          string
 	createdAt     time.Time // of its oldest channel
@@ -51,6 +52,7 @@ func Open(ctx context.Context, cfg Config) (*Source, error) {
 	s := &Source{files: files, channels: map[string]string{}}
 	s.findWorkspaces(cfg)
 	if len(s.workspaces) == 0 {
+		// If the zip file is truncated, IncompleteOr reports that instead: the lists may be in the missing part.
 		err = fmt.Errorf("%s: %w", cfg.Path, files.IncompleteOr(errNotSlack))
 	}
 	for _, w := range s.workspaces {
@@ -69,21 +71,22 @@ func (s *Source) Close() error { return s.files.Close() }
 // lists are the names of the lists that an export can have at its top.
 var lists = []string{"channels.json", "groups.json", "mpims.json", "dms.json", "users.json", "org_users.json"}
 
-// findWorkspaces looks for the lists. They may lie in a folder, because somebody has packed the export again.
+// findWorkspaces sets s.top and s.workspaces. s.top is the least deeply nested folder that contains a list. That need
+// not be the root of the archive, because somebody may have unpacked the export and zipped its folder.
 func (s *Source) findWorkspaces(cfg Config) {
 	found := false
 	for f := range s.files.WithPrefix("") {
 		folder, name := path.Split(f.Name)
-		isHigher := !found || strings.Count(folder, "/") < strings.Count(s.top, "/")
-		if isHigher && slices.Contains(lists, strings.ToLower(name)) {
+		isNearerToRoot := !found || strings.Count(folder, "/") < strings.Count(s.top, "/")
+		if isNearerToRoot && slices.Contains(lists, strings.ToLower(name)) {
 			s.top, found = folder, true
 		}
 	}
-	s.files.Top = s.top
+	s.files.Top = s.top // reports show paths relative to this folder
 	if s.hasConversations(s.top) {
-		s.workspaces = append(s.workspaces, &workspace{folder: s.top, key: "workspace", name: cfg.name(s.top)})
+		s.workspaces = append(s.workspaces, &workspace{folder: s.top, key: "workspace", name: cfg.communityName(s.top)})
 	}
-	teams, previous := s.top+"teams/", "" // the files of a workspace follow each other
+	teams, previous := s.top+"teams/", "" // paths are sorted, so the files of a workspace are adjacent
 	for f := range s.files.WithPrefix(teams) {
 		name, _, _ := strings.Cut(f.Name[len(teams):], "/")
 		if folder := f.Name[:len(teams)] + name + "/"; name != previous && s.hasConversations(folder) {
@@ -103,8 +106,9 @@ func (s *Source) hasConversations(folder string) bool {
 // exportName matches the name that Slack gives to an export: "Garden Club Slack export Jan 1 2024 - Feb 1 2024.zip".
 var exportName = regexp.MustCompile(`(?i)^(.+?)[ _]+slack[ _]+export\b`)
 
-// name returns the name of the community. If Config.Name is empty, the zip file or the folder top may have the name.
-func (cfg Config) name(top string) string {
+// communityName returns cfg.Name if it is set. Otherwise it looks for the name of the workspace in cfg.Path, and then
+// in the name of the export's top folder. If neither matches exportName, it returns the file name without ".zip".
+func (cfg Config) communityName(top string) string {
 	if cfg.Name != "" {
 		return cfg.Name
 	}
@@ -124,10 +128,10 @@ func (cfg Config) name(top string) string {
 	return base
 }
 
-// Origin implements importer.Source.
+// Origin implements importer.Source. It identifies the Slack workspace or organisation from which the export comes.
 func (s *Source) Origin() string {
 	id := s.people.team
-	if id == "" { // older exports do not have it: take the id of the general channel, which every workspace has
+	if id == "" { // older exports have no team id: use the id of the general channel, or else of the first conversation
 		for _, w := range s.workspaces {
 			for _, c := range w.conversations {
 				if id == "" || c.isGeneral {
@@ -136,7 +140,7 @@ func (s *Source) Origin() string {
 			}
 		}
 	}
-	return "slack/" + id[:min(len(id), 100)]
+	return "slack/" + id[:min(len(id), 100)] // an origin has at most 200 bytes
 }
 
 // OpenFile implements importer.Source.
@@ -144,7 +148,8 @@ func (s *Source) OpenFile(_ context.Context, name string) (io.ReadCloser, error)
 	return s.files.Open(name)
 }
 
-// Parts implements importer.Source.
+// Parts implements importer.Source. It lists the pieces of the export in the order in which the core reads them: the
+// users, the conversations of each workspace, and the messages of each conversation.
 func (s *Source) Parts(context.Context) ([]importer.Part, error) {
 	var parts []importer.Part
 	add := func(name string, size int64, read func(context.Context, importer.Output) error) {

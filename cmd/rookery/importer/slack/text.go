@@ -11,18 +11,19 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/markup"
 )
 
-// unescape replaces the only three characters that Slack escapes.
+// unescape restores the only three characters that Slack escapes.
 var unescape = strings.NewReplacer("&lt;", "<", "&gt;", ">", "&amp;", "&")
 
-// spans converts a text from Slack's markup to the Markdown that clients show, and mentions to spans.
+// spans converts a text from Slack's markup to the Markdown that clients show. Each mention becomes a span of its own.
 func (s *Source) spans(text string) []importer.Span { return s.convert(text, doubleMarks) }
 
-// plain returns a text without markup, with the names of what it mentions.
-func (s *Source) plain(text string) string {
+// plainText converts a text for a card: mentions become names, and marks such as *bold* are not converted.
+func (s *Source) plainText(text string) string {
 	return markup.Plain(s.convert(text, func(text string) string { return text }))
 }
 
-// convert converts a text to spans. convertMarks converts marks such as *bold*. It gets only what is no code.
+// convert converts a text to spans. It calls convertMarks, which converts marks such as *bold*, for each piece of the
+// text that is not code in backticks.
 func (s *Source) convert(text string, convertMarks func(text string) string) []importer.Span {
 	w := &markup.SpanWriter{}
 	text = text[:min(len(text), markup.MaxText)]
@@ -36,13 +37,13 @@ func (s *Source) convert(text string, convertMarks func(text string) string) []i
 			if !found {
 				break
 			}
-			tag, behind, closed := strings.Cut(rest, ">")
+			tag, after, closed := strings.Cut(rest, ">")
 			if !closed {
 				addText(w, "<"+rest, isCode)
 				break
 			}
-			w.Add(s.tag(tag, isCode))
-			piece = behind
+			w.Add(s.convertTag(tag, isCode))
+			piece = after
 		}
 	}
 	return w.Spans()
@@ -57,14 +58,15 @@ func addText(w *markup.SpanWriter, text string, isCode bool) {
 	w.AddText(text)
 }
 
-// tag converts what stands between < and >: a mention or a link.
-func (s *Source) tag(tag string, isCode bool) importer.Span {
+// convertTag converts the text between < and >, which is a mention or a link. Its form is "target" or "target|label",
+// as in <@U123>, <#C123|general>, <!here> and <https://example.com|a link>.
+func (s *Source) convertTag(tag string, isCode bool) importer.Span {
 	target, label, _ := strings.Cut(tag, "|")
 	target, label = unescape.Replace(target), unescape.Replace(label)
 	if target == "" {
 		return importer.Span{Text: "<" + label + ">"}
 	}
-	if isCode { // a span would end the code
+	if isCode { // a mention would split the code into several spans
 		return importer.Span{Text: cmp.Or(label, target)}
 	}
 	switch id := target[1:]; target[0] {
@@ -72,10 +74,10 @@ func (s *Source) tag(tag string, isCode bool) importer.Span {
 		name := cmp.Or(s.people.names[id], label, id)
 		return importer.Span{User: importer.Key(id), Text: "@" + strings.TrimPrefix(name, "@")}
 	case '#':
-		name := cmp.Or(s.channels[id], label, "private-channel") // an export of public channels does not name others
+		name := cmp.Or(s.channels[id], label, "private-channel") // an export may not list private channels
 		return importer.Span{Channel: importer.Key(id), Text: "#" + strings.TrimPrefix(name, "#")}
 	case '!':
-		return command(id, label)
+		return convertCommand(id, label)
 	}
 	if address, isMail := strings.CutPrefix(target, "mailto:"); isMail && (label == "" || label == address) {
 		return importer.Span{Text: address}
@@ -83,15 +85,17 @@ func (s *Source) tag(tag string, isCode bool) importer.Span {
 	return importer.Span{Text: markdownLink(target, label)}
 }
 
-// command converts a tag that begins with an exclamation mark.
-func command(name, label string) importer.Span {
+// convertCommand converts a tag that begins with an exclamation mark, such as <!here>. name is the target without the
+// "!".
+func convertCommand(name, label string) importer.Span {
 	switch name {
 	case "here":
 		return importer.Span{Here: true, Text: "@here"}
 	case "channel", "group", "everyone":
 		return importer.Span{Everyone: true, Text: "@" + name}
 	}
-	// Members of groups are not exported, so there is no group to mention. A date has its text as the label.
+	// Other tags, such as <!subteam^S123|@team> and <!date^...|Jan 1>, become their label as ordinary text. A user
+	// group (subteam) cannot stay a mention, because the export does not have its members.
 	name, _, _ = strings.Cut(name, "^")
 	return importer.Span{Text: cmp.Or(label, "@"+name)}
 }
@@ -101,41 +105,43 @@ func doubleMarks(text string) string {
 	if !strings.ContainsAny(text, "*~") {
 		return text
 	}
-	var b strings.Builder
-	written := 0
-	opened := map[byte]int{} // where the text after the last opening mark starts; 0: there is none
-	var doubled []int
+	openedAt := map[byte]int{} // for * and ~: the index of the opening mark that is not closed yet
+	var doubled []int          // indexes of the marks to double
 	for i := 0; i < len(text); i++ {
 		switch c := text[i]; c {
-		case '<': // addresses may have any characters
+		case '<': // skip the tag, because a URL may contain * and ~
 			end := strings.IndexByte(text[i:], '>')
-			if end < 0 { // it is not valid
+			if end < 0 { // the markup is not valid
 				return text
 			}
 			i += end
 		case '\n':
-			clear(opened)
+			clear(openedAt)
 		case '*', '~':
 			before, _ := utf8.DecodeLastRuneInString(text[:i])
 			after, _ := utf8.DecodeRuneInString(text[i+1:])
-			switch start := opened[c]; {
-			case start > 0 && start < i && !isSpace(before) && !isWord(after): // a closing mark
-				doubled = append(doubled, start-1, i)
-				opened[c] = 0
+			opening, isOpen := openedAt[c]
+			enclosesText := isOpen && i > opening+1
+			switch {
+			case enclosesText && !isSpace(before) && !isWord(after): // a closing mark
+				doubled = append(doubled, opening, i)
+				delete(openedAt, c)
 			case !isWord(before) && !isSpace(after) && after != rune(c): // an opening mark
-				opened[c] = i + 1
+				openedAt[c] = i
 			}
 		}
 	}
-	slices.Sort(doubled) // pairs of different marks may be within each other
+	slices.Sort(doubled) // pairs can be nested, as in *a ~b~ c*
+	var b strings.Builder
+	written := 0
 	for _, at := range doubled {
 		b.WriteString(text[written:at] + text[at:at+1])
-		written = at
+		written = at // so the mark is written a second time, with the text that follows it
 	}
 	return b.String() + text[written:]
 }
 
-// isSpace is true for the beginning and the end of a text too.
+// isSpace also accepts utf8.RuneError, which doubleMarks gets at the beginning and at the end of a text.
 func isSpace(r rune) bool { return r == utf8.RuneError || unicode.IsSpace(r) }
 
 func isWord(r rune) bool { return r != utf8.RuneError && (unicode.IsLetter(r) || unicode.IsDigit(r)) }

@@ -83,7 +83,7 @@ func TestNoLetterIsLost(t *testing.T) {
 	part := rapid.SampledFrom([]string{"*", "~", "_", "`", "```", " ", "\n", "q", "é", "7", "(", "<@U1>", "<https://x.example>", "&", ":"}) // ":a:" would be an emoji
 	rapid.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOf(part).Draw(t, "text"), "")
-		got, want := texts.plain(text), strings.ReplaceAll(text, "<@U1>", "Ann")
+		got, want := texts.plainText(text), strings.ReplaceAll(text, "<@U1>", "Ann")
 		if strings.Contains(text, "`") { // mentions in code keep their ids
 			got, want = strings.ReplaceAll(got, "Ann", "U1"), strings.ReplaceAll(want, "Ann", "U1")
 		}
