@@ -20,56 +20,59 @@ type value struct {
 	text    *string // nil: NULL
 	source  *source
 	changes *[]string // what the checks of the row have changed, for the report
-	refused *string   // why the row cannot be stored; "": it can
+	refused *string   // why the row cannot be stored; empty if no check has refused it
 }
 
-// change reports that the check replaces the value.
+// change notes for the report that the check has replaced the value.
 func (v value) change(text string) { *v.changes = append(*v.changes, text) }
 
-// refuse reports that the row cannot be stored.
+// refuse marks the row as one that cannot be stored. Only the first reason is kept.
 func (v value) refuse(why string) {
 	if *v.refused == "" {
 		*v.refused = why
 	}
 }
 
-// check examines a value, and returns the text that is stored in its place; nil is NULL.
+// check examines a value, and returns the text to store in its place, or nil to store NULL.
 type check func(v value) *string
 
-// Times outside of these limits are impossible. Postgres accepts them, but no server that could be imported is older.
+// Times outside of these limits count as impossible, although Postgres accepts them. The unit is Unix milliseconds.
 const (
 	earliestTime = protocol.Instant(315532800000)    // 1980
 	latestTime   = protocol.Instant(253402300799999) // the end of 9999
 )
 
-// idOf returns the id of a row. From a text that is no UUID, which the old database accepts, too, it derives one.
+// idOf converts an id of the source to a UUID. The source stores ids as texts, so an id may not be a UUID. In that case
+// idOf derives a UUID from a hash, so that the same text always gets the same id.
 func (s *source) idOf(text string) protocol.AnyID {
 	if id, err := protocol.ParseID[struct{}](text); err == nil {
 		return protocol.AnyID(id)
 	}
 	sum := sha256.Sum256([]byte(s.origin + "\x00" + text))
 	id := protocol.AnyID(sum[:16])
-	id[6], id[8] = id[6]&0x0f|0x80, id[8]&0x3f|0x80 // UUIDv8 (RFC 9562): a value of our own
+	id[6], id[8] = id[6]&0x0f|0x80, id[8]&0x3f|0x80 // the version and variant bits of a custom UUID (v8, RFC 9562)
 	return id
 }
 
-// ref is the id of another row, or NULL.
-func ref(v value) *string {
+// foreignKey is the check for a column that has the id of another row, or NULL.
+func foreignKey(v value) *string {
 	if v.text == nil || *v.text == "" {
 		return nil
 	}
 	return new(v.source.idOf(*v.text).String())
 }
 
-// parseTime reads a timestamp of Postgres. ok is false if it is outside of the limits.
+// parseTime parses a Postgres timestamp. ok is false if the text is invalid, or not between earliestTime and
+// latestTime.
 func parseTime(text string) (at protocol.Instant, ok bool) {
 	t, err := time.Parse("2006-01-02 15:04:05.999999", text)
 	at = protocol.InstantOf(t)
 	return at, err == nil && at >= earliestTime && at <= latestTime
 }
 
-// past is the time of something that has happened. If the time is impossible, it becomes that of the import.
-func past(v value) *string {
+// pastTime is the check for the time of something that has happened. It replaces NULL, an impossible time and a time in
+// the future by the time of the import.
+func pastTime(v value) *string {
 	if v.text != nil {
 		if at, ok := parseTime(*v.text); ok && at <= v.source.now {
 			return new(at.String())
@@ -79,8 +82,8 @@ func past(v value) *string {
 	return new(v.source.now.String())
 }
 
-// pastOrNull is like past, but an impossible time becomes NULL.
-func pastOrNull(v value) *string {
+// pastTimeOrNull is like pastTime, but returns NULL instead of the time of the import.
+func pastTimeOrNull(v value) *string {
 	if v.text == nil {
 		return nil
 	}
@@ -91,8 +94,9 @@ func pastOrNull(v value) *string {
 	return nil
 }
 
-// until is the time at which something ends. An impossible time becomes the nearest possible one.
-func until(v value) *string {
+// endTime is the check for the time at which something ends, or NULL. An impossible time becomes earliestTime or
+// latestTime, whichever is nearer.
+func endTime(v value) *string {
 	if v.text == nil {
 		return nil
 	}
@@ -101,16 +105,17 @@ func until(v value) *string {
 		return new(at.String())
 	}
 	v.change("the time at which it ends is impossible: changed to the nearest possible one")
-	// The text may also be "-infinity".
-	hasShortYear := strings.Index(*v.text, "-") == len("2006") // longer years cannot be compared as texts
-	if strings.HasPrefix(*v.text, "-") || strings.HasSuffix(*v.text, "BC") || *v.text < "1980" && hasShortYear {
+	isMinusInfinity := strings.HasPrefix(*v.text, "-")
+	hasFourDigitYear := strings.Index(*v.text, "-") == 4 // as a text, the year 12000 would sort before 1980
+	isBefore1980 := strings.HasSuffix(*v.text, "BC") || hasFourDigitYear && *v.text < "1980"
+	if isMinusInfinity || isBefore1980 {
 		return new(earliestTime.String())
 	}
 	return new(latestTime.String())
 }
 
-// text returns a check for a text that may be NULL, with at most limit characters.
-func text(limit int) check {
+// textUpTo returns a check that shortens a text to limit characters. NULL stays NULL.
+func textUpTo(limit int) check {
 	return func(v value) *string {
 		if v.text == nil {
 			return nil
@@ -137,8 +142,9 @@ func firstRunes(s string, limit int) string {
 	return s
 }
 
-// name returns a check for a name with at most limit characters. byDefault replaces an empty name.
-func name(limit int, byDefault string) check {
+// nameOrDefault returns a check that removes invisible characters from a name and shortens it to limit characters. If
+// nothing visible remains, the name becomes byDefault.
+func nameOrDefault(limit int, byDefault string) check {
 	return func(v value) *string {
 		given := ""
 		if v.text != nil {
@@ -155,7 +161,8 @@ func name(limit int, byDefault string) check {
 	}
 }
 
-// username is the name with which a user logs in. The case does not matter there: this server stores lower case.
+// username is the check for the name with which a user logs in. It converts the name to lower case, because this server
+// stores usernames that way and ignores case at login.
 func username(v value) *string {
 	given := ""
 	if v.text != nil {
@@ -174,9 +181,10 @@ func username(v value) *string {
 // maxUsername is the longest username, in characters.
 const maxUsername = 32
 
-// password keeps the bcrypt hash of a password, or replaces it by an empty one, which matches no password. It does not
-// keep hashes with more than 2^14 rounds, because each login would keep a processor busy for seconds.
-func password(v value) *string {
+// passwordHash is the check for the bcrypt hash of a password. It replaces an unusable hash by "", which matches no
+// password. A hash with more than 2^14 rounds is unusable too, because each login would keep a processor busy for
+// seconds.
+func passwordHash(v value) *string {
 	if v.text != nil && usableHash.MatchString(*v.text) {
 		return v.text
 	}
@@ -184,10 +192,12 @@ func password(v value) *string {
 	return new("")
 }
 
+// usableHash matches a bcrypt hash with a cost from 4 to 14.
 var usableHash = regexp.MustCompile(`^\$2[aby]\$(0[4-9]|1[0-4])\$[./A-Za-z0-9]{53}$`)
 
-// number returns a check for a whole number from least to most. byDefault replaces NULL and what is no number.
-func number(least, most, byDefault int64) check {
+// intInRange returns a check that clamps an integer to the range from least to most. NULL and a text that is not an
+// integer become byDefault.
+func intInRange(least, most, byDefault int64) check {
 	return func(v value) *string {
 		if v.text == nil {
 			return new(strconv.FormatInt(byDefault, 10))
@@ -205,11 +215,11 @@ func number(least, most, byDefault int64) check {
 	}
 }
 
-// asIs leaves a value to the constraints of the database.
+// asIs is the check that accepts any value. Only the constraints of this instance's database apply.
 func asIs(v value) *string { return v.text }
 
-// boolean returns a check for true or false. byDefault replaces NULL.
-func boolean(byDefault bool) check {
+// boolOrDefault returns a check for a boolean. NULL becomes byDefault.
+func boolOrDefault(byDefault bool) check {
 	return func(v value) *string {
 		if v.text == nil {
 			return new(strconv.FormatBool(byDefault))
@@ -218,7 +228,7 @@ func boolean(byDefault bool) check {
 	}
 }
 
-// oneOfOrFirst returns a check for a word of a list. The first word of the list replaces any other value.
+// oneOfOrFirst returns a check that accepts only the given words. Any other value becomes the first of them.
 func oneOfOrFirst(words ...string) check {
 	return func(v value) *string {
 		if v.text != nil && slices.Contains(words, *v.text) {
@@ -231,7 +241,7 @@ func oneOfOrFirst(words ...string) check {
 	}
 }
 
-// oneOfOrRefuse returns a check for a word of a list. It refuses a row with any other value.
+// oneOfOrRefuse returns a check that accepts only the given words. It refuses a row with any other value.
 func oneOfOrRefuse(words ...string) check {
 	return func(v value) *string {
 		if v.text == nil || !slices.Contains(words, *v.text) {
@@ -241,8 +251,8 @@ func oneOfOrRefuse(words ...string) check {
 	}
 }
 
-// clock is a time of day such as 22:00, or NULL.
-func clock(v value) *string {
+// timeOfDay is the check for a time such as 22:00. An invalid time becomes NULL.
+func timeOfDay(v value) *string {
 	if v.text == nil {
 		return nil
 	}
@@ -253,8 +263,8 @@ func clock(v value) *string {
 	return v.text
 }
 
-// object returns a check for a JSON object with at most limit bytes, or NULL.
-func object(limit int) check {
+// jsonObject returns a check for a JSON object with at most limit bytes. Any other value becomes NULL.
+func jsonObject(limit int) check {
 	return func(v value) *string {
 		if v.text == nil {
 			return nil
@@ -268,8 +278,9 @@ func object(limit int) check {
 	}
 }
 
-// actions keeps the permissions of a role that exist here. The value is a Postgres array such as {BAN_USER,KICK_USER}.
-func actions(v value) *string {
+// knownActions is the check for the permissions of a role, a Postgres array such as {BAN_USER,KICK_USER}. It removes
+// the permissions that do not exist here.
+func knownActions(v value) *string {
 	if v.text == nil {
 		return new("{}")
 	}
@@ -291,7 +302,8 @@ func actions(v value) *string {
 	return new("{" + strings.Join(known, ",") + "}")
 }
 
-// instanceRole is what a user may do in the whole instance.
+// instanceRole is the check for the role of a user in the whole instance: owner or ordinary user. An owner of the old
+// server stays an owner only if this instance has no owners of its own.
 func instanceRole(v value) *string {
 	if v.text == nil || *v.text != protocol.RoleOwner {
 		return new(protocol.RoleUser)
@@ -303,8 +315,8 @@ func instanceRole(v value) *string {
 	return v.text
 }
 
-// roleCommunity is the community of an assigned role: "" for a role of the instance, and NULL for one that must be
-// refused (see UserRoles in tables.go).
+// roleCommunity is the check for the community in which a user has a role. The query for UserRoles in tables.go yields
+// the id of the community, "" for a role of the whole instance, or NULL for an invalid assignment.
 func roleCommunity(v value) *string {
 	switch {
 	case v.text == nil:
@@ -312,10 +324,11 @@ func roleCommunity(v value) *string {
 	case *v.text == "" && v.source.hasOtherOwners:
 		v.refuse("it gives rights in the whole instance, which has other owners")
 	}
-	return ref(v)
+	return foreignKey(v)
 }
 
-// email keeps a valid e-mail address. Spaces and invisible characters are not valid: two addresses could look the same.
+// email is the check for an e-mail address. An invalid address becomes NULL. Spaces and invisible characters make an
+// address invalid, because two different addresses could otherwise look the same.
 func email(v value) *string {
 	if v.text == nil {
 		return nil
@@ -331,7 +344,7 @@ func email(v value) *string {
 // maxEmail is the longest e-mail address, in bytes (RFC 5321).
 const maxEmail = 254
 
-// emoji is the emoji of a reaction.
+// emoji is the check for the emoji of a reaction.
 func emoji(v value) *string {
 	if v.text == nil || utf8.RuneCountInString(*v.text) > maxEmoji || rules.CheckEmoji(*v.text) != nil {
 		v.refuse("its emoji is not valid")
@@ -342,8 +355,8 @@ func emoji(v value) *string {
 // maxEmoji is the longest emoji of a reaction, in characters.
 const maxEmoji = 64
 
-// endpoint is the URL of a push service.
-func endpoint(v value) *string {
+// pushEndpoint is the check for the URL of a push service.
+func pushEndpoint(v value) *string {
 	if v.text == nil || len(*v.text) > protocol.MaxEndpoint || !strings.HasPrefix(*v.text, "https://") {
 		v.refuse("it does not name a push service")
 	}

@@ -1,11 +1,17 @@
 // Package semaphore imports the database and the files of a server of Semaphore, another chat program. It keeps all
 // ids, so that links and clients keep working, and the passwords and logins of users.
 //
-// tables.go lists the tables with their columns, and the check of each column: a function that returns what is stored
-// in place of a value, or refuses the row. The package does this because anybody may have written the database. Most
-// tables need nothing else: rows.go reads them as texts, and package importer stores them. messages.go, files.go and
-// logins.go have what is special about some.
+// The source, or old server, is the Semaphore server. "Here" and "this instance" mean the Rookery server that imports.
 //
-// All tables are read in one transaction that cannot write, so they fit together even if the old server still runs. A
+// The source database is untrusted input, so each column has a check (clean.go). A check is a function that gets a
+// value as text, and returns the text to store in its place. A nil *string stands for NULL. The check can note a change
+// for the report that the user sees, or refuse the whole row.
+//
+// An import is a list of steps, and most steps copy one table. tables.go lists the tables with their columns and
+// checks, and rows.go reads them. messages.go, files.go, logins.go, links.go and settings.go have the special steps.
+// Each step gets an importer.Store, named "to", which writes to this instance and collects the report: to.Do runs a
+// transaction, and to.LeaveOut reports a row that is not imported. In SQL, t is always the row that is being read.
+//
+// All tables are read in one read-only transaction, so they are consistent even if the old server is still running. A
 // second import adds what is new since the first.
 package semaphore

@@ -17,26 +17,28 @@ import (
 )
 
 const (
-	batchFiles  = 64 // in one transaction
-	parallel    = 4  // files that are copied at once
-	maxFilename = 255
-	maxPath     = 4096 // bytes, of a file of the old server
+	batchFiles     = 64   // files that are stored in one transaction
+	parallelCopies = 4    // files that are copied at once
+	maxFilename    = 255  // characters
+	maxPath        = 4096 // bytes in the path of a file on the old server
 )
 
 var files = table{name: "File", kind: importer.KindFile, into: persistence.ImportFiles, columns: []column{
-	{"filename", filename}, {"mimeType", mediaType}, {"fileType", oneOfOrFirst("OTHER", "IMAGE", "VIDEO", "AUDIO", "DOCUMENT")}, {"size", asIs}, {"checksum", asIs},
-	{"uploadedById", ref}, {"uploadedAt", past},
+	{"filename", filename}, {"mimeType", mediaType},
+	{"fileType", oneOfOrFirst("OTHER", "IMAGE", "VIDEO", "AUDIO", "DOCUMENT")}, {"size", asIs}, {"checksum", asIs},
+	{"uploadedById", foreignKey}, {"uploadedAt", pastTime},
 	{"resourceType", oneOfOrRefuse("USER_AVATAR", "USER_BANNER", "COMMUNITY_BANNER", "COMMUNITY_AVATAR", "MESSAGE_ATTACHMENT", "CUSTOM_EMOJI", "REPLAY_CLIP")},
-	{"storageType", asIs}, {"storagePath", asIs}, {"thumbnailPath", asIs}, {"fileUserId", ref}, {"fileCommunityId", ref}, {"fileMessageId", ref},
+	{"storageType", asIs}, {"storagePath", asIs}, {"thumbnailPath", asIs}, {"fileUserId", foreignKey},
+	{"fileCommunityId", foreignKey}, {"fileMessageId", foreignKey},
 }}
 
-// Positions in importer.Row.Values, which has the id and then the columns of files, of what copyContent needs.
+// Indexes into importer.Row.Values for a row of the table above. The id is at 0, and files.columns follow from 1.
 const (
 	fileID, fileSize, fileChecksum       = 0, 4, 5
 	fileStorage, filePath, fileThumbnail = 9, 10, 11
 )
 
-// filename is the name of a file that users see. Paths are cut off.
+// filename is the check for the name of a file that users see. It removes any folders in front of the name.
 func filename(v value) *string {
 	if v.text != nil {
 		if i := strings.LastIndexAny(*v.text, `/\`); i >= 0 {
@@ -44,13 +46,14 @@ func filename(v value) *string {
 			v.text = new((*v.text)[i+1:])
 		}
 	}
-	if short := text(maxFilename)(v); short != nil && *short != "" {
+	if short := textUpTo(maxFilename)(v); short != nil && *short != "" {
 		return short
 	}
 	return new("file")
 }
 
-// mediaType is the media type of a file. It has no parameters, because protocol.SentType knows only types without them.
+// mediaType is the check for the media type of a file. It removes parameters such as "; charset=utf-8", because the
+// code that serves files (protocol.SentType) recognises only bare types.
 func mediaType(v value) *string {
 	kind := ""
 	if v.text != nil {
@@ -64,22 +67,23 @@ func mediaType(v value) *string {
 	return &kind
 }
 
-// copyFiles is the step that copies files with their bytes. Files that users have deleted are left out.
+// copyFiles is the step that copies the rows of the table File, and the contents of the files. It leaves out files that
+// users have deleted.
 func (s *source) copyFiles(ctx context.Context, to *importer.Store) error {
 	if s.files != nil {
-		for _, f := range s.files.Skipped {
+		for _, f := range s.files.Skipped { // entries of the folder or zip file that cannot be read
 			to.LeaveOut(f.Name, archive.KindExport, f.Reason)
 		}
 	}
 	done := int64(0)
-	return s.read(ctx, s.selectTable(files, "deletedAt"), batchFiles, func(rows [][]*string) error {
+	return s.readBatches(ctx, s.selectTable(files, "deletedAt"), batchFiles, func(rows [][]*string) error {
 		batch := importer.Rows{Table: files.into}
 		for _, values := range rows {
 			if deletedAt := values[len(values)-1]; deletedAt != nil {
 				to.LeaveOut(locationOf("File", values[0]), importer.KindFile, "it was deleted")
 				continue
 			}
-			if r := s.row(files, to, values); r != nil {
+			if r := s.checkRow(files, to, values); r != nil {
 				batch.Rows = append(batch.Rows, r)
 			}
 		}
@@ -98,12 +102,12 @@ func (s *source) copyContents(ctx context.Context, to *importer.Store, rows []*i
 	for i, r := range rows {
 		ids[i] = *r.Values[fileID]
 	}
-	complete, err := to.Import.CompleteFiles(ctx, ids)
+	complete, err := to.Import.CompleteFiles(ctx, ids) // files that have their content already, or were deleted here
 	if err != nil {
 		return err
 	}
 	errs := make([]error, len(rows))
-	slots := make(chan struct{}, parallel)
+	slots := make(chan struct{}, parallelCopies)
 	var copies sync.WaitGroup
 	for i, r := range rows {
 		slots <- struct{}{}
@@ -116,8 +120,9 @@ func (s *source) copyContents(ctx context.Context, to *importer.Store, rows []*i
 	return errors.Join(errs...)
 }
 
-// copyContent copies the bytes and the thumbnail of a file, and sets the values about its storage. If the old server
-// has lost the bytes, the file stays as a name without content.
+// copyContent copies the content and the thumbnail of a file, and replaces the storage type, the paths, the size and
+// the checksum in r. If the content cannot be read, the file is imported with its name but without content. If
+// isComplete is true, nothing is copied.
 func (s *source) copyContent(ctx context.Context, blobs *persistence.Blobs, r *importer.Row, isComplete bool) error {
 	oldPath, oldThumbnail, oldChecksum := r.Values[filePath], r.Values[fileThumbnail], r.Values[fileChecksum]
 	newPath := persistence.NewBlobPath()
@@ -135,8 +140,8 @@ func (s *source) copyContent(ctx context.Context, blobs *persistence.Blobs, r *i
 		return err
 	}
 	r.Values[fileSize], r.Values[fileChecksum] = new(strconv.FormatInt(content.Size, 10)), &content.Checksum
-	hasChecksum := oldChecksum != nil && len(*oldChecksum) == len(content.Checksum) // otherwise it is of another kind
-	if hasChecksum && !strings.EqualFold(*oldChecksum, content.Checksum) {
+	isComparable := oldChecksum != nil && len(*oldChecksum) == len(content.Checksum) // another length: not SHA-256
+	if isComparable && !strings.EqualFold(*oldChecksum, content.Checksum) {
 		r.Changes = append(r.Changes, "its content is not what was uploaded: imported as it is")
 	}
 	if oldThumbnail == nil {
@@ -147,11 +152,14 @@ func (s *source) copyContent(ctx context.Context, blobs *persistence.Blobs, r *i
 		return err
 	}
 	thumbnailPath := persistence.ThumbnailPath(protocol.FileID(id))
-	if _, err := s.copyFile(ctx, blobs, oldThumbnail, thumbnailPath); err == nil {
-		r.Values[fileThumbnail] = &thumbnailPath
-	} else if _, ok := errors.AsType[*unreadableError](err); !ok {
+	_, err = s.copyFile(ctx, blobs, oldThumbnail, thumbnailPath)
+	if _, isUnreadable := errors.AsType[*unreadableError](err); isUnreadable {
+		return nil // this server will make a new thumbnail
+	}
+	if err != nil {
 		return err
-	} // without a thumbnail the server makes a new one
+	}
+	r.Values[fileThumbnail] = &thumbnailPath
 	return nil
 }
 
@@ -191,8 +199,9 @@ func (s *source) open(oldPath *string) (io.ReadCloser, error) {
 	return nil, &unreadableError{"its content is missing in the files of the old server"}
 }
 
-// relativeNames returns the names that a file can have in Config.Files: its path on the old server without the first
-// folders. The longest name comes first, because it fits best.
+// relativeNames yields the paths under which a file of the old server could be in Config.Files, the most specific one
+// first. For /app/uploads/a.png these are app/uploads/a.png, uploads/a.png and a.png. It yields nothing for a path that
+// has a ".." element.
 func relativeNames(oldPath string) func(yield func(string) bool) {
 	return func(yield func(string) bool) {
 		if strings.Contains("/"+strings.ReplaceAll(oldPath, `\`, "/")+"/", "/../") {

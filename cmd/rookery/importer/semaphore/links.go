@@ -10,10 +10,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// linkUsers is the step that stores the pictures of users, and who has banned them.
+// linkUsers is the step that sets the avatar and the banner of each user, and who has banned the user. These columns
+// refer to files and to other users, so they can only be set after those have been imported.
 func (s *source) linkUsers(ctx context.Context, to *importer.Store) error {
 	sql := `SELECT ` + s.columnList("User", "id", "avatarUrl", "bannerUrl", "bannedById") + ` FROM "User" t`
-	return s.read(ctx, sql, batchRows, func(rows [][]*string) error {
+	return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
 		var list []persistence.UserLinks
 		for _, values := range rows {
 			id, avatar, banner, bannedBy := values[0], values[1], values[2], values[3]
@@ -28,10 +29,11 @@ func (s *source) linkUsers(ctx context.Context, to *importer.Store) error {
 	})
 }
 
-// linkCommunities is the step that stores the pictures of communities.
+// linkCommunities is the step that sets the avatar and the banner of each community, after the files have been
+// imported.
 func (s *source) linkCommunities(ctx context.Context, to *importer.Store) error {
 	sql := `SELECT ` + s.columnList("Community", "id", "avatar", "banner") + ` FROM "Community" t`
-	return s.read(ctx, sql, batchRows, func(rows [][]*string) error {
+	return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
 		var list []persistence.CommunityLinks
 		for _, values := range rows {
 			id, avatar, banner := values[0], values[1], values[2]
@@ -46,16 +48,18 @@ func (s *source) linkCommunities(ctx context.Context, to *importer.Store) error 
 	})
 }
 
+// idOrZero converts a foreign key of the source. It returns the zero id for NULL and for "".
 func idOrZero[ID ~[16]byte](s *source, text *string) (id ID) {
-	if found := idIn[ID](s, text); found != nil {
+	if found := idOrNil[ID](s, text); found != nil {
 		id = *found
 	}
 	return id
 }
 
-// leaveOutRecordings reports recordings from which users could still cut clips. Their files are on the media server.
+// leaveOutRecordings is the step that reports the recordings of calls, from which users could cut clips, as not
+// imported. Their files are on the old media server.
 func (s *source) leaveOutRecordings(ctx context.Context, to *importer.Store) error {
-	return s.read(ctx, `SELECT t.id FROM "EgressSession" t`, batchRows, func(rows [][]*string) error {
+	return s.readBatches(ctx, `SELECT t.id FROM "EgressSession" t`, batchRows, func(rows [][]*string) error {
 		for _, values := range rows {
 			to.LeaveOut(locationOf("EgressSession", values[0]), kindRecording,
 				"recordings end with their server; clips are imported")

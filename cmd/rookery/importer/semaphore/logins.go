@@ -11,35 +11,40 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// logins are the refresh tokens. The old server has only bcrypt hashes of them, which cannot distinguish the tokens of
-// a user: bcrypt reads only the first 72 bytes. So this server recognises these tokens by their signature and id.
+// logins is the table of refresh tokens. The old server stores only their bcrypt hashes. These hashes cannot tell the
+// tokens of one user apart, because bcrypt reads only the first 72 bytes of a token. So the hashes are not imported,
+// and this server recognises an imported token by its signature and its id.
 var logins = table{name: "RefreshToken", kind: kindLogin, into: persistence.ImportLogins, columns: []column{
-	{"userId", ref}, {`(coalesce(t."familyId", t.id))`, ref}, {`(t.id)`, tokenHash}, {"createdAt", past}, {"expiresAt", future}, {"lastUsedAt", past},
-	{`(CASE WHEN t.consumed THEN coalesce(t."consumedAt", t."createdAt") END)`, pastOrNull},
-	{"deviceName", text(maxAgent)}, {"userAgent", text(maxAgent)}, {"ipAddress", text(maxName)},
+	{"userId", foreignKey}, {`(coalesce(t."familyId", t.id))`, foreignKey}, {`(t.id)`, tokenHash},
+	{"createdAt", pastTime}, {"expiresAt", unexpiredEndTime}, {"lastUsedAt", pastTime},
+	{`(CASE WHEN t.consumed THEN coalesce(t."consumedAt", t."createdAt") END)`, pastTimeOrNull},
+	{"deviceName", textUpTo(maxAgent)}, {"userAgent", textUpTo(maxAgent)}, {"ipAddress", textUpTo(maxName)},
 }}
 
-// tokenHash is what the server stores instead of the hash of an imported token.
+// tokenHash is the check that fills the column for the hash of a token. It gets the id of the token, and returns a
+// substitute hash derived from that id, as a Postgres bytea literal.
 func tokenHash(v value) *string {
 	hash := persistence.ImportedTokenHash(v.source.idOf(*v.text))
 	return new(`\x` + hex.EncodeToString(hash[:]))
 }
 
-// future is like until, but refuses a row that has expired.
-func future(v value) *string {
+// unexpiredEndTime is like the check endTime, but refuses a row whose time has already passed.
+func unexpiredEndTime(v value) *string {
 	if v.text != nil {
 		if at, ok := parseTime(*v.text); ok && at <= v.source.now {
 			v.refuse("it has expired")
 		}
 	}
-	return until(v)
+	return endTime(v)
 }
 
 // copyLogins is the step that copies logins, and the key with which the old server has signed them.
 func (s *source) copyLogins(ctx context.Context, to *importer.Store) error {
 	if s.cfg.RefreshKey != "" {
-		until := s.now + protocol.Instant(protocol.RefreshLifetime.Milliseconds())
-		err := to.Do(ctx, func(tx pgx.Tx) error { return to.Import.StoreRefreshKey(ctx, tx, s.cfg.RefreshKey, until) })
+		keyExpiresAt := s.now + protocol.Instant(protocol.RefreshLifetime.Milliseconds())
+		err := to.Do(ctx, func(tx pgx.Tx) error {
+			return to.Import.StoreRefreshKey(ctx, tx, s.cfg.RefreshKey, keyExpiresAt)
+		})
 		if err != nil {
 			return err
 		}

@@ -16,7 +16,8 @@ import (
 // batchMessages is how many messages are stored in one transaction.
 const batchMessages = 1000
 
-// Limits of a message. They are higher than those for requests, because older versions of Semaphore had none.
+// Limits of a message, whose text is a list of spans: pieces of plain text and mentions. The limits are higher than
+// those for new messages, because older versions of Semaphore had no limits.
 const (
 	maxSpans    = 1000
 	maxSpanText = 100_000 // characters
@@ -28,8 +29,11 @@ var messageColumns = []string{
 	"deletedBy", "deletedByReason", "parentMessageId",
 }
 
-// selectMessages reads the messages of each channel and group in the order of their times, but a reply always after its
-// parent: the message to which it replies. OFFSET 0 keeps Postgres from reading the spans before it sorts.
+// selectMessages returns the query for all messages. Its last column has the spans of the message as a JSON array.
+//
+// The messages of each channel and of each direct conversation are sorted by time. A reply (m) always comes after its
+// parent (p), even if the reply has an earlier time. OFFSET 0 makes Postgres sort the messages before it reads their
+// spans.
 func (s *source) selectMessages() string {
 	return `SELECT ` + s.columnList("Message", messageColumns...) + `,
 		(SELECT json_agg(json_build_array(s.id, s.type, left(s.text, ` + strconv.Itoa(maxSpanText) + `), s."userId", s."specialKind", s."communityId", s."aliasId"))
@@ -43,7 +47,7 @@ func (s *source) selectMessages() string {
 // copyMessages is the step that copies messages with their spans.
 func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
 	done := int64(0)
-	return s.read(ctx, s.selectMessages(), batchMessages, func(rows [][]*string) error {
+	return s.readBatches(ctx, s.selectMessages(), batchMessages, func(rows [][]*string) error {
 		batch := make([]*importer.MessageRow, 0, len(rows))
 		for _, values := range rows {
 			location := locationOf("Message", values[0])
@@ -55,7 +59,8 @@ func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
 		}
 		done += int64(len(rows))
 		to.Progress(done)
-		return to.InsertMessages(ctx, batch, func(pgx.Tx) error { return nil } /* nothing else */)
+		storeNothingElse := func(pgx.Tx) error { return nil }
+		return to.InsertMessages(ctx, batch, storeNothingElse)
 	})
 }
 
@@ -63,42 +68,44 @@ func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
 func (s *source) message(location string, values []*string) *importer.MessageRow {
 	m := &importer.MessageRow{Location: location}
 	get := func(column string) *string { return values[slices.Index(messageColumns, column)] }
-	checked := func(column string, c check) *string { // only for checks that refuse nothing
+	checked := func(column string, c check) *string { // ignores a refusal, so c must never refuse
 		return c(value{text: get(column), source: s, changes: &m.Changes, refused: new("")})
 	}
 	m.ID = protocol.MessageID(s.idOf(*get("id")))
 	if _, err := protocol.ParseID[struct{}](*get("id")); err != nil {
 		m.Changes = append(m.Changes, "its id is not a UUID: it got a new one")
 	}
-	m.ChannelID = idIn[protocol.ChannelID](s, get("channelId"))
-	m.DirectMessageGroupID = idIn[protocol.GroupID](s, get("directMessageGroupId"))
-	m.AuthorID = idIn[protocol.UserID](s, get("authorId"))
+	m.ChannelID = idOrNil[protocol.ChannelID](s, get("channelId"))
+	m.DirectMessageGroupID = idOrNil[protocol.GroupID](s, get("directMessageGroupId"))
+	m.AuthorID = idOrNil[protocol.UserID](s, get("authorId"))
 	m.SentAt = s.sentAt(m, get("sentAt"))
-	m.EditedAt, m.DeletedAt = instant(checked("editedAt", pastOrNull)), instant(checked("deletedAt", pastOrNull))
+	m.EditedAt = parseCheckedTime(checked("editedAt", pastTimeOrNull))
+	m.DeletedAt = parseCheckedTime(checked("deletedAt", pastTimeOrNull))
 	if pinned := get("pinned"); pinned != nil && *pinned == "true" {
-		m.Pinned, m.PinnedBy = true, idIn[protocol.UserID](s, get("pinnedBy"))
-		m.PinnedAt = instant(checked("pinnedAt", pastOrNull))
+		m.Pinned, m.PinnedBy = true, idOrNil[protocol.UserID](s, get("pinnedBy"))
+		m.PinnedAt = parseCheckedTime(checked("pinnedAt", pastTimeOrNull))
 		if m.PinnedAt == nil {
 			m.PinnedAt = &m.SentAt
 		}
 	}
-	m.DeletedBy, m.DeletedByReason = idIn[protocol.UserID](s, get("deletedBy")), checked("deletedByReason", text(maxText))
-	m.ParentMessageID = idIn[protocol.MessageID](s, get("parentMessageId"))
+	m.DeletedBy = idOrNil[protocol.UserID](s, get("deletedBy"))
+	m.DeletedByReason = checked("deletedByReason", textUpTo(maxText))
+	m.ParentMessageID = idOrNil[protocol.MessageID](s, get("parentMessageId"))
 	m.Spans = s.spans(m, values[len(messageColumns)])
 	m.SearchText = rules.SearchText(m.Spans)
 	return m
 }
 
-// idIn returns the id of the row to which a text refers; nil: it refers to none.
-func idIn[ID ~[16]byte](s *source, text *string) *ID {
+// idOrNil converts a foreign key of the source. It returns nil for NULL and for "".
+func idOrNil[ID ~[16]byte](s *source, text *string) *ID {
 	if text == nil || *text == "" {
 		return nil
 	}
 	return new(ID(s.idOf(*text)))
 }
 
-// instant converts the result of a check of a time.
-func instant(text *string) *protocol.Instant {
+// parseCheckedTime parses the text that a check for times, such as pastTime, has returned. It returns nil for nil.
+func parseCheckedTime(text *string) *protocol.Instant {
 	if text == nil {
 		return nil
 	}
@@ -109,7 +116,8 @@ func instant(text *string) *protocol.Instant {
 	return &at
 }
 
-// sentAt returns the time of a message. An impossible time becomes the nearest possible one, so that the order stays.
+// sentAt returns the time of a message. An impossible time becomes the nearest possible one, so that the messages keep
+// their order. The result is never later than the time of the import.
 func (s *source) sentAt(m *importer.MessageRow, text *string) protocol.Instant {
 	if text != nil {
 		if at, ok := parseTime(*text); ok && at <= s.now {
@@ -117,13 +125,14 @@ func (s *source) sentAt(m *importer.MessageRow, text *string) protocol.Instant {
 		}
 	}
 	m.Changes = append(m.Changes, "its time is impossible: changed to the nearest possible one")
-	if nearest := until(value{text: text, source: s, changes: new([]string), refused: new("")}); nearest != nil {
-		return min(*instant(nearest), s.now)
+	unreported := value{text: text, source: s, changes: new([]string), refused: new("")} // the change is noted above
+	if nearest := endTime(unreported); nearest != nil {
+		return min(*parseCheckedTime(nearest), s.now)
 	}
 	return s.now
 }
 
-// spans converts the list of spans that selectMessages has made.
+// spans converts the JSON array of spans in the last column of selectMessages.
 func (s *source) spans(m *importer.MessageRow, list *string) []protocol.Span {
 	spans := []protocol.Span{}
 	if list == nil {
@@ -143,8 +152,8 @@ func (s *source) spans(m *importer.MessageRow, list *string) []protocol.Span {
 		if spanType != nil && slices.Contains(protocol.SpanTypes, *spanType) {
 			span.Type = *spanType
 		}
-		span.UserID = idIn[protocol.UserID](s, user)
-		span.CommunityID, span.AliasID = idIn[protocol.AnyID](s, community), idIn[protocol.AnyID](s, alias)
+		span.UserID = idOrNil[protocol.UserID](s, user)
+		span.CommunityID, span.AliasID = idOrNil[protocol.AnyID](s, community), idOrNil[protocol.AnyID](s, alias)
 		if special != nil && (*special == protocol.SpecialHere || *special == protocol.SpecialChannel) {
 			span.SpecialKind = special
 		}

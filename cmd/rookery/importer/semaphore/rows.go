@@ -12,7 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// maxForeignID is how much of an id that is no UUID the database keeps, in characters.
+// maxForeignID limits Row.ForeignID, in characters. That field keeps the original id of a row whose id is not a UUID.
 const maxForeignID = 500
 
 // batchRows is how many rows are stored in one transaction.
@@ -20,22 +20,24 @@ const batchRows = 2000
 
 // table says how the rows of a table are copied.
 type table struct {
-	name    string // in the source
-	kind    importer.Kind
-	into    *persistence.ImportTable
-	columns []column // for the columns of into after the id, in their order
-	order   string   // SQL after ORDER BY: of several rows with the same name, the first one keeps it; empty: any order
-	// before runs in the transaction that stores the rows; nil: nothing.
+	name    string                   // in the source
+	kind    importer.Kind            // what the report calls the rows
+	into    *persistence.ImportTable // the destination table
+	columns []column                 // one for each column of the destination table except the id, in the same order
+	// order is the SQL after ORDER BY, or empty for any order. If rows conflict, for example because they have the same
+	// name, the first row wins.
+	order string
+	// before is optional. It runs before each batch of rows is inserted, in the same transaction.
 	before func(ctx context.Context, s *importer.Store, tx pgx.Tx, rows []*importer.Row) error
 }
 
 type column struct {
-	from  string // name in the source, or an SQL expression in brackets, where t is the row
+	from  string // a column of the source table, or an SQL expression in parentheses, in which t is the row
 	check check
 }
 
-// columnList returns the SQL texts of columns or expressions: see column.from. Columns that an older version of
-// Semaphore does not have are NULL.
+// columnList returns the list for a SELECT, with each column cast to text. Each of columns has the form of column.from.
+// A column that the table lacks, as in older versions of Semaphore, is selected as NULL.
 func (s *source) columnList(table string, columns ...string) string {
 	list := make([]string, len(columns))
 	for i, from := range columns {
@@ -51,13 +53,13 @@ func (s *source) columnList(table string, columns ...string) string {
 	return strings.Join(list, ", ")
 }
 
-// selectTable returns a query for the values that row needs, and then those of more columns.
-func (s *source) selectTable(t table, more ...string) string {
+// selectTable returns a query for the id, t.columns and extraColumns, in this order.
+func (s *source) selectTable(t table, extraColumns ...string) string {
 	columns := []string{"id"}
 	for _, c := range t.columns {
 		columns = append(columns, c.from)
 	}
-	return `SELECT ` + s.columnList(t.name, append(columns, more...)...) + ` FROM ` + quote(t.name) + ` t`
+	return `SELECT ` + s.columnList(t.name, append(columns, extraColumns...)...) + ` FROM ` + quote(t.name) + ` t`
 }
 
 // copyTable returns the step that copies a table.
@@ -71,10 +73,10 @@ func (s *source) copyTable(t table) func(context.Context, *importer.Store) error
 			sql += ` ORDER BY ` + t.order
 		}
 		done := int64(0)
-		return s.read(ctx, sql, batchRows, func(rows [][]*string) error {
+		return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
 			batch := importer.Rows{Table: t.into}
 			for _, values := range rows {
-				if r := s.row(t, to, values); r != nil {
+				if r := s.checkRow(t, to, values); r != nil {
 					batch.Rows = append(batch.Rows, r)
 				}
 			}
@@ -85,7 +87,7 @@ func (s *source) copyTable(t table) func(context.Context, *importer.Store) error
 					}
 				}
 				return to.InsertIn(ctx, tx, batch)
-			}, batch)
+			}, batch) // Do counts the rows of batch for the report
 			done += int64(len(rows))
 			to.Progress(done)
 			return err
@@ -93,8 +95,9 @@ func (s *source) copyTable(t table) func(context.Context, *importer.Store) error
 	}
 }
 
-// row checks the values of a row: the id, and then t.columns. It returns nil if the row cannot be stored.
-func (s *source) row(t table, to *importer.Store, values []*string) *importer.Row {
+// checkRow runs the checks on a row of the source. values has the id, followed by t.columns. If the row cannot be
+// stored, checkRow reports that and returns nil.
+func (s *source) checkRow(t table, to *importer.Store, values []*string) *importer.Row {
 	location := locationOf(t.name, values[0])
 	if values[0] == nil {
 		to.LeaveOut(location, t.kind, "it has no id")
@@ -128,9 +131,11 @@ func locationOf(table string, id *string) string {
 	return table + " " + firstRunes(*id, 100)
 }
 
-// read runs a query whose columns are texts, and calls onRows with at most size rows at a time, to save memory.
-func (s *source) read(ctx context.Context, sql string, size int, onRows func(rows [][]*string) error) error {
-	// Without a cursor, the database would wait in the middle of its answer, and firewalls end silent connections.
+// readBatches runs a query whose columns are all texts. To save memory, it passes the result to onRows in batches of at
+// most size rows.
+func (s *source) readBatches(ctx context.Context, sql string, size int, onRows func(rows [][]*string) error) error {
+	// Without a cursor, the connection would stall in the middle of the result while onRows works, and firewalls close
+	// idle connections.
 	if _, err := s.tx.Exec(ctx, `DECLARE import NO SCROLL CURSOR FOR `+sql); err != nil {
 		return fmt.Errorf("read the source: %w", err)
 	}

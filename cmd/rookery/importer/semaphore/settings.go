@@ -10,18 +10,21 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// copySettings is the step that takes over the settings of the instance, if this one has no users yet.
+// copySettings is the step that copies the settings of the old server. It changes nothing if this instance already has
+// users.
 func (s *source) copySettings(ctx context.Context, to *importer.Store) error {
 	columns := []column{
-		{"name", name(maxName, "Semaphore Chat")}, {"description", text(maxText)}, {"registrationMode", oneOfOrFirst("INVITE_ONLY", "OPEN", "CLOSED")},
-		{"createdAt", past}, {"updatedAt", past}, {"defaultStorageQuotaBytes", number(0, maxBytes, defaultQuota)}, {"maxFileSizeBytes", number(0, maxBytes, defaultFileSize)},
-		{"vapidPublicKey", text(maxName)}, {"vapidPrivateKey", text(maxName)}, {"vapidSubject", text(maxName)},
+		{"name", nameOrDefault(maxName, "Semaphore Chat")}, {"description", textUpTo(maxText)},
+		{"registrationMode", oneOfOrFirst("INVITE_ONLY", "OPEN", "CLOSED")}, {"createdAt", pastTime},
+		{"updatedAt", pastTime}, {"defaultStorageQuotaBytes", intInRange(0, maxBytes, defaultQuota)},
+		{"maxFileSizeBytes", intInRange(0, maxBytes, defaultFileSize)}, {"vapidPublicKey", textUpTo(maxName)},
+		{"vapidPrivateKey", textUpTo(maxName)}, {"vapidSubject", textUpTo(maxName)},
 	}
 	t := table{name: "InstanceSettings", kind: kindSettings, columns: columns}
 	isFirst := true
-	return s.read(ctx, s.selectTable(t)+` ORDER BY t."createdAt", t.id`, batchRows, func(rows [][]*string) error {
+	return s.readBatches(ctx, s.selectTable(t)+` ORDER BY t."createdAt", t.id`, batchRows, func(rows [][]*string) error {
 		for _, values := range rows {
-			r := s.row(t, to, values)
+			r := s.checkRow(t, to, values)
 			if r == nil {
 				continue
 			}
@@ -38,26 +41,31 @@ func (s *source) copySettings(ctx context.Context, to *importer.Store) error {
 	})
 }
 
-// replaceInstance stores the settings in r, whose values are the id and the columns of copySettings.
+// replaceInstance stores the settings in r. r.Values has the id, followed by the columns that copySettings lists.
 func (s *source) replaceInstance(ctx context.Context, to *importer.Store, r *importer.Row) error {
-	quota, err := strconv.ParseInt(*r.Values[6], 10, 64)
+	v := r.Values
+	id, name, description, registrationMode, createdAt, updatedAt := v[0], v[1], v[2], v[3], v[4], v[5]
+	quotaText, sizeText := v[6], v[7]
+	vapidPublic, vapidPrivate, vapidSubject := v[8], v[9], v[10] // the server's identity for Web Push
+	quota, err := strconv.ParseInt(*quotaText, 10, 64)
 	if err != nil {
-		return err // impossible: number has checked it
+		return err // impossible: the check intInRange returns only integers
 	}
-	size, err := strconv.ParseInt(*r.Values[7], 10, 64)
+	size, err := strconv.ParseInt(*sizeText, 10, 64)
 	if err != nil {
 		return err
 	}
 	settings := persistence.ImportedInstance{
-		ID: s.idOf(*r.Values[0]), Name: *r.Values[1], Description: r.Values[2], RegistrationMode: *r.Values[3],
-		CreatedAt: *instant(r.Values[4]), UpdatedAt: *instant(r.Values[5]), DefaultQuota: quota, MaxFileSize: size,
+		ID: s.idOf(*id), Name: *name, Description: description, RegistrationMode: *registrationMode,
+		CreatedAt: *parseCheckedTime(createdAt), UpdatedAt: *parseCheckedTime(updatedAt),
+		DefaultQuota: quota, MaxFileSize: size,
 	}
-	if public, private := r.Values[8], r.Values[9]; public != nil && private != nil { // one alone is useless
-		settings.VapidPublic, settings.VapidPrivate, settings.VapidSubject = public, private, r.Values[10]
+	if vapidPublic != nil && vapidPrivate != nil { // one key alone is useless
+		settings.VapidPublic, settings.VapidPrivate, settings.VapidSubject = vapidPublic, vapidPrivate, vapidSubject
 	}
 	return to.Do(ctx, func(tx pgx.Tx) error {
 		outcome, err := to.Import.ReplaceInstance(ctx, tx, settings)
-		r.Outcome, r.Reason = outcome, "this instance has users and keeps its own"
+		r.Outcome, r.Reason = outcome, "this instance has users and keeps its own" // the reason for a refusal
 		return err
 	}, importer.Rows{Rows: []*importer.Row{r}})
 }

@@ -22,7 +22,7 @@ type Config struct {
 	RefreshKey string
 }
 
-// connectTimeout is for each address of the database, unless its URL has another timeout.
+// connectTimeout applies to each address of the database host, unless the URL of the database sets a timeout.
 const connectTimeout = 10 * time.Second
 
 // source is an open database of a Semaphore server.
@@ -31,14 +31,14 @@ type source struct {
 	conn    *pgx.Conn
 	tx      pgx.Tx
 	files   *archive.Archive           // nil: no files are copied
-	columns map[string]map[string]bool // that the database has, by table and column
-	now     protocol.Instant           // later times are impossible
-	origin  string                     // see importer.Job
+	columns map[string]map[string]bool // columns[table][column] is true if the source has that column
+	now     protocol.Instant           // the time of the import, by the clock of the source database
+	origin  string                     // identifies the old server, such as "semaphore/<its id>"
 
 	hasOtherOwners bool // this instance has owners of its own: those of the old server become ordinary users
 }
 
-// FilesError is an error of Open about Config.Files. All others are about the database.
+// FilesError is the error of Open if Config.Files cannot be opened. All other errors of Open concern the database.
 type FilesError struct{ error }
 
 func (e *FilesError) Unwrap() error { return e.error }
@@ -54,11 +54,13 @@ func Open(ctx context.Context, cfg Config) (job importer.Job, closeSource func()
 	if err := s.connect(ctx); err != nil {
 		return job, nil, persistence.OneLine(err)
 	}
-	if cfg.Files != "" { // after connect: users may still upload files, and so each row that is read has its file
+	// The old server may still be receiving uploads. The files are listed after connect has taken its snapshot of the
+	// database, so that the list has the file of every row in the snapshot.
+	if cfg.Files != "" {
 		if s.files, err = archive.Open(cfg.Files); err != nil {
 			return job, nil, &FilesError{err}
 		}
-		s.files.RemoveTop()
+		s.files.RemoveTop() // if a zip file wraps everything in one folder, drop that folder from the paths
 	}
 	job, err = s.job(ctx)
 	return job, s.close, persistence.OneLine(err)
@@ -73,7 +75,7 @@ func (s *source) close() {
 	}
 }
 
-// Errors for a database of something else.
+// Errors for a database that does not belong to a Semaphore server.
 var (
 	errNoTables  = errors.New("this database has no tables of Semaphore")
 	errIsRookery = errors.New("this is the database of a Rookery server, not of Semaphore")
@@ -131,17 +133,17 @@ func (s *source) job(ctx context.Context) (importer.Job, error) {
 		return job, err
 	}
 	s.now = protocol.Instant(now)
-	instance := "unknown"
+	instanceID := "unknown"
 	if s.columns["InstanceSettings"] != nil {
-		err := s.tx.QueryRow(ctx, `SELECT id FROM "InstanceSettings" ORDER BY "createdAt", id LIMIT 1`).Scan(&instance)
+		err := s.tx.QueryRow(ctx, `SELECT id FROM "InstanceSettings" ORDER BY "createdAt", id LIMIT 1`).Scan(&instanceID)
 		if err != nil && !errors.Is(err, pgx.ErrNoRows) {
 			return job, err
 		}
 	}
-	s.origin = "semaphore/" + instance[:min(len(instance), 100)]
+	s.origin = "semaphore/" + instanceID[:min(len(instanceID), 100)] // an origin has at most 200 bytes
 	job.Origin = s.origin
 	for _, step := range s.steps() {
-		if s.columns[step.table] == nil {
+		if s.columns[step.table] == nil { // this version of Semaphore does not have the table
 			continue
 		}
 		var count int64
@@ -157,7 +159,7 @@ func (s *source) job(ctx context.Context) (importer.Job, error) {
 	return job, nil
 }
 
-// notes say what the import will do and what it needs.
+// notes returns the hints that the user sees before the import begins.
 func (s *source) notes() []string {
 	notes := []string{"All ids, times and passwords stay as they are. Nobody is notified."}
 	if s.files == nil {

@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Kinds of records that other sources do not have.
+// Kinds of records that only Semaphore has. The texts appear in the report.
 const (
 	kindSettings       importer.Kind = "settings of the instance"
 	kindAppearance     importer.Kind = "settings of appearance"
@@ -39,11 +39,11 @@ const (
 	kindRecording      importer.Kind = "recordings"
 )
 
-// Limits of texts, in characters. Those for requests are lower, but older versions of Semaphore had none.
+// Limits of texts, in characters. They are generous, because older versions of Semaphore had no limits.
 const (
 	maxName   = 100
 	maxText   = 4000
-	maxAgent  = 512
+	maxAgent  = 512      // user agents and names of devices
 	maxObject = 64 << 10 // bytes
 )
 
@@ -57,154 +57,198 @@ const (
 // step is a step of the import that reads one table.
 type step struct {
 	name, table string
-	kind        importer.Kind // counted for the plan; empty: another step counts the table
+	kind        importer.Kind // what the summary before the import calls the rows; empty: another step lists them
 	run         func(context.Context, *importer.Store) error
-	repeats     bool // see importer.Step
+	repeats     bool // a resumed import runs the step again, even if the step was complete
 }
 
-// steps lists all steps, in an order in which rows are stored before others refer to them. They repeat when an import
-// continues, because the old server may have new rows. Only pictures do not: users may have deleted theirs here.
+// steps lists all steps, ordered so that a row is stored before the rows that refer to it.
+//
+// A resumed import repeats the steps, because the old server may have new rows. It does not repeat the two steps for
+// pictures, because users may have deleted their pictures on this instance in the meantime.
 func (s *source) steps() []step {
-	list := []step{{"settings", "InstanceSettings", kindSettings, s.copySettings, true}}
-	tables := func(tables []table) {
+	const repeats, runsOnce = true, false
+	list := []step{{"settings", "InstanceSettings", kindSettings, s.copySettings, repeats}}
+	addTables := func(tables []table) {
 		for _, t := range tables {
-			list = append(list, step{string(t.kind), t.name, t.kind, s.copyTable(t), true})
+			list = append(list, step{string(t.kind), t.name, t.kind, s.copyTable(t), repeats})
 		}
 	}
-	tables(people)
-	tables(communities)
-	tables(invites)
-	tables(conversations)
+	addTables(people)
+	addTables(communities)
+	addTables(invites)
+	addTables(conversations)
 	list = append(list,
-		step{"messages", "Message", importer.KindMessage, s.copyMessages, true},
-		step{"files", "File", importer.KindFile, s.copyFiles, true})
-	tables(aboutMessages)
+		step{"messages", "Message", importer.KindMessage, s.copyMessages, repeats},
+		step{"files", "File", importer.KindFile, s.copyFiles, repeats})
+	addTables(aboutMessages)
 	return append(list,
-		step{"pictures of users", "User", "", s.linkUsers, false},
-		step{"pictures of communities", "Community", "", s.linkCommunities, false},
-		step{"logins", "RefreshToken", kindLogin, s.copyLogins, true},
-		step{"push subscriptions", "PushSubscription", kindPush, s.copyTable(pushSubscriptions), true},
-		step{"recordings", "EgressSession", kindRecording, s.leaveOutRecordings, true},
-		step{"search index", "Message", "", importer.UpdateSearch, true})
+		step{"pictures of users", "User", "", s.linkUsers, runsOnce},
+		step{"pictures of communities", "Community", "", s.linkCommunities, runsOnce},
+		step{"logins", "RefreshToken", kindLogin, s.copyLogins, repeats},
+		step{"push subscriptions", "PushSubscription", kindPush, s.copyTable(pushSubscriptions), repeats},
+		step{"recordings", "EgressSession", kindRecording, s.leaveOutRecordings, repeats},
+		step{"search index", "Message", "", importer.UpdateSearch, repeats})
 }
 
-const byAge = `t."createdAt", t.id`
+// oldestFirst is a value for table.order.
+const oldestFirst = `t."createdAt", t.id`
 
 var people = []table{
-	// Usernames are in lower case here. If there are anna and Anna, anna keeps the name.
-	{name: "User", kind: importer.KindUser, into: persistence.ImportUsers, order: `t.username <> lower(t.username), ` + byAge, columns: []column{
-		{"username", username}, {"email", email}, {"verified", boolean(false)}, {"hashedPassword", password}, {"role", instanceRole},
-		{"createdAt", past}, {"lastSeen", pastOrNull}, {"displayName", text(maxName)}, {"bio", text(maxText)}, {"status", text(maxText)},
-		{"statusUpdatedAt", pastOrNull}, {"storageQuotaBytes", number(0, maxBytes, defaultQuota)}, {"banned", boolean(false)}, {"bannedAt", pastOrNull}, {"(false)", boolean(false)}, // no placeholder
-	}},
+	// This server stores usernames in lower case. If the source has both anna and Anna, anna comes first and keeps the name.
+	{name: "User", kind: importer.KindUser, into: persistence.ImportUsers,
+		order: `t.username <> lower(t.username), ` + oldestFirst, columns: []column{
+			{"username", username}, {"email", email}, {"verified", boolOrDefault(false)}, {"hashedPassword", passwordHash},
+			{"role", instanceRole}, {"createdAt", pastTime}, {"lastSeen", pastTimeOrNull}, {"displayName", textUpTo(maxName)},
+			{"bio", textUpTo(maxText)}, {"status", textUpTo(maxText)}, {"statusUpdatedAt", pastTimeOrNull},
+			{"storageQuotaBytes", intInRange(0, maxBytes, defaultQuota)}, {"banned", boolOrDefault(false)},
+			{"bannedAt", pastTimeOrNull},
+			{"(false)", boolOrDefault(false)}, // the column placeholder: these users need not claim their accounts
+		}},
 	{name: "UserAppearanceSettings", kind: kindAppearance, into: persistence.ImportAppearance, columns: []column{
-		{"userId", ref}, {"themeMode", name(maxName, "dark")}, {"accentColor", name(maxName, "blue")}, {"intensity", name(maxName, "minimal")},
-		{"createdAt", past}, {"updatedAt", past},
+		{"userId", foreignKey}, {"themeMode", nameOrDefault(maxName, "dark")},
+		{"accentColor", nameOrDefault(maxName, "blue")}, {"intensity", nameOrDefault(maxName, "minimal")},
+		{"createdAt", pastTime}, {"updatedAt", pastTime},
 	}},
 	{name: "UserNotificationSettings", kind: kindNotifySettings, into: persistence.ImportNotificationSettings, columns: []column{
-		{"userId", ref}, {"desktopEnabled", boolean(true)}, {"playSound", boolean(true)}, {"soundType", oneOfOrFirst("default", "mention", "dm")},
-		{"doNotDisturb", boolean(false)}, {"dndStartTime", clock}, {"dndEndTime", clock}, {"defaultChannelLevel", oneOfOrFirst("mentions", "all", "none")},
-		{"dmNotifications", boolean(true)}, {"createdAt", past}, {"updatedAt", past},
+		{"userId", foreignKey}, {"desktopEnabled", boolOrDefault(true)}, {"playSound", boolOrDefault(true)},
+		{"soundType", oneOfOrFirst("default", "mention", "dm")}, {"doNotDisturb", boolOrDefault(false)},
+		{"dndStartTime", timeOfDay}, {"dndEndTime", timeOfDay},
+		{"defaultChannelLevel", oneOfOrFirst("mentions", "all", "none")}, {"dmNotifications", boolOrDefault(true)},
+		{"createdAt", pastTime}, {"updatedAt", pastTime},
 	}},
-	{name: "UserBlock", kind: kindBlock, into: persistence.ImportBlocks, columns: []column{{"blockerId", ref}, {"blockedId", ref}, {"createdAt", past}}},
-	// Both users may have asked. An accepted friendship wins.
-	{name: "Friendship", kind: kindFriendship, into: persistence.ImportFriendships, order: `t.status <> 'ACCEPTED', ` + byAge, columns: []column{
-		{"userAId", ref}, {"userBId", ref}, {"createdAt", past}, {"status", oneOfOrRefuse("PENDING", "ACCEPTED", "BLOCKED")},
+	{name: "UserBlock", kind: kindBlock, into: persistence.ImportBlocks, columns: []column{
+		{"blockerId", foreignKey}, {"blockedId", foreignKey}, {"createdAt", pastTime},
 	}},
+	// Two users may each have sent the other a request. An accepted friendship comes first, and so wins.
+	{name: "Friendship", kind: kindFriendship, into: persistence.ImportFriendships,
+		order: `t.status <> 'ACCEPTED', ` + oldestFirst, columns: []column{
+			{"userAId", foreignKey}, {"userBId", foreignKey}, {"createdAt", pastTime},
+			{"status", oneOfOrRefuse("PENDING", "ACCEPTED", "BLOCKED")},
+		}},
 }
 
 var communities = []table{
-	{name: "Community", kind: importer.KindCommunity, into: persistence.ImportCommunities, order: byAge, columns: []column{
-		{"name", name(maxName, "Community")}, {"createdAt", past}, {"description", text(maxText)},
+	{name: "Community", kind: importer.KindCommunity, into: persistence.ImportCommunities, order: oldestFirst, columns: []column{
+		{"name", nameOrDefault(maxName, "Community")}, {"createdAt", pastTime}, {"description", textUpTo(maxText)},
 	}},
-	{name: "Membership", kind: importer.KindMember, into: persistence.ImportMembers, columns: []column{{"joinedAt", past}, {"userId", ref}, {"communityId", ref}}},
-	{name: "Role", kind: kindRole, into: persistence.ImportRoles, order: byAge, before: freeRoleNames, columns: []column{
-		{"name", name(maxName, "Role")}, {"communityId", ref}, {"isDefault", boolean(false)}, {"actions", actions}, {"createdAt", past},
+	{name: "Membership", kind: importer.KindMember, into: persistence.ImportMembers, columns: []column{
+		{"joinedAt", pastTime}, {"userId", foreignKey}, {"communityId", foreignKey},
 	}},
-	// The second value is the community of the role, and '' for a role of the instance. It is NULL if the user has the
-	// role in another community: roleCommunity refuses the row, because the role must not give rights there.
+	{name: "Role", kind: kindRole, into: persistence.ImportRoles, order: oldestFirst, before: freeRoleNames, columns: []column{
+		{"name", nameOrDefault(maxName, "Role")}, {"communityId", foreignKey}, {"isDefault", boolOrDefault(false)},
+		{"actions", knownActions}, {"createdAt", pastTime},
+	}},
+	// The subquery yields the community of the role, or '' for a role of the whole instance. It yields NULL if the role
+	// does not exist, or is assigned in a community to which it does not belong. roleCommunity refuses such a row.
 	{name: "UserRoles", kind: kindAssignment, into: persistence.ImportRoleAssignments, columns: []column{
-		{"userId", ref},
+		{"userId", foreignKey},
 		{`(SELECT CASE WHEN r."communityId" IS NOT DISTINCT FROM t."communityId" THEN coalesce(r."communityId", '') END FROM "Role" r WHERE r.id = t."roleId")`, roleCommunity},
-		{"roleId", ref},
+		{"roleId", foreignKey},
 	}},
-	{name: "Channel", kind: importer.KindChannel, into: persistence.ImportChannels, order: byAge, columns: []column{
-		{"name", name(maxName, "channel")}, {"communityId", ref}, {"createdAt", past}, {"type", oneOfOrFirst(protocol.ChannelText, protocol.ChannelVoice)},
-		{"position", number(math.MinInt32, math.MaxInt32, 0)}, {"slowmodeSeconds", number(0, math.MaxInt32, 0)}, {"isPrivate", boolean(false)},
+	{name: "Channel", kind: importer.KindChannel, into: persistence.ImportChannels, order: oldestFirst, columns: []column{
+		{"name", nameOrDefault(maxName, "channel")}, {"communityId", foreignKey}, {"createdAt", pastTime},
+		{"type", oneOfOrFirst(protocol.ChannelText, protocol.ChannelVoice)},
+		{"position", intInRange(math.MinInt32, math.MaxInt32, 0)}, {"slowmodeSeconds", intInRange(0, math.MaxInt32, 0)},
+		{"isPrivate", boolOrDefault(false)},
 	}},
 	{name: "ChannelMembership", kind: importer.KindChannelMember, into: persistence.ImportChannelMembers, columns: []column{
-		{"joinedAt", past}, {"userId", ref}, {"channelId", ref}, {"addedBy", ref},
+		{"joinedAt", pastTime}, {"userId", foreignKey}, {"channelId", foreignKey}, {"addedBy", foreignKey},
 	}},
 	{name: "ChannelNotificationOverride", kind: kindOverride, into: persistence.ImportChannelOverrides, columns: []column{
-		{"userId", ref}, {"channelId", ref}, {"level", oneOfOrRefuse("all", "mentions", "none")}, {"createdAt", past}, {"updatedAt", past},
+		{"userId", foreignKey}, {"channelId", foreignKey}, {"level", oneOfOrRefuse("all", "mentions", "none")},
+		{"createdAt", pastTime}, {"updatedAt", pastTime},
 	}},
-	{name: "AliasGroup", kind: importer.KindAliasGroup, into: persistence.ImportAliasGroups, order: byAge, columns: []column{
-		{"name", name(maxName, "group")}, {"communityId", ref}, {"createdAt", past},
+	{name: "AliasGroup", kind: importer.KindAliasGroup, into: persistence.ImportAliasGroups, order: oldestFirst, columns: []column{
+		{"name", nameOrDefault(maxName, "group")}, {"communityId", foreignKey}, {"createdAt", pastTime},
 	}},
-	{name: "AliasGroupMember", kind: kindAliasMember, into: persistence.ImportAliasMembers, columns: []column{{"aliasGroupId", ref}, {"userId", ref}}},
+	{name: "AliasGroupMember", kind: kindAliasMember, into: persistence.ImportAliasMembers, columns: []column{
+		{"aliasGroupId", foreignKey}, {"userId", foreignKey},
+	}},
 	{name: "CommunityBan", kind: kindBan, into: persistence.ImportBans, columns: []column{
-		{"communityId", ref}, {"userId", ref}, {"moderatorId", ref}, {"reason", text(maxText)}, {"createdAt", past}, {"expiresAt", until}, {"active", boolean(true)},
+		{"communityId", foreignKey}, {"userId", foreignKey}, {"moderatorId", foreignKey}, {"reason", textUpTo(maxText)},
+		{"createdAt", pastTime}, {"expiresAt", endTime}, {"active", boolOrDefault(true)},
 	}},
 	{name: "CommunityTimeout", kind: kindTimeout, into: persistence.ImportTimeouts, columns: []column{
-		{"communityId", ref}, {"userId", ref}, {"moderatorId", ref}, {"reason", text(maxText)}, {"createdAt", past}, {"expiresAt", until},
+		{"communityId", foreignKey}, {"userId", foreignKey}, {"moderatorId", foreignKey}, {"reason", textUpTo(maxText)},
+		{"createdAt", pastTime}, {"expiresAt", endTime},
 	}},
 }
 
 var invites = []table{
 	{name: "InstanceInvite", kind: kindInvite, into: persistence.ImportInvites, columns: []column{
-		{"code", text(maxName)}, {"createdById", ref}, {"maxUses", asIs},
-		{`(greatest(0, least(t.uses, t."maxUses")))`, number(0, math.MaxInt32, 0)}, // at the same moment, more people than maxUses could use an invite
-		{"validUntil", until}, {"createdAt", past}, {"disabled", boolean(false)},
+		{"code", textUpTo(maxName)}, {"createdById", foreignKey}, {"maxUses", asIs},
+		// Cap the count: on the old server, concurrent registrations could use an invite more than maxUses times.
+		{`(greatest(0, least(t.uses, t."maxUses")))`, intInRange(0, math.MaxInt32, 0)},
+		{"validUntil", endTime}, {"createdAt", pastTime}, {"disabled", boolOrDefault(false)},
 	}},
-	{name: "InstanceInviteUsage", kind: kindInviteUse, into: persistence.ImportInviteUses, columns: []column{{"inviteId", ref}, {"userId", ref}, {"usedAt", past}}},
-	{name: "InstanceInviteDefaultCommunity", kind: kindInvited, into: persistence.ImportInviteCommunities, columns: []column{{"inviteId", ref}, {"communityId", ref}}},
+	{name: "InstanceInviteUsage", kind: kindInviteUse, into: persistence.ImportInviteUses, columns: []column{
+		{"inviteId", foreignKey}, {"userId", foreignKey}, {"usedAt", pastTime},
+	}},
+	{name: "InstanceInviteDefaultCommunity", kind: kindInvited, into: persistence.ImportInviteCommunities, columns: []column{
+		{"inviteId", foreignKey}, {"communityId", foreignKey},
+	}},
 }
 
-// member is an SQL expression: the first or last member of a conversation between two users, and otherwise NULL.
-func member(aggregate string) string {
+// pairMember returns an SQL expression for one member of a one-to-one conversation: the lower user id if aggregate is
+// "min", and the higher one if it is "max". For any other conversation the expression is NULL.
+func pairMember(aggregate string) string {
 	return `(SELECT CASE WHEN count(DISTINCT m."userId") = 2 AND NOT t."isGroup" THEN ` + aggregate + `(m."userId") END
 		FROM "DirectMessageGroupMember" m WHERE m."groupId" = t.id)`
 }
 
 var conversations = []table{
-	{name: "DirectMessageGroup", kind: importer.KindConversation, into: persistence.ImportGroups, order: byAge, columns: []column{
-		{"name", text(maxName)}, {"createdAt", past}, {"isGroup", boolean(true)}, {member("min"), ref}, {member("max"), ref},
+	{name: "DirectMessageGroup", kind: importer.KindConversation, into: persistence.ImportGroups,
+		order: oldestFirst, columns: []column{
+			{"name", textUpTo(maxName)}, {"createdAt", pastTime}, {"isGroup", boolOrDefault(true)},
+			{pairMember("min"), foreignKey}, {pairMember("max"), foreignKey},
+		}},
+	{name: "DirectMessageGroupMember", kind: kindDMMember, into: persistence.ImportGroupMembers, columns: []column{
+		{"groupId", foreignKey}, {"userId", foreignKey}, {"joinedAt", pastTime},
 	}},
-	{name: "DirectMessageGroupMember", kind: kindDMMember, into: persistence.ImportGroupMembers, columns: []column{{"groupId", ref}, {"userId", ref}, {"joinedAt", past}}},
 }
 
 var aboutMessages = []table{
 	{name: "MessageAttachment", kind: kindAttachment, into: persistence.ImportAttachments, columns: []column{
-		{"messageId", ref}, {"fileId", ref}, {"position", number(0, math.MaxInt32, 0)},
+		{"messageId", foreignKey}, {"fileId", foreignKey}, {"position", intInRange(0, math.MaxInt32, 0)},
 	}},
 	{name: "MessageReaction", kind: importer.KindReaction, into: persistence.ImportReactions, columns: []column{
-		{"messageId", ref}, {"emoji", emoji}, {"userId", ref}, {"createdAt", past},
+		{"messageId", foreignKey}, {"emoji", emoji}, {"userId", foreignKey}, {"createdAt", pastTime},
 	}},
-	{name: "ThreadSubscriber", kind: kindSubscriber, into: persistence.ImportSubscribers, columns: []column{{"userId", ref}, {"parentMessageId", ref}, {"subscribedAt", past}}},
+	{name: "ThreadSubscriber", kind: kindSubscriber, into: persistence.ImportSubscribers, columns: []column{
+		{"userId", foreignKey}, {"parentMessageId", foreignKey}, {"subscribedAt", pastTime},
+	}},
 	{name: "ReadReceipt", kind: kindReceipt, into: persistence.ImportReceipts, order: `t."lastReadAt" DESC`, columns: []column{
-		{"userId", ref}, {"channelId", ref}, {"directMessageGroupId", ref}, {"lastReadMessageId", ref}, {"lastReadAt", past},
+		{"userId", foreignKey}, {"channelId", foreignKey}, {"directMessageGroupId", foreignKey},
+		{"lastReadMessageId", foreignKey}, {"lastReadAt", pastTime},
 	}},
 	{name: "Notification", kind: kindNotification, into: persistence.ImportNotifications, columns: []column{
-		{"userId", ref}, {"type", oneOfOrRefuse("USER_MENTION", "SPECIAL_MENTION", "DIRECT_MESSAGE", "CHANNEL_MESSAGE", "THREAD_REPLY")}, {"messageId", ref},
-		{"channelId", ref}, {"directMessageGroupId", ref}, {"authorId", ref}, {"parentMessageId", ref}, {"read", boolean(false)},
-		{"dismissed", boolean(false)}, {"createdAt", past},
+		{"userId", foreignKey},
+		{"type", oneOfOrRefuse("USER_MENTION", "SPECIAL_MENTION", "DIRECT_MESSAGE", "CHANNEL_MESSAGE", "THREAD_REPLY")},
+		{"messageId", foreignKey}, {"channelId", foreignKey}, {"directMessageGroupId", foreignKey},
+		{"authorId", foreignKey}, {"parentMessageId", foreignKey}, {"read", boolOrDefault(false)},
+		{"dismissed", boolOrDefault(false)}, {"createdAt", pastTime},
 	}},
 	{name: "ModerationLog", kind: kindLog, into: persistence.ImportModerationLogs, columns: []column{
-		{"communityId", ref}, {"moderatorId", ref}, {"targetUserId", ref}, {"targetMessageId", ref},
+		{"communityId", foreignKey}, {"moderatorId", foreignKey}, {"targetUserId", foreignKey},
+		{"targetMessageId", foreignKey},
 		{"action", oneOfOrRefuse("BAN_USER", "UNBAN_USER", "KICK_USER", "TIMEOUT_USER", "REMOVE_TIMEOUT", "DELETE_MESSAGE", "PIN_MESSAGE", "UNPIN_MESSAGE")},
-		{"reason", text(maxText)}, {"metadata", object(maxObject)}, {"createdAt", past},
+		{"reason", textUpTo(maxText)}, {"metadata", jsonObject(maxObject)}, {"createdAt", pastTime},
 	}},
 	{name: "ReplayClip", kind: kindClip, into: persistence.ImportClips, columns: []column{
-		{"userId", ref}, {"fileId", ref}, {"channelId", ref}, {"durationSeconds", number(0, math.MaxInt32, 0)}, {"isPublic", boolean(false)}, {"capturedAt", past},
+		{"userId", foreignKey}, {"fileId", foreignKey}, {"channelId", foreignKey},
+		{"durationSeconds", intInRange(0, math.MaxInt32, 0)}, {"isPublic", boolOrDefault(false)},
+		{"capturedAt", pastTime},
 	}},
 }
 
 var pushSubscriptions = table{name: "PushSubscription", kind: kindPush, into: persistence.ImportPushSubscriptions, columns: []column{
-	{"userId", ref}, {"endpoint", endpoint}, {"keys", object(maxObject)}, {"userAgent", text(maxAgent)}, {"createdAt", past}, {"updatedAt", past},
+	{"userId", foreignKey}, {"endpoint", pushEndpoint}, {"keys", jsonObject(maxObject)},
+	{"userAgent", textUpTo(maxAgent)}, {"createdAt", pastTime}, {"updatedAt", pastTime},
 }}
 
-// freeRoleNames lets the imported roles of the instance keep their names. It deletes roles of this server that have the
-// same names and no users, such as the default ones.
+// freeRoleNames lets imported instance-wide roles keep their names. It deletes the roles of this instance that have the
+// same names and are assigned to nobody, such as unused default roles.
 func freeRoleNames(ctx context.Context, s *importer.Store, tx pgx.Tx, rows []*importer.Row) error {
 	var names []string
 	var ids []protocol.RoleID

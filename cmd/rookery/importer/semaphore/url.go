@@ -15,20 +15,22 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// errURL does not say what is wrong, because the text would have a part of the URL, and maybe of the password.
+// errURL does not include the error of the parser, which could quote the URL with its password.
 var errURL = errors.New("this is no URL of a Postgres database, such as postgres://user:password@localhost:5432/semaphore; " +
 	"special characters in the password are written as in %40 for @")
 
-// ParseURL reads the URL of a database that an instance owner has typed in the web client. It uses no password from a
-// file or variable of this machine: that belongs to another database, and the owner may not read files. Other
-// parameters than sslmode and schema, such as those that Semaphore adds for its own connections, have no effect.
+// ParseURL parses a database URL that an instance owner has typed in the web client.
+//
+// The password comes only from the URL, never from a file or an environment variable of this machine. Such a password
+// belongs to another database, and an owner is not allowed to read the files of the machine. All URL parameters except
+// sslmode and schema are ignored, such as those that Semaphore adds for its own connections.
 func ParseURL(text string) (*pgx.ConnConfig, error) {
 	u, err := url.Parse(text)
 	if err != nil || u.Scheme != "postgres" && u.Scheme != "postgresql" || u.Hostname() == "" || u.User.Username() == "" {
 		return nil, errURL
 	}
 	database := strings.TrimPrefix(u.Path, "/")
-	if database == "" || strings.ContainsAny(database, "/@") { // such as the rest of a password that contains a /
+	if database == "" || strings.ContainsAny(database, "/@") { // happens if the password has an unescaped "/"
 		return nil, errURL
 	}
 	given, kept := u.Query(), url.Values{}
@@ -54,7 +56,7 @@ func Check(ctx context.Context, database *pgx.ConnConfig) error {
 	return s.connect(ctx)
 }
 
-// Place returns the address and the name of a database, for people.
+// Place returns "host:port/name" of a database, to show to users.
 func Place(database *pgx.ConnConfig) string {
 	return addressOf(database) + "/" + database.Database
 }
@@ -63,7 +65,8 @@ func addressOf(database *pgx.ConnConfig) string {
 	return net.JoinHostPort(database.Host, strconv.Itoa(int(database.Port)))
 }
 
-// Explain describes an error of ParseURL, Check or Open to an instance owner. For ParseURL, database is nil.
+// Explain describes an error of ParseURL, Check or Open to an instance owner. For an error of ParseURL, pass nil as
+// database.
 func Explain(err error, database *pgx.ConnConfig) string {
 	refused, isRefused := errors.AsType[*pgconn.PgError](err)
 	switch {

@@ -1,4 +1,5 @@
-// Package semaphoretest makes the database of a Semaphore server for tests of imports. Many of its rows are wrong.
+// Package semaphoretest creates the database of a Semaphore server for tests of imports. Many of its rows are
+// deliberately invalid.
 package semaphoretest
 
 import (
@@ -19,7 +20,7 @@ var (
 	rows string
 )
 
-// Database makes the database and returns its URL. All users, such as anna and owner, have the same password.
+// Database creates the database and returns its URL. All users, such as "anna" and "owner", have the given password.
 func Database(t testing.TB, password string) string {
 	t.Helper()
 	hash, err := bcrypt.GenerateFromPassword([]byte(password), bcrypt.MinCost)
@@ -27,7 +28,8 @@ func Database(t testing.TB, password string) string {
 		t.Fatal(err)
 	}
 	db := pgtest.Empty(t)
-	if _, err := db.Pool().Exec(t.Context(), schema+strings.ReplaceAll(rows, "$hash$", string(hash)), pgx.QueryExecModeSimpleProtocol); err != nil {
+	script := schema + strings.ReplaceAll(rows, "$hash$", string(hash))
+	if _, err := db.Pool().Exec(t.Context(), script, pgx.QueryExecModeSimpleProtocol); err != nil {
 		t.Fatal(err)
 	}
 	return db.Pool().Config().ConnString()
