@@ -1,5 +1,5 @@
 // Package load is a client of a Rookery server for tests and benchmarks. It calls the REST API and speaks Socket.IO, as
-// the existing clients of Semaphore Chat do.
+// the clients of Semaphore Chat do, the chat program whose API Rookery implements.
 //
 // It never reconnects and never retries, so that tests see every failure.
 //

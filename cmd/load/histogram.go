@@ -2,10 +2,10 @@ package load
 
 import "math/bits"
 
-// Histogram counts durations in nanoseconds. The width of a bucket is at most an eighth of its
-// values, which limits the error of Quantile. The zero value is empty.
+// Histogram counts durations in nanoseconds. Its buckets grow with the values: the width of a bucket is at most an
+// eighth of the values in it, so Quantile is at most 12.5% too high. The zero value is an empty histogram.
 type Histogram struct {
-	counts [64 * 8]int
+	counts [64 * 8]int // by bucket: 8 buckets for each of the 64 powers of two
 	total  int
 }
 
@@ -23,13 +23,16 @@ func (h *Histogram) Merge(other *Histogram) {
 	h.total += other.total
 }
 
-// bucket returns the bucket for a value.
+// bucket returns the index of the bucket for v. Each value below 16 has a bucket of its own. Larger values share a
+// bucket if they have the same length in bits and the same four leading bits: 16 and 17 are in bucket 16, 18 and 19 in
+// bucket 17, and 32 to 35 in bucket 24.
 func bucket(v uint64) int {
 	if v < 8 {
 		return int(v)
 	}
-	exp := bits.Len64(v) - 4 // v>>exp is from 8 to 15: eight buckets for each power of two
-	return exp*8 + int(v>>exp)
+	shift := bits.Len64(v) - 4
+	leadingBits := int(v >> shift) // from 8 to 15
+	return shift*8 + leadingBits
 }
 
 // upperBound returns the largest value of a bucket.
@@ -37,8 +40,9 @@ func upperBound(b int) uint64 {
 	if b < 16 { // these buckets have one value each
 		return uint64(b)
 	}
-	exp := b/8 - 1
-	return uint64(b%8+9)<<exp - 1 // the smallest value of the next bucket, minus 1
+	shift, leadingBits := b/8-1, uint64(b%8+8) // the inverse of the last line of bucket
+	startOfNextBucket := (leadingBits + 1) << shift
+	return startOfNextBucket - 1
 }
 
 // Total returns the number of durations.
@@ -46,9 +50,10 @@ func (h *Histogram) Total() int { return h.total }
 
 // Quantile returns a quantile in milliseconds, such as the median for 0.5. It returns 0 when there are no values.
 func (h *Histogram) Quantile(q float64) float64 {
-	rank := max(1, int(q*float64(h.total)))
+	rank := max(1, int(q*float64(h.total))) // the quantile is the rank-th smallest value
+	seen := 0
 	for b, n := range h.counts {
-		if rank -= n; rank <= 0 && n > 0 {
+		if seen += n; seen >= rank {
 			return float64(upperBound(b)) / 1e6
 		}
 	}

@@ -17,7 +17,7 @@ type API struct {
 	Base  string       // such as http://127.0.0.1:3000
 	Token string       // access token; empty: not logged in
 	HTTP  *http.Client // nil: http.DefaultClient
-	// Password is the password of the users whom Register and Login name; empty: the constant Password.
+	// Password is the password that Register and Login send. If it is empty, they send the constant Password.
 	Password string
 }
 
@@ -36,7 +36,7 @@ func (e *StatusError) Error() string {
 	return fmt.Sprintf("%s %s: %d %s", e.Method, e.Path, e.Status, e.Body)
 }
 
-// Call sends body as JSON and decodes the response into reply. Both may be nil.
+// Call sends body as JSON and decodes the response into reply. body and reply may each be nil.
 func (a API) Call(ctx context.Context, method, path string, body, reply any) error {
 	var content io.Reader
 	if body != nil {
@@ -91,7 +91,7 @@ type Owner struct {
 	Invite    string // code of an invite to the community
 }
 
-// Password is the password of all users that Setup and Register create, unless API.Password is set.
+// Password is the password of the owner that Setup creates, and the default for API.Password.
 const Password = "correct horse battery"
 
 func (a API) password() string { return cmp.Or(a.Password, Password) }
@@ -102,14 +102,14 @@ func (a API) Setup(ctx context.Context) (*Owner, error) {
 	if err := a.Call(ctx, "GET", "/api/onboarding/status", nil, &status); err != nil {
 		return nil, err
 	}
-	var done struct{ AdminUserID, DefaultCommunityID string }
+	var created struct{ AdminUserID, DefaultCommunityID string }
 	err := a.Call(ctx, "POST", "/api/onboarding/setup", map[string]any{
 		"adminUsername": "owner", "adminPassword": Password, "instanceName": "Test", "setupToken": status.SetupToken,
-	}, &done)
+	}, &created)
 	if err != nil {
 		return nil, err
 	}
-	owner := &Owner{UserID: done.AdminUserID, Community: done.DefaultCommunityID}
+	owner := &Owner{UserID: created.AdminUserID, Community: created.DefaultCommunityID}
 	if owner.Token, err = a.Login(ctx, "owner"); err != nil {
 		return nil, err
 	}
@@ -139,7 +139,7 @@ func (a API) Login(ctx context.Context, username string) (string, error) {
 	return t.AccessToken, err
 }
 
-// Register creates a user with the code of an invite, and logs him in.
+// Register creates a user with the code of an invite, and logs the user in.
 func (a API) Register(ctx context.Context, username, code string) (id, token string, err error) {
 	var u struct{ ID string }
 	err = a.Call(ctx, "POST", "/api/users",

@@ -24,9 +24,9 @@ const (
 	packetOpen         = "0"
 	packetPing         = "2"
 	packetPong         = "3"
-	packetConnect      = "40" // the client's token, and the server's answer with the session
+	packetConnect      = "40" // the client sends its token in it, and the server replies with the session
 	packetDisconnect   = "41"
-	packetEvent        = "42" // followed by the id of the wanted ack, if any, and a JSON array
+	packetEvent        = "42" // followed by an id if the sender wants an ack, and by a JSON array
 	packetAck          = "43" // followed by the id and a JSON array
 	packetConnectError = "44"
 )
@@ -54,8 +54,8 @@ type Socket struct {
 	err    error                        // why the connection has ended
 }
 
-// Session lets a client reconnect and receive the events that it has missed (connection state recovery):
-// PID is its private id, and Offset that of the last event that the client has received.
+// Session lets a client reconnect and receive the events that it has missed, which Socket.IO calls connection state
+// recovery. PID is the private id of the session. Offset identifies the last event that the client has received.
 type Session struct{ PID, Offset string }
 
 // Options are the options of Dial.
@@ -63,7 +63,8 @@ type Options struct {
 	Token    string // access token
 	SourceIP string // source IP address, because one address can open a limited number of sockets; empty: any
 	OnEvent  func(name string, payload json.RawMessage)
-	// OnFrame receives each frame with an event instead of OnEvent, and without decoding it: for thousands of sockets.
+	// OnFrame, if set, is called instead of OnEvent, with the undecoded frame of each event. That saves CPU time in
+	// tests with thousands of sockets.
 	OnFrame func(frame []byte)
 	// Resume is the session of an earlier socket, see Socket.Session.
 	Resume Session
@@ -97,7 +98,7 @@ func Dial(ctx context.Context, addr string, options Options) (*Socket, error) {
 			return nil, err
 		}
 	}
-	if s.in == nil { // Dial returns a reader only if the server has already sent frames
+	if s.in == nil { // d.Dial returns a reader only if the server has already sent frames
 		s.in = bufio.NewReaderSize(conn, 2048)
 	}
 	if err := s.handshake(options.Token, options.Resume); err != nil {
@@ -129,21 +130,22 @@ func (s *Socket) handshake(token string, resume Session) error {
 		return err
 	}
 	for {
-		answer, err := s.receive()
+		frame, err := s.receive()
 		switch {
 		case err != nil:
 			return err
-		case bytes.HasPrefix(answer, []byte(packetConnect)):
-			if err := json.Unmarshal(answer[len(packetConnect):], &s.session); err != nil {
-				return fmt.Errorf("decode %q: %w", answer, err)
+		case bytes.HasPrefix(frame, []byte(packetConnect)):
+			if err := json.Unmarshal(frame[len(packetConnect):], &s.session); err != nil {
+				return fmt.Errorf("decode %q: %w", frame, err)
 			}
-			if s.resumed = resume.PID != "" && s.session.PID == resume.PID; s.resumed {
+			s.resumed = resume.PID != "" && s.session.PID == resume.PID
+			if s.resumed {
 				s.session.Offset = resume.Offset
 			}
 			return s.conn.SetDeadline(time.Time{})
-		case bytes.HasPrefix(answer, []byte(packetConnectError)):
-			return fmt.Errorf("refused: %s", answer[len(packetConnectError):])
-		case string(answer) == packetPing:
+		case bytes.HasPrefix(frame, []byte(packetConnectError)):
+			return fmt.Errorf("refused: %s", frame[len(packetConnectError):])
+		case string(frame) == packetPing:
 			if err := s.send([]byte(packetPong)); err != nil {
 				return err
 			}
@@ -186,7 +188,8 @@ func (s *Socket) read() {
 	close(s.done)
 }
 
-// handle answers a ping, or passes an event or an ack on. It fails if the server disconnects or the frame is invalid.
+// handle answers a ping, and delivers an event or an ack. It returns an error if the server disconnects or the frame is
+// invalid.
 func (s *Socket) handle(frame []byte) error {
 	switch {
 	case string(frame) == packetPing:
@@ -203,7 +206,8 @@ func (s *Socket) handle(frame []byte) error {
 	return nil
 }
 
-// handleEvent passes ["name",payload,"offset"] to onEvent, and remembers the offset. Payload and offset may be absent.
+// handleEvent decodes an event of the form ["name",payload,"offset"], calls onEvent, and remembers the offset for
+// Session. The payload and the offset are optional.
 func (s *Socket) handleEvent(b []byte) error {
 	var event []json.RawMessage
 	var name string
@@ -227,15 +231,16 @@ func (s *Socket) handleEvent(b []byte) error {
 	return nil
 }
 
-// handleAck passes the reply in id[reply] to the call of Ask that waits for it.
+// handleAck decodes an ack of the form id[reply], such as 7["ok"], and hands the reply to the call of Ask that waits
+// for that id.
 func (s *Socket) handleAck(b []byte) error {
-	digits := max(bytes.IndexByte(b, '['), 0)
-	id, err := strconv.Atoi(string(b[:digits]))
+	idEnd := max(bytes.IndexByte(b, '['), 0) // without a "[", the id is empty and Atoi fails
+	id, err := strconv.Atoi(string(b[:idEnd]))
 	if err != nil {
 		return fmt.Errorf("decode ack %q: %w", b, err)
 	}
 	var reply []json.RawMessage
-	if err := json.Unmarshal(b[digits:], &reply); err != nil || len(reply) != 1 {
+	if err := json.Unmarshal(b[idEnd:], &reply); err != nil || len(reply) != 1 {
 		return fmt.Errorf("decode ack %q: %w", b, cmp.Or(err, errUnexpected))
 	}
 	s.mu.Lock()
@@ -300,7 +305,8 @@ func (s *Socket) SendMessage(ctx context.Context, channel, text string) (string,
 		return "", err
 	}
 	var id string
-	return id, json.Unmarshal(ack, &id)
+	err = json.Unmarshal(ack, &id)
+	return id, err
 }
 
 // MessageBody returns the payload of sendMessage for a text.

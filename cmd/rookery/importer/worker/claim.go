@@ -10,11 +10,14 @@ import (
 
 const (
 	extendInterval = 2 * time.Second // also how often clients see progress
-	// extendTimeout ends a task whose claim could not be extended, in time before another worker claims the import.
+	// extendTimeout is how long a task goes on while its claim cannot be extended. The task must stop before the claim
+	// expires and another worker takes the import. The margin of 8 seconds covers one more extendInterval and one more
+	// attempt, which takes at most storeTimeout (5 seconds).
 	extendTimeout = persistence.ImportClaimTime - 8*time.Second
 )
 
-// extendClaim extends the claim and stores the progress of a task until stop is called. claimCtx ends with the claim.
+// extendClaim starts a goroutine that periodically extends the claim and stores the progress of the task, until stop is
+// called. claimCtx is cancelled when the claim is lost, when ctx ends, and by stop.
 func (t *task) extendClaim(ctx context.Context) (claimCtx context.Context, stop func()) {
 	claimCtx, cancel := context.WithCancel(ctx)
 	stopped := make(chan struct{})
@@ -23,7 +26,7 @@ func (t *task) extendClaim(ctx context.Context) (claimCtx context.Context, stop 
 		defer close(stopped)
 		ticker := time.NewTicker(extendInterval)
 		defer ticker.Stop()
-		for extended := time.Now(); ; {
+		for lastExtended := time.Now(); ; {
 			select {
 			case <-stopping:
 				return
@@ -33,10 +36,12 @@ func (t *task) extendClaim(ctx context.Context) (claimCtx context.Context, stop 
 			}
 			hasClaim, err := t.storeProgress(claimCtx)
 			switch {
-			case err == nil && !hasClaim, err != nil && time.Since(extended) > extendTimeout:
+			case err == nil && hasClaim:
+				lastExtended = time.Now()
+			case err == nil: // the import was deleted, or another worker has claimed it
 				cancel()
-			case err == nil:
-				extended = time.Now()
+			case time.Since(lastExtended) > extendTimeout:
+				cancel()
 			}
 		}
 	}()
@@ -47,6 +52,7 @@ func (t *task) extendClaim(ctx context.Context) (claimCtx context.Context, stop 
 	}
 }
 
+// storeProgress stores the progress of the task, which also extends its claim.
 func (t *task) storeProgress(ctx context.Context) (hasClaim bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()

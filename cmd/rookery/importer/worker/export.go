@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// reservedSpace stays free on the disk, which the database may need, too.
+	// reservedSpace is how many bytes must stay free after the copy, because the database may use the same disk.
 	reservedSpace = 256 << 20
 	maxFileName   = 200 // bytes; most file systems allow 255
 )
@@ -24,7 +24,7 @@ const (
 // folder returns the directory of the temporary copy of the export.
 func (t *task) folder() string { return filepath.Join(t.Dir, t.ID.String()) }
 
-// copyExport puts the uploaded parts together in a file, whose path it returns.
+// copyExport joins the uploaded parts in a temporary file, and returns its path.
 func (t *task) copyExport(ctx context.Context) (path string, err error) {
 	if err := os.MkdirAll(t.folder(), 0o700); err != nil {
 		return "", fmt.Errorf("make a directory for the export: %w", err)
@@ -44,8 +44,9 @@ func (t *task) copyExport(ctx context.Context) (path string, err error) {
 		if err := t.copyPart(ctx, file, number); err != nil {
 			return "", err
 		}
-		done := float64(number+1) / float64(t.Parts)
-		onProgress(done, time.Duration(float64(time.Since(started))*(1-done)/done))
+		shareDone := float64(number+1) / float64(t.Parts)
+		remaining := time.Duration(float64(time.Since(started)) * (1 - shareDone) / shareDone)
+		onProgress(shareDone, remaining)
 	}
 	return path, nil
 }
@@ -62,13 +63,14 @@ func (t *task) checkSpace() error {
 	return nil
 }
 
-func (t *task) copyPart(ctx context.Context, to io.Writer, number int) error {
-	size := min(protocol.ImportPartSize, t.FileSize-int64(number)*protocol.ImportPartSize)
+// copyPart copies an uploaded part from the file storage to dst. The first part has the number 0.
+func (t *task) copyPart(ctx context.Context, dst io.Writer, number int) error {
+	size := min(protocol.ImportPartSize, t.FileSize-int64(number)*protocol.ImportPartSize) // the last part can be smaller
 	blobs, path := t.Target.Blobs, persistence.ImportPartPath(t.ID, number)
 	part, err := blobs.Open(ctx, blobs.NewFileStorageType(), path, 0 /* from the beginning */, size)
 	if err == nil {
 		defer part.Close()
-		_, err = io.CopyN(to, part, size)
+		_, err = io.CopyN(dst, part, size)
 	}
 	switch {
 	case err == nil:
@@ -80,8 +82,9 @@ func (t *task) copyPart(ctx context.Context, to io.Writer, number int) error {
 	return fmt.Errorf("copy part %d of the export: %w", number, err)
 }
 
-// localName returns the name of an uploaded file in a form that is safe on this machine. It keeps the end, by which
-// sources recognise the format, and the beginning, which for Slack is the name of the workspace.
+// localName turns the name of an uploaded file into a file name that is safe on this machine. It keeps the extension,
+// by which sources recognise the format. It also keeps the beginning, from which the Slack source takes the name of the
+// workspace.
 func localName(name string) string {
 	name = strings.Map(func(r rune) rune {
 		if r == '/' || r == '\\' || unicode.IsControl(r) {
@@ -89,14 +92,14 @@ func localName(name string) string {
 		}
 		return r
 	}, strings.ToValidUTF8(name, "_"))
-	ending := filepath.Ext(name)
-	if len(ending) > 10 {
-		ending = ""
+	extension := filepath.Ext(name)
+	if len(extension) > 10 { // too long for a real extension
+		extension = ""
 	}
-	name = strings.TrimSuffix(name, ending)
+	name = strings.TrimSuffix(name, extension)
 	name = strings.ToValidUTF8(name[:min(len(name), maxFileName)], "")
-	if strings.Trim(name, ".") == "" { // such as "..", which is no file
+	if strings.Trim(name, ".") == "" { // empty or only dots, such as ".."
 		name = "export"
 	}
-	return name + ending
+	return name + extension
 }

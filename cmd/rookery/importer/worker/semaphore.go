@@ -13,14 +13,16 @@ import (
 )
 
 const (
-	// An import that was started waits for its database, which may start later than this server after both were restarted.
+	// databaseWait is how long an import in the state IMPORTING retries to connect to the Semaphore database. If both
+	// machines were restarted, that database may come up later than this server.
 	databaseWait  = 2 * time.Minute
 	databasePause = 2 * time.Second // between two attempts to connect
 )
 
-// openDatabase opens the database of a Semaphore server, and the uploaded zip file with its files if there is one.
+// openDatabase opens the database of a Semaphore server. file is the path of the uploaded zip file with the files of
+// that server, or "" if the owner has uploaded none.
 func (t *task) openDatabase(ctx context.Context, file string) (job importer.Job, closeSource func(), err error) {
-	t.showPhase(phaseChecking) // it is short, and so has no progress
+	t.showPhase(phaseChecking) // this phase is short, so it reports no progress
 	database, err := semaphore.ParseURL(t.DatabaseURL)
 	if err != nil {
 		return job, nil, &failure{text: semaphore.Explain(err, nil) + "."}
@@ -31,7 +33,8 @@ func (t *task) openDatabase(ctx context.Context, file string) (job importer.Job,
 		job, closeSource, err = semaphore.Open(ctx, cfg)
 		_, isAboutFiles = errors.AsType[*semaphore.FilesError](err)
 		mayBeStarting := persistence.IsUnreachable(err) && !isAboutFiles && time.Since(began) < databaseWait
-		if !mayBeStarting || t.State != protocol.ImportRunning || !pause(ctx, databasePause) {
+		shouldRetry := mayBeStarting && t.State == protocol.ImportRunning // a mere check fails at once
+		if !shouldRetry || !pause(ctx, databasePause) {
 			break
 		}
 	}
@@ -42,12 +45,12 @@ func (t *task) openDatabase(ctx context.Context, file string) (job importer.Job,
 		return job, nil, ctx.Err()
 	case isAboutFiles:
 		return job, nil, &failure{fmt.Sprintf("The server cannot read %s: %s. Delete this import, and upload a ZIP file of "+
-			"the folder with the old server's files.", t.FileName, t.reason(file, err)), err}
+			"the folder with the old server's files.", t.FileName, t.errorText(file, err)), err}
 	}
 	return job, nil, &failure{semaphore.Explain(err, database) + ".", err}
 }
 
-// pause waits, and returns false if ctx ends before.
+// pause waits for the duration d. It returns false if ctx ends first.
 func pause(ctx context.Context, d time.Duration) bool {
 	select {
 	case <-ctx.Done():

@@ -33,7 +33,8 @@ type task struct {
 	progress atomic.Pointer[protocol.ImportProgress]
 }
 
-// showPhase sets the phase that clients see, and returns the function that sets its progress.
+// showPhase sets the phase that clients see. It returns a function that updates the progress within that phase: share
+// is the fraction that is done, from 0 to 1.
 func (t *task) showPhase(phase string) func(share float64, remaining time.Duration) {
 	t.progress.Store(&protocol.ImportProgress{Phase: phase})
 	return func(share float64, remaining time.Duration) {
@@ -42,7 +43,7 @@ func (t *task) showPhase(phase string) func(share float64, remaining time.Durati
 	}
 }
 
-// checkOrImport checks the export, and imports it if the owner has started that.
+// checkOrImport opens the export and counts its records. In the state IMPORTING it then imports them.
 func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTaskOutcome, err error) {
 	file := ""
 	defer t.deleteExport()
@@ -84,12 +85,13 @@ func (t *task) openExport(ctx context.Context, file string) (job importer.Job, c
 	closeSource = func() { _ = source.Close() }
 	if job, err = importer.NewJob(ctx, source, importer.Options{OnProgress: onProgress}); err != nil {
 		closeSource()
-		return job, nil, &failure{fmt.Sprintf("The server cannot read %s: %s.", t.FileName, t.reason(file, err)), err}
+		return job, nil, &failure{fmt.Sprintf("The server cannot read %s: %s.", t.FileName, t.errorText(file, err)), err}
 	}
 	return job, closeSource, nil
 }
 
-// copyRecords imports the records of an export. It waits while the command rookery import uses the database.
+// copyRecords imports the records of an export. Only one import can run at a time, so it waits while another one, such
+// as the command "rookery import", is running.
 func (t *task) copyRecords(ctx context.Context, job importer.Job) (result protocol.ImportResult, err error) {
 	onProgress := t.showPhase(phaseImporting)
 	for {
@@ -101,17 +103,19 @@ func (t *task) copyRecords(ctx context.Context, job importer.Job) (result protoc
 	if err != nil {
 		return result, err
 	}
-	// Nodes reload even if this one stops, because nobody repeats a complete import.
+	// Make the running nodes load the imported data. This must happen even if this node is shutting down, because no
+	// worker repeats a completed import.
 	if err := t.Target.Reload(context.WithoutCancel(ctx)); err != nil {
 		t.log.Warn("some nodes do not show what was imported: restart them", "error", err)
 	}
 	return result, nil
 }
 
-// explain turns an error into a failure, unless another attempt can succeed.
+// explain wraps err in a failure with a text for the owner. It returns err unchanged if it is nil, is a failure
+// already, or is temporary, so that a retry can succeed.
 func (t *task) explain(err error) error {
 	_, isExplained := errors.AsType[*failure](err)
-	_, isAboutFile := errors.AsType[*fs.PathError](err) // IsUnreachable takes it for an error of the network
+	_, isAboutFile := errors.AsType[*fs.PathError](err) // IsUnreachable would mistake a file error for a network error
 	switch {
 	case err == nil, isExplained:
 		return err
@@ -123,7 +127,7 @@ func (t *task) explain(err error) error {
 	return &failure{fmt.Sprintf("The import has stopped: %s. Start it again to continue.", err), err}
 }
 
-// isBusyBucket reports whether the error comes from an S3 bucket that can answer the same request later.
+// isBusyBucket reports whether err is a temporary error of an S3 bucket: the HTTP status 429 or 5xx.
 func isBusyBucket(err error) bool {
 	reply, ok := errors.AsType[interface {
 		error
@@ -133,14 +137,15 @@ func isBusyBucket(err error) bool {
 		(reply.HTTPStatusCode() >= http.StatusInternalServerError || reply.HTTPStatusCode() == http.StatusTooManyRequests)
 }
 
-// platforms names the sources and says which file each of them needs.
+// platforms has, for each source, its display name and a description of the file that the owner must upload.
 var platforms = map[string]struct{ name, file string }{
 	"slack":      {"Slack", "the ZIP file that an owner of the workspace downloads from Slack"},
 	"mattermost": {"Mattermost", "the ZIP file that mmctl export create makes, or the JSONL file in it"},
 	"discord":    {"Discord", "a ZIP file with the JSON files that DiscordChatExporter makes"},
 }
 
-// explainSource returns the failure for a file that the chosen source cannot read. It names another one that can.
+// explainSource returns the failure for a file that the chosen source cannot read. It tries the other sources. If one
+// of them can open the file, the failure advises the owner to choose that source.
 func (t *task) explainSource(ctx context.Context, file string, err error) error {
 	if ctx.Err() != nil {
 		return err
@@ -156,11 +161,11 @@ func (t *task) explainSource(ctx context.Context, file string, err error) error 
 		}
 	}
 	return &failure{fmt.Sprintf("The server cannot read %s: %s. Delete this import, and upload %s.",
-		t.FileName, t.reason(file, err), platforms[t.Source].file), err}
+		t.FileName, t.errorText(file, err), platforms[t.Source].file), err}
 }
 
-// reason returns the text of an error without the path of the temporary file, which means nothing to the owner.
-func (*task) reason(file string, err error) string {
+// errorText returns the text of an error without the path of the temporary file, which means nothing to the owner.
+func (*task) errorText(file string, err error) string {
 	text := persistence.OneLine(err).Error()
 	text = strings.ReplaceAll(text, file+": ", "")
 	return strings.TrimSuffix(strings.ReplaceAll(text, file, "the file"), ".")

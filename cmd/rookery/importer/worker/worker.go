@@ -16,10 +16,11 @@ import (
 
 const (
 	pollInterval = 2 * time.Second
-	// maxAttempts limits how often workers begin a task whose outcome is never stored, because it may crash their nodes.
+	// maxAttempts limits how often workers begin a task without storing an outcome. Such a task may be what crashes
+	// their nodes.
 	maxAttempts  = 5
 	retryDelay   = 20 * time.Second // after the database or the storage did not answer
-	storeTimeout = 5 * time.Second  // for the outcome of an import, also while the node stops
+	storeTimeout = 5 * time.Second  // for storing the progress or the outcome of a task
 )
 
 // Source is an open export.
@@ -33,8 +34,8 @@ type Config struct {
 	Target importer.Target
 	// Dir is a directory for temporary copies of exports. Start deletes it.
 	Dir string
-	// Open opens an export of a platform, such as slack, with the options that the owner has chosen for the import i.
-	Open func(ctx context.Context, platform string, i *persistence.ImportClaim, file string) (Source, error)
+	// Open opens file as an export of a platform, such as "slack". claim has the options that the owner has chosen.
+	Open func(ctx context.Context, platform string, claim *persistence.ImportClaim, file string) (Source, error)
 	// FreeSpace returns the free disk space of a directory.
 	FreeSpace func(dir string) (bytes uint64, known bool)
 	Log       *slog.Logger
@@ -95,40 +96,40 @@ func (w *Worker) run(ctx context.Context) {
 }
 
 // carryOut carries out the next task of an import, and stores how it has ended.
-func (w *Worker) carryOut(ctx context.Context, i *persistence.ImportClaim) {
-	log := w.Log.With("import", i.ID, "file", i.FileName)
-	t := &task{Worker: w, ImportClaim: i, log: log}
+func (w *Worker) carryOut(ctx context.Context, claim *persistence.ImportClaim) {
+	log := w.Log.With("import", claim.ID, "file", claim.FileName)
+	t := &task{Worker: w, ImportClaim: claim, log: log}
 	claimCtx, stopExtending := t.extendClaim(ctx)
 	outcome, err := t.try(claimCtx)
-	hadClaim := claimCtx.Err() == nil // stopExtending ends claimCtx in any case
+	hadClaim := claimCtx.Err() == nil // read this first, because stopExtending cancels claimCtx
 	stopExtending()
-	storing, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout)
+	storeCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout) // also works during shutdown
 	defer cancel()
 	var failed *failure
 	switch {
-	case err == nil: // even if the node stops: another attempt would report that everything was there before
+	case err == nil: // also during shutdown, because a second attempt would report all records as already imported
 		log.Info("the next step of an import is complete", "state", outcome.State)
-		err = w.Target.DB.FinishImportTask(storing, i.ID, w.workerID, outcome)
-	case ctx.Err() != nil: // the node stops
-		err = w.Target.DB.ReleaseImport(storing, i.ID, w.workerID, 0 /* no delay */)
+		err = w.Target.DB.FinishImportTask(storeCtx, claim.ID, w.workerID, outcome)
+	case ctx.Err() != nil: // the node is shutting down, so let another node continue
+		err = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, 0 /* no delay */)
 	case !hadClaim:
 		log.Info("an import was deleted, or another node continues it")
 		return
 	case errors.As(err, &failed):
 		log.Info("an import has failed; the owner sees the reason", "error", err)
 		outcome = persistence.ImportTaskOutcome{State: protocol.ImportFailed, Error: &failed.text}
-		err = w.Target.DB.FinishImportTask(storing, i.ID, w.workerID, outcome)
+		err = w.Target.DB.FinishImportTask(storeCtx, claim.ID, w.workerID, outcome)
 	default:
 		log.Warn("an import was interrupted, because the database or the storage of files does not answer; "+
 			"it continues later", "error", err)
-		err = w.Target.DB.ReleaseImport(storing, i.ID, w.workerID, retryDelay)
+		err = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, retryDelay)
 	}
 	if err != nil {
 		log.Warn("how an import has ended could not be stored: it is repeated when its claim expires", "error", err)
 	}
 }
 
-// failure is an error that would happen again.
+// failure is an error that a retry would not fix.
 type failure struct {
 	text string // for the owner
 	err  error  // may be nil
