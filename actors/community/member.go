@@ -111,18 +111,22 @@ func (s *State) reloadMember(_ turn.Turn, m *protocol.ReloadMember) (turn.Outcom
 			if err != nil {
 				return turn.Outcome{Timers: []turn.Timer{{After: reloadRetryDelay, Msg: m}}}, err
 			}
-			return s.memberReloaded(t, m.User, rows)
+			return s.memberReloaded(t, m, rows)
 		}, nil // so that the function above also runs after an error
 	}}, nil
 }
 
 // memberReloaded updates the state with the rows that reloadMember has read. If the member has lost a right, it
 // invalidates the cached rights. Otherwise it publishes the member, who may be new.
-func (s *State) memberReloaded(t turn.Turn, user protocol.UserID, rows persistence.MemberRows) (turn.Outcome, error) {
+func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persistence.MemberRows) (turn.Outcome, error) {
+	user := m.User
 	if rows.Membership == nil { // the account was deleted, or is a placeholder that a person has claimed
-		// There is no better event: userKicked makes clients load their list of members again.
-		e := s.eventForMembers("userKicked", protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user})
-		return s.memberRemoved(t, user, nil /* aliases */, nil /* success */, e)
+		var events []protocol.Event
+		if m.AccountDeleted && s.roster.has(user) { // no event fits better: userKicked makes clients reload the member list
+			payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}
+			events = append(events, s.eventForMembers("userKicked", payload))
+		}
+		return s.memberRemoved(t, user, nil /* aliases */, nil /* success */, events...)
 	}
 	before, couldRead := s.roster.actions(user), s.canRead(user)
 	for _, members := range s.privateMembers {

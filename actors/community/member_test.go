@@ -95,7 +95,7 @@ func TestAddMember(t *testing.T) {
 
 func TestReloadMember(t *testing.T) {
 	t.Parallel()
-	w, _ := newWorldWithCommunity(t)
+	w, owner := newWorldWithCommunity(t)
 	rita := w.newUser("rita")
 	w.exec(`INSERT INTO membership (id, user_id, community_id) VALUES (gen_random_uuid(), $1, $2)`, rita.UserID, w.s.id)
 	w.exec(`INSERT INTO role_assignment (id, user_id, community_id, role_id)
@@ -129,13 +129,25 @@ func TestReloadMember(t *testing.T) {
 			t.Errorf("the retry did not add the member: %+v", r)
 		}
 	})
-	t.Run("membership deleted", func(t *testing.T) {
+	t.Run("membership deleted, as for a claimed placeholder", func(t *testing.T) {
 		w.exec(`DELETE FROM membership WHERE user_id = $1`, rita.UserID)
 		w.exec(`DELETE FROM role_assignment WHERE user_id = $1`, rita.UserID)
 		w.s.cachingChannels[w.s.channels[0].ID] = w.s.accessVersion
 		r := w.reloadMember(rita)
-		if r.err != nil || !slices.Equal(r.trace, []string{"userKicked", "AccessChanged", "MemberLeft"}) {
+		if r.err != nil || !slices.Equal(r.trace, []string{"AccessChanged", "MemberLeft"}) {
 			t.Errorf("result = %+v", r)
+		}
+	})
+	t.Run("a deleted account is published only once", func(t *testing.T) {
+		olga := w.newMember(owner, "olga")
+		w.exec(`DELETE FROM app_user WHERE id = $1`, olga.UserID)
+		deleted := &protocol.ReloadMember{User: olga.UserID, AccountDeleted: true}
+		r := w.mustSucceed(w.run(w.s.reloadMember(w.turn(protocol.Caller{}), deleted)))
+		if len(r.events) != 1 || r.events[0].Name != "userKicked" {
+			t.Errorf("trace = %v, want userKicked", r.trace)
+		}
+		if r = w.mustSucceed(w.run(w.s.reloadMember(w.turn(protocol.Caller{}), deleted))); len(r.events) != 0 {
+			t.Errorf("trace of the repetition = %v, want no event", r.trace)
 		}
 	})
 }
