@@ -58,6 +58,19 @@ func TestSettings(t *testing.T) {
 	}
 }
 
+// TestSettingsChangeNeedsNoRead checks that a stored change takes effect even if the settings cannot be read again.
+func TestSettingsChangeNeedsNoRead(t *testing.T) {
+	t.Parallel()
+	w, owner, _ := newWorldAfterSetup(t)
+	w.exec(`ALTER TABLE instance_secret RENAME TO unreadable`) // load reads this table, but the update does not
+	r := w.finish(w.s.updateSettings(w.turn(owner), protocol.UpdateInstanceSettings{Name: new("Nest")}))
+	w.exec(`ALTER TABLE unreadable RENAME TO instance_secret`)
+	public := w.run(w.s.publicSettings(w.turn(protocol.Caller{}), protocol.GetPublicSettings{}))
+	if name := public.reply.(*protocol.PublicSettings).Name; r.err != nil || name != "Nest" {
+		t.Errorf("error = %v, name = %q, want Nest", r.err, name)
+	}
+}
+
 // TestStats counts users, messages and so on. Deleted messages and expired invites do not count.
 func TestStats(t *testing.T) {
 	t.Parallel()

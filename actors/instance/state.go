@@ -77,15 +77,21 @@ func (s *State) updateStorageSettings(t turn.Turn, req protocol.UpdateStorageSet
 	return s.changeSettings(t, change, func() any { return &protocol.Success{Success: true} })
 }
 
-// changeSettings stores a change of the settings and reads all of them again. Then it replies with the result of reply.
+// changeSettings stores a change of the settings and applies it to the state. Then it replies with the result of reply.
 func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettings, reply func() any) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (*State, error) {
-		if err := s.db.UpdateInstance(ctx, t.Owner, change, t.Now); err != nil {
-			return nil, err
-		}
-		return load(ctx, s.db, t)
-	}, func(_ turn.Turn, stored *State) (turn.Outcome, error) {
-		s.rows = stored.rows
+	return turn.CommitThen(func(ctx context.Context) error {
+		return s.db.UpdateInstance(ctx, t.Owner, change, t.Now)
+	}, func(turn.Turn) (turn.Outcome, error) {
+		rows := &s.rows        // fields that are missing in the request keep their values
+		rows.UpdatedAt = t.Now // as in Postgres
+		rows.Name = valueOr(change.Name, rows.Name)
+		rows.Description = change.Description.Or(rows.Description)
+		rows.RegistrationMode = valueOr(change.RegistrationMode, rows.RegistrationMode)
+		rows.DefaultQuota = valueOr(change.DefaultStorageQuotaBytes, rows.DefaultQuota)
+		rows.MaxFileSize = valueOr(change.MaxFileSizeBytes, rows.MaxFileSize)
+		rows.MessageRetentionDays = change.MessageRetentionDays.Or(rows.MessageRetentionDays)
+		rows.FileRetentionDays = change.FileRetentionDays.Or(rows.FileRetentionDays)
+		rows.LogRetentionDays = change.LogRetentionDays.Or(rows.LogRetentionDays)
 		return turn.Outcome{Reply: reply()}, nil
 	})
 }
