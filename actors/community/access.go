@@ -10,14 +10,14 @@ import (
 )
 
 const (
-	// maxRefusedUsers bounds State.refusedUsers: the non-members whom channels may have cached as refused. When such a
-	// user joins, publishMember invalidates that. Users beyond this number may be refused for ten seconds after joining.
+	// maxRefusedUsers bounds State.refusedUsers, the non-members for whom channels may have cached a refusal. When such
+	// a user joins, publishMember invalidates the refusal. An evicted user may be refused for ten seconds after joining.
 	maxRefusedUsers = 4096
 	// invalidationTimeout is how long a channel may take to acknowledge. Another node may have to load it first.
 	invalidationTimeout = 15 * time.Second
 )
 
-// allUsers, which is nil, makes the functions below invalidate the cached rights of every user.
+// allUsers stands for every user in the argument users of the functions below. It is nil.
 var allUsers []protocol.UserID
 
 // answerAccess answers a channel that asks what a user may do in it, and records that the channel caches the answer.
@@ -32,7 +32,7 @@ func (s *State) answerAccess(t turn.Turn, m *protocol.AskAccess) (turn.Outcome, 
 	return turn.Outcome{Reply: &access}, nil
 }
 
-// access returns what the user of m may do in the channel of m.
+// access returns what m.User may do in m.Channel.
 func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Access {
 	access := protocol.Access{User: m.User, Version: s.accessVersion, Member: s.roster.has(m.User)}
 	if until := s.timeouts[m.User]; until > now {
@@ -63,7 +63,7 @@ var errUnacknowledged = protocol.Unavailable("The change is stored, but not ever
 // afterInvalidation runs as a turn when all channels have answered. err is errUnacknowledged or nil.
 type afterInvalidation func(t turn.Turn, err error) (turn.Outcome, error)
 
-// replyIfAcknowledged returns the function for changes after which only the reply remains: success or errUnacknowledged.
+// replyIfAcknowledged returns an afterInvalidation that replies with success, or fails with errUnacknowledged.
 func replyIfAcknowledged(success turn.Outcome) afterInvalidation {
 	return func(_ turn.Turn, err error) (turn.Outcome, error) { return success, err }
 }
@@ -77,7 +77,7 @@ func (s *State) invalidateAccess(
 	return s.invalidateAccessIn(t, slices.Collect(maps.Keys(s.cachingChannels)), users, next, events...)
 }
 
-// invalidateAccessIn is invalidateAccess for the given channels, which also get their new settings.
+// invalidateAccessIn is like invalidateAccess, but asks only the given channels. Each also gets its current settings.
 func (s *State) invalidateAccessIn(
 	t turn.Turn, channels []protocol.ChannelID, users []protocol.UserID, next afterInvalidation, events ...protocol.Event,
 ) (turn.Outcome, error) {
@@ -101,11 +101,13 @@ func (s *State) invalidateAccessIn(
 	out.OnAnswers = func(t turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 		var err error
 		for i, a := range answers {
-			switch id := channels[i]; {
+			id := channels[i]
+			cachedAgain := s.cachingChannels[id] >= version // the channel has asked for rights since this invalidation
+			switch {
 			case a.Err != nil:
 				err = errUnacknowledged
-			case users == nil && s.cachingChannels[id] < version: // nil is allUsers
-				delete(s.cachingChannels, id) // the channel has dropped all rights and not asked for new ones
+			case users == nil && !cachedAgain: // nil is allUsers, so the channel's cache is empty now
+				delete(s.cachingChannels, id)
 			}
 		}
 		return next(t, err)

@@ -13,8 +13,8 @@ import (
 
 var errNotInCommunity = protocol.BadRequest("User is not a member of this community")
 
-// Alias groups are in Postgres only. Clients expect the error for an unknown group or a taken name before others. So
-// the transactions get the error for invalid members as an argument, and return it last.
+// Only Postgres stores alias groups. If a request has several faults, clients expect "unknown group" or "name taken"
+// rather than "not a member". So handlers pass the latter error to the transaction, which returns it if the rest is valid.
 
 // nonMembersError returns an error that names the users who are not members of the community, or nil.
 func (s *State) nonMembersError(users []protocol.UserID) error {
@@ -41,7 +41,7 @@ func (s *State) createAlias(t turn.Turn, req protocol.CreateAlias) (turn.Outcome
 	})
 }
 
-// moveGroupMembers moves the sockets of users who joined or left an alias group, and replies (nil: success).
+// moveGroupMembers moves the sockets of the users who joined or left an alias group. A nil reply means plain success.
 func (s *State) moveGroupMembers(group protocol.AliasGroupID, c persistence.AliasChange, reply any) turn.Outcome {
 	room := []protocol.Topic{protocol.AliasTopic(group)}
 	out := turn.Outcome{Reply: reply}
@@ -61,15 +61,14 @@ func (s *State) moveGroupMembers(group protocol.AliasGroupID, c persistence.Alia
 	return out
 }
 
-// renameAlias renames an alias group and replies with it. No other group may have the new name.
 func (s *State) renameAlias(t turn.Turn, req protocol.RenameAlias) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (*protocol.AliasGroup, error) {
 		return s.db.RenameAlias(ctx, t.Owner, s.id, req.GroupID, req.Name)
 	}, func(_ turn.Turn, g *protocol.AliasGroup) (turn.Outcome, error) { return turn.Outcome{Reply: g}, nil })
 }
 
-// deleteAlias deletes a group and empties its room. Its Messages have no id, so they go to all conversations in memory:
-// any message may mention the group.
+// deleteAlias deletes a group and empties its room. Any chat message may mention the group, so deleteAlias notifies all
+// channels and direct message groups in memory: a turn.Message without an ID goes to every actor of its Kind.
 func (s *State) deleteAlias(t turn.Turn, req protocol.DeleteAlias) (turn.Outcome, error) {
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.DeleteAlias(ctx, t.Owner, s.id, req.GroupID)

@@ -54,8 +54,8 @@ func (s *State) nextPosition(channelType string) int {
 	return min(next, math.MaxInt32) // the column has 32 bits; channels with the same position are sorted by age
 }
 
-// channelCreated adds a stored channel to the state and publishes it. A public channel goes to all members, after their
-// sockets have joined its room, and a private channel to its creator and to members who may manage channels.
+// channelCreated adds a stored channel to the state and publishes it. All members get the event for a public channel.
+// For a private channel, only its creator and the members who may manage channels get it.
 func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn.Outcome {
 	s.channels = append(slices.Clone(s.channels), c)
 	slices.SortFunc(s.channels, listOrder)
@@ -65,7 +65,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	out := turn.Outcome{Reply: &c}
 	switch {
 	case !c.IsPrivate:
-		out.MoveSockets = s.joinPublic(c.ID)
+		out.MoveSockets = s.addReadersToPublicRooms(c.ID)
 	case s.canRead(creator): // false, for example, for an instance owner who is not a member
 		out = s.joinPrivateChannel(creator, c, &c)
 	}
@@ -73,7 +73,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	return out
 }
 
-// joinPrivateChannel makes the user's sockets join the room and get the event channelCreated. Then it replies.
+// joinPrivateChannel asks the user's actor to add the sockets to the room and send them channelCreated, then replies.
 func (s *State) joinPrivateChannel(user protocol.UserID, c protocol.Channel, reply any) turn.Outcome {
 	m := &protocol.ChannelOpened{Community: s.id, Channel: c, Announce: true}
 	return askUserThenReply(user, m, reply, nil /* no error */)
@@ -89,7 +89,7 @@ func (s *State) listChannels(t turn.Turn, _ protocol.ListChannels) (turn.Outcome
 	return s.replyChannelList(t.Caller), nil
 }
 
-// replyChannelList replies with the channels that the caller may access, or with all if he may manage channels.
+// replyChannelList replies with the channels that the caller may access, or with all channels for a channel manager.
 func (s *State) replyChannelList(caller protocol.Caller) turn.Outcome {
 	isManager := s.actions(caller.UserID, caller.Owner).Has(protocol.ActionUpdateChannel)
 	list := s.channelsWhere(func(c protocol.Channel) bool { return isManager || s.canAccess(c, caller.UserID) })
@@ -124,7 +124,7 @@ func (s *State) accessibleChannel(caller protocol.Caller, id protocol.ChannelID)
 	return c, nil
 }
 
-// listMentionable replies with the channels that the caller may mention, sorted by name: those that he may access.
+// listMentionable replies with the channels that the caller may access, and therefore mention, sorted by name.
 func (s *State) listMentionable(t turn.Turn, _ protocol.ListMentionable) (turn.Outcome, error) {
 	list := s.channelsWhere(func(c protocol.Channel) bool { return s.canAccess(c, t.Caller.UserID) })
 	slices.SortStableFunc(list, func(a, b protocol.Channel) int { return strings.Compare(a.Name, b.Name) })
@@ -142,17 +142,17 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	setIfGiven(&updated.Position, req.Position)
 	setIfGiven(&updated.SlowmodeSeconds, req.SlowmodeSeconds)
 	setIfGiven(&updated.IsPrivate, req.IsPrivate)
-	updated.MessageRetentionDays = req.MessageRetentionDays.Or(old.MessageRetentionDays)
+	updated.MessageRetentionDays = req.MessageRetentionDays.Or(old.MessageRetentionDays) // old value if not given
 	updated.FileRetentionDays = req.FileRetentionDays.Or(old.FileRetentionDays)
-	before := []*int{old.MessageRetentionDays, old.FileRetentionDays}
-	after := []*int{updated.MessageRetentionDays, updated.FileRetentionDays}
-	if !s.mayChangeRetention(t.Caller, before, after, protocol.ActionDeleteChannel) {
+	oldRetention := []*int{old.MessageRetentionDays, old.FileRetentionDays}
+	newRetention := []*int{updated.MessageRetentionDays, updated.FileRetentionDays}
+	if !s.mayChangeRetention(t.Caller, oldRetention, newRetention, protocol.ActionDeleteChannel) {
 		return turn.Outcome{}, errChannelRetention
 	}
 	if other, taken := s.channelNamed(updated.Name); taken && other.ID != updated.ID {
 		return turn.Outcome{}, errChannelNameTaken
 	}
-	var firstMember protocol.UserID // stays zero for an instance owner who is not in the community
+	var firstMember protocol.UserID // if the channel becomes private; zero for an instance owner outside the community
 	if s.roster.has(t.Caller.UserID) {
 		firstMember = t.Caller.UserID
 	}
@@ -169,19 +169,19 @@ func setIfGiven[T any](field, value *T) {
 	}
 }
 
-// channelUpdated applies and publishes a stored change. If the channel became private, members are its members.
+// channelUpdated applies and publishes a stored change. members is set only if the channel became private.
 func (s *State) channelUpdated(
 	t turn.Turn, old, updated protocol.Channel, members []protocol.UserID,
 ) (turn.Outcome, error) {
 	s.replaceChannels(updated)
 	switch {
 	case updated.IsPrivate && !old.IsPrivate:
-		return s.closeToNonMembers(t, updated, members)
+		return s.channelMadePrivate(t, updated, members)
 	case old.IsPrivate && !updated.IsPrivate:
-		return s.openToMembers(t, updated)
+		return s.channelMadePublic(t, updated)
 	}
 	out, e := turn.Outcome{Reply: &updated}, s.channelEvent("channelUpdated", updated)
-	if updated.SlowmodeSeconds != old.SlowmodeSeconds { // the channel's actor caches it with the rights
+	if updated.SlowmodeSeconds != old.SlowmodeSeconds { // the channel's actor caches the slow mode along with the rights
 		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, replyIfAcknowledged(out), e)
 	}
 	out.Events = []protocol.Event{e}
@@ -222,8 +222,7 @@ func (s *State) channelDeleted(t turn.Turn, c protocol.Channel) (turn.Outcome, e
 	return out, err
 }
 
-// searchCommunity allows package dispatch to search in the channels that the caller may access, or only in the channel
-// that the request names. Clients get the name of a channel with each result.
+// searchCommunity allows package dispatch to search the channels that the caller may access, or only the requested one.
 func (s *State) searchCommunity(t turn.Turn, req protocol.SearchCommunity) (turn.Outcome, error) {
 	grant := &protocol.SearchGrant{}
 	for _, c := range s.channels {
@@ -257,15 +256,15 @@ func (s *State) moveChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.
 	}
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		err := s.db.MoveChannels(ctx, t.Owner, moved)
-		if errors.Is(err, persistence.ErrAlreadyDone) { // an earlier activation failed before it replied
+		if errors.Is(err, persistence.ErrAlreadyDone) { // a retry: an earlier activation stored the move but did not reply
 			return func(turn.Turn) (turn.Outcome, error) { return s.replyChannelList(t.Caller), nil }, nil
 		}
 		return func(turn.Turn) (turn.Outcome, error) { return s.channelsMoved(t.Caller, moved), nil }, err
 	}}, nil
 }
 
-// reorder exchanges a channel with its neighbor of the same type, if there is one, and numbers all channels of this
-// type. It returns the channels whose positions have changed, with their new positions.
+// reorder swaps a channel with its neighbor of the same type, if there is one, and renumbers the channels of this type
+// from 0. It returns the channels whose positions have changed, with their new positions.
 func reorder(channels []protocol.Channel, id protocol.ChannelID, step int) (moved []protocol.Channel) {
 	list := slices.Clone(channels)
 	index := slices.IndexFunc(list, func(c protocol.Channel) bool { return c.ID == id })
@@ -288,8 +287,8 @@ func reorder(channels []protocol.Channel, id protocol.ChannelID, step int) (move
 	return moved
 }
 
-// channelsMoved updates the state after new positions of channels were stored. It publishes each moved private channel
-// to the members who see it, and the order of the public channels to all members if one of them has moved.
+// channelsMoved applies the stored positions to the state. It publishes each moved private channel to the members who
+// see it. If a public channel has moved, it also publishes the order of the public channels to all members.
 func (s *State) channelsMoved(caller protocol.Caller, moved []protocol.Channel) turn.Outcome {
 	s.replaceChannels(moved...)
 	out := s.replyChannelList(caller)

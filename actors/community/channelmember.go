@@ -31,7 +31,7 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 	case !c.IsPrivate:
 		return turn.Outcome{}, errAddToPublic
 	case !s.roster.has(req.UserID):
-		return s.refuseNonMember(req.UserID, errAddNonMember) // or errNoUser
+		return s.refuseNonMember(req.UserID, errAddNonMember)
 	case s.canAccess(c, req.UserID):
 		return turn.Outcome{}, errAlreadyChannelMember
 	}
@@ -43,13 +43,13 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 		return s.db.AddChannelMember(ctx, t.Owner, m)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.recordPrivateMember(c.ID, m.UserID)
-		// An error is harmless: it means that the channel may refuse the user for some more seconds.
+		// next ignores errUnacknowledged: at worst, the channel refuses the new member for a few more seconds.
 		next := func(turn.Turn, error) (turn.Outcome, error) { return s.channelMemberAdded(m), nil }
 		return s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{m.UserID}, next)
 	})
 }
 
-// channelMemberAdded publishes a private channel to its new member, whose sockets join the room if he may read.
+// channelMemberAdded publishes a private channel to its new member, whose sockets join the room if they may read.
 func (s *State) channelMemberAdded(m protocol.ChannelMembership) turn.Outcome {
 	c, exists := s.channelByID(m.ChannelID)
 	switch {
@@ -66,13 +66,13 @@ func (s *State) channelMemberAdded(m protocol.ChannelMembership) turn.Outcome {
 // refuseNonMember refuses a request with errNonMember, or with errNoUser if the user does not exist.
 func (s *State) refuseNonMember(user protocol.UserID, errNonMember error) (turn.Outcome, error) {
 	exists := func(ctx context.Context) (bool, error) { return s.db.UserExists(ctx, user) }
-	return refuseAfter(exists, errNonMember, errNoUser)
+	return refuseDependingOn(exists, errNonMember, errNoUser)
 }
 
-// refuseAfter asks Postgres a question and refuses the request with the error for the answer.
-func refuseAfter(question func(context.Context) (bool, error), errIfTrue, errIfFalse error) (turn.Outcome, error) {
+// refuseDependingOn refuses a request with errIfTrue or errIfFalse, depending on the result of a query.
+func refuseDependingOn(query func(context.Context) (bool, error), errIfTrue, errIfFalse error) (turn.Outcome, error) {
 	return turn.CommitThen(func(ctx context.Context) error {
-		isTrue, err := question(ctx)
+		isTrue, err := query(ctx)
 		switch {
 		case err != nil:
 			return err
@@ -80,7 +80,7 @@ func refuseAfter(question func(context.Context) (bool, error), errIfTrue, errIfF
 			return errIfTrue
 		}
 		return errIfFalse
-	}, nil /* nothing follows an error */)
+	}, nil /* no second function, because the first always fails */)
 }
 
 func (s *State) listChannelMembers(t turn.Turn, req protocol.ListChannelMembers) (turn.Outcome, error) {
@@ -111,7 +111,7 @@ func (s *State) removeChannelMember(t turn.Turn, req protocol.RemoveChannelMembe
 	return s.endChannelMembership(t, req.UserID, c)
 }
 
-// leaveChannel removes the caller from a private channel. The caller may not even be a member of the community.
+// leaveChannel removes the caller from a private channel. The caller need not be a member of the community.
 func (s *State) leaveChannel(t turn.Turn, req protocol.LeaveChannel) (turn.Outcome, error) {
 	user := t.Caller.UserID
 	c, exists := s.channelByID(req.ChannelID)
@@ -124,8 +124,8 @@ func (s *State) leaveChannel(t turn.Turn, req protocol.LeaveChannel) (turn.Outco
 	return s.endChannelMembership(t, user, c)
 }
 
-// endChannelMembership removes a user from a private channel. The user's sockets leave its room at once. They get the
-// event channelDeleted when the channel has dropped the user's cached rights.
+// endChannelMembership removes a user from a private channel. The user's sockets leave the room at once, and get the
+// event channelDeleted after the channel has dropped the user's cached rights.
 func (s *State) endChannelMembership(t turn.Turn, user protocol.UserID, c protocol.Channel) (turn.Outcome, error) {
 	switch {
 	case !c.IsPrivate:
@@ -147,13 +147,13 @@ func (s *State) endChannelMembership(t turn.Turn, user protocol.UserID, c protoc
 
 // channelMemberRemoved sends channelDeleted to the user's sockets. Then the caller gets err, or success if it is nil.
 func (s *State) channelMemberRemoved(id protocol.ChannelID, user protocol.UserID, err error) (turn.Outcome, error) {
-	if c, exists := s.channelByID(id); exists && s.roster.has(user) && s.canAccess(c, user) { // added again since
+	if c, exists := s.channelByID(id); exists && s.roster.has(user) && s.canAccess(c, user) { // the user was added again
 		return turn.Outcome{}, err
 	}
-	return askUserThenReply(user, &protocol.ChannelClosed{Community: s.id, Channel: id}, nil, err), nil
+	return askUserThenReply(user, &protocol.ChannelClosed{Community: s.id, Channel: id}, nil /* success */, err), nil
 }
 
-// maxObservers bounds the result of observers. Others see the change when they load the channels again.
+// maxObservers bounds the result of observerTopics. Further observers see a change when they reload their channels.
 const maxObservers = 1024
 
 // channelEvent returns an event that contains a channel. eventAboutChannel says who gets it.
@@ -161,18 +161,18 @@ func (s *State) channelEvent(name string, c protocol.Channel) protocol.Event {
 	return s.eventAboutChannel(c, name, protocol.ChannelChanged{CommunityID: s.id, Channel: c})
 }
 
-// eventAboutChannel returns an event for all members, or for those who see the channel if it is private.
+// eventAboutChannel returns an event for all members. For a private channel, only its room and its observers get it.
 func (s *State) eventAboutChannel(c protocol.Channel, name string, payload any) protocol.Event {
 	e := s.eventForMembers(name, payload)
 	if c.IsPrivate {
-		e.Topics = append([]protocol.Topic{protocol.ChannelTopic(c.ID)}, s.observers(c)...)
+		e.Topics = append([]protocol.Topic{protocol.ChannelTopic(c.ID)}, s.observerTopics(c)...)
 	}
 	return e
 }
 
-// observers returns the topics of the members who see a private channel in their lists although their sockets are not
-// in its room: channel members without the right to read, and managers of channels.
-func (s *State) observers(c protocol.Channel) []protocol.Topic {
+// observerTopics returns the topics of the observers of a private channel: members who see it in their list, but whose
+// sockets are not in its room. These are channel members without the right to read, and members who may manage channels.
+func (s *State) observerTopics(c protocol.Channel) []protocol.Topic {
 	var topics []protocol.Topic
 	for u := range s.privateMembers[c.ID] {
 		if s.roster.has(u) && !s.canRead(u) && len(topics) < maxObservers {
@@ -187,8 +187,8 @@ func (s *State) observers(c protocol.Channel) []protocol.Topic {
 	return topics
 }
 
-// closeToNonMembers updates the state after a public channel became private. All but its members get channelDeleted.
-func (s *State) closeToNonMembers(t turn.Turn, c protocol.Channel, members []protocol.UserID) (turn.Outcome, error) {
+// channelMadePrivate updates the state after a public channel became private. Its non-members get channelDeleted.
+func (s *State) channelMadePrivate(t turn.Turn, c protocol.Channel, members []protocol.UserID) (turn.Outcome, error) {
 	room := protocol.ChannelTopic(c.ID)
 	var remaining []protocol.UserID
 	for _, u := range members {
@@ -209,21 +209,20 @@ func (s *State) closeToNonMembers(t turn.Turn, c protocol.Channel, members []pro
 	return out, err
 }
 
-// openToMembers updates the state after a private channel became public, and all sockets join its room. The channel is
-// published when its actor has dropped the cached rights, at the latest after invalidationTimeout. If the actor has not
-// answered by then, it may refuse the new users for some more seconds.
-func (s *State) openToMembers(t turn.Turn, c protocol.Channel) (turn.Outcome, error) {
+// channelMadePublic updates the state after a private channel became public, and adds all readers to its room. It
+// publishes the change when the channel's actor has dropped the cached rights, or else after invalidationTimeout. In
+// the second case, the actor may refuse the new users for a few more seconds.
+func (s *State) channelMadePublic(t turn.Turn, c protocol.Channel) (turn.Outcome, error) {
 	delete(s.privateMembers, c.ID)
-	publish := func(turn.Turn, error) (turn.Outcome, error) { return s.publishPublic(c), nil }
+	publish := func(turn.Turn, error) (turn.Outcome, error) { return s.publishChannelMadePublic(c), nil }
 	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, publish)
-	out.MoveSockets = s.joinPublic(c.ID)
+	out.MoveSockets = s.addReadersToPublicRooms(c.ID)
 	return out, err
 }
 
-// publishPublic publishes to all members a channel that became public, and replies with the channel.
-func (s *State) publishPublic(c protocol.Channel) turn.Outcome {
+func (s *State) publishChannelMadePublic(c protocol.Channel) turn.Outcome {
 	out := turn.Outcome{Reply: &c}
-	// The channel may have changed again while its actor acknowledged.
+	// The channel may have changed again while the community waited for the channel's actor.
 	if current, exists := s.channelByID(c.ID); exists && !current.IsPrivate {
 		out.Events = []protocol.Event{s.channelEvent("channelUpdated", current)}
 	}

@@ -20,7 +20,7 @@ func (s *State) getCommunity(turn.Turn, protocol.GetCommunity) (turn.Outcome, er
 
 // createCommunity stores a new community and makes the caller its first member and admin.
 func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn.Outcome, error) {
-	if !s.missing { // a retry, if the caller is a member
+	if !s.missing { // the community exists already, so a request by one of its members is a retry
 		if !s.roster.has(t.Caller.UserID) {
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
@@ -68,8 +68,8 @@ func (s *State) joinRoomsThenReply(user protocol.UserID, reply any) turn.Outcome
 	return askUserThenReply(user, m, reply, nil /* no error */)
 }
 
-// askUserThenReply sends msg to the actor of a user. After its answer or failure, the caller of the operation gets err,
-// or reply if err is nil. A failure is harmless: sockets join the right rooms when they connect again.
+// askUserThenReply sends msg to a user's actor and waits for it. Then the operation fails with err or, if err is nil,
+// succeeds with reply. If the user's actor fails, that is ignored: sockets join the right rooms when they reconnect.
 func askUserThenReply(user protocol.UserID, msg, reply any, err error) turn.Outcome {
 	return turn.Outcome{
 		Asks:      []turn.Ask{{Kind: protocol.KindUser, ID: user.String(), Msg: msg}},
@@ -87,12 +87,12 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 	updated.MessageRetentionDays = req.MessageRetentionDays.Or(old.MessageRetentionDays)
 	updated.FileRetentionDays = req.FileRetentionDays.Or(old.FileRetentionDays)
 	updated.LogRetentionDays = req.LogRetentionDays.Or(old.LogRetentionDays)
-	before := []*int{old.MessageRetentionDays, old.FileRetentionDays, old.LogRetentionDays}
-	after := []*int{updated.MessageRetentionDays, updated.FileRetentionDays, updated.LogRetentionDays}
+	oldRetention := []*int{old.MessageRetentionDays, old.FileRetentionDays, old.LogRetentionDays}
+	newRetention := []*int{updated.MessageRetentionDays, updated.FileRetentionDays, updated.LogRetentionDays}
 	switch err := cmp.Or(errAvatar, errBanner); {
 	case err != nil:
 		return turn.Outcome{}, err
-	case !s.mayChangeRetention(t.Caller, before, after, protocol.ActionDeleteCommunity):
+	case !s.mayChangeRetention(t.Caller, oldRetention, newRetention, protocol.ActionDeleteCommunity):
 		return turn.Outcome{}, errCommunityRetention
 	}
 	return turn.CommitThen(func(ctx context.Context) error {
@@ -108,7 +108,7 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 	})
 }
 
-// deleteCommunity hides the community; its content is deleted later. Req is a member's or an instance admin's request.
+// deleteCommunity marks the community as deleted, for a member or an instance admin. Its content is deleted later.
 func deleteCommunity[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error) {
 	if s.missing { // authorize does not check the requests of instance admins
 		return turn.Outcome{}, errNoCommunity
@@ -120,7 +120,7 @@ func deleteCommunity[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error
 }
 
 // communityDeleted clears the state after the community was marked as deleted. It publishes the deletion, empties the
-// rooms, and replies when all channels have acknowledged it. aliases are the community's alias groups.
+// rooms, and replies when all channels have acknowledged. aliases are the community's alias groups.
 func (s *State) communityDeleted(t turn.Turn, aliases []protocol.AliasGroupID) (turn.Outcome, error) {
 	rooms, channels := s.allRooms(aliases), s.channelIDs() // before the state drops the channels
 	s.setRows(persistence.CommunityRows{})
@@ -143,8 +143,8 @@ var (
 		"how long its messages and files are kept")
 )
 
-// mayChangeRetention reports whether the caller may change how many days content is kept (nil: for ever). For that he
-// needs the right to delete all of it, because a short period deletes nearly everything.
-func (s *State) mayChangeRetention(caller protocol.Caller, before, after []*int, needs protocol.Action) bool {
-	return reflect.DeepEqual(before, after) || s.actions(caller.UserID, caller.Owner).Has(needs)
+// mayChangeRetention reports whether the caller may change how many days content is kept (nil: forever). A short period
+// deletes nearly everything, so a change requires deleteAction, the right to delete the whole channel or community.
+func (s *State) mayChangeRetention(caller protocol.Caller, before, after []*int, deleteAction protocol.Action) bool {
+	return reflect.DeepEqual(before, after) || s.actions(caller.UserID, caller.Owner).Has(deleteAction)
 }

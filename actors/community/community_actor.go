@@ -9,9 +9,9 @@ import (
 )
 
 // New describes the actors of communities for package turn, with the handler of each operation and message.
-// turn.Structural handlers store a change before they apply it, one at a time. With turn.NeedsAcknowledgement, success
-// means that all channels have acknowledged the change. Otherwise, and after a crash, redeliver corrects the channels
-// and the rooms. With turn.RunsOnce, a retry gets persistence.ErrAlreadyDone from its transaction.
+//   - turn.Structural: these handlers run one at a time, and store a change before they apply it.
+//   - turn.NeedsAcknowledgement: if the change is stored but the handler fails or the node crashes, redeliver runs.
+//   - turn.RunsOnce: the transaction of a retried request returns persistence.ErrAlreadyDone.
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:   protocol.KindCommunity,
@@ -81,10 +81,10 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.ModerationKick, (*State).kickMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ModerationTimeout, (*State).timeoutMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ModerationRemoveTimeout, (*State).removeTimeout, turn.Structural, turn.NeedsAcknowledgement)
-	turn.On(k, protocol.ModerationBans, grantWithTime[protocol.ListBans])
-	turn.On(k, protocol.ModerationTimeouts, grantWithTime[protocol.ListTimeouts])
+	turn.On(k, protocol.ModerationBans, grantWithCurrentTime[protocol.ListBans])
+	turn.On(k, protocol.ModerationTimeouts, grantWithCurrentTime[protocol.ListTimeouts])
 	turn.On(k, protocol.ModerationTimeoutStatus, (*State).timeoutStatus)
-	turn.On(k, protocol.ModerationLogs, grantWithTime[protocol.ListModerationLog])
+	turn.On(k, protocol.ModerationLogs, grantWithCurrentTime[protocol.ListModerationLog])
 
 	turn.On(k, protocol.AliasList, grant[protocol.ListAliases, protocol.AliasGrant])
 	turn.On(k, protocol.AliasGet, grant[protocol.GetAlias, protocol.AliasGrant])
@@ -102,7 +102,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.SearchInCommunity, (*State).searchCommunity)
 	turn.On(k, protocol.FileForCommunity, grant[protocol.UploadForCommunity, protocol.None])
 
-	turn.OnMessage(k, (*State).answerAccess)   // for channels
+	turn.OnMessage(k, (*State).answerAccess)   // from channel actors
 	turn.OnMessage(k, (*State).recordPresence) // from user actors
 	turn.OnMessage(k, (*State).answerOnlineCount)
 	turn.OnMessage(k, (*State).checkPresence) // a timer
@@ -111,13 +111,13 @@ func New() *turn.Kind[State] {
 	return k
 }
 
-// grant is the handler of operations that need only the check by authorize. After the reply, package dispatch on the
-// caller's node does the work itself, for example reads a list from Postgres.
+// grant handles operations that need only the check by authorize. The empty Grant in the reply allows package dispatch
+// to do the work on the caller's node, for example to read a list from Postgres.
 func grant[Req, Grant any](*State, turn.Turn, Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: new(Grant)}, nil
 }
 
-// grantWithTime is grant with the actor's time, by which package dispatch leaves out ended bans and timeouts.
-func grantWithTime[Req any](_ *State, t turn.Turn, _ Req) (turn.Outcome, error) {
+// grantWithCurrentTime is like grant. Package dispatch uses the time in the reply to omit expired bans and timeouts.
+func grantWithCurrentTime[Req any](_ *State, t turn.Turn, _ Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}}, nil
 }

@@ -49,7 +49,7 @@ func (w *world) rosterOf(t testing.TB, offset, limit int) *protocol.RosterGrant 
 // highest role, then the others. Members join and leave between the rounds.
 func TestRoster(t *testing.T) {
 	t.Parallel()
-	s, w := stateWithRoles(manyMembers + 500)
+	s, w := stateWithRoles(largeCommunitySize + 500)
 	for round := range 20 {
 		var seen []protocol.UserID
 		w.now += milliseconds(listLifetime)

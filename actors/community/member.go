@@ -20,8 +20,8 @@ var (
 		"give the role to another member or delete the community")
 )
 
-// addMember adds a user with the role Member, which it creates if the community has none any more. It also stores the
-// user as a member of the channel general if that is public, for the case that it becomes private later.
+// addMember adds a user with the role Member, and recreates that role if it is missing. If the channel general is
+// public, the user is also stored as its member, in order to keep access if the channel becomes private later.
 func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, error) {
 	switch {
 	case s.missing:
@@ -55,9 +55,8 @@ func (s *State) admitMember(t turn.Turn, m *protocol.AdmitMember) (turn.Outcome,
 	return s.addMember(t, protocol.AddMember{ID: m.ID, UserID: m.User, CommunityID: s.id})
 }
 
-// addExistingMember answers a request to add a user who is a member already. If the request is a retry,
-// addExistingMember replies with the membership and publishes the member again, because an earlier activation may have
-// failed before it published the member. Other requests get errAlreadyMember.
+// addExistingMember fails with errAlreadyMember, unless the request is a retry. For a retry it publishes the member
+// again and replies with the membership, because an earlier activation may have failed before it published the member.
 func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (protocol.Membership, error) {
 		return s.db.Membership(ctx, s.id, req.UserID)
@@ -69,8 +68,8 @@ func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) 
 	})
 }
 
-// publishMember publishes a new member by the event roleAssigned. Then it makes the member's sockets join the rooms of
-// the community, and replies. In between, channels that have cached that the user has no rights must drop this answer.
+// publishMember publishes a new member with the event roleAssigned, adds the member's sockets to the rooms of the
+// community, and replies. If channels may have cached a refusal for the user, it invalidates that before the sockets join.
 func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
 	role, _ := s.roleNamed(rules.RoleMember) // zero if the community has no such role
 	e := s.roleAssignedEvent(user, role)
@@ -87,7 +86,6 @@ func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (tur
 	}, e)
 }
 
-// getMember allows package dispatch to read a member from Postgres.
 func (s *State) getMember(t turn.Turn, req protocol.GetMember) (turn.Outcome, error) {
 	if !s.roster.has(req.UserID) {
 		return turn.Outcome{}, errNoMembership
@@ -103,7 +101,7 @@ func authorizeMemberRead[Req any](s *State, _ turn.Turn, _ Req) (turn.Outcome, e
 // reloadRetryDelay is the pause after a failed read of a membership.
 const reloadRetryDelay = time.Second
 
-// reloadMember reads a membership that another part of the server has written. After an error a timer repeats it.
+// reloadMember reads a membership that another actor has changed in Postgres. If the read fails, a timer retries it.
 func (s *State) reloadMember(_ turn.Turn, m *protocol.ReloadMember) (turn.Outcome, error) {
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		rows, err := s.db.Member(ctx, s.id, m.User)
@@ -112,7 +110,7 @@ func (s *State) reloadMember(_ turn.Turn, m *protocol.ReloadMember) (turn.Outcom
 				return turn.Outcome{Timers: []turn.Timer{{After: reloadRetryDelay, Msg: m}}}, err
 			}
 			return s.memberReloaded(t, m, rows)
-		}, nil // so that the function above also runs after an error
+		}, nil // not err, because package turn would then skip the function above
 	}}, nil
 }
 
@@ -151,7 +149,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 }
 
 // authorizeClaimLink allows package dispatch to create a link with which a person can claim a placeholder. Postgres
-// refuses members who are no placeholders.
+// refuses members who are not placeholders.
 func (s *State) authorizeClaimLink(_ turn.Turn, req protocol.MakeMemberClaimLink) (turn.Outcome, error) {
 	if !s.roster.has(req.UserID) {
 		return turn.Outcome{}, errNoMembership
@@ -178,9 +176,8 @@ func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteCommunityInvite) (t
 	}, turn.ReplyWith(&protocol.None{}))
 }
 
-// memberRemoved updates the state after a membership was deleted because the user left or was removed, kicked or
-// banned. It publishes the events. The user's sockets leave the rooms of the community and of the alias groups, and
-// channels drop the user's cached rights. Then the caller of the operation gets the reply.
+// memberRemoved updates the state after a membership was deleted, and publishes the events. It removes the user's
+// sockets from allRooms, makes the channels drop the user's cached rights, and then replies.
 func (s *State) memberRemoved(
 	t turn.Turn, user protocol.UserID, aliases []protocol.AliasGroupID, reply any, events ...protocol.Event,
 ) (turn.Outcome, error) {
@@ -194,7 +191,7 @@ func (s *State) memberRemoved(
 		if s.roster.has(user) { // the user has joined again in the meantime
 			return turn.Outcome{Reply: reply}, err
 		}
-		// The sockets have left at once (below). A connecting one may have joined after that, so they leave again.
+		// The sockets have left already (see below), but one that was connecting may have joined the rooms since.
 		return askUserThenReply(user, s.leaveMessage(aliases), reply, err), nil
 	}, events...)
 	// The sockets leave at once, because a channel may take seconds to acknowledge.
@@ -228,7 +225,7 @@ func (s *State) removeMember(t turn.Turn, req protocol.RemoveMember) (turn.Outco
 	}))
 }
 
-// leaveCommunity removes the caller, except the last admin: nobody else could manage the community.
+// leaveCommunity removes the caller. The last admin cannot leave, because nobody could manage the community any more.
 func (s *State) leaveCommunity(t turn.Turn, _ protocol.LeaveCommunity) (turn.Outcome, error) {
 	user := t.Caller.UserID
 	switch {
@@ -243,7 +240,7 @@ func (s *State) leaveCommunity(t turn.Turn, _ protocol.LeaveCommunity) (turn.Out
 	return s.endMembership(t, user, nil /* instance owners may leave, too */, e)
 }
 
-// endMembership deletes a membership and publishes the event. errIfOwner, if not nil, refuses an instance owner.
+// endMembership deletes a membership and publishes the event. It fails with errIfOwner (if set) for an instance owner.
 func (s *State) endMembership(
 	t turn.Turn, user protocol.UserID, errIfOwner error, e protocol.Event,
 ) (turn.Outcome, error) {
@@ -254,7 +251,7 @@ func (s *State) endMembership(
 	})
 }
 
-// outranks reports whether the caller has a higher rank than a member. The transaction also protects instance owners.
+// outranks reports whether the caller has a higher rank than a member. Transactions refuse to act on instance owners.
 func (s *State) outranks(caller protocol.Caller, member protocol.UserID) bool {
 	return caller.Owner || s.roster.rank(caller.UserID) > s.roster.rank(member)
 }

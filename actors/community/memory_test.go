@@ -92,7 +92,7 @@ func TestLargeCommunity(t *testing.T) {
 	start = time.Now()
 	page := w.complete(w.s.listMembersByRole(w.turn(protocol.Caller{}), protocol.GetRoster{Offset: members / 2, Limit: 100}))
 	t.Logf("a page in the middle of the list took %v", time.Since(start))
-	w.now += milliseconds(namesLifetime)
+	w.now += milliseconds(nameOrderLifetime)
 	start = time.Now()
 	again := w.complete(w.s.listMembersByRole(w.turn(protocol.Caller{}), protocol.GetRoster{Offset: members / 2, Limit: 100}))
 	t.Logf("the same after reading the names took %v", time.Since(start))

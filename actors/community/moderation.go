@@ -23,8 +23,8 @@ func moderationReply(text string) *protocol.Moderated {
 	return &protocol.Moderated{Success: true, Message: text}
 }
 
-// metadata returns the JSON object that the moderation log stores with a ban or a timeout.
-func metadata(durationSeconds int, expiresAt *protocol.Instant) json.RawMessage {
+// logMetadata returns the JSON object that the moderation log stores with a ban or a timeout.
+func logMetadata(durationSeconds int, expiresAt *protocol.Instant) json.RawMessage {
 	text, _ := json.Marshal(struct {
 		DurationSeconds int               `json:"durationSeconds,omitempty"`
 		ExpiresAt       *protocol.Instant `json:"expiresAt,omitempty"`
@@ -41,10 +41,10 @@ func (s *State) logEntry(t turn.Turn, target protocol.UserID, action string, rea
 	}
 }
 
-// refuseModeration refuses to moderate a user who is no member: with errNotMember, or errRank for an instance owner.
+// refuseModeration refuses a request about a non-member: with errRank for an instance owner, otherwise with errNotMember.
 func (s *State) refuseModeration(user protocol.UserID, errRank error) (turn.Outcome, error) {
 	isOwner := func(ctx context.Context) (bool, error) { return s.db.IsInstanceOwner(ctx, user) }
-	return refuseAfter(isOwner, errRank, errNotMember)
+	return refuseDependingOn(isOwner, errRank, errNotMember)
 }
 
 // banMember removes a member, who cannot join again until the ban ends. Only Postgres has the bans.
@@ -59,8 +59,8 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 		return s.refuseModeration(req.UserID, errBanRank)
 	}
 	entry := s.logEntry(t, req.UserID, protocol.LogBan, req.Reason)
-	entry.ErrIfOwner, entry.Metadata = errBanRank, metadata(0 /* no duration */, req.ExpiresAt)
-	var until protocol.Instant // 0: for ever
+	entry.ErrIfOwner, entry.Metadata = errBanRank, logMetadata(0 /* no duration */, req.ExpiresAt)
+	var until protocol.Instant // 0: forever
 	if req.ExpiresAt != nil {
 		until = *req.ExpiresAt
 	}
@@ -112,10 +112,10 @@ func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Out
 	if !s.roster.has(req.UserID) {
 		return s.refuseModeration(req.UserID, errTimeoutRank)
 	}
-	until := t.Now + protocol.Instant(req.DurationSeconds)*1000 // milliseconds
+	until := t.Now + protocol.Instant(req.DurationSeconds)*1000 // an Instant counts milliseconds
 	entry := s.logEntry(t, req.UserID, protocol.LogTimeout, req.Reason)
 	entry.ErrIfOwner = errTimeoutRank
-	entry.Metadata = metadata(req.DurationSeconds, &until)
+	entry.Metadata = logMetadata(req.DurationSeconds, &until)
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.TimeoutMember(ctx, t.Owner, entry, until)
 	}, func(t turn.Turn) (turn.Outcome, error) {

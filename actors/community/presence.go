@@ -10,17 +10,17 @@ import (
 )
 
 const (
-	// quietAbove is the number of online members above which members get no events about each other's presence.
-	quietAbove = 250
-	// staleAfter is the age of a report after which the community asks the member's actor for a new one.
-	staleAfter            = 5 * time.Minute
+	// With more than maxOnlineForPresenceEvents members online, members get no events about each other's presence.
+	maxOnlineForPresenceEvents = 250
+	// presenceStaleAfter is the age of a report after which the community asks the member's actor for a new one.
+	presenceStaleAfter    = 5 * time.Minute
 	presenceCheckInterval = time.Minute
-	// maxPresenceQuestions bounds how many user actors one run of checkPresence asks for a report.
-	maxPresenceQuestions = 1000
+	// maxPresenceRequests bounds how many user actors one run of checkPresence asks for a report.
+	maxPresenceRequests = 1000
 )
 
-// recordPresence records the report of a user's actor that its user is online or offline. Every few minutes the actor
-// repeats that he is online. The reply says whether the presence has changed: then the actor publishes it.
+// recordPresence records that a user is online or offline. The user's actor reports each change, and repeats "online"
+// every few minutes. If the reply says that the presence has changed, the user's actor publishes the change.
 func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (turn.Outcome, error) {
 	if !s.roster.has(report.User) {
 		out := turn.Outcome{Reply: s.countOnline()}
@@ -30,15 +30,16 @@ func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (tu
 		return out, nil
 	}
 	reportedAt, wasOnline := s.online[report.User]
-	// load has filled s.online from Postgres, where the latest changes may be missing. So the first report of each
-	// member after loadedAt counts as a change. All members who are online report within staleAfter.
+	// load filled s.online from Postgres, which may lack the latest changes. So a member's first report after loadedAt
+	// always counts as a change. An offline report may be such a first report until presenceStaleAfter has passed.
 	var changed bool
 	if report.Online {
 		s.online[report.User] = t.Now
-		changed = !wasOnline || reportedAt <= s.loadedAt
+		isFirstReport := reportedAt <= s.loadedAt
+		changed = !wasOnline || isFirstReport
 	} else {
 		delete(s.online, report.User)
-		changed = wasOnline || t.Now-s.loadedAt < milliseconds(staleAfter)
+		changed = wasOnline || t.Now-s.loadedAt < milliseconds(presenceStaleAfter)
 	}
 	answer := s.countOnline()
 	answer.Changed = changed
@@ -63,11 +64,11 @@ func (s *State) answerOnlineMembers(_ turn.Turn, m *protocol.AskOnlineMembers) (
 	return turn.Outcome{Reply: reply}, nil
 }
 
-// forwardToChannels informs the channels in use that a user has chosen to be notified of all messages. A channel that
-// has found no such user searches only for mentioned users for a while. This message ends that.
+// forwardToChannels notifies the channels in use that a user now wants notifications for all messages. A channel that
+// has found no such user may be skipping the notifications for messages without a mention, and must stop doing so.
 func (s *State) forwardToChannels(_ turn.Turn, m *protocol.AllMessagesMayNotify) (turn.Outcome, error) {
 	var out turn.Outcome
-	for id := range s.cachingChannels { // all channels in use
+	for id := range s.cachingChannels { // a channel in use has asked for rights
 		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindChannel, ID: id.String(), Msg: m})
 	}
 	return out, nil
@@ -79,22 +80,22 @@ func toUser(user protocol.UserID, msg any) turn.Message {
 
 // countOnline returns the answer to a user's actor. If TooManyOnline is set, the actor publishes no changes of presence.
 func (s *State) countOnline() *protocol.PresenceAnswer {
-	return &protocol.PresenceAnswer{Online: len(s.online), TooManyOnline: len(s.online) > quietAbove}
+	return &protocol.PresenceAnswer{Online: len(s.online), TooManyOnline: len(s.online) > maxOnlineForPresenceEvents}
 }
 
 // checkPresenceTimer is the message of the timer that calls checkPresence every presenceCheckInterval.
 type checkPresenceTimer struct{}
 
-// checkPresence finds members whose actors have stopped reporting, for example after a crash. After staleAfter it asks
-// the actor for a new report. After twice that time the member is offline.
-func (s *State) checkPresence(t turn.Turn, again *checkPresenceTimer) (turn.Outcome, error) {
-	out := turn.Outcome{Timers: []turn.Timer{{After: presenceCheckInterval, Msg: again}}}
-	stale := milliseconds(staleAfter)
+// checkPresence finds members whose actors have stopped reporting, for example after a crash. After presenceStaleAfter
+// it asks the member's actor for a new report. After twice that time it counts the member as offline.
+func (s *State) checkPresence(t turn.Turn, timer *checkPresenceTimer) (turn.Outcome, error) {
+	out := turn.Outcome{Timers: []turn.Timer{{After: presenceCheckInterval, Msg: timer}}}
+	stale := milliseconds(presenceStaleAfter)
 	for user, reportedAt := range s.online {
 		switch age := t.Now - reportedAt; {
 		case age > 2*stale:
 			delete(s.online, user) // without an event: clients notice it when they load the list of members again
-		case age > stale && len(out.Messages) < maxPresenceQuestions:
+		case age > stale && len(out.Messages) < maxPresenceRequests:
 			out.Messages = append(out.Messages, toUser(user, &protocol.RepeatMemberPresence{Community: s.id}))
 		}
 	}

@@ -55,13 +55,13 @@ func TestPresence(t *testing.T) {
 	}
 
 	t.Run("no reports", func(t *testing.T) {
-		w.now += milliseconds(staleAfter)
+		w.now += milliseconds(presenceStaleAfter)
 		report(users[0], true)
 		r := w.complete(s.checkPresence(w.turn(protocol.Caller{}), &checkPresenceTimer{}))
 		if len(r.messages) != 249 || len(r.timers) != 1 {
 			t.Errorf("%d users were asked, want 249", len(r.messages))
 		}
-		w.now += milliseconds(staleAfter)
+		w.now += milliseconds(presenceStaleAfter)
 		report(users[0], true)
 		w.complete(s.checkPresence(w.turn(protocol.Caller{}), &checkPresenceTimer{}))
 		if len(s.online) != 1 {

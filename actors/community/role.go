@@ -64,7 +64,7 @@ func (s *State) getChannelRoles(t turn.Turn, req protocol.GetChannelRoles) (turn
 	return s.replyRoles(req.UserID, protocol.RolesOfChannel, protocol.AnyID(req.ChannelID)), nil
 }
 
-// replyRoles replies with a member's roles, oldest first, and with the community or channel that the client named.
+// replyRoles replies with a member's roles, oldest first. The reply echoes the community or channel of the request.
 func (s *State) replyRoles(user protocol.UserID, resourceType string, resource protocol.AnyID) turn.Outcome {
 	reply := &protocol.UserRoles{UserID: user, ResourceID: &resource, ResourceType: resourceType, Roles: []protocol.Role{}}
 	for _, r := range s.roles {
@@ -93,7 +93,7 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateRole) (turn.Outcome, 
 	if err := s.checkRoleName(req.Name); err != nil {
 		return turn.Outcome{}, err
 	}
-	if err := s.checkGrant(t, req.Actions); err != nil {
+	if err := s.checkCallerHasActions(t, req.Actions); err != nil {
 		return turn.Outcome{}, err
 	}
 	if len(s.roles) >= protocol.MaxRoles {
@@ -120,16 +120,16 @@ func (s *State) checkRoleName(name string) error {
 	return nil
 }
 
-// checkGrant returns an error if the caller lacks one of the actions, which he therefore may not grant or revoke.
-func (s *State) checkGrant(t turn.Turn, actions []string) error {
+// checkCallerHasActions enforces the rule that callers may grant or revoke only actions that they have themselves.
+func (s *State) checkCallerHasActions(t turn.Turn, actions []string) error {
 	return rules.CheckGrant(t.Caller.Owner, s.roster.actions(t.Caller.UserID), actions)
 }
 
-// refuseUnknownRole refuses a request about an unknown role. The text depends on whether another community has it.
+// refuseUnknownRole refuses a request about an unknown role. The error says whether the role exists elsewhere.
 func (s *State) refuseUnknownRole(id protocol.RoleID) (turn.Outcome, error) {
 	exists := func(ctx context.Context) (bool, error) { return s.db.RoleExists(ctx, id) }
 	text := "Role with ID " + id.String() + " not found"
-	return refuseAfter(exists, protocol.NotFound(text+" in this community"), protocol.NotFound(text))
+	return refuseDependingOn(exists, protocol.NotFound(text+" in this community"), protocol.NotFound(text))
 }
 
 // updateRole changes the name or the actions of a role, or both. An empty name changes nothing.
@@ -144,8 +144,8 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 	}
 	before := protocol.ParseActionSet(role.Actions)
 	if req.Actions != nil {
-		// The caller also needs the actions that stay: nobody may change a role that can do more than they can.
-		if err := s.checkGrant(t, slices.Concat(*req.Actions, role.Actions)); err != nil {
+		// The caller needs both the new and the old actions: nobody may change a role that has rights which they lack.
+		if err := s.checkCallerHasActions(t, slices.Concat(*req.Actions, role.Actions)); err != nil {
 			return turn.Outcome{}, err
 		}
 		role.Actions = rules.Distinct(*req.Actions)
@@ -165,7 +165,8 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.replaceRoles(role)
 		after := protocol.ParseActionSet(role.Actions)
-		return s.rolesChanged(t, []protocol.Role{role}, before&^after, after&^before, &role)
+		lost, gained := before&^after, after&^before
+		return s.rolesChanged(t, []protocol.Role{role}, lost, gained, &role)
 	})
 }
 
@@ -184,12 +185,12 @@ func (s *State) rolesChanged(
 		out.MoveSockets = s.removeNonReaders()
 	}
 	if gained.Has(protocol.ActionReadMessage) {
-		out.MoveSockets = append(out.MoveSockets, s.joinReaders()...)
+		out.MoveSockets = append(out.MoveSockets, s.addReadersToRooms()...)
 	}
 	return out, err
 }
 
-// publishAndInvalidate publishes the events, and invalidates cached rights if some have changed.
+// publishAndInvalidate publishes the events, and invalidates the users' cached rights unless changed is empty.
 func (s *State) publishAndInvalidate(
 	t turn.Turn, users []protocol.UserID, changed protocol.ActionSet, success turn.Outcome, events ...protocol.Event,
 ) (turn.Outcome, error) {
@@ -200,7 +201,6 @@ func (s *State) publishAndInvalidate(
 	return s.invalidateAccess(t, users, replyIfAcknowledged(success), events...)
 }
 
-// deleteRole deletes a custom role that no member has.
 func (s *State) deleteRole(t turn.Turn, req protocol.DeleteRole) (turn.Outcome, error) {
 	role, ok := s.roleByID(req.RoleID)
 	if !ok {
@@ -239,7 +239,7 @@ func (s *State) resetRoles(t turn.Turn, _ protocol.ResetRoles) (turn.Outcome, er
 		role.Actions, role.IsDefault = original.Actions, true // an imported role may have the name of a default role
 		changed = append(changed, role)
 	}
-	if err := s.checkGrant(t, (lost | gained).Names()); err != nil {
+	if err := s.checkCallerHasActions(t, (lost | gained).Names()); err != nil {
 		return turn.Outcome{}, err
 	}
 	return turn.CommitThen(func(ctx context.Context) error {
@@ -261,13 +261,13 @@ func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, 
 	if !ok {
 		return turn.Outcome{}, errNoRole
 	}
-	if err := s.checkGrant(t, role.Actions); err != nil {
+	if err := s.checkCallerHasActions(t, role.Actions); err != nil {
 		return turn.Outcome{}, err
 	}
 	roles := s.roster.rolesOf(req.UserID)
 	switch {
 	case !s.roster.has(req.UserID):
-		return s.refuseNonMember(req.UserID, errNotInCommunity) // or errNoUser
+		return s.refuseNonMember(req.UserID, errNotInCommunity)
 	case slices.Contains(roles, role.ID):
 		return turn.Outcome{}, errRoleAssigned
 	case len(roles) >= maxRolesOfMember:
@@ -276,8 +276,8 @@ func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, 
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.AssignRole(ctx, t.Owner, s.id, req.UserID, role.ID)
 	}, func(t turn.Turn) (turn.Outcome, error) {
-		added := slices.Concat(roles, []protocol.RoleID{role.ID})
-		return s.setMemberRoles(t, req.UserID, added, s.roleAssignedEvent(req.UserID, role))
+		newRoles := slices.Concat(roles, []protocol.RoleID{role.ID})
+		return s.setMemberRoles(t, req.UserID, newRoles, s.roleAssignedEvent(req.UserID, role))
 	})
 }
 
@@ -294,7 +294,7 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outco
 	if !ok || !slices.Contains(roles, role.ID) {
 		return turn.Outcome{}, errNoAssignment
 	}
-	if err := s.checkGrant(t, role.Actions); err != nil {
+	if err := s.checkCallerHasActions(t, role.Actions); err != nil {
 		return turn.Outcome{}, err
 	}
 	if !t.Caller.Owner && isAdminRole(role) && s.roster.membersWithRole(role.ID) == 1 {
@@ -316,7 +316,7 @@ func (s *State) setMemberRoles(
 ) (turn.Outcome, error) {
 	before, couldRead := s.roster.actions(user), s.canRead(user)
 	s.roster.put(user, roles)
-	changed := before ^ s.roster.actions(user)
+	changed := before ^ s.roster.actions(user) // gained or lost
 	out, err := s.publishAndInvalidate(t, []protocol.UserID{user}, changed, turn.Outcome{}, e)
 	out.MoveSockets = s.updateRooms(user, couldRead)
 	return out, err

@@ -39,7 +39,6 @@ func (s *State) setInstanceOwner(user protocol.UserID, isOwner bool) {
 	}
 }
 
-// updateInstanceOwner records that a member became an instance owner or ceased to be one.
 func (s *State) updateInstanceOwner(_ turn.Turn, m *protocol.OwnerChanged) (turn.Outcome, error) {
 	if !s.roster.has(m.User) {
 		return turn.Outcome{}, nil
@@ -49,7 +48,7 @@ func (s *State) updateInstanceOwner(_ turn.Turn, m *protocol.OwnerChanged) (turn
 	return turn.Outcome{MoveSockets: s.updateRooms(m.User, couldRead)}, nil
 }
 
-// updateRooms moves the sockets of a member after a change of rights. couldRead is the result of canRead before it.
+// updateRooms moves the sockets of a member after a change of rights. couldRead is canRead before the change.
 func (s *State) updateRooms(user protocol.UserID, couldRead bool) []protocol.MoveSockets {
 	m := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user)}
 	switch canRead := s.canRead(user); {
@@ -79,8 +78,8 @@ func (s *State) removeNonReaders() []protocol.MoveSockets {
 	}}
 }
 
-// joinReaders makes the sockets of all members who may read join the rooms that they may access, if they are not there.
-func (s *State) joinReaders() (list []protocol.MoveSockets) {
+// addReadersToRooms adds the sockets of all members who may read to the rooms of the channels that they may access.
+func (s *State) addReadersToRooms() (list []protocol.MoveSockets) {
 	var public []protocol.ChannelID
 	for _, c := range s.channels {
 		if !c.IsPrivate {
@@ -97,11 +96,11 @@ func (s *State) joinReaders() (list []protocol.MoveSockets) {
 			list = append(list, m)
 		}
 	}
-	return append(list, s.joinPublic(public...)...)
+	return append(list, s.addReadersToPublicRooms(public...)...)
 }
 
-// joinPublic makes the sockets of all members who may read join public channels.
-func (s *State) joinPublic(channels ...protocol.ChannelID) []protocol.MoveSockets {
+// addReadersToPublicRooms adds the sockets of all members who may read to the rooms of the given public channels.
+func (s *State) addReadersToPublicRooms(channels ...protocol.ChannelID) []protocol.MoveSockets {
 	return []protocol.MoveSockets{{
 		SocketsOf: protocol.CommunityTopic(s.id), Except: s.nonReaders(), Join: channelTopics(channels),
 	}}
@@ -123,8 +122,8 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	}, func(t turn.Turn, deleted []protocol.ChannelID) (turn.Outcome, error) {
 		channels := slices.Concat(deleted, s.channelIDs())
 		out, err := s.invalidateAccessIn(t, channels, allUsers, func(_ turn.Turn, err error) (turn.Outcome, error) {
-			// In a later turn than the removals below, because non-members that are in the community's room would join, too.
-			return turn.Outcome{MoveSockets: s.joinReaders()}, err
+			// This must follow the removals below. Otherwise non-members still in the community's room would be added, too.
+			return turn.Outcome{MoveSockets: s.addReadersToRooms()}, err
 		})
 		out.RemoveSockets = append(s.removeOutsiders(deleted), out.RemoveSockets...)
 		out.MoveSockets = append(s.removeNonReaders(), out.MoveSockets...) // members without the right to read
@@ -142,11 +141,12 @@ func (s *State) removeOutsiders(deleted []protocol.ChannelID) []protocol.RemoveS
 	for _, c := range s.channels {
 		room := protocol.ChannelTopic(c.ID)
 		if !c.IsPrivate {
-			// Sockets outside the community's room leave this room, too. With Topics, relays would check Keep for each room.
+			// Relays remove from PublicChannels all sockets that are not in the community's room. That is cheaper than
+			// listing the room in Topics, where relays would check Keep again for each room.
 			forMembers.PublicChannels = append(forMembers.PublicChannels, room)
 			continue
 		}
-		isOutsider := func(u protocol.UserID) bool { return !s.roster.has(u) } // such as an instance owner
+		isOutsider := func(u protocol.UserID) bool { return !s.roster.has(u) } // not in the community, such as an instance owner
 		keep := slices.DeleteFunc(slices.Collect(maps.Keys(s.privateMembers[c.ID])), isOutsider)
 		list = append(list, protocol.RemoveSockets{Topics: []protocol.Topic{room}, Keep: keep})
 	}

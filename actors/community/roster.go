@@ -58,7 +58,7 @@ func newRoster(roles []protocol.Role, groups []persistence.MemberGroup, byName [
 	return r
 }
 
-// sortByName gives the members the order of a list, in which members may be missing.
+// sortByName takes the order of the members from users, which Postgres has sorted by name. Unlisted members come last.
 func (r *roster) sortByName(users []protocol.UserID) {
 	r.byName = slices.DeleteFunc(users, func(u protocol.UserID) bool { return !r.has(u) })
 	if len(r.byName) < len(r.members) { // some joined after the list was read
@@ -113,7 +113,7 @@ func keyOf(roles []protocol.RoleID) string {
 // put adds a member, or replaces the roles of an existing one.
 func (r *roster) put(user protocol.UserID, roles []protocol.RoleID) {
 	set := r.setWithRoles(roles)
-	set.members++ // before releaseSet, which may get the same set
+	set.members++ // first, so that releaseSet does not delete the set if the roles are unchanged
 	if old, exists := r.members[user]; exists {
 		r.releaseSet(old)
 	} else {
@@ -133,7 +133,7 @@ func (r *roster) remove(user protocol.UserID) {
 	r.releaseSet(set)
 }
 
-// releaseSet records that one member fewer has a role set, and deletes the set after the last one.
+// releaseSet decrements the number of members of a role set, and deletes the set when no member has it any more.
 func (r *roster) releaseSet(set *roleSet) {
 	if set.members--; set.members == 0 {
 		delete(r.sets, keyOf(set.roles))
@@ -156,7 +156,6 @@ func (r *roster) has(user protocol.UserID) bool {
 	return ok
 }
 
-// roleSetOf returns the role set of a user. For users who are not members it is noRoles.
 func (r *roster) roleSetOf(user protocol.UserID) *roleSet {
 	if set, ok := r.members[user]; ok {
 		return set
@@ -172,12 +171,12 @@ func (r *roster) rank(user protocol.UserID) int { return r.roleSetOf(user).rank 
 func (r *roster) rolesOf(user protocol.UserID) []protocol.RoleID { return r.roleSetOf(user).roles }
 
 const (
-	// A community with more than manyMembers members reads the order of their names from Postgres only every
-	// namesLifetime. Others read it for every request, which takes about a millisecond.
-	manyMembers   = 1000
-	namesLifetime = 2 * time.Minute
-	// listLifetime is how long a memberList is reused if more than quietAbove members are online. Clients then get no
-	// events about presence, and poll the list.
+	// A community with more than largeCommunitySize members reads their order by name from Postgres only once in
+	// nameOrderLifetime. Smaller communities read it for every request, which takes about a millisecond.
+	largeCommunitySize = 1000
+	nameOrderLifetime  = 2 * time.Minute
+	// listLifetime is how long a memberList is reused if so many members are online that clients get no presence events
+	// and poll the list instead.
 	listLifetime = time.Second
 )
 
@@ -192,8 +191,8 @@ type memberList struct {
 
 // listMembersByRole replies with a page of the memberList and the headings of its groups.
 func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Outcome, error) {
-	if len(s.roster.members) > manyMembers {
-		if t.Now-s.namesReadAt < milliseconds(namesLifetime) {
+	if len(s.roster.members) > largeCommunitySize {
+		if t.Now-s.namesReadAt < milliseconds(nameOrderLifetime) {
 			return s.memberListPage(t, req), nil
 		}
 		s.namesReadAt = t.Now // before the read, so that requests during it use the old order
@@ -207,9 +206,9 @@ func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Out
 	})
 }
 
-// memberListPage replies with a page of the memberList, which it composes again if it may not be reused.
+// memberListPage replies with a page of the memberList. It rebuilds the list unless the cached one can be reused.
 func (s *State) memberListPage(t turn.Turn, req protocol.GetRoster) turn.Outcome {
-	reusable := s.memberList.online > quietAbove && t.Now-s.memberList.composedAt < milliseconds(listLifetime)
+	reusable := s.memberList.online > maxOnlineForPresenceEvents && t.Now-s.memberList.composedAt < milliseconds(listLifetime)
 	if !reusable {
 		s.memberList = s.composeList(t.Now)
 	}
@@ -252,7 +251,7 @@ func (s *State) composeList(now protocol.Instant) memberList {
 	return l
 }
 
-// groupsOfRoleSets returns the group of each role set: the index of the first heading among its roles, or noRole.
+// groupsOfRoleSets maps each role set to the index of the first role in headings that it contains, or else to noRole.
 func (r *roster) groupsOfRoleSets(headings []protocol.Role, noRole int) map[*roleSet]int {
 	groups := make(map[*roleSet]int, len(r.sets))
 	for _, set := range r.sets {
@@ -267,7 +266,7 @@ func (r *roster) groupsOfRoleSets(headings []protocol.Role, noRole int) map[*rol
 // rolesByRank returns the roles in the order of the headings: Community Admin, Moderator, custom roles by age, Member.
 func (s *State) rolesByRank() []protocol.Role {
 	sortKey := func(r protocol.Role) int {
-		if r.IsDefault && r.Name == rules.RoleMember { // comes after custom roles, which have the same rank
+		if r.IsDefault && r.Name == rules.RoleMember { // last: the keys of all other roles are negative
 			return 1
 		}
 		return -rules.Rank(r) // the highest rank first

@@ -19,32 +19,32 @@ const generalChannel = "general"
 // allActions are the rights of an instance owner.
 var allActions = protocol.NewActionSet(protocol.AllActions()...)
 
-// State is a community in memory. Replies share the slices channels and roles, so a change replaces them.
+// State is a community in memory. Replies refer to the slices channels and roles: replace them, never modify them.
 type State struct {
 	db *persistence.DB
 	id protocol.CommunityID
 
-	// The content of Postgres.
+	// These fields mirror what Postgres stores.
 	missing        bool // not created yet, or deleted
 	row            protocol.Community
 	channels       []protocol.Channel // in listOrder
 	roles          []protocol.Role    // oldest first
 	roster         roster
-	privateMembers map[protocol.ChannelID]map[protocol.UserID]bool // also instance owners outside the community
+	privateMembers map[protocol.ChannelID]map[protocol.UserID]bool // may include instance owners outside the community
 	instanceOwners map[protocol.UserID]bool                        // members who are instance owners
-	timeouts       map[protocol.UserID]protocol.Instant            // when they end
+	timeouts       map[protocol.UserID]protocol.Instant            // when each timeout ends
 
-	// Channels cache what users may do; see invalidateAccess. Each change of rights increments accessVersion, which is
-	// in the answers to channels, so that they ignore answers from before the change.
+	// Channels cache what users may do; see invalidateAccess. Each change of rights increments accessVersion. Answers
+	// to channels carry the version, so that a channel can ignore an answer from before the change.
 	accessVersion   int64
-	cachingChannels map[protocol.ChannelID]int64              // by channel that may cache rights: version when it asked
+	cachingChannels map[protocol.ChannelID]int64              // channels that may cache rights; version when each last asked
 	refusedUsers    *simplelru.LRU[protocol.UserID, struct{}] // non-members about whom a channel has asked
 
 	// Presence is in memory only. Members who were online shortly before the load count as reported at loadedAt.
 	online   map[protocol.UserID]protocol.Instant // when each online member was last reported
 	loadedAt protocol.Instant
 
-	memberList  memberList       // of the last request; memberListPage decides whether the next request gets it, too
+	memberList  memberList       // cached from the last request; memberListPage may reuse it
 	namesReadAt protocol.Instant // when the order of roster.byName was read
 }
 
@@ -68,7 +68,7 @@ func load(ctx context.Context, db *persistence.DB, id protocol.CommunityID, t tu
 	for _, u := range rows.Order.RecentlyOnline {
 		s.online[u] = t.Now
 	}
-	for _, c := range s.channels { // they may have cached rights from a previous activation
+	for _, c := range s.channels { // any channel may have cached rights from a previous activation
 		s.cachingChannels[c.ID] = 0 // less than every accessVersion
 	}
 	return s, nil
@@ -114,9 +114,9 @@ func (s *State) actions(user protocol.UserID, isInstanceOwner bool) protocol.Act
 	return s.roster.actions(user)
 }
 
-// authorize reports whether the caller's roles allow an operation. Package turn calls it before the handler, which
-// checks whether the caller may access the channel. Instance owners are allowed everything, and only they learn that a
-// community is missing: it has no members, so it refuses all others.
+// authorize reports whether the caller's roles allow an operation. Package turn calls it before the handler. Access to
+// a private channel is checked by the handler. Instance owners may do everything, and only they learn that a community
+// is missing. Everybody else is simply refused, because a missing community has no members.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	if s.missing && t.Caller.Owner {
 		return turn.Verdict{Err: errNoCommunity}
@@ -131,7 +131,6 @@ func find[T any](list []T, matches func(T) bool) (found T, ok bool) {
 	return found, false
 }
 
-// channelByID returns the channel with an id. ok is false if the community has no such channel.
 func (s *State) channelByID(id protocol.ChannelID) (c protocol.Channel, ok bool) {
 	return find(s.channels, func(c protocol.Channel) bool { return c.ID == id })
 }
@@ -149,7 +148,6 @@ func (s *State) roleNamed(name string) (protocol.Role, bool) {
 	return find(s.roles, func(r protocol.Role) bool { return r.Name == name })
 }
 
-// addRole adds a role to the state, unless the state has this role already.
 func (s *State) addRole(r protocol.Role) {
 	if _, exists := s.roleByID(r.ID); exists {
 		return
