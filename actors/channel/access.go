@@ -7,8 +7,8 @@ import (
 )
 
 const (
-	maxCachedAccess = 8192   // users
-	refusalExpiry   = 10_000 // ms until the community is asked again about a user without any permission
+	maxCachedAccess     = 8192   // users
+	refusalExpiryMillis = 10_000 // until the community is asked again about a user without any permission
 )
 
 // cachedAccess is the answer of the community about a user.
@@ -26,7 +26,7 @@ type accessCache struct {
 // get returns the answer about a user, or nil when the community must be asked, for example because a refusal expired.
 func (c *accessCache) get(user protocol.UserID, now protocol.Instant) *cachedAccess {
 	a := c.users[user]
-	if a != nil && a.Actions == 0 && now-a.receivedAt >= refusalExpiry {
+	if a != nil && a.Actions == 0 && now-a.receivedAt >= refusalExpiryMillis {
 		return nil
 	}
 	return a
@@ -37,7 +37,7 @@ func (c *accessCache) put(now protocol.Instant, user protocol.UserID, a *protoco
 	if a.Version < c.minVersion {
 		return false
 	}
-	if len(c.users) >= maxCachedAccess { // drop an arbitrary user, about whom the community is asked again when necessary
+	if len(c.users) >= maxCachedAccess { // evict an arbitrary entry
 		for arbitrary := range c.users {
 			delete(c.users, arbitrary)
 			break
@@ -75,7 +75,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	return turn.Verdict{
 		Key:         user, // requests of the same user wait for the same answer
 		Ask:         &ask,
-		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) }, // answer.Err is nil
+		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) }, // only on success
 	}
 }
 
@@ -83,8 +83,8 @@ func (s *State) askAccess(user protocol.UserID) turn.Ask {
 	return turn.Ask{Kind: protocol.KindCommunity, ID: s.settings.Community.String(), Msg: &protocol.AskAccess{Channel: s.id, User: user}}
 }
 
-// withAccess calls next when the cache has the permissions of all given users. First it asks the community for those
-// that are missing. In a deleted channel it calls next at once.
+// withAccess calls next once the cache has the permissions of all given users, and asks the community for missing ones.
+// If the channel is deleted (settings.Missing), it calls next at once.
 func (s *State) withAccess(t turn.Turn, users []protocol.UserID, next turn.Continuation) (turn.Outcome, error) {
 	var unknown []protocol.UserID
 	var asks []turn.Ask
@@ -110,7 +110,7 @@ func (s *State) withAccess(t turn.Turn, users []protocol.UserID, next turn.Conti
 // storeAccess stores the user's permissions and the channel's settings, unless the community's reply is out of date.
 func (s *State) storeAccess(t turn.Turn, user protocol.UserID, reply any) {
 	access, ok := reply.(*protocol.Access)
-	if !ok { // an unexpected answer gives no permission, and is never out of date: otherwise the channel would ask for ever
+	if !ok { // treat an unexpected reply as an up-to-date refusal; otherwise the channel would keep asking forever
 		access = &protocol.Access{User: user, Settings: s.settings, Version: s.access.minVersion}
 	}
 	if isCurrent := s.access.put(t.Now, user, access); !isCurrent {
@@ -156,7 +156,7 @@ func (s *State) CheckExists() error {
 	return nil
 }
 
-// CheckStillAllowed checks a permission again when a request has waited for Postgres after authorize allowed it.
+// CheckStillAllowed repeats the check of authorize for a request that has waited for Postgres in the meantime.
 func (s *State) CheckStillAllowed(c protocol.Caller, needs protocol.Action) error {
 	if c.Owner {
 		return s.CheckExists()
@@ -187,16 +187,16 @@ func (s *State) ActionsOf(c protocol.Caller) protocol.ActionSet {
 	return 0 // the answer about the caller was dropped in the meantime
 }
 
-// CheckChange returns an error while a moderator has forbidden the caller to write (a timeout).
+// CheckChange returns an error while the caller is in a timeout, during which a moderator has forbidden them to write.
 func (s *State) CheckChange(t turn.Turn) error {
 	a := s.access.users[t.Caller.UserID]
-	if a == nil || t.Caller.Owner { // a may be nil for typing, which needs no authorize
+	if a == nil || t.Caller.Owner { // a may be nil for typing indicators, which skip authorize
 		return nil
 	}
 	return rules.CheckTimeout(a.TimeoutUntil, t.Now)
 }
 
-// CheckSend returns an error during a timeout, or if slow mode requires a longer pause since lastSent.
+// CheckSend returns an error during a timeout, or if slow mode requires a longer pause since the caller's last message.
 func (s *State) CheckSend(t turn.Turn, lastSent protocol.Instant) error {
 	if err := s.CheckChange(t); err != nil {
 		return err

@@ -97,16 +97,16 @@ func TestRefusalExpires(t *testing.T) {
 	s := newStateWithoutDB(protocol.ChannelSettings{})
 	at := func(now protocol.Instant) turn.Turn { return turn.Turn{Now: now, Caller: by(alice)} }
 	s.authorize(at(1000), op).StoreAnswer(at(1000), turn.Answer{Reply: &protocol.Access{User: alice}})
-	if v := s.authorize(at(1000+refusalExpiry-1), op); v.Allowed || v.Ask != nil {
+	if v := s.authorize(at(1000+refusalExpiryMillis-1), op); v.Allowed || v.Ask != nil {
 		t.Errorf("before the expiry: %+v", v)
 	}
-	v := s.authorize(at(1000+refusalExpiry), op)
+	v := s.authorize(at(1000+refusalExpiryMillis), op)
 	if v.Allowed || v.Ask == nil {
 		t.Fatalf("after the expiry: %+v", v)
 	}
 	joined := &protocol.Access{User: alice, Member: true, Actions: protocol.NewActionSet(op.Permission)}
-	v.StoreAnswer(at(1000+refusalExpiry), turn.Answer{Reply: joined})
-	if v := s.authorize(at(1000+100*refusalExpiry), op); !v.Allowed || v.Ask != nil {
+	v.StoreAnswer(at(1000+refusalExpiryMillis), turn.Answer{Reply: joined})
+	if v := s.authorize(at(1000+100*refusalExpiryMillis), op); !v.Allowed || v.Ask != nil {
 		t.Errorf("the permissions of a member expired: %+v", v)
 	}
 }

@@ -23,7 +23,7 @@ type State struct {
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:      protocol.KindChannel,
-		Leased:    true, // Postgres refuses rows of an earlier actor of the channel
+		Leased:    true, // after another node has taken over the channel, Postgres refuses writes by this actor
 		Load:      load,
 		FirstTurn: func(s *State, t turn.Turn) turn.Outcome { return s.conversation.Start(t) },
 		Authorize: (*State).authorize,
@@ -46,7 +46,7 @@ func newState(id protocol.ChannelID, settings protocol.ChannelSettings) *State {
 	return &State{id: id, settings: settings, access: access, call: conversation.Call{VoiceRoom: protocol.AnyID(id)}}
 }
 
-// load reads the settings, the newest messages, and whether there was a call.
+// load reads the settings, the newest messages, and whether a call has started in the channel.
 func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
 	id, err := protocol.ParseID[struct{}](t.Self.ID)
 	if err != nil {

@@ -5,10 +5,10 @@
 // # Permissions
 //
 // Only the community's actor knows the members and their roles. When a user first sends a request, authorize asks the
-// community what he may do here, and the channel caches the answer (protocol.Access). When permissions change, the
-// community sends AccessChanged. The change has an effect as soon as the channel has acknowledged this message.
+// community what the user may do here, and the channel caches the answer (protocol.Access). When permissions change,
+// the community sends AccessChanged. The change takes effect as soon as the channel has acknowledged this message.
 //
-// Owners of the instance administer the whole server (Caller.Owner). They may do everything in every channel.
+// Instance owners administer the whole server (Caller.Owner). They may do everything in every channel.
 //
 // # Handlers
 //
@@ -18,9 +18,9 @@
 //
 // # Reasons
 //
-//   - An answer has the version of the community's state. If permissions have changed since, the channel asks again.
+//   - The community's answers carry a version. If an AccessChanged with a higher version came first, the channel asks again.
 //   - A cached answer that refuses a user expires after ten seconds. A community that was loaded again does not know
-//     which channels have such an answer, and cannot notify them when he joins.
-//   - A clip is a video that a user has cut from his recording (replay) of a call. Package dispatch posts it for him
-//     with messages that name him. The errors say exactly why he may not post here, because clients show them.
+//     which channels have cached such an answer, and cannot notify them when the user joins.
+//   - A clip is a video that a user has cut from their recording (replay) of a call. Package dispatch posts it on the
+//     user's behalf, so its requests name the user. Clients show the errors, so these say exactly why posting is refused.
 package channel

@@ -11,14 +11,14 @@ import (
 
 const (
 	beginReplayTimeout = 25 * time.Second // longer than a recording takes to start
-	maxTrackID         = 64               // bytes; the ids of the media server are shorter
+	maxTrackIDLength   = 64               // bytes; the ids of the media server are shorter
 )
 
 var errNoVoice = protocol.BadRequest("This is not a voice channel")
 
-// registerVoice registers the handlers of the operations about calls. They send a request to the voice room, and turn
-// its answer into the reply. Package dispatch makes a token for the media server from the reply to VoiceTokenGet. A
-// VoiceHint says that the user is there (HasJoined) or leaves; the voice room checks that with the media server.
+// registerVoice registers the handlers for calls. Most of them ask the voice room and convert its answer into the
+// reply. Package dispatch turns the reply to VoiceTokenGet into a token for the media server. A VoiceHint reports that
+// the user has joined or left the call; the voice room verifies that with the media server.
 func registerVoice(k *turn.Kind[State]) {
 	turn.On(k, protocol.VoiceTokenGet, func(s *State, t turn.Turn, _ protocol.GetVoiceToken) (turn.Outcome, error) {
 		if err := s.checkVoiceChannel(); err != nil {
@@ -57,7 +57,7 @@ func registerVoice(k *turn.Kind[State]) {
 	turn.OnMessage(k, (*State).checkVoice)
 }
 
-// askVoiceRoom is like Call.AskVoiceRoom, but returns an error unless this is an existing voice channel.
+// askVoiceRoom sends msg to the voice room and replies with convert(answer). It fails unless this is a voice channel.
 func (s *State) askVoiceRoom(msg any, convert func(answer any) any) (turn.Outcome, error) {
 	if err := s.checkVoiceChannel(); err != nil {
 		return turn.Outcome{}, err
@@ -97,7 +97,7 @@ func (s *State) listVoice(turn.Turn, protocol.ListVoice) (turn.Outcome, error) {
 	}), nil
 }
 
-// checkVoice answers the question of the voice room which of the users in the request may be in the call.
+// checkVoice answers the voice room, which asks which of the given users are allowed in the call.
 func (s *State) checkVoice(t turn.Turn, request *protocol.CheckVoice) (turn.Outcome, error) {
 	s.call.HasStarted = true // the voice room exists, so accessChanged must inform it from now on
 	isInstanceOwner := func(u protocol.UserID) bool { return slices.Contains(request.Owners, u) }
@@ -116,7 +116,7 @@ func (s *State) checkVoice(t turn.Turn, request *protocol.CheckVoice) (turn.Outc
 	})
 }
 
-// startReplay asks the caller's replay actor to record his screen share in the call of this channel, if he may do that.
+// startReplay asks the caller's replay actor to record the caller's screen share in the call of this channel.
 func (s *State) startReplay(t turn.Turn, req protocol.StartReplay) (turn.Outcome, error) {
 	if err := s.checkVoiceChannel(); err != nil {
 		return turn.Outcome{}, err
@@ -131,7 +131,7 @@ func (s *State) startReplay(t turn.Turn, req protocol.StartReplay) (turn.Outcome
 	if req.Audio != nil {
 		request.Audio = *req.Audio
 	}
-	if request.Video == "" || max(len(request.Video), len(request.Audio)) > maxTrackID { // Video, Audio: ids of tracks
+	if request.Video == "" || max(len(request.Video), len(request.Audio)) > maxTrackIDLength { // both are track ids
 		return turn.Outcome{}, protocol.ErrReplayStart
 	}
 	return turn.Outcome{
@@ -144,21 +144,21 @@ func (s *State) startReplay(t turn.Turn, req protocol.StartReplay) (turn.Outcome
 
 // checkClipTarget replies with an error if a user may not post a clip in this channel now.
 func (s *State) checkClipTarget(t turn.Turn, m *protocol.CheckClipTarget) (turn.Outcome, error) {
-	return s.asPoster(t, protocol.Caller{UserID: m.User, Owner: m.Owner}, func(t turn.Turn) (turn.Outcome, error) {
+	return s.runAsPoster(t, protocol.Caller{UserID: m.User, Owner: m.Owner}, func(t turn.Turn) (turn.Outcome, error) {
 		return turn.Outcome{}, s.conversation.CheckSend(t)
 	})
 }
 
 // postClip sends a message that shows a clip. Its author is the user who owns the clip.
 func (s *State) postClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error) {
-	return s.asPoster(t, protocol.Caller{UserID: m.User, Owner: m.Owner}, func(t turn.Turn) (turn.Outcome, error) {
+	return s.runAsPoster(t, protocol.Caller{UserID: m.User, Owner: m.Owner}, func(t turn.Turn) (turn.Outcome, error) {
 		return s.conversation.PostClip(t, m)
 	})
 }
 
-// asPoster calls run with a turn whose caller is the user. If he may not send messages here, it returns an error that
-// says why. For clips, owners of the instance must also be members of the community.
-func (s *State) asPoster(t turn.Turn, user protocol.Caller, run func(turn.Turn) (turn.Outcome, error)) (turn.Outcome, error) {
+// runAsPoster calls run with the user as the turn's Caller. If the user may not send messages here, it returns an error
+// that says why. To post a clip, even an instance owner must be a member of the community.
+func (s *State) runAsPoster(t turn.Turn, user protocol.Caller, run turn.Continuation) (turn.Outcome, error) {
 	return s.withAccess(t, []protocol.UserID{user.UserID}, func(t turn.Turn) (turn.Outcome, error) {
 		t.Caller = user
 		if s.settings.Missing {
@@ -168,7 +168,7 @@ func (s *State) asPoster(t turn.Turn, user protocol.Caller, run func(turn.Turn) 
 		switch {
 		case !a.Member:
 			return turn.Outcome{}, protocol.ErrClipNotMember
-		case !user.Owner && s.settings.Private && a.Actions == 0: // the user has no access
+		case !user.Owner && s.settings.Private && a.Actions == 0: // not a member of the private channel
 			return turn.Outcome{}, protocol.ErrClipPrivate
 		case !user.Owner && !a.Actions.Has(protocol.MessageSend.Permission):
 			return turn.Outcome{}, protocol.ErrForbidden

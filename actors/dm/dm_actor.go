@@ -25,7 +25,7 @@ type State struct {
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:      protocol.KindDM,
-		Leased:    true, // Postgres refuses rows of an earlier actor of the group
+		Leased:    true, // after another node has taken over the group, Postgres refuses writes by this actor
 		Load:      load,
 		FirstTurn: func(s *State, t turn.Turn) turn.Outcome { return s.conversation.Start(t) },
 		Authorize: (*State).authorize,
@@ -41,7 +41,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.MessageAroundInGroup, func(s *State, t turn.Turn, req protocol.AroundGroupMessage) (turn.Outcome, error) {
 		return s.conversation.Around(t, req.MessageID, req.Limit)
 	})
-	// DirectHistory and DirectMessages do the same under two paths.
+	// DirectHistory and DirectMessages are the same operation under two URLs.
 	turn.On(k, protocol.DirectHistory, func(s *State, t turn.Turn, req protocol.ListGroupMessages) (turn.Outcome, error) {
 		return s.conversation.List(t, req.Limit, req.ContinuationToken, req.Direction)
 	})
@@ -54,7 +54,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.DirectLeave, (*State).leaveGroup, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).joinOpenedGroup, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).removeDeletedAccount, turn.Structural)
-	turn.OnMessage(k, (*State).updateBlock, turn.Structural) // in order, so that the last read from Postgres is the newest
+	turn.OnMessage(k, (*State).updateBlock, turn.Structural) // Structural, so that an old read cannot overwrite a newer one
 	registerVoice(k)
 	turn.OnMessage(k, (*State).checkClipTarget)
 	turn.OnMessage(k, (*State).postClip, turn.WritesRows)

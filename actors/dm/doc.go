@@ -4,9 +4,9 @@
 // # Rules
 //
 //   - A group is either a pair (a one-to-one conversation of two users), or has up to MaxGroupMembers members and
-//     optionally a name and a picture. Group.IsGroup is true for the second kind.
-//   - Members may do everything, and nobody else may do anything, not even an owner of the instance, who administers
-//     the server (Caller.Owner). One exception: a user who has left may delete his own messages.
+//     optionally a name and a picture. The field IsGroup is false for a pair.
+//   - Members may do everything, and nobody else may do anything, not even an instance owner, who administers the
+//     server (Caller.Owner). One exception: users who have left may delete their own messages.
 //   - In a group of two members nobody can write when one blocks the other. In a larger group a block has no effect.
 //   - The group is deleted when its last member leaves.
 //
@@ -18,14 +18,14 @@
 //   - The room of the group contains the sockets of its members, which get its events. MoveSockets and
 //     RemoveSockets make the relays of all nodes move sockets into and out of it.
 //   - turn.CommitThen and turn.QueryThen take two functions. The first runs a transaction while the actor handles other
-//     messages. After its success the second changes the state in a new turn, which has no Caller. With QueryThen, it
-//     also gets a result of the first.
-//   - The voice room is the actor that knows who is in the group's call. WithPermissionCheck makes it check them again.
+//     messages. If it succeeds, the second changes the state in a new turn, which has no Caller. QueryThen passes it the
+//     result of the first.
+//   - The voice room is the actor that knows who is in the group's call. WithPermissionCheck makes it recheck who may stay.
 //
 // # Reasons
 //
-//   - The user who opens a group stores it through his own actor, because only Postgres knows whether a pair
-//     has a group already. From then on only the group's actor changes the members.
+//   - The actor of the user who opens a group stores the group, because only Postgres knows whether a pair has a
+//     group already. From then on only the group's actor changes the members.
 //   - A change of members is unacknowledged until all nodes have moved the sockets (see package turn). Otherwise a
-//     crash could leave the sockets of a former member in the room for ever: he cannot leave twice.
+//     crash could leave the sockets of a former member in the room forever, since that user cannot leave again.
 package dm

@@ -21,10 +21,11 @@ var (
 )
 
 // authorize says whether the caller may use an operation. Package turn calls it before the handler. Former members may
-// still delete their own messages, so authorize allows everybody to delete: package conversation then refuses callers
-// who are not the author. Verdict.Err explains a refusal to owners of the instance, who may do everything elsewhere.
+// delete their own messages, so authorize lets everybody delete, and package conversation refuses all but the author.
+// Instance owners may do everything elsewhere, so they get an error that explains why they are refused here.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
-	verdict := turn.Verdict{Allowed: s.isMember(t.Caller.UserID) || s.group != nil && op == &protocol.MessageDelete.Operation}
+	deletesMessage := s.group != nil && op == &protocol.MessageDelete.Operation
+	verdict := turn.Verdict{Allowed: s.isMember(t.Caller.UserID) || deletesMessage}
 	if verdict.Allowed || !t.Caller.Owner {
 		return verdict
 	}
@@ -52,7 +53,6 @@ func refuse[Req any](err error) func(*State, turn.Turn, Req) (turn.Outcome, erro
 
 // Package conversation calls the following methods, which implement conversation.Rules.
 
-// CheckExists returns an error if there is no such group.
 func (s *State) CheckExists() error {
 	if s.group == nil {
 		return errNoGroup
@@ -71,7 +71,7 @@ func (s *State) CheckStillAllowed(c protocol.Caller, _ protocol.Action) error {
 // CheckSend is the same as CheckChange, because groups have no slow mode.
 func (s *State) CheckSend(t turn.Turn, _ protocol.Instant) error { return s.CheckChange(t) }
 
-// CheckChange returns an error if a block forbids to write, which includes edits and reactions.
+// CheckChange returns an error if a block forbids writing, which includes edits and reactions.
 func (s *State) CheckChange(turn.Turn) error {
 	if s.isBlocked() {
 		return protocol.ErrForbidden
@@ -87,16 +87,15 @@ func (s *State) Community() protocol.CommunityID { return protocol.CommunityID{}
 
 // isBlocked reports whether nobody may write, because the group has two members and one blocks the other.
 func (s *State) isBlocked() bool {
-	return s.group != nil && s.group.Blocked && len(s.group.Members) <= 2 // others may join while a block is stored
+	return s.group != nil && s.group.Blocked && len(s.group.Members) <= 2 // Blocked may stay set after the group has grown
 }
 
-// updateBlock reads whether a block applies to the group, after one of two members has blocked or unblocked the other,
-// and after a group has shrunk to two members.
+// updateBlock reads from Postgres whether a block applies. It runs after a block or unblock, and when two members remain.
 func (s *State) updateBlock(_ turn.Turn, m *protocol.PairBlocked) (turn.Outcome, error) {
 	if s.group == nil {
 		return turn.Outcome{}, nil
 	}
-	if m.Blocked { // at once, because the read may fail
+	if m.Blocked { // apply a new block at once, because the read may fail
 		s.group.Blocked = true
 	}
 	return turn.QueryThen(func(ctx context.Context) (bool, error) {
@@ -112,7 +111,7 @@ func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcom
 	switch {
 	case !s.group.IsGroup:
 		return turn.Outcome{}, errPairUpdate
-	case s.isBlocked(): // the other member would read the new name
+	case s.isBlocked(): // otherwise the name could carry messages past the block
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
 	avatar, err := rules.PictureID(req.Avatar)
@@ -132,13 +131,13 @@ func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcom
 	})
 }
 
-// getGroup allows the node of the caller to read the group from Postgres, after all rows of this actor are stored.
+// getGroup allows the caller's node to read the group from Postgres. It replies once the actor's pending rows are stored.
 func (s *State) getGroup(turn.Turn, protocol.GetDirect) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.DirectGrant{ID: s.id}, ReplyWhenStored: true}, nil
 }
 
-// joinOpenedGroup handles the message that a user has opened this group, which may be new. The sockets of m.Users join
-// the room. If a user of a pair had left the group, he becomes a member again.
+// joinOpenedGroup runs when a user has opened this group, which may be new. It adds the sockets of m.Users to the room.
+// A user who had left a pair becomes a member again.
 func (s *State) joinOpenedGroup(t turn.Turn, m *protocol.GroupOpened) (turn.Outcome, error) {
 	if s.group == nil {
 		return turn.Outcome{}, errNoGroup
@@ -161,7 +160,7 @@ func (s *State) membersAdded(added []protocol.UserID, out turn.Outcome) turn.Out
 	return s.publishMembers(out)
 }
 
-// belongToPair reports whether this is the group of a pair, and all users belong to the pair.
+// belongToPair reports whether the group is a pair, and each of the users is one of its two original members.
 func (s *State) belongToPair(users []protocol.UserID) bool {
 	isStranger := func(u protocol.UserID) bool { return !slices.Contains(s.group.Pair[:], u) }
 	return !s.group.Pair[0].IsZero() && !slices.ContainsFunc(users, isStranger) // the ids are zero unless this is a pair
@@ -215,7 +214,7 @@ func (s *State) leaveGroup(t turn.Turn, _ protocol.LeaveDirect) (turn.Outcome, e
 		if err := s.db.LeaveGroup(ctx, t.Owner, s.id, t.Caller.UserID, t.Now); err != nil {
 			return false, err
 		}
-		// removeMember makes updateBlock read this again, because this read may fail, or come just before a new block.
+		// This read may fail or miss a new block. That is harmless, because removeMember triggers updateBlock.
 		blocked, _ = s.db.IsGroupBlocked(ctx, s.id)
 		return blocked, nil
 	}, func(_ turn.Turn, blocked bool) (turn.Outcome, error) {
@@ -224,25 +223,25 @@ func (s *State) leaveGroup(t turn.Turn, _ protocol.LeaveDirect) (turn.Outcome, e
 	})
 }
 
-// removeMember removes a user from the state and his sockets from the room, and publishes the remaining members.
-// If he was the last one, the group no longer exists. If two remain, updateBlock reads whether one blocks the other.
+// removeMember removes a user from the state and the user's sockets from the room, and publishes the remaining members.
+// If none remain, the group no longer exists. If two remain, updateBlock reads whether one blocks the other.
 func (s *State) removeMember(user protocol.UserID) turn.Outcome {
 	out := turn.Outcome{MoveSockets: []protocol.MoveSockets{{SocketsOf: protocol.UserTopic(user), Leave: []protocol.Topic{protocol.GroupTopic(s.id)}}}}
 	if s.group != nil {
-		members := slices.Clone(s.group.Members) // because sent messages refer to the old list
+		members := slices.Clone(s.group.Members) // messages to other actors may still refer to the old slice
 		s.group.Members = slices.DeleteFunc(members, func(u protocol.UserID) bool { return u == user })
 		switch len(s.group.Members) {
 		case 0:
 			s.group = nil
 			s.conversation.Clear()
 		case 2:
-			out.Timers = []turn.Timer{{Msg: &protocol.PairBlocked{}}} // at once, but in a turn of its own
+			out.Timers = []turn.Timer{{Msg: &protocol.PairBlocked{}}} // runs updateBlock at once, in a turn of its own
 		}
 	}
 	return s.call.WithPermissionCheck(s.publishMembers(out, protocol.UserTopic(user)))
 }
 
-// publishMembers adds an event with the members, name and picture of the group, which the topics in alsoTo get too.
+// publishMembers adds an event with the group's members, name and picture. It goes to the group's room and to alsoTo.
 func (s *State) publishMembers(out turn.Outcome, alsoTo ...protocol.Topic) turn.Outcome {
 	event := protocol.GroupMembers{DirectMessageGroupID: s.id, UserIDs: []protocol.UserID{}}
 	if s.group != nil {
@@ -265,14 +264,14 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	return s.call.WithPermissionCheck(s.publishMembers(out)), nil
 }
 
-// removeDeletedAccount removes a deleted account from the messages of the group, and from its members. If m was
-// SentToAll, only the messages change: the groups of the deleted user get a second request without SentToAll.
+// removeDeletedAccount removes a deleted account from the group's messages and members. A broadcast (m.SentToAll)
+// changes only the messages, because the groups that the user was in get a second, direct request.
 func (s *State) removeDeletedAccount(t turn.Turn, m *protocol.AuthorDeleted) (turn.Outcome, error) {
 	out, err := s.conversation.RemoveDeletedAuthor(t, m)
 	switch {
 	case err != nil || m.SentToAll:
 		return out, err
-	case m.MergedInto != nil: // the next activation loads the new members
+	case m.MergedInto != nil: // another account has replaced the user: stop, so that the actor reloads the members
 		out.Stop = true
 		return out, nil
 	}

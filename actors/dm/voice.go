@@ -42,7 +42,7 @@ func (s *State) declineCall(t turn.Turn, _ protocol.DeclineGroupCall) (turn.Outc
 	return out, nil
 }
 
-// checkVoice answers the question of the voice room which of the users in m may be in the call.
+// checkVoice answers the voice room, which asks which of m.Users are allowed in the call.
 func (s *State) checkVoice(_ turn.Turn, m *protocol.CheckVoice) (turn.Outcome, error) {
 	s.call.HasStarted = true // the voice room exists, and must learn from now on when members leave or block each other
 	allowed := &protocol.VoiceAllowed{}
@@ -55,7 +55,7 @@ func (s *State) checkVoice(_ turn.Turn, m *protocol.CheckVoice) (turn.Outcome, e
 }
 
 // checkClipTarget replies with an error if a user may not post a clip in this group now. A clip is a video that
-// the user has cut from his recording of a call. Package dispatch posts it for him.
+// the user has cut from their recording of a call. Package dispatch posts it on the user's behalf.
 func (s *State) checkClipTarget(t turn.Turn, m *protocol.CheckClipTarget) (turn.Outcome, error) {
 	t, err := s.asMember(t, m.User)
 	if err != nil {
