@@ -9,5 +9,5 @@
 // # Reasons
 //
 //   - The memory is bounded. A counter in each channel would be exact, but Stats would have to ask each actor.
-//   - Package turn calls the Recorder through its own interface turn.Observer, so it does not import this package.
+//   - Package turn calls the Recorder through the interface turn.Observer, so turn need not import this package.
 package activity

@@ -17,28 +17,28 @@ type Recorder struct {
 	now func() time.Time
 
 	mu      sync.Mutex // protects the fields below
-	stats   Stats      // without Busiest
+	stats   Stats      // stats.Busiest stays empty: Stats computes it from busiest
 	busiest channelCounter
 	members map[string]cluster.Member // of the cluster, by id
 }
 
 // Stats are the figures of a Recorder. Their size does not depend on the number of actors.
 type Stats struct {
-	Messages   int64       // new messages since the start, also direct ones
+	Messages   int64       // new messages since the start, including direct messages
 	Moved      int64       // actors that moved here from another node since the start
 	History    History     // of new messages
 	Busiest    []Channel   // the busiest one first
-	Moves      []Move      // the last ones, oldest first
-	Departures []Departure // the last ones, oldest first
+	Moves      []Move      // the most recent ones, oldest first
+	Departures []Departure // the most recent ones, oldest first
 }
 
-// Move describes the actors that this node took over from another one at about the same time.
+// Move describes the actors that this node took over from one other node at about the same time.
 type Move struct {
 	From    cluster.Member
 	Start   time.Time
 	Actors  map[protocol.Kind]int64
 	Channel string        // id of the last channel that moved, as an example; empty: none did
-	Slowest time.Duration // the longest time that one of them needed to load
+	Slowest time.Duration // the longest time that one of the actors needed to load
 }
 
 // Departure is a node that left the cluster. If Node.Draining is true, somebody has stopped it; otherwise it failed.
@@ -50,10 +50,10 @@ type Departure struct {
 const (
 	maxMoves      = 16
 	maxDepartures = 16
-	moveWindow    = 30 * time.Second // in which actors from the same node belong to one Move
+	moveWindow    = 30 * time.Second // actors that arrive from the same node within this time form one Move
 )
 
-// New returns a Recorder that has counted nothing.
+// New returns an empty Recorder.
 func New() *Recorder { return &Recorder{now: time.Now} }
 
 // MessagePublished counts a new message that the actor of a conversation has published. It implements turn.Observer.
@@ -93,7 +93,7 @@ func dropOldest[T any](list []T, limit int) []T {
 	return slices.Delete(list, 0, max(len(list)-limit+1, 0))
 }
 
-// ViewChanged records the nodes that left the cluster. Call it with the id of this node when the members change.
+// ViewChanged records the nodes that left the cluster. Call it when the members change. self is this node's id.
 func (r *Recorder) ViewChanged(self string, v cluster.View) {
 	now := r.now()
 	members := make(map[string]cluster.Member, len(v.Members))
@@ -102,10 +102,10 @@ func (r *Recorder) ViewChanged(self string, v cluster.View) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	// If this node was cut off, it rejoins with a new id. Then v may lack members that have not left.
-	_, sameID := r.members[self]
+	// If this node was cut off, it rejoins with a new id. Then v may lack members that have not left, so none is recorded.
+	_, wasInPreviousView := r.members[self]
 	for id, m := range r.members {
-		if _, remains := members[id]; !remains && sameID {
+		if _, remains := members[id]; !remains && wasInPreviousView {
 			r.stats.Departures = append(dropOldest(r.stats.Departures, maxDepartures), Departure{Node: m, At: now})
 		}
 	}
@@ -135,8 +135,8 @@ const periods = 90
 
 // History has the number of messages in each Period of the last quarter of an hour.
 type History struct {
-	Last   int64   // number of the last period since 1970, so that the histories of several nodes can be added
-	Counts []int64 // the last one is that of the present period, which has not ended
+	Last   int64   // number of the newest period, counted from 1970; aligns the histories of several nodes
+	Counts []int64 // oldest first; the last count is for the current, unfinished period
 }
 
 func (h *History) add(now time.Time) {
@@ -144,7 +144,7 @@ func (h *History) add(now time.Time) {
 	h.Counts[periods-1]++
 }
 
-// advance begins the periods that have started since the last call.
+// advance shifts Counts by the number of periods that have started since the last call. New periods start at zero.
 func (h *History) advance(now time.Time) {
 	if h.Counts == nil {
 		h.Counts = make([]int64, periods)
@@ -160,7 +160,7 @@ func (h *History) advance(now time.Time) {
 }
 
 const (
-	// maxCountedChannels bounds a channelCounter. It ignores further channels until the next minute: busy ones come early.
+	// maxCountedChannels bounds the channels counted in one minute. Later ones are ignored: a busy channel shows up early.
 	maxCountedChannels = 10_000
 	maxListedChannels  = 128
 )
@@ -203,8 +203,9 @@ type Channel struct {
 func (c *channelCounter) list(now time.Time) []Channel {
 	c.advance(now)
 	messages := make(map[string]float64, len(c.present)+len(c.previous))
+	previousShare := 1 - now.Sub(c.minute).Minutes() // the part of the previous minute that lies in the last 60 seconds
 	for id, n := range c.previous {
-		messages[id] = float64(n) * (1 - now.Sub(c.minute).Minutes()) // those of the last 60 seconds
+		messages[id] = float64(n) * previousShare
 	}
 	for id, n := range c.present {
 		messages[id] += float64(n)
@@ -212,7 +213,7 @@ func (c *channelCounter) list(now time.Time) []Channel {
 	var list []Channel
 	for id, n := range messages {
 		if n >= 0.5 { // otherwise the channel probably had no message in the last 60 seconds
-			list = append(list, Channel{id, math.Round(n*10) / 10})
+			list = append(list, Channel{id, math.Round(n*10) / 10}) // one decimal place
 		}
 	}
 	slices.SortFunc(list, func(a, b Channel) int {

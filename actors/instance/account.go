@@ -34,7 +34,7 @@ type closeReconnectedSockets struct {
 func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, error) {
 	ban := persistence.AccountBan{User: req.ID, By: t.Caller.UserID, Banned: req.Banned, At: t.Now}
 	return turn.QueryThen(func(ctx context.Context) (u protocol.AdminUser, err error) {
-		if err = s.checkMayChange(ctx, t.Caller, req.ID, errBanOwner); err != nil {
+		if err = s.checkMayChangeAccount(ctx, t.Caller, req.ID, errBanOwner); err != nil {
 			return u, err
 		}
 		return s.db.SetAccountBan(ctx, t.Owner, ban)
@@ -54,12 +54,10 @@ func closeSockets(user protocol.UserID, request, reply any, timers ...turn.Timer
 	return turn.AskThen([]turn.Ask{ask}, turn.Outcome{Reply: reply, InvalidateAccounts: []protocol.UserID{user}, Timers: timers})
 }
 
-// closeReconnectedLater returns the timer for closeReconnectedSockets.
 func closeReconnectedLater(user protocol.UserID, reason string) turn.Timer {
 	return turn.Timer{After: closeReconnectedAfter, Msg: &closeReconnectedSockets{user, reason}}
 }
 
-// closeReconnectedSockets closes the sockets of a banned or deleted account a second time.
 func (s *State) closeReconnectedSockets(_ turn.Turn, m *closeReconnectedSockets) (turn.Outcome, error) {
 	request := &protocol.EndSessions{Reason: m.reason}
 	return turn.Outcome{Messages: []turn.Message{{Kind: protocol.KindUser, ID: m.user.String(), Msg: request}}}, nil
@@ -78,17 +76,17 @@ func (s *State) setUserRole(t turn.Turn, req protocol.SetUserRole) (turn.Outcome
 	})
 }
 
-// endedSessionWindow is how far back closeEndedSessions searches. It may run minutes after a node has failed: the
-// cluster must detect the failure, and Postgres may not be available.
+// endedSessionWindow is how far back closeEndedSessions searches. That handler may run minutes after a node has failed,
+// because the cluster must first detect the failure, and Postgres may be unavailable.
 const endedSessionWindow = protocol.Instant(10 * time.Minute / time.Millisecond)
 
-// revokeSessions ends all logins of a user and closes his sockets, before the caller gets the reply.
+// revokeSessions ends all logins of a user and closes the user's sockets, before the caller gets the reply.
 func (s *State) revokeSessions(t turn.Turn, req protocol.RevokeUserSessions) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (int, error) {
-		if _, err := s.db.AccountState(ctx, req.ID, t.Now); err != nil { // for example because there is no such user
+		if _, err := s.db.AccountState(ctx, req.ID, t.Now); err != nil { // fails for an unknown user
 			return 0, err
 		}
-		return s.db.EndOtherSessions(ctx, req.ID, protocol.SessionID{}, t.Now) // zero: ends all sessions
+		return s.db.EndOtherSessions(ctx, req.ID, protocol.SessionID{}, t.Now) // zero id: no session is kept
 	}, func(_ turn.Turn, ended int) (turn.Outcome, error) {
 		reply := &protocol.RevokedSessions{Message: "Sessions revoked successfully", RevokedCount: ended}
 		return closeSockets(req.ID, &protocol.EndSessions{Reason: reasonEnded}, reply), nil
@@ -113,9 +111,8 @@ func (s *State) closeEndedSessions(t turn.Turn, _ *protocol.NodeLost) (turn.Outc
 	})
 }
 
-// resetPassword replaces the password of the account for which a reset link was created. It ends all logins of the
-// account and closes its sockets before the caller gets the reply. It also stores the caller's network. From there the
-// account may log in even after many failed logins.
+// resetPassword sets a new password through a reset link. Before it replies, it ends all logins of the account and closes
+// its sockets. It also stores the caller's network, from which the user may then log in even after many failed attempts.
 func (s *State) resetPassword(t turn.Turn, req protocol.ResetPassword) (turn.Outcome, error) {
 	change := persistence.PasswordChange{NewHash: req.Hash, At: t.Now, Network: t.Caller.Network()}
 	return turn.QueryThen(func(ctx context.Context) (protocol.UserID, error) {
@@ -131,7 +128,7 @@ func (s *State) registerUser(t turn.Turn, req protocol.RegisterUser) (turn.Outco
 	newUser := persistence.NewUser{
 		ID: req.ID, Username: strings.ToLower(req.Username), Email: nilIfEmpty(req.Email), PasswordHash: req.Hash, InviteCode: req.Code,
 		At: t.Now, ChannelName: generalChannel,
-		MemberRole: rules.MemberRole(t.Now), // for communities that have deleted it
+		MemberRole: rules.MemberRole(t.Now), // created in communities that lack the role
 	}
 	return turn.QueryThen(func(ctx context.Context) (persistence.Registered, error) {
 		return s.db.RegisterUser(ctx, t.Owner, newUser)
@@ -143,15 +140,15 @@ func (s *State) registerUser(t turn.Turn, req protocol.RegisterUser) (turn.Outco
 			asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.ReloadMember{User: user}})
 		}
 		out := turn.AskThen(asks, turn.Outcome{Reply: &registered.User})
-		if user != req.ID { // the code was that of a claim link, so the user has got the account of a placeholder
+		if user != req.ID { // the code was that of a claim link, so the user has taken over a placeholder's account
 			out.Messages = []turn.Message{{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.ProfileChanged{}}}
 		}
 		return out, nil
 	})
 }
 
-// createInvite creates an invite to the instance and to the communities in the request. The caller must be a member of
-// them, unless he is an instance owner.
+// createInvite creates an invite to the instance and to the communities in the request. Unless the caller is an instance
+// owner, the caller must be a member of these communities.
 func (s *State) createInvite(t turn.Turn, req protocol.CreateInvite) (turn.Outcome, error) {
 	invite, err := rules.NewInvite(req, t.Caller.UserID, t.Now)
 	if err != nil {
@@ -165,7 +162,7 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateInvite) (turn.Outco
 	})
 }
 
-// deleteInvite deletes an invite. Users can delete their own, instance owners all.
+// deleteInvite deletes an invite. Users may delete their own invites, and instance owners any invite.
 func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteInvite) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (othersRemain bool, err error) {
 		return s.db.DeleteInvite(ctx, t.Owner, req.Code, t.Caller.UserID, t.Caller.Owner)

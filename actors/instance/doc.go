@@ -13,7 +13,7 @@
 //
 // turn.CommitThen, turn.QueryThen and turn.QueryAndReply return an Outcome with a Commit, turn.AskThen one with Asks.
 // The function that follows Commit or Asks runs in a new turn without a Caller, and returns the next Outcome. QueryThen
-// gives it a result of the Commit. Messages are sent to other actors and not answered. Timers are sent to this actor.
+// passes it the query's result. Messages are sent to other actors and not answered. Timers are sent to this actor.
 //
 // Turn.Owner identifies this actor to Postgres, which refuses its writes after another node has taken over the actor.
 //
@@ -22,8 +22,8 @@
 //   - Instance owners are users with the role OWNER. Other users get rights from the roles of the instance.
 //   - An action is a right, such as BAN_USER. A role holds actions, and so do the users who have the role.
 //   - The edge receives the requests of clients and sends them to the actor as commands.
-//   - A placeholder is an account in which nobody can log in: the author of imported messages. This person claims it. A
-//     merge then moves the messages to the account of this person.
+//   - A placeholder is an account without a login that stands for the author of imported messages. When the real author
+//     claims it, a merge moves the messages to the author's own account.
 //   - protocol.NewID[struct{}]() returns a new UUID. Its caller converts it to a type of id, such as protocol.UserID.
 //   - errors.Is compares only the codes of protocol errors. So protocol.NotFound("") stands for every "not found".
 //
@@ -34,15 +34,15 @@
 //
 // # Decisions
 //
-//   - SQL decides under a lock who is the first user, and so an owner. The state in memory may be outdated after an
-//     operator has changed the database, and two users could become owners.
+//   - The first user becomes an owner. SQL decides under a lock who is first, because the state in memory may be outdated
+//     after an operator has changed the database, and two users could then become owners.
 //   - A new role may hold any valid action, because nobody has the role yet. To assign or remove a role, a user must
 //     hold its actions. To change it, the user must hold the actions that it gains or loses. Otherwise permission to
 //     edit roles would be permission to do everything.
-//   - These rules use the roles at the time when the change is stored. A command may have waited while its caller lost
-//     his roles.
-//   - Instance Admins may assign and remove all default roles, although some hold actions that Instance Admin has
-//     not. A user who bans or deletes accounts must be able to remove every role that they have.
-//   - Members who may create invites to a community do so through its actor. New users can register with such an invite
-//     only while registration is open, because otherwise the instance decides who gets an account.
+//   - These checks use the caller's roles at the time when the change is stored, because the caller may have lost a role
+//     while the command was waiting.
+//   - Instance Admins may assign and remove all default roles, although some hold actions that Instance Admin
+//     lacks. To ban or delete an account, a user must be allowed to remove every role of that account.
+//   - Members create invites to a community through the community's actor. New users can register with such an invite only
+//     while registration is open. In the other modes, only the instance decides who gets an account.
 package instance

@@ -13,8 +13,7 @@ func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{Name: protocol.KindInstance, Leased: true}
 	k.Load = func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) { return load(ctx, env.DB, t) }
 	k.FirstTurn = func(*State, turn.Turn) turn.Outcome {
-		// The actor may have run on a node that has failed. The handlers of these messages, findDeletions and
-		// closeEndedSessions, finish what it had begun.
+		// The actor's previous node may have failed. findDeletions and closeEndedSessions (for NodeLost) finish its work.
 		return turn.Outcome{Timers: []turn.Timer{{Msg: &findDeletions{}}, {Msg: &protocol.NodeLost{}}}}
 	}
 

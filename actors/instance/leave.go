@@ -19,7 +19,7 @@ import (
 //	deleteUser           closes the account: nobody can log in to it any more
 //	deleteClosedAccount  closes Ada's sockets
 //	removeTraces         removes her name from messages for 5 s; then the administrator gets the reply
-//	continueDeletion     repeats both until no traces remain; then the account is deleted
+//	continueDeletion     repeats the last two steps until no traces remain; then the account is deleted
 //	notifyOfDeletion     notifies Ada's communities and groups, and all conversations in memory
 //	finishDeletion       stores that all communities and groups were notified
 //
@@ -36,7 +36,7 @@ var noReply any // the reply of steps for which no caller waits
 
 const (
 	deletionSearchInterval = 10 * time.Minute // between two runs of findDeletions
-	defaultStepDuration    = 5 * time.Second  // of removeTraces
+	defaultStepDuration    = 5 * time.Second  // how long one step of a deletion or merge may run
 
 	// abandonedAfter is the time without progress after which a deletion is started again.
 	abandonedAfter = protocol.Instant(2 * time.Minute / time.Millisecond)
@@ -49,7 +49,7 @@ type (
 	notifyOfDeletionAgain struct{ persistence.DeletedAccount }
 )
 
-// deleteAccount deletes the account of another user. For their own account, users need their password (leaveInstance).
+// deleteAccount deletes the account of another user. Deleting one's own account needs the password (leaveInstance).
 func (s *State) deleteAccount(t turn.Turn, req protocol.DeleteUser) (turn.Outcome, error) {
 	if req.ID == t.Caller.UserID {
 		return turn.Outcome{}, errDeleteSelf
@@ -69,14 +69,14 @@ func (s *State) deleteUser(t turn.Turn, user protocol.UserID) (turn.Outcome, err
 	})
 }
 
-// closeAccount ends all logins of an account if the caller may delete it. begin is the method of s.db that ends them.
+// closeAccount checks that the caller may delete the account, calls begin to end all its logins, and continues with next.
 func (s *State) closeAccount(
 	t turn.Turn, user protocol.UserID,
 	begin func(context.Context, persistence.Owner, persistence.AccountDeletion) error, next turn.Continuation,
 ) (turn.Outcome, error) {
 	deletion := persistence.AccountDeletion{User: user, By: t.Caller.UserID, At: t.Now}
 	return turn.CommitThen(func(ctx context.Context) error {
-		if err := s.checkMayChange(ctx, t.Caller, user, errDeleteOwner); err != nil {
+		if err := s.checkMayChangeAccount(ctx, t.Caller, user, errDeleteOwner); err != nil {
 			return err
 		}
 		return begin(ctx, t.Owner, deletion)
@@ -94,8 +94,7 @@ func (s *State) deleteClosedAccount(t turn.Turn, user protocol.UserID, reply any
 	}
 }
 
-// eraseUser deletes the account of another user with its messages. That reaches into private channels and direct
-// messages, so it is for instance owners only.
+// eraseUser deletes another user's account with its messages. Only instance owners may, as it includes private messages.
 func (s *State) eraseUser(t turn.Turn, req protocol.EraseUser) (turn.Outcome, error) {
 	switch {
 	case !t.Caller.Owner:
@@ -124,8 +123,8 @@ func (s *State) messagesErased(t turn.Turn, m *protocol.MessagesErased) (turn.Ou
 	return s.deleteClosedAccount(t, m.User, noReply), nil
 }
 
-// removeTraces removes the account from messages, reactions and so on, but stops after s.stepDuration. If no traces
-// remain, it deletes the account and notifies others. Otherwise it replies, and a timer runs continueDeletion at once.
+// removeTraces removes the account from messages, reactions and so on, for at most s.stepDuration. If no traces remain,
+// it deletes the account and calls notifyOfDeletion. Otherwise it replies, and a timer runs continueDeletion at once.
 func (s *State) removeTraces(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
 	var clips []persistence.ShownClip
 	var memberOf persistence.FormerMemberships
@@ -147,14 +146,13 @@ func (s *State) removeTraces(t turn.Turn, user protocol.UserID, reply any) (turn
 	})
 }
 
-// continueDeletion removes traces for another s.stepDuration.
 func (s *State) continueDeletion(t turn.Turn, m *continueDeletion) (turn.Outcome, error) {
 	return s.deleteClosedAccount(t, m.user, noReply), nil
 }
 
 // notifyOfDeletion notifies the actors that may still have a deleted account in memory. The communities and groups in
-// memberOf must acknowledge the deletion. If one of them does not, the deletion stays unfinished, and findDeletions
-// finds it. Other conversations get a message that may be lost. Then they show the account until they are loaded again.
+// memberOf must acknowledge; otherwise findDeletions retries later. All other conversations get a message without an
+// acknowledgement. If that message is lost, the conversation shows the account until it is loaded again.
 func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.FormerMemberships, clips []persistence.ShownClip, reply any) (turn.Outcome, error) {
 	final := turn.Outcome{
 		Reply: reply, InvalidateAccounts: []protocol.UserID{user},
@@ -175,7 +173,7 @@ func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.Form
 	out := turn.Outcome{
 		OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 			if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
-				return final, nil
+				return final, nil // the deletion stays unfinished
 			}
 			return s.finishDeletion(user, final)
 		},
@@ -190,7 +188,7 @@ func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.Form
 	return out, nil
 }
 
-// finishDeletion stores that all communities and groups have acknowledged a deletion. The outcome final follows.
+// finishDeletion stores that all communities and groups have acknowledged a deletion. Then it returns final.
 func (s *State) finishDeletion(user protocol.UserID, final turn.Outcome) (turn.Outcome, error) {
 	return turn.CommitThen(func(ctx context.Context) error {
 		_ = s.db.RecordPublishedAccountDeletion(ctx, user) // after an error findDeletions repeats the notifications
@@ -201,35 +199,33 @@ func (s *State) finishDeletion(user protocol.UserID, final turn.Outcome) (turn.O
 	})
 }
 
-// findDeletions searches for unfinished deletions and merges (placeholder.go). By a timer it starts each again that has
-// made no progress for abandonedAfter.
-func (s *State) findDeletions(_ turn.Turn, again *findDeletions) (turn.Outcome, error) {
+// findDeletions restarts the unfinished deletions and merges (placeholder.go) that have made no progress for abandonedAfter.
+func (s *State) findDeletions(_ turn.Turn, timer *findDeletions) (turn.Outcome, error) {
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
-		existing, _ := s.db.LeavingAccounts(ctx)            // after an error here or below, the next search finds the rest
+		closed, _ := s.db.LeavingAccounts(ctx)              // closed but not yet deleted. Errors are ignored: the search repeats
 		deleted, _ := s.db.UnpublishedAccountDeletions(ctx) // accounts whose communities and groups were not all notified
 		merges, _ := s.db.UnfinishedMerges(ctx)
 		return func(t turn.Turn) (turn.Outcome, error) {
-			timers := []turn.Timer{{After: deletionSearchInterval, Msg: again}}
-			restart := func(user protocol.UserID, msg any) {
+			timers := []turn.Timer{{After: deletionSearchInterval, Msg: timer}}
+			restartIfAbandoned := func(user protocol.UserID, msg any) {
 				if last, begun := s.progressAt[user]; !begun || t.Now-last >= abandonedAfter {
 					timers = append(timers, turn.Timer{Msg: msg})
 				}
 			}
-			for _, u := range existing {
-				restart(u, &continueDeletion{u})
+			for _, u := range closed {
+				restartIfAbandoned(u, &continueDeletion{u})
 			}
 			for _, u := range deleted {
-				restart(u.User, &notifyOfDeletionAgain{u})
+				restartIfAbandoned(u.User, &notifyOfDeletionAgain{u})
 			}
 			for _, m := range merges {
-				restart(m.Placeholder, &continueMerge{m})
+				restartIfAbandoned(m.Placeholder, &continueMerge{m})
 			}
 			return turn.Outcome{Timers: timers}, nil
 		}, nil
 	}}, nil
 }
 
-// notifyOfDeletionAgain notifies others again that an account was deleted.
 func (s *State) notifyOfDeletionAgain(t turn.Turn, m *notifyOfDeletionAgain) (turn.Outcome, error) {
 	s.progressAt[m.User] = t.Now
 	var clips []persistence.ShownClip // unknown after the deletion

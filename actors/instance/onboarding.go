@@ -14,8 +14,8 @@ import (
 
 const setupTokenLifetime = 15 * time.Minute
 
-// onboardingStatus reports whether somebody must set up the instance. If so, the reply contains the token with which
-// anybody can do that. If there is no valid token, onboardingStatus creates one.
+// onboardingStatus reports whether the instance needs its set-up. If so, the reply contains the set-up token, with
+// which anybody can perform the set-up. onboardingStatus creates the token if there is no valid one.
 func (s *State) onboardingStatus(t turn.Turn, _ protocol.GetOnboarding) (turn.Outcome, error) {
 	if !s.needsSetup() || s.setupToken(t.Now) != "" {
 		return s.statusReply(t), nil

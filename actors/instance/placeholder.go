@@ -32,7 +32,7 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 		}
 		out := turn.AskThen(asks, turn.Outcome{Reply: &protocol.Success{Success: true}})
 		out.Timers = []turn.Timer{{Msg: &continueMerge{begun.Merge}}}
-		for _, g := range begun.Groups { // this message makes a group load its members again; now Ada is one of them
+		for _, g := range begun.Groups { // makes each group reload its members, which now include the caller
 			out.Messages = append(out.Messages, turn.Message{
 				Kind: protocol.KindDM, ID: g.String(), Msg: &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into},
 			})

@@ -9,8 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// maxInvalidatedAccounts is the highest number of accounts that a change of a role drops from the auth caches. If more
-// users have the role, the caches drop all accounts.
+// If more than maxInvalidatedAccounts users have a changed role, the auth caches drop all accounts instead of only theirs.
 const maxInvalidatedAccounts = 100
 
 var (
@@ -34,7 +33,7 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateInstanceRole) (turn.O
 
 // updateRole changes the name or the actions of a role. The caller must hold each action that the role gains or loses.
 func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.Outcome, error) {
-	// change changes the stored role r, or returns an error if the caller may not do that.
+	// The transaction calls change to apply the request to the stored role r. An error refuses the request.
 	change := func(callerRights persistence.InstanceRights, r *protocol.Role) error {
 		if req.Name != nil && *req.Name != "" && *req.Name != r.Name { // an empty name changes nothing
 			if r.IsDefault {
@@ -45,7 +44,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 		if req.Actions == nil {
 			return nil
 		}
-		if err := rules.CheckInstanceActions(*req.Actions, r.Actions); err != nil { // r may keep what it has
+		if err := rules.CheckInstanceActions(*req.Actions, r.Actions); err != nil { // accepts the actions that r has already
 			return err
 		}
 		before := r.Actions
@@ -78,13 +77,12 @@ func (s *State) deleteRole(t turn.Turn, req protocol.DeleteInstanceRole) (turn.O
 	}, turn.ReplyWith(nil /* success */))
 }
 
-// checkRoleAssignment returns an error if the caller may not assign or remove a role.
 func checkRoleAssignment(callerRights persistence.InstanceRights, r protocol.Role) error {
 	return rules.CheckRoleAssignment(callerRights.IsOwner, callerRights.Roles, r)
 }
 
-// checkAccountChange returns an error if the caller may not change another user's account. He must be able to remove
-// all rights of the account. errOwner is the error for the account of an instance owner.
+// checkAccountChange returns an error unless the caller would be allowed to remove all rights of another user's
+// account. It returns errOwner if the account is an instance owner and the caller is not.
 func checkAccountChange(callerRights, accountRights persistence.InstanceRights, errOwner error) error {
 	if accountRights.IsOwner && !callerRights.IsOwner {
 		return errOwner
@@ -92,9 +90,11 @@ func checkAccountChange(callerRights, accountRights persistence.InstanceRights, 
 	return rules.CheckAccountChange(callerRights.IsOwner, callerRights.Roles, accountRights.Roles)
 }
 
-// checkMayChange returns an error if the caller may not change an account, for example ban it. Users may always change
-// their own account, and instance owners all. Others need what checkAccountChange requires.
-func (s *State) checkMayChange(ctx context.Context, caller protocol.Caller, account protocol.UserID, errOwner error) error {
+// checkMayChangeAccount returns an error if the caller may not change an account, for example ban it. Users may change
+// their own account, and instance owners any account. In all other cases checkAccountChange decides.
+func (s *State) checkMayChangeAccount(
+	ctx context.Context, caller protocol.Caller, account protocol.UserID, errOwner error,
+) error {
 	if caller.UserID == account || caller.Owner {
 		return nil
 	}
@@ -117,7 +117,7 @@ func (s *State) assignRole(t turn.Turn, req protocol.AssignInstanceRole) (turn.O
 
 func (s *State) unassignRole(t turn.Turn, req protocol.UnassignInstanceRole) (turn.Outcome, error) {
 	return turn.CommitThen(func(ctx context.Context) error {
-		// The rights still include the role. They cannot change before check runs, because this handler is Structural.
+		// accountRights cannot change before check runs, because Structural handlers run one at a time.
 		accountRights, err := s.db.InstanceRights(ctx, req.UserID)
 		if err != nil {
 			return err

@@ -19,7 +19,7 @@ type State struct {
 	rows persistence.InstanceRows // settings, the set-up token, and whether there are users and invites
 
 	progressAt   map[protocol.UserID]protocol.Instant // when an unfinished deletion or merge last made progress
-	stepDuration time.Duration                        // of removeTraces and continueMerge
+	stepDuration time.Duration                        // how long one step of a deletion or merge may run
 }
 
 // load reads the state from Postgres. At the first start it creates the settings and the default roles.
@@ -35,7 +35,7 @@ func load(ctx context.Context, db *persistence.DB, t turn.Turn) (*State, error) 
 // needsSetup reports whether there are no users, and no invites with which the first user could register.
 func (s *State) needsSetup() bool { return !s.rows.HasUsers && !s.rows.HasInvites }
 
-// setupToken returns the set-up token; empty: there is none, or it has expired.
+// setupToken returns the set-up token, or "" if there is none or it has expired.
 func (s *State) setupToken(now protocol.Instant) string {
 	if !s.needsSetup() || s.rows.SetupTokenExpires <= now {
 		return ""
@@ -51,8 +51,7 @@ func (s *State) publicSettings(turn.Turn, protocol.GetPublicSettings) (turn.Outc
 	}}, nil
 }
 
-// shownSettings returns the settings as clients get them.
-func (s *State) shownSettings() *protocol.InstanceSettings {
+func (s *State) settingsForClients() *protocol.InstanceSettings {
 	rows := &s.rows
 	return &protocol.InstanceSettings{
 		ID: rows.ID, Name: rows.Name, Description: rows.Description, RegistrationMode: rows.RegistrationMode,
@@ -63,11 +62,11 @@ func (s *State) shownSettings() *protocol.InstanceSettings {
 }
 
 func (s *State) getSettings(turn.Turn, protocol.GetInstanceSettings) (turn.Outcome, error) {
-	return turn.Outcome{Reply: s.shownSettings()}, nil
+	return turn.Outcome{Reply: s.settingsForClients()}, nil
 }
 
 func (s *State) updateSettings(t turn.Turn, req protocol.UpdateInstanceSettings) (turn.Outcome, error) {
-	return s.changeSettings(t, req, func() any { return s.shownSettings() })
+	return s.changeSettings(t, req, func() any { return s.settingsForClients() })
 }
 
 func (s *State) updateStorageSettings(t turn.Turn, req protocol.UpdateStorageSettings) (turn.Outcome, error) {
@@ -77,12 +76,13 @@ func (s *State) updateStorageSettings(t turn.Turn, req protocol.UpdateStorageSet
 	return s.changeSettings(t, change, func() any { return &protocol.Success{Success: true} })
 }
 
-// changeSettings stores a change of the settings and applies it to the state. Then it replies with the result of reply.
+// changeSettings stores a change, applies it to the state, and replies with reply(). It does not read the settings
+// back, because a failed read would leave the old values in memory.
 func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettings, reply func() any) (turn.Outcome, error) {
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.UpdateInstance(ctx, t.Owner, change, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		rows := &s.rows        // fields that are missing in the request keep their values
+		rows := &s.rows        // valueOr and Or keep the old value if the request lacks the field
 		rows.UpdatedAt = t.Now // as in Postgres
 		rows.Name = valueOr(change.Name, rows.Name)
 		rows.Description = change.Description.Or(rows.Description)
@@ -96,7 +96,6 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 	})
 }
 
-// valueOr returns *value, or byDefault if value is nil.
 func valueOr[T any](value *T, byDefault T) T {
 	if value == nil {
 		return byDefault
@@ -106,7 +105,7 @@ func valueOr[T any](value *T, byDefault T) T {
 
 func (s *State) setQuota(t turn.Turn, req protocol.SetUserQuota) (turn.Outcome, error) {
 	return turn.QueryAndReply(func(ctx context.Context) (used protocol.UserStorage, err error) {
-		if err = s.checkMayChange(ctx, t.Caller, req.UserID, errChangeOwner); err != nil {
+		if err = s.checkMayChangeAccount(ctx, t.Caller, req.UserID, errChangeOwner); err != nil {
 			return used, err
 		}
 		return s.db.SetUserQuota(ctx, t.Owner, req.UserID, req.QuotaBytes)
@@ -120,7 +119,7 @@ func (s *State) recountStorage(t turn.Turn, req protocol.RecountUserStorage) (tu
 	})
 }
 
-// emitEvent sends an event to the sockets of a room, if it exists, so that developers can test clients.
+// emitEvent sends an event to the sockets of the requested room, if its name is valid, so that developers can test clients.
 func (s *State) emitEvent(_ turn.Turn, req protocol.EmitEvent) (turn.Outcome, error) {
 	out := turn.Outcome{Reply: &protocol.Emitted{Success: true, Room: req.Room(), Event: req.Event}}
 	if topic, ok := req.Topic(); ok {

@@ -12,7 +12,7 @@ import (
 const inviteCodeBytes = 9
 
 // NewInvite returns the invite that a request asks for, with a random code. It returns an error if the invite would
-// have expired already, or could be used too often.
+// have expired already, or if MaxUses is too large.
 func NewInvite(req protocol.CreateInvite, creator protocol.UserID, now protocol.Instant) (protocol.Invite, error) {
 	if req.MaxUses != nil && *req.MaxUses > math.MaxInt32 { // the column in Postgres has 32 bits
 		return protocol.Invite{}, invalid("maxUses", "max", "maxUses must not be greater than 2147483647")

@@ -17,23 +17,23 @@ func invalid(field, rule, text string) *protocol.Error {
 
 var errEmptyMessage = invalid("spans", "isNotEmpty", "A message must have text or a file")
 
-// CheckNotEmpty returns an error unless a message has visible text, a mention or a file. files is the number of its
-// files, including those that will be uploaded later.
-func CheckNotEmpty(spans []protocol.Span, files int) error {
-	if files > 0 {
+// CheckNotEmpty returns an error unless a message has visible text, a mention or a file. fileCount includes the files
+// that will be uploaded later.
+func CheckNotEmpty(spans []protocol.Span, fileCount int) error {
+	if fileCount > 0 {
 		return nil
 	}
 	for i := range spans {
 		s := &spans[i]
 		isMention := s.UserID != nil || s.AliasID != nil || s.CommunityID != nil || s.SpecialKind != nil
-		if isMention || s.Text != nil && names.Visible(*s.Text) {
+		if isMention || (s.Text != nil && names.Visible(*s.Text)) {
 			return nil
 		}
 	}
 	return errEmptyMessage
 }
 
-// CanEdit reports whether a user is the author of a message. author is nil for a deleted account. Nobody has a zero id.
+// CanEdit reports whether a user is the author of a message. author is nil for a deleted account.
 func CanEdit(user protocol.UserID, author *protocol.UserID) bool {
 	return author != nil && !user.IsZero() && *author == user
 }
@@ -103,7 +103,7 @@ func newSpan(s protocol.SpanInput) (protocol.Span, error) {
 	return span, nil
 }
 
-// parseOptionalID sets *target to the id in a text, and reports whether the text is valid. Nil is valid: no id is set.
+// parseOptionalID parses text into *target, and reports whether it is valid. A nil text is valid and sets nothing.
 func parseOptionalID[T any](target **protocol.ID[T], text *string) (valid bool) {
 	if text == nil {
 		return true
@@ -135,7 +135,7 @@ func SearchText(spans []protocol.Span) *string {
 }
 
 // CheckEmoji returns an error if a text cannot be a reaction. It accepts any visible text, because the custom emoji of
-// imports are names such as :party:. The rules of protocol.AddReaction limit the length.
+// imports are names such as :party:. The validation of protocol.AddReaction limits the length.
 func CheckEmoji(emoji string) error {
 	switch {
 	case !Storable(emoji):

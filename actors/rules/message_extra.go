@@ -10,12 +10,12 @@ import (
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
-// A MessageExtra is what a program or an import adds to a message: another name of the author, embeds (boxes with a
+// A MessageExtra is what a program or an import adds to a message: a different author name, embeds (boxes with a
 // title, text and pictures), stickers, or the source of a forwarded message.
 
-// FitExtra returns a MessageExtra in the form in which it is stored. It shortens texts that are too long and leaves out
-// invalid links, because a shortened message is better than none. It returns nil if nothing remains. The caller must
-// make sure that the files are attachments of the message. FallbackSpans is 0 in the result; AddFallback sets it.
+// FitExtra returns a MessageExtra in the form in which it is stored, or nil if nothing remains. It shortens long texts
+// and drops invalid links, because a shortened message is better than none. It resets FallbackSpans, which AddFallback
+// sets. The caller must make sure that the files in extra are attachments of the message.
 func FitExtra(extra protocol.MessageExtra) *protocol.MessageExtra {
 	extra.Name, extra.FallbackSpans = fitName(extra.Name), 0
 	if extra.Forwarded != nil {
@@ -38,7 +38,7 @@ func FitExtra(extra protocol.MessageExtra) *protocol.MessageExtra {
 	return &extra
 }
 
-// fitList calls fit for the values of a list, and returns the results with true. It stops when it has limit results.
+// fitList converts each value with fit, and keeps the first limit results for which fit returns true.
 func fitList[T any](list []T, limit int, fit func(T) (T, bool)) []T {
 	var kept []T
 	for _, v := range list {
@@ -76,7 +76,7 @@ func fitEmbed(embed protocol.Embed, charactersLeft *int) (protocol.Embed, bool) 
 	return embed, hasText || embed.URL != "" || embed.Image != nil || embed.Thumbnail != nil
 }
 
-// fitPicture removes an invalid link. It returns nil for a picture without a file and a link.
+// fitPicture removes an invalid link. It returns nil if the picture has neither a file nor a valid link.
 func fitPicture(p *protocol.EmbedPicture) *protocol.EmbedPicture {
 	if p == nil {
 		return nil
@@ -88,7 +88,7 @@ func fitPicture(p *protocol.EmbedPicture) *protocol.EmbedPicture {
 	return &fitted
 }
 
-// fitURL returns a link to a web page without white space around it, or "" if it is too long or no such link.
+// fitURL returns text without surrounding white space, or "" if it is too long or is not an http or https link.
 func fitURL(text string) string {
 	text = strings.TrimSpace(text)
 	u, err := url.Parse(text)
@@ -114,8 +114,8 @@ func fitText(text string, limit int) string {
 	return string([]rune(text)[:limit-1]) + "…"
 }
 
-// AddFallback returns the spans of a message and one more, the fallback. Its text says in words what extra shows, for
-// clients that do not know MessageExtra. It adds none, and leaves extra.FallbackSpans at 0, if the message is full.
+// AddFallback appends the fallback to spans: a span that describes extra in words, for clients that do not know
+// MessageExtra. It sets extra.FallbackSpans to 1, unless the message is full or there is nothing to describe.
 func AddFallback(message protocol.MessageID, spans []protocol.Span, extra *protocol.MessageExtra) []protocol.Span {
 	ownLength := utf8.RuneCountInString(textOf(spans))
 	text := describeExtra(extra)
@@ -148,7 +148,7 @@ func describeExtra(extra *protocol.MessageExtra) string {
 		add(withLink(embed.Title, embed.URL))
 		add(embed.Description)
 		for _, f := range embed.Fields {
-			add(strings.TrimPrefix(f.Name+": "+f.Value, ": "))
+			add(strings.TrimPrefix(f.Name+": "+f.Value, ": ")) // only the value if there is no name
 		}
 		for _, p := range []*protocol.EmbedPicture{embed.Thumbnail, embed.Image} {
 			if p != nil && p.FileID == nil { // files are attachments, which all clients show
@@ -161,7 +161,7 @@ func describeExtra(extra *protocol.MessageExtra) string {
 		add(strings.TrimSuffix("Sticker: "+s.Name, ": "))
 	}
 	if f := extra.Forwarded; f != nil {
-		add(strings.TrimSuffix("Forwarded from "+f.From, " from "))
+		add(strings.TrimSuffix("Forwarded from "+f.From, " from ")) // only "Forwarded" if the source is unknown
 	}
 	if extra.Name != "" {
 		add("— " + extra.Name)
@@ -177,14 +177,14 @@ func withLink(text, link string) string {
 	return text + " (" + link + ")"
 }
 
-// KeepFallback returns the new spans of an edited message, and after them the fallback from the end of the old ones.
-// Clients that do not know MessageExtra send the fallback as a part of the new text. KeepFallback removes it there.
+// KeepFallback returns the spans of an edited message, followed by the fallback that the message had before. Clients that
+// do not know MessageExtra send the fallback back as part of the edited text, so KeepFallback removes that copy first.
 func KeepFallback(edited, old []protocol.Span, extra *protocol.MessageExtra) []protocol.Span {
 	if extra == nil || extra.FallbackSpans == 0 || extra.FallbackSpans > len(old) {
 		return edited
 	}
 	fallback := slices.Clone(old[len(old)-extra.FallbackSpans:])
-	own := withoutEnd(edited, textOf(fallback))
+	own := trimSpansSuffix(edited, textOf(fallback))
 	if first := &fallback[0]; first.Text != nil && textOf(own) != "" && !strings.HasPrefix(*first.Text, "\n") {
 		first.Text = new("\n" + *first.Text) // before the edit the message had no text of its own
 	}
@@ -206,9 +206,9 @@ func textOf(spans []protocol.Span) string {
 	return text.String()
 }
 
-// withoutEnd returns spans without the text at their end. If they do not end with it, they stay unchanged. The text may
-// extend over several spans, and white space may be missing, because clients divide and trim it in their own way.
-func withoutEnd(spans []protocol.Span, text string) []protocol.Span {
+// trimSpansSuffix removes text from the end of spans, or returns them unchanged if they do not end with it. text may
+// extend over several spans, and white space may be missing, because clients split and trim it in their own way.
+func trimSpansSuffix(spans []protocol.Span, text string) []protocol.Span {
 	text = strings.TrimSpace(text)
 	for n := len(spans) - 1; n >= 0 && spans[n].Text != nil; n-- {
 		last := strings.TrimRight(*spans[n].Text, "\n ")
@@ -217,7 +217,7 @@ func withoutEnd(spans []protocol.Span, text string) []protocol.Span {
 			shortened[n].Text = new(strings.TrimRight(own, "\n "))
 			return shortened
 		}
-		rest, found := strings.CutSuffix(text, last) // or the text began earlier, and this whole span is its end
+		rest, found := strings.CutSuffix(text, last) // otherwise this whole span must be the end of the text
 		if !found {
 			break
 		}

@@ -21,8 +21,8 @@ func TruncateReason(text *string) *string {
 	return new(string(characters[:min(len(characters), protocol.MaxReason)]))
 }
 
-// CheckExpiry returns an error if the time until which something is to be valid is not in the future. nil means for
-// ever. field is the name of the request's field, for the error.
+// CheckExpiry returns an error if the expiry time until is not in the future. nil means that it never expires. field is
+// the name of the request's field, for the error.
 func CheckExpiry(field string, until *protocol.Instant, now protocol.Instant) error {
 	if until == nil || *until > now {
 		return nil
@@ -30,27 +30,27 @@ func CheckExpiry(field string, until *protocol.Instant, now protocol.Instant) er
 	return invalid(field, "minDate", field+" must be in the future")
 }
 
-// ExemptFromSlowmode reports whether a user need not wait in slow mode: moderators and owners of the instance need not.
+// ExemptFromSlowmode reports whether slow mode does not apply to a user, which is so for moderators and instance owners.
 func ExemptFromSlowmode(isInstanceOwner bool, actions protocol.ActionSet) bool {
 	return isInstanceOwner || actions.Has(protocol.ActionDeleteAnyMessage) || actions.Has(protocol.ActionUpdateChannel)
 }
 
-// CheckSlowmode returns an error for a user who must wait before his next message. seconds is the setting of the
-// channel, and lastSent is the time of his last message, or 0.
+// CheckSlowmode returns an error if a user must still wait before sending another message. seconds is the pause that
+// the channel requires. lastSent is the time of the user's last message, or 0.
 func CheckSlowmode(seconds int, lastSent, now protocol.Instant) error {
 	until := lastSent + protocol.Instant(seconds)*1000 // an Instant counts milliseconds
 	const text = "Slowmode is enabled. Please wait %d seconds before sending another message."
-	return errorUntil(until, now, protocol.CodeSlowMode, text)
+	return refuseUntil(until, now, protocol.CodeSlowMode, text)
 }
 
-// CheckTimeout returns an error for a user whom a moderator has timed out until a time. Without a timeout, until is 0.
+// CheckTimeout returns an error while a user's timeout lasts. until is the end of the timeout, or 0 if there is none.
 func CheckTimeout(until, now protocol.Instant) error {
 	const text = "You are timed out in this community. Time remaining: %d seconds"
-	return errorUntil(until, now, protocol.CodeTimedOut, text)
+	return refuseUntil(until, now, protocol.CodeTimedOut, text)
 }
 
-// errorUntil returns an error until a time, and then nil. The remaining seconds replace %d in the text.
-func errorUntil(until, now protocol.Instant, code protocol.Code, text string) error {
+// refuseUntil returns an error if now is before until. The remaining seconds replace %d in text.
+func refuseUntil(until, now protocol.Instant, code protocol.Code, text string) error {
 	if until <= now {
 		return nil
 	}
@@ -60,7 +60,7 @@ func errorUntil(until, now protocol.Instant, code protocol.Code, text string) er
 }
 
 // Ranks decide who may ban, kick or time out whom in a community: a member may do that only to members of a lower rank.
-// Custom roles give only RankMember, whatever their name: otherwise everybody who may create roles could get a high one.
+// Custom roles give only RankMember, whatever their name: otherwise anybody who may create roles could raise their rank.
 const (
 	RankNone      = 0 // no role in the community
 	RankMember    = 10
@@ -68,7 +68,7 @@ const (
 	RankAdmin     = 80
 )
 
-// Rank returns the rank that a role of a community gives. A member has the highest rank of his roles.
+// Rank returns the rank that a role of a community gives. A member has the highest rank among their roles.
 func Rank(r protocol.Role) int {
 	switch {
 	case r.IsDefault && r.Name == RoleCommunityAdmin:
@@ -80,7 +80,7 @@ func Rank(r protocol.Role) int {
 	}
 }
 
-// ReservedRole reports whether a custom role may not have this name, because it looks like the name of a default role.
+// ReservedRole reports whether a name is forbidden for custom roles, because it looks like the name of a default role.
 // Invisible characters, accents and full-width letters make no difference.
 func ReservedRole(name string) bool {
 	plain := strings.Map(func(r rune) rune {

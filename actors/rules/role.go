@@ -41,14 +41,14 @@ const (
 		READ_INSTANCE_INVITE CREATE_INSTANCE_INVITE DELETE_INSTANCE_INVITE UPDATE_INSTANCE_INVITE`
 )
 
-// newDefaultRole returns a new role with the actions in a text.
+// newDefaultRole returns a new default role. actions are separated by white space.
 func newDefaultRole(at protocol.Instant, name, actions string) protocol.Role {
 	id := protocol.RoleID(protocol.NewID[struct{}]())
 	return protocol.Role{ID: id, Name: name, Actions: strings.Fields(actions), CreatedAt: at, IsDefault: true}
 }
 
-// DefaultCommunityRoles returns the roles of a new community. The first one is Community Admin, which its founder gets.
-// It has all actions except BAN_USER, which only instance owners can give, by a custom role.
+// DefaultCommunityRoles returns the roles of a new community. The first one is Community Admin, which the founder gets.
+// No default role of a community has BAN_USER: only an instance owner can first grant it.
 func DefaultCommunityRoles(at protocol.Instant) []protocol.Role {
 	return []protocol.Role{
 		newDefaultRole(at, RoleCommunityAdmin, "UPDATE_COMMUNITY DELETE_COMMUNITY READ_COMMUNITY "+adminAndCreatorActions),
@@ -62,9 +62,8 @@ func MemberRole(at protocol.Instant) protocol.Role {
 	return newDefaultRole(at, RoleMember, memberActions)
 }
 
-// DefaultInstanceRoles returns the roles of a new instance. Users with such a role administer accounts, invites and
-// settings. In Community Creator only CREATE_COMMUNITY has an effect: it has the other actions because existing
-// instances have stored them.
+// DefaultInstanceRoles returns the roles of a new instance; the first one is Instance Admin. In Community Creator only
+// CREATE_COMMUNITY has an effect. Its other actions remain because existing instances have stored them.
 func DefaultInstanceRoles(at protocol.Instant) []protocol.Role {
 	return []protocol.Role{
 		newDefaultRole(at, RoleInstanceAdmin, instanceAdminActions),
@@ -81,7 +80,7 @@ const instanceActions = instanceAdminActions +
 	" CREATE_COMMUNITY READ_ALL_COMMUNITIES DELETE_COMMUNITY UNBAN_USER READ_MEMBER"
 
 // CheckInstanceActions returns an error that names the actions that an instance role cannot get: unknown ones, and
-// actions that only have an effect in a community. The role may keep what it had before.
+// actions that only have an effect in a community. The role's previous actions (before) are always accepted.
 func CheckInstanceActions(actions, before []string) error {
 	allowed := slices.Concat(strings.Fields(instanceActions), before)
 	refused := slices.DeleteFunc(Distinct(actions), func(a string) bool { return slices.Contains(allowed, a) })
@@ -91,54 +90,55 @@ func CheckInstanceActions(actions, before []string) error {
 	return protocol.BadRequest("Actions not valid for instance roles: " + strings.Join(refused, ", "))
 }
 
-// CheckRoleAssignment returns an error if the caller may not give an instance role to a user or take it from him. The
-// caller needs every action of the role himself. held are the caller's own instance roles.
+// CheckRoleAssignment returns an error if the caller may not assign or remove an instance role. The caller needs
+// every action of that role. callerRoles are the caller's own instance roles.
 //
-// There is one exception, so that Instance Admins can assign all default roles. Some default roles have actions that
-// Instance Admin lacks from the start, such as UNBAN_USER. An Instance Admin does not need these. But he needs those
-// that an owner of the instance has removed from the role Instance Admin.
-func CheckRoleAssignment(isInstanceOwner bool, held []protocol.Role, role protocol.Role) error {
-	actions := actionsOf(held)
+// There is one exception, so that Instance Admins can assign all default roles. For example, User Manager comes with
+// UNBAN_USER and Instance Admin does not, so that action is waived. An action is not waived if somebody has later added it
+// to the assigned role, or removed it from Instance Admin.
+func CheckRoleAssignment(isInstanceOwner bool, callerRoles []protocol.Role, role protocol.Role) error {
+	actions := actionsOf(callerRoles...)
 	isInstanceAdmin := func(r protocol.Role) bool { return r.IsDefault && r.Name == RoleInstanceAdmin }
-	if role.IsDefault && slices.ContainsFunc(held, isInstanceAdmin) {
+	if role.IsDefault && slices.ContainsFunc(callerRoles, isInstanceAdmin) {
 		defaults := DefaultInstanceRoles(0) // only for the names and actions
-		for _, d := range defaults {        // role itself may have got more actions since it was created
-			if d.Name == role.Name {
-				actions |= actionsOf([]protocol.Role{d}) &^ actionsOf(defaults[:1] /* Instance Admin */)
+		originalAdmin := defaults[0]
+		for _, original := range defaults {
+			if original.Name == role.Name {
+				waived := actionsOf(original) &^ actionsOf(originalAdmin)
+				actions |= waived
 			}
 		}
 	}
 	return CheckGrant(isInstanceOwner, actions, role.Actions)
 }
 
-// CheckAccountChange returns an error if the caller may not change or delete the account of a user. He must be allowed
-// to take all instance roles from that user. held are the caller's own instance roles, target those of the user.
-func CheckAccountChange(isInstanceOwner bool, held, target []protocol.Role) error {
-	for _, r := range target {
-		if CheckRoleAssignment(isInstanceOwner, held, r) != nil {
+// CheckAccountChange returns an error if the caller may not change or delete an account. The caller must be allowed to
+// remove every instance role of that account.
+func CheckAccountChange(isInstanceOwner bool, callerRoles, accountRoles []protocol.Role) error {
+	for _, r := range accountRoles {
+		if CheckRoleAssignment(isInstanceOwner, callerRoles, r) != nil {
 			return protocol.Forbidden("Cannot change a user who has permissions that you do not have: " +
-				strings.Join((actionsOf(target)&^actionsOf(held)).Names(), ", "))
+				strings.Join((actionsOf(accountRoles...)&^actionsOf(callerRoles...)).Names(), ", "))
 		}
 	}
 	return nil
 }
 
-func actionsOf(roles []protocol.Role) (all protocol.ActionSet) {
+func actionsOf(roles ...protocol.Role) (all protocol.ActionSet) {
 	for _, r := range roles {
 		all |= protocol.ParseActionSet(r.Actions)
 	}
 	return all
 }
 
-// CheckGrant returns an error that names the actions that the caller does not have himself. He may neither give them to
-// others nor take them from others. held are his actions.
-func CheckGrant(isInstanceOwner bool, held protocol.ActionSet, actions []string) error {
+// CheckGrant returns an error that names the actions which the caller lacks, and therefore may not grant or revoke.
+func CheckGrant(isInstanceOwner bool, callerActions protocol.ActionSet, actions []string) error {
 	if isInstanceOwner {
 		return nil
 	}
 	missing := slices.DeleteFunc(Distinct(actions), func(name string) bool {
 		a, isKnown := protocol.ParseAction(name)
-		return isKnown && held.Has(a)
+		return isKnown && callerActions.Has(a)
 	})
 	if len(missing) == 0 {
 		return nil
