@@ -26,21 +26,21 @@ const (
 	reportTimeout = 10 * time.Second // how long an actor may take to handle a report of a media server
 )
 
-// errIdle means that a media server was not started yet, because nobody has needed it. So it has no calls.
+// errIdle means that a media server has not been started because nobody has needed it yet. Such a server has no calls.
 var errIdle = errors.New("the media server is idle")
 
 // Config configures a Servers. DB and Log are required.
 type Config struct {
 	DB        *persistence.DB
 	Log       *slog.Logger
-	PublicURL string // at which browsers reach this server; empty: the URL of their request
+	PublicURL string // the URL at which browsers reach Rookery; empty: they keep using the URL that they requested
 }
 
 // Servers finds and uses the media servers of all nodes.
 type Servers struct {
 	cfg  Config
 	node *cluster.Node
-	own  atomic.Pointer[sfu.Server] // nil until Start
+	own  atomic.Pointer[sfu.Server] // this node's media server, or the external one; nil until Start
 }
 
 // New returns a Servers. Call Join before actors start, and Start when the node is a member of the cluster.
@@ -59,7 +59,7 @@ func (s *Servers) Join(n *cluster.Node) error {
 			starting, cancel := context.WithTimeout(context.Background(), startTimeout)
 			defer cancel()
 			url, err := s.ownURL(starting, ask.LeaveIdle)
-			reply(&protocol.MediaServerAddress{URL: url, Idle: errors.Is(err, errIdle)}, nil) // other errors: url is empty
+			reply(&protocol.MediaServerAddress{URL: url, Idle: errors.Is(err, errIdle)}, nil) // an empty URL reports a failure
 		}()
 	}))
 	return err
@@ -75,7 +75,7 @@ func (s *Servers) Start(cfg sfu.Config) error {
 	return nil
 }
 
-// Stop ends this node's media server, if Start has started one. It may be called twice.
+// Stop stops this node's media server. It is safe to call before Start, and more than once.
 func (s *Servers) Stop() {
 	if own := s.OwnServer(); own != nil {
 		own.Stop()
@@ -97,19 +97,19 @@ func (s *Servers) isExternal() bool {
 	return own != nil && own.ExternalURL() != ""
 }
 
-// IsUsable reports whether the media server of a node can be used. The server of a draining node is
-// about to stop, so clients that reconnect must not be sent to it. An external server outlives nodes.
+// IsUsable reports whether the media server of a node can be used. A draining node is about to stop, so clients must not be
+// sent to its server. An external server does not depend on any node, so it is always usable.
 func (s *Servers) IsUsable(node string) bool {
 	return s.isExternal() ||
 		slices.ContainsFunc(s.node.View().Members, func(m cluster.Member) bool { return m.ID == node && !m.Draining })
 }
 
-// ownURL returns the URL of the API of this node's media server, which is empty while the server is down. It starts an
-// idle server, or returns errIdle if leaveIdle is set.
+// ownURL returns the API URL of this node's media server. Without leaveIdle, it starts an idle server and waits until the
+// server is ready. With leaveIdle, it returns errIdle for an idle server, and an empty URL for one that is down.
 func (s *Servers) ownURL(ctx context.Context, leaveIdle bool) (string, error) {
 	own := s.OwnServer()
 	switch {
-	case own == nil: // voice is starting
+	case own == nil: // Start has not finished yet
 		return "", nil
 	case !leaveIdle:
 		return own.AwaitReady(ctx)
@@ -119,7 +119,7 @@ func (s *Servers) ownURL(ctx context.Context, leaveIdle bool) (string, error) {
 	return own.APIURL(), nil
 }
 
-// apiURL returns the URL of the API of a node's media server. For leaveIdle see ownURL.
+// apiURL returns the API URL of a node's media server. It starts an idle server, or returns errIdle if leaveIdle is set.
 func (s *Servers) apiURL(ctx context.Context, node string, leaveIdle bool) (url string, err error) {
 	switch {
 	case s.isExternal() || node == s.node.ID():
@@ -143,7 +143,7 @@ func (s *Servers) apiURL(ctx context.Context, node string, leaveIdle bool) (url 
 	return url, err
 }
 
-// unlessIdle calls request with the API URL of a node's media server, unless the server is idle and so has no calls.
+// unlessIdle calls request with the API URL of a node's media server. It does nothing if that server is idle.
 func (s *Servers) unlessIdle(ctx context.Context, node string, request func(api string) error) error {
 	api, err := s.apiURL(ctx, node, true /* leaveIdle */)
 	switch {
@@ -155,8 +155,8 @@ func (s *Servers) unlessIdle(ctx context.Context, node string, request func(api 
 	return request(api)
 }
 
-// Participants lists the people in a room. It and the following methods implement voiceroom.Media. They are called only
-// if Configured returns true, so OwnServer is not nil. It can use the API of every media server.
+// Participants lists the people in a room. Like Remove and SetMuted, it must be called only if Configured returns true. All
+// three use OwnServer as the API client, even for another node's server, because all servers share their credentials.
 func (s *Servers) Participants(ctx context.Context, node, room string) (people []protocol.VoiceParticipant, err error) {
 	err = s.unlessIdle(ctx, node, func(api string) (err error) {
 		people, err = s.OwnServer().Participants(ctx, api, room)
@@ -177,8 +177,8 @@ func (s *Servers) SetMuted(ctx context.Context, node, room, identity string, mut
 	})
 }
 
-// StartRoomActors starts the actors of calls that belong on this node. Each node calls it every few seconds: after a
-// node has failed, there may be no request that starts them, and only a running actor notices who joins or leaves.
+// StartRoomActors starts the voice room actors that belong on this node. Each node calls it every few seconds, because only a
+// running actor notices who joins or leaves, and after a node failure there might be no request that restarts the actor.
 func (s *Servers) StartRoomActors(ctx context.Context) {
 	rooms, err := s.cfg.DB.VoiceRooms(ctx)
 	if err != nil {
@@ -192,18 +192,17 @@ func (s *Servers) StartRoomActors(ctx context.Context) {
 	}
 }
 
-// SignalURL returns the URL to which clients connect for the signalling of calls: that of the external
-// media server, or else one below Config.PublicURL. It is empty if neither is configured.
-// Then clients connect to the address at which they reach this server. Call it only if Configured returns true.
+// SignalURL returns the URL for the signalling of clients: the external media server, or else a path below Config.PublicURL.
+// Without either it is empty, and clients use their own URL of Rookery. Call it only if Configured returns true.
 func (s *Servers) SignalURL() string {
 	return cmp.Or(s.OwnServer().ExternalURL(), protocol.SignalURL(s.cfg.PublicURL))
 }
 
-// Token returns a signed token with which a user joins a room. voice is the reply of the room's actor.
-// The ticket in the token is a random id, which becomes invalid when the user's login ends.
-func (s *Servers) Token(room, identity, name string, voice *protocol.VoiceGrant, expires time.Time) (string, error) {
+// Token returns a signed token with which a user joins a room. grant comes from the room's actor. Its ticket is a random id
+// that becomes invalid when the user's login ends.
+func (s *Servers) Token(room, identity, name string, grant *protocol.VoiceGrant, expires time.Time) (string, error) {
 	return s.OwnServer().Sign(sfu.Token{
-		Identity: identity, Name: name, Room: room, Muted: voice.Muted, Ticket: voice.Ticket.String(), Expires: expires,
+		Identity: identity, Name: name, Room: room, Muted: grant.Muted, Ticket: grant.Ticket.String(), Expires: expires,
 	})
 }
 
@@ -216,7 +215,7 @@ func (s *Servers) Signalling() http.HandlerFunc {
 	return s.OwnServer().Forwarder(s.locateRoom)
 }
 
-// locateRoom returns the API URL of the server with the room of a token, or ErrForbidden if the user may not join it.
+// locateRoom returns the API URL of the server that hosts the token's room, or ErrForbidden if the user must not join.
 func (s *Servers) locateRoom(ctx context.Context, token *sfu.Token) (string, error) {
 	id, err := protocol.ParseID[struct{}](token.Room) // of a channel or a direct message group
 	if err != nil {
@@ -234,8 +233,8 @@ func (s *Servers) locateRoom(ctx context.Context, token *sfu.Token) (string, err
 	return s.apiURL(ctx, voiceNode.ID, false /* leaveIdle */)
 }
 
-// Reports returns the handler to which media servers send reports about participants. They go to the actor of their room.
-// After an error, the media server repeats the report.
+// Reports returns the webhook handler for the reports of media servers. It passes each report to the actor of the room. If
+// that fails, the media server sends the report again.
 func (s *Servers) Reports() http.HandlerFunc {
 	return s.OwnServer().WebhookHandler(func(r *http.Request, report sfu.Report) error {
 		ctx, cancel := context.WithTimeout(r.Context(), reportTimeout)

@@ -17,7 +17,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const storeTimeout = 45 * time.Second // of a clip; less than cutTimeout, so that the client gets the error
+const storeTimeout = 45 * time.Second // for storing a clip; ends before the caller's cutTimeout, so the error reaches the client
 
 // makeClip stores a part of a recording as a clip of the user.
 func (r *Recorder) makeClip(request *protocol.MakeClip) (any, error) {
@@ -40,9 +40,9 @@ func (r *Recorder) makeClip(request *protocol.MakeClip) (any, error) {
 	return r.storeClip(ctx, request)
 }
 
-const maxCuts = 4 // clips that a node makes at the same time, and the same number of downloads
+const maxCuts = 4 // a node makes at most this many clips at a time, and has at most this many downloads open
 
-// checkCutLimits returns an error if the user already has a clip or download in cuts, or if cuts has maxCuts.
+// checkCutLimits returns an error if cuts (the clips or the downloads in progress) is full or already has one of this user.
 func checkCutLimits[T any](cuts map[protocol.UserID]T, user protocol.UserID) error {
 	if _, exists := cuts[user]; exists {
 		return protocol.ErrReplayCutting
@@ -71,7 +71,7 @@ func (r *Recorder) newClip(session protocol.AnyID, part protocol.ReplayRange) (*
 	return clip, err
 }
 
-// storeClip stores the bytes before the rows, so no row lacks its bytes. persistence.FileSweeper deletes bytes without rows.
+// storeClip stores the file before its rows, so that no row refers to a missing file. A periodic job deletes orphaned files.
 func (r *Recorder) storeClip(ctx context.Context, request *protocol.MakeClip) (*protocol.MadeClip, error) {
 	clip, err := r.newClip(request.Session, request.Range)
 	if err != nil {

@@ -12,10 +12,10 @@ import (
 )
 
 // LiveKit Egress writes segments into a directory that all nodes share. One node imports them into the replay.Buffer
-// from which clips are cut. When it fails, LiveKit Egress continues, and TakeOverRecordings makes another node import.
+// from which clips are cut. If that node fails, LiveKit Egress keeps recording, and another node takes over the import.
 
-// TakeOverRecordings continues the recordings of nodes that have left the cluster, if this
-// node runs the actors of their users. Only recordings of LiveKit Egress can be continued.
+// TakeOverRecordings continues the recordings of nodes that have left the cluster. Each recording goes to the node that runs
+// its user's actor. Only recordings of LiveKit Egress can be continued.
 func (r *Recorder) TakeOverRecordings(ctx context.Context) {
 	if r.cfg.Egress == nil {
 		return
@@ -49,8 +49,8 @@ func (r *Recorder) takeOver(ctx context.Context, row *persistence.Replay) error 
 	}
 	rec := &recording{user: row.User, started: make(chan struct{})}
 	r.mu.Lock()
-	// If this node stops, another one takes the recording over. If this node imports the recording already, it has
-	// rejoined the cluster under a new id, which is now stored in the row.
+	// There is nothing to start in two cases. If this node is shutting down, another node will take over. If this node already
+	// imports the recording, it has only rejoined the cluster under a new id, which MoveReplay has just stored.
 	if r.closed || r.running[row.ID] != nil {
 		r.mu.Unlock()
 		return nil

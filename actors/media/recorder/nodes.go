@@ -9,7 +9,7 @@ import (
 
 // The methods of this file send requests to the recorders of all nodes. They can be used after Join.
 
-// RecordingNode returns the node that records a call: the node of its media server, or this one if that is no member.
+// RecordingNode returns the node that records a call: mediaServerNode, or this node if that one has left the cluster.
 func (r *Recorder) RecordingNode(mediaServerNode string) string {
 	if r.isMember(mediaServerNode) {
 		return mediaServerNode
@@ -23,12 +23,12 @@ func (r *Recorder) Start(ctx context.Context, node string, m *protocol.StartReco
 }
 
 // Stop ends a recording of a node and deletes it. If m.OnlyIfRunning is set and the recording has ended, it returns
-// protocol.ErrNoReplay. All recordings of a former node have ended, except those of LiveKit Egress.
+// protocol.ErrNoReplay. When a node leaves the cluster, its recordings count as ended, unless LiveKit Egress makes them.
 func (r *Recorder) Stop(ctx context.Context, node string, m *protocol.StopRecording) error {
 	if !r.isMember(node) {
 		switch {
 		case r.cfg.Egress != nil:
-			node, m.OnlyIfRunning = r.node.ID(), false // this node does not know whether the recording runs
+			node, m.OnlyIfRunning = r.node.ID(), false // stop Egress from here; this node can't tell whether it still records
 		case m.OnlyIfRunning:
 			return protocol.ErrNoReplay
 		default:
@@ -51,7 +51,7 @@ func (r *Recorder) Ask(ctx context.Context, node string, msg any) (any, error) {
 	}
 	timeout := readTimeout
 	switch msg.(type) {
-	case *protocol.OpenReplay, *protocol.MakeClip: // nodes of the previous release copy the media for both
+	case *protocol.OpenReplay, *protocol.MakeClip: // MakeClip copies media, and so does OpenReplay in the previous release
 		timeout = cutTimeout
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)

@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// findRunning returns a recording that runs or is starting, and otherwise nil.
+// findRunning returns the recording if it is running or starting, and otherwise nil.
 func (r *Recorder) findRunning(id protocol.AnyID) *recording {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -36,7 +36,7 @@ func (r *Recorder) buffer(id protocol.AnyID) (*replay.Buffer, error) {
 	return b, nil
 }
 
-// describe returns the length and state of a recording. m.ForViewer makes segments stay while a user selects a part.
+// describe returns a recording's length and state. With m.ForViewer, segments are kept longer while the user selects a part.
 func (r *Recorder) describe(m *protocol.AskRecording) (any, error) {
 	isRunning := r.findRunning(m.Session) != nil
 	b, err := r.buffer(m.Session)
@@ -112,7 +112,7 @@ func (r *Recorder) openDownload(m *protocol.OpenReplay) (any, error) {
 	if d := r.downloads[m.User]; d != nil && d.id == m.ID {
 		return &protocol.OpenedReplay{Size: d.clip.Size}, nil
 	}
-	if err := checkCutLimits(r.downloads, m.User); err != nil { // one for each user, maxCuts for the node
+	if err := checkCutLimits(r.downloads, m.User); err != nil { // limits the downloads per user and per node
 		return nil, err
 	}
 	clip, err := r.newClip(m.Session, m.Range)
@@ -151,7 +151,7 @@ func (r *Recorder) closeDownload(id protocol.AnyID) {
 	}
 }
 
-// readChunk reads at most protocol.ReplayChunk bytes from an offset, or nothing after the end.
+// readChunk reads at most protocol.ReplayChunk bytes, starting at offset. Outside the file, it returns no data.
 func readChunk(file io.ReaderAt, size, offset int64) (any, error) {
 	part := &protocol.ReplayPart{Size: size}
 	if offset < 0 || offset >= size {

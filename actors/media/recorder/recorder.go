@@ -22,11 +22,11 @@ const (
 	actorName = "recorder" // of the actor on each node that passes requests to its Recorder
 
 	startTimeout      = 20 * time.Second
-	readTimeout       = 10 * time.Second // of requests that copy no media
-	cutTimeout        = 50 * time.Second // of requests that copy media
+	readTimeout       = 10 * time.Second // for requests that do not cut a part out of a recording
+	cutTimeout        = 50 * time.Second // for requests that make a clip or open a download
 	sendReportTimeout = 5 * time.Second  // for the actor of a user to handle a report
 
-	maxRequests = 16 // that a recorder handles at the same time
+	maxRequests = 16 // how many requests a recorder handles at the same time
 )
 
 // Config configures a Recorder. All fields except Egress are required.
@@ -57,12 +57,12 @@ type Recorder struct {
 	cfg      Config
 	root     string // has a directory for each recording
 	node     *cluster.Node
-	requests chan struct{} // has a value for each request that is being handled
+	requests chan struct{} // a semaphore with maxRequests slots
 
 	mu        sync.Mutex
 	running   map[protocol.AnyID]*recording     // by session; recordings that run or are starting
 	recovered map[protocol.AnyID]*replay.Buffer // by session; interrupted recordings of an earlier process
-	closed    bool
+	closed    bool                              // Close was called
 
 	clipMakers map[protocol.UserID]bool // users whose clips are being made; guarded by mu
 
@@ -75,7 +75,7 @@ type recording struct {
 	user    protocol.UserID
 	started chan struct{} // closed when the fields below are set
 
-	backend  backend        // nil after an error
+	backend  backend        // nil if the start has failed
 	buffer   *replay.Buffer // of the backend
 	egressID string         // LiveKit's id of the recording, if LiveKit Egress records
 	err      error
@@ -83,7 +83,7 @@ type recording struct {
 
 // backend writes one recording: a *replay.Session or a *replay.Egress.
 type backend interface {
-	// Stop ends the recording. After an error it continues.
+	// Stop ends the recording. If Stop returns an error, the recording continues.
 	Stop() error
 	// Release makes this process stop writing. It returns false if LiveKit Egress continues to record.
 	Release() (ended bool)
@@ -113,7 +113,7 @@ func (r *Recorder) Join(n *cluster.Node) error {
 		reply := cluster.Replier(ctx)
 		select {
 		case r.requests <- struct{}{}:
-		default: // there are maxRequests
+		default: // all slots are taken
 			reply(nil, protocol.ErrUnavailable)
 			return
 		}
@@ -125,12 +125,12 @@ func (r *Recorder) Join(n *cluster.Node) error {
 	return err
 }
 
-// handlerOf returns the function that handles a request. It returns nil if msg is no request.
+// handlerOf returns the function that handles a request. It returns nil if msg is not a request.
 func (r *Recorder) handlerOf(msg any) func() (any, error) {
 	switch m := msg.(type) {
 	case *protocol.StartRecording:
 		return func() (any, error) { return r.start(m) }
-	case *protocol.EgressEnded: // only nodes of the previous release send it; replay.Egress notices the end itself
+	case *protocol.EgressEnded: // ignored: only the previous release sends it, and replay.Egress polls for the end
 		return func() (any, error) { return &protocol.Done{}, nil }
 	case *protocol.StopRecording:
 		return func() (any, error) { return &protocol.Done{}, r.stop(m) }
@@ -154,7 +154,7 @@ func (r *Recorder) handlerOf(msg any) func() (any, error) {
 	return nil
 }
 
-// Running returns how many recordings this node makes now.
+// Running returns how many recordings are running or starting on this node.
 func (r *Recorder) Running() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -176,7 +176,7 @@ func (r *Recorder) start(request *protocol.StartRecording) (any, error) {
 		r.mu.Unlock()
 		<-rec.started
 		return &protocol.StartedRecording{EgressID: rec.egressID}, rec.err
-	case r.closed || len(r.running) >= r.cfg.MaxRecordings: // closed: this node stops
+	case r.closed || len(r.running) >= r.cfg.MaxRecordings:
 		r.mu.Unlock()
 		return nil, protocol.ErrReplayFull
 	}
@@ -191,7 +191,7 @@ func (r *Recorder) start(request *protocol.StartRecording) (any, error) {
 	return &protocol.StartedRecording{EgressID: rec.egressID}, rec.err
 }
 
-// clientStartError returns the error that clients get instead of an error of startBackend, or nil.
+// clientStartError converts an error of startBackend to an error that can be shown to the user. nil stays nil.
 func (r *Recorder) clientStartError(m *protocol.StartRecording, err error) error {
 	if _, isForClients := errors.AsType[*protocol.Error](err); err == nil || isForClients {
 		return err
@@ -244,7 +244,7 @@ func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 	report := &protocol.RecorderReport{Session: session}
 	switch e.Kind {
 	case replay.SegmentAdded:
-		if e.Segment.Number > 1 {
+		if e.Segment.Number > 1 { // only the first segment is reported
 			return
 		}
 		report.HasFirstSegment = true
@@ -255,7 +255,7 @@ func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 	go r.sendReport(report)
 }
 
-// sendReport reports to the actor of a user that a recording is ready or has ended. Then it deletes an ended recording.
+// sendReport reports to the user's actor that a recording is ready or has ended. If it has ended, sendReport deletes it.
 func (r *Recorder) sendReport(report *protocol.RecorderReport) {
 	rec := r.findRunning(report.Session)
 	if rec == nil { // the actor has stopped the recording itself
@@ -279,8 +279,8 @@ func (r *Recorder) removeRunning(id protocol.AnyID) {
 	delete(r.running, id)
 }
 
-// Close ends the recordings that this process makes, and reports that to their users. Recordings of LiveKit Egress
-// continue, and another node imports them. The cluster node must still run.
+// Close ends the recordings that this process makes, and reports that to their users. Recordings of LiveKit Egress continue,
+// and another node imports them. Call Close before the cluster node stops.
 func (r *Recorder) Close() {
 	r.mu.Lock()
 	r.closed = true
@@ -289,7 +289,7 @@ func (r *Recorder) Close() {
 		all.Go(func() {
 			<-rec.started
 			if rec.backend != nil && rec.backend.Release() {
-				r.sendReport(&protocol.RecorderReport{Session: id}) // the process may exit before onEvent does it
+				r.sendReport(&protocol.RecorderReport{Session: id}) // onEvent's report might not be sent before the exit
 			}
 		})
 	}
@@ -297,7 +297,7 @@ func (r *Recorder) Close() {
 	all.Wait()
 }
 
-// stop ends a recording and deletes it. With OnlyIfRunning, it returns protocol.ErrNoReplay if it does not run.
+// stop ends a recording and deletes it. With OnlyIfRunning, a recording that is not running gives protocol.ErrNoReplay.
 func (r *Recorder) stop(request *protocol.StopRecording) error {
 	id := request.Session
 	if request.OnlyIfRunning && r.findRunning(id) == nil {
@@ -319,7 +319,7 @@ func (r *Recorder) stop(request *protocol.StopRecording) error {
 	if rec.backend == nil { // its start has failed, and deleted the directory
 		return nil
 	}
-	if err := rec.backend.Stop(); err != nil {
+	if err := rec.backend.Stop(); err != nil { // the recording continues, so register it again
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		r.running[id] = rec

@@ -35,7 +35,7 @@ func (r *Recorder) Recover(ctx context.Context) error {
 	if err := os.MkdirAll(r.cfg.Dir, 0o700); err != nil {
 		return fmt.Errorf("make the directory of recordings: %w", err)
 	}
-	temporary, _ := filepath.Glob(filepath.Join(r.cfg.Dir, "cut-*")) // of the previous release, after a crash
+	temporary, _ := filepath.Glob(filepath.Join(r.cfg.Dir, "cut-*")) // left behind if the previous release crashed
 	for _, path := range temporary {
 		_ = os.Remove(path) // if this fails, the next start tries again
 	}
@@ -46,7 +46,7 @@ func (r *Recorder) Recover(ctx context.Context) error {
 	if err != nil || len(ids) == 0 {
 		return err
 	}
-	active, err := r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // stores this node's id, which is new, in the active ones
+	active, err := r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // also updates their rows: a restarted node has a new id
 	if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func (r *Recorder) deleteDirectory(id protocol.AnyID) {
 
 // sweep deletes recordings on this disk whose rows have ended.
 func (r *Recorder) sweep() error {
-	ids, err := r.recordingsOnDisk() // before the rows are read, because each recording gets its row before its directory
+	ids, err := r.recordingsOnDisk() // before reading the rows, so that a new directory is never seen without its row
 	if err != nil || len(ids) == 0 {
 		return err
 	}
@@ -114,10 +114,10 @@ func (r *Recorder) sweep() error {
 	return nil
 }
 
-// activeRecordings returns the recordings that have not ended. It stops the import of those that other nodes took over.
+// activeRecordings returns the ids whose recordings have not ended. It also stops importing those that other nodes took over.
 func (r *Recorder) activeRecordings(ctx context.Context, ids []protocol.AnyID) (active []protocol.AnyID, err error) {
 	if r.cfg.Egress == nil {
-		return r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // stores the id of this node, which may have changed
+		return r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // also stores this node's id in their rows, in case it has changed
 	}
 	nodes, err := r.cfg.DB.NodesOfReplays(ctx, ids)
 	for id, node := range nodes {
@@ -129,8 +129,8 @@ func (r *Recorder) activeRecordings(ctx context.Context, ids []protocol.AnyID) (
 	return active, err
 }
 
-// Expire is a job that one node of the cluster runs regularly. It makes all nodes sweep, and ends recordings that
-// run for too long or that were interrupted. more is always false: nothing is left for another call.
+// Expire is a job that one node of the cluster runs regularly. It makes all nodes sweep, and ends recordings that have run for
+// too long or were interrupted. more is always false, because one call does all the work.
 func (r *Recorder) Expire(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	for _, m := range r.node.View().Members {
 		if _, err := r.Ask(ctx, m.ID, &protocol.SweepRecordings{}); err != nil {
@@ -167,7 +167,7 @@ func (r *Recorder) endThroughActor(ctx context.Context, row *persistence.Replay,
 	}
 }
 
-// mustEnd reports whether a recording has to end, and why it has failed; an empty reason: it has not failed.
+// mustEnd reports whether a recording has to end now. If so, reason says why it failed, or is empty for a normal end.
 func (r *Recorder) mustEnd(ctx context.Context, row *persistence.Replay, now protocol.Instant) (end bool, reason string) {
 	age := time.Duration(now-row.StartedAt) * time.Millisecond
 	switch {
@@ -178,7 +178,8 @@ func (r *Recorder) mustEnd(ctx context.Context, row *persistence.Replay, now pro
 	case !r.isMember(row.Node) && r.cfg.Egress != nil: // another node takes the recording over
 		return false, ""
 	case !r.isMember(row.Node):
-		return age > keepInterrupted, reasonNodeLeft // the node may return with the recording; nobody knows when it left
+		// The node might return with the recording. It is unknown when it left, so count from the start of the recording.
+		return age > keepInterrupted, reasonNodeLeft
 	}
 	recording, err := cluster.ReplyAs[protocol.Recording](r.Ask(ctx, row.Node, &protocol.AskRecording{Session: row.ID}))
 	if errors.Is(err, protocol.ErrNoReplay) {

@@ -7,11 +7,10 @@ import (
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
 )
 
-// maxAudioDrift is the difference after which audio is aligned to video again: 40 ms, in units of 1/AudioRate s.
-const maxAudioDrift = fmp4.AudioRate * 4 / 100
-
-// maxRounding is by how much times of MPEG-TS may differ from the exact ones, in AudioRate.
-const maxRounding = 8
+const (
+	maxAudioDrift = fmp4.AudioRate * 40 / 1000 // 40 ms; audio that drifts further from the video is aligned again
+	maxRounding   = 8                          // in AudioRate: the largest rounding error of times from MPEG-TS
+)
 
 // audioPacket is a packet of audio with its extended timestamp, in AudioRate.
 type audioPacket struct {
@@ -33,15 +32,15 @@ type audioQueue struct {
 	packetDuration func([]byte) uint32 // returns how long a packet lasts, in AudioRate
 	packets        []audioPacket
 
-	alignment      int
+	alignment      int   // notAligned, alignedByArrival or alignedByReports
 	startTimestamp int64 // audio timestamp of position 0
 	takenUntil     int64 // position where the last packet that was taken ends, in AudioRate
 	skipEarly      bool  // drop audio from before the next segment, because it was recorded during a pause
 
 	firstTimestamp int64 // of the first packet
 	firstArrived   time.Time
-	videoPosition  int64 // of the first frame since the last pause, in VideoRate
-	videoArrived   time.Time
+	videoPosition  int64     // of the first frame since the last pause, in VideoRate
+	videoArrived   time.Time // when that frame arrived
 }
 
 // add adds a packet that arrived at now. It ignores a packet that is empty, too large or not later than the last one.
@@ -72,7 +71,7 @@ func (q *audioQueue) restart(position int64, now time.Time) {
 // videoStart is the video timestamp of position 0. Positions do not count pauses, so each pause makes it later.
 func (q *audioQueue) align(videoStart int64, video *rtpClock) {
 	if video.reported && q.clock.reported {
-		startTime := video.senderTime(videoStart) // of position 0, by the sender's clock
+		startTime := video.senderTime(videoStart) // the sender's wall-clock time at position 0
 		start := q.clock.reportTimestamp + int64(startTime.Sub(q.clock.reportTime)*fmp4.AudioRate/time.Second)
 		drift := start - q.startTimestamp
 		if q.alignment != alignedByReports || drift > maxAudioDrift || drift < -maxAudioDrift {
@@ -81,15 +80,14 @@ func (q *audioQueue) align(videoStart int64, video *rtpClock) {
 		return
 	}
 	if q.alignment == notAligned && !q.firstArrived.IsZero() {
-		// When a frame at position 0 would have arrived.
-		startTime := q.videoArrived.Add(-time.Duration(q.videoPosition) * time.Second / fmp4.VideoRate)
+		startTime := q.videoArrived.Add(-toDuration(q.videoPosition)) // when a frame at position 0 would have arrived
 		q.startTimestamp = q.firstTimestamp + int64(startTime.Sub(q.firstArrived)*fmp4.AudioRate/time.Second)
 		q.alignment = alignedByArrival
 	}
 }
 
-// take removes the packets before the end of a segment, and returns the samples that belong to the segment. Its start
-// and end are positions in VideoRate. videoStart and video are the arguments of align.
+// take removes the packets before the end of a segment, and returns the samples that belong to the segment. segmentStart and
+// segmentEnd are positions in VideoRate. videoStart and video are passed to align.
 func (q *audioQueue) take(segmentStart, segmentEnd, videoStart int64, video *rtpClock) (track fmp4.TrackRun) {
 	if len(q.packets) == 0 {
 		return track
@@ -113,7 +111,7 @@ func (q *audioQueue) take(segmentStart, segmentEnd, videoStart int64, video *rtp
 		}
 		position = max(position, begin)
 		if n := len(track.Samples); n > 0 { // a packet lasts until the next one
-			track.Samples[n-1].Duration = uint32(min(position-lastPosition, 1<<31)) // without an overflow
+			track.Samples[n-1].Duration = uint32(min(position-lastPosition, 1<<31)) // capped, so that it fits into 32 bits
 		} else {
 			track.Start = uint64(position)
 		}

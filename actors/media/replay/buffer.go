@@ -42,11 +42,11 @@ func (s *Segment) Name() string { return fmt.Sprintf("segment_%05d.m4s", s.Numbe
 // Length returns the duration.
 func (s *Segment) Length() time.Duration { return toDuration(s.Duration) }
 
-// end returns the time in the recording, in 1/90000 s.
+// end returns the position at which the segment ends, in 1/90000 s.
 func (s *Segment) end() int64 { return s.Start + s.Duration }
 
-// startsInit reports whether the segment is the first one with its initialisation segment.
-func (s *Segment) startsInit() bool { return s.Init == s.Number }
+// hasNewInit reports whether the segment is the first one that uses its initialisation segment.
+func (s *Segment) hasNewInit() bool { return s.Init == s.Number }
 
 func initName(number uint32) string { return fmt.Sprintf("init-%d.mp4", number) }
 
@@ -64,7 +64,7 @@ type Buffer struct {
 
 	mu        sync.Mutex
 	segments  []Segment
-	inits     map[uint32]*fmp4.Init // by number; nil: damaged, see Recover
+	inits     map[uint32]*fmp4.Init // by number; nil if Recover found the file damaged, and then no segment refers to it
 	size      int64                 // bytes of all segments
 	lastShown shownRange            // what a viewer has seen last
 }
@@ -81,9 +81,8 @@ type Info struct {
 	Ended    time.Time     // when the last segment ended; zero: unknown
 }
 
-// Info returns a summary. With forViewer, a viewer sees it and may select a Range, whose times count from the start of
-// the present first segment. So Info remembers that start. But if the viewer has a playlist of which a segment remains,
-// the times count from the start of the playlist.
+// Info returns a summary. Set forViewer if the summary is shown to the viewer: the times of a later Range then count from what
+// is now the first segment, even if that segment expires in between.
 func (b *Buffer) Info(forViewer bool) Info {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -92,8 +91,9 @@ func (b *Buffer) Info(forViewer bool) Info {
 		return Info{}
 	}
 	first, last := b.segments[0], b.segments[n-1]
-	playlistExpired := b.lastShown.lastSegment < first.Number
-	if forViewer && (!b.lastShown.byPlaylist || playlistExpired) {
+	// While any segment of the viewer's last playlist still exists, times keep counting from the start of that playlist.
+	viewerHasPlaylist := b.lastShown.byPlaylist && b.lastShown.lastSegment >= first.Number
+	if forViewer && !viewerHasPlaylist {
 		b.lastShown = shownRange{start: first.Start, lastSegment: last.Number}
 	}
 	info := Info{Segments: n, Duration: toDuration(last.end() - first.Start), Began: first.Began}
@@ -103,12 +103,12 @@ func (b *Buffer) Info(forViewer bool) Info {
 	return info
 }
 
-// fileNames matches the names of segments. It captures the number of an initialisation segment or of a media segment.
-var fileNames = regexp.MustCompile(`^(?:init-([1-9]\d{0,9})\.mp4|segment_(\d{5,10})\.m4s)$`)
+// segmentFilePattern captures the number in the file name of an initialisation segment (group 1) or media segment (group 2).
+var segmentFilePattern = regexp.MustCompile(`^(?:init-([1-9]\d{0,9})\.mp4|segment_(\d{5,10})\.m4s)$`)
 
 // Open opens a file that the playlist names. It returns fs.ErrNotExist if the file was deleted, or for other names.
 func (b *Buffer) Open(name string) (*os.File, error) {
-	if !fileNames.MatchString(name) {
+	if !segmentFilePattern.MatchString(name) {
 		return nil, fs.ErrNotExist
 	}
 	return os.Open(filepath.Join(b.dir, name))
@@ -119,13 +119,14 @@ func (b *Buffer) Open(name string) (*os.File, error) {
 func (b *Buffer) add(pending *pendingSegment) (Segment, error) {
 	number, init := b.nextNumbers(pending)
 	s := Segment{
-		Number: number, Init: init, Start: int64(pending.video.Start), StartsWithKeyFrame: pending.video.Samples[0].IsKey, Discontinuous: pending.discontinuous, Began: pending.began,
+		Number: number, Init: init, Start: int64(pending.video.Start), StartsWithKeyFrame: pending.video.Samples[0].IsKey,
+		Discontinuous: pending.discontinuous, Began: pending.began,
 	}
 	for _, frame := range pending.video.Samples {
 		s.Duration += int64(frame.Duration)
 	}
 	var newInit *fmp4.Init
-	if s.startsInit() {
+	if s.hasNewInit() {
 		newInit = &fmp4.Init{Video: *pending.params, Channels: b.audioChannels(pending.aac), AAC: pending.aac}
 		if _, err := b.writeFile(initName(init), bytes.NewReader(newInit.Bytes()).WriteTo); err != nil {
 			return s, err
@@ -165,7 +166,8 @@ func (b *Buffer) audioChannels(aac []byte) int {
 	return 0
 }
 
-// nextNumbers returns the numbers of the next segment and its initialisation segment: the same number if that is new.
+// nextNumbers returns the number of the next segment and the number of its initialisation segment. The two are equal if the
+// segment needs a new initialisation segment.
 func (b *Buffer) nextNumbers(pending *pendingSegment) (number, init uint32) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -212,13 +214,13 @@ func withoutPath(err error) error {
 // Remove deletes the directory.
 func (b *Buffer) Remove() error { return os.RemoveAll(b.dir) }
 
-// deleteExpired deletes the first segment again and again, but never the only one, while one of these is true:
+// deleteExpired deletes the oldest segment as long as one of the following is true, but always keeps one segment:
 //
 //   - the other segments fill the window
 //   - the Buffer has too many segments or bytes
 //   - the first segment has no key frame at its start, so that it can't be decoded
 //
-// The window is longer by half for segments that a viewer has seen and may be selecting. The caller holds b.mu.
+// The window is 50% longer for segments that the viewer has seen and might be selecting. The caller must hold b.mu.
 func (b *Buffer) deleteExpired() {
 	for len(b.segments) > 1 {
 		first, second, last := b.segments[0], b.segments[1], b.segments[len(b.segments)-1]
@@ -227,7 +229,8 @@ func (b *Buffer) deleteExpired() {
 			window += window / 2
 		}
 		othersFillWindow := last.end()-second.Start >= window
-		if !othersFillWindow && b.size <= maxBufferSize && len(b.segments) <= maxSegments && first.StartsWithKeyFrame {
+		isOverLimit := b.size > maxBufferSize || len(b.segments) > maxSegments
+		if mustDelete := othersFillWindow || isOverLimit || !first.StartsWithKeyFrame; !mustDelete {
 			return
 		}
 		b.segments = b.segments[1:]

@@ -15,8 +15,9 @@ const maxRange = 1000 * time.Hour
 
 // Range selects a part of a recording.
 type Range struct {
-	Last time.Duration // selects the end of the recording; 0: use From and To
-	// From and To count from the start of what Playlist or Info has last shown to a viewer, or of the first segment.
+	Last time.Duration // selects this much at the end of the recording; 0: use From and To
+	// From and To count from the first segment that Playlist or Info last showed to the viewer. If the viewer has seen nothing
+	// yet, they count from the oldest segment in the Buffer.
 	From, To time.Duration
 }
 
@@ -27,7 +28,7 @@ func (b *Buffer) Capture(r Range) (*fmp4.Clip, error) {
 	if len(b.segments) == 0 {
 		return nil, ErrEmpty
 	}
-	from, to, err := b.rangeTimes(r)
+	from, to, err := b.rangePositions(r)
 	if err != nil {
 		return nil, err
 	}
@@ -47,8 +48,8 @@ func (b *Buffer) Capture(r Range) (*fmp4.Clip, error) {
 	return clip, err
 }
 
-// rangeTimes returns the times of a range in the recording. The caller holds b.mu, and the Buffer has a segment.
-func (b *Buffer) rangeTimes(r Range) (from, to int64, err error) {
+// rangePositions converts a Range to positions in VideoRate. The caller must hold b.mu, and the Buffer must not be empty.
+func (b *Buffer) rangePositions(r Range) (from, to int64, err error) {
 	if r.Last > 0 {
 		end := b.segments[len(b.segments)-1].end()
 		return max(end-toTicks(r.Last), 0), end, nil
@@ -57,16 +58,16 @@ func (b *Buffer) rangeTimes(r Range) (from, to int64, err error) {
 		return 0, 0, fmp4.ErrRange
 	}
 	start := b.segments[0].Start
-	if b.lastShown.lastSegment != 0 {
+	if b.lastShown.lastSegment != 0 { // the viewer has seen something
 		start = b.lastShown.start
 	}
 	return start + toTicks(r.From), start + toTicks(r.To), nil
 }
 
-// segmentsFor returns the segments that a range needs. The first one starts with a key frame, so that it can be
-// decoded. The caller holds b.mu, and the Buffer has a segment.
+// segmentsFor returns the segments that cover the positions from and to. The first one starts with a key frame, so that it can
+// be decoded. The caller must hold b.mu, and the Buffer must not be empty.
 func (b *Buffer) segmentsFor(from, to int64) []Segment {
-	first := 0 // this segment, too, starts with a key frame: deleteExpired deletes others
+	first := 0 // deleteExpired ensures that the oldest segment starts with a key frame
 	for i, s := range b.segments {
 		if s.StartsWithKeyFrame && s.Start <= from {
 			first = i
@@ -81,8 +82,8 @@ func (b *Buffer) segmentsFor(from, to int64) []Segment {
 
 // shownRange is the part of a Buffer that a viewer has seen last, even if its first segments have expired since.
 type shownRange struct {
-	start       int64  // in the recording, in 1/90000 s
-	lastSegment uint32 // number; 0: no viewer has seen anything
+	start       int64  // position, in VideoRate
+	lastSegment uint32 // number of the last segment shown; 0: the viewer has seen nothing
 	byPlaylist  bool   // the viewer has a playlist, not only the length of the recording
 }
 
@@ -101,13 +102,13 @@ func (b *Buffer) Playlist(prefix string) (string, error) {
 	}
 	var w strings.Builder
 	fmt.Fprintf(&w, "#EXTM3U\n#EXT-X-VERSION:7\n#EXT-X-TARGETDURATION:%d\n", int64(math.Ceil(float64(longest)/fmp4.VideoRate)))
-	fmt.Fprintf(&w, "#EXT-X-MEDIA-SEQUENCE:%d\n", first.Number-1) // from 0
+	fmt.Fprintf(&w, "#EXT-X-MEDIA-SEQUENCE:%d\n", first.Number-1) // HLS counts from 0, segment numbers from 1
 	for i, s := range b.segments {
-		discontinuity := i > 0 && (s.Discontinuous || s.startsInit())
+		discontinuity := i > 0 && (s.Discontinuous || s.hasNewInit())
 		if discontinuity {
 			w.WriteString("#EXT-X-DISCONTINUITY\n")
 		}
-		if i == 0 || s.startsInit() {
+		if i == 0 || s.hasNewInit() {
 			fmt.Fprintf(&w, "#EXT-X-MAP:URI=\"%s%s\"\n", prefix, initName(s.Init))
 		}
 		if (discontinuity || i == 0) && !s.Began.IsZero() {
@@ -115,6 +116,6 @@ func (b *Buffer) Playlist(prefix string) (string, error) {
 		}
 		fmt.Fprintf(&w, "#EXTINF:%.5f,\n%s%s\n", float64(s.Duration)/fmp4.VideoRate, prefix, s.Name())
 	}
-	w.WriteString("#EXT-X-ENDLIST\n") // also while the recording runs: a viewer selects a part of what there is now
+	w.WriteString("#EXT-X-ENDLIST\n") // even while recording, so that the player shows a fixed range to select from
 	return w.String(), nil
 }

@@ -33,9 +33,9 @@ type Egress struct {
 	api *lksdk.EgressClient
 
 	// The following fields are used by ResumeEgress, and then only by run.
-	converter   *transportConverter
-	imported    map[string]bool // names of imported and skipped segments
-	failedCalls int             // successive calls of importSegments that could not import a segment
+	converter      *transportConverter
+	imported       map[string]bool // names of imported and skipped segments
+	failedAttempts int             // consecutive attempts to import a segment that have failed
 }
 
 // StartEgress makes LiveKit Egress record. A goroutine of the recording calls notify, which must not block.
@@ -50,7 +50,7 @@ func StartEgress(ctx context.Context, cfg Config, src Source, notify func(Event)
 	e := newEgress(cfg, newBuffer(cfg.Dir, DefaultWindow), notify)
 	info, err := e.api.StartTrackCompositeEgress(ctx, egressRequest(&cfg, src, video))
 	if err != nil {
-		_ = e.Remove()
+		_ = e.Buffer.Remove()
 		return nil, fmt.Errorf("start LiveKit Egress: %w", err)
 	}
 	e.ID = info.EgressId
@@ -73,7 +73,7 @@ func ResumeEgress(cfg Config, id string, notify func(Event)) (*Egress, error) {
 	return e, nil
 }
 
-// newEgress returns an Egress without an ID that does not run.
+// newEgress returns an Egress that is not running yet. The caller sets its ID.
 func newEgress(cfg Config, b *Buffer, notify func(Event)) *Egress {
 	return &Egress{
 		recording: newRecording(b, notify), cfg: cfg, api: lksdk.NewEgressClient(cfg.URL, cfg.Key, cfg.Secret),
@@ -91,13 +91,13 @@ func (e *Egress) Stop() error {
 	return nil
 }
 
-// StopEgress makes LiveKit Egress end a recording. It is no error if the recording has ended or is unknown.
+// StopEgress makes LiveKit Egress end a recording. It is not an error if the recording has ended or is unknown.
 func StopEgress(cfg *Config, id string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
 	defer cancel()
 	_, err := lksdk.NewEgressClient(cfg.URL, cfg.Key, cfg.Secret).StopEgress(ctx, &livekit.StopEgressRequest{EgressId: id})
-	e, isAnswer := errors.AsType[twirp.Error](err)
-	if err == nil || isAnswer && (e.Code() == twirp.NotFound || e.Code() == twirp.FailedPrecondition) {
+	e, isAPIError := errors.AsType[twirp.Error](err)
+	if err == nil || isAPIError && (e.Code() == twirp.NotFound || e.Code() == twirp.FailedPrecondition) {
 		return nil
 	}
 	return fmt.Errorf("stop LiveKit Egress: %w", err)
@@ -154,8 +154,8 @@ func (e *Egress) checkStatus() {
 }
 
 func isNotFound(err error) bool {
-	e, isAnswer := errors.AsType[twirp.Error](err)
-	return isAnswer && e.Code() == twirp.NotFound
+	e, isAPIError := errors.AsType[twirp.Error](err)
+	return isAPIError && e.Code() == twirp.NotFound
 }
 
 // makeSharedDir creates a directory with the permissions of its parent, because LiveKit Egress may run as another user.
@@ -182,14 +182,14 @@ const (
 )
 
 // findScreenShare returns the video track of a source. It waits up to publishTimeout until the participant has
-// published all tracks of the source, and returns an error if a track is no screen share.
+// published all tracks of the source, and returns an error if a track is not a screen share.
 func findScreenShare(ctx context.Context, cfg *Config, src Source) (*livekit.TrackInfo, error) {
 	ctx, cancel := context.WithTimeout(ctx, publishTimeout)
 	defer cancel()
 	rooms := lksdk.NewRoomServiceClient(cfg.URL, cfg.Key, cfg.Secret)
 	for {
-		// An update without changes answers with the present state. GetParticipant may answer with an older one for ever,
-		// because LiveKit stores the states of a participant in any order.
+		// An empty update returns the participant's current state. GetParticipant could return a stale state forever, because
+		// LiveKit can store a participant's states out of order.
 		p, err := rooms.UpdateParticipant(ctx, &livekit.UpdateParticipantRequest{Room: src.Room, Identity: src.Identity})
 		if err != nil && !isNotFound(err) {
 			return nil, fmt.Errorf("look for the tracks of a participant: %w", err)
@@ -205,7 +205,7 @@ func findScreenShare(ctx context.Context, cfg *Config, src Source) (*livekit.Tra
 		select {
 		case <-ctx.Done():
 			return nil, ErrNoTrack
-		case <-time.After(5 * findInterval): // each try is a request
+		case <-time.After(5 * trackPollInterval): // poll less often than a Session, because each attempt is an API request
 		}
 	}
 }
@@ -218,10 +218,10 @@ func findTrack(p *livekit.ParticipantInfo, id string) *livekit.TrackInfo {
 	return nil
 }
 
-// egressRequest returns a request to record in the formats that transportConverter can convert: the baseline profile,
-// whose frames come in the order in which they are shown, and AAC at the rate of a Buffer.
+// egressRequest returns a request to record in the formats that transportConverter accepts: H.264 in the baseline profile,
+// which never reorders frames, and AAC at fmp4.AudioRate.
 func egressRequest(cfg *Config, src Source, video *livekit.TrackInfo) *livekit.TrackCompositeEgressRequest {
-	width, height := int32(video.Width)&^1, int32(video.Height)&^1 // encoders need even sizes
+	width, height := int32(video.Width)&^1, int32(video.Height)&^1 // rounded down: encoders need even sizes
 	if width == 0 || height == 0 {
 		width, height = 1920, 1080 // the client has not announced the size
 	}
@@ -236,7 +236,7 @@ func egressRequest(cfg *Config, src Source, video *livekit.TrackInfo) *livekit.T
 			Protocol: livekit.SegmentedFileProtocol_HLS_PROTOCOL,
 			// The names of the lists have no directory: they are written next to the segments.
 			FilenamePrefix: path.Join(cfg.EgressDir, "{time}-segment"), PlaylistName: listName, LivePlaylistName: liveListName,
-			SegmentDuration: uint32(cmp.Or(cfg.SegmentLength, DefaultSegment) / time.Second), DisableManifest: true, // a description that this process does not need
+			SegmentDuration: uint32(cmp.Or(cfg.SegmentLength, DefaultSegment) / time.Second), DisableManifest: true,
 		}},
 	}
 }

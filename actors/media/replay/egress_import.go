@@ -20,10 +20,10 @@ const (
 	maxListSize   = 4 << 20 // bytes: three hours of segments of one second
 )
 
-// What happens when a listed segment is missing or unusable in successive calls of importSegments.
+// Limits on consecutive failed attempts to import a segment that is listed, but missing or unusable.
 const (
-	skipAfter = 5  // importSegments skips the segment after so many calls
-	failAfter = 15 // the recording fails: three segments in a row were skipped
+	skipAfter = 5  // a segment is skipped after this many attempts
+	failAfter = 15 // the recording fails instead of skipping the third segment in a row
 )
 
 // resume prepares to continue after the segments that an earlier process has imported into the Buffer.
@@ -56,19 +56,19 @@ func (e *Egress) importSegments() error {
 		}
 		err := e.importSegment(name, began[name])
 		if err == nil {
-			e.failedCalls = 0
+			e.failedAttempts = 0
 		} else {
-			e.failedCalls++
-			mayImproveLater := errors.Is(err, fs.ErrNotExist) || errors.Is(err, ErrTransport)
-			if !mayImproveLater || e.failedCalls == failAfter {
+			e.failedAttempts++
+			isRetryable := errors.Is(err, fs.ErrNotExist) || errors.Is(err, ErrTransport)
+			if !isRetryable || e.failedAttempts == failAfter {
 				return err
 			}
-			if e.failedCalls%skipAfter != 0 {
+			if e.failedAttempts%skipAfter != 0 { // the count continues across skipped segments
 				return nil // the next call tries the segment again
 			}
 			e.cfg.Log.Warn("a recording has a gap: a segment of LiveKit Egress is missing or unusable", "recording", e.dir, "segment", name, "error", err)
 		}
-		e.converter.afterGap = err != nil
+		e.converter.afterGap = err != nil // the segment was skipped
 		e.imported[name] = true
 		_ = os.Remove(filepath.Join(e.dir, name)) // if this fails, the file is deleted with the recording
 	}
@@ -111,8 +111,8 @@ func (e *Egress) listedSegments() (names []string, began map[string]time.Time, e
 	return names, began, nil
 }
 
-// appendListed appends the names of new segments in a list to names, and adds to began when they began.
-// LiveKit Egress may be writing the list, so appendListed ignores the last line if it is incomplete.
+// appendListed parses the text of a playlist. For each segment that is not yet in the map began, it appends the name to names
+// and stores the start time in began. It ignores an incomplete last line, which LiveKit Egress might still be writing.
 func appendListed(names []string, text []byte, began map[string]time.Time) []string {
 	var nextBegan time.Time // of the next segment in the list; zero: unknown
 	for {

@@ -17,10 +17,10 @@ import (
 )
 
 const (
-	joinTimeout    = 15 * time.Second // until video arrives
-	publishTimeout = 3 * time.Second  // until a track appears that its participant is publishing
-	findInterval   = 50 * time.Millisecond
-	tokenLifetime  = 6 * time.Hour // longer than any recording
+	joinTimeout       = 15 * time.Second // for joining the room and receiving the first video
+	publishTimeout    = 3 * time.Second  // for a track to appear that the participant is just publishing
+	trackPollInterval = 50 * time.Millisecond
+	tokenLifetime     = 6 * time.Hour // longer than any recording
 )
 
 // errUnpublished means that the screen share has disappeared before video arrived.
@@ -30,7 +30,7 @@ var errUnpublished = errors.New("the track was unpublished")
 func (s *Session) join(ctx context.Context, cfg Config) error {
 	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()
-	identity := "EG_" + rand.Text() // has the form of LiveKit Egress, which also records as a hidden participant
+	identity := "EG_" + rand.Text() // the same prefix as the hidden participants of LiveKit Egress
 	token, err := auth.NewAccessToken(cfg.Key, cfg.Secret).SetIdentity(identity).SetKind(livekit.ParticipantInfo_EGRESS).
 		SetVideoGrant(recorderGrant(s.source.Room)).SetValidFor(tokenLifetime).ToJWT()
 	if err != nil {
@@ -94,7 +94,7 @@ func (s *Session) awaitTracks(ctx context.Context) ([]*lksdk.RemoteTrackPublicat
 	return []*lksdk.RemoteTrackPublication{video, audio}, err
 }
 
-// awaitTrack waits until the participant has published a track. Another source or codec is an error.
+// awaitTrack waits until the participant has published the track id. It fails unless the track matches source and codecs.
 func (s *Session) awaitTrack(
 	ctx context.Context, id string, source livekit.TrackSource, codecs ...string,
 ) (*lksdk.RemoteTrackPublication, error) {
@@ -112,14 +112,14 @@ func (s *Session) awaitTrack(
 			return track, nil
 		}
 		select {
-		case <-time.After(findInterval):
+		case <-time.After(trackPollInterval):
 		case <-ctx.Done():
 			return nil, ErrNoTrack
 		}
 	}
 }
 
-// publishedTrack returns the track with an id of the source's participant, or nil.
+// publishedTrack returns the track with this id, or nil if the sharing participant has not published it.
 func (s *Session) publishedTrack(id string) *lksdk.RemoteTrackPublication {
 	participant := s.room.GetParticipantByIdentity(s.source.Identity)
 	if participant == nil {
@@ -133,7 +133,6 @@ func (s *Session) publishedTrack(id string) *lksdk.RemoteTrackPublication {
 	return nil
 }
 
-// callbacks returns the functions that handle the events of the room.
 func (s *Session) callbacks() *lksdk.RoomCallback {
 	cb := lksdk.NewRoomCallback()
 	cb.OnTrackSubscribed = s.onTrackSubscribed
@@ -178,7 +177,7 @@ func (s *Session) onShareEnded() {
 	}
 }
 
-// endAwaitVideo makes awaitVideo return err, or wait for the tracks again after errUnpublished.
+// endAwaitVideo wakes awaitVideo, which returns err. If err is errUnpublished, awaitVideo waits for the tracks again instead.
 func (s *Session) endAwaitVideo(err error) {
 	select {
 	case s.subscribed <- err:

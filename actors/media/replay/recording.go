@@ -20,7 +20,7 @@ type Config struct {
 	Dir           string        // for the recording; it must not exist
 	EgressDir     string        // path of the same directory for LiveKit Egress; only for StartEgress
 	SegmentLength time.Duration // target length; 0: DefaultSegment
-	Window        time.Duration // how much Start keeps of the recording; 0: DefaultWindow
+	Window        time.Duration // a Session keeps only this much of the latest video; 0: DefaultWindow
 	Log           *slog.Logger
 }
 
@@ -52,13 +52,13 @@ type Event struct {
 // errDetached is the reason to stop importing a recording that another process will continue.
 var errDetached = errors.New("another process continues the recording")
 
-// recording is the common part of a Session and an Egress: the Buffer, the events and the end.
+// recording is the common part of a Session and an Egress. It owns the Buffer, sends the events and signals the end.
 type recording struct {
 	*Buffer
 	notify func(Event)
 
-	finish   context.CancelCauseFunc // ends the recording, with the error if it has failed; only the first call counts
-	ending   context.Context         // done after finish
+	finish   context.CancelCauseFunc // ends the recording; pass nil unless it has failed; only the first call counts
+	ending   context.Context         // canceled by finish
 	finished chan struct{}           // closed when the last event is sent
 }
 
@@ -69,7 +69,7 @@ func newRecording(b *Buffer, notify func(Event)) recording {
 
 // addSegment adds a segment to the Buffer and reports it.
 func (r *recording) addSegment(p *pendingSegment) error {
-	segment, err := r.add(p)
+	segment, err := r.Buffer.add(p)
 	if err == nil {
 		r.notify(Event{Kind: SegmentAdded, Segment: segment})
 	}

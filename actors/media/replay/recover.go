@@ -25,9 +25,9 @@ func Recover(dir string) (*Buffer, error) {
 		return nil, fmt.Errorf("recover a recording: %w", err)
 	}
 	buffer := newBuffer(dir, DefaultWindow)
-	var segments []uint32 // numbers
+	var segmentNumbers []uint32
 	for _, e := range entries {
-		match := fileNames.FindStringSubmatch(e.Name())
+		match := segmentFilePattern.FindStringSubmatch(e.Name())
 		if match == nil || !e.Type().IsRegular() {
 			continue
 		}
@@ -37,14 +37,14 @@ func Recover(dir string) (*Buffer, error) {
 			continue
 		}
 		if segmentNumber != "" {
-			segments = append(segments, uint32(number))
+			segmentNumbers = append(segmentNumbers, uint32(number))
 			continue
 		}
 		buffer.inits[uint32(number)], _ = readInit(filepath.Join(dir, e.Name())) // nil if it is damaged
 	}
-	slices.Sort(segments)
+	slices.Sort(segmentNumbers)
 	indexed := readIndex(filepath.Join(dir, indexName))
-	for _, number := range segments {
+	for _, number := range segmentNumbers {
 		if segment, ok := buffer.recoverSegment(number, indexed[number]); ok {
 			buffer.segments = append(buffer.segments, segment)
 			buffer.size += segment.Size
@@ -65,7 +65,7 @@ func (b *Buffer) recoverSegment(number uint32, indexed Segment) (s Segment, ok b
 	if index.Sequence != number || len(index.Video.Samples) == 0 {
 		return s, false
 	}
-	for init := range b.inits { // find the last one that is not after the segment
+	for init := range b.inits { // find the highest initialisation segment number up to the segment's own
 		if init <= number {
 			s.Init = max(s.Init, init)
 		}

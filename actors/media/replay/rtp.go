@@ -11,9 +11,9 @@ type rtpClock struct {
 	rate          int64 // units per second
 	started       bool
 	lastTimestamp uint32
-	lastExtended  int64 // of lastTimestamp
+	lastExtended  int64 // lastTimestamp, extended to 64 bits
 
-	reported        bool  // there was a sender report
+	reported        bool  // an RTCP sender report has arrived; the next two fields are from the latest one
 	reportTimestamp int64 // extended
 	reportTime      time.Time
 }
@@ -27,7 +27,7 @@ func (c *rtpClock) extend(timestamp uint32) int64 {
 	return c.lastExtended + int64(int32(timestamp-c.lastTimestamp))
 }
 
-// advance is like extend, and makes the timestamp the last one if it is later.
+// advance is like extend, and also remembers the timestamp if it is the latest so far.
 func (c *rtpClock) advance(timestamp uint32) int64 {
 	extended := c.extend(timestamp)
 	if extended > c.lastExtended {
@@ -56,7 +56,7 @@ func (c *rtpClock) senderTime(extended int64) time.Time {
 
 const (
 	maxReordered = 256     // a missing packet counts as lost when this many later ones have arrived
-	minRestart   = 1 << 12 // after a larger jump of the sequence numbers, the sender has started again
+	restartJump  = 1 << 12 // a jump of this many sequence numbers means that the sender has restarted
 )
 
 // reorderBuffer puts the packets of a track into the order of their sequence numbers, which wrap around.
@@ -66,16 +66,16 @@ type reorderBuffer struct {
 	held    map[uint16]*rtp.Packet // packets that wait for earlier ones
 }
 
-// push adds a packet, and delivers all packets that wait for no earlier one. lost means that packets before p are lost.
+// push adds a packet, and delivers all packets that are now in order. deliver gets lost = true for a packet after a gap.
 func (r *reorderBuffer) push(p *rtp.Packet, deliver func(p *rtp.Packet, lost bool)) {
 	if !r.started {
 		r.started, r.next, r.held = true, p.SequenceNumber, map[uint16]*rtp.Packet{}
 	}
 	ahead := p.SequenceNumber - r.next
 	switch {
-	case ahead >= 1<<15: // the number is below next: the packet is late or a duplicate, because LiveKit never counts back
+	case ahead >= 1<<15: // negative as an int16, so late or a duplicate: LiveKit never restarts at a lower number
 		return
-	case ahead >= minRestart:
+	case ahead >= restartJump:
 		r.next, r.held = p.SequenceNumber+1, map[uint16]*rtp.Packet{}
 		deliver(p, true /* lost */)
 		return
@@ -83,7 +83,7 @@ func (r *reorderBuffer) push(p *rtp.Packet, deliver func(p *rtp.Packet, lost boo
 	r.held[p.SequenceNumber] = p
 	lost := false
 	if ahead >= maxReordered || len(r.held) >= maxReordered {
-		for r.held[r.next] == nil { // give up the missing packets
+		for r.held[r.next] == nil { // stop waiting for the missing packets
 			r.next++
 			lost = true
 		}

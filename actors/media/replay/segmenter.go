@@ -12,24 +12,24 @@ import (
 const (
 	maxFrameSize     = 8 << 20             // bytes
 	maxSegmentSize   = 96 << 20            // bytes
-	maxSamples       = 16 << 10            // of a track in a segment
+	maxSamples       = 16 << 10            // frames or audio packets in one segment
 	maxAudioPacket   = 2 << 10             // bytes
 	maxAudioQueue    = 8 << 10             // packets; then the older half is dropped
 	maxPacketTime    = 5760                // in AudioRate: the longest Opus packet
-	maxTimestampStep = 60 * fmp4.VideoRate // after a larger step between frames, the sender has started its clock again
+	maxTimestampStep = 60 * fmp4.VideoRate // a larger step between two frames means that the sender restarted its clock
 )
 
 const (
-	maxBlankSide            = 16                  // pixels; see updateParameters
+	maxBlankSide            = 16                  // pixels; frames up to this width and height are blank placeholders
 	cutTolerance            = fmp4.VideoRate / 10 // a segment may be this much shorter than its target length
 	defaultFrameDuration    = fmp4.VideoRate / 30
 	keyFrameRequestInterval = time.Second
 )
 
-// pendingSegment is a segment that is to be written.
+// pendingSegment is a segment that has not been written to disk yet.
 type pendingSegment struct {
 	params        *fmp4.Parameters
-	aac           []byte // see fmp4.Init.AAC; only from LiveKit Egress
+	aac           []byte // the AAC decoder configuration, if LiveKit Egress records sound
 	video, audio  fmp4.TrackRun
 	discontinuous bool // it follows a pause
 	began         time.Time
@@ -48,11 +48,11 @@ type pendingSegment struct {
 //	           pause after 40 ms          97200: the second segment is emitted
 //	950000     key frame                  97200, startTimestamp is 852800
 type segmenter struct {
-	target int64 // length of a segment, in VideoRate
-	emit   func(pendingSegment)
+	target int64                // length of a segment, in VideoRate
+	emit   func(pendingSegment) // called with each complete segment
 
-	params            *fmp4.Parameters // of the latest frame; nil: see updateParameters
-	awaitsKeyFrame    bool             // frames before it can't be decoded
+	params            *fmp4.Parameters // of the latest frame; nil: there are no usable ones, so frames are dropped
+	awaitsKeyFrame    bool             // frames are dropped until the next key frame, because they can't be decoded
 	afterPause        bool             // the next segment is discontinuous
 	keyFrameRequested time.Time        // when a key frame was last requested
 
@@ -60,7 +60,7 @@ type segmenter struct {
 	startTimestamp int64
 	end            int64 // position where the last emitted segment ended
 
-	current           pendingSegment // the segment that is being made; without samples, there is none
+	current           pendingSegment // the segment that is being filled; it has no samples between two segments
 	segmentStart      int64          // position
 	segmentSize       int            // bytes of video
 	lastFramePosition int64
@@ -70,7 +70,6 @@ type segmenter struct {
 	audio audioQueue
 }
 
-// newSegmenter returns a segmenter that passes each complete segment to emit.
 func newSegmenter(target time.Duration, emit func(pendingSegment)) *segmenter {
 	return &segmenter{
 		target: int64(target * fmp4.VideoRate / time.Second), emit: emit, awaitsKeyFrame: true, frameDuration: defaultFrameDuration,
@@ -84,7 +83,7 @@ func (s *segmenter) addFrame(frame *fmp4.Frame, now time.Time) {
 	if params == nil || len(frame.Data) == 0 || len(frame.Data) > maxFrameSize {
 		return
 	}
-	timestamp := s.videoClock.advance(frame.Timestamp)         // the same with 64 bits, so that it does not wrap around
+	timestamp := s.videoClock.advance(frame.Timestamp)         // extended to 64 bits, so that it does not wrap around
 	step := timestamp - s.startTimestamp - s.lastFramePosition // since the last frame
 	clockRestarted := step <= 0 || step > maxTimestampStep
 	if len(s.current.video.Samples) > 0 && clockRestarted {
@@ -110,8 +109,8 @@ func (s *segmenter) addFrame(frame *fmp4.Frame, now time.Time) {
 	s.lastFramePosition, s.lastFrameArrived = timestamp-s.startTimestamp, now
 }
 
-// updateParameters returns the parameter sets that a frame needs. It returns nil, also for the following frames, if the
-// last sets were invalid or those of blank frames, which the media server sends for a muted track.
+// updateParameters returns the parameter sets that a frame needs. It returns nil if the latest sets are invalid, or describe
+// the blank frames that the media server sends for a muted track. The result stays nil until a frame brings usable sets.
 func (s *segmenter) updateParameters(frame *fmp4.Frame) *fmp4.Parameters {
 	if len(frame.SPS) == 0 {
 		return s.params
@@ -132,7 +131,7 @@ func (s *segmenter) updateParameters(frame *fmp4.Frame) *fmp4.Parameters {
 func (s *segmenter) isSegmentDue(isKey bool, params *fmp4.Parameters, position int64) bool {
 	length := position - s.segmentStart
 	isLongEnough := isKey && length >= s.target-cutTolerance
-	isTooLong := length >= s.target*3/2 // the sender ignores requests for a key frame, so begin without one
+	isTooLong := length >= s.target*3/2 // the sender ignores requests for a key frame, so cut without one
 	isFull := s.segmentSize > maxSegmentSize || len(s.current.video.Samples) >= maxSamples
 	parametersChanged := params != s.current.params // updateParameters keeps the pointer while the sets are equal
 	return parametersChanged || isLongEnough || isTooLong || isFull
@@ -140,7 +139,7 @@ func (s *segmenter) isSegmentDue(isKey bool, params *fmp4.Parameters, position i
 
 // startSegment starts a segment with the frame that has this timestamp.
 func (s *segmenter) startSegment(timestamp int64, params *fmp4.Parameters, now time.Time) {
-	if s.end == 0 || s.afterPause { // no frame directly before this one, so the position is the end of the last segment
+	if s.end == 0 || s.afterPause { // the first segment, or the first after a pause: map this timestamp to position s.end
 		s.startTimestamp = timestamp - s.end
 		s.audio.restart(s.end, now)
 	}
@@ -172,7 +171,7 @@ func (s *segmenter) pause(now time.Time) {
 	s.awaitsKeyFrame = true
 }
 
-// endWithLastFrame ends the current segment, if there is one, after its last frame. duration is that of the frame.
+// endWithLastFrame gives the last frame this duration, and ends the current segment after it. Without frames it does nothing.
 func (s *segmenter) endWithLastFrame(duration int64) {
 	if n := len(s.current.video.Samples); n > 0 {
 		s.current.video.Samples[n-1].Duration = uint32(duration)
@@ -182,8 +181,7 @@ func (s *segmenter) endWithLastFrame(duration int64) {
 
 // needsKeyFrameRequest reports, at most once per keyFrameRequestInterval, whether the caller must request a key frame.
 func (s *segmenter) needsKeyFrameRequest(now time.Time) bool {
-	isLongEnough := len(s.current.video.Samples) > 0 &&
-		now.Sub(s.current.began) >= time.Duration(s.target-cutTolerance)*time.Second/fmp4.VideoRate
+	isLongEnough := len(s.current.video.Samples) > 0 && now.Sub(s.current.began) >= toDuration(s.target-cutTolerance)
 	needsKeyFrame := s.awaitsKeyFrame || isLongEnough
 	if !needsKeyFrame || now.Sub(s.keyFrameRequested) < keyFrameRequestInterval {
 		return false

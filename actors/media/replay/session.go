@@ -20,7 +20,7 @@ import (
 
 const (
 	keyFrameCheckInterval = 200 * time.Millisecond
-	maxPendingSegments    = 4 // that wait for the disk; one more is ErrSlow
+	maxPendingSegments    = 4 // if more segments wait for the disk, the recording fails with ErrSlow
 )
 
 // Errors of a recording.
@@ -44,15 +44,15 @@ type Session struct {
 	source    Source
 	room      *lksdk.Room
 
-	subscribed   chan error          // has the result of subscribing to the video, for awaitVideo
-	receiving    atomic.Bool         // video arrives
+	subscribed   chan error          // carries the result of subscribing to the video track to Start, which waits for it
+	receiving    atomic.Bool         // the video track has been subscribed to
 	reconnecting atomic.Bool         // the connection to the media server is interrupted
 	pending      chan pendingSegment // segments to be written; closed when the recorder has left the room
 
 	mediaMu         sync.Mutex // guards the following fields
 	segmenter       *segmenter
 	depacketizer    fmp4.Depacketizer
-	videoSSRC       webrtc.SSRC
+	videoSSRC       webrtc.SSRC // an SSRC identifies a track in RTP and RTCP packets
 	audioSSRC       webrtc.SSRC
 	requestKeyFrame func() // set when video arrives, which is before Start returns
 }
@@ -67,7 +67,7 @@ func Start(ctx context.Context, cfg Config, src Source, notify func(Event)) (*Se
 		if s.room != nil {
 			s.room.Disconnect()
 		}
-		_ = s.Remove()
+		_ = s.Buffer.Remove()
 		return nil, err
 	}
 	go s.writeSegments()
@@ -96,7 +96,7 @@ func (s *Session) Stop() error {
 // Release ends the recording like Stop, because no other process can continue a Session.
 func (s *Session) Release() (ended bool) { return s.Stop() == nil }
 
-// onTrackSubscribed starts to read a track, and ends awaitVideo if it is the video track.
+// onTrackSubscribed starts to read a track. For the video track, it also wakes Start, which waits in awaitVideo.
 func (s *Session) onTrackSubscribed(track *webrtc.TrackRemote, pub *lksdk.RemoteTrackPublication, sharer *lksdk.RemoteParticipant) {
 	switch pub.SID() {
 	case s.source.Video:
@@ -114,7 +114,7 @@ func (s *Session) onTrackSubscribed(track *webrtc.TrackRemote, pub *lksdk.Remote
 		s.mediaMu.Lock()
 		s.audioSSRC = track.SSRC()
 		s.mediaMu.Unlock()
-		go s.readPackets(track, func(p *rtp.Packet, _ bool /* audio packets do not need the lost ones */) {
+		go s.readPackets(track, func(p *rtp.Packet, _ bool) { // loss is ignored: each audio packet is decodable alone
 			s.segmenter.audio.add(p.Timestamp, p.Payload, time.Now())
 		})
 	}
@@ -129,7 +129,7 @@ func (s *Session) readPackets(track *webrtc.TrackRemote, onPacket func(p *rtp.Pa
 			return
 		}
 		s.mediaMu.Lock()
-		if s.ending.Err() == nil { // otherwise supervise ends the last segment
+		if s.ending.Err() == nil { // once the recording is ending, packets are dropped, and supervise ends the last segment
 			order.push(p, onPacket)
 		}
 		s.mediaMu.Unlock()
@@ -144,7 +144,7 @@ func (s *Session) onVideoPacket(p *rtp.Packet, lost bool) {
 	s.addFrame(s.depacketizer.Push(p.Timestamp, p.Payload))
 }
 
-// addFrame adds a result of the depacketizer: a complete frame or nil, and whether a frame before it was lost.
+// addFrame passes the depacketizer's result on. f is nil if no frame is complete yet. lost means that a frame was lost.
 func (s *Session) addFrame(f *fmp4.Frame, lost bool) {
 	if lost {
 		s.segmenter.framesLost()

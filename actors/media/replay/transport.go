@@ -29,23 +29,23 @@ type transportSegment struct {
 	video      []*fmp4.Frame
 	start, end int64 // times of the first and the last frame, in VideoRate
 	audio      []audioPacket
-	aac        []byte // see fmp4.Init.AAC; nil: there is no audio track
+	aac        []byte // the AAC decoder configuration; nil: there is no audio track
 }
 
 // transportConverter converts successive MPEG-TS segments to segments of a Buffer. A segmenter calculates the positions.
 type transportConverter struct {
 	segmenter *segmenter
-	converted []pendingSegment   // by the present call of convert
+	converted []pendingSegment   // what the segmenter has emitted during the current call of convert
 	clock     mpegts.TimeDecoder // extends the times of MPEG-TS, which wrap around
-	lastFrame int64              // time of the last frame of the segment before
+	lastFrame int64              // time of the last frame of the previous segment, in VideoRate
 	afterGap  bool               // segments before the next one are missing
-	aac       []byte
+	aac       []byte             // the latest AAC decoder configuration
 }
 
 // newTransportConverter returns a converter whose first segment starts at a position of the recording.
 func newTransportConverter(position int64) *transportConverter {
 	c := &transportConverter{}
-	const unlimited = time.Hour // each segment of MPEG-TS becomes one segment
+	const unlimited = time.Hour // the segmenter must never cut by itself: each MPEG-TS segment becomes exactly one segment
 	c.segmenter = newSegmenter(unlimited, func(p pendingSegment) { c.converted = append(c.converted, p) })
 	c.segmenter.end = position
 	c.segmenter.audio.packetDuration = func([]byte) uint32 { return aacPacketSamples }
@@ -70,7 +70,7 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 	for _, frame := range content.video {
 		s.addFrame(frame, began)
 	}
-	// Video and audio have the same clock. Reports of the same moment let audioQueue.align use that.
+	// In MPEG-TS, video and audio share one clock. Fake a sender report for the same moment on both tracks, to align them.
 	s.videoClock.report(uint32(content.start), time.Time{})
 	s.audio.clock.report(uint32(content.start*fmp4.AudioRate/fmp4.VideoRate), time.Time{})
 	s.endWithLastFrame(s.frameDuration) // as if the last frame lasts as long as the one before
@@ -90,18 +90,18 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 
 // demux reads all samples of a segment.
 func (c *transportConverter) demux(input io.Reader) (*transportSegment, error) {
-	in := mpegts.Reader{R: input}
-	if err := in.Initialize(); err != nil {
+	reader := mpegts.Reader{R: input}
+	if err := reader.Initialize(); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrTransport, err)
 	}
 	content := &transportSegment{}
-	for _, track := range in.Tracks() {
-		if err := c.collectTrack(&in, track, content); err != nil {
+	for _, track := range reader.Tracks() {
+		if err := c.collectTrack(&reader, track, content); err != nil {
 			return nil, err
 		}
 	}
 	for max(len(content.video), len(content.audio)) <= maxSamples {
-		switch err := in.Read(); {
+		switch err := reader.Read(); {
 		case errors.Is(err, io.EOF):
 			return content, nil
 		case errors.Is(err, ErrTransport): // from a callback of collectTrack
@@ -113,17 +113,17 @@ func (c *transportConverter) demux(input io.Reader) (*transportSegment, error) {
 	return nil, fmt.Errorf("%w: too many samples", ErrTransport)
 }
 
-// collectTrack registers callbacks with which in.Read appends the samples of a track to content. It ignores tracks
-// other than H.264 and AAC. The callbacks copy the data, because in reuses its buffer.
-func (c *transportConverter) collectTrack(in *mpegts.Reader, track *mpegts.Track, content *transportSegment) error {
+// collectTrack registers callbacks with which reader.Read appends the samples of a track to content. It ignores tracks
+// other than H.264 and AAC. The callbacks copy the data, because the reader reuses its buffer.
+func (c *transportConverter) collectTrack(reader *mpegts.Reader, track *mpegts.Track, content *transportSegment) error {
 	switch codec := track.Codec.(type) {
 	case *mpegts.CodecH264:
 		if content.hasVideo {
 			return fmt.Errorf("%w: two video tracks", ErrTransport)
 		}
 		content.hasVideo = true
-		in.OnDataH264(track, func(pts, dts int64, nals [][]byte) error {
-			if pts != dts {
+		reader.OnDataH264(track, func(pts, dts int64, nals [][]byte) error {
+			if pts != dts { // presentation time and decoding time
 				return fmt.Errorf("%w: frames come in another order than they are shown in", ErrTransport)
 			}
 			content.end = c.clock.Decode(pts)
@@ -145,7 +145,7 @@ func (c *transportConverter) collectTrack(in *mpegts.Reader, track *mpegts.Track
 			return fmt.Errorf("%w: %w", ErrTransport, err)
 		}
 		content.aac = aac
-		in.OnDataMPEG4Audio(track, func(pts int64, frames [][]byte) error {
+		reader.OnDataMPEG4Audio(track, func(pts int64, frames [][]byte) error {
 			start := c.clock.Decode(pts)
 			for i, data := range frames {
 				at := (start + int64(i)*aacPacketDuration) * fmp4.AudioRate / fmp4.VideoRate

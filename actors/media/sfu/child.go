@@ -19,11 +19,11 @@ const (
 	startPollInterval = 20 * time.Millisecond
 	minRestartDelay   = 250 * time.Millisecond
 	maxRestartDelay   = 10 * time.Second
-	healthyAfter      = 30 * time.Second // a child that ran for this long is started again after minRestartDelay
-	killTimeout       = 10 * time.Second // for a child to exit after its input was closed
+	healthyAfter      = 30 * time.Second // after a child has run this long, the restart delay is reset to minRestartDelay
+	killTimeout       = 10 * time.Second // how long a child has to exit after its input is closed, before it is killed
 )
 
-// supervise keeps a child running from its first use until ctx ends.
+// supervise waits until the media server is first needed, and then keeps a child running until ctx ends.
 func (s *Server) supervise(ctx context.Context) {
 	defer close(s.stopped)
 	select {
@@ -35,7 +35,7 @@ func (s *Server) supervise(ctx context.Context) {
 	for {
 		began := time.Now()
 		err := s.runChild(ctx)
-		s.setChild("", 0) // no API and no process
+		s.setChild("" /* api */, 0 /* pid */)
 		if ctx.Err() != nil {
 			return
 		}
@@ -54,11 +54,11 @@ func (s *Server) supervise(ctx context.Context) {
 
 // runChild starts a child, and returns the reason when it has exited. If ctx ends, it stops the child.
 func (s *Server) runChild(ctx context.Context) error {
-	signalPort, err := freeTCP(s.cfg.SignalAddress, anyPort)
+	signalPort, err := probeTCPPort(s.cfg.SignalAddress, anyPort)
 	if err != nil {
 		return err
 	}
-	udpPort, err := s.cfg.freeMediaPort() // again for each child: another process may have taken the last port
+	udpPort, err := s.cfg.freeMediaPort() // checked for each child: another process might have taken the port
 	if err != nil {
 		return err
 	}
@@ -86,15 +86,15 @@ func (s *Server) runChild(ctx context.Context) error {
 	exited := make(chan error, 1)
 	go func() {
 		defer stop()
-		lastError := s.logOutput(output) // until the child exits; the last error explains that
+		lastError := s.logOutput(output) // blocks until the child exits; the last logged error usually says why
 		exited <- errors.Join(cmd.Wait(), lastError)
 	}()
 	if _, err := stdin.Write(config); err != nil { // the child has exited
 		s.log.Debug("LiveKit did not read its configuration", "error", err)
 	}
 	url := "http://" + net.JoinHostPort(s.cfg.SignalAddress.String(), strconv.Itoa(signalPort))
-	bypassProxy(url) // for LiveKit's client library
-	err = awaitReady(running, url)
+	bypassProxy(url) // LiveKit's client library must not use an HTTP proxy for this URL
+	err = awaitReachable(running, url)
 	if err == nil {
 		s.log.Info("LiveKit is running", "signalling", url, "udp", udpPort, "media", s.cfg.MediaAddress)
 		s.setChild(url, cmd.Process.Pid)
@@ -104,8 +104,8 @@ func (s *Server) runChild(ctx context.Context) error {
 	return errors.Join(err, <-exited)
 }
 
-// awaitReady returns when the server at a URL answers, and an error if ctx ends before, or after startTimeout.
-func awaitReady(ctx context.Context, url string) error {
+// awaitReachable waits until the server at url responds. It fails when ctx ends or startTimeout has passed.
+func awaitReachable(ctx context.Context, url string) error {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
 	for !Reachable(ctx, url) {
@@ -118,7 +118,7 @@ func awaitReady(ctx context.Context, url string) error {
 	return nil
 }
 
-// logOutput logs the output of a child: JSON of LiveKit, and text of the Go runtime. It returns the last error in it.
+// logOutput logs a child's output (JSON from LiveKit, plain text from the Go runtime) and returns the last error in it.
 func (s *Server) logOutput(output io.Reader) (lastError error) {
 	lines := bufio.NewReader(output)
 	for {

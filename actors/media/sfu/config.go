@@ -15,14 +15,14 @@ import (
 const (
 	// DefaultUDPPort is the default of Config.UDPPort.
 	DefaultUDPPort = 7882
-	anyPort        = 0 // makes freeUDP and freeTCP choose a port
+	anyPort        = 0 // makes probeUDPPort and probeTCPPort choose a port
 )
 
 // Config names an external LiveKit server by its URL, or describes the child to start.
 type Config struct {
-	URL         string // at which browsers reach an external server: ws://, wss://, http:// or https://; empty: start a child
-	InternalURL string // at which this server reaches it; empty: URL
-	Key, Secret string // sign tokens and API requests; the LiveKit server has the same
+	URL         string // where browsers reach an external server (ws, wss, http or https); empty: start a child
+	InternalURL string // where Rookery reaches the external server; empty: the same as URL
+	Key, Secret string // sign tokens and API requests; must match those of the LiveKit server
 
 	Webhook string       // URL to which the child reports participants who join or leave
 	Log     *slog.Logger // nil: discard
@@ -34,7 +34,7 @@ type Config struct {
 	// MediaAddress is the address to which browsers send media; nil: loopback, for browsers on this machine.
 	MediaAddress net.IP
 	UDPPort      int // receives media; 0: DefaultUDPPort, or any free port if that is in use
-	TCPPort      int // receives media of browsers that can't use UDP; 0: calls don't work for them
+	TCPPort      int // receives media from browsers that can't use UDP; 0: such browsers can't take part in calls
 	// SignalAddress is the address of the API, which only nodes use; nil: loopback. The system chooses the port.
 	SignalAddress net.IP
 }
@@ -48,11 +48,9 @@ func (c *Config) Check() error {
 		return nil
 	}
 	for _, s := range []string{c.URL, c.InternalURL} {
-		if s == "" {
-			continue
-		}
 		u, err := url.Parse(s)
-		if err != nil || u.Host == "" || !slices.Contains([]string{"ws", "wss", "http", "https"}, u.Scheme) {
+		isValid := err == nil && u.Host != "" && slices.Contains([]string{"ws", "wss", "http", "https"}, u.Scheme)
+		if s != "" && !isValid {
 			return fmt.Errorf("LiveKit URL %q must look like wss://host", s)
 		}
 	}
@@ -62,8 +60,8 @@ func (c *Config) Check() error {
 	return nil
 }
 
-// toHTTP returns the URL of the API of a LiveKit server, which has the same host and path as its WebSockets.
-func toHTTP(s string) string {
+// withHTTPScheme converts the WebSocket URL of a LiveKit server to the URL of its API. Only the scheme differs.
+func withHTTPScheme(s string) string {
 	u, err := url.Parse(s)
 	if err != nil {
 		return s
@@ -82,9 +80,9 @@ func orLoopback(ip net.IP) net.IP {
 // freeMediaPort returns the UDP port on which the next child receives media. It fails if UDPPort is in use.
 func (c *Config) freeMediaPort() (int, error) {
 	wanted := cmp.Or(c.UDPPort, DefaultUDPPort)
-	port, err := freeUDP(c.mediaBindIP(), wanted)
+	port, err := probeUDPPort(c.mediaBindIP(), wanted)
 	if err != nil && c.UDPPort == 0 {
-		port, err = freeUDP(c.mediaBindIP(), anyPort)
+		port, err = probeUDPPort(c.mediaBindIP(), anyPort)
 	}
 	if err != nil {
 		return 0, fmt.Errorf("the media port %d (UDP) can't be used: %w", wanted, err)
@@ -92,7 +90,7 @@ func (c *Config) freeMediaPort() (int, error) {
 	return port, nil
 }
 
-// checkPorts returns an error if a port for media is in use. So the operator learns it before the first call.
+// checkPorts returns an error if a media port is in use, so that the operator finds out before the first call.
 func (c *Config) checkPorts() error {
 	if _, err := c.freeMediaPort(); err != nil {
 		return err
@@ -100,13 +98,13 @@ func (c *Config) checkPorts() error {
 	if c.TCPPort == 0 {
 		return nil
 	}
-	if _, err := freeTCP(nil, c.TCPPort); err != nil { // LiveKit listens on all addresses
+	if _, err := probeTCPPort(nil, c.TCPPort); err != nil { // LiveKit listens on all addresses
 		return fmt.Errorf("the media port %d (TCP) can't be used: %w", c.TCPPort, err)
 	}
 	return nil
 }
 
-// mediaBindIP returns the address on which LiveKit listens for media: all addresses, unless it is loopback.
+// mediaBindIP returns the address on which LiveKit listens for media: MediaAddress if it is loopback, or else all addresses.
 func (c *Config) mediaBindIP() net.IP {
 	if c.MediaAddress.IsLoopback() {
 		return c.MediaAddress
@@ -114,8 +112,8 @@ func (c *Config) mediaBindIP() net.IP {
 	return net.IPv4zero
 }
 
-// freeUDP returns port, or a free one for anyPort. It fails if the port is in use.
-func freeUDP(ip net.IP, port int) (int, error) {
+// probeUDPPort checks that a port is free by binding it briefly, and returns it. For anyPort the system chooses a port.
+func probeUDPPort(ip net.IP, port int) (int, error) {
 	l, err := net.ListenUDP("udp", &net.UDPAddr{IP: ip, Port: port})
 	if err != nil {
 		return 0, err
@@ -124,8 +122,8 @@ func freeUDP(ip net.IP, port int) (int, error) {
 	return port, l.Close()
 }
 
-// freeTCP returns port, or a free one for anyPort. It fails if the port is in use.
-func freeTCP(ip net.IP, port int) (int, error) {
+// probeTCPPort is like probeUDPPort, for TCP.
+func probeTCPPort(ip net.IP, port int) (int, error) {
 	l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: ip, Port: port})
 	if err != nil {
 		return 0, err
@@ -134,17 +132,16 @@ func freeTCP(ip net.IP, port int) (int, error) {
 	return port, l.Close()
 }
 
-// Media types of video codecs.
 const (
 	mimeH264 = "video/h264"
 	mimeVP8  = "video/vp8"
 )
 
-// childConfig returns the configuration of a child as a line of JSON, which is also YAML, the format of LiveKit.
+// childConfig returns the configuration of a child as one line of JSON. LiveKit expects YAML, of which JSON is a subset.
 func (c *Config) childConfig(signalPort, udpPort int) ([]byte, error) {
 	type object map[string]any
 	rtc := object{"udp_port": udpPort, "tcp_port": c.TCPPort, "node_ip": c.MediaAddress.String(), "use_external_ip": false}
-	if ip := c.MediaAddress; ip.IsLoopback() { // which LiveKit does not offer to browsers by default
+	if ip := c.MediaAddress; ip.IsLoopback() { // by default, LiveKit does not offer loopback addresses to browsers
 		prefixLength := "/128" // only this address
 		if ip.To4() != nil {
 			prefixLength = "/32"

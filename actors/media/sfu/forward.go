@@ -14,7 +14,7 @@ import (
 // Forwarder returns a handler that forwards the signalling of browsers to the media server that has their room. So
 // browsers need only the origin of this server. They send media directly to the UDP or TCP port of the media server.
 //
-// locate returns the API URL of the server with the room of a token, or ErrForbidden if the user may no longer join it.
+// locate returns the API URL of the server that hosts the token's room, or ErrForbidden if the user has lost access.
 func (s *Server) Forwarder(locate func(context.Context, *Token) (string, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		token, err := s.Verify(requestToken(r))
@@ -22,7 +22,7 @@ func (s *Server) Forwarder(locate func(context.Context, *Token) (string, error))
 			http.Error(w, "invalid token", http.StatusUnauthorized)
 			return
 		}
-		release := protocol.PeerOf(r.Context()).CountSocket() // each address may open only some websockets
+		release := protocol.PeerOf(r.Context()).CountSocket() // counts towards the WebSocket limit of the client's address
 		defer release()
 		api, err := locate(r.Context(), &token)
 		if errors.Is(err, protocol.ErrForbidden) {
@@ -49,7 +49,7 @@ func (s *Server) reverseProxy(target *url.URL, room string) *httputil.ReversePro
 		},
 		ModifyResponse: func(res *http.Response) error {
 			for name := range res.Header {
-				if strings.HasPrefix(name, "Access-Control-") { // this server has set its own
+				if strings.HasPrefix(name, "Access-Control-") { // Rookery has already set its own CORS headers
 					res.Header.Del(name)
 				}
 			}

@@ -15,10 +15,10 @@ var internalTransport = &http.Transport{
 	DialContext: (&net.Dialer{Timeout: 5 * time.Second}).DialContext, MaxIdleConnsPerHost: 16, IdleConnTimeout: time.Minute,
 }
 
-// internalHosts has the host names of media servers of this installation: the nodes, and that of an internal URL.
+// internalHosts holds the hosts that are reached without an HTTP proxy: the nodes, and the host of Config.InternalURL.
 var internalHosts sync.Map // host name -> struct{}
 
-// LiveKit's client library uses the default transport and dialer of the process. So these must know internalHosts.
+// LiveKit's client library uses the process's default transport and dialer, so both must skip the proxy for internalHosts.
 func init() {
 	if t, ok := http.DefaultTransport.(*http.Transport); ok {
 		t.Proxy = proxyFor
@@ -26,7 +26,7 @@ func init() {
 	websocket.DefaultDialer.Proxy = proxyFor
 }
 
-// proxyFor returns the proxy of the environment for a request, and none for internalHosts.
+// proxyFor returns the proxy that the environment configures for a request, or nil if its host is in internalHosts.
 func proxyFor(r *http.Request) (*url.URL, error) {
 	if _, internal := internalHosts.Load(r.URL.Hostname()); internal {
 		return nil, nil

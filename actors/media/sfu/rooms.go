@@ -28,14 +28,11 @@ func (s *Server) roomService(api string) *lksdk.RoomServiceClient {
 // Participants lists the people in a room, without recorders. The list is empty if the room does not exist.
 func (s *Server) Participants(ctx context.Context, api, room string) ([]protocol.VoiceParticipant, error) {
 	list, err := s.roomService(api).ListParticipants(ctx, &livekit.ListParticipantsRequest{Room: room})
-	if isNotFound(err) {
-		return nil, nil
-	}
-	if err != nil {
+	if err != nil && !isNotFound(err) {
 		return nil, fmt.Errorf("list participants: %w", err)
 	}
 	var people []protocol.VoiceParticipant
-	for _, p := range list.Participants {
+	for _, p := range list.GetParticipants() { // list is nil if the room does not exist
 		if p.Kind != livekit.ParticipantInfo_STANDARD || p.Permission.GetHidden() || p.State == livekit.ParticipantInfo_DISCONNECTED {
 			continue
 		}
@@ -50,7 +47,7 @@ func (s *Server) Participants(ctx context.Context, api, room string) ([]protocol
 	return people, nil
 }
 
-// Remove disconnects a participant. It is no error if the participant is not in the room.
+// Remove disconnects a participant. It is not an error if the participant is not in the room.
 func (s *Server) Remove(ctx context.Context, api, room, identity string) error {
 	_, err := s.roomService(api).RemoveParticipant(ctx, &livekit.RoomParticipantIdentity{Room: room, Identity: identity})
 	if err != nil && !isNotFound(err) {
@@ -74,6 +71,6 @@ func (s *Server) SetMuted(ctx context.Context, api, room, identity string, muted
 }
 
 func isNotFound(err error) bool {
-	e, isAnswer := errors.AsType[twirp.Error](err)
-	return isAnswer && e.Code() == twirp.NotFound
+	e, isAPIError := errors.AsType[twirp.Error](err)
+	return isAPIError && e.Code() == twirp.NotFound
 }

@@ -25,15 +25,14 @@ import (
 // Embedded reports whether this binary contains LiveKit.
 const Embedded = true
 
-// maxConfigSize bounds the configuration on the standard input, in bytes.
-const maxConfigSize = 1 << 16
+const maxConfigSize = 1 << 16 // bytes of the configuration on the standard input
 
-// Serve runs a LiveKit server until stdin is closed, also by the death of the parent. Its first line has the settings.
+// Serve reads a configuration from the first line of stdin, and runs a LiveKit server until stdin is closed.
 //
-// The process must exit when Serve returns. Serve does not stop LiveKit, which would ask all
-// clients to disconnect for good; clients that lose their connection reconnect to the next server.
+// The process must exit when Serve returns. Serve does not shut LiveKit down, because a shutdown asks all clients to
+// disconnect for good. Clients that merely lose their connection reconnect to the next server.
 func Serve(stdin io.Reader) error {
-	// systemd, for example, sends signals to the parent and the child at once. But calls continue until the parent stops.
+	// systemd, for example, signals the parent and the child together. But calls must continue until the parent stops.
 	signal.Ignore(os.Interrupt, syscall.SIGTERM)
 	input := bufio.NewReaderSize(stdin, maxConfigSize)
 	text, err := input.ReadSlice('\n')
@@ -55,7 +54,7 @@ func Serve(stdin io.Reader) error {
 
 // newLiveKit returns a LiveKit server that has not started, and starts a STUN server for its clients.
 func newLiveKit(configuration string) (*service.LivekitServer, error) {
-	conf, err := config.NewConfig(configuration, true, nil, nil) // strict, and without a command line
+	conf, err := config.NewConfig(configuration, true /* strict */, nil /* command line */, nil /* its flags */)
 	if err != nil {
 		return nil, fmt.Errorf("read the configuration: %w", err)
 	}
@@ -69,7 +68,7 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 	go serveSTUN(stunSocket)
 	conf.RTC.STUNServers = []string{stunAddress} // if the list is empty, LiveKit names servers of third parties
 	if slices.ContainsFunc(conf.Room.EnabledCodecs, func(c config.CodecSpec) bool { return strings.EqualFold(c.Mime, mimeH264) }) {
-		restrictVP8() // without H.264, as in some tests, all clients need VP8
+		restrictVP8() // only if H.264 is enabled: some tests disable it, and then all clients need VP8
 	}
 	config.InitLoggerFromConfig(&conf.Logging)
 	node, err := routing.NewLocalNode(conf)
@@ -112,7 +111,7 @@ type mayPublishH264 struct {
 func (m mayPublishH264) Match(client *livekit.ClientInfo) (bool, error) {
 	isFirefox := strings.HasPrefix(strings.ToLower(client.Browser), "firefox")
 	if isFirefox && !slices.Contains(firefoxSystemsWithH264, strings.ToLower(client.Os)) {
-		return false, nil // so that VP8 stays allowed; the client chooses VP8 even if LiveKit's rules also allow H.264
+		return false, nil // keeps VP8 allowed, which this client chooses even if LiveKit's rules also allow H.264
 	}
 	disabled := m.rules.GetConfiguration(client).GetDisabledCodecs()
 	for _, codec := range slices.Concat(disabled.GetCodecs(), disabled.GetPublish()) {
@@ -123,8 +122,7 @@ func (m mayPublishH264) Match(client *livekit.ClientInfo) (bool, error) {
 	return true, nil
 }
 
-// maxSTUNRequest is the size of the largest request that is read, in bytes. Requests of browsers have 20 bytes.
-const maxSTUNRequest = 512
+const maxSTUNRequest = 512 // bytes; requests of browsers have only 20
 
 // openSTUN opens a UDP socket. Browsers that reach this machine at mediaIP reach the socket at the returned address.
 func openSTUN(mediaIP string) (socket net.PacketConn, address string, err error) {

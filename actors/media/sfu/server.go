@@ -18,7 +18,7 @@ type Server struct {
 
 	needed     chan struct{}      // closed by the first AwaitReady, see IsIdle
 	markNeeded func()             // closes needed
-	cancel     context.CancelFunc // makes supervise stop the child
+	cancel     context.CancelFunc // stops the child and the goroutine that supervises it
 	stopped    chan struct{}      // closed when no child runs and none will be started
 
 	mu           sync.Mutex
@@ -27,8 +27,8 @@ type Server struct {
 	childChanged chan struct{} // closed and replaced when api changes
 }
 
-// Start uses the external server at cfg.URL, if there is one. Otherwise cfg.Command runs as a child from the first
-// AwaitReady on, because many instances have no calls. Without both there is no voice, and Configured returns false.
+// Start uses the external server at cfg.URL, if that is set. Otherwise the first AwaitReady runs cfg.Command as a child, and
+// not earlier, because many installations never have a call. If neither is set, Configured returns false.
 func Start(cfg Config) (*Server, error) {
 	if err := cfg.Check(); err != nil {
 		return nil, err
@@ -43,9 +43,9 @@ func Start(cfg Config) (*Server, error) {
 	s.cancel = cancel
 	if cfg.URL != "" || len(cfg.Command) == 0 {
 		s.markNeeded() // only a child can be idle
-		s.api = toHTTP(cmp.Or(cfg.InternalURL, cfg.URL))
+		s.api = withHTTPScheme(cmp.Or(cfg.InternalURL, cfg.URL))
 		if cfg.InternalURL != "" {
-			bypassProxy(s.api) // for LiveKit's client library
+			bypassProxy(s.api) // LiveKit's client library must not use an HTTP proxy for this URL
 		}
 		close(s.stopped)
 		return s, nil
@@ -58,7 +58,7 @@ func Start(cfg Config) (*Server, error) {
 	return s, nil
 }
 
-// IsIdle reports whether nobody has needed the child yet. So it does not run, and there are no calls on it.
+// IsIdle reports whether nobody has needed the child yet. An idle child is not running and has no calls.
 func (s *Server) IsIdle() bool {
 	select {
 	case <-s.needed:
@@ -71,7 +71,7 @@ func (s *Server) IsIdle() bool {
 // Configured reports whether there is a media server. The child may not have started yet.
 func (s *Server) Configured() bool { return s.cfg.URL != "" || len(s.cfg.Command) > 0 }
 
-// ExternalURL returns the URL at which browsers reach an external server; empty: this node forwards them to a child.
+// ExternalURL returns the URL at which browsers reach the external server. It is empty if there is no external server.
 func (s *Server) ExternalURL() string { return s.cfg.URL }
 
 // Credentials returns the key and secret that sign tokens and API requests.
@@ -111,7 +111,6 @@ func (s *Server) AwaitReady(ctx context.Context) (string, error) {
 	}
 }
 
-// reachableTimeout bounds how long a media server may take to answer Reachable.
 const reachableTimeout = 5 * time.Second
 
 // Reachable reports whether a server answers at the URL of an API.
@@ -130,7 +129,7 @@ func Reachable(ctx context.Context, api string) bool {
 	return true
 }
 
-// Stop ends the child. It may be called twice.
+// Stop stops the child and waits until it has exited. It is safe to call more than once.
 func (s *Server) Stop() {
 	s.cancel()
 	<-s.stopped

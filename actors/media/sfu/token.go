@@ -13,21 +13,19 @@ import (
 // Token allows a participant to join a room.
 type Token struct {
 	Identity string // id of the user
-	Name     string // of the user, for the others in the call
+	Name     string // the user's name, as the other participants see it
 	Room     string // id of the channel or group
 	Muted    bool   // the participant may not publish from the microphone
-	Ticket   string // Participants returns it for a participant who has joined with this token; may be empty
+	Ticket   string // ties the token to the user's login; Server.Participants reports it again; optional
 	Expires  time.Time
 }
 
-// tokenClaims is the content of a token.
 type tokenClaims struct {
 	jwt.RegisteredClaims
 	auth.ClaimGrants
 }
 
-// ticketAttribute is the participant attribute that holds Token.Ticket.
-const ticketAttribute = "rookery.ticket"
+const ticketAttribute = "rookery.ticket" // the participant attribute that holds Token.Ticket
 
 // sourcesOfMuted are the sources from which a muted participant may publish.
 var sourcesOfMuted = []livekit.TrackSource{

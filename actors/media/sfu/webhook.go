@@ -22,8 +22,8 @@ var (
 	errUnverifiedReport = protocol.BadRequest("Webhook verification failed")
 )
 
-// WebhookHandler returns the handler of the reports of media servers. It calls onReport for each. After an error the
-// media server repeats the report. The replies have the texts that existing clients expect.
+// WebhookHandler returns the handler to which media servers send their reports. It calls onReport for each report, and the
+// media server retries if onReport fails. The response texts are fixed, because existing clients expect them.
 func (s *Server) WebhookHandler(onReport func(*http.Request, Report) error) http.HandlerFunc {
 	handle := func(r *http.Request) *protocol.Error {
 		if s.cfg.Key == "" || s.cfg.Secret == "" {
@@ -75,7 +75,8 @@ func parseReport(body []byte) (r Report, isRelevant bool) {
 	return r, r.Room != ""
 }
 
-// voiceReport converts an event for the actor of the call. It ignores recorders, and the end of a replaced connection.
+// voiceReport converts a LiveKit event to a message for the actor of the call. It ignores recorders. A participant does not
+// count as having left if a newer connection of the same user has replaced it.
 func voiceReport(event string, p *livekit.ParticipantInfo) (r protocol.VoiceReport) {
 	r.IsRoomEmpty = event == "room_finished"
 	if p.GetIdentity() == "" || p.Kind != livekit.ParticipantInfo_STANDARD || p.Permission.GetHidden() {

@@ -30,10 +30,11 @@ func rawBox(name string, parts ...[]byte) []byte {
 	return append(boxHeader(name, len(content)), content...)
 }
 
-// tableBox encodes a box with a long list of numbers, quickly. first precedes the list: mostly the number of entries.
-func tableBox(name string, flags uint32, first int, numbers []uint32) []byte {
+// tableBox encodes a box whose content is flags, count and a long list of numbers, faster than the library would. count is the
+// number of table entries, each of which can span several numbers. The stsz box has a sample size there instead.
+func tableBox(name string, flags uint32, count int, numbers []uint32) []byte {
 	content := binary.BigEndian.AppendUint32(make([]byte, 0, 8+4*len(numbers)), flags)
-	content = binary.BigEndian.AppendUint32(content, uint32(first))
+	content = binary.BigEndian.AppendUint32(content, uint32(count))
 	for _, n := range numbers {
 		content = binary.BigEndian.AppendUint32(content, n)
 	}
@@ -45,7 +46,7 @@ func boxHeader(name string, size int) []byte {
 	return append(binary.BigEndian.AppendUint32(nil, uint32(8+size)), name...)
 }
 
-// withFlags returns the first fields of some boxes: version 0 and these flags.
+// withFlags returns the version (0) and flags with which many types of boxes begin.
 func withFlags(flags uint32) (b mp4.FullBox) {
 	b.SetFlags(flags)
 	return b

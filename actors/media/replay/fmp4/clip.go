@@ -15,8 +15,8 @@ import (
 
 // Tolerances and limits, in the units of the track.
 const (
-	startTolerance   = VideoRate / 200     // players round times, so a clip may start with a frame that begins this much later than asked
-	maxEarlyStart    = VideoRate / 10      // a clip starts up to this much earlier than asked, so that its first frame is whole
+	startTolerance   = VideoRate / 200     // 5 ms: players round times, so a frame this close to a boundary counts as on it
+	maxEarlyStart    = VideoRate / 10      // a clip starts up to this much early, so that its first frame is shown in full
 	audioPreroll     = AudioRate * 8 / 100 // Opus decoders must decode this much before their output is right (RFC 7845, 4.6)
 	maxChunkDuration = VideoRate
 	maxDuration      = math.MaxUint32 / 2 // 6.6 hours: times have 32 bits in the file
@@ -42,7 +42,7 @@ type Clip struct {
 	parts   []clipPart // in the order of the file
 }
 
-// clipPart is the header of a clip, or parameter sets, or media in a segment.
+// clipPart is a range of bytes of a clip: its header, repeated H.264 parameter sets, or samples that are read from a segment.
 type clipPart struct {
 	start   int64 // in the clip
 	content *io.SectionReader
@@ -56,7 +56,7 @@ type clipSample struct {
 	start          int64 // in the recording, in the units of the track
 	isKey          bool
 	description    uint32 // number of its sample description, which has the codec parameters; from 1
-	parameterSets  []byte // written before the data
+	parameterSets  []byte // H.264 parameter sets to write before the sample's data; usually empty
 }
 
 func (s *clipSample) end() int64 { return s.start + int64(s.duration) }
@@ -73,8 +73,8 @@ type chunk struct {
 	description   uint32 // as in clipSample
 }
 
-// NewClip returns a clip of segments that follow each other. The clip starts with the frame that the recording shows at
-// the time from, and ends at the time to, both in 1/90000 s.
+// NewClip cuts a clip from consecutive segments. from and to are times in the recording, in VideoRate. The clip starts with
+// the frame that is on screen at the start time.
 func NewClip(sources []ClipSource, from, to int64) (*Clip, error) {
 	var video []clipSample
 	for i, src := range sources {
@@ -83,8 +83,7 @@ func NewClip(sources []ClipSource, from, to int64) (*Clip, error) {
 	if len(video) == 0 {
 		return nil, ErrRange
 	}
-	end := video[len(video)-1].end()
-	video, from, to = trimVideo(video, max(from, video[0].start), min(to, end), end)
+	video, from, to = trimVideo(video, from, to)
 	if len(video) == 0 || to-video[0].start > maxDuration {
 		return nil, ErrRange
 	}
@@ -96,7 +95,7 @@ func NewClip(sources []ClipSource, from, to int64) (*Clip, error) {
 	return c, c.layOut(tracks, uint32(to-from))
 }
 
-// appendSamples appends the samples of a segment. It makes the last sample in list last until the first new one.
+// appendSamples appends the samples of a segment to list. It adjusts each sample's duration to end where the next one starts.
 func appendSamples(list []clipSample, source int, index *TrackIndex) []clipSample {
 	start, offset := int64(index.Start), index.Offset
 	for _, info := range index.Samples {
@@ -106,7 +105,7 @@ func appendSamples(list []clipSample, source int, index *TrackIndex) []clipSampl
 		if n := len(list); n > 0 {
 			duration := s.start - list[n-1].start
 			if duration < 0 || duration > maxDuration {
-				continue // its time is wrong
+				continue // the sample's time is implausible, so drop it
 			}
 			list[n-1].duration = uint32(duration)
 		}
@@ -115,12 +114,15 @@ func appendSamples(list []clipSample, source int, index *TrackIndex) []clipSampl
 	return list
 }
 
-// trimVideo returns the frames that a decoder needs to show a range, from a key frame on, and when the shown part
-// starts and ends. part is nil if nothing can be shown. limit is the end of video.
-func trimVideo(video []clipSample, from, to, limit int64) (part []clipSample, start, end int64) {
+// trimVideo returns the frames that are needed to show a range, beginning with a key frame, or nil if nothing can be shown.
+// start and end are the range that is really shown. It is limited to the available video. And if its first frame begins
+// close to the requested start, the whole range is shifted to begin exactly with that frame. video must not be empty.
+func trimVideo(video []clipSample, from, to int64) (part []clipSample, start, end int64) {
+	videoEnd := video[len(video)-1].end()
+	start, end = max(from, video[0].start), min(to, videoEnd)
 	first := 0 // the first frame that is shown
 	for i := range video {
-		if video[i].start <= from+startTolerance {
+		if video[i].start <= start+startTolerance {
 			first = i
 		}
 	}
@@ -128,10 +130,8 @@ func trimVideo(video []clipSample, from, to, limit int64) (part []clipSample, st
 	for keyFrame > 0 && !video[keyFrame].isKey {
 		keyFrame--
 	}
-	start, end = from, to
-	// early is how long before the range its first frame begins. It is negative if the frame begins within startTolerance.
-	if early := from - video[first].start; early < maxEarlyStart { // start with the whole frame and keep the length
-		start, end = from-early, min(to-early, limit)
+	if shift := video[first].start - start; shift > -maxEarlyStart { // at most startTolerance, and usually negative
+		start, end = start+shift, min(end+shift, videoEnd)
 	}
 	next := first // the frame after the last one that is shown
 	for next < len(video) && video[next].start < end-startTolerance {
@@ -158,7 +158,7 @@ func newVideoTrack(sources []ClipSource, video []clipSample, from, to int64) *tr
 		}
 		video[i].description = uint32(description + 1)
 	}
-	if len(t.descriptions) > 1 { // some players read only the first one, so repeat the parameter sets before each key frame
+	if len(t.descriptions) > 1 { // some players read only the first description, so repeat the parameter sets at key frames
 		for i := range video {
 			if s := &video[i]; s.isKey {
 				params := t.descriptions[s.description-1]
@@ -186,7 +186,7 @@ func (c *Clip) layOut(tracks []*track, duration uint32) error {
 		return fmt.Errorf("a clip of %d bytes is too large", size)
 	}
 	var header []byte
-	for range 2 { // the header contains offsets that depend on its own size, which is known after the first run
+	for range 2 { // the header contains offsets that depend on its own size, which is known after the first pass
 		header = slices.Concat(
 			rawBox("ftyp", []byte("isom\x00\x00\x02\x00isomiso2avc1mp41")), movie(tracks, duration, int64(len(header))), boxHeader("mdat", int(size)),
 		)
@@ -266,7 +266,7 @@ func newAudioTrack(sources []ClipSource, from, to int64) *track {
 	}
 	t := &track{number: audioTrack, rate: AudioRate, channels: channels, aac: aac, samples: list}
 	start := list[0].start
-	if start > begin {
+	if start > begin { // in an edit list, only the skipped time is in the track's own rate; the other times are in VideoRate
 		t.startDelay = uint64(toVideoRate(start - begin))
 	} else {
 		t.skipped = uint64(begin - start)
@@ -275,13 +275,14 @@ func newAudioTrack(sources []ClipSource, from, to int64) *track {
 	return t
 }
 
-// audioSamples lists the audio packets of all segments that have the same description as the first one.
+// audioSamples lists the audio packets of the segments. A clip has only one audio configuration, so it leaves out segments
+// whose Init.AAC (empty for Opus) differs from that of the first segment with audio. channels is the highest channel count.
 func audioSamples(sources []ClipSource) (list []clipSample, channels int, aac []byte) {
 	for i, src := range sources {
 		if len(src.Index.Audio.Samples) == 0 {
 			continue
 		}
-		if channels == 0 {
+		if isFirstWithAudio := channels == 0; isFirstWithAudio {
 			aac = src.Init.AAC
 		}
 		if !bytes.Equal(aac, src.Init.AAC) {

@@ -12,11 +12,11 @@ import (
 // Types of NAL units, of which a frame of H.264 consists (H.264, table 7-1).
 const (
 	nalKeyFrame  = 5
-	nalInfo      = 6 // SEI
+	nalInfo      = 6 // supplemental enhancement information (SEI)
 	nalSPS       = 7
 	nalPPS       = 8
 	nalDelimiter = 9
-	nalFiller    = 12 // 10 and 11 are ends of a sequence and of a stream
+	nalFiller    = 12 // the types between nalDelimiter and nalFiller mark the end of a sequence or stream
 )
 
 // Frame is a frame of H.264: everything that has one RTP timestamp.
@@ -24,23 +24,22 @@ type Frame struct {
 	Timestamp uint32 // of RTP
 	IsKey     bool
 	SPS, PPS  [][]byte // parameter sets that came with it
-	Data      []byte   // the other NAL units, each after its length of 4 bytes
+	Data      []byte   // the other NAL units, each prefixed with its length in 4 bytes
 }
 
-// NewFrame returns a frame with copies of its NAL units, which have no start codes.
+// NewFrame returns a frame with copies of the NAL units. The units must not have start codes (the prefix 00 00 01).
 func NewFrame(nals [][]byte) *Frame {
 	var f Frame
 	for _, nal := range nals {
 		if len(nal) > 0 {
-			f.add(nal)
+			f.addNALCopy(nal)
 		}
 	}
 	return &f
 }
 
-// add adds a copy of a NAL unit.
-func (f *Frame) add(nal []byte) {
-	switch kind := nal[0] & 0x1f; { // the other bits are no part of the type
+func (f *Frame) addNALCopy(nal []byte) {
+	switch kind := nal[0] & 0x1f; { // the type is in the lower 5 bits
 	case kind == nalSPS:
 		f.SPS = appendParameterSet(f.SPS, nal)
 	case kind == nalPPS:
@@ -52,7 +51,8 @@ func (f *Frame) add(nal []byte) {
 	}
 }
 
-// appendParameterSet appends a copy of a parameter set, unless sets has it or has more than NewParameters accepts.
+// appendParameterSet appends a copy of set, unless it is a duplicate. The list stops growing at one more than
+// maxParameterSets, which is enough for NewParameters to reject it.
 func appendParameterSet(sets [][]byte, set []byte) [][]byte {
 	if len(sets) > maxParameterSets || slices.ContainsFunc(sets, func(b []byte) bool { return bytes.Equal(b, set) }) {
 		return sets
@@ -63,14 +63,14 @@ func appendParameterSet(sets [][]byte, set []byte) [][]byte {
 // Depacketizer assembles frames from RTP payloads, which must come in order. A frame ends where the timestamp changes:
 // some senders set the marker bit of RTP too early, between the parameter sets and their key frame.
 type Depacketizer struct {
-	MaxSize int // of a frame, in bytes; larger frames are lost
+	MaxSize int // of a frame, in bytes; a larger frame counts as lost
 
 	frame          Frame
 	packet         codecs.H264Packet
-	size           int  // of the payloads of frame
-	started        bool // frame has a payload
-	damaged        bool // frame is incomplete or too large
-	packetsMissing bool // before the next payload
+	size           int  // bytes of the current frame's payloads
+	started        bool // a payload of the current frame has arrived
+	damaged        bool // the current frame is incomplete or too large
+	packetsMissing bool // packets were lost just before the next payload
 }
 
 // Push adds a payload. It returns the frame that ended before this payload, if any, and whether a frame was lost.
@@ -106,7 +106,7 @@ func (d *Depacketizer) Push(timestamp uint32, payload []byte) (done *Frame, lost
 		d.markDamaged()
 	}
 	for _, nal := range nals {
-		d.frame.add(nal)
+		d.frame.addNALCopy(nal)
 	}
 	return done, lost
 }

@@ -12,9 +12,9 @@ import (
 
 // Limits of parameter sets.
 const (
-	maxParameterSets = 8    // of each kind
-	maxParameterSet  = 1024 // bytes
-	maxFrameSide     = 16384
+	maxParameterSets    = 8     // of each kind
+	maxParameterSetSize = 1024  // bytes
+	maxFrameSide        = 16384 // pixels of width or height
 )
 
 // ErrParameters means that H.264 parameter sets are invalid or too large.
@@ -22,7 +22,7 @@ var ErrParameters = errors.New("unusable H.264 parameter sets")
 
 // Parameters are the H.264 parameter sets that a decoder needs before the first frame. Each is a NAL unit.
 type Parameters struct {
-	SPS, PPS [][]byte // for sequences and for pictures
+	SPS, PPS [][]byte // sequence parameter sets and picture parameter sets
 	Width    int      // of the shown frame, according to the first SPS
 	Height   int
 }
@@ -34,12 +34,12 @@ func NewParameters(sps, pps [][]byte) (Parameters, error) {
 		return p, fmt.Errorf("%w: %d for sequences, %d for pictures", ErrParameters, len(sps), len(pps))
 	}
 	for _, set := range slices.Concat(sps, pps) {
-		if len(set) > maxParameterSet || len(set) < 2 { // the first byte is only the type
+		if len(set) > maxParameterSetSize || len(set) < 2 { // the first byte is only the type
 			return p, fmt.Errorf("%w: a set of %d bytes", ErrParameters, len(set))
 		}
 	}
-	// Unmarshal sets VUI just before it reads the last part of an SPS: the VUI, which has optional hints for players. If
-	// only this part is invalid, the stream can be played.
+	// The last part of an SPS, the VUI, has only optional hints for players, so an error in it is tolerated. Unmarshal sets
+	// first.VUI just before it reads that part. So if first.VUI is nil, the error is in an earlier part.
 	var first h264.SPS
 	if err := first.Unmarshal(sps[0]); err != nil && first.VUI == nil {
 		return p, fmt.Errorf("%w: %w", ErrParameters, err)
@@ -68,20 +68,19 @@ func (p *Parameters) description() []byte {
 		AnyTypeBox:           mp4.AnyTypeBox{Type: mp4.BoxTypeAvcC()},
 		ConfigurationVersion: 1, Profile: sps[1], ProfileCompatibility: sps[2], Level: sps[3],
 		Reserved: 0x3f, LengthSizeMinusOne: 3, Reserved2: 7, // all reserved bits must be set
-		NumOfSequenceParameterSets: uint8(len(p.SPS)), SequenceParameterSets: configuredSets(p.SPS),
-		NumOfPictureParameterSets: uint8(len(p.PPS)), PictureParameterSets: configuredSets(p.PPS),
+		NumOfSequenceParameterSets: uint8(len(p.SPS)), SequenceParameterSets: toLibrarySets(p.SPS),
+		NumOfPictureParameterSets: uint8(len(p.PPS)), PictureParameterSets: toLibrarySets(p.PPS),
 	}))
 }
 
-// configuredSets converts parameter sets to the type of the library, and parameterSets converts them back.
-func configuredSets(sets [][]byte) (list []mp4.AVCParameterSet) {
+func toLibrarySets(sets [][]byte) (list []mp4.AVCParameterSet) {
 	for _, set := range sets {
 		list = append(list, mp4.AVCParameterSet{Length: uint16(len(set)), NALUnit: set})
 	}
 	return list
 }
 
-func parameterSets(list []mp4.AVCParameterSet) (sets [][]byte) {
+func fromLibrarySets(list []mp4.AVCParameterSet) (sets [][]byte) {
 	for _, set := range list {
 		sets = append(sets, set.NALUnit)
 	}

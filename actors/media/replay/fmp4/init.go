@@ -37,19 +37,19 @@ func (i *Init) Bytes() []byte {
 	for _, t := range tracks {
 		defaults = append(defaults, box(&mp4.Trex{TrackID: t.number, DefaultSampleDescriptionIndex: 1}))
 	}
-	const duration, dataOffset = 0, 0 // media segments have them
+	const duration, dataOffset = 0, 0 // an initialisation segment has no samples
 	return append(rawBox("ftyp", []byte("iso6\x00\x00\x00\x00iso6mp41dashhlsf")), movie(tracks, duration, dataOffset, box(&mp4.Mvex{}, defaults...))...)
 }
 
-// movie encodes a moov box with the tracks and more boxes. duration is in VideoRate; for dataOffset see track.box.
-func movie(tracks []*track, duration uint32, dataOffset int64, more ...[]byte) []byte {
+// movie encodes a moov box with the tracks and extraBoxes. duration is in VideoRate. dataOffset is where the samples start.
+func movie(tracks []*track, duration uint32, dataOffset int64, extraBoxes ...[]byte) []byte {
 	boxes := [][]byte{box(&mp4.Mvhd{
 		Timescale: VideoRate, DurationV0: duration, Rate: 0x10000, Volume: 0x100, Matrix: unityMatrix, NextTrackID: audioTrack + 1, // normal speed and volume
 	})}
 	for _, t := range tracks {
 		boxes = append(boxes, t.box(dataOffset))
 	}
-	return box(&mp4.Moov{}, append(boxes, more...)...)
+	return box(&mp4.Moov{}, append(boxes, extraBoxes...)...)
 }
 
 // ParseInit decodes what Bytes has encoded.
@@ -64,7 +64,8 @@ func ParseInit(b []byte) (Init, error) {
 	for _, found := range boxes { // none after an error
 		switch fields := found.Payload.(type) {
 		case *mp4.AVCDecoderConfiguration:
-			init.Video, err = NewParameters(parameterSets(fields.SequenceParameterSets), parameterSets(fields.PictureParameterSets))
+			sps, pps := fromLibrarySets(fields.SequenceParameterSets), fromLibrarySets(fields.PictureParameterSets)
+			init.Video, err = NewParameters(sps, pps)
 		case *mp4.AudioSampleEntry:
 			init.Channels = int(fields.ChannelCount)
 		case *mp4.Esds:

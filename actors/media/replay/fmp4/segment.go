@@ -29,9 +29,10 @@ type TrackRun struct {
 func WriteSegment(w io.Writer, sequence uint32, video, audio TrackRun) (size int64, err error) {
 	videoSize, audioSize := video.size(), audio.size()
 	var index []byte
-	for range 2 { // the index contains offsets that depend on its own size, which is known after the first run
-		data := len(index) + 8 // after the header of the mdat box
-		index = box(&mp4.Moof{}, box(&mp4.Mfhd{SequenceNumber: sequence}), video.box(videoTrack, data), audio.box(audioTrack, data+videoSize))
+	for range 2 { // the index contains offsets that depend on its own size, which is known after the first pass
+		dataOffset := len(index) + 8 // the samples start after the index and the 8-byte header of the mdat box
+		index = box(&mp4.Moof{}, box(&mp4.Mfhd{SequenceNumber: sequence}),
+			video.box(videoTrack, dataOffset), audio.box(audioTrack, dataOffset+videoSize))
 	}
 	header := slices.Concat(rawBox("styp", []byte("msdh\x00\x00\x00\x00msdhmsix")), index, boxHeader("mdat", videoSize+audioSize))
 	out := bufio.NewWriter(w) // Flush returns the first error of Write
@@ -49,17 +50,17 @@ func (r *TrackRun) size() (bytes int) {
 	return bytes
 }
 
-// Flags of samples and boxes. The previous release reads only segments with exactly these.
+// Flags of samples and boxes. The previous release can read a segment only if it has exactly these values.
 const (
 	noFlags           = 0
-	flagKey           = 0x02000000
-	flagDelta         = 0x01010000
+	flagKey           = 0x02000000 // the sample depends on no other sample
+	flagDelta         = 0x01010000 // the sample depends on others, and is not a key frame
 	flagNotKey        = 0x00010000 // the part of flagDelta that flagKey does not have
 	flagOffsetsInMoof = 0x020000   // data offsets count from the start of moof
-	flagsOfRun        = 0x000701   // data offset; duration, size and flags of each sample
+	flagsOfRun        = 0x000701   // a trun box has a data offset, and the duration, size and flags of each sample
 )
 
-// box encodes a traf box, or returns nil without samples. dataOffset is where their data starts in the moof box.
+// box encodes a traf (track fragment) box, or returns nil without samples. dataOffset counts from the start of the moof box.
 func (r *TrackRun) box(track uint32, dataOffset int) []byte {
 	if len(r.Samples) == 0 {
 		return nil
@@ -148,7 +149,7 @@ func (index *SegmentIndex) parse(moof []byte, offset int64) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrFormat, err)
 	}
-	track := &index.Video // of the boxes that follow; tfhd boxes change it
+	track := &index.Video // the track that the next boxes describe; video comes first, and a tfhd box switches to audio
 	for _, box := range boxes {
 		if box.Size < box.HeaderSize {
 			return ErrFormat
@@ -167,7 +168,7 @@ func (index *SegmentIndex) parse(moof []byte, offset int64) error {
 			}
 		case box.Type == mp4.BoxTypeTfdt() && n == 3:
 			track.Start = uint64(numbers[1])<<32 | uint64(numbers[2])
-		case box.Type == mp4.BoxTypeTrun() && n > 3 && n%3 == 0: // flags, number of samples, offset; then duration, size and flags of each sample
+		case box.Type == mp4.BoxTypeTrun() && n > 3 && n%3 == 0: // flags, sample count, data offset; then 3 numbers per sample
 			track.Offset = offset + int64(numbers[2])
 			end := track.Offset
 			for s := range slices.Chunk(numbers[3:], 3) {

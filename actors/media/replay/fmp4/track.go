@@ -12,7 +12,7 @@ type track struct {
 	rate         uint32        // units per second
 	descriptions []*Parameters // of video
 	channels     int           // of audio; 0: the track is video
-	aac          []byte        // see Init.AAC
+	aac          []byte        // the AAC decoder configuration; empty: the audio is Opus
 	samples      []clipSample
 	chunks       []*chunk // groups of successive samples that are next to each other in the file
 
@@ -90,7 +90,7 @@ func (t *track) sampleDurations() []byte {
 	return tableBox("stts", noFlags, len(runs)/2, runs)
 }
 
-// keyFrames returns nil for audio: players can start with any packet.
+// keyFrames lists the numbers of the key frames, from 1. It returns nil for audio, where players can start with any packet.
 func (t *track) keyFrames() []byte {
 	if t.channels > 0 || len(t.samples) == 0 {
 		return nil
@@ -104,7 +104,7 @@ func (t *track) keyFrames() []byte {
 	return tableBox("stss", noFlags, len(numbers), numbers)
 }
 
-// samplesOfChunks lists the number, the samples and the description of each chunk that differs from the one before.
+// samplesOfChunks has an entry for each run of similar chunks: its first chunk (from 1), samples per chunk, and description.
 func (t *track) samplesOfChunks() []byte {
 	var list []uint32
 	for i, c := range t.chunks {
@@ -120,7 +120,7 @@ func (t *track) sampleSizes() []byte {
 	for i := range t.samples {
 		list = append(list, uint32(len(t.samples[i].parameterSets))+t.samples[i].size)
 	}
-	return tableBox("stsz", noFlags, 0, list) // 0: the samples have different sizes
+	return tableBox("stsz", noFlags, 0, list) // in stsz, a common sample size precedes the count; 0: the sizes differ
 }
 
 func (t *track) chunkOffsets(dataOffset int64) []byte {
@@ -133,7 +133,7 @@ func (t *track) chunkOffsets(dataOffset int64) []byte {
 
 const maxAACConfig = 64 // bytes of an AudioSpecificConfig, which usually has 2 to 5
 
-// audioDescription encodes the sample description of audio. aac is Init.AAC.
+// audioDescription encodes the sample description of audio. aac is the AAC decoder configuration, or empty for Opus.
 func audioDescription(channels int, aac []byte) []byte {
 	kind, config := mp4.BoxTypeOpus(), box(&mp4.DOps{OutputChannelCount: uint8(channels), InputSampleRate: AudioRate})
 	if len(aac) > 0 {

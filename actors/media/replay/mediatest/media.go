@@ -23,7 +23,7 @@ func RequireFFmpeg(t testing.TB) {
 	}
 }
 
-// Video makes a file of H.264 in Annex B and returns its path. All frames differ. There is a key frame each second.
+// Video makes a raw H.264 file (Annex B format) and returns its path. All frames differ. There is a key frame each second.
 func Video(t testing.TB, seconds, width, height int) string {
 	t.Helper()
 	RequireFFmpeg(t)
@@ -58,10 +58,10 @@ func Run(t testing.TB, name string, args ...string) []byte {
 }
 
 // FrameHashes decodes all frames of a file or playlist and returns a hash of each. Warnings fail the test.
-// The strings in input are ffmpeg options for reading the file, such as "-allowed_extensions", "ALL".
-func FrameHashes(t testing.TB, path string, input ...string) (sums []string) {
+// inputOptions are ffmpeg options for reading the file, such as "-allowed_extensions", "ALL".
+func FrameHashes(t testing.TB, path string, inputOptions ...string) (sums []string) {
 	t.Helper()
-	args := append([]string{"-v", "warning", "-threads", "1"}, input...)
+	args := append([]string{"-v", "warning", "-threads", "1"}, inputOptions...)
 	args = append(args, "-i", path, "-map", "0:v:0", "-fps_mode", "passthrough", "-f", "framemd5", "-")
 	for line := range strings.Lines(string(Run(t, "ffmpeg", args...))) {
 		if !strings.HasPrefix(line, "#") {
@@ -72,10 +72,10 @@ func FrameHashes(t testing.TB, path string, input ...string) (sums []string) {
 	return sums
 }
 
-// Decode decodes all tracks of a file. Warnings fail the test. input is as for FrameHashes.
-func Decode(t testing.TB, path string, input ...string) {
+// Decode decodes all tracks of a file. Warnings fail the test. inputOptions are as for FrameHashes.
+func Decode(t testing.TB, path string, inputOptions ...string) {
 	t.Helper()
-	args := append([]string{"-v", "warning", "-threads", "1"}, input...)
+	args := append([]string{"-v", "warning", "-threads", "1"}, inputOptions...)
 	Run(t, "ffmpeg", append(args, "-i", path, "-f", "null", "-")...)
 }
 
