@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	maxCallChecks  = 6                      // how often awaitUser asks the voice room again
+	maxRechecks    = 6                      // how often awaitUser repeats its first check
 	callCheckPause = 250 * time.Millisecond // between two checks of awaitUser
 )
 
@@ -27,12 +27,12 @@ func (s *State) begin(t turn.Turn, request *protocol.BeginReplay) (turn.Outcome,
 	recording := persistence.Replay{
 		ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), User: s.user, Channel: request.Channel, StartedAt: t.Now,
 	}
-	recording.EgressID = "EG_" + recording.ID.String() // like an id of LiveKit Egress; startRecorder replaces it if Egress records
+	recording.EgressID = "EG_" + recording.ID.String() // a placeholder; startRecorder replaces it if LiveKit Egress records
 	return turn.CommitThen(func(ctx context.Context) error {
 		if err := s.checkAndChooseNode(ctx, &recording); err != nil {
 			return err
 		}
-		if _, err := s.endRecording(ctx, t.Now, ending{matches: anyRecording}); err != nil {
+		if _, err := s.endRecording(ctx, t.Now, endOptions{matches: anyRecording}); err != nil {
 			return err
 		}
 		withinLimit, err := s.db.BeginReplay(ctx, recording, request.Community, s.cfg.MaxPerCommunity)
@@ -60,14 +60,15 @@ func replySession(recording *persistence.Replay, status string) turn.Outcome {
 	}}
 }
 
-// startRecorder makes the recorder of recording.Node start. If Egress records, it also stores the id from Egress.
+// startRecorder starts the recorder on recording.Node. If LiveKit Egress records, it stores the id that Egress assigned.
 func (s *State) startRecorder(ctx context.Context, recording *persistence.Replay, m *protocol.StartRecording) error {
 	started, err := s.cfg.Recorders.Start(ctx, recording.Node, m)
 	if err != nil || started.EgressID == "" {
 		return err
 	}
 	recording.EgressID = started.EgressID
-	_, err = s.db.SetEgressID(ctx, recording.ID, recording.EgressID) // false: it has ended, and a sweep will stop Egress
+	// If the recording has ended in the meantime, nothing is stored, and the recorder's periodic cleanup stops Egress.
+	_, err = s.db.SetEgressID(ctx, recording.ID, recording.EgressID)
 	return err
 }
 
@@ -83,7 +84,7 @@ func (s *State) checkAndChooseNode(ctx context.Context, recording *persistence.R
 	if err := s.awaitUser(ctx, recording.Channel); err != nil {
 		return err
 	}
-	// This message names no user whose rights the room must check: awaitUser has found the user in the call.
+	// The request names no user, so the room checks no rights. awaitUser has already found the user in the call.
 	voiceNode, err := cluster.ReplyAs[protocol.VoiceNode](s.askRoom(ctx, recording.Channel, &protocol.AskVoiceNode{}))
 	if err != nil {
 		return err
@@ -96,8 +97,8 @@ func (s *State) askRoom(ctx context.Context, channel protocol.ChannelID, msg any
 	return s.ask(ctx, string(protocol.KindVoiceRoom), channel.String(), msg)
 }
 
-// awaitUser returns nil when the user is in the call. The media server may list a participant only a moment after the
-// shared screen appears, so awaitUser makes the voice room ask again (AskAtOnce) a few times.
+// awaitUser waits until the user is in the call. The media server can be slow to list a new participant, so awaitUser checks a
+// few times. Between the checks, a VoiceHint makes the voice room ask the media server again.
 func (s *State) awaitUser(ctx context.Context, channel protocol.ChannelID) error {
 	for check := 0; ; check++ {
 		view, err := cluster.ReplyAs[protocol.VoiceView](s.askRoom(ctx, channel, &protocol.AskVoice{}))
@@ -107,8 +108,8 @@ func (s *State) awaitUser(ctx context.Context, channel protocol.ChannelID) error
 		if slices.ContainsFunc(view.Users, func(u protocol.VoiceUser) bool { return u.ID == s.user }) {
 			return nil
 		}
-		if check == maxCallChecks {
-			if view.MediaServerSilent { // the media server does not answer, so the user may be in the call
+		if check == maxRechecks {
+			if view.MediaServerSilent { // the media server does not answer, so the user might well be in the call
 				return protocol.ErrReplayStart
 			}
 			return errNotInCall
@@ -140,15 +141,16 @@ func (s *State) undoStart(ctx context.Context, now protocol.Instant, recording *
 	return protocol.ErrReplayStart
 }
 
-// ending says which recording ends, and how.
-type ending struct {
-	matches     func(*persistence.Replay) bool // whether to end the user's active recording
-	onlyRunning bool                           // do not end a recording whose recorder does not run any more
+// endOptions are the arguments of endRecording.
+type endOptions struct {
+	matches     func(*persistence.Replay) bool // the user's active recording is ended only if this returns true
+	onlyRunning bool                           // end the recording only if its recorder is still running
 	failure     string                         // why the recording failed; empty: it did not fail
 }
 
-// endRecording stops the active recording, deletes its segments and stores its end. It returns nil if none must end.
-func (s *State) endRecording(ctx context.Context, now protocol.Instant, e ending) (*persistence.Replay, error) {
+// endRecording stops the user's active recording, deletes its segments and marks its row as ended. It returns the recording,
+// or nil if there was nothing to end.
+func (s *State) endRecording(ctx context.Context, now protocol.Instant, e endOptions) (*persistence.Replay, error) {
 	recording, err := s.db.ActiveReplay(ctx, s.user)
 	if err != nil || recording == nil || !e.matches(recording) {
 		return nil, err
@@ -171,7 +173,7 @@ func anyRecording(*persistence.Replay) bool { return true }
 // stop ends the recording at the request of the user.
 func (s *State) stop(t turn.Turn, _ protocol.None) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
-		return s.endRecording(ctx, t.Now, ending{matches: anyRecording})
+		return s.endRecording(ctx, t.Now, endOptions{matches: anyRecording})
 	}, func(_ turn.Turn, recording *persistence.Replay) (turn.Outcome, error) {
 		if recording == nil {
 			return turn.Outcome{}, protocol.ErrNoReplay
@@ -185,21 +187,21 @@ func (s *State) stop(t turn.Turn, _ protocol.None) (turn.Outcome, error) {
 func (s *State) endAfterUserLeft(t turn.Turn, m *protocol.UserLeftCall) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
 		isOfLeftCall := func(recording *persistence.Replay) bool { return recording.Channel == m.Channel }
-		return s.endRecording(ctx, t.Now, ending{matches: isOfLeftCall, onlyRunning: true})
-	}, s.publishEnd("")) // not failed
+		return s.endRecording(ctx, t.Now, endOptions{matches: isOfLeftCall, onlyRunning: true})
+	}, s.publishEnd("" /* failure */))
 }
 
 // expire ends a recording that has exceeded the maximum time, or whose recorder has failed (m.Reason).
 func (s *State) expire(t turn.Turn, m *protocol.ExpireReplay) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
 		isExpired := func(recording *persistence.Replay) bool { return recording.ID == m.Session }
-		return s.endRecording(ctx, t.Now, ending{matches: isExpired, failure: m.Reason})
+		return s.endRecording(ctx, t.Now, endOptions{matches: isExpired, failure: m.Reason})
 	}, s.publishEnd(m.Reason))
 }
 
 // recorderReported handles the message of a recorder that the first segment is ready, or that the recording has ended.
 func (s *State) recorderReported(t turn.Turn, m *protocol.RecorderReport) (turn.Outcome, error) {
-	if !m.HasFirstSegment {
+	if !m.HasFirstSegment { // the recording has ended
 		return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
 			return s.db.EndReplay(ctx, m.Session, m.Error, t.Now)
 		}, s.publishEnd(m.Error))
@@ -215,8 +217,8 @@ func (s *State) recorderReported(t turn.Turn, m *protocol.RecorderReport) (turn.
 	})
 }
 
-// publishEnd returns a function for turn.QueryThen, which publishes the end of a recording to the user. It does nothing
-// if the recording is nil. failure says why the recording failed; empty: it did not fail.
+// publishEnd returns the second function for turn.QueryThen. That function publishes the end of a recording to the user,
+// unless the recording is nil. failure says why the recording failed, and is empty after a normal end.
 func (s *State) publishEnd(failure string) func(turn.Turn, *persistence.Replay) (turn.Outcome, error) {
 	return func(_ turn.Turn, recording *persistence.Replay) (turn.Outcome, error) {
 		if recording == nil {

@@ -14,8 +14,8 @@ import (
 type Recorders interface {
 	// Start makes a node record. Its errors may be *protocol.Error.
 	Start(ctx context.Context, node string, m *protocol.StartRecording) (*protocol.StartedRecording, error)
-	// Stop ends a recording and deletes its segments. If the recorder does not run any more, Stop succeeds, or returns
-	// protocol.ErrNoReplay if m.OnlyIfRunning is set. Any node can stop the recordings of LiveKit Egress.
+	// Stop ends a recording and deletes its segments. If the recorder has already stopped, Stop returns protocol.ErrNoReplay
+	// if m.OnlyIfRunning is set, and otherwise nil. Any node can stop a recording of LiveKit Egress.
 	Stop(ctx context.Context, node string, m *protocol.StopRecording) error
 	// RecordingNode returns the node that must record a call whose media server belongs to mediaServerNode.
 	RecordingNode(mediaServerNode string) string
@@ -24,7 +24,7 @@ type Recorders interface {
 // Config configures the actors. All fields are required.
 type Config struct {
 	Recorders       Recorders
-	MaxPerCommunity int // maximum of concurrent recordings in a community
+	MaxPerCommunity int // how many recordings a community can have at the same time
 	Log             *slog.Logger
 }
 

@@ -249,7 +249,7 @@ func TestStartIsRefused(t *testing.T) {
 		t.Errorf("a recorder that fails: %v", err)
 	}
 	w.calls, w.inCall = nil, nil
-	if _, err := w.start(); !errors.Is(err, errNotInCall) || len(w.calls) != maxCallChecks {
+	if _, err := w.start(); !errors.Is(err, errNotInCall) || len(w.calls) != maxRechecks {
 		t.Errorf("a user who is not in the call: %v, %q", err, w.calls)
 	}
 	w.mediaOutage = true

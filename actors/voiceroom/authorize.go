@@ -26,7 +26,7 @@ func (s *State) authorize(
 	check := &protocol.CheckVoice{}
 	for _, p := range profiles {
 		check.Users = append(check.Users, p.User.ID)
-		if p.IsInstanceOwner { // who needs no role to join
+		if p.IsInstanceOwner { // an instance owner needs no role to join
 			check.Owners = append(check.Owners, p.User.ID)
 		}
 	}
@@ -39,13 +39,13 @@ func (s *State) authorize(
 	}), nil
 }
 
-// parseTicket returns the id of a ticket. For an invalid text it is zero, and no ticket has this id.
+// parseTicket returns the id of a ticket. For invalid text it returns the zero id, which matches no ticket.
 func parseTicket(text string) protocol.AnyID {
 	id, _ := protocol.ParseID[struct{}](text)
 	return protocol.AnyID(id)
 }
 
-// setMuted mutes or unmutes a user for the rest of the call. A reconciliation then changes it at the media server.
+// setMuted mutes or unmutes a user for the rest of the call. A reconciliation then applies the change to the media server.
 func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Outcome, error) {
 	_, connected := s.connections[request.User]
 	if _, claimed := s.claims[request.User]; claimed && s.outageSince == 0 {

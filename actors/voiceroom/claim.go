@@ -16,8 +16,8 @@ const (
 // claim says that a user is in the call although the media server does not list the user. The user's client or a report
 // of the media server said so. Such users are shown while the media server does not answer or lists nobody.
 type claim struct {
-	participant protocol.VoiceParticipant // as the media server might list the user, with the user's id as SID
-	at          protocol.Instant          // when it was last repeated
+	participant protocol.VoiceParticipant // a stand-in for the real participant; its SID is the user's id
+	at          protocol.Instant          // when the claim was last renewed
 }
 
 // handleReport starts a reconciliation. Until one succeeds, a user who joined according to the report has a claim.
@@ -30,7 +30,7 @@ func (s *State) handleReport(t turn.Turn, report *protocol.VoiceReport) (turn.Ou
 		for claimant := range s.claims {
 			s.markLeaving(t, claimant)
 		}
-	case !isUser: // the media server also has participants of other applications
+	case !isUser: // no participant, or one that belongs to another application
 	case report.HasJoined && s.isUnconfirmed(user):
 		s.addClaim(t, user, report.Participant.Metadata)
 	case report.HasLeft && claimed:
@@ -54,8 +54,8 @@ func (s *State) addClaim(t turn.Turn, user protocol.UserID, metadata string) {
 	delete(s.leaving, c.participant.SID)
 }
 
-// markLeaving removes the claim of a user who left, and ignores the user's connections for Config.LeaveTime. A
-// reconciliation in progress may replace the user's connection by the claimed one, so both are ignored.
+// markLeaving removes the claim of a user who left, and hides the user for Config.LeaveTime. It marks both the real connection
+// and the claim's stand-in as leaving, because a reconciliation in progress could return either of them.
 func (s *State) markLeaving(t turn.Turn, user protocol.UserID) {
 	until := t.Now + protocol.Instant(s.cfg.LeaveTime.Milliseconds())
 	if conn, connected := s.connections[user]; connected {

@@ -3,22 +3,23 @@
 //
 // # Terms
 //
-//   - A participant is a user's connection to the media server. Its identity is the user's id, its SID is its own id.
-//   - A hint (protocol.VoiceHint) says that a user may have joined or left, or that rights changed.
+//   - A participant is a user's connection to the media server. Its identity is the user's id; its SID identifies the connection.
+//   - A hint (protocol.VoiceHint) says that a user might have joined or left, or that rights changed.
 //   - A report (protocol.VoiceReport) is an event of the media server: a participant joined or left.
 //   - A claim says that a user is in the call although the media server does not confirm it.
 //   - A ticket is a random id in the token with which a client joins. It belongs to a user, a room and a login.
 //   - A deafened user has turned off the sound of the call.
+//   - A room's place is its channel or its group. An outage is a period in which the media server does not answer.
 //
 // # Who is in a call
 //
-// The media server knows best. The actor asks it for the participants of the room, compares them with the users that it
+// The media server is the authority. The actor asks it for the participants of the room, compares them with the users that it
 // last published, and publishes the difference as events. This is called reconciliation (reconcile.go). It happens when
 // the actor starts, every 15 s while somebody is in the call, and after hints and reports.
 //
 // A wrong, repeated or lost hint or report does no harm, because it only causes a reconciliation. There is one
 // exception: while the media server does not answer or has no participants, a user who joined according to a hint
-// or report is shown for 90 s (claim.go). This user may be on a media server that this server cannot reach.
+// or report is shown for 90 s (claim.go). That user might be on a media server that Rookery cannot reach.
 //
 // # Delays before a user is shown as left
 //
@@ -33,7 +34,7 @@
 // A token for the media server is valid for hours. So every reconciliation checks the rights and tickets of all
 // participants, and removes those who lost access. When a login ends, its tickets become invalid.
 //
-// The media server blocks the microphones of users who are muted by a moderator until the call ends, or timed out.
+// The media server blocks the microphones of users who are timed out or muted by a moderator. A mute lasts until the call ends.
 //
 // # Concurrency
 //
@@ -45,6 +46,6 @@
 //
 //   - The last published users are in Postgres. So an actor that starts again publishes who left in between, and a user
 //     who joins a call can be removed from another one.
-//   - After the failure of a node, nobody may send a message to its rooms. So every node lists the rooms in Postgres
+//   - After the failure of a node, there might be no message that restarts its rooms. So every node lists the rooms in Postgres
 //     every 10 s, and starts the actors that now belong on this node.
 package voiceroom

@@ -17,43 +17,43 @@ import (
 )
 
 const (
-	hintDelay        = 100 * time.Millisecond // before a reconciliation that a client's hint causes, so that many hints cause few
+	hintDelay        = 100 * time.Millisecond // from a client's hint to the reconciliation, so that hints are batched
 	retryDelay       = 2 * time.Second        // after a reconciliation that has failed at least in part
 	repeatDelay      = 10 * time.Millisecond  // before a reconciliation that was requested during the last one
 	missingTolerance = time.Second            // how long a user whom the media server does not list is still shown
 
 	reconcileTimeout   = 8 * time.Second // of a whole reconciliation
-	participantTimeout = 5 * time.Second // of the list of participants, or of the check of one user
+	participantTimeout = 5 * time.Second // for listing the participants, or for checking the rights of one user
 	enforceTimeout     = 2 * time.Second // of removing or muting one participant
 	maxEnforcing       = 16              // participants that are removed or muted at the same time
 )
 
-// reconciliation compares the users of a call with the participants of the media server. run works on a goroutine.
+// reconciliation compares the users of a call with the participants of the media server. It runs outside the actor.
 type reconciliation struct {
 	room      State // copy from the start of the reconciliation; authorize updates its timeouts
 	thisNode  string
 	startedAt protocol.Instant
 	toRemove  []protocol.UserID
 
-	listed map[protocol.UserID]protocol.VoiceParticipant // by the media server, or with a claim; the newest of each user
+	listed map[protocol.UserID]protocol.VoiceParticipant // each user's newest connection, or the stand-in of a claim
 
 	// Result: the users in the call, in the order of joining, and their properties.
 	users        []protocol.VoiceUser
 	connections  map[protocol.UserID]string // the media server's id (SID) of each user's connection
 	deafened     map[protocol.UserID]bool
 	missingSince map[protocol.UserID]protocol.Instant // users whom the media server does not list but who are still shown
-	otherCalls   []persistence.OtherCall              // users who joined, with other calls that they are still in
+	otherCalls   []persistence.OtherCall              // calls that newly joined users are still in, and must leave
 
 	assignedHere   bool // the room was assigned to the media server of this node
 	noParticipants bool // the media server lists nobody or does not answer, so users with claims are in the call
 
 	outage     error             // the media server did not answer
-	err        error             // Postgres or the channel did not answer, so there is no result
+	err        error             // Postgres or the channel's actor did not answer, so there is no result
 	enforceErr error             // a participant could not be removed, muted or unmuted
 	notRemoved []protocol.UserID // users of toRemove who may still be connected
 }
 
-// reconcile starts a reconciliation that also removes some users. If one is in progress, the new one starts after it.
+// reconcile starts a reconciliation, which also disconnects the users in toRemove. If one is in progress, the new one waits.
 func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome {
 	switch {
 	case s.place.IsZero(), !s.cfg.Media.Configured(): // there can be no call
@@ -65,7 +65,7 @@ func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome
 	maps.DeleteFunc(s.claims, func(_ protocol.UserID, c claim) bool { return elapsed(t.Now, c.at) > claimLifetime })
 	toRemove = append(s.toRemove, toRemove...)
 	s.reconciling, s.repeat, s.toRemove = true, false, nil
-	r := &reconciliation{room: s.copy(), thisNode: t.Node, startedAt: t.Now, toRemove: toRemove, notRemoved: toRemove}
+	r := &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now, toRemove: toRemove, notRemoved: toRemove}
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
 		defer cancel()
@@ -74,8 +74,8 @@ func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome
 	}}
 }
 
-// copy returns a copy that may be read while the actor changes its state.
-func (s *State) copy() State {
+// snapshot returns a copy of the state that is safe to read while the actor changes its state.
+func (s *State) snapshot() State {
 	c := *s
 	c.users = slices.Clone(s.users)
 	c.connections, c.leaving, c.deafened = maps.Clone(s.connections), maps.Clone(s.leaving), maps.Clone(s.deafened)
@@ -97,8 +97,8 @@ func (r *reconciliation) run(ctx context.Context) error {
 			participants = append(participants, c.participant)
 		}
 	}
-	// The media server of this node gets the room if the node of the previous one has left, or if none is assigned:
-	// on an external server, users can join with tokens from before the last call ended.
+	// Assign the room to this node if its previous node has left, or if it has participants but no node. The latter happens on
+	// an external media server, where users can join with a token from before the last call ended.
 	unassigned := r.outage == nil && r.room.node == "" && len(participants) > 0
 	if nodeLeft || unassigned {
 		if err := r.room.db.SetVoiceRoomNode(ctx, r.room.id, r.thisNode); err != nil {
@@ -122,7 +122,7 @@ func (r *reconciliation) run(ctx context.Context) error {
 	return r.store(ctx, joined)
 }
 
-// participants lists the people in the room. An unassigned room can only be on an external media server of all nodes.
+// participants lists the people in the room. For an unassigned room it asks this node, whose media server might be external.
 func (r *reconciliation) participants(ctx context.Context) ([]protocol.VoiceParticipant, error) {
 	ctx, cancel := context.WithTimeout(ctx, participantTimeout)
 	defer cancel()
@@ -138,7 +138,7 @@ func (r *reconciliation) identify(participants []protocol.VoiceParticipant) (use
 			continue
 		}
 		id := protocol.UserID(parsed)
-		isConnecting := !p.Active && indexOf(r.room.users, id) < 0 // a user in the call may be reconnecting
+		isConnecting := !p.Active && indexOf(r.room.users, id) < 0 // not connected yet; users already in the call are kept
 		if isConnecting {
 			continue
 		}
@@ -171,16 +171,16 @@ func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID)
 	return allowed, err
 }
 
-// enforceAll removes the participants who are not allowed, and mutes or unmutes others if the media server has not done
-// so. It changes several at a time, so that a participant who cannot be reached does not delay the others.
+// enforceAll removes the participants who are not allowed, and corrects the mute state of the others at the media server. It
+// handles several at a time, so that a participant who cannot be reached does not delay the others.
 func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID, allowed map[protocol.UserID]protocol.VoiceUser) {
 	errs := make([]error, len(users))
 	var all errgroup.Group
 	all.SetLimit(maxEnforcing)
 	for i, id := range users {
 		_, stays := allowed[id]
-		isMuteCorrect := r.noParticipants || r.room.isMuted(id, r.startedAt) == r.listed[id].Muted // noParticipants: there is nobody to mute
-		if stays && isMuteCorrect {
+		isMuteCorrect := r.room.isMuted(id, r.startedAt) == r.listed[id].Muted
+		if stays && (isMuteCorrect || r.noParticipants) { // a user who only has a claim has no connection to mute
 			continue
 		}
 		all.Go(func() error {
@@ -215,7 +215,8 @@ func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stay
 	return nil
 }
 
-// addUsers adds the allowed users to the result, except those in State.leaving. It returns who must leave other calls.
+// addUsers adds the allowed users to the result, except those who are leaving. It returns the users who have newly joined, and
+// so must leave any other call. A claim or an old connection does not count: the user might be in another call by now.
 func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.UserID]protocol.VoiceUser) (joined []protocol.UserID) {
 	r.connections, r.deafened = map[protocol.UserID]string{}, map[protocol.UserID]bool{}
 	for _, id := range users {
@@ -232,7 +233,7 @@ func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.
 		u.JoinedAt = participant.JoinedAt
 		if i := indexOf(r.room.users, id); i >= 0 {
 			u.JoinedAt = r.room.users[i].JoinedAt
-		} else if !isLeaving && !r.noParticipants { // with an old connection or a claim, the user may have joined another call since
+		} else if !isLeaving && !r.noParticipants {
 			joined = append(joined, id)
 		}
 		r.users = append(r.users, u)
@@ -240,7 +241,7 @@ func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.
 	return joined
 }
 
-// keepMissing adds the users whom the media server does not list any more but who may be reconnecting.
+// keepMissing adds the users whom the media server does not list any more but who might be reconnecting.
 func (r *reconciliation) keepMissing() {
 	r.missingSince = map[protocol.UserID]protocol.Instant{}
 	for _, u := range r.room.users {
@@ -256,14 +257,14 @@ func (r *reconciliation) keepMissing() {
 	}
 }
 
-// isStillShown reports whether clients still see a user in the call whom the media server has not listed since a time.
-func (r *reconciliation) isStillShown(since protocol.Instant) bool {
+// isStillShown reports whether clients should still see a user whom the media server has stopped listing.
+func (r *reconciliation) isStillShown(missingSince protocol.Instant) bool {
 	if r.outage != nil {
 		return elapsed(r.startedAt, cmp.Or(r.room.outageSince, r.startedAt)) <= r.room.cfg.OutageTolerance
 	}
 	sinceOutage := elapsed(r.startedAt, r.room.lastOutage) // negative after the clock was set back
 	isReconnecting := sinceOutage >= 0 && sinceOutage < r.room.cfg.ReconnectTime
-	return isReconnecting || elapsed(r.startedAt, since) < missingTolerance
+	return isReconnecting || elapsed(r.startedAt, missingSince) < missingTolerance
 }
 
 // store stores the users of the call, and sets otherCalls.
@@ -286,7 +287,7 @@ func (s *State) finishReconciliation(t turn.Turn, completed *reconciliation) tur
 	s.toRemove = append(s.toRemove, completed.notRemoved...) // the next reconciliation tries again
 	users := s.users
 	if completed.err == nil { // otherwise nothing changes: an outage of Postgres must not end calls
-		users = s.apply(t, completed)
+		users = s.applyResult(t, completed)
 	}
 	out := s.publish(users)
 	for _, other := range completed.otherCalls {
@@ -328,9 +329,9 @@ func (s *State) scheduleNext(t turn.Turn, completed *reconciliation) []turn.Time
 	case err != nil:
 		s.cfg.Log.Debug("a voice room is reconciled with the media server again soon", "room", s.id.String(), "error", err)
 		return s.schedule(t.Now, min(s.cfg.ReconcileInterval, retryDelay))
-	case len(s.connections) > 0:
+	case len(s.connections) > 0: // somebody is in the call
 		s.emptySince = 0
-	case s.emptySince == 0:
+	case s.emptySince == 0: // the call has just become empty
 		s.emptySince = t.Now
 	case elapsed(t.Now, s.emptySince) > s.cfg.EmptyTime:
 		if s.node == "" { // endCall has already ended the call
@@ -342,7 +343,7 @@ func (s *State) scheduleNext(t turn.Turn, completed *reconciliation) []turn.Time
 	if len(s.missingSince) > 0 {
 		after = min(after, missingTolerance)
 	}
-	// Users who left in one browser tab are then shown again if another tab is connected, and timed out users may speak.
+	// Reconcile when a leave period ends (another browser tab might still be connected) or a timeout ends (to unmute).
 	for _, until := range slices.Concat(slices.Collect(maps.Values(s.leaving)), slices.Collect(maps.Values(s.timeouts))) {
 		after = min(after, time.Duration(max(until-t.Now, 0))*time.Millisecond)
 	}

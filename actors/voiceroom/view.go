@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	deafenedLifetime = 10 * time.Second // how long a deafening is kept while its user is not in the call
+	deafenedLifetime = 10 * time.Second // how long an entry of State.deafened is kept for a user who is not in the call
 	maxDeafened      = 1000             // entries of State.deafened; at this number, only users in the call can add one
 )
 
@@ -27,8 +27,8 @@ type deafening struct {
 	at       protocol.Instant
 }
 
-// setDeafened records that a user turned the sound of the call off or on, and publishes it. The message may arrive
-// before the media server lists the user. Then it has the effect of a hint.
+// setDeafened records that a user turned the sound of the call off or on, and publishes it. If the message arrives before the
+// media server lists the user, it also counts as a hint.
 func (s *State) setDeafened(t turn.Turn, m *protocol.SetDeafened) (turn.Outcome, error) {
 	_, connected := s.connections[m.User]
 	if !connected && len(s.deafened) >= maxDeafened {
@@ -59,16 +59,17 @@ func indexOf(users []protocol.VoiceUser, id protocol.UserID) int {
 	return slices.IndexFunc(users, func(u protocol.VoiceUser) bool { return u.ID == id })
 }
 
-// apply copies the result of a reconciliation to the state, except the users. It returns them, for publish.
-func (s *State) apply(t turn.Turn, completed *reconciliation) []protocol.VoiceUser {
+// applyResult copies the result of a reconciliation to the state, except for the users, which it returns for publishing.
+func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.VoiceUser {
 	if completed.assignedHere {
-		s.node, s.lastOutage = completed.thisNode, t.Now // participants of a previous media server have to reconnect, as after an outage
+		s.node, s.lastOutage = completed.thisNode, t.Now // counts as an outage: participants need time to reconnect
 	}
 	s.connections, s.missingSince, s.timeouts = completed.connections, completed.missingSince, completed.room.timeouts
-	if !completed.noParticipants { // the media server knows who is in the call
+	if !completed.noParticipants { // the media server has listed the participants, so claims are obsolete
 		clear(s.claims)
 	}
-	// Not t.Now: if a timeout has ended since, the user is still muted. With the entry, scheduleNext lets the user speak.
+	// Compare with startedAt, not t.Now. If a timeout ended during the reconciliation, the media server still mutes the user.
+	// The remaining entry makes scheduleNext start another reconciliation, which unmutes the user.
 	maps.DeleteFunc(s.timeouts, func(_ protocol.UserID, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.leaving, func(_ string, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.deafened, func(u protocol.UserID, d deafening) bool {
@@ -116,7 +117,7 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 		case i < 0:
 			startsCall := len(before) == 0 && n == 0
 			add(s.joinedEvent(u, startsCall))
-		// Clients have no such event for groups.
+		// Only for channels: clients have no update event for group calls.
 		case s.place.Group.IsZero() && (before[i].IsDeafened != u.IsDeafened || before[i].IsServerMuted != u.IsServerMuted):
 			add("voiceChannelUserUpdated", protocol.VoiceChanged{ChannelID: s.place.Channel, UserID: u.ID, User: u})
 		}
@@ -165,13 +166,13 @@ type Calls struct {
 	Users atomic.Int64 // in calls
 }
 
-// countChange records that a room has another number of users.
-func (c *Calls) countChange(before, now int) {
-	c.Users.Add(int64(now - before))
+// countChange updates the counters when the number of users in a room changes.
+func (c *Calls) countChange(before, after int) {
+	c.Users.Add(int64(after - before))
 	switch {
-	case before == 0 && now > 0:
+	case before == 0 && after > 0:
 		c.Rooms.Add(1)
-	case before > 0 && now == 0:
+	case before > 0 && after == 0:
 		c.Rooms.Add(-1)
 	}
 }

@@ -21,8 +21,8 @@ func (s *State) prepareToken(t turn.Turn, m *protocol.PrepareVoiceRoom) (turn.Ou
 	}, func() any { return &protocol.VoiceGrant{Muted: s.muted[m.User] || timedOut, Ticket: ticket} })
 }
 
-// findNode replies with the node whose media server has the room. If the message names a user, who is just connecting,
-// it refuses users without a valid ticket or the right to join. If it cannot check that, the next reconciliation does.
+// findNode replies with the node whose media server has the room. If the message names a connecting user, that user needs a
+// valid ticket and the right to join. If the check itself fails, the user is let in, and the next reconciliation checks again.
 func (s *State) findNode(t turn.Turn, m *protocol.AskVoiceNode) (turn.Outcome, error) {
 	return s.assignNode(t, func(ctx context.Context) error {
 		if m.User.IsZero() { // a recording is about to start
@@ -38,9 +38,9 @@ func (s *State) findNode(t turn.Turn, m *protocol.AskVoiceNode) (turn.Outcome, e
 	}, func() any { return &protocol.VoiceNode{ID: s.node} })
 }
 
-// assignNode calls prepare on another goroutine. If prepare succeeds, the room keeps its media server if that can be
-// used, and otherwise gets the media server of this node. Then assignNode replies with the result of reply.
-func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, reply func() any) (turn.Outcome, error) {
+// assignNode runs prepare on another goroutine. If prepare succeeds and the room has no usable media server, the room gets the
+// media server of this node. Then assignNode replies with the value that buildReply returns.
+func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, buildReply func() any) (turn.Outcome, error) {
 	if s.place.IsZero() { // the room belongs to no channel or group
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
@@ -58,7 +58,7 @@ func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, rep
 			}
 			s.node = t.Node
 		}
-		return turn.Outcome{Reply: reply(), Timers: s.schedule(t.Now, s.cfg.ReconcileInterval)}, nil
+		return turn.Outcome{Reply: buildReply(), Timers: s.schedule(t.Now, s.cfg.ReconcileInterval)}, nil
 	})
 }
 
@@ -74,13 +74,13 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 		return s.reconcile(t), nil
 	}
 	if hint.HasJoined && s.isUnconfirmed(hint.User) {
-		s.addClaim(t, hint.User, "")
+		s.addClaim(t, hint.User, "" /* metadata */)
 	}
 	isShown := connected && !s.isLeaving(hint.User)
 	if isShown && !hint.AskAtOnce {
 		return turn.Outcome{}, nil
 	}
-	delete(s.leaving, conn) // the user's client sends the hint, so the user stays; conn is empty if the hint names no user
+	delete(s.leaving, conn) // a hint from the user's client shows that the user stays; a no-op if the hint has no user
 	if hint.AskAtOnce {
 		return s.reconcile(t), nil
 	}
@@ -93,13 +93,13 @@ func (s *State) removeUser(t turn.Turn, m *protocol.RemoveFromCall) (turn.Outcom
 	return s.reconcile(t, m.User), nil
 }
 
-// endCall ends the call, together with its mutes. scheduleNext requests that after Config.EmptyTime without users.
+// endCall ends the call and clears its mutes. The actor sends itself EndVoice after Config.EmptyTime without users.
 func (s *State) endCall(_ turn.Turn, _ *protocol.EndVoice) (turn.Outcome, error) {
-	somebodyJoined := s.emptySince == 0 || len(s.users) > 0 // since that request
+	somebodyJoined := s.emptySince == 0 || len(s.users) > 0 // since EndVoice was sent
 	if somebodyJoined {
 		return turn.Outcome{}, nil
 	}
-	s.node = "" // before the commit, so that a reconciliation that starts during it does not use the media server of the ended call
+	s.node = "" // cleared first, so that a reconciliation during the commit does not use the ended call's media server
 	clear(s.muted)
 	return turn.CommitThen(func(ctx context.Context) error { return s.db.EndVoiceRoom(ctx, s.id) }, turn.ReplyWith(nil))
 }

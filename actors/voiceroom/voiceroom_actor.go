@@ -42,7 +42,7 @@ type Config struct {
 	ReconcileInterval time.Duration // between reconciliations while somebody is in the call; default DefaultReconcileInterval
 	OutageTolerance   time.Duration // how long users are shown while the media server does not answer; default 20 s
 	ReconnectTime     time.Duration // how long participants may take to reconnect after an outage of the media server; default 10 s
-	LeaveTime         time.Duration // how long a user whose client said that they leave may still be connected; default 5 s
+	LeaveTime         time.Duration // how long a connection is ignored after its user said that they left; default 5 s
 	EmptyTime         time.Duration // how long a call without users lasts; default 60 s
 }
 
@@ -62,14 +62,14 @@ type State struct {
 	db    *persistence.DB
 	ask   func(ctx context.Context, kind, id string, msg any) (any, error) // sends a request to another actor
 	id    protocol.AnyID
-	place protocol.Place // the channel or group; zero: the id belongs to none, so there can be no call
-	node  string         // whose media server has the room; empty: not assigned
+	place protocol.Place // the channel or group with this id; zero: there is none, so there can be no call
+	node  string         // the node whose media server has the room; empty: not assigned
 
 	users       []protocol.VoiceUser                 // in the call, as last published
 	connections map[protocol.UserID]string           // the media server's id (SID) of each user's connection; the user's id if unknown
-	leaving     map[string]protocol.Instant          // connections whose users left or were removed -> until when to ignore them
+	leaving     map[string]protocol.Instant          // by SID: until when to ignore the connection of a user who left
 	deafened    map[protocol.UserID]deafening        // from SetDeafened messages
-	muted       map[protocol.UserID]bool             // by moderators
+	muted       map[protocol.UserID]bool             // users whom a moderator has muted
 	timeouts    map[protocol.UserID]protocol.Instant // when the timeouts of users in the call end
 
 	claims       map[protocol.UserID]claim
@@ -85,7 +85,7 @@ type State struct {
 	emptySince  protocol.Instant // when the last user left; 0: somebody is in the call or about to join
 }
 
-// New returns the kind of actor of voice rooms. Requests of Structural handlers run one after the other.
+// New describes the voice room actor to package turn, with the handler of each message. Structural handlers run one at a time.
 func New(cfg Config) *turn.Kind[State] {
 	cfg.setDefaults()
 	k := &turn.Kind[State]{
@@ -96,7 +96,7 @@ func New(cfg Config) *turn.Kind[State] {
 			return s.reconcile(t)
 		},
 		LastTurn: func(s *State, _ turn.Turn) turn.Outcome {
-			s.cfg.Calls.countChange(len(s.users), 0 /* now */)
+			s.cfg.Calls.countChange(len(s.users), 0 /* after */)
 			return turn.Outcome{}
 		},
 		MustStayInMemory: func(s *State) bool { return len(s.users) > 0 || s.reconciling },
