@@ -9,8 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Clients may send a message first and then upload its files. PendingAttachments of the message counts the missing
-// files, and the client calls addAttachment for each.
+// Clients may send a message first and upload its files afterwards. Message.PendingAttachments counts the files that
+// are still missing, and the client calls addAttachment once for each of them.
 
 var (
 	errNoAttachment       = protocol.BadRequest("Attachment not found")
@@ -55,7 +55,7 @@ func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files 
 	return s.attachmentsChanged(t, e, &changed, rows), nil
 }
 
-// attachmentsChanged replaces a message by a version with other attachments, publishes it and stores the rows.
+// attachmentsChanged replaces e's message by m, whose attachments differ. Its outcome publishes m and stores the rows.
 func (s *State) attachmentsChanged(t turn.Turn, e *entry, m *protocol.Message, rows []persistence.Row) turn.Outcome {
 	s.replaceMessage(e, m, e.reactions)
 	return turn.Outcome{
@@ -65,7 +65,7 @@ func (s *State) attachmentsChanged(t turn.Turn, e *entry, m *protocol.Message, r
 	}
 }
 
-// maxLastUploads limits State.lastUpload. For a message that is not in it, expireUploads uses the time of sending.
+// maxLastUploads limits the size of State.lastUpload. For a message without an entry, expireUploads uses its SentAt.
 const maxLastUploads = 1024
 
 // setPendingUploads sets how many uploads a message still waits for, and returns the row that stores the number.
@@ -81,7 +81,7 @@ func (s *State) setPendingUploads(t turn.Turn, m *protocol.Message, n int) persi
 	return &persistence.PendingUploadsRow{ID: m.ID, Count: n}
 }
 
-// expireUploads ends the wait for missing uploads. A periodic job calls it for every old message that still waits.
+// expireUploads stops waiting for a message's files once protocol.UploadTimeout has passed. A periodic job requests it.
 func (s *State) expireUploads(t turn.Turn, req *protocol.ExpireUploads) (turn.Outcome, error) {
 	if s.isDeleted() {
 		return turn.Outcome{}, nil
@@ -90,18 +90,18 @@ func (s *State) expireUploads(t turn.Turn, req *protocol.ExpireUploads) (turn.Ou
 		if e == nil || valueOrZero(e.msg.PendingAttachments) == 0 {
 			return turn.Outcome{}, nil
 		}
-		if lastUpload := max(s.lastUpload[req.Message], e.msg.SentAt); lastUpload+protocol.UploadTimeout > t.Now {
+		if lastUpload := max(s.lastUpload[req.Message], e.msg.SentAt); t.Now-lastUpload < protocol.UploadTimeout {
 			return turn.Outcome{}, nil
 		}
 		m := *e.msg
-		row := s.setPendingUploads(t, &m, 0 /* it waits for none */)
+		row := s.setPendingUploads(t, &m, 0 /* uploads */)
 		return s.attachmentsChanged(t, e, &m, []persistence.Row{row}), nil
 	})
 }
 
-// replaceAttachments changes the attachments of a message to the wanted files, and returns the rows that store this.
-// Files that the message already has keep their order, and new ones follow. Wanted files that do not exist are ignored:
-// clients send all files that they show, and a file may have been deleted since.
+// replaceAttachments makes the wanted files the attachments of a message, and returns the rows that store the change.
+// Files that the message already has keep their order, and new files follow. Wanted files that do not exist are
+// ignored: a client sends the ids of all files that it displays, and one of them may have been deleted in the meantime.
 func replaceAttachments(t turn.Turn, message *protocol.Message, wanted []protocol.FileID, files loadedFiles) ([]persistence.Row, error) {
 	isMissing := func(id protocol.FileID) bool { return files.index(id) < 0 }
 	added, err := files.attachments(slices.DeleteFunc(newFiles(message, wanted), isMissing))
@@ -118,7 +118,7 @@ func replaceAttachments(t turn.Turn, message *protocol.Message, wanted []protoco
 		rows = append(rows, &persistence.DetachedRow{Message: message.ID, File: a.ID, At: t.Now})
 	}
 	for i, a := range added {
-		rows = append(rows, &persistence.AttachedRow{ID: newRowID(), Message: message.ID, File: a.ID, Position: i}) // Postgres puts them after the other files
+		rows = append(rows, &persistence.AttachedRow{ID: newRowID(), Message: message.ID, File: a.ID, Position: i}) // i counts only the added files
 	}
 	attachments = append(attachments, added...)
 	message.Attachments = attachments
@@ -134,13 +134,13 @@ func newFiles(m *protocol.Message, wanted []protocol.FileID) []protocol.FileID {
 	return slices.DeleteFunc(slices.Clone(wanted), func(id protocol.FileID) bool { return hasFile(m, id) })
 }
 
-// loadedFiles are the files of a request that Postgres has.
+// loadedFiles holds those files of a request that were found in Postgres.
 type loadedFiles []persistence.StoredFile
 
-// withMessageAndFiles loads a message and the wanted files, if necessary, and then calls run. e is nil if there is no
-// such message. files lacks files that do not exist; it is nil if the message has all wanted files already.
+// withMessageAndFiles calls run with a message and the wanted files. If it has to load them, it rechecks the permission. e
+// is nil if there is no such message. files omits files that do not exist, and may be nil if the message has them all.
 func (s *State) withMessageAndFiles(
-	t turn.Turn, id protocol.MessageID, wanted []protocol.FileID, needs protocol.Action,
+	t turn.Turn, id protocol.MessageID, wanted []protocol.FileID, permission protocol.Action,
 	run func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error),
 ) (turn.Outcome, error) {
 	hasAll := func(e *entry) bool { return e != nil && len(newFiles(e.msg, wanted)) == 0 }
@@ -150,8 +150,8 @@ func (s *State) withMessageAndFiles(
 	var files loadedFiles
 	var stored *persistence.MessageWithReactions
 	return s.loadThenRun(loadJob{
-		queue: queueKey{message: id}, caller: t.Caller, needs: needs,
-		isLoaded: func() bool { return hasAll(s.byID[id]) }, // called after the earlier requests
+		queue: queueKey{message: id}, caller: t.Caller, needs: permission,
+		isLoaded: func() bool { return hasAll(s.byID[id]) }, // an earlier request in the queue may have loaded everything
 		load: func(ctx context.Context) (err error) {
 			if files, err = s.storage.files(ctx, wanted, t.Caller.UserID); err == nil {
 				stored, err = s.storage.message(ctx, id)
@@ -166,7 +166,7 @@ func (f loadedFiles) index(id protocol.FileID) int {
 	return slices.IndexFunc(f, func(s persistence.StoredFile) bool { return s.ID == id })
 }
 
-// attachments returns the wanted files without duplicates, or an error if one is missing or not the author's to attach.
+// attachments returns the wanted files without duplicates. It fails if a file is missing or the author may not attach it.
 func (f loadedFiles) attachments(wanted []protocol.FileID) ([]protocol.Attachment, error) {
 	list := []protocol.Attachment{}
 	for _, id := range wanted {
@@ -189,7 +189,7 @@ func (s *State) checkUploadForMessage(t turn.Turn, req protocol.UploadForMessage
 	})
 }
 
-// reloadAfterFileChange reloads and publishes a message of which a file has changed: it may have a thumbnail now.
+// reloadAfterFileChange reloads and publishes a message after one of its files has changed, for example got a thumbnail.
 func (s *State) reloadAfterFileChange(_ turn.Turn, m *protocol.FileChanged) (turn.Outcome, error) {
 	if s.isDeleted() {
 		return turn.Outcome{}, nil
@@ -197,7 +197,7 @@ func (s *State) reloadAfterFileChange(_ turn.Turn, m *protocol.FileChanged) (tur
 	return s.reloadMessage(m.Message), nil
 }
 
-// removeDeletedFiles reloads and publishes the messages that have shown deleted files. Each needs a turn of its own.
+// removeDeletedFiles makes the actor send itself a FileChanged for each affected message, so each reload has its own turn.
 func (s *State) removeDeletedFiles(t turn.Turn, m *protocol.FilesDeleted) (turn.Outcome, error) {
 	var out turn.Outcome
 	for _, id := range m.Messages {

@@ -5,10 +5,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Call sends requests to the voice room, the actor that knows who is in the call. Its callers check permissions first.
+// Call sends requests to the voice room, the actor that knows who is in the call. Check permissions before using it.
 type Call struct {
 	VoiceRoom  protocol.AnyID // the id of the channel or group
-	HasStarted bool           // there is a call or was one, so the voice room must learn of changed permissions
+	HasStarted bool           // a call may be running, so the voice room must be notified when permissions change
 }
 
 // RequestVoiceGrant returns the outcome that replies with a grant for the caller to join the call.
@@ -31,7 +31,7 @@ func (c *Call) AskVoiceRoom(msg any, convert func(answer any) any) turn.Outcome 
 	}
 }
 
-// WithPermissionCheck adds a message to the outcome, which makes the voice room check its participants at once.
+// WithPermissionCheck adds a message to out that makes the voice room recheck its participants' permissions at once.
 func (c *Call) WithPermissionCheck(out turn.Outcome) turn.Outcome {
 	if c.HasStarted {
 		check := &protocol.VoiceHint{AskAtOnce: true} // the voice room asks the media server who is in the call

@@ -29,11 +29,11 @@ func (c *change) replySeq() int64 {
 	return 0
 }
 
-// size returns the length of the payload, at most a quarter of the limit: one large change must not evict all others.
+// size returns what c counts against maxChangeBytes. It is capped, so that one large change cannot evict all others.
 func (c *change) size() int { return min(len(c.payload), maxChangeBytes/4) }
 
-// changeLog holds the latest changes and gives them their rev. A client that lost its connection sends the last seq and
-// rev that it has received, and gets what came after them.
+// changeLog holds the latest changes and assigns their revs. A client that reconnects sends the last seq and rev that
+// it has received, and gets everything that came after them.
 //
 // # Example
 //
@@ -48,9 +48,9 @@ func (c *change) size() int { return min(len(c.payload), maxChangeBytes/4) }
 //
 // # Failover
 //
-// The owner is the actor of the conversation. Each new one has the next epoch. An owner that stops cleanly stores a
-// ChangeMark, and the next owner continues its revs. After a crash the revs start at 1 again, and even seqs may repeat:
-// the crashed owner may have published a message that it did not store.
+// Each new owner of the conversation has the next epoch. An owner that stops cleanly stores a ChangeMark, and the next
+// owner continues counting revs from there. After a crash the revs start at 1 again. Even a seq may be used twice,
+// because the crashed owner may have published a message that it did not store.
 //
 //	epoch 3   starts with rev 1, stops cleanly after seq 10 and rev 5
 //	epoch 4   publishes seq 11 and 12, stores only 11, crashes
@@ -67,7 +67,7 @@ type changeLog struct {
 	//   - Rev: the rev of the newest change
 	//   - FirstRevEpoch: the epoch in which the revs started at 1
 	//   - SeqAtStart: the newest stored seq when that epoch started
-	//   - ConfirmedEpoch: since this epoch, only the owner before FirstRevEpoch has crashed
+	//   - ConfirmedEpoch: messages up to SeqAtStart are known to be stored if they were published in this epoch or later
 	mark persistence.ChangeMark
 
 	// The newest change that was evicted from the list.
@@ -78,21 +78,21 @@ type changeLog struct {
 	evictedReplySeq int64
 }
 
-// start prepares the log. last is the mark of the last owner that stopped cleanly; its Epoch is 0 if there was none.
+// start initializes the log. last is the mark of the last owner that stopped cleanly; last.Epoch is 0 if no owner has.
 func (c *changeLog) start(epoch int64, last persistence.ChangeMark, lastSeq int64) {
 	c.mark = persistence.ChangeMark{FirstRevEpoch: epoch, SeqAtStart: lastSeq, ConfirmedEpoch: epoch - 1}
 	switch last.Epoch {
-	case 0: // no mark. Without this case, the next ones would match when epoch is 1 or 2
+	case 0: // no mark is stored. This case keeps the cases below from matching when epoch is 1 or 2
 	case epoch - 1: // the previous owner stopped cleanly
 		c.mark = last
 		c.evictedRev, c.evictedAfterSeq = last.Rev, lastSeq // the changes of the previous owner are not in the list
 	case epoch - 2: // only the previous owner crashed
-		c.mark.ConfirmedEpoch = last.FirstRevEpoch // from then until the crashed owner, all stopped cleanly
+		c.mark.ConfirmedEpoch = last.FirstRevEpoch // no other owner has crashed since that epoch
 	}
 	c.mark.Epoch = epoch
 }
 
-// sawOnlyStored reports whether all messages that a client has received were stored. seen is the last of them.
+// sawOnlyStored reports whether every message that a client has received is known to be stored. seen is its last message.
 func (c *changeLog) sawOnlyStored(seen protocol.SeqMark) bool {
 	if seen.Seq == 0 || seen.Epoch >= c.mark.FirstRevEpoch { // no message, or only from after the last crash
 		return true
@@ -116,9 +116,9 @@ func (c *changeLog) add(added change) {
 	}
 }
 
-// since returns the changes after a rev. If rev is negative, the client does not know it, and gets all changes since
-// the message with this seq. known is false when some of them were evicted, or the rev does not exist.
-func (c *changeLog) since(seq, rev int64) (missed []change, known bool) {
+// since returns the changes after rev. A negative rev means that the client does not know its rev; it then gets the changes
+// made after message seq was sent. isComplete is false if some of the changes were evicted, or rev does not exist.
+func (c *changeLog) since(seq, rev int64) (missed []change, isComplete bool) {
 	if rev < 0 {
 		if c.evictedRev > 0 && c.evictedAfterSeq >= seq {
 			return nil, false
@@ -133,12 +133,12 @@ func (c *changeLog) since(seq, rev int64) (missed []change, known bool) {
 	if rev < c.evictedRev || rev > c.mark.Rev {
 		return nil, false
 	}
-	return c.list[rev-c.evictedRev:], true // the revs in the list have no gaps
+	return c.list[rev-c.evictedRev:], true // list[0] has rev evictedRev+1, and the revs have no gaps
 }
 
-// sinceReplyAfter returns the first thread reply with a greater seq and all changes after it. revBefore is the rev of
-// the last change before them. It is for clients that since cannot serve, for example because changes were evicted.
-// They still get the replies that they missed, but with the original content, and so need all later changes, too.
+// sinceReplyAfter returns the first thread reply after seq and all later changes. revBefore is the rev just before
+// those. It is the fallback when the method since has no complete result, so that the client still gets the replies
+// that it missed. The log has each reply as it was first sent, so the client needs the later changes too.
 func (c *changeLog) sinceReplyAfter(seq int64) (missed []change, revBefore int64) {
 	for i := range c.list {
 		if c.list[i].replySeq() > seq {

@@ -9,8 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// PostClip sends a message of the caller that shows a clip: a video cut from his recording of a call. His permission is
-// checked already. The message does not count as read by him (draft.automatic), because he may be looking elsewhere.
+// PostClip sends a message with a clip, a video cut from the caller's recording of a call. The permission must be checked
+// first. The message is automatic: it does not count as read by the caller, who may not be viewing the conversation.
 func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error) {
 	if err := s.rules.CheckExists(); err != nil {
 		return turn.Outcome{}, err

@@ -6,25 +6,25 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Rules are what channels and groups decide differently. Package turn has already checked the operation's permission.
+// Rules has the checks in which channels and groups differ. Package turn has already checked the operation's permission.
 type Rules interface {
 	// CheckExists returns an error if the conversation was deleted or never existed.
 	CheckExists() error
 	// CheckStillAllowed checks the permission again, for a request that had to wait for Postgres.
 	CheckStillAllowed(c protocol.Caller, needs protocol.Action) error
-	// CheckSend returns an error during a timeout (a moderator has forbidden the caller to write), during a block, or if
-	// slow mode requires a longer pause between messages. lastSent is the time of the caller's last message, or 0.
+	// CheckSend returns an error if a moderator has timed the caller out, if a block between users forbids the message,
+	// or if slow mode requires a longer pause. lastSent is the time of the caller's last message, or 0.
 	CheckSend(t turn.Turn, lastSent protocol.Instant) error
 	// CheckChange returns an error if the caller may not change anything now, for example add a reaction.
 	CheckChange(t turn.Turn) error
-	// ActionsOf returns the caller's permissions, which decide what he may do to messages of others.
+	// ActionsOf returns the caller's permissions, which decide what the caller may do to other users' messages.
 	ActionsOf(c protocol.Caller) protocol.ActionSet
 	// Community returns the community whose moderation log records changes by moderators, or the zero id.
 	Community() protocol.CommunityID
 }
 
 // Register registers the handlers that all conversations have. S is the state of the actor, and stateOf returns the
-// conversation in it. With turn.WritesRows, requests are refused while too many rows wait to be stored.
+// conversation in that state. A request marked turn.WritesRows is refused while too many rows are waiting to be stored.
 func Register[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	k.MustStayInMemory = func(s *S) bool { return len(stateOf(s).pendingReceipts) > 0 } // until storeReceipts runs
 	k.LastTurn = func(s *S, t turn.Turn) turn.Outcome { return stateOf(s).stop(t) }
@@ -81,7 +81,7 @@ func RegisterGroup[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.ReceiptPeers, stateOf, (*State).listPeerReceipts)
 }
 
-// onOperation registers a handler for an operation. It is not called when the conversation does not exist.
+// onOperation registers a handler for an API operation. The handler is not called if the conversation does not exist.
 func onOperation[S, Req, Rep any](
 	k *turn.Kind[S], op *protocol.Op[Req, Rep], stateOf func(*S) *State,
 	handle func(*State, turn.Turn, Req) (turn.Outcome, error), opts ...turn.Option,
@@ -90,7 +90,7 @@ func onOperation[S, Req, Rep any](
 	turn.On(k, op, func(s *S, t turn.Turn, req Req) (turn.Outcome, error) { return handle(stateOf(s), t, req) }, opts...)
 }
 
-// onMessage registers a handler for a message between actors. It is called even when the conversation does not exist.
+// onMessage registers a handler for a message between actors. The handler is called even if the conversation does not exist.
 func onMessage[S, M any](k *turn.Kind[S], stateOf func(*S) *State, handle func(*State, turn.Turn, *M) (turn.Outcome, error), opts ...turn.Option) {
 	turn.OnMessage(k, func(s *S, t turn.Turn, m *M) (turn.Outcome, error) { return handle(stateOf(s), t, m) }, opts...)
 }
@@ -105,27 +105,27 @@ func ifExists[Req any](handle func(*State, turn.Turn, Req) (turn.Outcome, error)
 	}
 }
 
-// LoadScope returns how much New needs from Postgres. Recent sends serve to recognize repeated requests.
+// LoadScope says how much to read from Postgres for New. The recent sends are needed to recognize repeated requests.
 func LoadScope(now protocol.Instant) persistence.LogScope {
 	return persistence.LogScope{
 		MaxMessages: maxRecent, MaxRecentSends: maxSends, RecentSendsSince: now - sendsKeptFor, Now: now,
 	}
 }
 
-// New creates a conversation from what Postgres has of it.
+// New creates a conversation from the data that the actor has read from Postgres.
 func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *persistence.Log) *State {
 	s := newState(place, rules, stored, storage{
 		db: env.DB, writer: env.Writer, owner: t.Owner, place: place,
 		pageCache: env.DB.NewCachedPages(), log: env.Log.With("in", place.String()), wakeNotice: env.WakeNotice,
 	})
-	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // Mark: from the last owner that stopped cleanly
+	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // the last owner that stopped cleanly has stored Mark
 	return s
 }
 
-// Start is the first turn. After a crash of the previous owner it sends the last stored seq to the relays, so
-// that they withdraw messages that the crashed owner published but did not store.
+// Start is the first turn of an activation. If the previous owner crashed, Start sends the last stored seq to the
+// relays. They then withdraw the messages that the crashed owner published but did not store.
 func (s *State) Start(t turn.Turn) turn.Outcome {
-	// FirstRevEpoch is this epoch if its revs start at 1. That happens only in the first epoch and after a crash.
+	// Revs start at 1 only in the first epoch and after a crash. FirstRevEpoch is the epoch in which they last did so.
 	isAfterCrash := t.Owner.Epoch > 1 && s.changes.mark.FirstRevEpoch == t.Owner.Epoch
 	if s.isDeleted() || !isAfterCrash {
 		return turn.Outcome{}
@@ -135,8 +135,8 @@ func (s *State) Start(t turn.Turn) turn.Outcome {
 	}}}
 }
 
-// stop is the last turn of an activation. It publishes what was delayed: throttled reactions, and the event about
-// erased messages. It stores what only memory has: receipts, and what the next owner needs to continue the revs.
+// stop is the last turn of an activation. It publishes the delayed events about throttled reactions and erased messages. It
+// also stores the pending receipts, and the ChangeMark from which the next owner continues to number the revs.
 func (s *State) stop(t turn.Turn) turn.Outcome {
 	out, _ := s.storeReceipts(t, &receiptTimer{}) // never returns an error
 	for id := range s.throttled {

@@ -10,8 +10,8 @@ import (
 // Messages refer to users, and to alias groups: lists of users that can be mentioned together. When a user or such a
 // group is deleted, Postgres removes the references from its rows. The functions in this file do the same in memory.
 
-// RemoveDeletedAuthor removes a deleted account from the messages in memory, or replaces it by the account into which
-// it was merged. It publishes only the replacement: clients show an author whom they do not find as deleted.
+// RemoveDeletedAuthor removes a deleted account from the messages in memory. If the account was merged into another, it
+// substitutes that account and publishes the messages. A plain removal needs no event: clients show unknown authors as deleted.
 func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDeleted) (out turn.Outcome, err error) {
 	isDeletedUser := func(id *protocol.UserID) bool { return id != nil && *id == deletion.User }
 	replaced := func(id *protocol.UserID) *protocol.UserID {
@@ -42,7 +42,7 @@ func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDelete
 	return out, nil
 }
 
-// replaceReactor gives a user's reactions to successor, who keeps one of each kind. If successor is nil, it drops them.
+// replaceReactor transfers a user's reactions to successor, skipping duplicates. If successor is nil, it drops them.
 func replaceReactor(reactions []protocol.Reacted, user protocol.UserID, successor *protocol.UserID) []protocol.Reacted {
 	replaced := make([]protocol.Reacted, 0, len(reactions))
 	for _, r := range reactions {

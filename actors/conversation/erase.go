@@ -9,31 +9,31 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Jobs of the cluster delete expired messages, and the messages of accounts that are erased. There may be millions,
-// but clients show few of them. So only the first deletions of an interval, and those of messages in memory, have events
-// of their own. One event at the end of the interval makes clients reload what they show, for all other deletions together.
+// Background jobs erase expired messages and the messages of erased accounts. There may be millions, of which clients
+// display only a few. So a deletion gets its own events only if it is among the first of an interval, or if the message
+// is in memory. For all other deletions, a single "gap" event at the end of the interval makes clients reload.
 const (
 	maxErasureEvents = 1000 // deletions with events of their own in one interval
 	erasureInterval  = 30 * time.Second
 )
 
-// erasures counts the messages that were erased in the present interval.
+// erasures counts the messages that were erased in the current interval.
 type erasures struct {
 	published int  // messages whose deletion had events of its own
 	withheld  bool // further messages were deleted without events
 }
 
-// erasureTimer is the message at the end of an interval.
+// erasureTimer is the timer message that the actor receives at the end of an interval.
 type erasureTimer struct{}
 
-// eraseMessages deletes messages for a job of the cluster. The job asks for the same messages again if this fails.
+// eraseMessages deletes messages for a background job. After a failure, the job requests the same messages again.
 func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Outcome, error) {
 	if err := s.rules.CheckExists(); err != nil || len(req.Messages) == 0 {
 		return turn.Outcome{}, err
 	}
 	var stored storedMessages
-	// One queue is enough: a request that has loaded another of these messages before its deletion does not add it to
-	// memory again, because s.deletedDuringLoad has the IDs of deleted messages until all loads have ended.
+	// The job waits only in the queue of the first message. A concurrent request may load one of the other messages,
+	// but cannot bring it back into memory after its deletion: s.deletedDuringLoad prevents that.
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
@@ -44,12 +44,12 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 	}), nil
 }
 
-// erase deletes messages from memory and Postgres. A message that is not in stored is already hidden from clients, for
-// example because a moderator has removed it. It has no events, and only its row is deleted. Clients receive the new
-// reply count of a thread only if its first message is in memory.
+// erase deletes messages from memory and Postgres. A message that is neither in memory nor in stored is already hidden
+// from clients, for example by a moderator, so only its row is deleted. When erase deletes a thread reply, clients
+// receive the new reply count only if the parent is in memory.
 func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, stored storedMessages) turn.Outcome {
 	out := turn.Outcome{
-		OnStored:  s.storage.wakeNotice, // informs devices of the deleted notifications
+		OnStored:  s.storage.wakeNotice, // notifications about the messages are withdrawn
 		OnRefused: stopActivation,
 	}
 	startsInterval := s.erasures.published == 0
@@ -70,18 +70,18 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, stored storedMes
 		out.Rows = append(out.Rows, &persistence.DeleteNoticesRow{Message: id}, &persistence.DeleteMessageRow{ID: id, At: t.Now})
 	}
 	out.Rows = append(out.Rows, s.keepSeqRow(t))
-	s.storage.pageCache.Clear() // any page may show one of the reply counts
+	s.storage.pageCache.Clear() // any cached page may show a reply count that has changed
 	if startsInterval && s.erasures.published > 0 {
 		out.Timers = []turn.Timer{{After: erasureInterval, Msg: &erasureTimer{}}}
 	}
 	return out
 }
 
-// endErasureInterval publishes one event for all deletions of the interval that had none.
+// endErasureInterval publishes one "gap" event if any deletions of the interval had no events of their own.
 func (s *State) endErasureInterval(t turn.Turn, _ *erasureTimer) (turn.Outcome, error) {
 	var out turn.Outcome
 	if s.erasures.withheld && !s.isDeleted() {
-		gap := protocol.Gap{Messages: []string{}, Changes: []string{s.place.String()}} // only changes of messages are missing
+		gap := protocol.Gap{Messages: []string{}, Changes: []string{s.place.String()}} // clients lack changes, but no new messages
 		out.Events = []protocol.Event{s.recordEvent(t, "gap", encode(gap))}
 	}
 	s.erasures = erasures{}

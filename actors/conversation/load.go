@@ -17,11 +17,11 @@ import (
 type loadJob struct {
 	queue  queueKey
 	caller protocol.Caller
-	needs  protocol.Action // permission that is checked again before run, because it may have been revoked during the load; zero: none
+	needs  protocol.Action // checked again before run, because it may be revoked during the load; zero: no permission
 
-	isLoaded    func() bool                             // makes load unnecessary if it returns true; may be nil
-	load        func(ctx context.Context) error         // runs outside of turns, so it may use only what never changes in the state
-	run         func(t turn.Turn) (turn.Outcome, error) // the turn of the request
+	isLoaded    func() bool                             // reports whether load can be skipped; may be nil
+	load        func(ctx context.Context) error         // runs outside of turns, so it must not touch mutable state
+	run         func(t turn.Turn) (turn.Outcome, error) // handles the request in a turn, after the load
 	onLoadError func(t turn.Turn) turn.Outcome          // runs instead of run when load failed; nil: the request fails
 
 	done chan struct{} // closed when the job has run; set by loadThenRun
@@ -39,7 +39,7 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 	j.done = make(chan struct{})
 	s.queues[j.queue] = j.done
 	if previousDone == nil {
-		return s.loadData(j) // without isLoaded, because the caller has found that data is missing
+		return s.loadData(j) // no need to ask isLoaded: the caller has just found that data is missing
 	}
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		select {
@@ -56,7 +56,7 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 	}}
 }
 
-// loadData returns the outcome that loads the data of a job and then runs it.
+// loadData returns the outcome that loads the data of a job and then runs the job.
 func (s *State) loadData(j loadJob) turn.Outcome {
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) { // Commit runs on another goroutine
 		err := j.load(ctx) // not returned, because runJob must run in any case: later jobs wait for it
@@ -64,18 +64,18 @@ func (s *State) loadData(j loadJob) turn.Outcome {
 	}}
 }
 
-// runJob is the turn of a job. After it, the next job of the queue starts.
+// runJob runs a job whose load has ended, and then releases the next job of the queue.
 func (s *State) runJob(t turn.Turn, j loadJob, loadErr error) (turn.Outcome, error) {
 	defer func() {
 		close(j.done)
-		if len(s.queues) == 0 { // no job is loading, so none can have read a message before its deletion
+		if len(s.queues) == 0 { // no load is running, so none can return a deleted message
 			clear(s.deletedDuringLoad)
 		}
 	}()
 	if isLast := s.queues[j.queue] == j.done; isLast {
 		delete(s.queues, j.queue)
 	}
-	t.Caller = j.caller // turns after a load have none
+	t.Caller = j.caller // the turn after a load has no caller of its own
 	if loadErr != nil {
 		s.storage.log.Warn("could not read from Postgres what a request needs, its caller may try again", "error", loadErr)
 		if j.onLoadError != nil {
@@ -97,7 +97,7 @@ func (s *State) checkStillAllowed(c protocol.Caller, needs protocol.Action) erro
 	return s.rules.CheckStillAllowed(c, needs)
 }
 
-// availableEntry returns a message that is in memory and for which no earlier request waits, and otherwise nil.
+// availableEntry returns a message if it is in memory and no earlier request is queued for it. Otherwise it returns nil.
 func (s *State) availableEntry(id protocol.MessageID) *entry {
 	if s.queues[queueKey{message: id}] != nil {
 		return nil
@@ -108,16 +108,16 @@ func (s *State) availableEntry(id protocol.MessageID) *entry {
 // messageHandler handles a request about a message. e is nil if there is no such message.
 type messageHandler func(t turn.Turn, e *entry) (turn.Outcome, error)
 
-// withMessage calls run with a message. If it must load the message first, it then checks the permission needs again.
+// withMessage calls run with a message, which it loads if necessary. After a load it checks the permission again.
 func (s *State) withMessage(
-	t turn.Turn, id protocol.MessageID, needs protocol.Action, run messageHandler,
+	t turn.Turn, id protocol.MessageID, permission protocol.Action, run messageHandler,
 ) (turn.Outcome, error) {
 	withoutFiles := func(t turn.Turn, e *entry, _ loadedFiles) (turn.Outcome, error) { return run(t, e) }
-	return s.withMessageAndFiles(t, id, nil /* no files */, needs, withoutFiles)
+	return s.withMessageAndFiles(t, id, nil /* no files */, permission, withoutFiles)
 }
 
-// findOrAdd returns a message, or nil. If it is not in memory, findOrAdd adds stored, which is the message as Postgres
-// had it, unless stored is nil or the message was deleted in the meantime.
+// findOrAdd returns the message from memory. If it is not there, findOrAdd first adds the version that was loaded from
+// Postgres. It returns nil if the load found nothing (stored is nil), or if the message was deleted during the load.
 func (s *State) findOrAdd(id protocol.MessageID, stored *persistence.MessageWithReactions) *entry {
 	if stored != nil && s.byID[id] == nil && !s.wasDeleted(&stored.Message) {
 		s.addNotRecent(&entry{msg: &stored.Message, reactions: stored.UserReactions})
@@ -125,7 +125,7 @@ func (s *State) findOrAdd(id protocol.MessageID, stored *persistence.MessageWith
 	return s.byID[id]
 }
 
-// wasDeleted reports whether a message was deleted after it was read, alone or with the message to which it replies.
+// wasDeleted reports whether a loaded message, or its parent, was deleted while the load was running.
 func (s *State) wasDeleted(m *protocol.Message) bool {
 	_, isDeleted := s.deletedDuringLoad[m.ID]
 	if m.ParentMessageID != nil && !isDeleted {
@@ -152,12 +152,12 @@ func (s *State) reloadMessage(id protocol.MessageID) turn.Outcome {
 			s.replaceMessage(e, &stored.Message, stored.UserReactions)
 			return turn.Outcome{Events: s.updateEvents(t, e)}, nil
 		},
-		// The state may be wrong now. The next activation loads it again.
+		// The message in memory may be wrong, so stop. The next activation loads the state again.
 		onLoadError: func(turn.Turn) turn.Outcome { return turn.Outcome{Stop: true} },
 	})
 }
 
-// storage reads what is not in memory, after all queued rows of the conversation are stored, and outside of turns.
+// storage reads from Postgres what is not in memory. Its methods first wait for queued rows, so never call them in a turn.
 type storage struct {
 	db     *persistence.DB
 	writer *writebehind.Writer
@@ -166,7 +166,7 @@ type storage struct {
 	log    *slog.Logger
 
 	pageCache  *persistence.CachedPages // encoded pages that were read from Postgres
-	wakeNotice func()                   // makes package notice add and withdraw notifications after changes of messages; may be nil
+	wakeNotice func()                   // wakes package notice, which adds and withdraws notifications; may be nil
 }
 
 // flush waits until all queued rows of the conversation are stored.
@@ -178,10 +178,9 @@ func (st *storage) message(ctx context.Context, id protocol.MessageID) (*persist
 	return found[id], err
 }
 
-// storedMessages are messages as Postgres has them.
 type storedMessages map[protocol.MessageID]*persistence.MessageWithReactions
 
-// messages reads several messages. The result lacks messages that do not exist or belong to another conversation.
+// messages reads several messages. The result omits messages that do not exist or belong to another conversation.
 func (st *storage) messages(ctx context.Context, ids []protocol.MessageID) (storedMessages, error) {
 	if err := st.flush(ctx); err != nil {
 		return nil, err
@@ -199,7 +198,7 @@ func (st *storage) messages(ctx context.Context, ids []protocol.MessageID) (stor
 	return found, nil
 }
 
-// files reads files, and whether the author may attach them. The result lacks only files that do not exist.
+// files reads files, and whether the author may attach them. The result omits only files that do not exist.
 func (st *storage) files(ctx context.Context, ids []protocol.FileID, author protocol.UserID) (loadedFiles, error) {
 	if len(ids) == 0 {
 		return nil, nil

@@ -11,8 +11,8 @@ import (
 
 var errNoMessage = protocol.NotFound("Message not found")
 
-// hideNotFound returns the error for an operation on a message that does not exist. Only owners of the instance get the
-// reason. All others get "forbidden", as for a message that they may not read.
+// hideNotFound returns the error for an operation on a message that does not exist. Only instance owners get notFound.
+// Everybody else gets "forbidden", the same error as for a message that they may not read.
 func hideNotFound(c protocol.Caller, notFound error) error {
 	if c.Owner {
 		return notFound
@@ -41,7 +41,7 @@ func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome
 	})
 }
 
-// edit changes a message. files contains the wanted files that exist, except those that the message already has.
+// edit does the work of editMessage after the message and any new attachments are loaded.
 func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles) (turn.Outcome, error) {
 	if err := s.checkOwnMessage(t, e); err != nil {
 		return turn.Outcome{}, err
@@ -78,7 +78,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 	}, nil
 }
 
-// checkOwnMessage returns an error unless the message exists, the caller wrote it, and he may change it now.
+// checkOwnMessage returns an error unless the message exists, and the caller wrote it and may make changes now.
 func (s *State) checkOwnMessage(t turn.Turn, e *entry) error {
 	switch {
 	case e == nil:
@@ -97,8 +97,8 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 	}
 	return s.withMessageAndParent(t, req.ID, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		switch {
-		case e == nil && s.rules.CheckStillAllowed(t.Caller, protocol.MessageDelete.Permission) != nil: // non-members must not learn which messages exist
-			return turn.Outcome{}, protocol.ErrForbidden
+		case e == nil && s.rules.CheckStillAllowed(t.Caller, protocol.MessageDelete.Permission) != nil:
+			return turn.Outcome{}, protocol.ErrForbidden // non-members must not learn which messages exist
 		case e == nil:
 			return turn.Outcome{}, errNoMessage
 		case !rules.CanDelete(t.Caller.UserID, e.msg.AuthorID, s.rules.ActionsOf(t.Caller)):
@@ -120,13 +120,13 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 // stopActivation runs when Postgres refuses a deletion. The next activation loads the messages again.
 func stopActivation(turn.Turn, error) turn.Outcome { return turn.Outcome{Stop: true} }
 
-// keepSeqRow returns a row for every deletion. If the newest message is deleted, an empty one keeps its seq, so that the
-// next owner does not use it again.
+// keepSeqRow returns the row that accompanies every deletion. If the newest message was deleted, the row stores an
+// empty placeholder with that seq, so that the next owner does not reuse the seq. Otherwise the row has no effect.
 func (s *State) keepSeqRow(t turn.Turn) persistence.Row {
 	return &persistence.KeepSeqRow{ID: newMessageID(), In: s.place, Seq: s.lastSeq, At: t.Now}
 }
 
-// removeWithReplies removes a message and its replies from memory. The parent of a reply gets a lower reply count.
+// removeWithReplies removes a message and its replies from memory. For a reply, it decrements the parent's reply count.
 func (s *State) removeWithReplies(e *entry) {
 	id := e.msg.ID
 	s.removeEntry(id)
@@ -161,8 +161,8 @@ func (s *State) messageDeletedEvent(t turn.Turn, id protocol.MessageID) protocol
 	return s.recordEvent(t, "deleteMessage", encode(protocol.MessageDeleted{MessageID: id, ChannelID: s.channel, DirectMessageGroupID: s.group}))
 }
 
-// deletionEvents returns the events about a deleted message. If it or one of its replies may be pinned, messageUnpinned
-// comes first, because clients then fetch the list of pins again. Only channels have pins.
+// deletionEvents returns the events about a deleted message. If the message was pinned or may have had a pinned reply,
+// the first event is messageUnpinned, which makes clients fetch the list of pins again. Only channels have pins.
 func (s *State) deletionEvents(t turn.Turn, m *protocol.Message) []protocol.Event {
 	var events []protocol.Event
 	if mayHavePinnedReply := m.ReplyCount > 0 && s.channel != nil; m.Pinned || mayHavePinnedReply {

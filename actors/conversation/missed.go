@@ -5,9 +5,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// replyWithMissedEvents answers with the events that a client has missed because its node failed. New messages contain
-// their later edits. If memory does not have all missed messages, or the client may have received messages that were
-// never stored, the answer has no events, and the client must fetch the conversation. See changeLog.
+// replyWithMissedEvents replies with the events that a client missed because its node failed. New messages are sent in
+// their current version, including edits. The reply has no events if some missed messages are not in memory, or if the
+// client may have received messages that were never stored. The client must then fetch the conversation again.
 func (s *State) replyWithMissedEvents(t turn.Turn, request *protocol.AskMissed) (turn.Outcome, error) {
 	answer := &protocol.Missed{Epoch: t.Owner.Epoch, Seq: s.lastSeq, Rev: s.changes.mark.Rev}
 	if s.isDeleted() || !s.hasAllSince(t.Owner.Epoch, request.LastMessage, request.LastChange) {
@@ -26,15 +26,15 @@ func (s *State) replyWithMissedEvents(t turn.Turn, request *protocol.AskMissed) 
 	return turn.Outcome{Reply: answer}, nil
 }
 
-// hasAllSince reports whether memory has all messages after lastMessage. A mark is a seq or rev with its owner's epoch.
+// hasAllSince reports whether a client can catch up from memory. lastMessage and lastChange are the last seq and rev
+// that it received, each with the epoch of the owner that published it. epoch is the current epoch.
 func (s *State) hasAllSince(epoch int64, lastMessage protocol.SeqMark, lastChange protocol.RevMark) bool {
-	// No client can have received greater numbers.
-	isValid := lastMessage.Seq <= s.lastSeq && max(lastMessage.Epoch, lastChange.Epoch) <= epoch
+	isPlausible := lastMessage.Seq <= s.lastSeq && max(lastMessage.Epoch, lastChange.Epoch) <= epoch // not from the future
 	isInMemory := lastMessage.Seq >= max(s.recent.evictedSeq, s.changes.evictedReplySeq)
-	return isValid && isInMemory && s.changes.sawOnlyStored(lastMessage)
+	return isPlausible && isInMemory && s.changes.sawOnlyStored(lastMessage)
 }
 
-// missedEvents returns the messages after a seq and the changes, in order. rev is that of the last change before them.
+// missedEvents merges the changes with the messages after afterSeq, oldest first. rev is the rev just before the changes.
 func (s *State) missedEvents(epoch, afterSeq, rev int64, changes []change) (events []protocol.MissedEvent) {
 	stream := s.topic().String()
 	add := func(name string, payload []byte, seq int64) {
@@ -50,7 +50,7 @@ func (s *State) missedEvents(epoch, afterSeq, rev int64, changes []change) (even
 	for _, c := range changes {
 		addMessagesUpTo(c.afterSeq)
 		replySeq := c.replySeq()
-		if isReceivedReply := replySeq != 0 && replySeq <= afterSeq; isReceivedReply {
+		if clientHasReply := replySeq != 0 && replySeq <= afterSeq; clientHasReply {
 			continue
 		}
 		rev = c.rev

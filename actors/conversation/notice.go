@@ -17,14 +17,14 @@ type noticeFilter struct {
 	turnedOffAt protocol.Instant
 }
 
-// noticePause is how long a noticeFilter stays on. After a user has turned it off, it stays off at least as long.
-const noticePause = protocol.Instant(30 * time.Second / time.Millisecond)
+// noticeFilterPeriod is how long a noticeFilter stays on. It is also the minimum time that it stays off after turnOff.
+const noticeFilterPeriod = protocol.Instant(30 * time.Second / time.Millisecond)
 
-// row returns the row that makes package notice search, or nil if the filter is on and the message has no mentions.
-// Direct messages and thread replies always get a row, because they notify members and subscribers without a mention.
+// row returns the NoticeRow for a message, or nil if the filter is on and the message has no mentions. Direct messages
+// and thread replies always get a row, because they notify members and subscribers even without a mention.
 func (n *noticeFilter) row(m *protocol.Message) persistence.Row {
-	alwaysSearch := m.DirectMessageGroupID != nil || m.ParentMessageID != nil || hasMentions(m.Spans)
-	if isOn := m.SentAt < n.onUntil; isOn && !alwaysSearch {
+	alwaysNeedsRow := m.DirectMessageGroupID != nil || m.ParentMessageID != nil || hasMentions(m.Spans)
+	if isOn := m.SentAt < n.onUntil; isOn && !alwaysNeedsRow {
 		return nil
 	}
 	return &persistence.NoticeRow{Message: m.ID}
@@ -49,15 +49,15 @@ func (s *State) turnOffNoticeFilter(t turn.Turn, _ *protocol.AllMessagesMayNotif
 }
 
 // turnOnNoticeFilter is called when package notice has found that nobody wants notifications about all messages.
-// Shortly after turnOff it does nothing, because the search may be older.
+// Shortly after turnOff it does nothing, because that finding may predate the user's change of settings.
 func (s *State) turnOnNoticeFilter(t turn.Turn, _ *protocol.OnlyMentionsNotify) (turn.Outcome, error) {
-	if t.Now-s.noticeFilter.turnedOffAt > noticePause {
-		s.noticeFilter.onUntil = t.Now + noticePause
+	if t.Now-s.noticeFilter.turnedOffAt > noticeFilterPeriod {
+		s.noticeFilter.onUntil = t.Now + noticeFilterPeriod
 	}
 	return turn.Outcome{}, nil
 }
 
-// The next three handlers let the caller's node read or write an override: his notification level for this channel.
+// An override is a user's notification level for this channel. These handlers let the caller's node read or write it.
 
 func (s *State) getOverride(turn.Turn, protocol.GetChannelOverride) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.OverrideGrant{Channel: s.place.Channel}}, nil

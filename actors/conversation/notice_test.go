@@ -64,10 +64,10 @@ func TestNoticeFilter(t *testing.T) {
 	expectFilter(off)
 	run(s.turnOnNoticeFilter(turn.Turn{Now: now}, &protocol.OnlyMentionsNotify{})) // too early: it may be older than the override
 	expectFilter(off)
-	now += 2 * noticePause
+	now += 2 * noticeFilterPeriod
 	run(s.turnOnNoticeFilter(turn.Turn{Now: now}, &protocol.OnlyMentionsNotify{}))
 	expectFilter(on)
-	now += 2 * noticePause
+	now += 2 * noticeFilterPeriod
 	expectFilter(off)
 	run(s.turnOnNoticeFilter(turn.Turn{Now: now}, &protocol.OnlyMentionsNotify{}))
 	run(s.turnOffNoticeFilter(turn.Turn{Now: now}, &protocol.AllMessagesMayNotify{}))

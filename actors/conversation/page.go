@@ -9,19 +9,19 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// maxPageReads limits how often a page is read because one of its messages changed during the read. After the last
-// read the client may get an old version, although it has already received the event about the change.
+// maxPageReads limits how often readPage reads a page whose messages keep changing during the read. At the limit, the
+// client may get an outdated message, even after it has received the event about the change.
 const maxPageReads = 3
 
 func (s *State) listMessages(t turn.Turn, req protocol.ListMessages) (turn.Outcome, error) {
 	return s.List(t, req.Limit, req.ContinuationToken, req.Direction)
 }
 
-// List replies with a page of messages from memory, from the cache, or from Postgres. The page starts after the message
-// that token names, or without a token at an end of the conversation, and continues towards new messages if direction
-// is "newer". If the message is not in memory, the caller's node gets a grant to read the page itself.
+// List replies with a page of messages from memory, the cache or Postgres. The page runs towards newer messages if
+// direction is "newer", otherwise towards older ones. It starts after the position in token; without a token it starts at
+// the oldest or newest message. If token is the id of a message that is not in memory, the caller's node reads the page.
 func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outcome, error) {
-	// The grant describes the page, and also contains it, unless the caller's node has to read it.
+	// The reply is this grant. While grant.Page is nil, the other fields tell the caller's node which page to read.
 	grant := protocol.PageGrant{Limit: max(1, min(limit, protocol.MaxPage)), Newer: direction == "newer"}
 	kind, cursor, id := protocol.ReadToken(s.place, token)
 	switch kind {
@@ -32,9 +32,9 @@ func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outc
 	case protocol.TokenInvalid:
 		grant.Page = []byte(`{"messages":[]}`) // the token belongs to another conversation or is malformed
 		return turn.Outcome{Reply: &grant}, nil
-	case protocol.TokenCursor:
+	case protocol.TokenCursor: // the token contains a seq
 		grant.Cursor = cursor.Seq
-	case protocol.TokenMessage:
+	case protocol.TokenMessage: // the token is a message id
 		e := s.byID[id]
 		if e == nil {
 			grant.CursorID = id
@@ -67,21 +67,21 @@ func (s *State) storedPage(t turn.Turn, grant protocol.PageGrant) turn.Outcome {
 // pageRead describes how readPage gets a page.
 type pageRead struct {
 	read    func(ctx context.Context) (*persistence.StoredPage, error) // returns nil if there is no such page
-	cacheAs *protocol.PageGrant                                        // the request for which the cache keeps the page; nil: it is not cached
+	cacheAs *protocol.PageGrant                                        // the cache key for the page; nil: do not cache it
 	reads   int                                                        // how often readPage has read the page
 }
 
 // readPage replies with a page from Postgres. If one of its messages changes during the read, it reads the page again.
 func (s *State) readPage(t turn.Turn, request pageRead) turn.Outcome {
-	beforeRead := s.storage.pageCache.Mark()
+	beforeRead := s.storage.pageCache.Mark() // lets the cache detect changes from this moment on
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		if err := s.storage.flush(ctx); err != nil {
 			return nil, err
 		}
 		page, err := request.read(ctx)
 		request.reads++
-		return func(turn.Turn) (turn.Outcome, error) { // does not run after an error
-			if err := s.checkStillAllowed(t.Caller, protocol.MessageList.Permission); err != nil { // only the first turn, t, has a Caller
+		return func(turn.Turn) (turn.Outcome, error) { // the later turn; skipped if err is not nil
+			if err := s.checkStillAllowed(t.Caller, protocol.MessageList.Permission); err != nil { // t is the request's own turn
 				return turn.Outcome{}, err
 			}
 			if page == nil {
@@ -98,7 +98,7 @@ func (s *State) readPage(t turn.Turn, request pageRead) turn.Outcome {
 	}}
 }
 
-// pageFromMemory creates a page. It returns nil if memory lacks a part, or does not show whether there is a next page.
+// pageFromMemory encodes a page of recent messages. It returns nil if the page may extend to evicted messages.
 func (s *State) pageFromMemory(grant protocol.PageGrant) []byte {
 	list := s.recent.list // oldest first
 	if grant.Newer {
@@ -118,17 +118,17 @@ func (s *State) pageFromMemory(grant protocol.PageGrant) []byte {
 	switch {
 	case first > 0: // there are older messages
 		return s.encodePage(list[first:], list[first].msg.Seq)
-	case s.recent.evictedSeq == 0:
+	case s.recent.evictedSeq == 0: // memory has the whole history
 		return s.encodePage(list, 0 /* no next page */)
 	}
 	return nil
 }
 
-// encodePage writes a page, the newest message first. The next page starts after nextSeq; 0: there is none.
+// encodePage returns a page as JSON, newest message first. The next page starts after nextSeq; 0 means that there is none.
 func (s *State) encodePage(list []*entry, nextSeq int64) []byte {
-	size := 96 // of the text around the messages
+	size := 96 // estimated bytes of JSON around the messages
 	for _, e := range list {
-		size += len(e.encoded()) + 1
+		size += len(e.encoded()) + len(",")
 	}
 	page := append(make([]byte, 0, size), `{"messages":[`...)
 	for i, e := range slices.Backward(list) {
@@ -148,7 +148,7 @@ func (s *State) aroundMessage(t turn.Turn, req protocol.AroundMessage) (turn.Out
 	return s.Around(t, req.MessageID, req.Limit)
 }
 
-// Around replies with a page of at most limit messages around the given one. For a thread reply it uses the parent.
+// Around replies with a page of at most limit messages, centered on the given message or, for a reply, on its parent.
 func (s *State) Around(t turn.Turn, message protocol.MessageID, limit int) (turn.Outcome, error) {
 	half := (max(1, min(limit, protocol.MaxPage)) - 1) / 2 // messages on each side
 	if e := s.byID[message]; e != nil && e.isRecent {
@@ -163,16 +163,16 @@ func (s *State) Around(t turn.Turn, message protocol.MessageID, limit int) (turn
 	}), nil
 }
 
-// aroundFromMemory creates a page with up to half messages on each side of a recent message. It returns nil if memory
-// lacks a part, or does not show whether there are older messages.
+// aroundFromMemory encodes a page with up to half messages on each side of the recent message e. It returns nil if the
+// page may extend to evicted messages.
 func (s *State) aroundFromMemory(e *entry, half int) []byte {
 	list := s.recent.list
-	index := s.recent.indexAfter(e.msg.Seq) - 1 // of e
+	index := s.recent.indexAfter(e.msg.Seq) - 1 // the index of e
 	from, to := max(0, index-half), min(len(list), index+half+1)
 	if from == 0 && s.recent.evictedSeq != 0 {
 		return nil
 	}
-	page := protocol.Around{In: s.place} // the next pages start at Older and Newer; 0: there is none in that direction
+	page := protocol.Around{In: s.place} // Older and Newer are the cursors of the adjacent pages; 0: no such page
 	if from > 0 {
 		page.Older = list[from].msg.Seq
 	}

@@ -54,7 +54,7 @@ func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outco
 	})
 }
 
-// pinEvents returns the event and, for a thread reply, updateThreadReply: an open thread ignores pin events.
+// pinEvents returns the given event. For a thread reply it adds updateThreadReply, because thread views ignore pin events.
 func (s *State) pinEvents(t turn.Turn, e *entry, event protocol.Event) []protocol.Event {
 	if e.msg.ParentMessageID == nil {
 		return []protocol.Event{event}
@@ -66,7 +66,7 @@ func (s *State) messageUnpinnedEvent(t turn.Turn, id protocol.MessageID) protoco
 	return s.recordEvent(t, "messageUnpinned", encode(protocol.MessageUnpinned{MessageID: id, ChannelID: s.place.Channel, UnpinnedBy: t.Caller.UserID}))
 }
 
-// moderationOutcome returns the outcome of a successful operation of a moderator. text is the message of the reply.
+// moderationOutcome returns the outcome of a moderator's successful operation. text is the confirmation in the reply.
 func (s *State) moderationOutcome(id protocol.MessageID, text string, rows []persistence.Row, events []protocol.Event) turn.Outcome {
 	return turn.Outcome{
 		Reply: &protocol.Moderated{Success: true, Message: text}, Rows: rows, Events: events,
@@ -82,7 +82,7 @@ func (s *State) moderationRow(t turn.Turn, id protocol.MessageID, action string,
 	}
 }
 
-// deleteByModerator deletes a message and its replies. Unlike after deleteMessage, Postgres keeps the text.
+// deleteByModerator deletes a message and its replies. Unlike deleteMessage, it leaves the text in Postgres as a record.
 func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn.Outcome, error) {
 	return s.withMessageAndParent(t, req.MessageID, protocol.MessageDeleteByModerator.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		if e == nil {
@@ -103,8 +103,8 @@ func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn
 	})
 }
 
-// replyNotFound returns errRemoved if a moderator has removed the message before, otherwise errNoMessage. Postgres
-// knows this, because withMessageAndParent has waited until all rows about the message were stored.
+// replyNotFound fails the request with errRemoved if a moderator has already removed the message, otherwise with
+// errNoMessage. Postgres is up to date here, because the attempt to load the message has waited for all queued rows.
 func (s *State) replyNotFound(id protocol.MessageID) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (bool, error) {
 		return s.storage.db.MessageRemoved(ctx, s.place, id)
@@ -116,7 +116,7 @@ func (s *State) replyNotFound(id protocol.MessageID) (turn.Outcome, error) {
 	})
 }
 
-// listPins replies with a grant to read the pins from Postgres. Lists of bans use the same grant, and need its time.
+// listPins replies with a grant to read the pins from Postgres. The grant's time is unused here; it is for lists of bans.
 func (s *State) listPins(t turn.Turn, _ protocol.ListPins) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}, ReplyWhenStored: true}, nil
 }

@@ -13,8 +13,8 @@ import (
 
 var errTooManyEmoji = protocol.BadRequest(fmt.Sprintf("A message can have at most %d different reactions", rules.MaxReactionKinds))
 
-// addReaction adds the caller's reaction to a message. If he has already added it, this only publishes the event again.
-// An emoji has several forms, with and without invisible characters, which count as the same reaction.
+// addReaction adds the caller's reaction to a message. If the reaction already exists, it only publishes the event
+// again. The same emoji can be written with or without invisible characters; all these forms count as one reaction.
 func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome, error) {
 	if err := rules.CheckEmoji(req.Emoji); err != nil {
 		return turn.Outcome{}, err
@@ -46,7 +46,7 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 	})
 }
 
-// removeReaction removes the caller's reaction in all forms of the emoji. Without one, it still publishes the event.
+// removeReaction removes the caller's reaction in any form of the emoji. It publishes the event even if there was none.
 func (s *State) removeReaction(t turn.Turn, req protocol.RemoveReaction) (turn.Outcome, error) {
 	return s.withMessage(t, req.MessageID, protocol.ReactionRemove.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		if err := s.checkReact(t, e, req.MessageID); err != nil {
@@ -84,8 +84,8 @@ func (s *State) setReactions(e *entry, reactions []protocol.Reacted) {
 	s.replaceMessage(e, &m, reactions)
 }
 
-// reactionsChanged returns the outcome of a change without its event. If the events of the message are throttled,
-// publishThrottledReactions publishes the change later.
+// reactionsChanged returns the outcome for an added or removed reaction, without the event. The calling handler adds
+// the event unless isThrottled is true; in that case publishThrottledReactions publishes the change later.
 func (s *State) reactionsChanged(e *entry, rows []persistence.Row, emoji string) (out turn.Outcome, isThrottled bool) {
 	m := e.msg
 	out = turn.Outcome{
@@ -103,36 +103,36 @@ func (s *State) reactionsChanged(e *entry, rows []persistence.Row, emoji string)
 		r.entry, r.emoji = e, emoji
 		return out, true
 	}
-	if len(e.reactions) > throttleAbove {
+	if len(e.reactions) > throttleThreshold {
 		out.Timers = s.throttleReactions(e)
 	}
 	return out, false
 }
 
-// Each event about reactions has the ids of all users who reacted, so popular messages get at most one per interval.
+// A reaction event lists the ids of all users who reacted, so a popular message gets at most one event per interval.
 const (
-	throttleAbove       = 100         // reactions
-	throttleInterval    = time.Second // for every throttleAbove reactions
+	throttleThreshold   = 100         // a message with more reactions than this is throttled
+	throttleInterval    = time.Second // per throttleThreshold reactions: 500 reactions give 5 s
 	maxThrottleInterval = 30 * time.Second
 )
 
-// throttledReactions belongs to a message during an interval.
+// throttledReactions records whether the reactions of a message have changed during the current interval.
 type throttledReactions struct {
-	entry *entry // the message, if its reactions have changed during the interval; otherwise nil
+	entry *entry // the message; nil: nothing has changed
 	emoji string // of the latest change
 }
 
-// reactionTimer is the message of the timer at the end of an interval.
+// reactionTimer is the timer message that the actor receives at the end of an interval.
 type reactionTimer struct{ message protocol.MessageID }
 
 // throttleReactions starts an interval for the events of a message, and returns its timer.
 func (s *State) throttleReactions(e *entry) []turn.Timer {
 	s.throttled[e.msg.ID] = &throttledReactions{}
-	interval := throttleInterval * time.Duration(max(1, len(e.reactions)/throttleAbove))
+	interval := throttleInterval * time.Duration(max(1, len(e.reactions)/throttleThreshold))
 	return []turn.Timer{{After: min(interval, maxThrottleInterval), Msg: &reactionTimer{e.msg.ID}}}
 }
 
-// publishThrottledReactions ends an interval. If the reactions have changed, it publishes them and starts the next one.
+// publishThrottledReactions ends an interval. If the reactions have changed, it publishes them and starts a new interval.
 func (s *State) publishThrottledReactions(t turn.Turn, m *reactionTimer) (turn.Outcome, error) {
 	r := s.throttled[m.message]
 	delete(s.throttled, m.message)
@@ -143,12 +143,12 @@ func (s *State) publishThrottledReactions(t turn.Turn, m *reactionTimer) (turn.O
 	return turn.Outcome{Events: []protocol.Event{e}, Timers: s.throttleReactions(r.entry)}, nil
 }
 
-// allReactionsEvent returns the event reactionRemoved, which has all remaining reactions. So it also serves for several
-// changes together; then by is nil. Otherwise by is the user who has removed his reaction.
-func (s *State) allReactionsEvent(t turn.Turn, e *entry, emoji string, by *protocol.UserID) protocol.Event {
+// allReactionsEvent returns a reactionRemoved event. That event lists all current reactions, so it can also report
+// several changes at once, even additions. removedBy is the user who removed a reaction, or nil for several changes.
+func (s *State) allReactionsEvent(t turn.Turn, e *entry, emoji string, removedBy *protocol.UserID) protocol.Event {
 	return s.recordEvent(t, "reactionRemoved", encode(protocol.ReactionRemoved{
 		MessageID: e.msg.ID, Emoji: emoji, Reactions: e.msg.Reactions,
-		ChannelID: s.channel, DirectMessageGroupID: s.group, ParentMessageID: e.msg.ParentMessageID, UserID: by,
+		ChannelID: s.channel, DirectMessageGroupID: s.group, ParentMessageID: e.msg.ParentMessageID, UserID: removedBy,
 	}))
 }
 
@@ -157,7 +157,7 @@ func indexEmoji(list []protocol.Reaction, emoji string) int {
 	return slices.IndexFunc(list, func(r protocol.Reaction) bool { return protocol.SameEmoji(r.Emoji, emoji) })
 }
 
-// shownForm returns the form of an emoji that the message already shows, or the given one.
+// shownForm returns the form in which the message already shows this emoji. A new emoji is returned unchanged.
 func shownForm(e *entry, emoji string) string {
 	if i := indexEmoji(e.msg.Reactions, emoji); i >= 0 {
 		return e.msg.Reactions[i].Emoji

@@ -180,7 +180,7 @@ func TestThrottledReactions(t *testing.T) {
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
 	m := conv.send(env.users[0], "hi")
-	users := make([]protocol.UserID, throttleAbove+10)
+	users := make([]protocol.UserID, throttleThreshold+10)
 	for i := range users {
 		users[i] = newUserID()
 		conv.rules.allow(users[i], protocol.ActionReadMessage, protocol.ActionCreateReaction)
@@ -216,20 +216,20 @@ func TestThrottledReactions(t *testing.T) {
 		}
 		conv.events = nil
 	}
-	react(users[:throttleAbove+1]...)
-	expectEvents("up to the limit, and one more", throttleAbove+1, 0)
-	react(users[throttleAbove+1 : throttleAbove+5]...)
+	react(users[:throttleThreshold+1]...)
+	expectEvents("up to the limit, and one more", throttleThreshold+1, 0)
+	react(users[throttleThreshold+1 : throttleThreshold+5]...)
 	expectEvents("during the interval", 0, 0)
 	expireTimer()
-	expectEvents("after the interval", 1, throttleAbove+5)
-	react(users[throttleAbove+5])
+	expectEvents("after the interval", 1, throttleThreshold+5)
+	react(users[throttleThreshold+5])
 	if _, err := conv.perform(conv.state.stop(conv.turn(protocol.Caller{})), nil); err != nil {
 		t.Fatal(err)
 	}
-	expectEvents("last turn", 1, throttleAbove+6)
+	expectEvents("last turn", 1, throttleThreshold+6)
 	conv.restart()
 	conv.timers = nil
-	react(users[throttleAbove+6])
+	react(users[throttleThreshold+6])
 	expectEvents("next owner", 1, 0)
 	expireTimer()
 	expectEvents("interval without changes", 0, 0)
@@ -247,7 +247,7 @@ func TestThrottleInterval(t *testing.T) {
 	for _, tt := range []struct {
 		reactions int
 		interval  time.Duration
-	}{{throttleAbove + 1, throttleInterval}, {20 * throttleAbove, 20 * throttleInterval}, {100 * throttleAbove, maxThrottleInterval}} {
+	}{{throttleThreshold + 1, throttleInterval}, {20 * throttleThreshold, 20 * throttleInterval}, {100 * throttleThreshold, maxThrottleInterval}} {
 		reactions := make([]protocol.Reacted, tt.reactions-1)
 		for i := range reactions {
 			reactions[i] = protocol.Reacted{Emoji: "👍", User: newUserID()}

@@ -11,7 +11,7 @@ const maxRecent = 128
 // recentMessages has all messages of a conversation with a seq above evictedSeq, except thread replies.
 type recentMessages struct {
 	list       []*entry // oldest first
-	evictedSeq int64    // of the newest message that is not in the list; 0: the list has all messages
+	evictedSeq int64    // seq of the newest evicted message; 0: none was evicted
 }
 
 // add appends a new message. If there are too many, it removes the oldest one and returns it.
@@ -31,7 +31,7 @@ func (r *recentMessages) remove(e *entry) {
 	r.list = slices.DeleteFunc(r.list, func(other *entry) bool { return other == e })
 }
 
-// indexAfter returns the index of the first message with a greater seq.
+// indexAfter returns the index of the first message after seq, or len(r.list) if there is none.
 func (r *recentMessages) indexAfter(seq int64) int {
 	i, _ := slices.BinarySearchFunc(r.list, seq+1, func(e *entry, seq int64) int { return cmp.Compare(e.msg.Seq, seq) })
 	return i

@@ -2,12 +2,12 @@ package conversation
 
 import "github.com/rookery-chat/rookery/protocol"
 
-// A message is sent again when the reply did not arrive: by the caller's node with the same id, or by the client with
-// the same nonce. The functions in this file find the first message, so that it does not appear twice.
+// A send is retried when its reply is lost: the caller's node retries with the same id, the client with the same nonce.
+// The functions in this file find the original message, so that it does not appear twice.
 
 const (
 	sendsKeptFor = protocol.Instant(10 * 60 * 1000) // how long a send is remembered, in ms
-	maxSends     = 2048                             // that are remembered
+	maxSends     = 2048                             // how many sends are remembered
 )
 
 // sentMessage is the record of an accepted message.
@@ -18,7 +18,7 @@ type sentMessage struct {
 	at     protocol.Instant
 }
 
-// sendKey identifies a send by its message or by its nonce. Of these two fields, one is empty.
+// sendKey identifies a send by its author and either its message id or its nonce. The other field is empty.
 type sendKey struct {
 	author  protocol.UserID
 	message protocol.MessageID

@@ -19,7 +19,7 @@ const (
 // State is one conversation in memory.
 type State struct {
 	place   protocol.Place
-	channel *protocol.ChannelID // the place as messages and events show it: one of the two is nil
+	channel *protocol.ChannelID // channel and group repeat place for messages and events; one of them is nil
 	group   *protocol.GroupID
 	rules   Rules
 
@@ -27,28 +27,28 @@ type State struct {
 	recent    recentMessages
 	notRecent []*entry                      // thread replies, and old messages that a request has loaded; in the order of loading
 	byID      map[protocol.MessageID]*entry // recent and notRecent
-	firstPage *protocol.PageGrant           // the last first page that was encoded; nil after each change of recent messages
-	lastSeq   int64                         // the greatest seq that was used
+	firstPage *protocol.PageGrant           // caches the first page of the history; reset when a recent message changes
+	lastSeq   int64                         // the highest seq assigned so far
 	changes   changeLog
 
 	// Users.
 	recentSends     recentSends                                       // to recognize repeated requests
-	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // for slow mode, which may be turned on later; thread replies do not count
+	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // for slow mode, even while it is off; excludes replies
 	typing          map[protocol.UserID]typingState
 	pendingReceipts map[protocol.UserID]protocol.ReadPosition // newest message of each sender, until storeReceipts runs
 
-	lastUpload   map[protocol.MessageID]protocol.Instant    // time of the last upload to a message that waits for more
+	lastUpload   map[protocol.MessageID]protocol.Instant    // time of the latest upload, for messages that expect more files
 	noticeFilter noticeFilter                               // decides which messages get a notice
-	throttled    map[protocol.MessageID]*throttledReactions // messages whose events about reactions are delayed
+	throttled    map[protocol.MessageID]*throttledReactions // messages whose reaction events are rate limited
 
-	queues  map[queueKey]chan struct{} // see loadJob; the channel is closed when the last job of the queue has run
+	queues  map[queueKey]chan struct{} // requests that wait for Postgres; a channel closes after its queue's last job
 	storage storage
-	// Messages that were deleted while jobs load. A job that has read them or their replies before must ignore them.
+	// Messages deleted while a load was running. The load may still return them or their replies, which must be ignored.
 	deletedDuringLoad map[protocol.MessageID]struct{}
 	erasures          erasures // limits the events about messages that eraseMessages deletes
 }
 
-// entry is a message in memory. msg and reactions are only replaced, because replies, rows and events refer to them.
+// entry is a message in memory. Never change msg or reactions in place: replies, rows and events point to them.
 type entry struct {
 	msg           *protocol.Message
 	reactions     []protocol.Reacted // one per user and emoji, oldest first; msg groups them by emoji
@@ -56,7 +56,7 @@ type entry struct {
 	isRecent      bool               // in State.recent, otherwise in State.notRecent
 }
 
-// payloadStart comes before the JSON of the message in entry.payload, and a bracket after it.
+// payloadStart is the beginning of an event's payload. The JSON of the message and a closing brace follow it.
 const payloadStart = `{"message":`
 
 // payload returns the payload of the events newMessage, newDirectMessage and updateMessage.
@@ -101,9 +101,9 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 		s.addEntry(&entry{msg: &m.Message, reactions: m.UserReactions})
 	}
 	if stored.HasOlderMessages && len(stored.Messages) > 0 {
-		s.recent.evictedSeq = stored.Messages[0].Seq - 1
+		s.recent.evictedSeq = stored.Messages[0].Seq - 1 // everything older counts as evicted
 	}
-	// stored.Messages lacks only thread replies and old messages, so the newest seq that it lacks may be of a reply.
+	// Find the highest seq missing from stored.Messages, which has no thread replies. Assume that it belongs to a reply.
 	s.changes.evictedReplySeq = s.lastSeq
 	for i := len(stored.Messages) - 1; i >= 0 && stored.Messages[i].Seq == s.changes.evictedReplySeq; i-- {
 		s.changes.evictedReplySeq--
@@ -117,7 +117,7 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 	return s
 }
 
-// addEntry adds the newest message.
+// addEntry adds a message that is newer than all others.
 func (s *State) addEntry(e *entry) {
 	if e.msg.ParentMessageID != nil {
 		s.addNotRecent(e)
@@ -125,9 +125,9 @@ func (s *State) addEntry(e *entry) {
 	}
 	s.byID[e.msg.ID] = e
 	e.isRecent = true
-	if old := s.recent.add(e); old != nil {
-		old.isRecent = false
-		delete(s.byID, old.msg.ID)
+	if evicted := s.recent.add(e); evicted != nil {
+		evicted.isRecent = false
+		delete(s.byID, evicted.msg.ID)
 	}
 	s.firstPage = nil
 }
@@ -167,11 +167,11 @@ func (s *State) removeEntry(id protocol.MessageID) {
 	s.notRecent = slices.DeleteFunc(s.notRecent, func(other *entry) bool { return other == e })
 }
 
-// topic identifies the sockets that receive the events. In Event.Stream it says to what Epoch, Seq and Rev belong.
+// topic identifies the sockets that receive the events. As Event.Stream, it names the sequence that Seq and Rev count in.
 func (s *State) topic() protocol.Topic { return s.place.Topic() }
 
-// recordEvent creates an event, and adds it to the change log. It serves for all events except those about new messages
-// that are not thread replies: these messages are in State.recent.
+// recordEvent creates an event and adds it to the change log, from which reconnecting clients get what they missed.
+// Events about new messages other than thread replies need no recording, because State.recent has those messages.
 func (s *State) recordEvent(t turn.Turn, name string, payload []byte) protocol.Event {
 	s.changes.add(change{name: name, payload: payload, afterSeq: s.lastSeq, at: t.Now})
 	return s.newEvent(t, name, payload)
@@ -180,7 +180,7 @@ func (s *State) recordEvent(t turn.Turn, name string, payload []byte) protocol.E
 func (s *State) newEvent(t turn.Turn, name string, payload []byte) protocol.Event {
 	return protocol.Event{
 		Name: name, Topics: []protocol.Topic{s.topic()}, Payload: payload,
-		Stream: s.topic(), Epoch: t.Owner.Epoch, Rev: s.changes.mark.Rev, // asNewMessage adds Seq
+		Stream: s.topic(), Epoch: t.Owner.Epoch, Rev: s.changes.mark.Rev, // only events about new messages also get a Seq
 	}
 }
 

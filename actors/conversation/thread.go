@@ -36,10 +36,10 @@ func (s *State) checkReply(t turn.Turn, parent *entry) error {
 	return s.rules.CheckChange(t)
 }
 
-// addReply adds the events and subscriptions of a thread reply to the outcome, and counts it in the parent in memory.
+// addReply updates the parent's reply count in memory, and adds the events and subscriptions of the new reply e to out.
 func (s *State) addReply(t turn.Turn, e, parent *entry, out *turn.Outcome) {
 	p := *parent.msg
-	isFirst := p.LastReplyAt == nil // ReplyCount may be 0 again after deletions
+	isFirst := p.LastReplyAt == nil // not ReplyCount == 0, which is also true after all replies were deleted
 	p.ReplyCount++
 	p.LastReplyAt = e.msg.SentAt.Ptr()
 	s.replaceMessage(parent, &p, parent.reactions)
@@ -51,7 +51,7 @@ func (s *State) addReply(t turn.Turn, e, parent *entry, out *turn.Outcome) {
 }
 
 // subscriptionRows returns the rows that subscribe the author of a reply to the thread. The first reply also subscribes
-// the author of the parent; later replies do not, because he may have unsubscribed.
+// the author of the parent; later replies do not, because that user may have unsubscribed.
 func subscriptionRows(parent, reply *protocol.Message, isFirst bool) []persistence.Row {
 	rows := []persistence.Row{&persistence.SubscribedRow{ID: newRowID(), User: *reply.AuthorID, Parent: parent.ID, At: reply.SentAt}}
 	if isFirst && parent.AuthorID != nil && *parent.AuthorID != *reply.AuthorID {
@@ -79,10 +79,10 @@ func (s *State) withMessageAndParent(
 ) (turn.Outcome, error) {
 	return s.withMessage(t, id, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		if e == nil || e.msg.ParentMessageID == nil || s.availableEntry(*e.msg.ParentMessageID) != nil {
-			return run(t, e)
+			return run(t, e) // there is no parent to load
 		}
 		return s.withMessage(t, *e.msg.ParentMessageID, needs, func(t turn.Turn, _ *entry) (turn.Outcome, error) {
-			if s.byID[id] == nil { // deleted or evicted while the parent was loaded
+			if s.byID[id] == nil { // the reply was deleted or evicted while its parent was loading: start over
 				return s.withMessageAndParent(t, id, needs, run)
 			}
 			return run(t, s.byID[id])
@@ -100,11 +100,11 @@ func (s *State) listReplies(t turn.Turn, req protocol.ListReplies) (turn.Outcome
 		g.Limit, g.Older = max(1, min(req.Limit, protocol.MaxPage)), req.Direction == "older"
 		switch kind, cursor, id := protocol.ReadToken(s.place, req.ContinuationToken); kind {
 		case protocol.TokenNone: // the first page
-		case protocol.TokenInvalid:
+		case protocol.TokenInvalid: // the page is empty
 			g.Empty = true
-		case protocol.TokenCursor:
+		case protocol.TokenCursor: // the token contains a seq
 			g.Cursor = cursor.Seq
-		case protocol.TokenMessage:
+		case protocol.TokenMessage: // the token is a message id
 			g.CursorID = id
 		}
 		return turn.Outcome{Reply: g, ReplyWhenStored: true}, nil
@@ -140,7 +140,7 @@ func (s *State) subscribe(t turn.Turn, req protocol.SubscribeThread) (turn.Outco
 	})
 }
 
-// unsubscribe ends a subscription. Without one it succeeds too.
+// unsubscribe ends the caller's subscription to a thread. It also succeeds if the caller is not subscribed.
 func (s *State) unsubscribe(t turn.Turn, req protocol.UnsubscribeThread) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.None{}, Rows: []persistence.Row{
 		&persistence.UnsubscribedRow{User: t.Caller.UserID, Parent: req.ParentMessageID},

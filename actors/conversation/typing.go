@@ -6,22 +6,22 @@ import (
 )
 
 const (
-	typingRepeatAfter = protocol.Instant(500) // ms; the same state again within this time is not published
+	typingRepeatAfter = protocol.Instant(500) // ms; an unchanged state is not published again sooner
 	maxTyping         = 1024                  // users in State.typing
 )
 
-// typingState is the typing state of a user that was last published.
+// typingState is what was last published about whether a user is typing.
 type typingState struct {
 	active bool
 	at     protocol.Instant
 }
 
-// publishTyping publishes to all sockets but the sender's that a user types or has stopped. It ignores users who may
-// not write. The relay has already checked that the socket belongs to the conversation.
+// publishTyping publishes that a user has started or stopped typing, to all sockets except the sender's. It ignores
+// users who may not write. The relay has already checked that the socket is subscribed to the conversation.
 func (s *State) publishTyping(t turn.Turn, m *protocol.Typing) (turn.Outcome, error) {
 	t.Caller.UserID = m.User // for CheckChange
 	if s.isDeleted() || s.rules.CheckChange(t) != nil {
-		return turn.Outcome{}, nil //nolint:nilerr // this message has no answer
+		return turn.Outcome{}, nil //nolint:nilerr // nobody waits for a reply
 	}
 	last, isKnown := s.typing[m.User]
 	if isKnown && last.active == m.Active && t.Now-last.at < typingRepeatAfter {
