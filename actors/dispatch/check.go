@@ -27,16 +27,16 @@ func isEmail(v value) bool {
 		emailValidator.Var(v.Str, "email") == nil
 }
 
-// isUUID reports whether a value is a UUID with a version and a variant of RFC 9562, or with only zeros or only f. In
-// paths, existing clients may use any hexadecimal digits: see isID.
+// isUUID reports whether a value is a UUID of RFC 9562: its version and variant are valid, or its digits are all 0 or
+// all f. Ids in paths are checked with the more lenient isID, as existing clients expect.
 func isUUID(v value) bool {
 	id, err := protocol.ParseID[struct{}](v.Str)
 	if err != nil {
 		return false
 	}
 	version, variant := id[6]>>4, id[8]>>6
-	standard := version >= 1 && version <= 8 && variant == 2
-	return standard || id.IsZero() || bytes.Count(id[:], []byte{0xff}) == len(id)
+	isStandard := version >= 1 && version <= 8 && variant == 0b10
+	return isStandard || id.IsZero() || bytes.Count(id[:], []byte{0xff}) == len(id)
 }
 
 // isID reports whether a value has the form of a UUID, with any hexadecimal digits.
@@ -45,7 +45,6 @@ func isID(v value) bool {
 	return err == nil
 }
 
-// isOneOf reports whether a value is one of the allowed strings.
 func isOneOf(v value, allowed []string) bool {
 	return v.Type == gjson.String && slices.Contains(allowed, v.Str)
 }
@@ -58,8 +57,8 @@ func arrayLength(v value) (n int) {
 	return n
 }
 
-// readSpan reads a span of a message. failed contains one of its errors; nil: the span is valid. readSpan ignores other
-// fields than these: clients also send id and position.
+// readSpan parses one span of a message. If the span is invalid, failed holds exactly one error. Unknown fields are
+// ignored, because clients also send id and position.
 func readSpan(v value) (span protocol.SpanInput, failed []protocol.FieldError) {
 	if !v.IsObject() {
 		return span, spanError("nestedValidation", "each value in spans must be an object")
@@ -73,11 +72,11 @@ func readSpan(v value) (span protocol.SpanInput, failed []protocol.FieldError) {
 	}
 	v.ForEach(func(name, member value) bool {
 		if i := slices.Index(protocol.SpanTypes, member.Str); i >= 0 && name.Str == "type" {
-			span.Type = protocol.SpanTypes[i] // not member.Str: see copyText
+			span.Type = protocol.SpanTypes[i] // member.Str would keep the whole request body in memory
 		}
 		for _, f := range fields {
 			switch {
-			case f.name != name.Str, member.Type == gjson.Null:
+			case f.name != name.Str, member.Type == gjson.Null: // nothing to store
 			case member.Type == gjson.String:
 				*f.text = new(copyText(member))
 			default:
@@ -95,8 +94,8 @@ func readSpan(v value) (span protocol.SpanInput, failed []protocol.FieldError) {
 	return span, failed
 }
 
-// spanFailures returns one error of the first invalid span of a message, or of all spans together. It returns nil if
-// they are valid, or if v is no array, which another rule reports.
+// spanFailures checks the number of spans in a message, then each span, then the total length of their text. It returns
+// the first error that it finds. It returns nil if v is not an array, because another rule reports that.
 func spanFailures(v value) (failed []protocol.FieldError) {
 	if !v.IsArray() {
 		return nil
@@ -122,7 +121,7 @@ func spanError(rule, format string, args ...any) []protocol.FieldError {
 	return []protocol.FieldError{{Field: "spans", Rule: rule, Message: fmt.Sprintf(format, args...)}}
 }
 
-// maxJSDate is the number of milliseconds from 1970 to the last JavaScript Date (ECMA-262, 21.4.1.1).
+// maxJSDate is the latest time that a JavaScript Date can hold, in milliseconds since 1970 (ECMA-262, 21.4.1.1).
 const maxJSDate = 8.64e15
 
 // Forms in which clients send dates: ISO 8601, also shortened, and the output of JavaScript's Date.
@@ -149,8 +148,8 @@ func parseTime(s string, layouts []string) (time.Time, bool) {
 	return time.Time{}, false
 }
 
-// jsDate reads a date as new Date(x) of JavaScript does: from text or from milliseconds since 1970. Text without a time
-// zone is in UTC, because the server does not know that of the client. For other values jsDate returns false.
+// jsDate reads a date like JavaScript's new Date(x): from text or from milliseconds since 1970. Text without a time
+// zone is taken as UTC, because the server does not know the client's zone. It returns false if v is not a date.
 func jsDate(v value) (protocol.Instant, bool) {
 	if v.Type == gjson.Number && math.Abs(v.Num) <= maxJSDate {
 		return toInstant(time.UnixMilli(int64(v.Num)).UTC())
@@ -163,7 +162,7 @@ func jsDate(v value) (protocol.Instant, bool) {
 	return toInstant(t.UTC())
 }
 
-// toInstant converts a time. It returns false for a year without four digits, which the API cannot represent.
+// toInstant converts a time. It returns false for a year outside 1 to 9999, which the API cannot represent.
 func toInstant(t time.Time) (protocol.Instant, bool) {
 	return protocol.InstantOf(t), t.Year() >= 1 && t.Year() <= 9999
 }
@@ -182,7 +181,7 @@ func endOfDay(v value) value {
 // hourMinute matches a time of day, such as 23:59.
 var hourMinute = regexp.MustCompile(`^([01][0-9]|2[0-3]):[0-5][0-9]$`)
 
-// isTimeZone reports whether the server knows a time zone. LoadLocation also accepts "" and "Local", which name none.
+// isTimeZone reports whether the server knows a time zone. LoadLocation would also accept "" and "Local".
 func isTimeZone(v value) bool {
 	if v.Str == "" || v.Str == "Local" {
 		return false
@@ -191,7 +190,7 @@ func isTimeZone(v value) bool {
 	return err == nil
 }
 
-// isoDate matches dates in ISO 8601. It also matches dates that do not exist, which jsDate refuses.
+// isoDate matches dates in ISO 8601. It also matches dates that do not exist, such as 2025-02-31; jsDate refuses those.
 var isoDate = regexp.MustCompile(`^\d{4}(-\d{2}(-\d{2}([T ]\d{2}:\d{2}(:\d{2}(\.\d+)?)?(Z|[+-]\d{2}:\d{2})?)?)?)?$`)
 
 func isISODate(v value) bool {

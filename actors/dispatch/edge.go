@@ -6,8 +6,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// addEdgeOperations adds the functions that carry out edge operations. Dispatcher.run checks the caller's rights in the
-// instance before it calls them. addCallerOperation is for functions that need only the caller's id.
+// addEdgeOperations registers the functions that carry out edge operations. Dispatcher.run checks the caller's instance
+// permissions before it calls them. addCallerOperation registers a function that needs only the caller's id.
 func (d *Dispatcher) addEdgeOperations() {
 	db := d.cfg.DB
 	addCallerOperation(d, protocol.CommunityMine, db.CommunitiesOf)
@@ -26,7 +26,7 @@ func (d *Dispatcher) addEdgeOperations() {
 
 	addEdgeOperation(d, protocol.AccountResetLink, d.createResetLink)
 	addEdgeOperation(d, protocol.PlaceholderLink, func(c command[protocol.MakeClaimLink]) (protocol.ClaimLink, error) {
-		return d.createClaimLink(c, c.Caller.UserID, c.Req.ID, protocol.CommunityID{} /* none */)
+		return d.createClaimLink(c, c.Caller.UserID, c.Req.ID, protocol.CommunityID{} /* for the whole instance */)
 	})
 	addEdgeOperation(d, protocol.PlaceholderGet, d.describeClaim)
 	addCallerOperation(d, protocol.UserProfile, db.PublicUser)
@@ -37,7 +37,7 @@ func (d *Dispatcher) addEdgeOperations() {
 	addEdgeOperation(d, protocol.UserList, d.listUsers)
 	addEdgeOperation(d, protocol.UserAdminList, d.listAccounts)
 	addEdgeOperation(d, protocol.UserAdminGet, func(c command[protocol.GetAccount]) (protocol.AdminUser, error) { return db.AdminUser(c, c.Req.ID) })
-	// The first read of these two settings inserts the defaults. Postgres prevents a second row, so they need no actor.
+	// The first read of appearance or notification settings inserts defaults. Postgres prevents duplicates: no actor is needed.
 	addEdgeOperation(d, protocol.AppearanceGet, func(c command[protocol.None]) (protocol.Appearance, error) {
 		return db.Appearance(c, c.Caller.UserID, now())
 	})
@@ -117,10 +117,10 @@ func (d *Dispatcher) addEdgeOperations() {
 	addEdgeOperation(d, protocol.ReplayCapture, d.captureReplay)
 
 	addEdgeOperation(d, protocol.ClipList, func(c command[protocol.ListClips]) ([]protocol.Clip, error) {
-		return db.Clips(c, c.Caller.UserID, false) // false: also private clips
+		return db.Clips(c, c.Caller.UserID, false /* publicOnly */)
 	})
 	addEdgeOperation(d, protocol.ClipListOf, func(c command[protocol.ListUserClips]) ([]protocol.Clip, error) {
-		return db.Clips(c, c.Req.UserID, true) // true: only public clips
+		return db.Clips(c, c.Req.UserID, true /* publicOnly */)
 	})
 	addEdgeOperation(d, protocol.ClipUpdate, func(c command[protocol.UpdateClip]) (protocol.Clip, error) {
 		return db.UpdateClip(c, c.Req.ID, c.Caller.UserID, c.Req.IsPublic)

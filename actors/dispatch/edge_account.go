@@ -15,18 +15,18 @@ const (
 	claimLinkLifetime = 7 * 24 * time.Hour
 )
 
-// createResetLink creates a link with which the password of another user can be replaced, and stores a hash of its
-// token. Anybody with the link can take over the account. So the caller needs all permissions that the account has.
+// createResetLink creates a link for resetting another user's password, and stores a hash of its token. Anybody with
+// the link can take over the account, so the caller must have every permission that the account has.
 func (d *Dispatcher) createResetLink(c command[protocol.MakeResetLink]) (link protocol.ResetLink, err error) {
 	user, at := c.Req.ID, now()
 	account, err := d.cfg.DB.AccountState(c, user, at)
-	callerLacksAction := account.Actions&^c.Caller.Actions != 0
+	accountHasMorePermissions := account.Actions&^c.Caller.Actions != 0
 	switch {
 	case err != nil:
 		return link, err
-	case user == c.Caller.UserID && !c.Caller.Operator: // only a command on the server's machine may do this
+	case user == c.Caller.UserID && !c.Caller.Operator: // Operator: the request comes from the server's command line
 		return link, protocol.Forbidden("Change your own password with the current one")
-	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || callerLacksAction):
+	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || accountHasMorePermissions):
 		return link, protocol.ErrForbidden
 	}
 	link = protocol.ResetLink{Token: newLinkToken(), ExpiresAt: at + protocol.Instant(resetLinkLifetime.Milliseconds())}
@@ -40,18 +40,18 @@ func (d *Dispatcher) createResetLink(c command[protocol.MakeResetLink]) (link pr
 // newLinkToken returns a text with 256 random bits.
 func newLinkToken() string { return rand.Text() + rand.Text() }
 
-// createClaimLink creates a link with which a person can claim a placeholder. by is the user who requests the link: an
-// administrator of the community, or of the instance if community is zero.
-func (d *Dispatcher) createClaimLink(ctx context.Context, by, placeholder protocol.UserID, community protocol.CommunityID) (protocol.ClaimLink, error) {
+// createClaimLink creates a link with which a person can claim a placeholder. requester is an administrator of the
+// community, or of the instance if community is zero.
+func (d *Dispatcher) createClaimLink(ctx context.Context, requester, placeholder protocol.UserID, community protocol.CommunityID) (protocol.ClaimLink, error) {
 	link := protocol.ClaimLink{Token: newLinkToken(), ExpiresAt: now() + protocol.Instant(claimLinkLifetime.Milliseconds())}
 	link.URL = "/claim?token=" + link.Token // the web client adds the address of the server
 	return link, d.cfg.DB.StoreClaim(ctx, persistence.NewClaim{
-		User: placeholder, By: by, Community: community, Token: link.Token, Expires: link.ExpiresAt,
+		User: placeholder, By: requester, Community: community, Token: link.Token, Expires: link.ExpiresAt,
 	})
 }
 
-// describeClaim returns the placeholder that a link is for, to anybody who has the link. The caller may have no right
-// to read the avatar, so AvatarLink works with the rights of the placeholder.
+// describeClaim returns the placeholder that a link is for, to anybody who has the link. The caller may not be allowed
+// to read the avatar, so AvatarLink is a signed link that uses the placeholder's permissions.
 func (d *Dispatcher) describeClaim(c command[protocol.GetClaim]) (protocol.Claim, error) {
 	claim, err := d.cfg.DB.Claim(c, c.Req.Token, now())
 	if claim.Avatar != nil {

@@ -17,8 +17,8 @@ func (d *Dispatcher) listInvites(c command[protocol.None]) ([]protocol.Invite, e
 	return d.cfg.DB.Invites(c, c.Caller.UserID)
 }
 
-// publicInvite returns an invite to anybody who has its code. A valid invite also describes the communities to which it
-// leads. Only members may open their avatars, so AvatarLink works with the rights of the user who created the invite.
+// publicInvite returns an invite to anybody who has its code. A valid invite also describes the communities that it leads
+// to. Only members may read a community's avatar, so AvatarLink is signed with the permissions of the invite's creator.
 func (d *Dispatcher) publicInvite(c command[protocol.GetInvite]) (protocol.Invite, error) {
 	invite, err := d.cfg.DB.InvitePublic(c, c.Req.Code)
 	isValid := invite.IsOpen(now())
@@ -41,8 +41,8 @@ func (d *Dispatcher) communityInvites(c command[protocol.ListCommunityInvites], 
 	return slices.DeleteFunc(list, leadsElsewhere), err
 }
 
-// acceptInvite makes the caller a member of the communities to which an invite leads, and returns them. It leaves out
-// communities that have banned the caller. Repeated requests count as one use of the invite.
+// acceptInvite adds the caller to the communities that an invite leads to, and returns their ids. It skips communities
+// that have banned the caller. Repeated requests count as one use of the invite.
 func (d *Dispatcher) acceptInvite(c command[protocol.AcceptInvite]) (protocol.AcceptedInvite, error) {
 	accepted := protocol.AcceptedInvite{CommunityIDs: []protocol.CommunityID{}}
 	communities, err := d.cfg.DB.AcceptInvite(c, c.Req.Code, c.Caller.UserID, now())
@@ -65,14 +65,13 @@ func (d *Dispatcher) admit(ctx context.Context, community protocol.CommunityID, 
 	_, err := d.cfg.Cluster.Ask(ctx, string(protocol.KindCommunity), community.String(), &protocol.AdmitMember{
 		ID: protocol.AnyID(protocol.NewID[struct{}]()), User: user, // ID: of the new membership
 	})
-	if errors.Is(err, protocol.Conflict("")) { // the user is a member
+	if errors.Is(err, protocol.Conflict("")) { // the user is already a member
 		return nil
 	}
 	return err
 }
 
-// communityPage returns a page of all communities, for administrators. It reads one community more than fits on the
-// page, to find out whether the page needs a token for the next one.
+// communityPage returns a page of all communities, for administrators. It reads one extra to see if there is a next page.
 func (d *Dispatcher) communityPage(c command[protocol.ListCommunities]) (page protocol.CommunityPage, err error) {
 	list, err := readPage(c.Req.ContinuationToken, func(after protocol.CommunityID) ([]protocol.CommunityStats, error) {
 		return d.cfg.DB.CommunityPage(c, c.Req.Search, after, c.Req.Limit+1)

@@ -8,8 +8,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// authorizeUpload checks whether the caller may upload a file for the message, community, group or user that the
-// request names. The HTTP server stores the file afterwards, as a file of what the grant names.
+// authorizeUpload checks whether the caller may upload a file for the message, community, group or user that the request
+// names. The HTTP server then stores the file, and records that it belongs to the message, community or user in the grant.
 func (d *Dispatcher) authorizeUpload(c command[protocol.UploadFile]) (grant protocol.UploadGrant, err error) {
 	if c.Req.ResourceID == "" { // the file is for something that does not exist yet
 		return grant, nil
@@ -18,7 +18,7 @@ func (d *Dispatcher) authorizeUpload(c command[protocol.UploadFile]) (grant prot
 	if err != nil {
 		return grant, protocol.Invalid([]protocol.FieldError{{Field: "resourceId", Rule: "isUuid", Message: "resourceId must be a UUID"}})
 	}
-	// check carries out another operation, which fails if the caller may not upload the file.
+	// check runs op only for its permission check. idParameter names the path parameter that receives the resource id.
 	check := func(op *protocol.Operation, idParameter string) error {
 		_, err := d.run(c, op, c.Caller, protocol.Input{Path: map[string]string{idParameter: c.Req.ResourceID}})
 		return err
@@ -76,8 +76,8 @@ func (d *Dispatcher) createFileLink(c command[protocol.GetFile]) (link protocol.
 	return *d.cfg.Files.Link(grant.File.ID, c.Caller.UserID, time.Now()), nil
 }
 
-// readableFile returns a file if the user may read it. Instance owners have no more rights than others. It repeats the
-// check after ErrFileDenied, because a message that shows the file may be unstored.
+// readableFile returns a file if the user may read it. Instance owners get no special access. After ErrFileDenied it
+// retries briefly, because the message that gives the user access to the file may still be unstored.
 func (d *Dispatcher) readableFile(ctx context.Context, user protocol.UserID, id protocol.FileID) (grant protocol.FileGrant, err error) {
 	d.retryWhileUnstored(ctx, func() (done bool) {
 		var access persistence.FileAccess
@@ -95,8 +95,8 @@ var (
 	errNotGroupMember = protocol.Forbidden("You must be a member of this conversation to access this file")
 )
 
-// checkFileAccess returns an error if the user may not read a file. FileAccess.Shared means that the user may read a
-// message with the file, that the file is the avatar of a group with the user, or that it is a public clip.
+// checkFileAccess returns an error if the user may not read a file. access.Shared is true if the user may read a
+// message that shows the file, if the file is the avatar of one of the user's groups, or if it is a public clip.
 func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error {
 	file := &access.File
 	switch file.ResourceType {
@@ -106,7 +106,7 @@ func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error
 		if access.CommunityMember {
 			return nil
 		}
-		if access.HasCommunity { // false: no community shows the file
+		if access.HasCommunity { // otherwise the file belongs to no community
 			return errNotMember
 		}
 	case protocol.FileAttachment:
@@ -125,8 +125,8 @@ func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error
 	return protocol.ErrFileDenied
 }
 
-// checkAttachmentAccess is checkFileAccess for a file of a message. If the file was uploaded before the message was
-// sent, it belongs to no message, and the user must be able to read any message that shows it.
+// checkAttachmentAccess is checkFileAccess for an attachment. A file that was uploaded before its message was sent has
+// no MessageID. The user may read such a file if they may read at least one message that shows it.
 func checkAttachmentAccess(access *persistence.FileAccess) error {
 	switch {
 	case access.File.MessageID == nil && access.Shared:
@@ -135,7 +135,7 @@ func checkAttachmentAccess(access *persistence.FileAccess) error {
 		return protocol.ErrFileDenied
 	case !access.MessageVisible:
 		return protocol.NotFound("Message not found")
-	case !access.InChannel && access.GroupMember:
+	case !access.InChannel && access.GroupMember: // the message is in a group
 		return nil
 	case !access.InChannel:
 		return errNotGroupMember
@@ -145,7 +145,7 @@ func checkAttachmentAccess(access *persistence.FileAccess) error {
 		return protocol.Forbidden("You must be a member of this private channel to access this file")
 	case !access.CommunityMember:
 		return errNotMember
-	case !access.ReadsChannel: // the same error as for the message
+	case !access.ReadsChannel: // the user may not read the channel
 		return protocol.ErrForbidden
 	}
 	return nil

@@ -2,7 +2,7 @@ package dispatch
 
 import "github.com/rookery-chat/rookery/protocol"
 
-// addImportOperations adds the functions with which instance owners import from other chat servers, such as Semaphore.
+// addImportOperations registers the operations with which instance owners import from other chat servers, such as Semaphore.
 func (d *Dispatcher) addImportOperations() {
 	db := d.cfg.DB
 	addEdgeOperation(d, protocol.ImportList, func(c command[protocol.None]) ([]protocol.Import, error) { return db.Imports(c) })
@@ -10,15 +10,15 @@ func (d *Dispatcher) addImportOperations() {
 		return db.CreateImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req)
 	})
 	addEdgeOperation(d, protocol.ImportSemaphore, func(c command[protocol.CreateSemaphoreImport]) (i protocol.Import, err error) {
-		database, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL)
+		addressAndName, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL) // connects to the database to test the URL
 		if err != nil {
 			return i, err
 		}
-		return db.CreateSemaphoreImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req, database)
+		return db.CreateSemaphoreImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req, addressAndName)
 	})
 	addEdgeOperation(d, protocol.ImportPart, d.authorizeImportPart)
 	addEdgeOperation(d, protocol.ImportStart, func(c command[protocol.StartImport]) (i protocol.Import, err error) {
-		if c.Req.DatabaseURL != "" { // only after a failure, which deletes the stored URL: the owner has typed it again
+		if c.Req.DatabaseURL != "" { // a failed import deletes its stored URL, so a retry brings the URL again
 			if _, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL); err != nil {
 				return i, err
 			}
@@ -30,12 +30,12 @@ func (d *Dispatcher) addImportOperations() {
 	})
 }
 
-// authorizeImportPart returns the size in bytes that an uploaded part of a file must have. The HTTP server stores the
-// part afterwards. The size 0 makes the server ignore the part, because another part must come next.
+// authorizeImportPart returns the size in bytes that an uploaded part of a file must have; the HTTP server then stores
+// the part. If this is not the part that the import expects next, the size is 0 and the HTTP server ignores the part.
 func (d *Dispatcher) authorizeImportPart(c command[protocol.SendImportPart]) (protocol.ImportPartGrant, error) {
 	grant := protocol.ImportPartGrant{ID: c.Req.ID, Number: c.Req.Number}
 	i, err := d.cfg.DB.FindImport(c, c.Req.ID)
-	if err == nil && i.State == protocol.ImportUploading && c.Req.Number == i.ReceivedParts {
+	if err == nil && i.State == protocol.ImportUploading && c.Req.Number == i.ReceivedParts { // parts are numbered from 0
 		grant.Size = min(protocol.ImportPartSize, i.FileSize-int64(c.Req.Number)*protocol.ImportPartSize)
 	}
 	return grant, err

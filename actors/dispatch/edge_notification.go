@@ -16,7 +16,7 @@ func (d *Dispatcher) listNotifications(c command[protocol.ListNotifications]) (p
 	return d.cfg.DB.Notifications(c, c.Caller.UserID, unreadOnly, valueOr(c.Req.Limit, defaultNotificationLimit), valueOr(c.Req.Offset, 0))
 }
 
-// debugSubscriptions returns the caller's push subscriptions, for debugging. Only instance owners may use it.
+// debugSubscriptions returns the caller's push subscriptions. Only instance owners may use it.
 func (d *Dispatcher) debugSubscriptions(c command[protocol.None]) (protocol.DebugSubscriptions, error) {
 	if !c.Caller.Owner {
 		return protocol.DebugSubscriptions{}, protocol.ErrDebugOwners
@@ -28,7 +28,7 @@ func (d *Dispatcher) debugSubscriptions(c command[protocol.None]) (protocol.Debu
 	}, err
 }
 
-// setNotificationLevel stores which messages of a channel notify the caller, and publishes it to the caller's devices.
+// setNotificationLevel stores the caller's level for a channel (which messages notify them) and publishes it to their devices.
 func (d *Dispatcher) setNotificationLevel(c command[protocol.SetChannelOverride], _ *protocol.OverrideGrant) (protocol.ChannelOverride, error) {
 	override, err := d.cfg.DB.SetChannelOverride(c, c.Caller.UserID, c.Req.ChannelID, c.Req.Level, now())
 	if err == nil {
@@ -37,7 +37,7 @@ func (d *Dispatcher) setNotificationLevel(c command[protocol.SetChannelOverride]
 	return override, err
 }
 
-// deleteNotificationLevel gives the channel the default level again. It has no reply.
+// deleteNotificationLevel resets the caller's level for a channel to the default. It has no reply.
 func (d *Dispatcher) deleteNotificationLevel(c command[protocol.DeleteChannelOverride], _ *protocol.OverrideGrant) (any, error) {
 	err := d.cfg.DB.DeleteChannelOverride(c, c.Caller.UserID, c.Req.ChannelID)
 	if err == nil {
@@ -46,7 +46,7 @@ func (d *Dispatcher) deleteNotificationLevel(c command[protocol.DeleteChannelOve
 	return nil, err
 }
 
-// publishLevel makes the user's devices show a stored level. It only logs an error, because the request has succeeded.
+// publishLevel sends a changed level to the user's devices. A failure is only logged, because the level is already stored.
 func (d *Dispatcher) publishLevel(ctx context.Context, user protocol.UserID, channel protocol.ChannelID) {
 	_, err := d.cfg.Cluster.Ask(ctx, string(protocol.KindUser), user.String(), &protocol.ChannelLevelChanged{Channel: channel})
 	if err != nil {

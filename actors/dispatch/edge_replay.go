@@ -13,21 +13,21 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A recording belongs to a user and contains the last minutes of the user's shared screen. It is on one node, whose
-// recorder can cut a clip from it: a video file. The library of a user has all clips of the user.
+// A recording, also called a replay, holds the last minutes of a user's shared screen. It is kept on one node, whose
+// recorder can cut a clip (a video file) from it. A user's library is the list of their clips.
 
 // Recorders sends messages to the recorder of a node, which records the shared screens of calls.
 type Recorders interface {
 	Ask(ctx context.Context, node string, msg any) (any, error)
 }
 
-// replayInfo describes the recording of the caller, as an empty recording if its node does not describe it.
+// replayInfo describes the caller's recording. If the recorder fails to answer, the recording is reported as empty.
 func (d *Dispatcher) replayInfo(c command[protocol.None]) (info protocol.ReplayInfo, err error) {
 	recording, err := d.cfg.DB.ActiveReplay(c, c.Caller.UserID)
 	if err != nil || recording == nil {
 		return info, err
 	}
-	// ForViewer: the recorder keeps everything for some minutes, because the user may select a part for a clip.
+	// ForViewer makes the recorder discard nothing for some minutes, so that the user can select a part for a clip.
 	ask := &protocol.AskRecording{Session: recording.ID, ForViewer: true}
 	recorded, err := cluster.ReplyAs[protocol.Recording](d.cfg.Recorders.Ask(c, recording.Node, ask))
 	if err != nil { // for example because the node has left, or the recording is just starting
@@ -36,8 +36,8 @@ func (d *Dispatcher) replayInfo(c command[protocol.None]) (info protocol.ReplayI
 	return describeReplay(recording, recorded), nil
 }
 
-// describeReplay combines the stored row of a recording with the reply of its recorder. If the reply lacks the times of
-// the start and the end, describeReplay calculates them from the row.
+// describeReplay combines the stored row of a recording with the reply of its recorder. If the reply has no start or
+// end time, describeReplay derives it from the row's start time and the duration.
 func describeReplay(row *persistence.Replay, recorded *protocol.Recording) protocol.ReplayInfo {
 	seconds := float64(recorded.Duration / 1000) // whole seconds: Duration is an integer of milliseconds
 	info := protocol.ReplayInfo{HasActiveSession: true, SessionID: &row.ID, TotalSegments: &recorded.Segments, TotalDuration: &seconds}
@@ -48,7 +48,7 @@ func describeReplay(row *persistence.Replay, recorded *protocol.Recording) proto
 	return info
 }
 
-// locateReplay returns where a user's recording is. The HTTP server then sends a part of it.
+// locateReplay returns where a user's recording is. The HTTP server then serves its playlist or a segment.
 func (d *Dispatcher) locateReplay(ctx context.Context, user protocol.UserID) (protocol.ReplayLocation, error) {
 	recording, err := d.activeReplay(ctx, user, protocol.ErrNoReplayToShow)
 	if err != nil {
@@ -70,7 +70,7 @@ func (d *Dispatcher) locateLastMinutes(c command[protocol.StreamReplay]) (locati
 	return protocol.ReplayLocation{Session: recording.ID, Node: recording.Node, Last: time.Duration(minutes) * time.Minute}, nil
 }
 
-// activeReplay reads the row of a user's recording. If there is none it returns errNone.
+// activeReplay reads the row of a user's recording. If the user has no recording, it returns errNone.
 func (d *Dispatcher) activeReplay(ctx context.Context, user protocol.UserID, errNone *protocol.Error) (*persistence.Replay, error) {
 	recording, err := d.cfg.DB.ActiveReplay(ctx, user)
 	if err == nil && recording == nil {
@@ -80,8 +80,8 @@ func (d *Dispatcher) activeReplay(ctx context.Context, user protocol.UserID, err
 }
 
 // captureReplay creates a clip from the caller's recording and adds it to the caller's library. If the request names a
-// channel or group, it also sends a message with the clip. It creates no clip when the caller may not send there. If
-// sending fails later, the clip stays in the library.
+// channel or group, it also posts the clip there. It creates no clip if the caller may not post there. If posting fails
+// after the clip was created, the clip stays in the library.
 func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured protocol.CapturedReplay, err error) {
 	part, err := captureRange(&c.Req)
 	if err != nil {
@@ -97,17 +97,17 @@ func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured 
 			return captured, err
 		}
 	}
-	clip := protocol.AnyID(protocol.NewRandomID[struct{}]()) // not NewID, which would reveal the time
+	clip := protocol.AnyID(protocol.NewRandomID[struct{}]()) // an id from NewID would reveal when the clip was made
 	made, err := d.makeClip(c, c.Caller.UserID, clip, part)
 	if err != nil {
 		return captured, err
 	}
-	requested := part.Last.Seconds()
-	if requested == 0 {
-		requested = *c.Req.End - *c.Req.Start // both are set without part.Last; part.To may be less, see toDuration
+	requestedSeconds := part.Last.Seconds()
+	if part.Last == 0 { // the request has a start and an end instead
+		requestedSeconds = *c.Req.End - *c.Req.Start // part.From and part.To may have been capped
 	}
 	captured = protocol.CapturedReplay{
-		ClipID: clip, Requested: int(math.Round(requested)), FileID: made.File, Seconds: made.Seconds, Size: made.Size,
+		ClipID: clip, Requested: int(math.Round(requestedSeconds)), FileID: made.File, Seconds: made.Seconds, Size: made.Size,
 		URL: protocol.ClipURL(made.File),
 	}
 	if !target.IsZero() {
@@ -120,7 +120,7 @@ func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured 
 	return captured, nil
 }
 
-// makeClip asks the recorder of a user's recording to cut a part from it. id is that of the new clip.
+// makeClip asks the recorder to cut a part from a user's recording. id becomes the id of the new clip.
 func (d *Dispatcher) makeClip(
 	ctx context.Context, user protocol.UserID, id protocol.AnyID, part protocol.ReplayRange,
 ) (*protocol.MadeClip, error) {
@@ -135,8 +135,8 @@ func (d *Dispatcher) makeClip(
 
 var errClipMaybeSent = protocol.Unavailable("The clip is in your library, but it is not known whether it was sent")
 
-// clipSendError returns the error for the caller after postClip has returned err. If the channel or group refused the
-// message, the text says that the clip was not sent. After other errors it may have been sent.
+// clipSendError converts an error of postClip into the error for the caller. If the channel or group refused the
+// message, the text says that the clip was not sent. After any other error, it is unknown whether the clip was sent.
 func (d *Dispatcher) clipSendError(clip protocol.AnyID, err error) error {
 	var known *protocol.Error
 	refused := errors.As(err, &known) && !known.Retryable() && known.Code != protocol.CodeInternal
@@ -153,7 +153,7 @@ func (d *Dispatcher) clipSendError(clip protocol.AnyID, err error) error {
 // maxReplaySeconds is longer than every recording.
 const maxReplaySeconds = 24 * 60 * 60
 
-// captureRange returns the part for the clip. Without a start and an end, it is the last req.Minutes, by default one.
+// captureRange returns the part of the recording to cut: req.Start to req.End, or else the last req.Minutes (default 1).
 func captureRange(req *protocol.CaptureReplay) (part protocol.ReplayRange, err error) {
 	if req.Start != nil && req.End != nil {
 		if *req.Start >= *req.End {
@@ -190,20 +190,20 @@ func (d *Dispatcher) shareClip(c command[protocol.ShareClip]) (shared protocol.C
 	if err != nil {
 		return shared, err
 	}
-	if _, err := d.cfg.DB.Clip(c, c.Req.ID, c.Caller.UserID); err != nil { // comes before errors about the place
+	if _, err := d.cfg.DB.Clip(c, c.Req.ID, c.Caller.UserID); err != nil { // a missing clip is reported before the actor's errors
 		return shared, err
 	}
 	message, err := d.postClip(c, c.Caller, place, c.Req.ID)
 	return protocol.ClipShared{MessageID: message, ClipID: c.Req.ID, Destination: c.Req.Destination}, err
 }
 
-// postClip makes the actor of a place send a message with a clip, if the caller may send there, and returns its id.
+// postClip asks the actor of a place to send a message with a clip, and returns the message id. The actor checks the permission.
 func (d *Dispatcher) postClip(
 	ctx context.Context, caller protocol.Caller, place protocol.Place, clip protocol.AnyID,
 ) (protocol.MessageID, error) {
 	posted, err := cluster.ReplyAs[protocol.ClipPosted](askPlace(ctx, d.cfg.Cluster, place, &protocol.PostClip{
 		User: caller.UserID, Owner: caller.Owner, Clip: clip,
-		Message: protocol.MessageID(protocol.NewID[struct{}]()), // by which the actor recognizes a repeated request
+		Message: protocol.MessageID(protocol.NewID[struct{}]()), // lets the actor recognize a repeated request
 	}))
 	if err != nil {
 		return protocol.MessageID{}, err

@@ -22,9 +22,9 @@ func (d *Dispatcher) userByName(c command[protocol.GetUserByName]) (protocol.Pub
 	return d.cfg.DB.UserByName(c, strings.TrimSpace(c.Req.Name))
 }
 
-// searchUsers finds users by a part of their name; if the request names a community, only those who are no members.
+// searchUsers finds users by a part of their name. If the request names a community, its members are left out.
 func (d *Dispatcher) searchUsers(c command[protocol.SearchUsers]) ([]protocol.PublicUser, error) {
-	community, _ := parseOptionalID[protocol.CommunityID](c.Req.CommunityID) // zero for a malformed id: no members are left out
+	community, _ := parseOptionalID[protocol.CommunityID](c.Req.CommunityID) // a malformed id is ignored
 	return readPage(c.Req.ContinuationToken, func(after protocol.UserID) ([]protocol.PublicUser, error) {
 		return d.cfg.DB.SearchUsers(c, persistence.UserSearch{
 			Part: c.Req.Query, After: after, Limit: c.Req.Limit, Community: community,

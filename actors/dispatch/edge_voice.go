@@ -18,8 +18,8 @@ type Voice interface {
 	Token(room, identity, name string, grant *protocol.VoiceGrant, expires time.Time) (string, error)
 }
 
-// voiceToken issues a token with which a user can join the call in a channel or group, whose id is room. The grant of
-// its actor says what the user may do in the call. ttl is the lifetime of the token in seconds; nil: the default.
+// voiceToken issues a token with which a user can join a call. room is the id of the channel or group, and the grant
+// from its actor says what the user may do in the call. ttl is the token's lifetime in seconds; nil means the default.
 func (d *Dispatcher) voiceToken(
 	ctx context.Context, user protocol.UserID, room protocol.AnyID, ttl *float64, grant *protocol.VoiceGrant,
 ) (signed protocol.VoiceToken, err error) {
@@ -38,8 +38,8 @@ func (d *Dispatcher) voiceToken(
 	}, err
 }
 
-// voiceURL returns the address at which the client reaches the media server. If Voice.SignalURL is empty, it is the
-// address at which the client has reached this server. voiceURL is empty when calls are disabled.
+// voiceURL returns the URL at which the client reaches the media server, or "" if calls are disabled. Unless a
+// SignalURL is configured, the URL is derived from the origin at which the client has reached this server.
 func (d *Dispatcher) voiceURL(ctx context.Context) string {
 	if !d.cfg.Voice.Configured() {
 		return ""
@@ -54,7 +54,7 @@ func (d *Dispatcher) voiceHealth(command[protocol.None]) (protocol.VoiceHealth, 
 	return protocol.VoiceHealth{Status: "healthy", Configured: true}, nil
 }
 
-// ownCalls lists the channels in whose calls the caller is now.
+// ownCalls lists the channels in which the caller is currently in a call.
 func (d *Dispatcher) ownCalls(c command[protocol.ListMyVoice]) (protocol.MyVoice, error) {
 	list, err := d.cfg.DB.VoiceChannelsOf(c, c.Caller.UserID)
 	return protocol.MyVoice{UserID: c.Caller.UserID, Channels: append([]protocol.ChannelID{}, list...)}, err

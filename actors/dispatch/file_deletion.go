@@ -9,20 +9,20 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Many messages may show a deleted file. They are read in pages of 100. The actors of their channels and groups are
-// notified, and publish the deletion to clients. After each page, Postgres stores the id of its last message. With 250:
+// Many messages may show a deleted file, so they are handled in pages of 100. For each page, the actors of the
+// messages' places publish the deletion to clients, and Postgres stores the progress. An example with 250 messages:
 //
 //	publishFileDeletion    handles messages 1 to 100, then 101 to 200, and then fails, for example because the node dies
 //	ContinueFileDeletions  runs once a minute on one node of the cluster, and continues with message 201
 
-// fileDeletionTimeout is how long publishFileDeletion may take. ContinueFileDeletions handles only older deletions.
+// fileDeletionTimeout is how long publishFileDeletion may take. After that, ContinueFileDeletions takes over.
 const fileDeletionTimeout = time.Minute
 
 // maxFilesPerCall is the highest number of files that one call of ContinueFileDeletions handles.
 const maxFilesPerCall = 20
 
-// publishFileDeletion notifies the actors of all places that show a deleted file. It continues when the client has
-// disconnected. After an error ContinueFileDeletions notifies the remaining actors.
+// publishFileDeletion notifies the actors of all places that show a deleted file, even if the client disconnects
+// meanwhile. After an error, ContinueFileDeletions notifies the remaining actors.
 func (d *Dispatcher) publishFileDeletion(ctx context.Context, file protocol.FileID) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), fileDeletionTimeout)
 	defer cancel()
@@ -36,7 +36,7 @@ func (d *Dispatcher) publishFileDeletion(ctx context.Context, file protocol.File
 	}
 }
 
-// publishDeletionPage notifies the actors of the next page of messages. It stores the progress, also in deletion.After.
+// publishDeletionPage notifies the actors for the page after deletion.After, then advances deletion.After and stores it.
 func (d *Dispatcher) publishDeletionPage(ctx context.Context, deletion *persistence.UnpublishedFileDeletion) (isLast bool, err error) {
 	shownIn, err := d.cfg.DB.MessagesWithFile(ctx, deletion.ID, deletion.After, protocol.MaxMessagesInFilesDeleted)
 	if err != nil {
@@ -53,14 +53,14 @@ func (d *Dispatcher) publishDeletionPage(ctx context.Context, deletion *persiste
 		}
 	}
 	if len(shownIn) < protocol.MaxMessagesInFilesDeleted {
-		return true, d.cfg.DB.RecordPublishedFileDeletion(ctx, deletion.ID, nil) // nil: up to the last message
+		return true, d.cfg.DB.RecordPublishedFileDeletion(ctx, deletion.ID, nil) // nil: all messages are done
 	}
 	deletion.After = shownIn[len(shownIn)-1].ID
 	return false, d.cfg.DB.RecordPublishedFileDeletion(ctx, deletion.ID, &deletion.After)
 }
 
-// ContinueFileDeletions handles one page of each file whose deletion publishFileDeletion did not finish in time. If more
-// is true, the caller must call it again. Two calls at the same time would handle the same pages.
+// ContinueFileDeletions handles one page of each deletion that publishFileDeletion did not finish in time. Call it
+// again while more is true. Do not call it concurrently: both calls would handle the same pages.
 func (d *Dispatcher) ContinueFileDeletions(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	list, err := d.cfg.DB.UnpublishedFileDeletions(ctx, now-protocol.Instant(fileDeletionTimeout.Milliseconds()), maxFilesPerCall)
 	for i := range list {
@@ -68,7 +68,7 @@ func (d *Dispatcher) ContinueFileDeletions(ctx context.Context, now protocol.Ins
 			d.cfg.Log.Debug("some messages still show a deleted file; the next run will update them", "file", list[i].ID, "error", err)
 			continue
 		}
-		more = true // or this was the last page: then the next call finds nothing to do
+		more = true // even after the last page; the next call then finds nothing to do
 	}
 	return more, err
 }

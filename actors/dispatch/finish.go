@@ -12,8 +12,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// addFinishers adds the finishers: the functions that complete the replies of actors. addFinisher is for
-// typed functions. Those for several operations, or for replies of several types, go into d.handlers directly.
+// addFinishers registers the finishers: the functions that complete the replies of actors. addFinisher registers a typed
+// function. A finisher that serves several operations or accepts several reply types goes into d.handlers directly.
 func (d *Dispatcher) addFinishers() {
 	db := d.cfg.DB
 	d.handlers[protocol.MessageSend.Name] = d.finishSend
@@ -125,8 +125,8 @@ func (d *Dispatcher) addFinishers() {
 	addFinisher(d, protocol.NotificationOverrideDelete, d.deleteNotificationLevel)
 }
 
-// finishSend caches the place of the new message. If the client has repeated an old request, the actor may not have its
-// message in memory, and finishSend reads the message from Postgres.
+// finishSend caches the place of the new message. If the request was a retry of an old send, the actor may no longer
+// have the message in memory, and finishSend reads it from Postgres.
 func (d *Dispatcher) finishSend(ctx context.Context, _, reply any) (any, error) {
 	switch m := reply.(type) {
 	case *protocol.MessageNotInMemory:
@@ -144,7 +144,7 @@ func (d *Dispatcher) finishMessage(ctx context.Context, cmd, reply any) (any, er
 	}
 	get := cmd.(*protocol.Command[protocol.GetMessage])
 	m, err := d.cfg.DB.Message(ctx, get.Req.ID)
-	if errors.Is(err, protocol.NotFound("")) && !get.Caller.Owner { // as for a message that the caller may not read
+	if errors.Is(err, protocol.NotFound("")) && !get.Caller.Owner { // do not reveal that the message does not exist
 		return nil, protocol.ErrForbidden
 	}
 	return toReply(m, err)
@@ -196,10 +196,9 @@ func (d *Dispatcher) finishGroup(ctx context.Context, _, reply any) (any, error)
 	return toReply(d.cfg.DB.DirectGroup(ctx, grant.ID))
 }
 
-// finishFirstScreen completes the data that a client shows first. The user actor has read most of it from Postgres.
-// finishFirstScreen adds the users in each call, the time and the version of the server.
+// finishFirstScreen completes the data that a client needs for its first screen. The user actor has read most of it from
+// Postgres. finishFirstScreen corrects the unread counts, and adds the users in each call and the server's time and version.
 func (d *Dispatcher) finishFirstScreen(ctx context.Context, cmd, reply any) (any, error) {
-	// The data includes the numbers of unread messages.
 	start, err := cluster.ReplyAs[protocol.Start](d.finishUnreadCounts(ctx, cmd, reply))
 	if err != nil {
 		return nil, err
@@ -216,7 +215,7 @@ func (d *Dispatcher) finishFirstScreen(ctx context.Context, cmd, reply any) (any
 		})
 	}
 	asks.Wait()
-	// Omit calls that have ended, or whose actor did not answer. If such a call continues, its next event shows it.
+	// Omit calls that have ended or whose actor did not answer. The client learns of a running call from its next event.
 	start.Calls = slices.DeleteFunc(start.Calls, func(c protocol.StartCall) bool { return len(c.Users) == 0 })
 	start.ServerTime, start.Version = now(), d.cfg.Version
 	return start, nil

@@ -15,7 +15,7 @@ type command[Req any] struct {
 	*protocol.Command[Req]
 }
 
-// handler carries out an edge operation (reply is nil), or completes an actor's reply. cmd is a *protocol.Command.
+// handler carries out an edge operation (reply is nil) or completes an actor's reply. cmd is a *protocol.Command[Req].
 type handler func(ctx context.Context, cmd, reply any) (any, error)
 
 // addEdgeOperation adds the function that carries out an edge operation.
@@ -41,8 +41,8 @@ func addFinisher[Req, Rep, Complete any](d *Dispatcher, op *protocol.Op[Req, Rep
 	}
 }
 
-// toReply converts the result of a function into what Do returns: nil, encoded JSON or a pointer. A nil slice becomes
-// an empty one, because clients expect [] and not null.
+// toReply converts the result of a function into what Dispatcher.Do returns: nil, encoded JSON or a pointer. A nil
+// slice becomes an empty slice, because clients expect [] and not null.
 func toReply[T any](v T, err error) (any, error) {
 	if err != nil {
 		return nil, err
@@ -50,7 +50,7 @@ func toReply[T any](v T, err error) (any, error) {
 	switch result := reflect.ValueOf(&v).Elem(); result.Kind() {
 	case reflect.Pointer, reflect.Interface:
 		if result.IsNil() {
-			return nil, nil // without a type: an any that contains a nil pointer does not equal nil
+			return nil, nil // not v: an interface that holds a nil pointer does not equal nil
 		}
 		return v, nil
 	case reflect.Slice:
@@ -75,7 +75,7 @@ func readPage[T any, ID ~[16]byte](token string, read func(after ID) ([]T, error
 	return read(after)
 }
 
-// parseOptionalID parses an id; empty text is the zero id. ok is false for malformed text and the text of the zero id.
+// parseOptionalID parses an id. Empty text gives the zero id. ok is false for malformed text and for an id of all zeros.
 func parseOptionalID[ID ~[16]byte](text string) (id ID, ok bool) {
 	if text == "" {
 		return id, true

@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Jobs has the functions that work on many places or accounts. Package jobs of persistence calls those with the result
-// more at intervals on one node of the cluster, and again as long as more is true.
+// Jobs has the background jobs that work on many places or accounts. Package persistence/jobs runs the methods that return
+// "more" periodically, on one node of the cluster. In each run it calls the method again as long as more is true.
 type Jobs struct {
 	DB   *persistence.DB
 	Node *cluster.Node
@@ -21,18 +21,18 @@ type Jobs struct {
 	// The progress of ExpireMessages.
 	mu       sync.Mutex
 	finished protocol.Place // all places up to this one have no more expired messages
-	current  protocol.Place // the place whose messages are deleted now
-	seq      int64          // of the last message of this place that was checked
+	current  protocol.Place // the place whose messages are being deleted
+	seq      int64          // the last seq that was checked in the current place
 }
 
 const (
-	maxPlacesPerCall  = 100  // that ExpireMessages reads
+	maxPlacesPerCall  = 100  // places that one call of ExpireMessages reads
 	maxExpiredUploads = 500  // messages in one run of ExpireUploads
-	maxLoadedActors   = 1000 // in one call of LoadUnacknowledged
+	maxLoadedActors   = 1000 // actors in one call of LoadUnacknowledged
 )
 
-// ExpireMessages asks the actor of the next place with expired messages to delete a few, so that clients receive the
-// deletions. After a crash it starts again, and finds only the messages that are left.
+// ExpireMessages deletes one batch of expired messages from the next place that has any. The place's actor does the
+// deleting, so that clients receive events. After a crash the job starts over, and finds only the remaining messages.
 func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -41,11 +41,12 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 		return false, err
 	}
 	if len(list) == 0 {
-		j.finished, j.current = protocol.Place{}, protocol.Place{} // the next run starts with the first message again
+		j.finished, j.current = protocol.Place{}, protocol.Place{} // the next run starts with the first place again
 		return false, nil
 	}
-	next := slices.IndexFunc(list, func(p persistence.ExpiringPlace) bool { return p.Before != nil })
-	if next < 0 { // none of them has expired messages
+	hasExpired := func(p persistence.ExpiringPlace) bool { return p.Before != nil } // messages older than Before have expired
+	next := slices.IndexFunc(list, hasExpired)
+	if next < 0 {
 		j.finished = list[len(list)-1].Place
 		return true, nil
 	}
@@ -71,23 +72,23 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 	return true, nil
 }
 
-// EraseAccounts deletes accounts together with their messages. Each call asks the actors of some places to delete a few
-// messages of one account. When the account has no more messages, the actor of the instance deletes it.
+// EraseAccounts deletes the accounts that are marked for erasure, with their messages. Each call has a batch of one account's
+// messages deleted by the actors of their places. Once the account has no messages, the instance actor deletes it.
 func (j *Jobs) EraseAccounts(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	for skip := 0; ; skip++ {
 		account, err := j.DB.NextErasing(ctx, skip)
 		if account == nil || err != nil {
 			return false, err
 		}
-		// When the actors with an account's messages do not answer, continue with the next account.
-		if more, err := j.eraseSome(ctx, *account, now); more || err != nil {
-			return more, err
+		// Without progress, for example because the actors do not answer, skip this account and try the next.
+		if progressed, err := j.eraseSome(ctx, *account, now); progressed || err != nil {
+			return progressed, err
 		}
 	}
 }
 
-// eraseSome deletes some messages of an account, or the account if it has no more. done is false if it could do neither.
-func (j *Jobs) eraseSome(ctx context.Context, account persistence.ErasingAccount, now protocol.Instant) (done bool, err error) {
+// eraseSome deletes a batch of an account's messages, or the account itself if no messages remain.
+func (j *Jobs) eraseSome(ctx context.Context, account persistence.ErasingAccount, now protocol.Instant) (progressed bool, err error) {
 	messages, err := j.DB.MessagesToErase(ctx, account.User, protocol.MaxErased)
 	if err != nil {
 		return false, err
@@ -109,13 +110,13 @@ func (j *Jobs) eraseSome(ctx context.Context, account persistence.ErasingAccount
 				"in", place.String(), "error", err)
 			continue
 		}
-		done = true
+		progressed = true
 	}
-	return done, nil
+	return progressed, nil
 }
 
-// ExpireUploads asks the actors of channels and groups to remove from their messages the files whose upload takes longer
-// than protocol.UploadTimeout. If an actor does not reply, the next run asks it again.
+// ExpireUploads finds messages that have waited for an attachment longer than protocol.UploadTimeout, and asks the
+// actors of their places to stop waiting. If an actor does not reply, the next run asks it again.
 func (j *Jobs) ExpireUploads(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	list, err := j.DB.StaleUploads(ctx, now-protocol.UploadTimeout, maxExpiredUploads)
 	for _, u := range list {
@@ -124,12 +125,12 @@ func (j *Jobs) ExpireUploads(ctx context.Context, now protocol.Instant) (more bo
 			j.Log.Debug("a message waits longer for an upload that does not come", "in", place.String(), "error", err)
 		}
 	}
-	return false, err // false: the next run handles the messages above maxExpiredUploads
+	return false, err // any messages beyond maxExpiredUploads wait for the next run
 }
 
-// LoadUnacknowledged loads the actors of this node that have stored a change which not all nodes have acknowledged, for
-// example because a node has failed. An actor publishes such changes again when it is loaded. Each node calls this
-// function at intervals: a user who has lost access would otherwise keep it until somebody uses the actor.
+// LoadUnacknowledged loads this node's actors that have stored a change which some node has not acknowledged, for
+// example after a node failure. An actor publishes such changes again when it is loaded. Every node calls this
+// periodically. Otherwise a user whose access was revoked could keep it until somebody happens to use the actor.
 func (j *Jobs) LoadUnacknowledged(ctx context.Context) {
 	list, err := j.DB.ActorsWithUnacknowledged(ctx, maxLoadedActors)
 	if err != nil {
@@ -138,7 +139,7 @@ func (j *Jobs) LoadUnacknowledged(ctx context.Context) {
 	}
 	for _, a := range list {
 		if _, isThisNode := j.Node.Owner(string(a.Kind), a.ID); isThisNode {
-			j.Node.Send(string(a.Kind), a.ID, &protocol.Prune{}) // an empty Prune only loads the actor
+			j.Node.Send(string(a.Kind), a.ID, &protocol.Prune{}) // this message has no effect except to load the actor
 		}
 	}
 }

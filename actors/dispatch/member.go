@@ -22,7 +22,7 @@ func (d *Dispatcher) channelMembershipsOf(c command[protocol.ListChannelMembersh
 	return d.cfg.DB.ChannelMembershipsOf(c, c.Caller.UserID)
 }
 
-// completeRoster adds names and avatars to the members in a community's reply, which has only their ids and roles.
+// completeRoster adds names and avatars to a community's member list. The community actor knows only ids and roles.
 func (d *Dispatcher) completeRoster(c command[protocol.GetRoster], grant *protocol.RosterGrant) (*protocol.Roster, error) {
 	ids := make([]protocol.UserID, len(grant.Members))
 	for i, m := range grant.Members {
@@ -63,10 +63,10 @@ func (d *Dispatcher) ownChannelRoles(c command[protocol.MyChannelRoles]) (protoc
 
 func (d *Dispatcher) instanceRolesOf(ctx context.Context, user protocol.UserID) (protocol.UserRoles, error) {
 	roles, err := d.cfg.DB.InstanceRolesOf(ctx, user)
-	return rolesOf(user, nil, protocol.RolesOfInstance, roles), err
+	return rolesOf(user, nil /* resource */, protocol.RolesOfInstance, roles), err
 }
 
-// rolesOf returns a reply with the roles of a user in a community, in a channel, or in the instance if resource is nil.
+// rolesOf builds the reply that lists a user's roles. resource is the id of a community or channel, or nil for the instance.
 func rolesOf(user protocol.UserID, resource *protocol.AnyID, resourceType string, roles []protocol.Role) protocol.UserRoles {
 	return protocol.UserRoles{
 		UserID: user, ResourceID: resource, ResourceType: resourceType,
@@ -81,7 +81,7 @@ func (d *Dispatcher) roleHolders(ctx context.Context, role protocol.RoleID, toke
 	})
 }
 
-// timeoutStatus adds the reason to the status of the caller's own timeout. The community does not have it in memory.
+// timeoutStatus adds the reason if the caller asks about their own timeout. The community actor does not keep reasons.
 func (d *Dispatcher) timeoutStatus(c command[protocol.GetTimeout], status *protocol.TimeoutStatus) (*protocol.TimeoutStatus, error) {
 	if !status.IsTimedOut || c.Req.UserID != c.Caller.UserID {
 		return status, nil

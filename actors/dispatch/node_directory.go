@@ -15,23 +15,23 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// nodeActor is the name of the actor with which each node answers a NodeDirectory.
+// nodeActor is the name of the actor on each node that answers the requests of a NodeDirectory.
 const nodeActor = "node"
 
-// Limits of the wait for the replies of all nodes, of which one may just have failed.
+// Timeouts for requests to all nodes. They are short, because one of the nodes may have just failed.
 const (
 	nodeLoadTimeout = 2 * time.Second
 	unstoredTimeout = 500 * time.Millisecond // shorter, because clients wait for it when they connect
 )
 
-// LocalNode has the functions that run when any node, also this one, sends a request to this node.
+// LocalNode has the functions with which this node answers requests from any node, including itself.
 type LocalNode struct {
 	Load func() protocol.NodeLoad
 	// Drain moves the actors and clients of this node to the other nodes. Later calls return the result of the first.
 	Drain func() error
-	// Reload drops everything from memory that this node has read from the database, and then returns.
+	// Reload drops everything that this node has cached from the database. It returns when that is done.
 	Reload func() error
-	// UnstoredPlaces is the method of this node's Dispatcher.
+	// UnstoredPlaces is Dispatcher.UnstoredPlaces: it lists a user's places that have unstored messages.
 	UnstoredPlaces func(context.Context, protocol.UserID) ([]protocol.Place, error)
 }
 
@@ -46,7 +46,7 @@ func NewNodeDirectory(n *cluster.Node, log *slog.Logger) *NodeDirectory {
 	return &NodeDirectory{n, log}
 }
 
-// Serve starts the actor that answers requests of all nodes with the functions of local.
+// Serve starts the actor that answers requests to this node by calling the functions in local.
 func (d *NodeDirectory) Serve(local LocalNode) error {
 	_, err := d.node.Spawn(nodeActor, actor.PropsFromFunc(func(ctx actor.Context) {
 		reply := cluster.Replier(ctx)
@@ -84,7 +84,7 @@ type nodeReply struct {
 	err   error
 }
 
-// askAll sends a request to all nodes, also this one, and waits for their replies.
+// askAll sends a request to all nodes, including this one, and waits for their replies.
 func (d *NodeDirectory) askAll(ctx context.Context, msg any) []nodeReply {
 	members := d.members()
 	replies := make([]nodeReply, len(members))
@@ -99,8 +99,8 @@ func (d *NodeDirectory) askAll(ctx context.Context, msg any) []nodeReply {
 	return replies
 }
 
-// Reload makes all nodes load everything again after an import, which writes to Postgres without the actors. The error
-// names the nodes that did not confirm it.
+// Reload makes all nodes reload their data. It is needed after an import, which writes directly to Postgres. The error
+// names the nodes that did not confirm the reload.
 func (d *NodeDirectory) Reload(ctx context.Context) error {
 	var errs []error
 	for _, r := range d.askAll(ctx, &protocol.ReloadData{}) {
@@ -124,7 +124,7 @@ func (d *NodeDirectory) unstoredPlaces(ctx context.Context, user protocol.UserID
 	return places
 }
 
-// list returns all nodes with what they run. A node that does not answer has the state NodeUnknown.
+// list returns all nodes with their version and load. A node that does not answer has the state NodeUnknown.
 func (d *NodeDirectory) list(ctx context.Context) []protocol.ClusterNode {
 	ctx, cancel := context.WithTimeout(ctx, nodeLoadTimeout)
 	defer cancel()
@@ -133,7 +133,7 @@ func (d *NodeDirectory) list(ctx context.Context) []protocol.ClusterNode {
 		n := protocol.ClusterNode{
 			ID: r.node.ID, Self: r.node.ID == d.node.ID(), State: protocol.NodeUnknown, Actors: map[string]int64{},
 		}
-		if r.node.Host != "" { // empty for a single node
+		if r.node.Host != "" { // empty if the server runs as a single node
 			n.Address = r.node.Address()
 		}
 		if load, ok := r.value.(*protocol.NodeLoad); ok {
@@ -147,7 +147,7 @@ func (d *NodeDirectory) list(ctx context.Context) []protocol.ClusterNode {
 	return list
 }
 
-// drain moves the actors and clients of a node to the other nodes, and then returns.
+// drain moves the actors and clients of a node to the other nodes. It returns when they have moved.
 func (d *NodeDirectory) drain(ctx context.Context, id string) error {
 	members := d.members()
 	if !slices.ContainsFunc(members, func(m cluster.Member) bool { return m.ID == id }) {

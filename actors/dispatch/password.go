@@ -11,12 +11,12 @@ import (
 type Hasher interface {
 	// Hash returns the hash of a new password. It refuses passwords that are too long.
 	Hash(ctx context.Context, password string) (string, error)
-	// Verify reports whether a password has the hash. renew means that the hash should be replaced by a new one.
+	// Verify reports whether a password matches the hash. renew means that the hash is outdated and should be replaced.
 	Verify(ctx context.Context, hash, password string) (ok, renew bool, err error)
 }
 
-// hashPasswords removes all passwords from a command. It replaces a new password by its hash, because hashing is too
-// slow for an actor, and returns an error if the current password of the caller is wrong.
+// hashPasswords removes all plaintext passwords from a command. It replaces a new password by its hash, because hashing
+// is too slow for an actor. If the command includes the caller's current password, it verifies that password.
 func (d *Dispatcher) hashPasswords(ctx context.Context, msg any) error {
 	switch cmd := msg.(type) {
 	case *protocol.Command[protocol.RegisterUser]:
@@ -46,8 +46,8 @@ func (d *Dispatcher) hashInto(ctx context.Context, password, hash *string, fault
 	return err
 }
 
-// preparePasswordChange checks the current password and hashes the new one. The user actor refuses the command if
-// another command has replaced the stored hash of the current password, VerifiedHash, since the check.
+// preparePasswordChange verifies the current password and hashes the new one. VerifiedHash is the stored hash that was
+// checked. The user actor refuses the command if the stored hash has changed since then.
 func (d *Dispatcher) preparePasswordChange(ctx context.Context, cmd *protocol.Command[protocol.ChangePassword]) (err error) {
 	if cmd.Req.VerifiedHash, err = d.verifyOwnPassword(ctx, cmd.Caller, &cmd.Req.CurrentPassword, cmd.Invalid); err != nil {
 		return err
@@ -56,13 +56,13 @@ func (d *Dispatcher) preparePasswordChange(ctx context.Context, cmd *protocol.Co
 	return d.hashInto(ctx, &cmd.Req.NewPassword, &cmd.Req.Hash, cmd.Invalid)
 }
 
-// verifyOwnPassword empties *password and returns an error unless it is the caller's current password. Otherwise it
-// returns the stored hash. invalid is the fault of the request; nil: it is valid.
-func (d *Dispatcher) verifyOwnPassword(ctx context.Context, caller protocol.Caller, password *string, invalid *protocol.Error) (string, error) {
+// verifyOwnPassword checks that *password is the caller's current password, and returns the stored hash. It always
+// empties *password. If the request has a fault, it returns the fault instead.
+func (d *Dispatcher) verifyOwnPassword(ctx context.Context, caller protocol.Caller, password *string, fault *protocol.Error) (string, error) {
 	plain := *password
 	*password = ""
-	if invalid != nil { // every user may change the own account, so no permission is checked first
-		return "", invalid
+	if fault != nil { // no permission check has to come first: users may always change their own account
+		return "", fault
 	}
 	hash, err := d.cfg.DB.PasswordHash(ctx, caller.UserID)
 	if err != nil {
@@ -75,7 +75,7 @@ func (d *Dispatcher) verifyOwnPassword(ctx context.Context, caller protocol.Call
 	return hash, err
 }
 
-// preparePasswordReset replaces the token of a reset link and the new password by hashes. It refuses an invalid link.
+// preparePasswordReset replaces the reset link's token and the new password by their hashes. It refuses an invalid link.
 func (d *Dispatcher) preparePasswordReset(ctx context.Context, cmd *protocol.Command[protocol.ResetPassword]) error {
 	cmd.Req.TokenHash = sha256.Sum256([]byte(cmd.Req.Token))
 	cmd.Req.Token = ""

@@ -29,7 +29,7 @@ func (d *Dispatcher) userPresence(c command[protocol.GetPresence]) (protocol.Pre
 
 // presenceOfUsers reports which users of a comma-separated list of ids are online. Malformed ids count as offline.
 func (d *Dispatcher) presenceOfUsers(c command[protocol.GetPresences]) (protocol.Presences, error) {
-	ids := map[string]protocol.UserID{} // by the text of the list
+	ids := map[string]protocol.UserID{} // the keys are the ids as the client wrote them
 	for text := range strings.SplitSeq(c.Req.UserIDs, ",") {
 		if text != "" && len(ids) < protocol.MaxPresences {
 			id, _ := protocol.ParseID[struct{}](text) // zero for a malformed id
@@ -59,7 +59,7 @@ func (d *Dispatcher) allOnline(c command[protocol.ListOnline]) (presences protoc
 	work, ctx := errgroup.WithContext(c)
 	work.SetLimit(maxConcurrentAsks)
 	for _, community := range communities {
-		work.Go(func() error { return d.askMembers(ctx, community.ID, nil, found) }) // nil: all members
+		work.Go(func() error { return d.askMembers(ctx, community.ID, nil /* all members */, found) })
 	}
 	d.askUsers(ctx, work, acquainted, found)
 	err = work.Wait()
@@ -78,8 +78,8 @@ func (o *onlineUsers) has(user protocol.UserID) bool {
 	return ok
 }
 
-// onlineAmong returns those of the users who are online and whose presence the caller may see. If several of them are
-// in the same community as the caller, it asks the community about them. For each other user it asks the user's actor.
+// onlineAmong returns which of the users are online, omitting those whose presence the caller may not see. Users who share
+// a community with the caller are looked up with one request to that community. For the rest it asks each user's actor.
 func (d *Dispatcher) onlineAmong(ctx context.Context, caller protocol.UserID, ids []protocol.UserID) (*onlineUsers, error) {
 	found := &onlineUsers{}
 	visible, err := d.cfg.DB.UsersWithVisiblePresence(ctx, caller, ids)
@@ -90,12 +90,12 @@ func (d *Dispatcher) onlineAmong(ctx context.Context, caller protocol.UserID, id
 	for _, v := range visible {
 		members[v.Community] = append(members[v.Community], v.User)
 	}
-	others := members[protocol.CommunityID{}] // in no common community: friends, and members of the same group
+	others := members[protocol.CommunityID{}] // friends and fellow group members who share no community with the caller
 	delete(members, protocol.CommunityID{})
 	work, ctx := errgroup.WithContext(ctx)
 	work.SetLimit(maxConcurrentAsks)
 	for community, users := range members {
-		if len(users) == 1 { // the user actor knows of a change before the community
+		if len(users) == 1 { // one request either way, and the user actor is more up to date
 			others = append(others, users[0])
 			continue
 		}
@@ -105,7 +105,7 @@ func (d *Dispatcher) onlineAmong(ctx context.Context, caller protocol.UserID, id
 	return found, work.Wait()
 }
 
-// askMembers asks a community which of the users are online, and adds them to found. nil stands for all members.
+// askMembers asks a community which of the users are online, and adds them to found. If users is nil, it asks about all members.
 func (d *Dispatcher) askMembers(ctx context.Context, community protocol.CommunityID, users []protocol.UserID, found *onlineUsers) error {
 	reply, err := d.cfg.Cluster.Ask(ctx, string(protocol.KindCommunity), community.String(), &protocol.AskOnlineMembers{Users: users})
 	if m, ok := reply.(*protocol.OnlineMembers); ok && err == nil {
@@ -116,15 +116,12 @@ func (d *Dispatcher) askMembers(ctx context.Context, community protocol.Communit
 	return err
 }
 
-// askUsers asks the actors of users, at most maxUsersAsked, on goroutines of work. It adds to found who is online.
+// askUsers asks the actors of the first maxUsersAsked users, and adds those who are online to found. Wait on work for the result.
 func (d *Dispatcher) askUsers(ctx context.Context, work *errgroup.Group, users []protocol.UserID, found *onlineUsers) {
-	if len(users) > maxUsersAsked {
-		users = users[:maxUsersAsked]
-	}
-	for _, u := range users {
+	for _, u := range users[:min(len(users), maxUsersAsked)] {
 		work.Go(func() error {
 			reply, err := d.cfg.Cluster.Ask(ctx, string(protocol.KindUser), u.String(), &protocol.AskOnline{})
-			if is, ok := reply.(*protocol.IsOnline); ok && is.Online {
+			if status, ok := reply.(*protocol.IsOnline); ok && status.Online {
 				found.Store(u, true)
 			}
 			return err
@@ -132,8 +129,8 @@ func (d *Dispatcher) askUsers(ctx context.Context, work *errgroup.Group, users [
 	}
 }
 
-// appendUsers appends pointers to all users inside v to list, except those in lists of members: only members of a
-// community and instance owners can read its members, and they may see the presence of all members.
+// appendUsers appends a pointer to every PublicUser inside v to list. It skips users inside memberships: only a
+// community's members and instance owners can read those, and they may see the presence of all members.
 func appendUsers(list []*protocol.PublicUser, v reflect.Value) []*protocol.PublicUser {
 	switch v.Kind() {
 	case reflect.Pointer:
@@ -162,8 +159,8 @@ func appendUsers(list []*protocol.PublicUser, v reflect.Value) []*protocol.Publi
 	return list
 }
 
-// hideLastSeen removes lastSeen from those users in a reply whose presence the caller may not see. The time would
-// reveal who is online, because it is updated every minute.
+// hideLastSeen removes lastSeen from the users in a reply whose presence the caller may not see. lastSeen is updated
+// every minute while a user is online, so it would reveal their presence.
 func (d *Dispatcher) hideLastSeen(ctx context.Context, caller protocol.Caller, reply any) error {
 	var withLastSeen []*protocol.PublicUser
 	var ids []protocol.UserID

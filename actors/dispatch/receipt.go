@@ -26,7 +26,7 @@ func (d *Dispatcher) markUnread(c command[protocol.MarkUnread], g *protocol.Read
 	return d.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), m)
 }
 
-// messagePosition returns the seq and the time of a message.
+// messagePosition returns the seq and the send time of a message, from the grant or else from Postgres.
 func (d *Dispatcher) messagePosition(ctx context.Context, id protocol.MessageID, g *protocol.ReadGrant) (seq int64, sentAt protocol.Instant, err error) {
 	if g.Seq != 0 { // the actor had the message in memory
 		return g.Seq, g.SentAt, nil

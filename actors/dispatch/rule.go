@@ -14,13 +14,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
-// rule is one compiled rule of a field. It has either passes, with name and message, or errors.
+// rule is one compiled rule of a field. Either name, message and passes are set, or only the function errors.
 type rule struct {
-	name    string // in errors, as existing Socket.IO clients expect it
-	message string // for a value that breaks the rule
+	name    string // identifies the rule in errors; existing Socket.IO clients expect these names
+	message string // the error text for a value that breaks the rule
 
 	passes func(v value) bool                  // reports whether the value obeys the rule
-	errors func(v value) []protocol.FieldError // for a rule with several messages; nil: the value obeys it
+	errors func(v value) []protocol.FieldError // for a rule with several error texts; returns nil for a valid value
 }
 
 // ruleSet is the compiled rule tag of a field.
@@ -30,13 +30,13 @@ type ruleSet struct {
 	optionalBlank bool // skip them also for an empty string
 
 	trim        bool // remove spaces at both ends, which phone keyboards add; never set for passwords
-	nfc         bool // compose accented letters, because some systems send letter and accent separately
+	nfc         bool // normalize to Unicode NFC, because some systems send letter and accent separately
 	visibleName bool // a name that other users see; names.Clean cleans it before the rules are checked
 	numeric     bool // accept numbers as text
 	endOfDay    bool // a date without a time means the end of that day
 
 	pathUUID  bool      // an id in the path; a malformed id is an error
-	pathID    bool      // an id in the path; a malformed id counts as the zero id, which nothing has
+	pathID    bool      // an id in the path; a malformed id becomes the zero id, which matches nothing
 	queryUUID bool      // an id in the query, which may be missing or empty
 	queryInt  *intQuery // an integer in the query; nil for other fields
 }
@@ -46,7 +46,7 @@ func (s *ruleSet) failures(field string, v value) (failed []protocol.FieldError)
 	if s.visibleName && v.Str != "" && !names.Visible(v.Str) { // other rules report an empty name
 		return []protocol.FieldError{{Field: field, Rule: "isVisible", Message: field + " must have characters that can be seen"}}
 	}
-	if s.optional && v.Type == gjson.Null || s.optionalBlank && isBlank(v) {
+	if (s.optional && v.Type == gjson.Null) || (s.optionalBlank && isBlank(v)) {
 		return nil
 	}
 	for i := range s.rules {
@@ -64,10 +64,10 @@ func (s *ruleSet) failures(field string, v value) (failed []protocol.FieldError)
 //
 //	rule:"optional,max=100,string|Name it in at most 100 characters"
 //
-// where the text after | replaces the message of its rule. t is the type of the field. It panics on an unknown rule.
+// where the text after | replaces the message of its rule. t is the field's type. An unknown rule causes a panic.
 func compileRules(field, tag string, t reflect.Type) *ruleSet {
 	set := &ruleSet{}
-	afterArray := false // whether the rule "array" came before
+	afterArray := false // whether the rule "array" came earlier in the tag
 	for _, item := range protocol.SplitRules(tag) {
 		spec, message, _ := strings.Cut(item, "|")
 		name, arg, _ := strings.Cut(spec, "=")
@@ -92,11 +92,11 @@ func compileRules(field, tag string, t reflect.Type) *ruleSet {
 			set.pathID = true
 		case "queryUUID":
 			set.queryUUID = true
-		case "queryInt":
+		case "queryInt": // a page size; the argument is the default
 			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), min: 1, max: maxLimit}
-		case "queryLimit":
+		case "queryLimit": // a page size that is required
 			set.queryInt = &intQuery{strict: true, min: 1, max: maxLimit}
-		case "queryOffset":
+		case "queryOffset": // the argument is the default
 			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), max: math.MaxInt32}
 		case "queryWindow": // the argument is the default and the maximum
 			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), min: 1, max: float64(atoi(field, arg))}
@@ -115,8 +115,8 @@ func compileRules(field, tag string, t reflect.Type) *ruleSet {
 // maxSafeInteger is the largest integer that JavaScript represents exactly.
 const maxSafeInteger = 1<<53 - 1
 
-// newRule compiles one rule of a field, which has type t. arg is the text after "=" in the tag. afterArray means that
-// the rule "array" stands before this rule and reports values that are no arrays.
+// newRule compiles one rule for a field of type t. arg is the text after "=" in the tag. afterArray means that the rule
+// "array" comes earlier in the tag.
 func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	hasType := func(expected gjson.Type) func(value) bool { return func(v value) bool { return v.Type == expected } }
 	matches := func(pattern *regexp.Regexp) func(value) bool {
@@ -125,7 +125,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	eachElement := func(passes func(value) bool) func(value) bool {
 		return func(v value) bool {
 			if !v.IsArray() {
-				return afterArray
+				return afterArray // pass if the rule "array" already reports this value
 			}
 			allPass := true
 			v.ForEach(func(_, element value) bool { allPass = passes(element); return allPass })
@@ -143,7 +143,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 		return rule{name: "isInt", message: field + " must be an integer number", passes: func(v value) bool {
 			return isInteger(v, math.MaxInt32) // the column in Postgres has 32 bits
 		}}
-	case "whole": // for an int64. Values that are no numbers pass, because the rule "number" reports them
+	case "whole": // for an int64. Values other than numbers pass, because the rule "number" reports them
 		return rule{name: "isInt", message: field + " must be an integer number", passes: func(v value) bool {
 			return v.Type != gjson.Number || isInteger(v, maxSafeInteger)
 		}}
@@ -204,8 +204,8 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	panic(fmt.Sprintf("dispatch: field %s has an unknown rule %q", field, name))
 }
 
-// newBound compiles the rule "min", "max" or "atMost", as name says. limit bounds the number of characters of a string
-// or the value of a number. atMost is like max, but values of a wrong type pass, because another rule reports them.
+// newBound compiles the rule "min", "max" or "atMost". The limit applies to the length of a string in characters, or to
+// a number itself. "atMost" is like "max", but lets values of the wrong type pass, because another rule reports them.
 func newBound(field, name string, limit int, t reflect.Type) rule {
 	isText, isMin := kindOf(t) == reflect.String, name == "min"
 	expected, size := gjson.Number, func(v value) float64 { return v.Num }
@@ -225,7 +225,10 @@ func newBound(field, name string, limit int, t reflect.Type) rule {
 		if v.Type != expected {
 			return name == "atMost"
 		}
-		return isMin && size(v) >= float64(limit) || !isMin && size(v) <= float64(limit)
+		if isMin {
+			return size(v) >= float64(limit)
+		}
+		return size(v) <= float64(limit)
 	}
 	return r
 }
@@ -241,7 +244,7 @@ func kindOf(t reflect.Type) reflect.Kind {
 	return t.Kind()
 }
 
-// atoi parses the argument of a rule. It panics if it is not a number.
+// atoi parses the argument of a rule. It panics if the argument is not a number.
 func atoi(field, s string) int {
 	n, err := strconv.Atoi(s)
 	if err != nil {

@@ -13,7 +13,8 @@ import (
 // setter stores a checked value in its field, dst. It returns false if the value does not fit the Go type.
 type setter func(dst reflect.Value, v value) bool
 
-// setterOf returns the setter for fields of type t. The setter gets no missing values, and null only for a Patch.
+// setterOf returns the setter for fields of type t. A setter is never called for a missing field. It is called for null
+// only if the field is a protocol.Patch, the type that distinguishes null ("remove the value") from a missing field.
 func setterOf(t reflect.Type) setter {
 	switch {
 	case t.Kind() == reflect.Pointer:
@@ -49,7 +50,7 @@ func setterOf(t reflect.Type) setter {
 			dst.SetFloat(v.Num)
 			return v.Type == gjson.Number
 		}
-	default: // v.Raw is empty for values of path and query, so they are refused
+	default: // decode the raw JSON; path and query parameters have none, so they are refused
 		return func(dst reflect.Value, v value) bool {
 			return json.Unmarshal([]byte(v.Raw), dst.Addr().Interface()) == nil
 		}
@@ -59,7 +60,7 @@ func setterOf(t reflect.Type) setter {
 // isPatch reports whether t is a protocol.Patch.
 func isPatch(t reflect.Type) bool { return protocol.IsPatch(reflect.Zero(t).Interface()) }
 
-// patchValueType returns the type of the field Value of a protocol.Patch, which is a pointer type.
+// patchValueType returns the type of the field Value in a protocol.Patch[T], which is *T.
 func patchValueType(patch reflect.Type) reflect.Type {
 	return patch.Field(fieldIndex(patch, "Value")).Type
 }

@@ -7,10 +7,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Clients receive messages before Postgres has stored them. So the numbers of unread messages and the list of groups,
-// which are read from Postgres, would lack them. The functions below wait until the messages are stored.
+// Clients receive messages before Postgres has stored them. Unread counts and the list of groups are read from
+// Postgres, so they would miss those messages. The functions below wait until the messages are stored.
 
-// maxRecentPlaces is the highest number of entries in Dispatcher.recent.
+// maxRecentPlaces limits Dispatcher.recent, which maps each place to the last message that this node received from it.
 const maxRecentPlaces = 4096
 
 // UnstoredPlaces lists the places that the user may read and from which this node has received an unstored message.
@@ -19,7 +19,7 @@ func (d *Dispatcher) UnstoredPlaces(ctx context.Context, user protocol.UserID) (
 	var last []protocol.MessageID
 	for _, place := range d.recent.Keys() {
 		id, _ := d.recent.Peek(place)
-		if !mayBeUnstored(id) {
+		if !mayBeUnstored(id) { // the timestamp in the id is more than a few seconds old
 			d.recent.Remove(place)
 			continue
 		}
@@ -31,7 +31,7 @@ func (d *Dispatcher) UnstoredPlaces(ctx context.Context, user protocol.UserID) (
 	return d.cfg.DB.PlacesWithUnstoredMessage(ctx, user, places, last)
 }
 
-// awaitUnstored waits until Postgres has the messages that the caller may have received, at least those in groups.
+// awaitUnstored waits until the unstored messages in the caller's groups are stored; with alsoChannels, those in channels too.
 func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller, alsoChannels bool) (waited bool) {
 	var asks sync.WaitGroup
 	for _, place := range d.cfg.Nodes.unstoredPlaces(ctx, caller.UserID) {
@@ -41,7 +41,7 @@ func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller, 
 		waited = true
 		request := protocol.GetUnread{ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr()}
 		asks.Go(func() {
-			// The actor replies after it has stored its messages. After an error the caller may get outdated data.
+			// GetUnread is sent only because the actor replies once its messages are stored. An error just means outdated data.
 			_, _ = askPlace(ctx, d.cfg.Cluster, place, &protocol.Command[protocol.GetUnread]{Caller: caller, Req: request})
 		})
 	}
@@ -49,10 +49,10 @@ func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller, 
 	return waited
 }
 
-// finishUnreadCounts completes a reply with numbers of unread messages. If some were unstored, the actor counts again.
+// finishUnreadCounts completes a reply with unread counts. If messages were unstored, it waits and has them counted again.
 func (d *Dispatcher) finishUnreadCounts(ctx context.Context, cmd, reply any) (any, error) {
 	caller := cmd.(protocol.AnyCommand).By()
-	if !d.awaitUnstored(ctx, caller, true) { // true: also messages in channels
+	if !d.awaitUnstored(ctx, caller, true /* alsoChannels */) {
 		return reply, nil
 	}
 	return d.cfg.Cluster.Ask(ctx, string(protocol.KindUser), caller.UserID.String(), cmd)
@@ -61,6 +61,6 @@ func (d *Dispatcher) finishUnreadCounts(ctx context.Context, cmd, reply any) (an
 // listGroups returns the groups of the caller with their last messages. It includes unstored messages, because clients
 // request the list when they receive a message in a group.
 func (d *Dispatcher) listGroups(c command[protocol.None]) ([]protocol.DirectGroup, error) {
-	d.awaitUnstored(c, c.Caller, false) // false: only messages in groups
+	d.awaitUnstored(c, c.Caller, false /* alsoChannels */)
 	return d.cfg.DB.DirectGroups(c, c.Caller.UserID, protocol.MaxGroups)
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// value is what the client sent for one field. A missing field is the zero value. Its type is gjson.Null, as for null.
+// value is what the client sent for one field. A missing field is the zero value, whose Type is gjson.Null like that of null.
 type value = gjson.Result
 
 // textValue returns the value of a path or query parameter.
@@ -25,8 +25,8 @@ func isInteger(v value, largest float64) bool {
 	return v.Type == gjson.Number && v.Num == math.Trunc(v.Num) && math.Abs(v.Num) <= largest
 }
 
-// copyText returns the string in v, which refers to the whole request and would keep it in memory. It replaces invalid
-// UTF-8, which Postgres refuses.
+// copyText returns a copy of v.Str, because v.Str points into the request body and would keep all of it in memory. It
+// also replaces invalid UTF-8, which Postgres refuses.
 func copyText(v value) string { return strings.Clone(strings.ToValidUTF8(v.Str, "\uFFFD")) }
 
 // escapedNUL matches \u0000 in JSON, unless the backslash is itself escaped.
@@ -37,7 +37,7 @@ func hasNUL(json []byte) bool {
 	return bytes.Contains(json, []byte(`\u0000`)) && escapedNUL.Match(json)
 }
 
-// parseNumericText converts text such as "12" to a number and blank text to 0, as in JavaScript. It keeps other values.
+// parseNumericText converts text such as "12" to a number and blank text to 0, like JavaScript. Other values stay unchanged.
 func parseNumericText(v value) value {
 	digits := strings.TrimSpace(v.Str)
 	n, err := strconv.ParseFloat(cmp.Or(digits, "0"), 64)
