@@ -44,7 +44,7 @@ func isPublic(a netip.Addr) bool {
 	return !slices.ContainsFunc(nonPublicNetworks, func(p netip.Prefix) bool { return p.Contains(a) })
 }
 
-// newClient returns a client without proxy and redirects. Only allowPrivate lets it connect to private addresses.
+// newClient returns a client without proxy or redirects. It refuses private addresses unless allowPrivate is set.
 func newClient(allowPrivate bool) *http.Client {
 	dialer := &net.Dialer{}
 	if !allowPrivate {

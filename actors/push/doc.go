@@ -8,7 +8,7 @@
 //   - A delivery sends one notification to one subscription.
 //   - VAPID (RFC 8292) is the way in which an instance identifies itself to push services: by a pair of keys and a
 //     subject, which is the address of its operator.
-//   - A user is active while he uses a client of this server.
+//   - A user is active while they are using a client of this server.
 //
 // # Concurrency
 //
@@ -16,21 +16,21 @@
 //
 // # What it does not do
 //
-// It does not decide who is notified; package notice does. It has no queue: a job calls Deliver, again after an error.
+// It does not decide who is notified; package notice does. It has no queue: a job calls Deliver and retries after an error.
 //
 // # Decisions
 //
 //   - Users choose the endpoints, so they could make this server send requests into the operator's network. Only https
-//     is allowed, without redirects and proxies. The address is checked when the connection is opened, after the name
-//     was resolved: a name could resolve to another address the second time.
-//   - An endpoint may respond slowly, on purpose or because of a fault. So a node sends only few messages to one user
-//     at a time, and none to a slow endpoint for some minutes. See limits.go.
-//   - An active user gets no push. But a user who has just put a phone away still seems active. So Deliver checks again
-//     for two minutes, and then sends what the user has not read. It stops after that: a user who was active for an
-//     hour must not be notified of everything that was written in that hour.
-//   - There is no second check for replies in threads. Reading them does not mark the notification as read, so an
-//     active user would be notified of each reply later.
+//     is allowed, without redirects and proxies. The IP address is checked when the connection is opened, because a
+//     name that was checked earlier could resolve to a different address by then.
+//   - An endpoint may respond slowly, on purpose or by accident. So a node sends only a few messages to one user at a
+//     time, and pauses deliveries to a slow endpoint for some minutes. See limits.go.
+//   - An active user gets no push. But a user who has just put their phone away still seems active. So Deliver keeps
+//     checking for two minutes, and sends the notification if the user turns inactive without having read it. After
+//     that it gives up: a user who was active for an hour must not then be notified of everything written in that hour.
+//   - Deliver does not keep checking for thread replies. Reading a reply does not mark its notification as read, so the
+//     user would be notified of replies that they have already seen.
 //   - SherClockHolmes/webpush-go does the cryptography. It is small, widely used, and accepts our HTTP client.
-//   - A job has only the ids of the notification and the subscription. Deliver reads the text when it sends it. So it
-//     never sends a deleted message, or one that the user may no longer read.
+//   - A job has only the ids of the notification and the subscription. Deliver reads the text just before sending. So
+//     it never sends a deleted message, or a message that the user may no longer read.
 package push

@@ -12,12 +12,12 @@ import (
 
 // A node has few workers for deliveries. With these limits, a user with slow endpoints cannot block all of them.
 const (
-	maxAtOnce = 3                // deliveries to one user at the same time
-	busyRetry = 10 * time.Second // after this time a delivery above that limit may be tried again
+	maxConcurrentPerUser = 3                // deliveries to one user at the same time
+	busyRetryDelay       = 10 * time.Second // how long a delivery above that limit must wait
 
-	slowAfter = 3 * time.Second // an endpoint that needs this time for a response is slow
-	slowPause = 3 * time.Minute // how long a slow endpoint gets no further messages
-	maxSlow   = 8192            // endpoints that are remembered as slow
+	slowThreshold    = 3 * time.Second // an endpoint that takes this long to respond is slow
+	slowPause        = 3 * time.Minute // how long a slow endpoint gets no further messages
+	maxSlowEndpoints = 8192            // endpoints that are remembered as slow
 )
 
 // deliveryLimits limits the deliveries to each user.
@@ -31,11 +31,11 @@ type deliveryLimits struct {
 }
 
 func newDeliveryLimits() *deliveryLimits {
-	slow, _ := lru.New[protocol.AnyID, time.Time](maxSlow) // fails only for sizes below one
+	slow, _ := lru.New[protocol.AnyID, time.Time](maxSlowEndpoints) // fails only for sizes below one
 	return &deliveryLimits{now: time.Now, slowUntil: slow, running: map[protocol.UserID]int{}}
 }
 
-// start counts a delivery until end is called. If the delivery must wait, start returns a persistence.RetryLaterError.
+// start registers a running delivery; call end when it is over. If the delivery must wait, start returns a RetryLaterError.
 func (l *deliveryLimits) start(user protocol.UserID, subscription protocol.AnyID) (end func(), err error) {
 	until, _ := l.slowUntil.Get(subscription) // zero if the endpoint is not slow
 	if wait := until.Sub(l.now()); wait > 0 {
@@ -43,13 +43,13 @@ func (l *deliveryLimits) start(user protocol.UserID, subscription protocol.AnyID
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if l.running[user] >= maxAtOnce {
-		return nil, &persistence.RetryLaterError{After: busyRetry}
+	if l.running[user] >= maxConcurrentPerUser {
+		return nil, &persistence.RetryLaterError{After: busyRetryDelay}
 	}
 	l.running[user]++
 	began := l.now()
 	return func() {
-		if now := l.now(); now.Sub(began) >= slowAfter {
+		if now := l.now(); now.Sub(began) >= slowThreshold {
 			l.slowUntil.Add(subscription, now.Add(slowPause))
 		}
 		l.mu.Lock()

@@ -124,26 +124,26 @@ func TestUnresponsiveEndpoints(t *testing.T) {
 	})
 	answer := sync.OnceFunc(func() { close(release) })
 	t.Cleanup(answer)
-	ada, bea := p.user("ada", maxAtOnce+1), p.user("bea", 1)
-	done := make(chan error, maxAtOnce+1)
-	for _, to := range ada[:maxAtOnce] {
+	ada, bea := p.user("ada", maxConcurrentPerUser+1), p.user("bea", 1)
+	done := make(chan error, maxConcurrentPerUser+1)
+	for _, to := range ada[:maxConcurrentPerUser] {
 		go func() { done <- p.deliver(to) }()
 	}
-	for range maxAtOnce {
+	for range maxConcurrentPerUser {
 		await(t, "messages to ada arrive", arrived)
 	}
-	if err := p.deliver(ada[maxAtOnce]); !isLater(err) {
+	if err := p.deliver(ada[maxConcurrentPerUser]); !isLater(err) {
 		t.Errorf("one delivery above the limit: %v", err)
 	}
 	go func() { done <- p.deliver(bea[0]) }()
 	await(t, "the message to bea arrives", arrived)
 	answer()
-	for range maxAtOnce + 1 {
+	for range maxConcurrentPerUser + 1 {
 		if err := await(t, "all deliveries end", done); err != nil {
 			t.Error(err)
 		}
 	}
-	if err := p.deliver(ada[maxAtOnce]); err != nil || len(arrived) != 1 {
+	if err := p.deliver(ada[maxConcurrentPerUser]); err != nil || len(arrived) != 1 {
 		t.Errorf("after the others have ended: %v", err)
 	}
 }
@@ -161,7 +161,7 @@ func TestSlowEndpointPauses(t *testing.T) {
 			p = newTestSender(t, func(w http.ResponseWriter, _ *http.Request) {
 				arrived.Add(1)
 				if slow.Load() {
-					p.clock.Add(int64(slowAfter))
+					p.clock.Add(int64(slowThreshold))
 					if !answers {
 						panic(http.ErrAbortHandler)
 					}

@@ -9,10 +9,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Highest numbers of characters. So a payload fits into recordSize bytes, even if JSON needs six for each (\u003c).
+// Limits in characters. They keep a payload within one encrypted record, even if JSON escapes every character as six bytes.
 const (
-	maxText = 100 // of a message
-	maxName = 50  // of a user or channel
+	maxText = 100 // the text of a message
+	maxName = 50  // the name of a user or channel
 )
 
 // payload is a notification as the service worker of the web client expects it.
@@ -82,7 +82,7 @@ func textOf(spans []byte) string {
 	return shorten(strings.TrimSpace(strings.Join(texts, " ")), maxText)
 }
 
-// shorten returns the first characters of a text and "..." if it has more than limit characters.
+// shorten cuts a text that is longer than limit characters, and appends "..." to it.
 func shorten(text string, limit int) string {
 	if characters := []rune(text); len(characters) > limit {
 		return string(characters[:limit]) + "..."

@@ -30,15 +30,15 @@ import (
 )
 
 const (
-	storeSeconds = 86400 // how long a push service stores a message for a browser that is offline
+	ttlSeconds = 86400 // how long a push service stores a message for a browser that is offline
 
 	// recordSize is the size of each encrypted message. Firefox on Android accepts at most 2302 bytes.
 	recordSize = 2048
 
-	// While a user seems active, Deliver asks for another attempt after activeRetry, until the notification is older
-	// than activeWindow. By then the socket of a page that was closed or frozen has timed out (85 s).
-	activeRetry  = 30 * time.Second
-	activeWindow = 2 * time.Minute
+	// While a user seems active, Deliver asks to be retried after activeRetryDelay, until the notification is older
+	// than activeWindow. That is longer than the 85 s after which the socket of a closed or frozen page times out.
+	activeRetryDelay = 30 * time.Second
+	activeWindow     = 2 * time.Minute
 )
 
 // Asker sends a message to an actor and waits for the answer. *cluster.Node is one.
@@ -61,7 +61,7 @@ type Sender struct {
 	client *http.Client
 	limits *deliveryLimits
 
-	// The refusals that were logged in the last hour: name of the push service and HTTP status.
+	// The refusals that were logged in the last hour. A key is the host of the push service and the HTTP status.
 	refusals *expirable.LRU[string, struct{}]
 }
 
@@ -84,7 +84,7 @@ func New(cfg Config) (*Sender, error) {
 	if given, err := decodeBase64(cfg.Keys.PublicKey); err != nil || !bytes.Equal(given, public) {
 		return nil, errors.New("the public VAPID key does not belong to the private one")
 	}
-	encode := base64.RawURLEncoding.EncodeToString // the form that browsers expect; configured keys may have another
+	encode := base64.RawURLEncoding.EncodeToString // the form that browsers expect; configured keys may differ
 	cfg.Keys.PublicKey, cfg.Keys.PrivateKey = encode(public), encode(private)
 	return &Sender{
 		cfg: cfg, client: newClient(cfg.AllowPrivateAddresses), limits: newDeliveryLimits(),
@@ -111,13 +111,13 @@ var (
 	}})
 )
 
-// Check refuses a subscription with an invalid endpoint or too long keys. If its keys are invalid, Deliver deletes it.
+// Check refuses a subscription with an invalid endpoint or overlong keys. Deliver detects malformed keys later.
 func (s *Sender) Check(sub protocol.Subscribe) error {
 	u, err := url.Parse(sub.Endpoint)
 	if err != nil || u.Scheme != "https" || u.User != nil || len(sub.Endpoint) > protocol.MaxEndpoint {
 		return errEndpoint
 	}
-	if u.Hostname() == "" || !s.cfg.AllowPrivateAddresses && !mayBePublic(u.Hostname()) {
+	if isAllowedHost := s.cfg.AllowPrivateAddresses || mayBePublic(u.Hostname()); u.Hostname() == "" || !isAllowedHost {
 		return errEndpoint
 	}
 	if max(len(sub.Keys.P256DH), len(sub.Keys.Auth)) > protocol.MaxSubscriptionKey {
@@ -126,7 +126,7 @@ func (s *Sender) Check(sub protocol.Subscribe) error {
 	return nil
 }
 
-// mayBePublic reports whether a host is a public address, or a name that can have one.
+// mayBePublic reports whether a host is a public IP address, or a name that could resolve to one.
 func mayBePublic(host string) bool {
 	if address, err := netip.ParseAddr(host); err == nil {
 		return isPublic(address)
@@ -149,19 +149,19 @@ func webpushKeys(k protocol.SubscriptionKeys) (keys webpush.Keys, valid bool) {
 }
 
 // Deliver sends a notification, unless it was deleted or read, or the user is active or does not want to be disturbed.
-// After an error the caller should call it again. A persistence.RetryLaterError says when.
+// Retry after an error; a persistence.RetryLaterError says how long to wait.
 func (s *Sender) Deliver(ctx context.Context, push persistence.Push) error {
 	delivery, err := s.cfg.DB.PushDelivery(ctx, push.Notification, push.Subscription)
 	if err != nil || delivery == nil || doNotDisturb(delivery, time.Now()) { // nil: the notification was read or deleted
 		return err
 	}
 	if s.isActive(ctx, delivery.User) {
-		// Reading a thread marks no notification as read, so later attempts would repeat what the user has seen. A user
-		// who seems active even after activeWindow really is, and needs no push.
+		// Do not retry a thread reply: reading it does not mark the notification as read, so a retry could push what the
+		// user has seen. Do not retry after activeWindow either: by then the user is really active and needs no push.
 		if delivery.Type == protocol.NoticeThreadReply || time.Since(delivery.At.Time()) >= activeWindow {
 			return nil
 		}
-		return &persistence.RetryLaterError{After: activeRetry}
+		return &persistence.RetryLaterError{After: activeRetryDelay}
 	}
 	end, err := s.limits.start(delivery.User, delivery.Subscription.ID)
 	if err != nil {
@@ -172,8 +172,8 @@ func (s *Sender) Deliver(ctx context.Context, push persistence.Push) error {
 	return err
 }
 
-// doNotDisturb reports whether the user does not want to be disturbed at a time. The hours in the settings are in the
-// user's time zone, or in that of the server if the user's is unknown.
+// doNotDisturb reports whether the user's do-not-disturb setting applies now. Its hours are in the user's time zone, or
+// in the server's time zone if the user's is unknown.
 func doNotDisturb(delivery *persistence.Delivery, now time.Time) bool {
 	now = now.Local()
 	if delivery.TimeZone != nil {
@@ -228,7 +228,7 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 	subscription := &webpush.Subscription{Endpoint: to.Endpoint, Keys: keys}
 	resp, err := webpush.SendNotificationWithContext(ctx, text, subscription, &webpush.Options{
 		Subscriber: strings.TrimPrefix(s.cfg.Keys.Subject, "mailto:"), // package webpush adds "mailto:" again
-		HTTPClient: s.client, TTL: storeSeconds, Urgency: webpush.UrgencyNormal, RecordSize: recordSize,
+		HTTPClient: s.client, TTL: ttlSeconds, Urgency: webpush.UrgencyNormal, RecordSize: recordSize,
 		VAPIDPublicKey: s.cfg.Keys.PublicKey, VAPIDPrivateKey: s.cfg.Keys.PrivateKey,
 	})
 	if errors.Is(err, errNotPublic) {
@@ -237,7 +237,7 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 		return false, s.cfg.DB.DropSubscription(ctx, to.ID, to.Endpoint)
 	}
 	if err != nil {
-		if u, ok := errors.AsType[*url.Error](err); ok { // it contains the endpoint, which is secret
+		if u, ok := errors.AsType[*url.Error](err); ok { // unwrap it, because its text contains the secret endpoint
 			err = u.Err
 		}
 		return false, fmt.Errorf("send push: %w", err)
@@ -256,14 +256,14 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 	}
 }
 
-// Limits of the log lines about refusals. Without them users could fill the log, because they choose the endpoints.
+// Limits on logging refusals. Users choose the endpoints, so without limits they could flood the log.
 const (
-	maxRefusals = 20  // different refusals that are logged in an hour
-	maxAnswer   = 300 // bytes of a response that are logged
+	maxRefusals   = 20  // different refusals that are logged in an hour
+	maxLoggedBody = 300 // bytes of a response that are logged
 )
 
-// logRefusal logs that a push service will never accept a message, but only once an hour for each service and status. It
-// names only the host of the endpoint, which is secret.
+// logRefusal logs that a push service has permanently refused a message, at most once an hour per service and status.
+// It logs only the host of the endpoint, because the full URL is secret.
 func (s *Sender) logRefusal(resp *http.Response) {
 	service := resp.Request.URL.Host
 	refusal := service + " " + resp.Status
@@ -271,7 +271,7 @@ func (s *Sender) logRefusal(resp *http.Response) {
 		return
 	}
 	s.refusals.Add(refusal, struct{}{})
-	answer, _ := io.ReadAll(io.LimitReader(resp.Body, maxAnswer)) // an incomplete answer is still useful
+	answer, _ := io.ReadAll(io.LimitReader(resp.Body, maxLoggedBody)) // an incomplete answer is still useful
 	s.cfg.Log.Warn("a push service refuses messages; the users do not get these notifications",
 		"service", service, "status", resp.StatusCode, "answer", string(answer))
 }

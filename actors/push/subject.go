@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// DefaultSubject is the page of this project. Push services get it as the contact when the operator has named none.
+// DefaultSubject is this project's home page. It is the contact for push services if the operator has configured none.
 const DefaultSubject = "https://github.com/rookery-chat/rookery"
 
 // reservedNames are top-level domains that do not exist on the public internet.
@@ -41,7 +41,7 @@ func isValidSubject(subject string) bool {
 	return isPublicName(address[strings.LastIndexByte(address, '@')+1:])
 }
 
-// isPublicName reports whether a host is a name, and not an address, that can exist on the public internet.
+// isPublicName reports whether host is a domain name that can exist on the public internet. It is false for IP addresses.
 func isPublicName(host string) bool {
 	host = strings.ToLower(strings.TrimSuffix(host, "."))
 	if _, err := netip.ParseAddr(host); err == nil || strings.HasPrefix(host, "[") { // "[": as in user@[192.0.2.1]
