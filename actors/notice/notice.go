@@ -17,13 +17,13 @@ import (
 
 const (
 	workers = 2
-	// pollInterval is after how long a worker searches for work without being woken. Another node may have stored work
-	// and died before it woke its own workers.
+	// pollInterval is the minimum time between an idle worker's polls. Polling is needed because another node may have
+	// stored work and died before it woke its own workers.
 	pollInterval = 5 * time.Second
 	stepTimeout  = 30 * time.Second
 	askTimeout   = 3 * time.Second // timeout of a request to a community
 	stopTimeout  = 3 * time.Second // how long Stop waits for running steps
-	// onlineWindow is how long a user counts as online after last_seen, which is updated every minute.
+	// onlineWindow is how long a user counts as online after their last_seen in Postgres, which is updated every minute.
 	onlineWindow = 2 * time.Minute
 )
 
@@ -43,9 +43,9 @@ type Service struct {
 	wakeSender  chan struct{}
 	goroutines  sync.WaitGroup // the workers and the sender
 
-	running     context.Context // ends when Stop is called: no new steps begin
+	running     context.Context // canceled when Stop is called, so that no new step begins
 	stop        context.CancelFunc
-	stepContext context.Context // of all steps; ends when Stop has waited for them for stopTimeout
+	stepContext context.Context // parent context of all steps; canceled at most stopTimeout later
 	cancelSteps context.CancelFunc
 }
 
@@ -59,7 +59,7 @@ func Start(cfg Config) *Service {
 	for range workers {
 		s.goroutines.Go(func() { s.loop(s.wakeWorkers, s.step) })
 	}
-	cfg.DB.OnNotificationWork(s.Wake)                // when there may be events to send, or reviews
+	cfg.DB.OnNotificationWork(s.Wake)                // called when there may be new events or reviews
 	cfg.Node.OnView(func(cluster.View) { s.Wake() }) // a node that left may have unfinished work
 	return s
 }
@@ -78,7 +78,7 @@ func wakeUp(wake chan<- struct{}) {
 	}
 }
 
-// EnqueuePushes stores the jobs that send a notification by web push. The notification was created by another package.
+// EnqueuePushes stores the web push jobs for the notification with this id. It is for notifications that other packages create.
 func (s *Service) EnqueuePushes(ctx context.Context, id protocol.AnyID) error {
 	if s.cfg.EnqueuePushes == nil {
 		return nil
@@ -95,8 +95,8 @@ func (s *Service) Stop() {
 	s.cancelSteps()
 }
 
-// loop calls step until it reports that nothing is left to do. It starts again when it is woken, or after 5 to 10 s:
-// the random part distributes the searches of all nodes. It returns when Stop is called.
+// loop calls step until no work remains, then sleeps until it is woken or 5 to 10 s have passed, and repeats. The
+// random delay keeps the nodes from polling at the same time. loop returns when Stop is called.
 func (s *Service) loop(wake <-chan struct{}, step func() (more bool)) {
 	for {
 		for s.running.Err() == nil && step() {
@@ -132,7 +132,7 @@ func (s *Service) reviewNotifications(ctx context.Context) bool {
 	return more
 }
 
-// notifyUsers creates notifications of one message. It returns false if no message waits, or if a retry would fail now.
+// notifyUsers creates a batch of notifications for one message. It reports whether the worker should continue at once.
 func (s *Service) notifyUsers(ctx context.Context) bool {
 	now := protocol.InstantOf(time.Now())
 	result, found, err := s.cfg.DB.NotifyStep(ctx, now, s.onlineMembers, s.cfg.EnqueuePushes)
@@ -142,7 +142,7 @@ func (s *Service) notifyUsers(ctx context.Context) bool {
 			s.handleResult(&result)
 		}
 		return found
-	case s.stepContext.Err() != nil:
+	case s.stepContext.Err() != nil: // the Service is stopping
 		return false
 	case persistence.IsUnreachable(err):
 		s.cfg.Log.Warn("notifications are delayed because Postgres is not available", "error", err)
@@ -161,14 +161,14 @@ func (s *Service) notifyUsers(ctx context.Context) bool {
 	return true
 }
 
-// handleResult wakes the sender if there are new notifications. If the message mentioned nobody, and no user has the
-// level "all" (every message notifies), it lets the channel store no rows for such messages for a limited time.
+// handleResult wakes the sender if there are new notifications. If the message could notify only users with the level
+// "all", and the channel has no such user, it also tells the channel to skip the NoticeRow of such messages for a while.
 func (s *Service) handleResult(r *persistence.NotifyStepResult) {
-	// HasLevelAllUsers is not known for a deleted message.
+	// n.Deleted means that the message, its author or its channel was deleted.
 	if n := &r.Notice; n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers && !n.Deleted {
 		s.cfg.Node.Send(string(protocol.KindChannel), n.In.Channel.String(), &protocol.OnlyMentionsNotify{})
 	}
-	if len(r.Items) > 0 {
+	if len(r.Items) > 0 { // the new notifications
 		wakeUp(s.wakeSender)
 	}
 }

@@ -16,21 +16,21 @@ import (
 )
 
 const (
-	relayName   = "relay"   // the actor that sends events to the sockets of a node
-	arrivalName = "notices" // the actor that confirms that the events of a sender have arrived
+	relayName     = "relay"   // the actor that sends events to the sockets of a node
+	confirmerName = "notices" // the actor that confirms that the events of a sender have arrived
 
 	// arrivalTimeout is how long the sender waits for the confirmations of all nodes.
 	arrivalTimeout = time.Second
 )
 
-// startSender starts the sender, and the actor that confirms the events of other senders.
+// startSender starts the sender, and the actor that confirms to other nodes that their events have arrived.
 func (s *Service) startSender() {
 	confirm := actor.PropsFromFunc(func(ctx actor.Context) {
 		if m, ok := ctx.Message().(*protocol.ConfirmNotices); ok {
 			cluster.Reply(ctx, m)
 		}
 	})
-	if _, err := s.cfg.Node.Spawn(arrivalName, confirm); err != nil {
+	if _, err := s.cfg.Node.Spawn(confirmerName, confirm); err != nil {
 		s.cfg.Log.Warn("cannot start the actor that confirms notification events; they may arrive out of order", "error", err)
 	}
 	s.goroutines.Go(func() {
@@ -50,8 +50,8 @@ func (s *Service) sendStep() (more bool) {
 	return more
 }
 
-// prepareEvents runs before the first events are sent. It creates the events of notifications that the previous release
-// has withdrawn. If this is the only node, it drops all events, because clients read their counts when they connect.
+// prepareEvents runs at startup. It creates the missing events for notifications withdrawn by nodes of the previous release.
+// If this is the only node, it then drops all events: all clients must reconnect, and read their counts then.
 func (s *Service) prepareEvents() {
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
 	defer cancel()
@@ -64,7 +64,7 @@ func (s *Service) prepareEvents() {
 	}
 }
 
-// sendEvents sends events to all relays and waits for them: later events of another node must not overtake these.
+// sendEvents sends events to all relays and waits until they have arrived, so that the next sender cannot overtake them.
 func (s *Service) sendEvents(ctx context.Context, list []persistence.NotificationEvent) {
 	members := s.cfg.Node.View().Members
 	nodes := make([]string, len(members))
@@ -86,16 +86,16 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 	s.awaitArrival(ctx, nodes)
 }
 
-// receiptEvent returns the event by which a user's devices learn that he has read messages and their notifications.
+// receiptEvent returns the event that tells a user's devices that the user has read messages and their notifications.
 //
-// By the Serial, relays recognise the event if another node sends it again. So it is made from the id of the first
-// notification: from the first half, because the events newNotification and notificationRead use the second.
+// Relays drop duplicates by their Serial, so every node must compute the same one. It comes from the first 8 bytes of
+// the first notification's id. The last 8 bytes already identify the events newNotification and notificationRead.
 func receiptEvent(e *persistence.NotificationEvent) *protocol.Fanout {
 	first := &e.NoLongerUnread[0]
 	topics := []protocol.Topic{protocol.UserTopic(first.User)}
 	return &protocol.Fanout{
 		Event: protocol.Event{Name: "readReceiptUpdated", Topics: topics, Payload: e.Receipt},
-		// Actors count N from 1, so their events never have this N.
+		// This N marks events about notifications. Actors number their own events from 1, so they never reach it.
 		Serial: protocol.Serial{From: binary.LittleEndian.Uint64(first.ID[:8]), N: math.MaxUint64},
 	}
 }
@@ -108,8 +108,8 @@ func (s *Service) awaitArrival(ctx context.Context, nodes []string) {
 	var all sync.WaitGroup
 	for _, id := range nodes {
 		if id != s.cfg.Node.ID() {
-			// After an error the node has probably failed.
-			all.Go(func() { _, _ = s.cfg.Node.AskNode(ctx, id, arrivalName, &protocol.ConfirmNotices{}) })
+			// Errors are ignored: the node has probably failed.
+			all.Go(func() { _, _ = s.cfg.Node.AskNode(ctx, id, confirmerName, &protocol.ConfirmNotices{}) })
 		}
 	}
 	all.Wait()
