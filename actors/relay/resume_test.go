@@ -206,14 +206,13 @@ func TestExpiredEventOfFormerRoom(t *testing.T) {
 		}
 		if roomSurvives {
 			r.expire(d)
-		} else {
-			s.dropStays(20)
 		}
+		s.dropStays(20)
 		if !s.hasExpiredAfter(4) {
 			t.Errorf("room survives %v: the session could resume after event 4", roomSurvives)
 		}
-		if s.hasExpiredAfter(7) {
-			t.Errorf("room survives %v: the session could not resume after event 7, although it has missed nothing", roomSurvives)
+		if s.hasExpiredAfter(5) {
+			t.Errorf("room survives %v: the session could not resume after event 5, although it has missed nothing", roomSurvives)
 		}
 	}
 }

@@ -31,7 +31,7 @@ type subscriber struct {
 	startPosition uint64       // of the last event before it subscribed
 	joined        []joinedRoom // its rooms, in no order
 	endedStays    []stay       // in rooms that the subscriber has left, latest last
-	droppedStays  uint64       // end of the last stay that dropStays has removed
+	droppedStays  uint64       // position of the last event of the stays that dropStays has removed
 }
 
 // isIn reports whether the subscriber is in the room of a topic.
@@ -51,9 +51,23 @@ func (s *subscriber) dropStays(oldest uint64) {
 		if st.upTo >= oldest {
 			return false
 		}
-		s.droppedStays = st.upTo
+		s.droppedStays = max(s.droppedStays, st.lastReceived())
 		return true
 	})
+}
+
+// lastReceived returns the position of the last event during the stay, or 0. After events expired, it may be too high.
+func (st stay) lastReceived() uint64 {
+	last := min(st.room.expired, st.upTo)
+	for _, d := range st.room.recent { // a room that was deleted since still has its events
+		if d.position <= st.upTo {
+			last = d.position
+		}
+	}
+	if last <= st.after {
+		return 0
+	}
+	return last
 }
 
 // stays iterates over the stays in present and former rooms of a subscriber.
