@@ -53,9 +53,13 @@ func (fs *focusState) recordSent(f *socket.Frame) {
 	fs.sent = append(fs.sent, f)
 	fs.sentBytes += len(f.Event().Payload)
 	for len(fs.sent) > maxSentFrames || fs.sentBytes > maxSentBytes && len(fs.sent) > 1 {
-		fs.dropOldest(1)
+		fs.sentBytes -= len(fs.sent[0].Event().Payload)
+		fs.sent = withoutFirst(fs.sent) // dropOldest would move all other events, for each new one
 	}
 }
+
+// maxIdleSent is the largest capacity that focusState.sent keeps when it is empty.
+const maxIdleSent = 64
 
 // dropOldest removes the n oldest events in fs.sent.
 func (fs *focusState) dropOldest(n int) {
@@ -63,6 +67,9 @@ func (fs *focusState) dropOldest(n int) {
 		fs.sentBytes -= len(f.Event().Payload)
 	}
 	fs.sent = slices.Delete(fs.sent, 0, n)
+	if len(fs.sent) == 0 && cap(fs.sent) > maxIdleSent {
+		fs.sent = nil
+	}
 }
 
 // lastSent returns the last n events of the session. complete is false when fewer are in memory.
@@ -142,10 +149,10 @@ func (s *shard) countUnread(sub *subscriber, d *delivery, now int64) {
 	}
 	if now-u.sentAt >= updateInterval {
 		s.sendUnread(sub, channel, u, now)
-		return
+	} else if !u.due {
+		u.due = true
+		s.updateLater(sub)
 	}
-	u.due = true
-	s.updateLater(sub)
 }
 
 // countMention counts a mention of the user in a message that the session did not receive. The message itself does not

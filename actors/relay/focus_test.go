@@ -25,3 +25,22 @@ func TestPresenceInFocusedMode(t *testing.T) {
 	c.expect(`{"n":2,"ev":"userOffline"}`)
 	c.expect(`{"n":3,"ev":"end"}`)
 }
+
+// A session keeps its last events without moving them for each new one, and frees the list after a burst.
+func TestSentEventsAfterBurst(t *testing.T) {
+	fs, f := &focusState{}, socket.NewFrame(socket.Event{Payload: []byte("{}")})
+	for range maxSentFrames + 1 {
+		fs.recordSent(f)
+	}
+	second := &fs.sent[1]
+	fs.recordSent(f)
+	if len(fs.sent) != maxSentFrames || fs.sentBytes != 2*maxSentFrames {
+		t.Errorf("%d events with %d bytes", len(fs.sent), fs.sentBytes)
+	}
+	if &fs.sent[0] != second {
+		t.Error("the events were moved")
+	}
+	if fs.dropOldest(len(fs.sent)); cap(fs.sent) != 0 || fs.sentBytes != 0 {
+		t.Errorf("after the acknowledgement: capacity %d, %d bytes", cap(fs.sent), fs.sentBytes)
+	}
+}

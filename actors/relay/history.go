@@ -72,7 +72,10 @@ func (s *shard) expireDeliveries(now int64) {
 }
 
 // withoutFirst removes the first event, and the pointer to it, so that its memory can be freed.
-func withoutFirst(list []*delivery) []*delivery {
+func withoutFirst[T any](list []*T) []*T {
+	if len(list) == 1 {
+		return nil // frees the array, which may be large after a burst
+	}
 	list[0] = nil
 	return list[1:]
 }
