@@ -40,8 +40,29 @@ func (g *membership) chooseAddresses() error {
 		g.host, err = reachableAddress(g.node.ctx, cfg.Join)
 	default:
 		g.host = host
+		g.warnIfUnreachable()
 	}
 	return err
+}
+
+// warnIfUnreachable warns if the node listens on a loopback address, but a seed is probably on another machine.
+func (g *membership) warnIfUnreachable() {
+	if !net.ParseIP(g.bindHost).IsLoopback() {
+		return
+	}
+	ctx, cancel := context.WithTimeout(g.node.ctx, 3*time.Second) // to resolve the host names of the seeds
+	defer cancel()
+	for _, seed := range g.node.cfg.Join {
+		host, _, err := splitAddress(seed)
+		if err != nil {
+			continue
+		}
+		if ip, err := resolveHost(ctx, host); err != nil || !net.ParseIP(ip).IsLoopback() {
+			g.node.log.Warn("nodes on other machines cannot reach this node, because it listens on a loopback address; "+
+				"listen on an address of their network", "listen", g.node.cfg.Listen, "address", g.bindHost, "join", seed)
+			return
+		}
+	}
 }
 
 // GossipAddr returns the host:port of this node's gossip, for Config.Join of other nodes. A single node has none.
