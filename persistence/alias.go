@@ -81,7 +81,7 @@ func queueAlias(b *pgx.Batch, id protocol.AliasGroupID, g *protocol.AliasGroup) 
 	})
 }
 
-// checkAliasName returns a conflict if the community has another group with this name. id is the group to be named.
+// checkAliasName returns a conflict if a group of the community other than the group id has this name.
 func checkAliasName(ctx context.Context, tx pgx.Tx, community protocol.CommunityID, name string,
 	id protocol.AliasGroupID) error {
 	errTaken := protocol.Conflict(`Alias group "` + name + `" already exists in this community`)
@@ -91,7 +91,7 @@ func checkAliasName(ctx context.Context, tx pgx.Tx, community protocol.Community
 // CreateAlias stores an alias group with its members, and returns it. If a group with this ID exists, an earlier
 // request has created it, but its answer was lost: then CreateAlias returns the existing group.
 //
-// errMembers is what the caller's check of members has returned. CreateAlias returns it only if the name is free,
+// errMembers is the result of the caller's check of the members. CreateAlias returns it only if the name is free,
 // because clients expect that order of errors.
 func (db *DB) CreateAlias(ctx context.Context, owner Owner, g protocol.AliasGroup, members []protocol.UserID,
 	errMembers error) (*protocol.AliasGroup, error) {
@@ -161,11 +161,12 @@ func (db *DB) RenameAlias(ctx context.Context, owner Owner, community protocol.C
 // group, and triggers remove the mentions that were added in the meantime.
 func (db *DB) DeleteAlias(ctx context.Context, owner Owner, community protocol.CommunityID,
 	id protocol.AliasGroupID) error {
-	if err := db.changeAlias(ctx, owner, community, id, func(pgx.Tx) error { return nil }); err != nil {
+	onlyCheck := func(pgx.Tx) error { return nil }
+	if err := db.changeAlias(ctx, owner, community, id, onlyCheck); err != nil {
 		return err // the lease is lost, or there is no such group
 	}
-	const noLimit time.Duration = math.MaxInt64
-	if _, err := db.changeInBatches(ctx, noLimit, []string{removeAliasMentions}, id, rowsPerBatch); err != nil {
+	const noTimeLimit time.Duration = math.MaxInt64
+	if _, err := db.changeInBatches(ctx, noTimeLimit, []string{removeAliasMentions}, id, rowsPerBatch); err != nil {
 		return translateError(err, "remove mentions of alias group")
 	}
 	return db.changeAlias(ctx, owner, community, id, func(tx pgx.Tx) error {
@@ -181,7 +182,7 @@ type AliasChange struct {
 	Joined, Left []protocol.UserID
 }
 
-// AddAliasMember adds a user to an alias group. errMember is what the caller's check of the user has returned.
+// AddAliasMember adds a user to an alias group. errMember is the result of the caller's check of the user.
 // AddAliasMember returns it only if the group exists, because clients expect that order of errors.
 func (db *DB) AddAliasMember(ctx context.Context, owner Owner, community protocol.CommunityID,
 	id protocol.AliasGroupID, user protocol.UserID, errMember error) error {
@@ -193,13 +194,13 @@ func (db *DB) AddAliasMember(ctx context.Context, owner Owner, community protoco
 		if err := execOr(ctx, tx, errIsMember, insertAliasMembers, id, []protocol.UserID{user}); err != nil {
 			return err
 		}
-		// The count includes the new member. The error undoes the insert.
+		// The count includes the new member. Returning errFull rolls back the insert.
 		errFull := protocol.Conflict("The group has as many members as it can have")
 		return refuseIf(ctx, tx, errFull, selectAliasTooLarge, id, protocol.MaxAliasMembers)
 	})
 }
 
-// RemoveAliasMember removes a user from an alias group.
+// RemoveAliasMember removes a user from an alias group. It returns NotFound if the user is not a member.
 func (db *DB) RemoveAliasMember(ctx context.Context, owner Owner, community protocol.CommunityID,
 	id protocol.AliasGroupID, user protocol.UserID) error {
 	errNoMember := protocol.NotFound("User is not a member of this group")
@@ -208,8 +209,8 @@ func (db *DB) RemoveAliasMember(ctx context.Context, owner Owner, community prot
 	})
 }
 
-// SetAliasMembers makes users the only members of an alias group. The rules of the request limit their number, and
-// errMembers is like errMember of AddAliasMember.
+// SetAliasMembers makes users the only members of an alias group. The caller must limit their number.
+// errMembers is the result of the caller's check of the users. It is returned only if the group exists.
 func (db *DB) SetAliasMembers(ctx context.Context, owner Owner, community protocol.CommunityID,
 	id protocol.AliasGroupID, users []protocol.UserID, errMembers error) (AliasChange, error) {
 	var c AliasChange

@@ -25,7 +25,7 @@ func (db *DB) MessagesAround(ctx context.Context, in protocol.Place, id protocol
 	var list []message
 	page := &StoredPage{}
 	_, err := pgx.ForEachRow(rows, row.targets(), func() error {
-		page.includeSeq(row.m.Seq) // if any of these messages changes, the page is stale
+		page.includeSeq(row.m.Seq) // a cached page becomes stale when a message in its range of seqs changes
 		list = append(list, message{row.m.Seq, row.appendJSON(nil)})
 		return nil
 	})
@@ -37,7 +37,7 @@ func (db *DB) MessagesAround(ctx context.Context, in protocol.Place, id protocol
 	position := slices.IndexFunc(list, func(m message) bool { return m.seq == center })
 	newest, oldest := max(position-perSide, 0), min(position+perSide, len(list)-1) // indexes of the ends of the page
 
-	builder := protocol.Around{In: in} // clients request the next pages with Older and Newer; 0: there is none
+	builder := protocol.Around{In: in} // Older and Newer are the cursors for the adjacent pages; 0: no such page
 	if oldest < len(list)-1 {
 		builder.Older = list[oldest].seq
 	}

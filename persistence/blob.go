@@ -32,8 +32,8 @@ var ErrNoBlob = errors.New("no such blob")
 // BlobConfig says where the bytes of files are stored.
 type BlobConfig struct {
 	Dir string // a directory; OpenBlobs creates it if it does not exist
-	// URL is the bucket for new files: s3://, azblob:// or gs://. Files that are already in Dir stay there and can
-	// be read. A file:// URL replaces Dir. Empty: new files are stored in Dir.
+	// URL is the bucket for new files: s3://, azblob:// or gs://. Files that are already in Dir stay readable there.
+	// If URL is empty, new files are stored in Dir. A file:// URL names a directory to use instead of Dir.
 	URL string
 }
 
@@ -61,7 +61,7 @@ func OpenBlobs(ctx context.Context, cfg BlobConfig) (*Blobs, error) {
 	var bucketURL *url.URL
 	if cfg.URL != "" {
 		if bucketURL, err = url.Parse(cfg.URL); err != nil {
-			return nil, errors.New("the address of the bucket is not a URL") // not err, which may contain a secret of the URL
+			return nil, errors.New("the address of the bucket is not a URL") // err could reveal a secret in the URL
 		}
 		if storageType = storageTypes[bucketURL.Scheme]; storageType == "" {
 			return nil, fmt.Errorf("a bucket is s3://, azblob://, gs:// or file://, not %q", bucketURL.Scheme)
@@ -159,9 +159,9 @@ func ScaledPath(id protocol.FileID, width int) string {
 	return thumbnailFolder + id.String() + "-" + strconv.Itoa(width)
 }
 
-// Create returns a writer for a new blob, which is stored as a whole when Close returns nil, and not at all otherwise.
-// To abort, cancel ctx before Close. A bucket may then keep uploaded parts until its own clean-up deletes them. Create,
-// Size and Open return protocol.ErrFileUnsupported if this server has no storage of this type.
+// Create returns a writer for a new blob. The blob is stored only if Close returns nil. To abort, cancel ctx before
+// Close; a bucket may keep the uploaded parts until its own clean-up deletes them.
+// Create, Size and Open return protocol.ErrFileUnsupported if this server has no storage of the given type.
 func (b *Blobs) Create(ctx context.Context, storageType, path string) (io.WriteCloser, error) {
 	bucket := b.buckets[storageType]
 	if bucket == nil {
@@ -192,7 +192,7 @@ func (f *syncedFile) Close() error {
 	if err := SyncPath(f.path); err != nil {
 		return fmt.Errorf("write blob: %w", err)
 	}
-	_ = SyncPath(filepath.Dir(f.path)) // for the name of the file; some file systems cannot sync directories
+	_ = SyncPath(filepath.Dir(f.path)) // syncs the file's name; fails where directories cannot be synced
 	return nil
 }
 
@@ -217,7 +217,7 @@ func (b *Blobs) Delete(ctx context.Context, storageType, path string) error {
 	return nil
 }
 
-// list calls onBlobs with the blobs whose path begins with prefix, in pages, until it returns an error.
+// list calls onBlobs with each page of the blobs whose path begins with prefix. It stops at the first error.
 func (b *Blobs) list(ctx context.Context, storageType, prefix string, onBlobs func([]*blob.ListObject) error) error {
 	for token := blob.FirstPageToken; len(token) > 0; {
 		objects, next, err := b.buckets[storageType].ListPage(ctx, token, blobListPage, &blob.ListOptions{Prefix: prefix})
@@ -257,7 +257,7 @@ func (b *Blobs) Size(ctx context.Context, storageType, path string) (int64, erro
 
 const (
 	blobReadTimeout  = time.Minute // how long one read may wait for the storage
-	blobReadAttempts = 4           // of one read, if the connection to the storage breaks
+	blobReadAttempts = 4           // how often one read is tried if the connection to the storage breaks
 )
 
 // Open returns a reader for a blob, which begins at offset. size is the size of the whole blob. Open returns ErrNoBlob
@@ -278,14 +278,14 @@ func (b *Blobs) Open(ctx context.Context, storageType, path string, offset, size
 	return r, nil
 }
 
-// BlobReader reads a blob from any offset. After a Seek or a broken connection, it requests the bytes from there on.
+// BlobReader reads a blob from any offset. After a Seek or a broken connection, it sends a new request.
 type BlobReader struct {
 	ctx     context.Context
 	cancel  context.CancelFunc
 	timeout *time.Timer // runs only during a read; cancels ctx, so that all later reads fail, too
 	bucket  *blob.Bucket
 	path    string
-	size    int64 // of all bytes at path
+	size    int64 // of the whole blob
 	offset  int64 // of the next Read
 
 	stream       *blob.Reader // nil before the first request and after a failed one
@@ -307,7 +307,7 @@ func (r *BlobReader) openStream() error {
 
 func (r *BlobReader) closeStream() {
 	if r.stream != nil {
-		_ = r.stream.Close() // nothing was written
+		_ = r.stream.Close() // closing a reader cannot lose data
 		r.stream = nil
 	}
 }
@@ -322,7 +322,7 @@ func (r *BlobReader) Read(p []byte) (n int, err error) {
 	for range blobReadAttempts {
 		n, err = r.readOnce(p)
 		if n > 0 || err == nil {
-			return n, nil // if there was an error, too, the next Read finds it
+			return n, nil // an error that came with the bytes is left for the next Read
 		}
 		r.closeStream()
 	}

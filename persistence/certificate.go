@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	// These prefixes distinguish the rows of this file from other rows of the table instance_secret.
+	// These prefixes distinguish certificates and their locks from the other rows of the table instance_secret.
 	certificatePrefix     = "tls/"
 	certificateLockPrefix = "tls-lock/"
 
@@ -33,7 +33,7 @@ var (
 	// deleteCertificate deletes $1 and, as in a directory, everything below it.
 	deleteCertificate = query(`DELETE FROM instance_secret WHERE name = $1 OR starts_with(name, $1 || '/')`)
 
-	// listCertificates returns the name $1 and all names below it that have a value, with its time and size.
+	// listCertificates returns the name, time and size of the entry $1 and of all entries below it.
 	listCertificates = query(`
 		SELECT name, created_at, length(decode(value, 'base64')) FROM instance_secret
 		WHERE name = $1 OR starts_with(name, $1 || '/') ORDER BY name COLLATE "C"`)
@@ -125,8 +125,8 @@ func (c *Certificates) find(ctx context.Context, key string) ([]certmagic.KeyInf
 	return found, translateError(err, "find certificates")
 }
 
-// Lock implements certmagic.Storage. It waits until the lock is free, even if this process has taken it. The lock is a
-// row, because a node that cannot get a certificate tries for days: a lock of Postgres would occupy a connection.
+// Lock implements certmagic.Storage. It waits until the lock is free, even if this process holds it. The lock is a row
+// rather than an advisory lock, which would occupy a connection for days while a node fails to get a certificate.
 func (c *Certificates) Lock(ctx context.Context, name string) error {
 	for {
 		locked, err := readValue[bool](ctx, c.db, "lock certificates",

@@ -2,15 +2,14 @@ package persistence
 
 import "github.com/rookery-chat/rookery/protocol"
 
-// ChangeMark is what the owner of a conversation stores when it shuts down, for the next owner. The owner numbers the
-// changes of messages, such as edits; these numbers are called revs. A client that connects again gets the changes
-// after the last rev that it has received. The next owner reads the mark and continues the revs. An owner that crashes
-// stores no mark, so the next one begins again with rev 1.
+// ChangeMark lets the next owner of a conversation continue the numbering of changes. Each change of a message, such as
+// an edit, gets a number, its rev. A client that reconnects asks for the changes after the last rev that it received.
+// An owner stores a mark when it shuts down. An owner that crashes stores none, so the next owner restarts at rev 1.
 //
-// A crashed owner may also have published messages that it has not stored. Clients that have received one must load the
-// conversation again. A client need not if the last message that it has received was published
-//   - in FirstRevEpoch or later: after the crash, or
-//   - in ConfirmedEpoch or later, with at most the seq SeqAtStart: that message was stored.
+// A crashed owner may also have published messages that it never stored. A client that may have received such a message
+// must reload the conversation. No reload is needed if the client's last message was published
+//   - in FirstRevEpoch or later, which is after the crash, or
+//   - in ConfirmedEpoch or later, and its seq is at most SeqAtStart, which shows that the message was stored.
 type ChangeMark struct {
 	Epoch          int64 // of the owner that stored the mark
 	Rev            int64 // number of the last change
@@ -25,7 +24,7 @@ type ChangeMarkRow struct {
 	ChangeMark
 }
 
-// The columns since, began and sure are FirstRevEpoch, SeqAtStart and ConfirmedEpoch. The kind of a group is dm.
+// The columns since, began and sure are FirstRevEpoch, SeqAtStart and ConfirmedEpoch. The column kind is 'dm' for groups.
 var (
 	selectChangeMark = query(`SELECT epoch, rev, since, began, sure FROM change_mark WHERE kind = $1 AND id = $2`)
 

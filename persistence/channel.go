@@ -42,7 +42,7 @@ var (
 	markChannelDeleted = query(`UPDATE channel SET deleted_at = $2 WHERE id = $1`)
 
 	// incrementTopicsVersion must run in each transaction that creates or deletes a channel, or makes it private or
-	// public. By this number nodes notice such a change even if the event about it was lost (see DB.TopicsVersion).
+	// public. The version lets nodes notice such a change even if they missed its event (see DB.TopicsVersion).
 	incrementTopicsVersion = query(`UPDATE community SET rooms_version = rooms_version + 1 WHERE id = $1`)
 
 	// ensureChannelMembership changes nothing if the user is a member already.
@@ -106,7 +106,7 @@ func (db *DB) DeleteChannel(ctx context.Context, owner Owner, community protocol
 	return db.fencedBatch(ctx, owner, "delete channel", b)
 }
 
-// DeletedChannels lists the channels of a community that were deleted last, at most protocol.MaxChannels. After a
+// DeletedChannels lists the most recently deleted channels of a community, at most protocol.MaxChannels. After a
 // crash, the next owner publishes these deletions again, because some nodes may have missed them.
 func (db *DB) DeletedChannels(ctx context.Context, community protocol.CommunityID) ([]protocol.ChannelID, error) {
 	return listRows(ctx, db, "list deleted channels of "+community.String(),
@@ -123,7 +123,7 @@ func (db *DB) CommunityOfChannel(ctx context.Context, id protocol.ChannelID) (pr
 const channelMemberColumns = `cm.id, cm.user_id, cm.channel_id, cm.joined_at, cm.added_by`
 
 var (
-	// selectChannelMembers returns $4 members of a channel: those after the membership $3, which began at $2.
+	// selectChannelMembers returns up to $4 members of the channel $1 that follow the cursor (joined_at $2, id $3).
 	selectChannelMembers = query(`
 		SELECT ` + channelMemberColumns + `, ` + publicUserColumns + `
 		FROM channel_membership cm JOIN app_user u ON u.id = cm.user_id

@@ -29,9 +29,9 @@ type NewClip struct {
 	At       protocol.Instant // when the clip was cut
 }
 
-// InsertClip stores a clip, which only its user can see at first. It returns ErrQuota if the clip exceeds the quota.
+// InsertClip stores a clip, private at first. It returns protocol.ErrQuota if the clip exceeds the user's quota.
 func (db *DB) InsertClip(ctx context.Context, c NewClip) error {
-	f := protocol.File{ // a job measures width and height later; the user with the ID in UserID may always read the file
+	f := protocol.File{ // UserID lets the user always read the file; a job measures width and height later
 		ID: c.File, Filename: c.Filename, MimeType: "video/mp4", FileType: "VIDEO", Size: c.Size, Checksum: c.Checksum,
 		UploadedByID: &c.User, UploadedAt: c.At, ResourceType: protocol.FileClip, UserID: &c.User, StorageType: c.Storage,
 	}
@@ -81,8 +81,8 @@ var (
 
 	deleteClip = query(`DELETE FROM replay_clip WHERE id = $1 AND user_id = $2 RETURNING file_id`)
 
-	// markClipFileDeleted also records that messages may still show the clip (recordUnpublishedDeletion). It changes
-	// nothing if the user has deleted the file before, because the clip was deleted with it.
+	// markClipFileDeleted also records that the deletion must still be published to the messages that show the clip.
+	// It changes nothing if the file is already marked as deleted. DeleteClip treats that as a missing clip.
 	markClipFileDeleted = query(`
 		UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = $1 AND f.deleted_at IS NULL`)
 )
@@ -138,8 +138,8 @@ type ShownClip struct {
 	Message PlacedMessage
 }
 
-// MessagesWithClips lists at most 1000 messages that show clips of a user. When the account is deleted, an event
-// removes the clips from them. Any further messages show their clips until their conversations are loaded again.
+// MessagesWithClips lists at most 1000 messages that show clips of a user, so that an event can remove the clips when
+// the account is deleted. Messages beyond the limit keep showing their clips until their conversations are reloaded.
 func (db *DB) MessagesWithClips(ctx context.Context, user protocol.UserID) ([]ShownClip, error) {
-	return listRows(ctx, db, "list messages with clips", scanStruct[ShownClip], selectMessagesWithClips, user, 1000)
+	return listRows(ctx, db, "list messages with clips", scanStruct[ShownClip], selectMessagesWithClips, user, 1000 /* limit */)
 }

@@ -31,8 +31,8 @@ var (
 		INSERT INTO community (id, name, created_at, avatar_file_id, banner_file_id, description)
 		VALUES ($1, $2, $3, $4, $5, $6)`)
 
-	// updateCommunity sets the avatar only if $4 is true, and the banner only if $6 is true: if the picture has not
-	// changed, its file may have been deleted since the actor read the ID.
+	// updateCommunity sets the avatar only if $4 is true, and the banner only if $6 is true. An unchanged picture must
+	// not be written back, because its file may have been deleted since the actor read the ID.
 	updateCommunity = query(`
 		UPDATE community SET name = $2, description = $3, avatar_file_id = CASE WHEN $4 THEN $5 ELSE avatar_file_id END,
 			banner_file_id = CASE WHEN $6 THEN $7 ELSE banner_file_id END, message_retention_days = $8, log_retention_days = $9,
@@ -117,7 +117,7 @@ type NewCommunity struct {
 }
 
 // CreateCommunity stores a community in one transaction. It returns a conflict if the name is taken, and NotFound if
-// the founder has not uploaded the avatar or the banner. Any purpose will do, so that one file can be both.
+// the founder has not uploaded the avatar or the banner. The same uploaded file may serve as both pictures.
 func (db *DB) CreateCommunity(ctx context.Context, owner Owner, c NewCommunity) error {
 	anyPurpose, noCommunity := "", protocol.CommunityID{}
 	return db.fencedTx(ctx, owner, "create community", func(tx pgx.Tx) error {
@@ -149,7 +149,7 @@ func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) 
 // by which rows are sorted must be ascending, so they are from protocol.NewID.
 type anyRow struct{}
 
-// UpdateCommunity stores the new state of a community. The user must have uploaded the new pictures for this purpose.
+// UpdateCommunity stores the new state of a community. A new avatar or banner must have been uploaded as such by user.
 // Old pictures that nothing shows any more are marked as deleted. It returns a conflict if the name is taken.
 func (db *DB) UpdateCommunity(ctx context.Context, owner Owner, old, updated protocol.Community, user protocol.UserID,
 	now protocol.Instant) error {
@@ -177,8 +177,8 @@ func sameFile(a, b *protocol.FileID) bool {
 	return a == b || a != nil && b != nil && *a == *b
 }
 
-// checkPicture locks a new picture (nil: none) of a community, or of a user or group if community is zero. It returns
-// NotFound if the user has not uploaded the file for this purpose, such as protocol.FileGroupAvatar; "": any purpose.
+// checkPicture locks the file of a new picture (nil: none). It returns NotFound unless user has uploaded the file for the
+// given purpose, such as protocol.FileGroupAvatar ("": any purpose). community is zero for pictures of users and groups.
 func checkPicture(ctx context.Context, tx pgx.Tx, file *protocol.FileID, user protocol.UserID, purpose string,
 	community protocol.CommunityID) error {
 	if file == nil {
@@ -190,8 +190,8 @@ func checkPicture(ctx context.Context, tx pgx.Tx, file *protocol.FileID, user pr
 	return execOr(ctx, tx, protocol.ErrFileNotFound, lockPicture, *file, user, purpose, community)
 }
 
-// DeleteCommunity marks a community with its channels and pictures as deleted. It returns the alias groups, to whose
-// topics the members' sockets are still subscribed.
+// DeleteCommunity marks a community with its channels and pictures as deleted. It returns the alias groups of the
+// community, because the members' sockets are still subscribed to their topics.
 func (db *DB) DeleteCommunity(ctx context.Context, owner Owner, c protocol.Community,
 	now protocol.Instant) (aliases []protocol.AliasGroupID, err error) {
 	b := &pgx.Batch{}
@@ -211,7 +211,7 @@ func (db *DB) CommunitiesOf(ctx context.Context, user protocol.UserID) ([]protoc
 
 var errNoCommunity = protocol.NotFound("Community not found")
 
-// ExistingCommunity returns id, or NotFound. Package dispatch caches it by the same function as CommunityOfChannel.
+// ExistingCommunity returns id if the community exists, or NotFound. It returns the ID so that callers can cache it.
 func (db *DB) ExistingCommunity(ctx context.Context, id protocol.CommunityID) (protocol.CommunityID, error) {
 	return readRow(ctx, db, "look for community "+id.String(), errNoCommunity,
 		pgx.RowTo[protocol.CommunityID], selectExistingCommunity, id)
@@ -230,7 +230,7 @@ var (
 	selectCommunityNames = query(`SELECT id, name FROM community WHERE deleted_at IS NULL`)
 
 	// selectCommunityPage chooses the communities of the page in a subquery, so that it counts members and channels
-	// only for them. $1 lists the communities to choose from; null: all.
+	// only for them. $1 lists the communities to choose from (null: all). $2 is the last one of the previous page.
 	selectCommunityPage = query(`
 		SELECT ` + communityColumns + `, ` + countMembers + `, ` + countChannels + `
 		FROM (

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	defaultConns = 20
+	defaultConns = 20 // limit for all connections of a process if the database URL has no pool_max_conns
 
 	// connsOutsidePool counts the connections besides the pool: those of the job queue and of LockMigrations.
 	connsOutsidePool = 2
@@ -29,7 +29,7 @@ func limitConnections(pc *pgxpool.Config, cfg Config) error {
 		pc.MaxConns = int32(cfg.MaxConns)
 		return nil
 	}
-	if !strings.Contains(cfg.URL, "pool_max_conns") { // pgxpool would use the number of cores
+	if !strings.Contains(cfg.URL, "pool_max_conns") { // pgxpool's own default depends on the number of cores
 		pc.MaxConns = defaultConns
 	}
 	if pc.MaxConns < minConns {
@@ -43,15 +43,15 @@ func limitConnections(pc *pgxpool.Config, cfg Config) error {
 // Connections is the largest number of connections that this process opens, inside and outside of the pool.
 func (db *DB) Connections() int { return int(db.pool.Config().MaxConns) + connsOutsidePool }
 
-// pingAfterIdle is how long a connection may be idle without a ping before its next use, as by default in pgxpool.
+// pingAfterIdle is the idle time after which a connection is pinged before its next use. It is pgxpool's default.
 const pingAfterIdle = time.Second
 
-// pingBrokenConns makes the pool ping connections that probably broke while they were idle, because a restart of
-// Postgres breaks all of them at once. When the pool finds a broken connection, it remembers the time. Connections that
-// have been idle since before that time get a ping before their next use. So only one statement fails.
+// pingBrokenConns makes sure that only one statement fails after a restart of Postgres, which breaks all connections.
+// When the pool finds a broken connection, it records the time. Every connection that has been idle since before that
+// time is pinged before its next use.
 func (db *DB) pingBrokenConns(pc *pgxpool.Config) {
 	pc.BeforeClose = func(c *pgx.Conn) {
-		if c.IsClosed() { // after an error; the pool closes working connections only after this function
+		if c.IsClosed() { // an error has closed it; a working connection is still open at this point
 			db.brokenConnFound.Store(time.Now().UnixNano())
 		}
 	}

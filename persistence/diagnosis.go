@@ -17,15 +17,15 @@ var selectDiagnosis = query(`
 		lower('É') = 'é',
 		clock_timestamp()`)
 
-// Diagnosis has the facts about a Postgres by which an operator sees what to change.
+// Diagnosis has facts about the Postgres server that help an operator to find configuration problems.
 type Diagnosis struct {
 	Version        string
 	MayCreate      bool          // migrations can create tables
 	TablesOfOthers int           // tables that migrations cannot change, because they belong to another role
-	MaxConnections int           // that this role can open, if nobody else opens any
-	Connections    int           // that are open, without that of this query
-	FoldsCase      bool          // lower() knows letters with accents
-	ClockAhead     time.Duration // how much the clock of Postgres is ahead of this machine's, minus the time that the answer took
+	MaxConnections int           // how many this role could open if nobody else had any
+	Connections    int           // how many are open, not counting the connection of this query
+	FoldsCase      bool          // lower() also converts letters with accents
+	ClockAhead     time.Duration // how far Postgres's clock is ahead of this machine's, minus the response's travel time
 }
 
 // Diagnose examines the server and the database. It changes nothing, and needs no tables.

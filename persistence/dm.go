@@ -9,8 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// For one-to-one conversations the table direct_message_group also has the two users, in pair_low and pair_high: the
-// smaller ID first. So two users have only one such conversation, even if one of them has left it.
+// The row of a one-to-one conversation also names its two users: pair_low has the smaller ID, pair_high the greater.
+// These columns ensure that two users have only one such conversation, even if one of them has left it.
 var (
 	selectGroup = query(`
 		SELECT name, avatar_file_id, is_group, created_at, pair_low, pair_high, EXISTS (SELECT FROM voice_room WHERE id = $1)
@@ -89,7 +89,7 @@ type Group struct {
 	Avatar    *protocol.FileID
 	IsGroup   bool // false: a one-to-one conversation
 	CreatedAt protocol.Instant
-	Pair      [2]protocol.UserID // the users of a one-to-one conversation, even after they left it; others: zero
+	Pair      [2]protocol.UserID // the users of a one-to-one conversation, even after they left; zero for other groups
 	Members   []protocol.UserID  // in the order of joining
 	Blocked   bool               // nobody can write, because of a block between two users
 	HasCall   bool               // a call is running
@@ -118,7 +118,7 @@ func (db *DB) GroupLog(ctx context.Context, id protocol.GroupID, scope LogScope)
 
 var errNoGroup = protocol.NotFound("DM group not found")
 
-// ExistingGroup returns id, or NotFound. Package dispatch caches it by the same function as CommunityOfChannel.
+// ExistingGroup returns id if the group exists, or NotFound. It returns the ID so that callers can cache it.
 func (db *DB) ExistingGroup(ctx context.Context, id protocol.GroupID) (protocol.GroupID, error) {
 	return readRow(ctx, db, "look for group", errNoGroup, pgx.RowTo[protocol.GroupID], selectExistingGroup, id)
 }
@@ -145,8 +145,8 @@ func (n NewGroup) pair() (a, b protocol.UserID) {
 // OpenGroup stores a group with its members and returns its ID. If two users already have a one-to-one conversation, it
 // returns the ID of the existing one. A repeated call changes nothing.
 //
-// The transaction locks the users, so that no block between them can be stored before it ends. It also stores an
-// unacknowledged change: if the caller crashes, the actor of the group still notifies the members.
+// The transaction locks the users, so that no block between them can be stored before it ends. It also records the new
+// group as an unacknowledged change, so that the group's actor notifies the members even if the caller crashes.
 func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		if err := lockNewMembers(ctx, tx, n.Creator, n.Members); err != nil {
@@ -160,7 +160,7 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 		if err := tx.QueryRow(ctx, selectExisting, args...).Scan(&id); !errors.Is(err, pgx.ErrNoRows) {
 			return err // nil if the group exists
 		}
-		// The other members may exceed the limit: the creator cannot end their memberships.
+		// The limit applies only to the creator, who could do nothing about another member having too many groups.
 		errFull := protocol.Conflict("You are a member of as many DM groups as you can be")
 		if err := refuseIf(ctx, tx, errFull, selectGroupsFull, n.Creator, protocol.MaxGroups); err != nil {
 			return err
@@ -168,15 +168,15 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 		id = n.ID
 		batch := &pgx.Batch{}
 		batch.Queue(insertGroup, n.ID, n.Name, n.At, n.IsGroup, a, b)
-		batch.Queue(insertGroupMembers, n.ID, n.Members, n.At, memberIDs(n.Members))
+		batch.Queue(insertGroupMembers, n.ID, n.Members, n.At, newMembershipIDs(n.Members))
 		batch.Queue(insertUnacknowledgedGroups, []protocol.GroupID{n.ID})
 		return tx.SendBatch(ctx, batch).Close()
 	})
 	return id, translateError(err, "open direct message group")
 }
 
-// memberIDs returns a new ID for the membership of each user. They are ascending, because they sort the members.
-func memberIDs(users []protocol.UserID) []protocol.AnyID {
+// newMembershipIDs returns a new ID for the membership of each user. The IDs ascend, because members are sorted by them.
+func newMembershipIDs(users []protocol.UserID) []protocol.AnyID {
 	ids := make([]protocol.AnyID, len(users))
 	for i := range ids {
 		ids[i] = protocol.AnyID(protocol.NewID[anyRow]())
@@ -200,10 +200,10 @@ func lockNewMembers(ctx context.Context, tx pgx.Tx, adder protocol.UserID, users
 // ReturnToGroup makes users who have left a one-to-one conversation members again. OpenGroup has checked for blocks.
 func (db *DB) ReturnToGroup(ctx context.Context, owner Owner, id protocol.GroupID, users []protocol.UserID,
 	at protocol.Instant) error {
-	return db.fencedExec(ctx, owner, "return to direct message group", insertGroupMembers, id, users, at, memberIDs(users))
+	return db.fencedExec(ctx, owner, "return to direct message group", insertGroupMembers, id, users, at, newMembershipIDs(users))
 }
 
-// AddToGroup makes users members of a group because the member adder has asked for it. It returns the errors of
+// AddToGroup adds users to a group at the request of adder, who is a member. It returns the errors of
 // lockNewMembers. users must not contain duplicates.
 func (db *DB) AddToGroup(ctx context.Context, owner Owner, id protocol.GroupID, adder protocol.UserID,
 	users []protocol.UserID, at protocol.Instant) error {
@@ -211,12 +211,12 @@ func (db *DB) AddToGroup(ctx context.Context, owner Owner, id protocol.GroupID, 
 		if err := lockNewMembers(ctx, tx, adder, users); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, insertGroupMembers, id, users, at, memberIDs(users))
+		_, err := tx.Exec(ctx, insertGroupMembers, id, users, at, newMembershipIDs(users))
 		return err
 	})
 }
 
-// UpdateGroup stores the new name and picture of a group. The user must have uploaded a new picture for this purpose.
+// UpdateGroup stores the new name and picture of a group. A new picture must be user's upload of a group avatar.
 // The old picture is marked as deleted, unless something else shows it.
 func (db *DB) UpdateGroup(ctx context.Context, owner Owner, id protocol.GroupID, old, updated Group,
 	user protocol.UserID, now protocol.Instant) error {

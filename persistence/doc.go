@@ -1,98 +1,62 @@
-// Package persistence stores the data of the server in Postgres, and the bytes of files in a directory or a bucket.
-//
-// It owns the schema (migrations/README.md has its rules), the SQL of every feature (one file for each feature), the
-// leases that decide which node may write, and the search index: a GIN index of Postgres would need about a hundred
-// entries for each message. Its subpackages are writebehind, which stores streams of rows; jobs, which runs scheduled
-// work; fulltext, which divides texts into search terms; backup, which writes and restores archives; embedded, which
-// runs a Postgres for servers without a database URL; and buckets, which has the drivers of buckets. Others help tests.
-//
-// The package checks permissions only where the check must be in the same transaction as the change.
+// Package persistence stores the server's data in Postgres, and the bytes of files in a directory or a bucket. It owns
+// the schema (see migrations/README.md), the SQL of every feature, the leases and the search index. It checks
+// permissions only where the check must be in the same transaction as the change.
 //
 // # Terms
 //
 //   - The instance is the whole installation. Instance owners are users with the role OWNER.
-//   - An actor has the data of one user, community, channel or group in memory, and handles the changes of it. A
-//     running actor is an activation. Its owner (type Owner) is the activation that may write; see below.
-//   - A command is a client's request to an actor. A client that gets no answer repeats it. If an earlier activation
-//     has stored the effect, the repeated command gets ErrAlreadyDone.
-//   - A group is a conversation of direct messages, also between only two users. An alias group is a list of members
-//     whom a message can mention by one name.
-//   - A place, or conversation, is a channel or a group (protocol.Place). The seq of a message is its position there,
-//     from 1 on. Its spans are the parts of its text, such as a mention.
-//   - A thread is a message with the replies to it. The thread is deleted when this message is deleted: then clients do
-//     not see the replies any more.
-//   - A blob is the content of one file. Its path and its storage type (a directory or a kind of bucket) are in the row
-//     of the file. A picture is the avatar or banner of a user, community or group.
+//   - An actor keeps one user, community, channel or group in memory and handles its changes. A running actor is an
+//     activation. A command is a request to an actor. Repeating a command that is already stored gives ErrAlreadyDone.
+//   - A group is a conversation of two or more users by direct messages. An alias group is a list of members that a
+//     message can mention by one name. A place, or conversation, is a channel or a group.
+//   - The seq of a message is its position in its place, starting at 1. Spans are the parts of its text, such as a mention.
+//   - A thread is a message with its replies. Deleting that message deletes the thread, which hides the replies.
+//   - A blob is the content of a file. A picture is the avatar or banner of a user, community or group.
 //   - A read receipt says up to which seq a user has read a place. An unstored receipt may not be in the database yet.
-//     With an unread mark, a user makes the last of these messages count as unread again; the receipt stays.
-//   - A notice is a message whose notifications are not all made yet. Withdrawing a notification deletes it, and
-//     updates the number of unread notifications on the user's devices.
-//   - The topic of an event (protocol.Topic) says whose sockets receive it, such as those of all readers of a channel.
-//   - A session begins with a login and ends with the logout. The next login in the same browser replaces the session.
-//   - A placeholder is a user without an account: the author of imported messages. The person can claim it by a link.
-//   - An import copies the data of another chat server, the origin. A run is one import from its first start until it
-//     is complete, even if it is interrupted. The table import_row has the IDs of all imported rows.
-//   - Folded names have no case and accents, so that users find them in any spelling; see package fulltext.
-//   - Rows with deleted_at are marked as deleted: clients do not see them any more, and a job (PurgeDeleted) deletes
-//     them later. Accounts that are being deleted have leaving_at or, if their messages are deleted first, erasing_at.
+//     An unread mark makes the last read messages count as unread again, without moving the receipt.
+//   - A notice is a message whose notifications are not all created yet. Withdrawing a notification deletes it and
+//     updates the unread count on the user's devices. The topic of an event says whose sockets receive the event.
+//   - A session lasts from login to logout. The next login in the same browser replaces the session.
+//   - An import copies data from another chat server, the origin. A run is one import, across any interruptions. The
+//     table import_row lists the imported rows. A placeholder is an imported user without an account, who can claim it.
+//   - A folded name is a name in lower case and without accents, for searching (package fulltext).
+//   - Rows with deleted_at are marked as deleted: clients do not see them, and the job PurgeDeleted deletes them later.
+//     An account that is being deleted has leaving_at or, while its messages are deleted first, erasing_at.
 //
 // # Statements
 //
-// Each SQL text is a package variable made by query, or by a function that calls query. TestPrepareAllQueries makes
-// Postgres check all of them against the newest schema:
+// Each SQL text is declared with query, so that a test can check it against the schema. forChannelsAndGroups makes two
+// versions of a text, and of(place) chooses one. Constants such as publicUserColumns list the columns for a struct, with
+// a fixed table alias (u users, m messages, f files). Other constants are conditions, such as threadVisible: m is not a
+// reply in a deleted thread. Structs are read (scanStruct, fieldsOf; scanPrefix: only the first fields) and turned into
+// arguments (Columns) by position, so their fields must be in the order of the columns.
 //
-//	var selectChannel = query(`SELECT name, is_private FROM channel WHERE id = $1`)
+// If there is no row, findRow and firstOf return nil, readValue returns zero, and readRow, execOr and ifNoRows return
+// the given error. refuseIf returns the given error if a query selects true. queueList, queueFirst and queueRow add a
+// query to a batch, and fill a variable when the batch runs. translateError returns a protocol.Error if the client has
+// caused the error, and otherwise adds the name of the operation. OneLine removes line breaks from an error.
 //
-// forChannelsAndGroups makes two versions of a text, and of(place) chooses one. The functions in read.go run the texts.
-// If there is no row, findRow and firstOf return nil, and readRow, execOr and ifNoRows the given error. refuseIf
-// returns its error if a query selects true. queueList, queueFirst and queueRow add a query to a batch, and store its
-// rows in a variable when the batch runs. A joinedRead, such as DB.topics, reads a value for many callers at once.
+// A zero ID or Instant (milliseconds since 1970) is NULL in SQL, unless zeroNotNull wraps it. Rows without an ID type get
+// IDs from protocol.NewRandomID[anyRow]. The database rounds times to milliseconds, so truncate them first. Functions that
+// list a page take the last row of the previous page as the argument "after", which is zero for the first page.
 //
-// Most results are read into structs by position (scanStruct, fieldsOf; scanPrefix reads only the first fields), and
-// most rows of the write-behind queue become arguments by position (Columns). So the order of the fields is that of the
-// columns. Constants such as publicUserColumns list the columns for a struct, from a table with a fixed alias (u users,
-// m messages, f files). Others are SQL conditions, such as threadVisible: m is not a reply in a deleted thread.
-//
-// If the client has caused an error, such as a name that is taken, the functions of DB return a protocol.Error. To all
-// other errors they add the failed operation (translateError), and their texts have one line (OneLine).
-//
-// Functions that list a page get the last row of the previous page as the argument after; zero: this is the first page.
-// Queries of large tables then get the zero ID (zeroNotNull or coalesce), because with "$1 IS NULL OR" Postgres would
-// read all earlier rows, too. The functions that package jobs runs as chores all get the time, needed or not.
-//
-// The ID types and Instant (milliseconds since 1970) of package protocol are arguments and results as they are. Their
-// zero value is NULL, except after zeroNotNull. Rows without an ID type get an ID from protocol.NewRandomID[anyRow].
-// Lists are arrays (= ANY ($1), unnest). The database rounds times to milliseconds, so truncate them first.
-//
-// Transactions that change many rows run disableTableScans first, so that Postgres uses the indexes. Statements that
-// wait for locks lock users before files, and several rows in the order of their IDs, to avoid deadlocks. Indexes on
-// text, and statements that sort by text, use COLLATE "C", because other collations change with the operating system.
+// Transactions that change many rows run disableTableScans, so that Postgres uses indexes. To avoid deadlocks, lock users
+// before files, and rows in the order of their IDs. Text is sorted with COLLATE "C", which is the same on every system.
 //
 // # Who may write
 //
-// Each actor has one owner in the cluster: the activation that took its lease last (DB.TakeLease). Each takeover
-// raises the epoch of the lease. There are two ways to write as the owner:
+// The Owner of an actor is the activation that took its lease last. Each takeover raises the epoch of the lease. A write
+// checks the epoch and locks the lease until the commit. So an old owner cannot write any more, and the new owner loads
+// everything that was committed. Functions without an Owner lock the rows that they change instead. An owner writes with
 //
-//   - DB.Fenced runs one transaction, for changes whose result the caller needs at once, such as a new channel.
-//     fencedTx, fencedBatch and fencedExec do the same.
-//   - writebehind.Writer collects rows of many actors, for streams such as messages and reactions. Each Row has a
-//     Statement, which stores many rows at once, but no two with the same Key. Inserts with a low Stage run before
-//     those with a higher one; rows without a Stage keep their place. A Statement may run twice, if the answer to the
-//     commit was lost. It joins app_user, message and other tables to leave out, or set to null, references to rows
-//     that were deleted in the meantime.
+//   - DB.Fenced, fencedTx, fencedBatch or fencedExec, which run one transaction and return its result, or with
+//   - writebehind.Writer, which queues the Rows of many actors. A Statement stores many Rows at once, but no two with
+//     the same Key. Inserts with a lower Stage run first. A Statement may run twice, and must allow for deleted rows.
 //
-// Both check the epoch in the transaction of the write and lock the lease until the commit, so an old owner that was
-// only paused cannot write any more. TakeLease waits for that lock, so the new owner loads everything that the old one
-// has committed. Functions without an Owner need no lease, because they lock the rows that they change.
+// A change that other nodes must acknowledge, such as a lost right, has a number (Owner.Change). The number stays in the
+// database until they all have acknowledged it, so that the next owner can publish the change again after a crash.
 //
-// A change that other nodes must acknowledge, such as a lost right, has a number (Owner.Change). The number stays in
-// the database until they have, so that the next owner can publish the change again after a crash. Such changes, and
-// events about deleted files and accounts, are not jobs of package jobs, because that package imports this one.
-//
-// # Connections and concurrency
-//
-// All connections of a process stay within pool_max_conns of the database URL (default 20). Each needs its own session:
-// Open refuses a pooler that shares sessions. The URL may name several servers; failover.go finds the writable one.
+// # Concurrency
 //
 // DB is safe for concurrent use. Its methods block on the database, so actors must not call them during a turn. Close
 // the Writer first, then the DB, then the embedded Postgres.

@@ -100,8 +100,8 @@ func isTransientCode(pe *pgconn.PgError) bool {
 	return pe.Code == "0A000" && pe.Routine == "RevalidateCachedQuery" // a migration has changed the table
 }
 
-// IsForeignKeyViolation reports whether a row refers to another row that does not exist. Even a statement that leaves
-// out such rows may fail in this way, if the other row is deleted while it runs. Then run it again.
+// IsForeignKeyViolation reports whether err means that a row refers to a missing row. Even a statement that filters out
+// such rows can fail like this, if the referenced row is deleted while it runs. The caller should retry the statement.
 func IsForeignKeyViolation(err error) bool {
 	pe, ok := errors.AsType[*pgconn.PgError](err)
 	return ok && pe.Code == "23503"

@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	// claimExport claims an account for the export $2 until the time $4, unless another export has a claim now ($3).
+	// claimExport claims the account $1 for the export $2 until the time $4, unless another claim is valid at the time $3.
 	claimExport = query(`
 		INSERT INTO account_export (user_id, run, until) VALUES ($1, $2, $4)
 		ON CONFLICT (user_id) DO UPDATE SET run = excluded.run, until = excluded.until WHERE account_export.until < $3`)
@@ -31,7 +31,7 @@ func iso(column string) string {
 	return `to_char(` + column + ` AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')`
 }
 
-// exportParts are the files of an export, without secrets. About other users they have only IDs and names. As
+// exportParts are the files of an export, without secrets. Other users appear only with ID and name. As
 // everywhere in the API, avatarUrl is the ID of a file.
 var exportParts = []exportPart{
 	{"profile.jsonl", query(`
@@ -115,8 +115,8 @@ var exportParts = []exportPart{
 		FROM message WHERE author_id = $1`)},
 }
 
-// ClaimExport prevents other exports of an account while the caller writes one. export is a random ID for it. The claim
-// ends with ReleaseExport, or after the time limit. claimed is false if another export has a claim.
+// ClaimExport prevents other exports of an account while the caller writes one. export is a random ID for that export.
+// The claim ends with ReleaseExport, or when limit has passed. claimed is false if another export has a claim.
 func (db *DB) ClaimExport(ctx context.Context, user protocol.UserID, export protocol.AnyID, now protocol.Instant,
 	limit time.Duration) (claimed bool, err error) {
 	return db.hasChanged(ctx, "claim export", claimExport, user, export, now, protocol.InstantOf(now.Time().Add(limit)))

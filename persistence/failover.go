@@ -54,7 +54,7 @@ func (f *failover) configure(pc *pgxpool.Config) {
 	if pc.ConnConfig.ValidateConnect == nil { // the URL does not say which servers to use
 		pc.ConnConfig.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsPrimary
 	}
-	pc.ConnConfig.OnPgError = func(_ *pgconn.PgConn, err *pgconn.PgError) (keep bool) { // false closes the connection
+	pc.ConnConfig.OnPgError = func(_ *pgconn.PgConn, err *pgconn.PgError) (keepConnection bool) {
 		return !strings.EqualFold(err.Severity, "FATAL") && err.Code != codeReadOnly
 	}
 }
@@ -77,7 +77,7 @@ func (f *failover) dial(ctx context.Context, network, address string) (net.Conn,
 	return conn, err
 }
 
-// connected stores the server of a new connection of the pool as the last one.
+// connected records which server has accepted a new connection of the pool.
 func (f *failover) connected(c *pgconn.PgConn) {
 	f.mu.Lock()
 	f.lastServer = c.Conn().RemoteAddr().String()

@@ -37,8 +37,8 @@ var (
 	readsChannel = `coalesce((
 			SELECT true FROM (` + readableChannels(isInstanceOwner) + `) AS read WHERE read.id = m.channel_id), false)`
 
-	// selectFileAccess returns the fields of FileAccess for the user $1 and the file $2. "home" is the community of the
-	// file: for a picture without a community_id one that shows it, if possible one with the user as a member.
+	// selectFileAccess returns the fields of FileAccess for the user $1 and the file $2. "home" is the file's community.
+	// For a picture without a community_id, home is a community that shows it, preferably one of which the user is a member.
 	selectFileAccess = query(`
 		SELECT ` + grantColumns + `,
 			m.id IS NOT NULL AND m.deleted_at IS NULL AND ` + threadVisible + ` AS message_visible,
@@ -97,7 +97,6 @@ func (db *DB) StoreFile(ctx context.Context, f protocol.File, path string) error
 	return translateError(storeFile(ctx, db.pool, f, path), "store file")
 }
 
-// storeFile does the work of StoreFile.
 func storeFile(ctx context.Context, poolOrTx querier, f protocol.File, path string) error {
 	inserted, err := poolOrTx.Exec(ctx, insertFile, f.ID, f.Filename, f.MimeType, f.FileType, f.Size, f.Checksum,
 		f.UploadedByID, f.UploadedAt, f.ResourceType, f.UserID, f.CommunityID, f.MessageID, f.StorageType, path,
@@ -132,8 +131,8 @@ type FileAccess struct {
 	HasCommunity    bool // the file belongs to a community, directly or through its channel
 	CommunityMember bool // the user is a member of that community
 
-	// Shared is true if the file is a clip, or an attachment that was uploaded before its message, and the user may read a
-	// message that shows it. It is also true for a public clip, and for the picture of a group with the user.
+	// Shared is true for a public clip, and for the picture of one of the user's groups. For another clip, or for an
+	// attachment that was uploaded before its message, it is true if the user may read a message that shows the file.
 	Shared bool
 }
 
@@ -183,7 +182,7 @@ var (
 	updateDeletionProgress = query(`UPDATE file SET untold_after = $2 WHERE id = $1 AND untold_after IS NOT NULL`)
 )
 
-// UnpublishedFileDeletion is a deleted file that some readers do not know to be deleted yet.
+// UnpublishedFileDeletion is a deleted file whose deletion has not been published to all readers yet.
 type UnpublishedFileDeletion struct {
 	ID    protocol.FileID
 	After protocol.MessageID // the readers of all messages up to this one have received the event; zero: nobody has
@@ -252,8 +251,8 @@ func (db *DB) StaleUploads(ctx context.Context, before protocol.Instant, limit i
 }
 
 // selectAttachable returns the files of $1 that exist, and whether the user $2 may attach them to a message. The user
-// must have uploaded them for messages. An upload that is older than attachWindow and that no message shows cannot be
-// attached any more, because a job may delete it at any moment.
+// must have uploaded them as attachments. An upload that is older than attachWindow (24 hours) and that no message shows
+// cannot be attached any more, because a job may delete it at any moment.
 var selectAttachable = query(`
 	SELECT (` + attachmentText + `)::json, coalesce(f.uploaded_by = $2, false) AND f.resource_type = 'MESSAGE_ATTACHMENT'
 		AND (f.uploaded_at > now() - ` + attachWindow + ` OR EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id))

@@ -15,10 +15,10 @@ const (
 	filesPerStep = 2000 // files that one call of SweepUploads or ExpireFiles checks
 )
 
-// isUnused is an SQL condition: at the time $2 nothing shows the upload f, and it is so old that nothing will. The
-// limit is larger than attachWindow, because the row that attaches a file may still be waiting in the write-behind
-// queue. Emoji and clips are never unused: users keep them in a library. The file of an imported clip may have any
-// type. An import stores files before the rows that show them, so its files count as used until it is complete.
+// isUnused is an SQL condition: at the time $2 nothing shows the upload f, and f is too old to be attached. The 26 hours
+// exceed attachWindow, because the row that attaches a file may still be waiting in the write-behind queue. Emoji and
+// clips are never unused, because users keep them in a library; replay_clip is checked because an imported clip may have
+// any resource_type. Files of an unfinished import count as used, because the rows that show them are stored later.
 const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - interval '26 hours'
 	AND f.resource_type IN (
 		'MESSAGE_ATTACHMENT', 'USER_AVATAR', 'USER_BANNER', 'COMMUNITY_AVATAR', 'COMMUNITY_BANNER', 'GROUP_AVATAR')
@@ -32,7 +32,7 @@ const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - in
 
 // isExpired is an SQL condition: at the time $2 the file f has outlived its retention period, which can be shorter than
 // that of messages. The shortest of the periods of the instance, the community and the channel counts. If several
-// messages show a file, it stays until its period is over for all. Files of pinned messages and clips never expire.
+// messages show a file, it must have expired in all of them. Clips, and files of pinned messages, never expire.
 const isExpired = `(f.deleted_at IS NULL AND f.resource_type = 'MESSAGE_ATTACHMENT'
 	AND NOT EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id)
 	AND coalesce((
@@ -52,7 +52,7 @@ var (
 			OR EXISTS (SELECT FROM community WHERE file_retention_days IS NOT NULL)
 			OR EXISTS (SELECT FROM channel WHERE file_retention_days IS NOT NULL)`)
 
-	// lockUploads skips files that are locked, because another transaction is about to show them.
+	// lockUploads skips files that are locked, because another transaction is about to use them.
 	lockUploads = query(`SELECT id FROM file WHERE id = ANY ($1) FOR UPDATE SKIP LOCKED`)
 )
 
@@ -72,8 +72,8 @@ func newFileSweep(condition string) fileSweep {
 	}
 }
 
-// SweepUploads marks unused uploads as deleted, so that they do not count for the quota any more. It checks the next
-// files after the given one, and returns the last of these for the next call, or zero if there are no more.
+// SweepUploads marks unused uploads as deleted, so that they do not count for the quota any more. One call checks up to
+// filesPerStep files with IDs greater than after. Pass last as after to the next call; it is zero when all are checked.
 func (db *DB) SweepUploads(ctx context.Context, now protocol.Instant,
 	after protocol.FileID) (last protocol.FileID, err error) {
 	last, err = db.sweepFiles(ctx, sweepUnused, now, after)
@@ -116,7 +116,7 @@ func (db *DB) sweepFiles(ctx context.Context, s fileSweep, now protocol.Instant,
 	return last, err
 }
 
-// markFilesDeleted runs the statement markDeleted of a fileSweep. It locks the uploaders first, as all transactions do.
+// markFilesDeleted runs the statement markDeleted of a fileSweep. To avoid deadlocks, it locks the uploaders first.
 func (db *DB) markFilesDeleted(ctx context.Context, markDeleted string, files []protocol.FileID,
 	uploaders []protocol.UserID, now protocol.Instant) error {
 	return db.InTx(ctx, func(tx pgx.Tx) error {

@@ -52,7 +52,7 @@ type FileSweeper struct {
 
 	mu          sync.Mutex
 	lastDeleted protocol.FileID // last file of the previous step of SweepDeleted
-	firstErr    error           // first error of SweepDeleted since lastDeleted was zero
+	firstErr    error           // first error of SweepDeleted in the current pass
 	nextFolder  int             // index in blobFolders of the folder that SweepOrphans reads next
 }
 
@@ -64,8 +64,8 @@ type deletedFile struct {
 }
 
 // SweepDeleted deletes the bytes and thumbnails of the next files that are marked as deleted, and then their rows. It
-// skips files whose bytes cannot be deleted. more reports whether there are other files. If not, SweepDeleted returns
-// the error of the first skipped file, and the next call tries all skipped files again.
+// skips files whose bytes cannot be deleted. more is false at the end of a pass over all files. That last call returns
+// the error of the first skipped file, and the next call begins a new pass, which retries the skipped files.
 func (s *FileSweeper) SweepDeleted(ctx context.Context, _ protocol.Instant) (more bool, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -108,9 +108,9 @@ func (s *FileSweeper) deleteBytes(ctx context.Context, f deletedFile) error {
 	return err
 }
 
-// ownPath matches the paths that this server makes, also those of files that were half written when it crashed (.tmp).
+// serverBlobPath matches the paths that this server creates, including those of half-written files after a crash (.tmp).
 // SweepOrphans must not delete anything else, because the operator may keep other files in the same place.
-var ownPath = regexp.MustCompile(`^(?:[0-9a-f]{2}/[0-9a-f]{30}|thumbnails/[0-9a-f-]{36}(?:\.jpg|-[0-9]+)|` +
+var serverBlobPath = regexp.MustCompile(`^(?:[0-9a-f]{2}/[0-9a-f]{30}|thumbnails/[0-9a-f-]{36}(?:\.jpg|-[0-9]+)|` +
 	`imports/[0-9a-f-]{36}/[0-9]+)(?:\.[0-9a-f]+\.tmp)?$`)
 
 // blobFolders has the folders of a storage: 256 for files (see NewBlobPath), one for thumbnails and one for imports.
@@ -140,7 +140,7 @@ func (s *FileSweeper) sweepFolder(ctx context.Context, storageType, prefix strin
 	return s.Blobs.list(ctx, storageType, prefix, func(blobs []*blob.ListObject) error {
 		var paths []string
 		for _, b := range blobs {
-			if ownPath.MatchString(b.Key) && b.ModTime.Before(before) {
+			if serverBlobPath.MatchString(b.Key) && b.ModTime.Before(before) {
 				paths = append(paths, b.Key)
 			}
 		}
@@ -167,8 +167,8 @@ const backupLock = 0x6261636b
 // noBackupRuns is an SQL condition for statements that select bytes to delete. Files that are deleted while a backup
 // runs keep their bytes until it ends, because the database in the archive still has them.
 //
-// The backup takes its lock before it reads the database. So if a statement does not see the lock, the backup will read
-// the database later, and its archive will not contain the files whose deletion the statement sees.
+// The backup takes its lock before it reads the database. So if a statement sees a deleted file and no lock, any later
+// backup also sees the file as deleted, and does not need its bytes.
 var noBackupRuns = fmt.Sprintf(`NOT EXISTS (SELECT FROM pg_locks
 	WHERE locktype = 'advisory' AND classid = %d AND objid = 0 AND objsubid = 2
 		AND database = (SELECT oid FROM pg_database WHERE datname = current_database()))`, backupLock)

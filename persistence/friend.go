@@ -9,7 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// While the status of a friendship row is PENDING, it is a friend request of user_a to user_b.
+// While the status of a friendship row is PENDING, it is a friend request from user_a to user_b.
 const friendshipColumns = `f.id, f.user_a_id, f.user_b_id, f.created_at, f.status`
 
 // isBetweenUsers is an SQL condition: the friendship f is between the users $1 and $2. Either may be user_a, so it
@@ -53,7 +53,7 @@ var (
 	deleteFriendship = query(`DELETE FROM friendship WHERE id = $1`)
 )
 
-// selectRequests returns the query for the friend requests that have the user $1 in column.
+// selectRequests returns the query for the friend requests that have the user $1 in the given column.
 func selectRequests(column string) string {
 	return query(`
 		SELECT ` + friendshipColumns + `, ` + userColumns("a") + `, ` + userColumns("b") + `
@@ -91,7 +91,7 @@ func lockTwoUsers(ctx context.Context, tx pgx.Tx, a, b protocol.UserID, errMissi
 	return err
 }
 
-// RequestFriend stores a friend request of user A to user B and returns it. If B has already sent a request to A,
+// RequestFriend stores a friend request from user A to user B and returns it. If B has already sent a request to A,
 // RequestFriend accepts and returns that request instead. A repeated call with the same ID returns the stored request.
 func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protocol.Friendship, error) {
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
@@ -138,9 +138,9 @@ type FriendChange struct {
 	Conflict       *protocol.Error                  // error if the status is not RequiredStatus
 }
 
-// ChangeFriendship accepts or deletes a friendship and returns it. If an earlier activation has already done so for the
-// owner's command, it returns the accepted friendship, or ErrAlreadyDone after a deletion. It does not check the lease
-// of owner, because it locks the friendship.
+// ChangeFriendship accepts or deletes a friendship and returns it. owner is only used to recognise a repeated command;
+// its lease is not checked, because the friendship is locked instead. A repeated acceptance returns the friendship, and
+// a repeated deletion returns ErrAlreadyDone.
 func (db *DB) ChangeFriendship(ctx context.Context, owner Owner, id protocol.FriendshipID,
 	c FriendChange) (protocol.Friendship, error) {
 	var changed protocol.Friendship

@@ -13,7 +13,7 @@ import (
 // importLock is the first part of the key of the advisory lock that an import holds ("impo" in ASCII). The second is 0.
 const importLock = 0x696d706f
 
-// importWait is how long StartImport waits for the lock. Postgres needs a moment to release that of a killed import.
+// importWait is how long StartImport waits for the lock. Postgres needs a moment to release a killed import's lock.
 const importWait = 5 * time.Second
 
 var (
@@ -33,11 +33,11 @@ var (
 // ErrImportRuns means that another import uses the database.
 var ErrImportRuns = errors.New("another import is running: wait for its end, or stop it")
 
-// Import copies rows of another chat server into the database. It keeps times and, if possible, IDs, and notifies
-// nobody. Rows that an earlier import has stored stay as they are, even if they were changed or deleted here. But it
-// replaces texts of messages that were edited on the other server, and adds missing pictures and contents of files.
+// Import copies rows of another chat server into the database. It keeps timestamps and, if possible, IDs, and notifies
+// nobody. It does not touch rows that an earlier import has stored, even if they were changed or deleted here, except
+// to replace texts of messages that were edited on the other server, and to add missing pictures and contents of files.
 //
-// It has a connection of its own, whose lock refuses a second import. An Import is not safe for concurrent use.
+// An Import has its own connection, which holds a lock against a second import. It is not safe for concurrent use.
 type Import struct {
 	db   *DB
 	conn *pgx.Conn
@@ -89,11 +89,11 @@ func (i *Import) Finish(ctx context.Context) error {
 	return translateError(err, "finish import")
 }
 
-// ImportStep is a step of an import, such as the messages, and a row of import_part. Report is for the caller, in JSON.
+// ImportStep is the stored progress of one step of an import, such as copying the messages.
 type ImportStep struct {
 	Name   string
-	Done   bool // false: an interrupted import must continue it
-	Report []byte
+	Done   bool   // false: an interrupted import must continue it
+	Report []byte // JSON, in a format that the caller chooses
 }
 
 // Steps returns the steps that this run has stored.
@@ -102,7 +102,7 @@ func (i *Import) Steps(ctx context.Context) ([]ImportStep, error) {
 	return list, translateError(err, "read steps of the import")
 }
 
-// Store runs f, and stores the progress in the same transaction: the step that report returns after f.
+// Store runs f, then calls report, and stores the returned step as the progress, all in one transaction.
 func (i *Import) Store(ctx context.Context, f func(tx pgx.Tx) error, report func() ImportStep) error {
 	err := pgx.BeginFunc(ctx, i.conn, func(tx pgx.Tx) error {
 		if err := f(tx); err != nil {
@@ -112,5 +112,5 @@ func (i *Import) Store(ctx context.Context, f func(tx pgx.Tx) error, report func
 		_, err := tx.Exec(ctx, putImportStep, i.run, s.Name, s.Done, s.Report)
 		return err
 	})
-	return OneLine(err) // f has said what has failed
+	return OneLine(err) // errors of f already name the failed operation
 }

@@ -44,7 +44,7 @@ type possibleParent struct {
 // messageBatch checks the messages of one call of InsertMessages.
 type messageBatch struct {
 	existing map[importReference]bool
-	parents  map[protocol.MessageID]possibleParent // the accepted messages, and stored messages with replies in the batch
+	parents  map[protocol.MessageID]possibleParent // messages accepted so far, and stored ones that the batch replies to
 }
 
 // readReferences returns a messageBatch that knows which of the users, places and threads in the messages exist.
@@ -129,7 +129,7 @@ func (b *messageBatch) setParent(m *ImportMessage, place protocol.AnyID) {
 	}
 }
 
-// clearUnknown sets a reference of a message to nil if there is no such row.
+// clearUnknown sets *id to nil if it refers to no existing row of the given kind, and records the change in m.
 func clearUnknown[T any](b *messageBatch, m *ImportMessage, kind string, id **protocol.ID[T], change string) {
 	if *id != nil && !b.existing[importReference{kind, protocol.AnyID(**id)}] {
 		*id = nil
@@ -140,7 +140,7 @@ func clearUnknown[T any](b *messageBatch, m *ImportMessage, kind string, id **pr
 // ImportRowResult says what has happened to a row or message.
 type ImportRowResult struct {
 	Outcome ImportOutcome
-	Reason  string   // of ImportRefused
+	Reason  string   // why the row was refused, if Outcome is ImportRefused
 	Changes []string // what was changed so that it could be stored
 }
 

@@ -10,14 +10,14 @@ import (
 )
 
 // Users may edit a message on the other server after it was imported. The next import then replaces the text, unless
-// somebody has deleted or edited the message here. An edited_at after the start of the run that has stored the text
-// means that the message was edited here. But that run may also have copied an edit from after its start. So import_row
-// has the times of copied edits, as foreign_id of the kind importedText.
+// the message was deleted or edited here. It counts as edited here if its edited_at is later than the start of the run
+// that stored the text. But that run may itself have copied such a late edit. To tell the two cases apart, the time of a
+// copied edit is recorded in import_row: in the column foreign_id of a row whose kind is importedText.
 const importedText = "text of a message"
 
 var (
 	// selectTextState returns an ImportOutcome for each message $2, which was edited on the other server at the time
-	// $3: 1 if its text must be replaced, 2 if the run $1 has done that, and 3 if the text here stays.
+	// $3: ImportAdded (1): replace the text; ImportCounted (2): the run $1 has replaced it; ImportKnown (3): keep it.
 	selectTextState = query(`
 		SELECT CASE WHEN t.run_id = $1 THEN 2 WHEN EXISTS (
 			SELECT FROM message m JOIN import_run s ON s.id = coalesce(t.run_id, r.run_id)
@@ -53,7 +53,7 @@ func (i *Import) updateEdited(ctx context.Context, tx pgx.Tx, messages []*Import
 	if err := i.takeLeases(ctx, tx, edited, leases); err != nil { // so that no actor keeps their old texts in memory
 		return err
 	}
-	edited, err = i.findOutdated(ctx, tx, edited) // again: until now users could edit them here
+	edited, err = i.findOutdated(ctx, tx, edited) // again, because users could edit them until the leases were taken
 	if err != nil || len(edited) == 0 {
 		return err
 	}

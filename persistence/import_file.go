@@ -25,7 +25,7 @@ var (
 		WHERE f.id = c.id::uuid AND f.size = 0 AND c.size::bigint > 0 AND f.deleted_at IS NULL RETURNING f.id::text`)
 )
 
-// CompleteFiles returns those of the IDs whose files need no contents: they have them already, or were deleted here.
+// CompleteFiles returns the IDs of those imported files that already have their content, or were deleted here.
 func (i *Import) CompleteFiles(ctx context.Context, ids []string) (map[string]bool, error) {
 	list, err := collect(ctx, i.conn, pgx.RowTo[string], selectCompleteFiles, ids)
 	return setOf(list), translateError(err, "look for imported files")
@@ -39,7 +39,7 @@ func setOf[T comparable](list []T) map[T]bool {
 	return set
 }
 
-// addContents adds the contents of rows of ImportFiles to files that were imported without them.
+// addContents completes files that an earlier import stored without content. rows belong to the table ImportFiles.
 func (i *Import) addContents(ctx context.Context, tx pgx.Tx, rows []*ImportRow) error {
 	existing := slices.DeleteFunc(slices.Clone(rows), func(r *ImportRow) bool { return r.Outcome == ImportAdded || r.Outcome == ImportRefused })
 	if len(existing) == 0 {
@@ -54,7 +54,7 @@ func (i *Import) addContents(ctx context.Context, tx pgx.Tx, rows []*ImportRow) 
 		return fmt.Errorf("add contents of files: %w", err)
 	}
 	for _, r := range rows {
-		if r.Outcome == ImportKnown && slices.Contains(changed, *r.Values[0] /* ID */) { // the others were counted before
+		if r.Outcome == ImportKnown && slices.Contains(changed, *r.Values[0] /* ID */) { // ImportCounted rows are in the report already
 			r.Outcome = ImportAdded
 			r.recordChange("only its name was here: its content is added")
 		}

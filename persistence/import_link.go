@@ -10,9 +10,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Rows refer to each other in cycles: a user to the file of the avatar, and the file to the user. So these references
-// are stored when all rows exist. What users have changed since an earlier import stays: only rows that the same run
-// has added are changed, and users and communities without a picture get one that the run has added.
+// Rows refer to each other in cycles: a user refers to the avatar's file, and the file to the user. So these references
+// are stored last. To preserve what users have changed since an earlier import, only rows that this run has added are
+// updated. The exception: an imported user or community without a picture gets a picture that this run has added.
 
 // addedByRun is an SQL condition: the run $1 has added the row r.id of a table.
 func addedByRun(table string) string {
@@ -63,7 +63,7 @@ var (
 			SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
 			WHERE i.kind = 'app_user' AND i.id = u.id AND r.origin = (SELECT origin FROM import_run WHERE id = $1)))`)
 
-	// deleteUnusedRoles deletes roles with the names $1 that nobody has, unless the role $2 was imported before.
+	// deleteUnusedRoles deletes roles with the names $1 that nobody has, unless their replacement in $2 was imported before.
 	deleteUnusedRoles = query(`
 		DELETE FROM role r USING unnest($1::text[], $2::uuid[]) AS n (name, id)
 		WHERE r.community_id IS NULL AND r.name = n.name AND r.id <> n.id AND NOT EXISTS (SELECT FROM role_assignment a WHERE a.role_id = r.id)
@@ -131,8 +131,8 @@ type ImportedInstance struct {
 	VapidSubject              *string // address of the operator for push services
 }
 
-// ReplaceInstance takes over the settings of another instance. If this instance has users, it changes nothing: the
-// outcome is ImportKnown if an earlier import has stored the settings, and otherwise ImportRefused.
+// ReplaceInstance copies the settings of another instance. If this instance has users, it changes nothing and returns
+// ImportCounted if this run has stored the settings, ImportKnown if an earlier run has, and otherwise ImportRefused.
 func (i *Import) ReplaceInstance(ctx context.Context, tx pgx.Tx, s ImportedInstance) (ImportOutcome, error) {
 	if _, err := tx.Exec(ctx, ensureSettings, s.ID); err != nil { // replaceInstance needs a row
 		return ImportRefused, translateError(err, "store settings")
@@ -156,7 +156,7 @@ func (i *Import) ReplaceInstance(ctx context.Context, tx pgx.Tx, s ImportedInsta
 	return ImportKnown, nil
 }
 
-// HasOtherOwners reports whether the instance has owners from elsewhere than the origin. Then imports add no owners.
+// HasOtherOwners reports whether the instance has owners who are not from the origin. If so, imports add no owners.
 func (i *Import) HasOtherOwners(ctx context.Context) (found bool, err error) {
 	err = i.conn.QueryRow(ctx, hasOtherOwners, i.run).Scan(&found)
 	return found, translateError(err, "look for owners of the instance")
@@ -219,8 +219,8 @@ func (db *DB) ImportedRefreshKeys(ctx context.Context) ([]string, error) {
 	return listRows(ctx, db, "read keys of imported logins", pgx.RowTo[string], selectImportedKeys)
 }
 
-// ImportedTokenHash returns what the table refresh_token has instead of the hash of an imported token. The other server
-// did not store a hash from which the token can be recognised, so the signature and the ID in the token must be enough.
+// ImportedTokenHash returns the stand-in hash under which the table refresh_token has an imported token. It is computed
+// from the token's ID, because the other server's hash is of no use here. So only the signature authenticates the token.
 func ImportedTokenHash(token protocol.AnyID) [sha256.Size]byte {
 	return sha256.Sum256([]byte("imported refresh token " + token.String()))
 }

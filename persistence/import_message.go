@@ -14,9 +14,9 @@ import (
 // importOwner is the name of the import in actor_lease, for people who read the table.
 const importOwner = "import"
 
-// A message of an import gets the next seq of its channel or group, so messages must come in the order of their times.
-// Before that, the import takes the lease of the channel or group. So the actor that has it in memory cannot store
-// messages with the same seqs: it stops with its next write, and the next activation loads everything.
+// An imported message gets the next seq of its channel or group, so messages must come in chronological order. The import
+// first takes the lease of the channel or group, so that a running actor cannot store messages with the same seqs. That
+// actor stops when its next write fails, and the next activation loads the imported messages.
 
 // ImportMessage is a message that an import copies. The caller need not set Seq and ReplyCount.
 type ImportMessage struct {
@@ -29,8 +29,8 @@ var (
 		return query(`SELECT seq, sent_at FROM message WHERE ` + column + ` = $1 ORDER BY seq DESC LIMIT 1`)
 	})
 
-	// selectImportState returns the ImportOutcome of each message of $2 as a number: the run $1 has stored it (2), it
-	// exists for another reason or was imported earlier (3), or it is new (0).
+	// selectImportState returns the ImportOutcome of each message of $2: ImportCounted (2) if the run $1 has stored it,
+	// ImportKnown (3) if it exists for another reason or was imported earlier, and ImportPending (0) if it is new.
 	selectImportState = query(`
 		SELECT CASE WHEN r.run_id = $1 THEN 2 WHEN r.run_id IS NOT NULL OR EXISTS (SELECT FROM message m WHERE m.id = u.id) THEN 3 ELSE 0 END
 		FROM unnest($2::uuid[]) WITH ORDINALITY AS u (id, n) LEFT JOIN import_row r ON r.kind = 'message' AND r.id = u.id ORDER BY u.n`)
@@ -55,7 +55,7 @@ var (
 )
 
 // TextToQuote returns the author's name and the text of a message, so that a message in the given place can quote it.
-// Both are empty if the quoted message is in another place: readers of the quote may not be allowed to read it there.
+// Both are empty if the quoted message is in another place, which readers of the quote might not be allowed to read.
 func (i *Import) TextToQuote(ctx context.Context, message protocol.MessageID, place protocol.AnyID) (author, text string, err error) {
 	err = i.db.pool.QueryRow(ctx, selectQuoted, message, place).Scan(&author, &text)
 	return author, text, translateError(ifNoRows(err, nil), "read an answered message")
@@ -70,7 +70,7 @@ func (i *Import) InsertMessages(ctx context.Context, tx pgx.Tx, messages []*Impo
 	for _, m := range messages {
 		m.Outcome, m.Reason = ImportPending, "" // an earlier call may have set them
 	}
-	leases := map[protocol.Place]Owner{} // that the transaction has taken
+	leases := map[protocol.Place]Owner{} // the leases taken so far
 	return storeOrRefuse(ctx, tx, messages, func(ctx context.Context, tx pgx.Tx, part []*ImportMessage) error {
 		return i.insertMessages(ctx, tx, part, leases)
 	})
@@ -116,8 +116,8 @@ func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Impo
 	return i.copyMessages(ctx, tx, added)
 }
 
-// setSeqs sets the seqs of messages: they follow the newest message of their place. If a message is older than the one
-// before, it gets the time of that one: times must not contradict the seqs.
+// setSeqs sets the seqs of messages: they follow the newest message of their place. A message that is older than its
+// predecessor gets the predecessor's time, so that sorting by time and by seq gives the same order.
 func setSeqs(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) error {
 	type position struct {
 		seq    int64
@@ -143,8 +143,8 @@ func setSeqs(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) error {
 	return nil
 }
 
-// takeLeases takes the leases of the places of messages, unless the transaction has them already. Until it ends, no actor
-// can take them back. takeLeases returns ErrFenced if an actor has done that already.
+// takeLeases takes the leases of the messages' places, unless they are in leases already, and locks them until tx ends.
+// It returns ErrFenced if an actor has taken a lease back before it was locked.
 func (i *Import) takeLeases(ctx context.Context, tx pgx.Tx, messages []*ImportMessage, leases map[protocol.Place]Owner) error {
 	for _, m := range messages {
 		in := m.place()
@@ -196,12 +196,12 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Import
 		}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
 			m := messages[n]
 			return []any{
-				m.ID, m.ChannelID, m.DirectMessageGroupID, m.Seq, m.AuthorID, m.SentAt, m.EditedAt, m.DeletedAt, 0,
+				m.ID, m.ChannelID, m.DirectMessageGroupID, m.Seq, m.AuthorID, m.SentAt, m.EditedAt, m.DeletedAt, 0, // 0: no pending attachments
 				m.SearchText, m.Pinned, m.PinnedAt, m.PinnedBy, m.DeletedBy, m.DeletedByReason, m.ParentMessageID, protocol.AppendSpans(nil, m.Spans),
 				rows[n].(*MessageRow).extra(),
 			}, nil
 		})},
-		// Without foreign IDs: those of Mattermost contain usernames, which must not stay when an account is deleted.
+		// foreign_id stays empty: for Mattermost it would contain usernames, which must not outlive a deleted account.
 		{"import_row", []string{"kind", "id", "run_id"}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
 			return []any{"message", messages[n].ID, i.run}, nil
 		})},

@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// The tables into which an import copies rows, in an order in which all rows exist before others refer to them.
-// Messages are not among them: see Import.InsertMessages. The tables that refer to messages are in the second list. The
-// second argument of newImportTable changes a row whose name, for example, is taken; nil: such a row is refused.
+// The tables into which an import copies rows, ordered so that each row exists before other rows refer to it. Messages
+// are stored by Import.InsertMessages. The second argument of newImportTable is a function that resolves a conflict with
+// an existing row, for example by changing a name that is taken. If it is nil, a conflicting row is refused.
 var (
 	ImportUsers = newImportTable("app_user", freeUsername,
 		column("username", "text"), column("email", "text"), column("verified", "boolean"), column("password_hash", "text"), column("role", "text"),
@@ -17,7 +17,7 @@ var (
 
 	// With a forged export that has the IDs of existing users, an instance owner could read what they write. So imports
 	// add logins and push subscriptions only to imported users who do not use this server yet, and members only to new
-	// conversations. What people have written, their reactions and their files must come from an import, too.
+	// conversations. Likewise, imports add messages and reactions only in the name of imported users.
 	ImportLogins = newImportTable("refresh_token", nil,
 		reference("user_id", "app_user", mustBeUnused), column("family_id", "uuid"), column("token_hash", "bytea"), column("created_at", "timestamptz"),
 		column("expires_at", "timestamptz"), column("last_used_at", "timestamptz"), column("consumed_at", "timestamptz"),
@@ -90,7 +90,7 @@ var (
 	ImportInviteCommunities = newImportTable("instance_invite_default_community", nil,
 		reference("invite_id", "instance_invite", mustExist), reference("community_id", "community", mustExist))
 
-	// ImportGroups has the members of a one-to-one conversation in pair_low and pair_high, sorted by ID; others: null.
+	// ImportGroups has the members of a one-to-one conversation in pair_low and pair_high, sorted by ID; otherwise null.
 	ImportGroups = newImportTable("direct_message_group", freePair,
 		column("name", "text"), column("created_at", "timestamptz"), column("is_group", "boolean"), column("pair_low", "uuid"), column("pair_high", "uuid"))
 
@@ -146,11 +146,11 @@ func lastReadColumn(column string) string {
 		= coalesce(i.channel_id, i.direct_message_group_id))`
 }
 
-// The following functions are values of ImportTable.variant: they change r, a new copy of the refused row, for the
-// attempt n (from 1 on) to store it. They return what they have changed, or "" if they have no other form of the row.
+// The following functions resolve conflicts (ImportTable.variant). r is a fresh copy of the refused row, and n is the
+// number of the attempt, starting at 1. They change r and describe the change, or return "" to give up.
 
-// freeUsername removes the e-mail address. If that is not enough, it tries usernames, each with and without the
-// address.
+// freeUsername first removes the e-mail address (n = 1). Then it tries each new username twice: name_2 with the address
+// (n = 2), name_2 without it (n = 3), name_3 with the address (n = 4), and so on.
 func freeUsername(t *ImportTable, r *ImportRow, n int) string {
 	name, email := t.index("username"), t.index("email")
 	if r.Values[name] == nil {
@@ -161,7 +161,7 @@ func freeUsername(t *ImportTable, r *ImportRow, n int) string {
 		return "another user has its e-mail address: left empty"
 	}
 	const maxLength = 32 // of a username
-	r.Values[name] = new(withSuffix(*r.Values[name], "_"+r.distinction(n, n/2+1), maxLength))
+	r.Values[name] = new(withSuffix(*r.Values[name], "_"+r.uniqueSuffix(n, n/2+1), maxLength))
 	if n%2 == 0 {
 		return "its username was taken: changed"
 	}
@@ -177,13 +177,13 @@ func freeName(separator string) func(*ImportTable, *ImportRow, int) string {
 			return ""
 		}
 		const maxLength = 100 // of a name
-		r.Values[t.index("name")] = new(withSuffix(*name, separator+r.distinction(n, n+1), maxLength))
+		r.Values[t.index("name")] = new(withSuffix(*name, separator+r.uniqueSuffix(n, n+1), maxLength))
 		return "its name was taken: changed"
 	}
 }
 
-// distinction returns the suffix that makes a name unique: the number, or in the last two attempts n a part of the ID.
-func (r *ImportRow) distinction(n, number int) string {
+// uniqueSuffix returns the suffix for attempt n: the number or, in the last two attempts, the end of the row's ID.
+func (r *ImportRow) uniqueSuffix(n, number int) string {
 	if id := *r.Values[0]; n >= maxVariants-1 {
 		return id[strings.LastIndexByte(id, '-')+1:]
 	}
@@ -196,7 +196,7 @@ func withSuffix(name, suffix string, limit int) string {
 	return string(runes[:min(len(runes), limit-len(suffix))]) + suffix
 }
 
-// freePair clears pair_low and pair_high of a second conversation of two users, so that the server finds the first one.
+// freePair lets a second conversation of two users be stored, by clearing its pair. The server keeps opening the first.
 func freePair(t *ImportTable, r *ImportRow, n int) string {
 	low, high := t.index("pair_low"), t.index("pair_high")
 	if n > 1 || r.Values[low] == nil {

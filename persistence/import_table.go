@@ -12,15 +12,15 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 )
 
-// ImportTable is a table into which an import copies rows. Values are texts, as Postgres prints them, because another
-// server may have values that do not fit into a column. Then only the row with this value is refused.
+// ImportTable is a table into which an import copies rows. Values are passed in Postgres's text format, so that
+// Postgres checks them. If a value of the other server does not fit its column, only that row is refused.
 type ImportTable struct {
 	name    string
 	columns []importColumn
 	sql     string
 
-	// variant changes a row that conflicts with another row, for the attempt n (from 1 on) to store it in another form.
-	// It returns what it has changed, or "" if there is no other form. nil: rows are never changed.
+	// variant changes a row that conflicts with another row, so that attempt n (starting at 1) may store it. It returns a
+	// description of the change, or "" to give up. If variant is nil, conflicting rows are refused.
 	variant func(t *ImportTable, r *ImportRow, n int) (change string)
 }
 
@@ -51,7 +51,7 @@ func reference(name, parent string, kind referenceKind) importColumn {
 	return importColumn{name: name, cast: "uuid", parent: parent, reference: kind}
 }
 
-// computed returns a column whose value is an SQL expression. There, i is the row.
+// computed returns a column whose value is an SQL expression. In the expression, i is the imported row.
 func computed(name, value string) importColumn { return importColumn{name: name, value: value} }
 
 // ImportOutcome says what has happened to a row.
@@ -94,8 +94,9 @@ func (t *ImportTable) Columns() []string {
 
 func (t *ImportTable) index(column string) int { return slices.Index(t.Columns(), column) }
 
-// insertSQL returns the statement that stores rows. $1 is the run, $2 has the foreign IDs, and the others have the
-// values of the columns. It returns the ImportOutcome of each row as a number, and the columns with missing references.
+// insertSQL returns the statement that stores rows. $1 is the run, $2 has the foreign IDs, and each further argument has
+// the values of one column. For each row, the statement selects the ImportOutcome (1 added, 2 counted, 3 known,
+// 4 refused) and the names of the columns that refer to missing rows.
 func (t *ImportTable) insertSQL() string {
 	var arrays, inputs, casts, missing, required, names, values []string
 	for i, c := range t.columns {
@@ -200,7 +201,7 @@ func (i *Import) Insert(ctx context.Context, tx pgx.Tx, t *ImportTable, rows []*
 const reasonConflict = "there is already one like it"
 
 // maxVariants limits the attempts to store a row that conflicts with others, for instance by its name. The last two
-// have a part of the id in the name, which no other row has: one with the e-mail address of a user, and one without.
+// attempts put a part of the row's ID into the name, to make it unique. A user needs two: with and without e-mail address.
 const maxVariants = 201
 
 // insertVariants stores a row in a different form if it conflicts with another row and the table has variants.
@@ -244,7 +245,7 @@ func storeOrRefuse[R interface{ refuse(reason string) }](ctx context.Context, tx
 	err := pgx.BeginFunc(ctx, tx, func(tx pgx.Tx) error { return store(ctx, tx, rows) }) // a savepoint
 	refused, isRefused := errors.AsType[*pgconn.PgError](err)
 	switch {
-	case err == nil, !isRefused, !isAboutValues(refused):
+	case !isRefused || !isAboutValues(refused): // success, or an error that no row has caused
 		return err
 	case len(rows) == 1:
 		rows[0].refuse(reasonOf(refused))

@@ -12,13 +12,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Instance owners start imports in the web client. The table import_task has such an import from the first part of the
+// Instance owners start imports in the web client. Such an import has a row in import_task, from the start of the
 // upload until somebody deletes its result. The uploaded parts are in the storage of files, so that each node can
 // receive and read them. The states are those of protocol.Import: UPLOADING, CHECKING, READY, IMPORTING, DONE. An owner
 // can start a FAILED import again. A DELETED one stays until SweepImports has deleted its parts.
 //
-// Semaphore is another chat server. An import from it reads its database directly, at a URL. With the refresh secret,
-// by which that server signs logins, its users need not log in again. URL and secret are deleted when the import ends.
+// Semaphore is another chat server. An import from it reads its database directly, at a URL. If the import also gets the
+// secret with which Semaphore signs logins, users need not log in again. URL and secret are deleted when the import ends.
 
 const (
 	// maxListedImports limits the answer to clients. It is so large that only old results are left out.
@@ -27,7 +27,7 @@ const (
 	unfinishedImportDays = 7
 	importResultDays     = 90
 
-	importPartsPerStep = 200 // that one call of SweepImports deletes
+	importPartsPerStep = 200 // how many uploaded parts one call of SweepImports deletes
 )
 
 // importColumns are the fields of protocol.Import.
@@ -45,13 +45,13 @@ var (
 		WHERE (SELECT count(*) FROM import_task WHERE state NOT IN ('DONE', 'DELETED')) < $8
 		RETURNING ` + importColumns)
 
-	// countImportPart counts the part $2 if it is the next one; the first is 0. After the last one the state changes.
+	// countImportPart counts the part $2 (from 0) if it is the next one. The last part ends the upload. $3 is the part size.
 	countImportPart = query(`
 		UPDATE import_task SET stored_parts = stored_parts + 1, changed_at = now(),
 			state = CASE WHEN (stored_parts + 1) * $3::bigint >= file_size THEN 'CHECKING' ELSE state END
 		WHERE id = $1 AND state = 'UPLOADING' AND stored_parts = $2`)
 
-	// startImport repeats the check if that has failed: found is NULL until an export was checked.
+	// startImport goes back to CHECKING if the check of the export has failed, which it sees from found being NULL.
 	startImport = query(`
 		UPDATE import_task SET state = CASE WHEN found IS NULL THEN 'CHECKING' ELSE 'IMPORTING' END, error = NULL, attempts = 0, changed_at = now(),
 			database_url = coalesce(nullif($2, ''), database_url), refresh_secret = coalesce(nullif($3, ''), refresh_secret)
@@ -94,7 +94,7 @@ func (db *DB) FindImport(ctx context.Context, id protocol.AnyID) (protocol.Impor
 
 // CreateImport stores a new import, whose upload can begin.
 func (db *DB) CreateImport(ctx context.Context, id protocol.AnyID, c protocol.CreateImport) (protocol.Import, error) {
-	return db.insertImport(ctx, id, c, "", "")
+	return db.insertImport(ctx, id, c, "" /* database URL */, "" /* refresh secret */)
 }
 
 // CreateSemaphoreImport stores a new import from the database of a Semaphore server. Clients show databaseName: the
@@ -191,7 +191,7 @@ func (s *FileSweeper) SweepImports(ctx context.Context, now protocol.Instant) (m
 	return true, translateError(s.DB.pool.SendBatch(ctx, b).Close(), "delete import")
 }
 
-// ImportClaimTime is how long a worker may be silent before another one takes its import.
+// ImportClaimTime is how long a worker's claim lasts unless it is extended. Afterwards another worker takes over.
 const ImportClaimTime = 20 * time.Second
 
 var (
@@ -226,11 +226,11 @@ type ImportClaim struct {
 	Public   bool
 	FileName string
 	FileSize int64
-	Parts    int    // that were uploaded
+	Parts    int    // number of uploaded parts
 	State    string // protocol.ImportChecking or ImportRunning
-	Attempts int    // including this one
+	Attempts int    // how often a worker has begun this work, including now
 
-	// Semaphore only. No log or error may have them, because the URL contains a password.
+	// Semaphore only. Never put them into a log or an error, because the URL contains a password.
 	DatabaseURL, RefreshSecret string
 }
 

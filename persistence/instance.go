@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	// updateInstance leaves settings as they are whose argument is null. Settings that can be null themselves have two
+	// updateInstance does not change a setting whose argument is null. Settings that can be null themselves have two
 	// arguments: whether a value is given, and the value.
 	updateInstance = query(`
 		UPDATE instance_settings SET updated_at = $1, name = coalesce($2, name),
@@ -96,12 +96,12 @@ type InstanceRows struct {
 	UpdatedAt            protocol.Instant
 	VapidKey             *string // public key for push services
 	VapidSubject         *string // address of the operator for push services
-	MessageRetentionDays *int    // after which messages are deleted; nil: never
-	FileRetentionDays    *int    // after which files of messages are deleted; nil: with their messages
-	LogRetentionDays     *int    // after which logs are deleted; nil: never
+	MessageRetentionDays *int    // age at which messages are deleted; nil: never
+	FileRetentionDays    *int    // age at which files of messages are deleted; nil: with their messages
+	LogRetentionDays     *int    // age at which logs are deleted; nil: never
 
 	HasUsers          bool
-	HasInvites        bool   // without disabled ones
+	HasInvites        bool   // there is an invite that is not disabled
 	SetupToken        string // empty: none
 	SetupTokenExpires protocol.Instant
 }

@@ -10,11 +10,38 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Limits of one answer: the number of invites, and for each invite the number of its newest uses.
+// Limits of one response: the number of invites, and for each invite the number of its newest uses.
 const (
 	maxInvites = 1000
 	maxUsages  = 100
 )
+
+// mayCreateInvites is an SQL condition: a user may create invites to the instance. It also holds while there are no
+// users, because the first user needs an invite without a creator. userID is an SQL expression.
+func mayCreateInvites(userID string) string {
+	return `(EXISTS (SELECT FROM app_user creator WHERE creator.id = ` + userID + ` AND NOT creator.banned
+			AND (creator.role = 'OWNER' OR 'CREATE_INSTANCE_INVITE' = ANY (` + instanceActions("creator.id") + `)))
+		OR NOT EXISTS (SELECT FROM app_user WHERE NOT placeholder))`
+}
+
+// isMember is an SQL condition: a user is a member of the community c. userID is an SQL expression.
+func isMember(userID string) string {
+	return `EXISTS (SELECT FROM membership m WHERE m.user_id = ` + userID + ` AND m.community_id = c.id)`
+}
+
+// mayInviteInto is an SQL condition: the user u may invite others into the community c. Instance owners always may, and
+// members if a role of the community or of the instance allows it.
+var mayInviteInto = `(u.role = 'OWNER' OR ` + isMember("u.id") + ` AND EXISTS (
+		SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id WHERE a.user_id = u.id
+			AND (a.community_id = c.id AND 'CREATE_INVITE' = ANY (r.actions)
+				OR a.community_id IS NULL AND 'CREATE_INSTANCE_INVITE' = ANY (r.actions))))`
+
+// creatorMayInviteAnywhere is an SQL condition: the creator of the invite i may invite others to the instance, or into one of
+// the communities into which the invite leads.
+var creatorMayInviteAnywhere = `(` + mayCreateInvites("i.created_by") + ` OR EXISTS (
+		SELECT FROM instance_invite_default_community d JOIN community c ON c.id = d.community_id AND c.deleted_at IS NULL
+			JOIN app_user u ON u.id = i.created_by AND NOT u.banned
+		WHERE d.invite_id = i.id AND ` + mayInviteInto + `))`
 
 var (
 	selectInvites      = selectInvitesWhere(`$1::uuid IS NULL OR created_by = $1`) // null: of all creators
@@ -26,7 +53,7 @@ var (
 // them any more are shown as disabled.
 func selectInvitesWhere(condition string) string {
 	return query(`
-		SELECT i.id, i.code, i.created_by, i.max_uses, i.uses, i.valid_until, i.created_at, i.disabled OR NOT ` + creatorMayInvite + `,
+		SELECT i.id, i.code, i.created_by, i.max_uses, i.uses, i.valid_until, i.created_at, i.disabled OR NOT ` + creatorMayInviteAnywhere + `,
 			(SELECT coalesce(json_agg(json_build_object('id', d.id, 'inviteId', i.id, 'communityId', d.community_id) ORDER BY d.id), '[]')
 				FROM instance_invite_default_community d WHERE d.invite_id = i.id),
 			(SELECT coalesce(json_agg(json_build_object('id', s.id, 'inviteId', i.id, 'userId', s.user_id, 'usedAt', ` + iso("s.used_at") + `)
@@ -50,19 +77,19 @@ var (
 
 	// redeemInvite counts a use of an invite by a new user, and returns nothing if the invite cannot be used. Parallel
 	// uses wait for each other at the row lock, so they cannot exceed max_uses. The creator must still have the right to
-	// invite to the instance. If new users need no invite ($3), the right to invite into a community is enough.
+	// invite to the instance. If registration is open ($3), the right to invite into a community is enough.
 	redeemInvite = query(`
 		UPDATE instance_invite i SET uses = uses + 1, disabled = coalesce(uses + 1 >= max_uses, false)
 		WHERE code = $1 AND NOT disabled AND (valid_until IS NULL OR valid_until >= $2)
 			AND (max_uses IS NULL OR uses < max_uses)
-			AND (` + mayCreateInvites("i.created_by") + ` OR $3 AND ` + creatorMayInvite + `)
+			AND (` + mayCreateInvites("i.created_by") + ` OR $3 AND ` + creatorMayInviteAnywhere + `)
 		RETURNING id`)
 
 	// lockInviteForUser reads the invite $1 for the user $2, who has an account: whether the invite can be used at the
-	// time $3, whether the user has ever used it, and whether since $4. Parallel uses wait for each other at the row lock.
+	// time $3, whether the user has ever used it, and whether the user has used it after the time $4. It locks the invite.
 	lockInviteForUser = query(`
 		SELECT i.id, NOT i.disabled AND (i.valid_until IS NULL OR i.valid_until >= $3)
-				AND (i.max_uses IS NULL OR i.uses < i.max_uses) AND ` + creatorMayInvite + `,
+				AND (i.max_uses IS NULL OR i.uses < i.max_uses) AND ` + creatorMayInviteAnywhere + `,
 			EXISTS (SELECT FROM instance_invite_usage WHERE invite_id = i.id AND user_id = $2),
 			EXISTS (SELECT FROM instance_invite_usage WHERE invite_id = i.id AND user_id = $2 AND used_at > $4)
 		FROM instance_invite i WHERE i.code = $1 FOR UPDATE OF i`)
@@ -111,33 +138,6 @@ var (
 	errNoSuchInvite   = protocol.NotFound("No invite found for the provided code.") // for users who want to use an invite
 	errInviteNotFound = protocol.NotFound("Invite not found")                       // for users who read or delete it
 )
-
-// mayCreateInvites is an SQL condition: a user may create invites to the instance. It also holds while there are no
-// users, because the first user needs an invite without a creator. userID is an SQL expression.
-func mayCreateInvites(userID string) string {
-	return `(EXISTS (SELECT FROM app_user creator WHERE creator.id = ` + userID + ` AND NOT creator.banned
-			AND (creator.role = 'OWNER' OR 'CREATE_INSTANCE_INVITE' = ANY (` + instanceActions("creator.id") + `)))
-		OR NOT EXISTS (SELECT FROM app_user WHERE NOT placeholder))`
-}
-
-// isMember is an SQL condition: a user is a member of the community c. userID is an SQL expression.
-func isMember(userID string) string {
-	return `EXISTS (SELECT FROM membership m WHERE m.user_id = ` + userID + ` AND m.community_id = c.id)`
-}
-
-// mayInviteInto is an SQL condition: the user u may invite others into the community c. Instance owners always may, and
-// members if a role of the community or of the instance allows it.
-var mayInviteInto = `(u.role = 'OWNER' OR ` + isMember("u.id") + ` AND EXISTS (
-		SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id WHERE a.user_id = u.id
-			AND (a.community_id = c.id AND 'CREATE_INVITE' = ANY (r.actions)
-				OR a.community_id IS NULL AND 'CREATE_INSTANCE_INVITE' = ANY (r.actions))))`
-
-// creatorMayInvite is an SQL condition: the creator of the invite i may invite others to the instance, or into one of
-// the communities into which the invite leads.
-var creatorMayInvite = `(` + mayCreateInvites("i.created_by") + ` OR EXISTS (
-		SELECT FROM instance_invite_default_community d JOIN community c ON c.id = d.community_id AND c.deleted_at IS NULL
-			JOIN app_user u ON u.id = i.created_by AND NOT u.banned
-		WHERE d.invite_id = i.id AND ` + mayInviteInto + `))`
 
 // scanInvite reads an invite with the names of its creator. If the creator's account was deleted, CreatedBy points to a
 // nil pointer, which is null in JSON. If CreatedBy itself were nil, the JSON would lack the field.
@@ -189,7 +189,7 @@ func (db *DB) CreateInvite(ctx context.Context, owner Owner, i protocol.Invite,
 }
 
 // checkInvitedCommunities checks i.DefaultCommunities, the communities into which an invite leads. It returns an error
-// if one does not exist, or if the creator may not invite into it.
+// if one does not exist, or if the creator is neither a member there nor an instance owner.
 func checkInvitedCommunities(ctx context.Context, tx pgx.Tx, i protocol.Invite, byInstanceOwner bool) error {
 	if len(i.DefaultCommunities) == 0 {
 		return nil
@@ -250,7 +250,7 @@ func (db *DB) InvitePublic(ctx context.Context, code string) (protocol.Invite, e
 }
 
 // DeleteInvite deletes an invite. It returns Forbidden if user is not an instance owner and has not created the invite.
-// hasInvites is false if all other invites are disabled: then an instance without users must be set up again.
+// hasInvites reports whether the instance still has an invite that is not disabled.
 func (db *DB) DeleteInvite(ctx context.Context, owner Owner, code string, user protocol.UserID,
 	isInstanceOwner bool) (hasInvites bool, err error) {
 	err = db.fencedTx(ctx, owner, "delete invite", func(tx pgx.Tx) error {
@@ -262,7 +262,7 @@ func (db *DB) DeleteInvite(ctx context.Context, owner Owner, code string, user p
 	return hasInvites, err
 }
 
-// deleteInviteFor deletes an invite because user has asked for it. It returns the errors of DeleteInvite.
+// deleteInviteFor deletes an invite at the request of user. It returns the errors of DeleteInvite.
 func deleteInviteFor(ctx context.Context, tx pgx.Tx, code string, user protocol.UserID, isInstanceOwner bool) error {
 	var creator protocol.UserID // zero: the account was deleted
 	if err := tx.QueryRow(ctx, lockInvite, code).Scan(&creator); err != nil {
@@ -301,7 +301,7 @@ const acceptAgainWindow protocol.Instant = 10 * 60 * 1000 // milliseconds
 // AcceptInvite returns the communities into which an invite leads a user who has an account. The caller makes the user
 // a member there. AcceptInvite leaves out communities that have banned the user, unless the user is still a member. It
 // counts the use of the invite, unless the user has used it before or is a member of all these communities. It returns
-// NotFound if the code is unknown, expired or used up, and Forbidden if it leaves out all communities.
+// NotFound if the code is unknown, expired or used up, and Forbidden if bans exclude all communities.
 func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserID,
 	now protocol.Instant) ([]InvitedCommunity, error) {
 	var communities []InvitedCommunity

@@ -38,8 +38,8 @@ var (
 
 	deleteUser = query(`DELETE FROM app_user WHERE id = $1`)
 
-	// The table gone_user has the deleted users until their communities and groups have received an event about the
-	// deletion. A repeated deletion does not replace the row, because the user has no communities and groups any more.
+	// The table gone_user lists deleted users until their communities and groups have been notified. A repeated deletion
+	// must not replace the row, because it would find no memberships any more and store empty lists.
 	insertUnpublishedUserDeletion = query(`
 		INSERT INTO gone_user (user_id, communities, groups)
 		VALUES ($1, coalesce($2::uuid[], '{}'), coalesce($3::uuid[], '{}'))
@@ -55,9 +55,9 @@ const fileNotShown = `f.user_id IS NULL AND f.community_id IS NULL AND f.message
 
 // detachStatements are the statements of DetachDeletedUser. Each removes the user $1 from at most $2 rows of a table.
 // Foreign keys would do the same when the row of the user is deleted, but in a single transaction, which could take
-// hours. So only tables with few rows of a user are left to them.
+// hours. So only tables with few rows per user are left to the foreign keys.
 //
-// The statements skip rows that other transactions have locked, to avoid deadlocks. The foreign keys change them later.
+// The statements skip rows that other transactions have locked, to avoid deadlocks. Foreign keys handle those rows later.
 var detachStatements = []string{
 	setNull("message", "author_id"),
 	setNull("message", "pinned_by"),
@@ -125,14 +125,14 @@ func (db *DB) BeginAccountErasure(ctx context.Context, owner Owner, d AccountDel
 	return db.beginDeletion(ctx, owner, d, markErasing, errBeingDeleted)
 }
 
-// beginDeletion runs the statement mark. If it changes nothing, the other kind of deletion has begun: errOtherKind.
-func (db *DB) beginDeletion(ctx context.Context, owner Owner, d AccountDeletion, mark string,
+// beginDeletion runs markSQL and ends all sessions. It returns errOtherKind if the other kind of deletion has begun.
+func (db *DB) beginDeletion(ctx context.Context, owner Owner, d AccountDeletion, markSQL string,
 	errOtherKind error) error {
 	return db.fencedTx(ctx, owner, "begin to delete account", func(tx pgx.Tx) error {
 		if err := checkDeletable(ctx, tx, d); err != nil {
 			return err
 		}
-		if err := execOr(ctx, tx, errOtherKind, mark, d.User, d.At); err != nil {
+		if err := execOr(ctx, tx, errOtherKind, markSQL, d.User, d.At); err != nil {
 			return err
 		}
 		keepNone := protocol.SessionID{}
@@ -163,17 +163,17 @@ func (db *DB) LeavingAccounts(ctx context.Context) ([]protocol.UserID, error) {
 	return listRows(ctx, db, "list leaving users", pgx.RowTo[protocol.UserID], selectLeaving)
 }
 
-// DetachDeletedUser removes a leaving user from messages, reactions and other rows, in batches. After the duration
-// limit it stops and returns true: then call it again.
-func (db *DB) DetachDeletedUser(ctx context.Context, user protocol.UserID, limit time.Duration) (more bool, err error) {
-	more, err = db.changeInBatches(ctx, limit, detachStatements, user, rowsPerBatch)
+// DetachDeletedUser removes a leaving user from messages, reactions and other rows, in batches. When timeLimit
+// has passed, it stops and returns true, and the caller must call it again.
+func (db *DB) DetachDeletedUser(ctx context.Context, user protocol.UserID, timeLimit time.Duration) (more bool, err error) {
+	more, err = db.changeInBatches(ctx, timeLimit, detachStatements, user, rowsPerBatch)
 	return more, translateError(err, "detach user "+user.String())
 }
 
-// changeInBatches repeats each statement until it changes no more rows. After the duration limit it returns true.
-func (db *DB) changeInBatches(ctx context.Context, limit time.Duration, statements []string,
+// changeInBatches repeats each statement until it changes no more rows. It returns true if timeLimit ran out first.
+func (db *DB) changeInBatches(ctx context.Context, timeLimit time.Duration, statements []string,
 	args ...any) (more bool, err error) {
-	deadline := time.Now().Add(limit)
+	deadline := time.Now().Add(timeLimit)
 	for _, statement := range statements {
 		for {
 			rows, err := db.execByIndex(ctx, statement, args...)
@@ -253,12 +253,12 @@ func (db *DB) DeleteUser(ctx context.Context, owner Owner, user protocol.UserID,
 	return former, err
 }
 
-// minErasure is the shortest time between BeginAccountErasure and FinishErasure. A message that was sent just before
+// minErasureDuration is the shortest time between BeginAccountErasure and FinishErasure. A message that was sent just before
 // the logins ended may be stored a little later.
-const minErasure = 10 * time.Second
+const minErasureDuration = 10 * time.Second
 
 var (
-	// markErasing does not change a leaving user, because some messages of the user have no author any more.
+	// markErasing refuses a leaving user, whose messages may have lost their author already and could not be found.
 	markErasing = query(`
 		UPDATE app_user SET banned = true, banned_at = coalesce(banned_at, $2), erasing_at = coalesce(erasing_at, $2)
 		WHERE id = $1 AND leaving_at IS NULL`)
@@ -286,8 +286,8 @@ type ErasingAccount struct {
 	Since protocol.Instant
 }
 
-// NextErasing returns the account whose erasure began first, or nil if there is none. It leaves out as many accounts as
-// skip says: those whose messages the caller cannot delete at present.
+// NextErasing returns the account whose erasure began first, or nil if there is none. It ignores the first skip accounts,
+// so that the caller can pass over accounts whose messages it cannot delete at the moment.
 func (db *DB) NextErasing(ctx context.Context, skip int) (*ErasingAccount, error) {
 	return findRow(ctx, db, "look for accounts to erase", scanStruct[ErasingAccount], selectErasing, skip)
 }
@@ -304,9 +304,9 @@ func (db *DB) MessagesToErase(ctx context.Context, user protocol.UserID, limit i
 }
 
 // FinishErasure records that an account has no messages any more, so that the account itself can be deleted. Before
-// minErasure has passed, it does nothing and returns false.
+// minErasureDuration has passed, it does nothing and returns false.
 func (db *DB) FinishErasure(ctx context.Context, a ErasingAccount, now protocol.Instant) (finished bool, err error) {
-	if now.Time().Sub(a.Since.Time()) < minErasure {
+	if now.Time().Sub(a.Since.Time()) < minErasureDuration {
 		return false, nil
 	}
 	return true, db.exec(ctx, "finish the erasure of messages", finishErasure, a.User, now)

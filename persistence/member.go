@@ -20,14 +20,14 @@ var (
 			WHERE m.community_id = $1 GROUP BY m.user_id
 		) AS member GROUP BY roles`)
 
-	// selectMembers returns the members of a community after the membership $3, which began at $2.
+	// selectMembers returns up to $4 members of the community $1 that follow the cursor (joined_at $2, id $3).
 	selectMembers = query(`
 		SELECT m.id, m.user_id, m.community_id, m.joined_at, ` + publicUserColumns + `
 		FROM membership m JOIN app_user u ON u.id = m.user_id
 		WHERE m.community_id = $1 AND (m.joined_at, m.id) > (coalesce($2, '-infinity'::timestamptz), $3::uuid) ORDER BY m.joined_at, m.id LIMIT $4`)
 
-	// searchMembersByName returns the members of the community $6 whose names match (nameContains), after the user $4.
-	// The pattern $1 of an empty text is '%%': then the names need not be compared.
+	// searchMembersByName returns up to $5 members of the community $6 whose names match, after the user $4. $1 to $3
+	// describe the search text and come from nameArgs. For an empty text $1 is '%%', and the names are not compared.
 	searchMembersByName = query(`
 		SELECT m.id, m.user_id, m.community_id, m.joined_at, ` + publicUserColumns + `
 		FROM membership m JOIN app_user u ON u.id = m.user_id
@@ -100,7 +100,8 @@ func (db *DB) SearchMembers(ctx context.Context, community protocol.CommunityID,
 	return listRows(ctx, db, "search members", scanMember, searchMembersByName, append(nameArgs(text), after, limit, community)...)
 }
 
-// zeroNotNull returns an ID as an argument. The zero ID stays a UUID of zeros, and does not become NULL.
+// zeroNotNull returns an ID as an argument. The zero ID stays a UUID of zeros, and does not become NULL. Paged
+// queries of large tables need this: with "$1 IS NULL OR id > $1", Postgres would also read the rows of earlier pages.
 func zeroNotNull(id protocol.AnyID) [16]byte { return id }
 
 // MembershipsOf lists the memberships of a user with their communities.
@@ -117,7 +118,7 @@ func (db *DB) Membership(ctx context.Context, community protocol.CommunityID, us
 type NewMember struct {
 	Membership protocol.Membership
 	Role       protocol.Role
-	CreateRole bool               // the community has lost this role, so AddMember must create it
+	CreateRole bool               // the community does not have this role any more, so AddMember must create it
 	Channel    protocol.ChannelID // zero: none
 	AddedBy    protocol.UserID    // stored as the user who has added the member to Channel
 }
@@ -132,7 +133,7 @@ func (db *DB) AddMember(ctx context.Context, owner Owner, n NewMember) (isInstan
 		switch {
 		case err != nil:
 			return ifNoRows(err, protocol.NotFound("User or community not found"))
-		case placeholder: // in two communities, it could not be claimed by a link of either of them (knownElsewhere)
+		case placeholder: // if it were in two communities, neither could give out a link to claim it
 			return errPlaceholder
 		case banned:
 			return protocol.Forbidden("You are banned from this community")
@@ -165,7 +166,7 @@ func queueRemoval(b *pgx.Batch, community protocol.CommunityID, user protocol.Us
 	b.Queue(deleteMembership, community, user)
 }
 
-// RemoveMember ends a membership. For an instance owner it returns errIfOwner; nil: instance owners may leave, too.
+// RemoveMember ends a membership. If the user is an instance owner and errIfOwner is not nil, it returns errIfOwner.
 func (db *DB) RemoveMember(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, errIfOwner error) (LostAccess, error) {
 	var lost LostAccess
 	b := &pgx.Batch{}
@@ -200,7 +201,7 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 }
 
 // selectMemberOrder returns one row with two lists: all members sorted by name, and those who were online after $2. The
-// second line of folded_name is the display name, without case and accents. Nodes of earlier releases do not store it.
+// second line of folded_name is the display name, without case and accents. Rows from earlier releases may lack it.
 var selectMemberOrder = query(`
 	SELECT coalesce(array_agg(u.id ORDER BY coalesce(nullif(split_part(u.folded_name, E'\n', 2), ''),
 			lower(coalesce(nullif(u.display_name, ''), u.username))) COLLATE "C", u.id), '{}'),
@@ -213,7 +214,7 @@ type MemberOrder struct {
 	RecentlyOnline []protocol.UserID // who are online, or were a short time ago
 }
 
-// onlineIfSeenAfter returns a time: users with a later last_seen count as online now.
+// onlineIfSeenAfter returns the cutoff for last_seen: users who were seen later count as online.
 func onlineIfSeenAfter(now protocol.Instant) protocol.Instant {
 	return protocol.InstantOf(now.Time().Add(-2 * time.Minute)) // last_seen is updated every minute while the user is online
 }

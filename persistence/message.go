@@ -9,8 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// messageColumns are a whole message with its reactions and attachments in one row, from messageTable. So one statement
-// reads a page, and nothing can change between the parts of a message.
+// messageColumns select a whole message from messageTable, with its reactions and attachments, as one row. So a single
+// statement reads a page, and all parts of a message are consistent.
 const messageColumns = `
 	m.id, m.channel_id, m.direct_message_group_id, m.author_id, m.sent_at, m.edited_at, m.deleted_at,
 	m.pending_attachments, m.search_text, m.pinned, m.pinned_at, m.pinned_by, m.deleted_by, m.deleted_by_reason,
@@ -37,7 +37,7 @@ const attachmentText = `'{"id":"' || f.id || '","filename":' || to_json(f.filena
 type logQueries struct {
 	// Pages with at most $2 messages.
 	recent        string // the newest messages
-	older, newer  string // the messages next to the seq $3; the oldest message is newer than the seq 0
+	older, newer  string // the messages next to the seq $3; newer with the seq 0 gives the oldest page
 	before, after string // the messages next to the message with the ID $3
 
 	around  string // the page around a message, for MessagesAround
@@ -59,8 +59,8 @@ var messageQueries = forChannelsAndGroups(func(column string) *logQueries {
 		before: query(history + ` AND m.seq < ` + seqOfMessage + ` ORDER BY m.seq DESC LIMIT $2`),
 		after:  query(history + ` AND m.seq > ` + seqOfMessage + ` ORDER BY m.seq LIMIT $2`),
 
-		// The first row is the message $2, or the first message of its thread if it is a reply. Then follow $3 older
-		// and $3 newer messages, and one more on each side to show that there are others.
+		// Here $2 is a message and $3 a count. The anchor is that message or, for a reply, the first message of its thread.
+		// The rows are the anchor, $3+1 older messages (together $3+2), and $3+1 newer ones. Each +1 detects a further page.
 		around: query(`WITH anchor AS (SELECT t.seq FROM message t
 				WHERE t.id = coalesce((SELECT r.parent_message_id FROM message r WHERE r.id = $2 AND r.deleted_at IS NULL), $2)
 					AND t.` + column + ` = $1 AND t.parent_message_id IS NULL AND t.deleted_at IS NULL)
@@ -114,7 +114,7 @@ type MessageWithReactions struct {
 	UserReactions []protocol.Reacted
 }
 
-// RecentSend identifies a message that was sent a short time ago. The nonce shows whether a client has repeated it.
+// RecentSend identifies a message that was sent a short time ago. If a client sends it again, it has the same nonce.
 type RecentSend struct {
 	ID     protocol.MessageID
 	Author protocol.UserID // zero: the account was deleted
@@ -135,13 +135,13 @@ type Log struct {
 	LastSeq          int64                  // the largest seq that was ever used; 0: none
 	RecentSends      []RecentSend           // oldest first
 	LastSends        []LastSend             // only for channels with slow mode
-	Mark             ChangeMark             // from the last owner that did not crash; zero: there was none
+	Mark             ChangeMark             // where the numbering of edits and other changes continues; zero: never stored
 }
 
-// LogScope says how much of a conversation a Log has.
+// LogScope limits how much of a conversation is loaded into a Log.
 type LogScope struct {
 	MaxMessages, MaxRecentSends int              // the largest numbers of Log.Messages and Log.RecentSends
-	RecentSendsSince            protocol.Instant // Log.RecentSends has no older messages
+	RecentSendsSince            protocol.Instant // older messages are left out of Log.RecentSends
 	Now                         protocol.Instant // for slow mode
 }
 

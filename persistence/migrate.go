@@ -31,8 +31,8 @@ const (
 	// than lock_timeout in the migrations, so that other nodes can use the table most of the time.
 	migrationRetry = 5 * time.Second
 
-	// migrationConns is how many connections goose needs for a migration without a transaction. They are not
-	// part of the pool, which is still nearly empty at that time.
+	// migrationConns is how many connections goose needs for a migration without a transaction. They are opened
+	// outside the pool. The pool is still nearly empty at that time, so the process stays within its limit.
 	migrationConns = 2
 )
 
@@ -88,7 +88,7 @@ func (db *DB) migrate(ctx context.Context, version int64) error {
 	start := time.Now()
 	for {
 		applied, err := provider.UpTo(ctx, version)
-		if len(applied) > 0 { // otherwise it has failed, or another node was faster
+		if len(applied) > 0 { // empty after an error, or if nothing was left to apply
 			db.log.Info("database migrated", "schema", applied[len(applied)-1].Source.Version, "took", time.Since(start))
 		}
 		if err == nil {
@@ -154,7 +154,8 @@ func (db *DB) refuseForeignDatabase(ctx context.Context) error {
 		return OneLine(fmt.Errorf("list the tables of the database: %w", err))
 	}
 	isNew := len(tables) == 0 || len(tables) == 1 && tables[0] == versionTable // the first start may have been interrupted
-	if isNew || slices.Contains(tables, versionTable) && slices.Contains(tables, "app_user") {
+	isRookery := slices.Contains(tables, versionTable) && slices.Contains(tables, "app_user")
+	if isNew || isRookery {
 		return nil
 	}
 	return fmt.Errorf("the database belongs to another application, whose table %q is in it, and stays unchanged: "+

@@ -126,7 +126,7 @@ var (
 	countModerationLog = query(`SELECT count(*) FROM moderation_log WHERE community_id = $1 AND ($2 = '' OR action = $2)`)
 )
 
-// selectRestrictions returns the query for a page of bans or timeouts: rows b of the table after the row $3.
+// selectRestrictions returns the query for up to $4 bans or timeouts of the community $1, after the row $3. $2 is now.
 func selectRestrictions(table, condition string) string {
 	return query(`
 		SELECT b.id, b.community_id, b.user_id, b.moderator_id, b.reason, b.created_at, b.expires_at, ` + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
@@ -144,7 +144,7 @@ func joinedUserColumns(table string) string {
 		placeholder, "coalesce("+placeholder+", false)").Replace(userColumns(table))
 }
 
-// scanWithUsers reads a row of a list: the fields, and then the columns of u and o. A null user becomes nil.
+// scanWithUsers scans the first columns into fields, and the rest into user and moderator, which stay nil if null.
 func scanWithUsers(row pgx.CollectableRow, user, moderator **protocol.PublicUser, fields ...any) error {
 	var u, o protocol.PublicUser
 	err := row.Scan(fieldsOf(append(fields, &u, &o)...)...)
@@ -158,7 +158,7 @@ func scanWithUsers(row pgx.CollectableRow, user, moderator **protocol.PublicUser
 }
 
 func scanBan(row pgx.CollectableRow) (protocol.Ban, error) {
-	b := protocol.Ban{Active: true} // selectBanList returns no others
+	b := protocol.Ban{Active: true} // selectBanList returns only active bans
 	err := scanWithUsers(row, &b.User, &b.Moderator, &b.ID, &b.CommunityID, &b.UserID, &b.ModeratorID, &b.Reason, &b.CreatedAt, &b.ExpiresAt)
 	return b, err
 }
@@ -186,7 +186,7 @@ func (db *DB) Timeouts(ctx context.Context, community protocol.CommunityID, now 
 	return listRows(ctx, db, "list timeouts", scanTimeout, selectTimeoutList, community, now, after, limit)
 }
 
-// ModerationLog reads a part of the moderation log, newest first, and counts the entries of all parts. If action is not
+// ModerationLog reads a page of the moderation log, newest first, and counts the entries of all pages. If action is not
 // empty, it reads and counts only entries with this action.
 func (db *DB) ModerationLog(ctx context.Context, community protocol.CommunityID, action string, limit, offset int) (protocol.ModerationLog, error) {
 	var log protocol.ModerationLog
