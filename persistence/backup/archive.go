@@ -66,7 +66,7 @@ type entry struct {
 	content io.Reader
 }
 
-// table returns the table of which the entry has rows. ok is false for other entries.
+// table returns the name of the table whose rows the entry contains. ok is false if it is another kind of entry.
 func (e entry) table() (name string, ok bool) {
 	part, ok := strings.CutPrefix(e.name, databaseFolder) // such as message/000001.copy
 	return path.Dir(part), ok
@@ -132,7 +132,7 @@ func (a *Archive) Check(ctx context.Context) error {
 type checker struct {
 	rows           map[string]*rowSum // by table
 	files, missing int64              // numbers of files in files/ and of lines in missing/
-	unlisted       bytes.Buffer       // lines that the next list of checksums must have
+	pendingSums    bytes.Buffer       // computed checksum lines, which the next list in checksums/ must equal
 }
 
 // readEntry computes the checksum of an entry. If the entry is a list of checksums, readEntry compares this list with
@@ -141,7 +141,7 @@ func (c *checker) readEntry(e entry) error {
 	if strings.HasPrefix(e.name, checksumsFolder) {
 		return c.compareChecksums(e)
 	}
-	if c.unlisted.Len() > 2*partSize { // Create begins a new list after partSize bytes and at most one more line
+	if c.pendingSums.Len() > 2*partSize { // a list is overdue: Create writes one about every partSize bytes
 		return errors.New("there are no checksums")
 	}
 	sum := sha256.New()
@@ -163,25 +163,25 @@ func (c *checker) readEntry(e entry) error {
 	if strings.HasPrefix(e.name, filesFolder) {
 		c.files++
 	}
-	c.unlisted.Write(checksumLine(sum.Sum(nil), e.name))
+	c.pendingSums.Write(checksumLine(sum.Sum(nil), e.name))
 	return err
 }
 
 func (c *checker) compareChecksums(e entry) error {
-	maxSize := int64(c.unlisted.Len()) + 1 // one byte more, to recognise a longer list
+	maxSize := int64(c.pendingSums.Len()) + 1 // one byte more, to recognise a longer list
 	list, err := io.ReadAll(io.LimitReader(e.content, maxSize))
 	if err != nil {
 		return err
 	}
-	if !bytes.Equal(list, c.unlisted.Bytes()) {
+	if !bytes.Equal(list, c.pendingSums.Bytes()) {
 		return fmt.Errorf("the content differs from %s", e.name)
 	}
-	c.unlisted.Reset()
+	c.pendingSums.Reset()
 	return nil
 }
 
 func (c *checker) compareTotals(m *Manifest) error {
-	if c.unlisted.Len() > 0 {
+	if c.pendingSums.Len() > 0 {
 		return errors.New("the last checksums are missing")
 	}
 	for _, t := range m.Tables {

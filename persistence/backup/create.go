@@ -41,10 +41,10 @@ const copySettings = `
 
 type creator struct {
 	Source
-	conn    *pgx.Conn
-	archive *writer
-	summary *Summary
-	bytes   int64 // size of all files together, according to the database
+	conn      *pgx.Conn
+	archive   *writer
+	summary   *Summary
+	fileBytes int64 // size of all files together, according to the database
 }
 
 // Create writes an archive. Servers may run at the same time.
@@ -53,8 +53,8 @@ func Create(ctx context.Context, source Source, output io.Writer) (*Summary, err
 	if err != nil {
 		return nil, persistence.OneLine(fmt.Errorf("connect to the database: %w", err))
 	}
-	conn := pooled.Hijack()
-	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }() // after that, nodes delete the bytes of deleted files again
+	conn := pooled.Hijack()                                       // never returns to the pool, because it will hold session state
+	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }() // also ends the effect of KeepDeletedFiles
 	if err := persistence.KeepDeletedFiles(ctx, conn); err != nil {
 		return nil, persistence.OneLine(fmt.Errorf("keep deleted files: %w", err))
 	}
@@ -63,7 +63,7 @@ func Create(ctx context.Context, source Source, output io.Writer) (*Summary, err
 	if err != nil {
 		return nil, err
 	}
-	summary := &Summary{Manifest: Manifest{Format: format, Release: cmp.Or(source.Release, "dev"), Created: now}}
+	summary := &Summary{Manifest: Manifest{Format: formatVersion, Release: cmp.Or(source.Release, "dev"), Created: now}}
 	c := &creator{Source: source, conn: conn, archive: archive, summary: summary}
 	snapshot := pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly}
 	err = pgx.BeginTxFunc(ctx, conn, snapshot, func(tx pgx.Tx) error { return c.addDatabase(ctx, tx) })
@@ -94,15 +94,15 @@ func (c *creator) addDatabase(ctx context.Context, tx pgx.Tx) error {
 	if err := c.archive.add(manifestName, int64(len(text)), bytes.NewReader(text)); err != nil {
 		return err
 	}
-	rows := &counter{report: c.Progress, step: stepRows}
+	progress := &counter{report: c.Progress, step: stepRows}
 	for _, t := range c.summary.Tables {
-		rows.total += t.Rows
+		progress.total += t.Rows
 	}
 	for _, t := range c.summary.Tables {
-		p := &partWriter{folder: databaseFolder + t.Name + "/", suffix: ".copy", store: c.archive.add}
-		_, err := tx.Conn().PgConn().CopyTo(ctx, &rowCounter{p, rows}, t.copySQL("TO STDOUT"))
+		parts := &partWriter{folder: databaseFolder + t.Name + "/", suffix: ".copy", store: c.archive.add}
+		_, err := tx.Conn().PgConn().CopyTo(ctx, &rowCounter{parts, progress}, t.copySQL("TO STDOUT"))
 		if err == nil {
-			err = p.flush()
+			err = parts.flush()
 		}
 		if err != nil {
 			return fmt.Errorf("copy table %s: %w", t.Name, err)
@@ -111,7 +111,7 @@ func (c *creator) addDatabase(ctx context.Context, tx pgx.Tx) error {
 	return nil
 }
 
-// rowCounter counts rows. Postgres sends each row in one piece.
+// rowCounter counts each Write as one row, because Postgres sends each row in one piece.
 type rowCounter struct {
 	io.Writer
 	rows *counter

@@ -31,7 +31,7 @@ const (
 	countFiles   = `SELECT storage_type, count(*), sum(size)::bigint FROM (` + selectFiles + `) AS f GROUP BY storage_type`
 )
 
-// listFiles makes the list of files, and counts them.
+// listFiles adds up the number and size of the files, and opens the cursor from which addFiles reads their paths.
 func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 	var storage string
 	var count, size int64
@@ -41,7 +41,7 @@ func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 			return fmt.Errorf("some files are in a storage of type %s: give its --blob-url", storage)
 		}
 		c.summary.Files += count
-		c.bytes += size
+		c.fileBytes += size
 		return nil
 	})
 	if err != nil {
@@ -51,9 +51,9 @@ func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 	return err
 }
 
-// addFiles writes the files of the list. It writes the names of files that the storage does not have into missing/.
+// addFiles copies the files of the cursor into the archive. Files that the storage lacks are listed in missing/.
 func (c *creator) addFiles(ctx context.Context) error {
-	copied := &counter{ctx: ctx, report: c.Progress, step: stepFiles, total: c.bytes}
+	copied := &counter{ctx: ctx, report: c.Progress, step: stepFiles, total: c.fileBytes}
 	missing := &partWriter{folder: missingFolder, suffix: ".txt", store: c.archive.add}
 	for {
 		rows, _ := c.conn.Query(ctx, fetchFiles) // CollectRows returns the error

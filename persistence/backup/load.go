@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// load creates the schema of the archive, stores all rows in one transaction, and calls store with every file. When all
-// of them are stored, it calls onStored in the same transaction. It refuses a database with data.
+// load creates the schema of the archive, stores all rows in one transaction, and calls store with every file. After the
+// last row and file, it calls onStored in the same transaction. It refuses a database that has data.
 func (a *Archive) load(
 	ctx context.Context, db *persistence.DB, store func(entry) error, onStored func(pgx.Tx) error,
 ) error {
@@ -44,15 +44,14 @@ func (a *Archive) load(
 }
 
 type loader struct {
-	tx          pgx.Tx
-	archive     *Archive
-	completions []string // statements that undo the changes of prepare; the last one must run first
+	tx             pgx.Tx
+	archive        *Archive
+	undoStatements []string // undo the schema changes of prepare; they must run in reverse order
 }
 
-// selectSchemaChanges returns pairs of statements: the first makes it possible or faster to copy rows in any order, and
-// the second restores the schema afterwards. Foreign keys refer to each other in cycles; triggers would repeat what the
-// copied rows already contain; and an index is built faster at once than row by row. The last pairs continue the
-// numbers of identity columns.
+// selectSchemaChanges returns pairs of statements to run before and after the rows are copied. They remove and restore
+// foreign keys (which form cycles), indexes (which are faster to build at the end) and triggers (whose effects are already
+// in the rows). The last pairs only set the sequence of each identity column to its highest value plus one.
 const selectSchemaChanges = `
 	SELECT before, after FROM (
 		SELECT 1 AS place, format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) AS before,
@@ -101,14 +100,14 @@ func (l *loader) prepare(ctx context.Context) error {
 	if _, err := l.tx.Exec(ctx, copySettings+`; LOCK TABLE `+strings.Join(names, ", ")); err != nil {
 		return err
 	}
-	if err := refuseData(ctx, l.tx); err != nil {
+	if err := requireNoRows(ctx, l.tx); err != nil {
 		return err
 	}
 	var before, after string
 	var statements []string
 	rows, _ := l.tx.Query(ctx, selectSchemaChanges) // ForEachRow returns the error
 	_, err = pgx.ForEachRow(rows, []any{&before, &after}, func() error {
-		statements, l.completions = append(statements, before), append(l.completions, after)
+		statements, l.undoStatements = append(statements, before), append(l.undoStatements, after)
 		return nil
 	})
 	if err != nil {
@@ -123,7 +122,7 @@ func (l *loader) copyRows(ctx context.Context, e entry) error {
 	if slices.Contains(l.archive.UnknownTables, name) {
 		return nil
 	}
-	i := slices.IndexFunc(l.archive.Tables, func(t Table) bool { return t.Name == name }) // exists, as Check has found
+	i := slices.IndexFunc(l.archive.Tables, func(t Table) bool { return t.Name == name }) // Check ensured i >= 0
 	if _, err := l.tx.Conn().PgConn().CopyFrom(ctx, e.content, l.archive.Tables[i].copySQL("FROM STDIN")); err != nil {
 		return fmt.Errorf("restore table %s: %w", name, err)
 	}
@@ -132,8 +131,8 @@ func (l *loader) copyRows(ctx context.Context, e entry) error {
 
 // completeSchema undoes the changes of prepare and collects statistics, without which the first queries would be slow.
 func (l *loader) completeSchema(ctx context.Context) error {
-	progress := &counter{report: l.archive.progress, step: stepIndexes, total: int64(len(l.completions))}
-	for _, statement := range slices.Backward(l.completions) {
+	progress := &counter{report: l.archive.progress, step: stepIndexes, total: int64(len(l.undoStatements))}
+	for _, statement := range slices.Backward(l.undoStatements) {
 		if _, err := l.tx.Exec(ctx, statement); err != nil {
 			return fmt.Errorf("%s: %w", statement, err)
 		}

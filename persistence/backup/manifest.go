@@ -13,8 +13,8 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// format is the version of the archives that Create writes, and the newest one that Open reads.
-const format = 1
+// formatVersion is the version of the archives that Create writes, and the newest one that Open reads.
+const formatVersion = 1
 
 // Names of entries, or the folders that they are in.
 const (
@@ -25,20 +25,20 @@ const (
 	checksumsFolder = "checksums/"
 )
 
-// maxManifest is the largest size of a manifest in bytes. It has one line for each column of the schema.
+// maxManifest is the largest size of a manifest in bytes. A manifest needs about one line per database column.
 const maxManifest = 4 << 20
 
 // Manifest describes an archive. It is the first entry.
 type Manifest struct {
 	Format  int       `json:"format"`
 	Release string    `json:"rookery"` // of the program that wrote the archive
-	Schema  int64     `json:"schema"`  // version of its newest migration
+	Schema  int64     `json:"schema"`  // version of the newest migration that the database had
 	Created time.Time `json:"created"`
 	Tables  []Table   `json:"tables"`
 	Files   int64     `json:"files"` // includes missing ones
 }
 
-// Table is a table in an archive.
+// Table describes a table in an archive.
 type Table struct {
 	Name    string   `json:"name"`
 	Columns []string `json:"columns"`
@@ -79,9 +79,8 @@ func readManifest(archive io.Reader) (m Manifest, err error) {
 	return m, nil
 }
 
-// omittedTables are tables whose rows are not in archives. Archives do not have the job queue either, because its
-// tables are in another Postgres schema, which selectTables does not read. This is intended: the queue schedules its
-// work again, and nobody wants old push notifications.
+// omittedTables are not backed up. Neither is the job queue, whose tables are in another Postgres schema: the queue
+// schedules its work again after a restore, and nobody wants old push notifications.
 var omittedTables = []string{
 	"schema_migration",                                             // the migrations write it
 	"voice_room", "voice_member", "voice_ticket", "egress_session", // calls and recordings end with their server
@@ -89,7 +88,7 @@ var omittedTables = []string{
 }
 
 // selectTables returns the tables of this database and their columns, without generated columns and without tables that
-// belong to extensions.
+// belong to extensions. $1 is the list of tables to omit.
 const selectTables = `
 	SELECT c.relname::text, array_agg(a.attname::text ORDER BY a.attnum)
 	FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid

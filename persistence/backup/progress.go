@@ -29,7 +29,7 @@ func (c *counter) add(n int64) {
 	}
 }
 
-// Write counts bytes. It fails when the context has ended, so an io.TeeReader with a counter ends, too.
+// Write counts bytes. It fails when the context has ended, which aborts an io.TeeReader that writes to the counter.
 func (c *counter) Write(p []byte) (int, error) {
 	c.add(int64(len(p)))
 	return len(p), c.ctx.Err()

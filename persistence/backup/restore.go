@@ -41,7 +41,7 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persis
 		if _, err := tx.Exec(ctx, setStorageType, blobs.NewFileStorageType()); err != nil {
 			return err
 		}
-		// The epochs of all leases must be higher than those that the old server can have given after the backup.
+		// The old server may have kept raising the epochs after the backup. Skip far ahead, so that none is reused.
 		_, err := tx.Exec(ctx, `UPDATE actor_lease SET epoch = epoch + 1000000`)
 		return err
 	}
@@ -50,10 +50,10 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persis
 
 // RequireEmpty returns an error if a database has data, so that Restore would refuse it.
 func RequireEmpty(ctx context.Context, db *persistence.DB) error {
-	return inTx(ctx, db, func(tx pgx.Tx) error { return refuseData(ctx, tx) })
+	return inTx(ctx, db, func(tx pgx.Tx) error { return requireNoRows(ctx, tx) })
 }
 
-// checkRelease returns an error if this release does not know the format of the archive, or not all of its migrations.
+// checkRelease returns an error if the format or the schema of the archive is newer than this release supports.
 func (a *Archive) checkRelease() error {
 	var newest int64
 	migrations, err := fs.ReadDir(persistence.Migrations(), ".")
@@ -63,13 +63,13 @@ func (a *Archive) checkRelease() error {
 	if err != nil {
 		return fmt.Errorf("read migrations: %w", err)
 	}
-	if a.Format > format || a.Schema > newest {
+	if a.Format > formatVersion || a.Schema > newest {
 		return fmt.Errorf("the archive was written by a newer release: restore it with rookery %s or newer", a.Release)
 	}
 	return nil
 }
 
-// inTx runs f in a transaction. Its errors have one line.
+// inTx runs f in a transaction. It formats errors as a single line.
 func inTx(ctx context.Context, db *persistence.DB, f func(pgx.Tx) error) error {
 	err := db.InTx(ctx, f)
 	if err != nil && ctx.Err() != nil {
@@ -78,8 +78,8 @@ func inTx(ctx context.Context, db *persistence.DB, f func(pgx.Tx) error) error {
 	return persistence.OneLine(err)
 }
 
-// refuseData returns an error if any table has rows.
-func refuseData(ctx context.Context, tx pgx.Tx) error {
+// requireNoRows returns an error if any table has rows.
+func requireNoRows(ctx context.Context, tx pgx.Tx) error {
 	tables, err := listTables(ctx, tx)
 	if err != nil {
 		return err

@@ -20,8 +20,8 @@ import (
 // next one replaces it.
 const temporaryDatabase = "rookery_backup_verify"
 
-// Verify checks all checksums of an archive, restores its rows into a temporary database on the Postgres of the URL,
-// and compares them with the archive. It stores no files. The role of the URL must be allowed to create databases.
+// Verify checks all checksums, restores the rows into a temporary database on the server at databaseURL, and compares them
+// with the archive. It stores no files. The role in databaseURL must be allowed to create databases.
 func (a *Archive) Verify(ctx context.Context, databaseURL string) error {
 	if err := a.Check(ctx); err != nil {
 		return err
@@ -77,8 +77,8 @@ func (a *Archive) compareRows(ctx context.Context, tx pgx.Tx) error {
 	return nil
 }
 
-// rowSum is a checksum of the rows of a table, which are lines. It does not depend on the order of the rows: Postgres
-// may return those of a restored table in another order.
+// rowSum is a checksum of the rows of a table, which are written to it one per line. It does not depend on their order,
+// because Postgres may return the rows of a restored table in a different order.
 type rowSum struct {
 	count int64
 	sum   [4]uint64 // the checksums (SHA-256) of all rows, added up as four numbers

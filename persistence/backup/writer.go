@@ -12,7 +12,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// partSize is the size of an entry with rows, checksums or missing files in bytes. A single longer row makes it larger.
+// partSize is the size in bytes after which a partWriter ends its entry, at the next end of a line.
 const partSize = 4 << 20
 
 type writer struct {
@@ -78,7 +78,7 @@ type partWriter struct {
 	stored         int // number of entries so far
 }
 
-// Write implements io.Writer. It never divides p.
+// Write implements io.Writer. It never splits p between two entries.
 func (s *partWriter) Write(p []byte) (int, error) {
 	s.buffer.Write(p)
 	if s.buffer.Len() < partSize || !bytes.HasSuffix(p, []byte("\n")) {

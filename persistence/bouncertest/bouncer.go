@@ -23,9 +23,8 @@ type Bouncer struct {
 	cmd    *exec.Cmd
 }
 
-// New starts a PgBouncer for the Postgres server of a database URL. It ends with the test. After each session,
-// transaction or statement of a client, PgBouncer may give the connection to the server to another client: mode says
-// which of the three.
+// New starts a PgBouncer in front of the server at databaseURL, and stops it when the test ends. mode is the pool_mode,
+// which says how long a client keeps a server connection: "session", "transaction" or "statement".
 func New(t testing.TB, databaseURL, mode string) *Bouncer {
 	t.Helper()
 	target, err := url.Parse(databaseURL)

@@ -1,6 +1,6 @@
-// Package buckets lets package persistence store files in buckets of Amazon, Google, Microsoft and everybody who speaks
-// S3: the imported libraries register themselves in gocloud.dev/blob. The package is separate because they are larger
-// than the rest of the server: without them, tests are built in half the time.
+// Package buckets lets package persistence store files in buckets of Amazon, Google, Microsoft and any S3-compatible
+// service: the imported drivers register themselves in gocloud.dev/blob. It is a separate package because the drivers are
+// larger than the rest of the server. Tests that do not import them build in half the time.
 package buckets
 
 import (

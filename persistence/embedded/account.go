@@ -48,7 +48,7 @@ func (a account) chownData(dir string) error {
 	if a.user == nil {
 		return nil
 	}
-	if err := os.Chmod(dir, 0o711); err != nil { // the account must be able to pass through
+	if err := os.Chmod(dir, 0o711); err != nil { // the account needs execute permission
 		return fmt.Errorf("give database directory to user %s: %w", a.name, err)
 	}
 	return errors.Join(a.chownTree(filepath.Join(dir, dataFolder)), a.chownTree(filepath.Join(dir, newDataFolder)))
@@ -74,8 +74,8 @@ func (a account) chownTree(dir string) error {
 	return nil
 }
 
-// checkAccess runs a harmless command as the account. If that fails, its error names the cause and the remedy, which
-// the error of the server would not.
+// checkAccess checks that the account can run Postgres. Its error names the cause and the remedy, whereas the error of a
+// failed server start would not.
 func (a account) checkAccess(ctx context.Context, b binaries) error {
 	if a.user == nil {
 		return nil

@@ -7,13 +7,13 @@ import (
 	"syscall"
 )
 
-// dieWithParent makes the kernel end the process when the thread that started it ends. So spawn keeps that thread.
+// dieWithParent makes the kernel end the process when the thread that started it ends. So spawn keeps that thread alive.
 func dieWithParent(attr *syscall.SysProcAttr) { attr.Pdeathsig = syscall.SIGINT }
 
-// shareDir lets the program of another account use files in dir, although the account may not pass through the parents
-// of dir, such as /root. The program inherits the open directory, and its arguments name the files by way of that.
+// shareDir lets a program that runs as another user reach the files in dir without access to dir's parents, such as /root.
+// The program inherits dir as an open file, and the paths in its arguments are rewritten to go through that file.
 func shareDir(cmd *exec.Cmd, dir *os.File) {
-	cmd.ExtraFiles = []*os.File{dir} // file 3 of the program, after its standard input, output and errors
+	cmd.ExtraFiles = []*os.File{dir} // becomes file descriptor 3, after stdin, stdout and stderr
 	for i, arg := range cmd.Args {
 		if file, ok := strings.CutPrefix(arg, dir.Name()+"/"); ok {
 			cmd.Args[i] = "/proc/self/fd/3/" + file

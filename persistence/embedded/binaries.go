@@ -54,8 +54,10 @@ func binaryDirs() []string {
 	return dirs
 }
 
-// findBinaries returns the installation in dirs with this major version, or the newest one if version is 0. Only the
-// version that created a data directory can open it.
+const anyVersion = 0
+
+// findBinaries returns the installation in dirs with the given major version, or the newest one for anyVersion.
+// A data directory can be opened only by the major version that created it.
 func findBinaries(ctx context.Context, version int, dirs []string) (binaries, error) {
 	var newest binaries
 	var installed []int // versions
@@ -65,7 +67,7 @@ func findBinaries(ctx context.Context, version int, dirs []string) (binaries, er
 			continue // Postgres is not installed there
 		}
 		installed = append(installed, b.version)
-		if (version == 0 || b.version == version) && b.version > newest.version {
+		if (version == anyVersion || b.version == version) && b.version > newest.version {
 			newest = b
 		}
 	}
@@ -73,7 +75,7 @@ func findBinaries(ctx context.Context, version int, dirs []string) (binaries, er
 	installed = slices.Compact(installed)
 	const minVersion = persistence.MinServerVersion / 10000 // 140000 means 14.0
 	switch {
-	case version != 0 && newest.version == 0:
+	case version != anyVersion && newest.version == 0:
 		return newest, fmt.Errorf("find Postgres: the database directory was made by Postgres %d, which is not installed "+
 			"(installed: %v); %s", version, installed, installAdvice(version, installed))
 	case newest.version == 0:
@@ -87,11 +89,10 @@ func findBinaries(ctx context.Context, version int, dirs []string) (binaries, er
 }
 
 // debianArchive is a script that adds the package archive of the Postgres project to Debian and Ubuntu. That archive
-// has all versions of Postgres, and the one of the distribution only one.
+// has all versions of Postgres, whereas the distribution ships only one.
 const debianArchive = "/usr/share/postgresql-common/pgdg/apt.postgresql.org.sh"
 
-// installAdvice returns what the operator can do to open data of a version that is not installed. installed has the
-// versions that are, in ascending order.
+// installAdvice tells the operator how to get the given version of Postgres. installed must be in ascending order.
 func installAdvice(version int, installed []int) string {
 	command := ""
 	if _, err := exec.LookPath("apt-get"); err == nil {

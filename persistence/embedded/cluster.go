@@ -32,7 +32,7 @@ var defaultSettings = map[string]string{
 	"max_connections":          "100",
 	"shared_buffers":           "128MB",
 	"wal_compression":          "on",
-	"jit":                      "off", // to compile a query often takes longer than to run it
+	"jit":                      "off", // compiling a query often takes longer than running it
 	"autovacuum_naptime":       "10s", // a new community grows fast, and without new statistics queries take 100 times longer
 	"timezone":                 "UTC",
 	"log_timezone":             "UTC",
@@ -45,7 +45,7 @@ var defaultSettings = map[string]string{
 	"log_line_prefix":          "%m [%p] %a ",
 
 	// Shared memory must not be in /dev/shm. It is small in containers, and systemd deletes a user's files there when the
-	// user logs out (RemoveIPC). The first megabytes do not need a file at all.
+	// user logs out (RemoveIPC). The first 16 MB are reserved at startup and need no file at all.
 	"dynamic_shared_memory_type": "mmap",
 	"min_dynamic_shared_memory":  "16MB",
 }
@@ -98,7 +98,7 @@ func openCluster(
 	if err := c.account.checkAccess(ctx, c.binaries); err != nil {
 		return nil, err
 	}
-	if version != 0 {
+	if hasData := version != 0; hasData {
 		c.password, err = readPassword(dir)
 	} else if err = c.create(ctx); err != nil {
 		err = fmt.Errorf("create database cluster in %s: %w", dir, err)
@@ -151,8 +151,8 @@ func (c *cluster) create(ctx context.Context) error {
 	return persistence.SyncPath(c.dir)
 }
 
-// initdb runs the program initdb, which creates a data directory. It uses the first of the character types (LC_CTYPE)
-// that the machine has. With all of them the database sorts by code point, which is fast and the same on every machine.
+// initdb runs the program initdb, which creates a data directory. It uses the first of ctypes (values of LC_CTYPE) that
+// the machine supports. Text always sorts by code point (--locale=C), which is fast and the same on every machine.
 func (c *cluster) initdb(ctx context.Context, data string, ctypes []string, extraArgs ...string) error {
 	err := os.Mkdir(data, 0o700) // initdb cannot do this, because the account may not write to the parent directory
 	if err == nil {
@@ -251,7 +251,7 @@ func (c *cluster) arguments() []string {
 	return args
 }
 
-// writePrivate replaces a file that only this user can read. After a crash, the file is either the old or the new one.
+// writePrivate atomically creates or replaces a file. Only the user of this process can read the new file.
 func writePrivate(name, text string) error {
 	f, err := os.CreateTemp(filepath.Dir(name), filepath.Base(name)+".*") // mode 0600
 	if err != nil {
@@ -268,7 +268,7 @@ func writePrivate(name, text string) error {
 	return os.Rename(f.Name(), name)
 }
 
-// lastLine returns the last line of a program's output. If it has the word "error: ", the text before that is omitted.
+// lastLine returns the last line of a program's output. If the line contains "error: ", only the rest is returned.
 func lastLine(out []byte) string {
 	text := strings.TrimSpace(string(out))
 	line := text[strings.LastIndex(text, "\n")+1:]

@@ -1,17 +1,18 @@
 // Package embedded runs the Postgres server of an instance that has no database URL.
 //
 // On first use, Start creates the data of the server in a directory. It starts the server on a free port of 127.0.0.1,
-// and starts it again when it ends by itself. If the system has a newer major version of Postgres than the data, Start
+// and starts it again if it crashes. If the installed major version of Postgres is newer than that of the data, Start
 // upgrades the data with pg_upgrade. It keeps the old data until the new server has started.
 //
-// The package uses an installed Postgres and never installs one. Postgres refuses to run as root, so root starts it as
-// an unprivileged user. On Linux this user inherits the open directory, and needs no access to its parents.
+// The package uses an installed Postgres and never installs one. Postgres refuses to run as root, so root starts it as an
+// unprivileged user (see type account). On Linux that user needs no access to the parents of the directory.
 //
-// If this process is killed, its server ends too (on Linux), or the next Start stops it.
+// If this process is killed on Linux, its server ends too. Elsewhere the server becomes an orphan, which the next Start
+// stops. In this package, "cluster" has its Postgres meaning: the data directory of one server.
 //
 // # Concurrency
 //
-// A lock file ensures that only one process uses a directory. Postgres is safe for concurrent use. Close all
+// A lock file ensures that only one process uses a directory. Type Postgres is safe for concurrent use. Close all
 // connections before Stop.
 //
 // # Reasons

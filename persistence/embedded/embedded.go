@@ -21,8 +21,8 @@ import (
 // Files inside Config.Dir.
 const (
 	lockFile     = "lock"        // locked while a server uses the directory
-	passwordFile = "password"    // of the role
-	portFile     = "port"        // of the last run
+	passwordFile = "password"    // password of the database role
+	portFile     = "port"        // port of the last run
 	startLogFile = "startup.log" // output of the server before its own log began
 	dataFolder   = "pgdata"      // data of the server; its log is in pgdata/log, one file per weekday
 
@@ -31,9 +31,8 @@ const (
 
 // Config configures an embedded Postgres. Only Dir is required.
 type Config struct {
-	// Dir is a directory that nothing else uses. Start creates it if it does not exist. If this process runs as root, the
-	// data belongs to an unprivileged user. On other systems than Linux, this user must be able to pass through the
-	// parents of Dir.
+	// Dir is a directory that nothing else may use. Start creates it if needed. If this process runs as root, the data
+	// belongs to an unprivileged user, who (except on Linux) needs execute permission on the parents of Dir.
 	Dir string
 	// Log receives messages for the operator. Nil: nothing is logged.
 	Log *slog.Logger
@@ -42,9 +41,9 @@ type Config struct {
 	Settings map[string]string
 }
 
-// Postgres is a running Postgres server. If the server ends by itself, Postgres starts it again on the same port.
+// Postgres is a running Postgres server. If the server crashes, it is restarted on the same port.
 type Postgres struct {
-	cluster *cluster // the data of the server, as Postgres calls it
+	cluster *cluster // the data directory and settings of the server
 	dir     *os.File // the open Config.Dir
 	lock    *os.File // from lockDir
 
@@ -59,13 +58,13 @@ type Postgres struct {
 // Start starts the Postgres of cfg.Dir and returns when it accepts connections. On first use it creates the data. If
 // the system has a newer major version of Postgres, it upgrades the data. If a previous process was killed and its
 // server still runs, it stops that server first. ctx bounds only the start, which may include the recovery after a
-// crash. Errors have one line.
+// crash. Errors are formatted as a single line.
 func Start(ctx context.Context, cfg Config) (*Postgres, error) {
 	dir, err := filepath.Abs(cfg.Dir)
 	if err != nil {
 		return nil, fmt.Errorf("find database directory: %w", err)
 	}
-	if err := os.MkdirAll(dir, 0o711); err != nil { // 1: the unprivileged user must be able to pass through
+	if err := os.MkdirAll(dir, 0o711); err != nil { // the unprivileged user needs execute permission
 		return nil, fmt.Errorf("create database directory: %w", err)
 	}
 	openDir, err := os.Open(dir)

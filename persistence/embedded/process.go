@@ -22,8 +22,8 @@ const (
 	restartDelay    = 500 * time.Millisecond // after a failed attempt; it grows with each further one
 	maxRestartDelay = 10 * time.Second
 	pollInterval    = 20 * time.Millisecond // between two checks whether the server is ready, or a process has ended
-	slowStart       = 5 * time.Second       // after this, the log says that the server is still starting
-	orphanTimeout   = 15 * time.Second      // after each signal of stopOrphan, before the next one
+	slowStartAfter  = 5 * time.Second       // after this, the log says that the server is still starting
+	orphanTimeout   = 15 * time.Second      // how long stopOrphan waits before it sends a stronger signal
 	unusedPID       = "2147483646"          // a process id that no system assigns
 )
 
@@ -55,7 +55,7 @@ func (c *cluster) startOnce(ctx context.Context) (*process, error) {
 	if err := c.choosePort(ctx); err != nil {
 		return nil, err
 	}
-	if err := c.writeData("pg_hba.conf", hostAuthentication); err != nil {
+	if err := c.writeDataFile("pg_hba.conf", hostAuthentication); err != nil {
 		return nil, fmt.Errorf("start embedded Postgres: %w", err)
 	}
 	output, err := os.OpenFile(filepath.Join(c.dir, startLogFile), os.O_CREATE|os.O_TRUNC|os.O_RDWR, 0o600)
@@ -78,9 +78,9 @@ func (c *cluster) startOnce(ctx context.Context) (*process, error) {
 	return p, nil
 }
 
-// writeData replaces a file in the data directory. It does not follow links: the unprivileged account could have made
-// one to a file of root.
-func (c *cluster) writeData(name, text string) error {
+// writeDataFile replaces a file in the data directory. It does not follow symbolic links, because the unprivileged account
+// could have created a link to a file that belongs to root.
+func (c *cluster) writeDataFile(name, text string) error {
 	path := filepath.Join(c.data, name)
 	if err := writePrivate(path, text); err != nil {
 		return err
@@ -88,14 +88,14 @@ func (c *cluster) writeData(name, text string) error {
 	return c.account.chownTree(path)
 }
 
-// spawn starts a process from an operating system thread that lives as long as the process. The kernel would otherwise
-// believe that the parent has died, and end the process (see dieWithParent).
+// spawn starts a process from an operating system thread that stays alive as long as the process. If that thread ended,
+// Linux would treat it as the death of the parent and end the process (see dieWithParent).
 func spawn(cmd *exec.Cmd) (*process, error) {
 	p := &process{cmd: cmd, exited: make(chan struct{})}
 	started := make(chan error, 1)
 	go func() {
-		// The thread must be unlocked in the end. A locked thread ends with its goroutine, and then the kernel would end
-		// other processes that the thread has started.
+		// Unlock before returning: a locked thread ends with its goroutine, which would kill the other processes that were
+		// started from it.
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
 		if err := cmd.Start(); err != nil {
@@ -118,8 +118,8 @@ func (c *cluster) awaitReady(ctx context.Context, p *process) error {
 	if err != nil {
 		return err
 	}
-	cc.ConnectTimeout = slowStart // so that a single attempt does not prevent the checks below
-	slow := time.After(slowStart)
+	cc.ConnectTimeout = slowStartAfter // so that a single attempt does not prevent the checks below
+	slow := time.After(slowStartAfter)
 	for {
 		conn, err := pgconn.ConnectConfig(ctx, cc)
 		if err == nil {
@@ -167,7 +167,7 @@ func (c *cluster) stopOrphan(ctx context.Context) error {
 		return fmt.Errorf("look for a running Postgres: %w", err)
 	}
 	idLine, otherLines, _ := bytes.Cut(b, []byte("\n"))
-	number, _ := strconv.ParseInt(string(bytes.TrimSpace(idLine)), 10, 32) // invalid: 0 or the largest int32, which no process has
+	number, _ := strconv.ParseInt(string(bytes.TrimSpace(idLine)), 10, 32) // an error yields an id that no process has
 	pid := int(number)
 	if pid <= 1 || errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) { // signal 0 only looks for the process
 		return nil // Postgres removes the file of a dead server itself
@@ -176,7 +176,7 @@ func (c *cluster) stopOrphan(ctx context.Context) error {
 		// Another process has this id now, for example after a reboot, or the dead server is a zombie. Postgres would believe
 		// that the server still runs. So replace the id. Keep the other lines, by which Postgres checks whether processes of
 		// the dead server still use its shared memory.
-		return c.writeData("postmaster.pid", unusedPID+"\n"+string(otherLines))
+		return c.writeDataFile("postmaster.pid", unusedPID+"\n"+string(otherLines))
 	}
 	c.log.Warn("stopping the Postgres of a previous process, which was killed", "pid", pid, "dir", c.dir)
 	for _, sig := range []syscall.Signal{syscall.SIGINT, syscall.SIGQUIT, syscall.SIGKILL} {

@@ -27,7 +27,7 @@ const (
 // data first. If the upgrade fails, it starts the old version with the old data.
 func (c *cluster) startNewest(ctx context.Context) (*process, error) {
 	oldVersion := c.binaries.version
-	newest, err := findBinaries(ctx, 0 /* the newest */, binaryDirs())
+	newest, err := findBinaries(ctx, anyVersion, binaryDirs())
 	if err == nil && newest.version > oldVersion && !newest.unreleased {
 		c.log.Info("upgrading the embedded database, which takes as long as copying it", "from", oldVersion, "to", newest.version)
 		p, err := c.upgrade(ctx, newest)
@@ -43,7 +43,7 @@ func (c *cluster) startNewest(ctx context.Context) (*process, error) {
 	}
 	p, err := c.start(ctx)
 	if err == nil {
-		c.deleteOtherData()
+		c.deleteUpgradeLeftovers()
 	}
 	return p, err
 }
@@ -67,7 +67,7 @@ func (c *cluster) upgrade(ctx context.Context, newest binaries) (*process, error
 	if err == nil {
 		var p *process
 		if p, err = c.start(ctx); err == nil {
-			c.deleteOtherData()
+			c.deleteUpgradeLeftovers()
 			c.analyze(ctx)
 			return p, nil
 		}
@@ -100,8 +100,8 @@ func (c *cluster) copyInto(ctx context.Context, next *cluster) error {
 // settingLine matches a value in the output of single-user mode, such as ` 1: ctype = "C.UTF-8" (typeid = ...`.
 var settingLine = regexp.MustCompile(`(?m)^\s*\d+: \w+ = "([^"]*)"`)
 
-// readInitSettings reads the settings of the old cluster that the new one must have too: pg_upgrade compares them. It
-// runs Postgres in single-user mode. So Postgres also recovers from a crash and shuts down, which pg_upgrade requires.
+// readInitSettings reads the settings that pg_upgrade requires to be equal in the old and the new cluster. Running
+// Postgres in single-user mode also recovers from any crash and ends with a clean shutdown, which pg_upgrade needs too.
 func (c *cluster) readInitSettings(ctx context.Context) (ctype string, checksums bool, err error) {
 	cmd := c.account.command(ctx, c.binaries.postgres, "--single", "-D", c.data, "template1")
 	cmd.Stdin = strings.NewReader("SELECT datctype, current_setting('data_checksums') AS checksums " +
@@ -126,8 +126,8 @@ func (c *cluster) runUpgrade(ctx context.Context, next *cluster) error {
 		return err
 	}
 	defer func() { _ = os.RemoveAll(scratch) }()
-	access := filepath.Join(scratch, "pg_hba.conf")
-	if err := os.WriteFile(access, []byte("local all postgres trust\n"), 0o600); err != nil {
+	hbaFile := filepath.Join(scratch, "pg_hba.conf")
+	if err := os.WriteFile(hbaFile, []byte("local all postgres trust\n"), 0o600); err != nil {
 		return err
 	}
 	if err := c.account.chownTree(scratch); err != nil {
@@ -136,7 +136,7 @@ func (c *cluster) runUpgrade(ctx context.Context, next *cluster) error {
 	args := []string{
 		"--old-datadir", c.data, "--new-datadir", next.data,
 		"--old-bindir", c.binaries.dir(), "--new-bindir", next.binaries.dir(),
-		"--old-options", "-c hba_file=" + access, "--new-options", "-c hba_file=" + access,
+		"--old-options", "-c hba_file=" + hbaFile, "--new-options", "-c hba_file=" + hbaFile,
 		"--username", "postgres", "--socketdir", scratch,
 	}
 	cmd := c.account.command(ctx, filepath.Join(next.binaries.dir(), "pg_upgrade"), args...)
@@ -170,8 +170,8 @@ func (c *cluster) cleanUpUpgrade(ctx context.Context, next *cluster) {
 	}
 }
 
-// deleteOtherData deletes the data of the old version after an upgrade, and incomplete copies.
-func (c *cluster) deleteOtherData() {
+// deleteUpgradeLeftovers deletes the data of the old version after an upgrade, and incomplete copies.
+func (c *cluster) deleteUpgradeLeftovers() {
 	for _, name := range []string{oldDataFolder, newDataFolder} {
 		if err := os.RemoveAll(filepath.Join(c.dir, name)); err != nil {
 			c.log.Warn("cannot delete old files of the embedded database, which take up disk space", "error", err)

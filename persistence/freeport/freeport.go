@@ -42,7 +42,7 @@ func Addr() (string, error) {
 	return "", fmt.Errorf("no port of 127.0.0.1 between %d and %d is free", firstPort, lastPort)
 }
 
-// isFree reports whether no process uses a port, neither for TCP nor for UDP.
+// isFree reports whether a port is unused for both TCP and UDP.
 func isFree(port int) bool {
 	var conf net.ListenConfig
 	l, err := conf.Listen(context.Background(), "tcp", address(port))

@@ -1,25 +1,24 @@
 // Package fulltext divides texts into search terms, and decides whether a text matches a query.
 //
-// A search has two steps. First the index names the texts that have all terms of the query (Query.Terms, Find). Terms
+// A search has two steps. First the index finds the texts that have all terms of the query (Query.Terms, Find). Terms
 // are hashes, so some of these texts do not match. Then Query.Match compares the query with each text itself:
 //
 //	query  "cafe"   terms of its letters: caf, afe        (every match has them)
 //	                terms of its edges:   _ca, fe_        (texts with the whole word also have these)
 //	text   "Café"   terms: __c, _ca, caf, afe, fe_        match: WholeMatch
 //
-// Words have a term for every three letters. Scripts without spaces, such as Chinese, and symbols such as emoji consist
-// of dense characters: a word may begin at any of them. They have terms for single characters and for pairs. A run is a
-// word, or a sequence of dense characters.
+// A word has a term for each trigram (three letters in a row); _ above marks an edge, the start or end of the word. Emoji
+// and the characters of scripts without spaces, such as Chinese, are called dense: a word may begin at any of them. They
+// have terms for single characters and for pairs. A run is a word, or a sequence of dense characters.
 //
 // Fold normalises texts for every search: it removes case, accents and invisible characters. Names of people are folded
 // too, but indexed by all pieces of up to three letters (AppendPieces), because users search for any part of a name.
 //
 // # Versions
 //
-// Version changes when texts get other terms. The index consists of segments, each with the version that has built it.
-// During an upgrade, nodes of two versions search the same index. So texts are indexed with the terms of version 0 too
-// (AppendIndexed), and segments of version 0 are searched with the terms of that version (ParseVersion0) until they are
-// built again.
+// Version is raised when the terms of a text change. The index consists of segments, and each records the version that
+// built it. During an upgrade, old and new nodes search the same index. So texts are also indexed with the terms of
+// version 0 (AppendIndexed), and segments of version 0 are searched with those terms (ParseVersion0) until rebuilt.
 //
 // # Concurrency
 //
@@ -30,8 +29,8 @@
 //   - The package does not use the trigram index of Postgres (pg_trgm), which has no terms for words of one or two
 //     characters, as most Chinese and Japanese words are. For these, and for frequent words, Postgres would read nearly
 //     all messages.
-//   - A query needs all of its words. Texts in which they are whole words are better than texts in which they are parts
-//     of words. Existing clients rely on both.
+//   - A text must contain all words of the query. It ranks higher if it has them as whole words than as parts of
+//     words. Existing clients rely on both rules.
 //   - Words of one or two letters match only the beginning of a word, because otherwise they would match nearly every
 //     text.
 //   - Other forms of an English word match too, and words such as "the" are ignored if the query has others. Existing

@@ -22,8 +22,8 @@ var stopWords = func() map[string]bool {
 // before "s".
 var endings = []string{"ings", "ing", "edly", "ed", "es", "s", "ly", "e"}
 
-// The smallest numbers of letters of a stem. For words that end with y, such as city, three letters are enough, because
-// few other words begin like "city" or "citie".
+// Minimum lengths of a stem in letters. A stem before y, such as cit in city, can be shorter, because few other words
+// begin with "city" or "citie".
 const (
 	minStem  = 4
 	minYStem = 3
@@ -60,7 +60,7 @@ func stemOf(word string) stem {
 			continue
 		}
 		n := len(rest)
-		if n > minStem && rest[n-1] == rest[n-2] && ending != "s" && ending != "e" {
+		if endsDoubled := rest[n-1] == rest[n-2]; endsDoubled && n > minStem && ending != "s" && ending != "e" {
 			rest = rest[:n-1] // planned becomes plan, but skills becomes skill
 		}
 		return stem{text: rest}

@@ -50,7 +50,7 @@ func FoldVersion0(s string) string {
 	s = strings.Map(func(r rune) rune {
 		switch {
 		case isIgnoredMark(r):
-			return -1
+			return -1 // drops the character
 		case r == 'ı':
 			return 'i'
 		}
@@ -98,7 +98,7 @@ func kindOf(r rune) charKind {
 		return separator
 	case r == 'ー' || r == '々': // Unicode assigns these to no script
 		return dense
-	case r < 0xe00: // below Thai, the first dense script in Unicode
+	case r < 0xe00: // fast path: Thai, the first dense script in Unicode, begins at U+0E00
 		if unicode.IsLetter(r) || unicode.IsNumber(r) || unicode.IsMark(r) {
 			return letter
 		}
@@ -117,7 +117,7 @@ func kindOf(r rune) charKind {
 type run struct {
 	text  string
 	kind  charKind
-	start int // position in the text
+	start int // byte offset in the text
 }
 
 func runsOf(text string) iter.Seq[run] {

@@ -11,7 +11,7 @@ import (
 const MaxTexts = 4096
 
 const (
-	// shardBytes is the intended size of a shard. Postgres stores rows of this size directly in the table.
+	// shardBytes is the target size of a shard, which holds some of the terms. Postgres stores rows of this size inline.
 	shardBytes = 1800
 	maxShards  = 1024
 	bitmapSize = MaxTexts / 8
@@ -24,7 +24,7 @@ type Builder struct {
 	pairs []uint64 // a term in the upper bits, the number of a text in the lower 16
 }
 
-// Add adds the terms of a text. It sorts the slice terms.
+// Add adds the terms of a text. It modifies the caller's slice.
 func (b *Builder) Add(text int, terms []Term) {
 	slices.Sort(terms)
 	for _, t := range slices.Compact(terms) { // long texts repeat many terms
@@ -64,8 +64,8 @@ func (b *Builder) Build() [][]byte {
 	return packed
 }
 
-// shardsFor returns the number of shards for a number of pairs. A pair usually needs one byte, and a fifth of a shard
-// is for the terms.
+// shardsFor returns how many shards are needed for a number of (term, text) pairs. A pair usually takes one byte. The
+// pairs may fill four fifths of a shard; the rest is for the list of terms.
 func shardsFor(pairs int) int {
 	n := 1
 	for n < maxShards && pairs/n > shardBytes*4/5 {
@@ -74,8 +74,8 @@ func shardsFor(pairs int) int {
 	return n
 }
 
-// ShardOf returns the number of the shard that has a term, if there are this many shards.
-func ShardOf(t Term, shards int) int { return int(t) & (shards - 1) }
+// ShardOf returns the index of the shard that holds a term. shardCount must be a power of two.
+func ShardOf(t Term, shardCount int) int { return int(t) & (shardCount - 1) }
 
 type shard struct {
 	count    int    // of terms
@@ -93,7 +93,7 @@ func (s *shard) add(term uint64, pairs []uint64) {
 		s.sets = binary.AppendUvarint(s.sets, text-lastText)
 		lastText = text
 	}
-	if len(s.sets)-start > bitmapSize {
+	if len(s.sets)-start > bitmapSize { // a bitmap is smaller, so replace the differences
 		isBitmap = 1
 		s.sets = append(s.sets[:start], make([]byte, bitmapSize)...)
 		for _, p := range pairs {
@@ -106,7 +106,7 @@ func (s *shard) add(term uint64, pairs []uint64) {
 	s.lastTerm, s.count = term, s.count+1
 }
 
-// Set is a set of texts.
+// Set is a set of text numbers, as a bitmap.
 type Set [MaxTexts / 64]uint64
 
 // Fill adds all texts from 0 to MaxTexts-1.
@@ -149,8 +149,7 @@ func Find(packed []byte, t Term) (texts Set, err error) {
 		return texts, errCorrupt
 	}
 	rest := packed[n:]
-	// The whole list of terms must be read, because the sets begin after it. setStart is the size of the sets of lower
-	// terms.
+	// Read the whole list of terms, because the sets begin after it. setStart adds up the sizes of the sets before t's.
 	var term, setStart, setSize uint64
 	found, isBitmap := false, false
 	for range count {

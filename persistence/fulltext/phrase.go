@@ -8,13 +8,13 @@ import (
 // phrase matches a text that has these runs in this order, with only separators between them.
 type phrase []run
 
-// straightMarks makes all quotation marks straight. Mobile phones insert curved ones, which differ by language.
-var straightMarks = strings.NewReplacer(`“`, `"`, `”`, `"`, `„`, `"`, `‟`, `"`, `«`, `"`, `»`, `"`)
+// straightenQuotes makes all quotation marks straight. Mobile phones insert curved ones, which differ by language.
+var straightenQuotes = strings.NewReplacer(`“`, `"`, `”`, `"`, `„`, `"`, `‟`, `"`, `«`, `"`, `»`, `"`)
 
 // takePhrases adds the phrases of a folded query to q and returns the rest of the query.
 func (q *Query) takePhrases(folded string) (rest string) {
 	var others strings.Builder
-	parts := strings.Split(straightMarks.Replace(folded), `"`)
+	parts := strings.Split(straightenQuotes.Replace(folded), `"`)
 	for i, part := range parts {
 		isPhrase := i%2 == 1 && i < len(parts)-1 // between an opening and a closing mark
 		if !isPhrase {
@@ -29,14 +29,14 @@ func (q *Query) takePhrases(folded string) (rest string) {
 	return others.String()
 }
 
-// terms returns the terms that every text with the phrase has, also those of the edges of its words.
+// terms returns the terms that every text with the phrase has, including the terms for the edges of its words.
 func (p phrase) terms() (terms []Term) {
 	for _, r := range p {
 		if r.kind == dense {
 			terms = append(terms, denseTerms([]rune(r.text))...)
 			continue
 		}
-		required, _ := wordTerms(r.text, false, false) // the text has the whole word, so it lacks none of the terms
+		required, _ := wordTerms(r.text, false /* openStart */, false /* openEnd */) // a phrase matches whole words only
 		terms = append(terms, required...)
 	}
 	return terms
@@ -68,7 +68,7 @@ func (p phrase) equals(runs []run) bool {
 		isFirst, isLast := i == 0, i == len(p)-1
 		var equal bool
 		switch {
-		case want.kind == letter || !isFirst && !isLast:
+		case want.kind == letter, !isFirst && !isLast: // a word, or a dense run in the middle
 			equal = got.text == want.text
 		case isFirst && isLast:
 			equal = strings.Contains(got.text, want.text)

@@ -7,7 +7,7 @@ import (
 )
 
 const (
-	maxWords = 16 // words and phrases of a query, and words of a phrase; further ones are ignored
+	maxWords = 16 // limit for each of: words in a query, phrases in a query, words in a phrase; the rest is ignored
 	maxTerms = 24 // approximate number of terms by which the index is searched; more would hardly exclude more texts
 )
 
@@ -60,8 +60,8 @@ func parseFolded(folded string) Query {
 // runsWithDots returns the runs of a text. It joins words that have only a dot between them.
 func runsWithDots(text string) (list []run) {
 	for r := range runsOf(text) {
-		if n := len(list) - 1; n >= 0 && list[n].kind == letter && r.kind == letter {
-			last := &list[n]
+		if len(list) > 0 && list[len(list)-1].kind == letter && r.kind == letter {
+			last := &list[len(list)-1]
 			if end := last.start + len(last.text); text[end:r.start] == "." {
 				last.text = text[last.start : r.start+len(r.text)]
 				continue
@@ -75,8 +75,7 @@ func runsWithDots(text string) (list []run) {
 // Empty reports whether the query has no words and no phrases.
 func (q Query) Empty() bool { return len(q.words) == 0 && len(q.phrases) == 0 }
 
-// Terms returns terms that every matching text has (part), and terms that every text with a WholeMatch has in addition
-// (whole).
+// Terms returns the terms to look up. Every matching text has all of part. A WholeMatch also has all of whole.
 func (q Query) Terms() (part, whole []Term) {
 	perWord := max(2, maxTerms/max(1, len(q.words)+len(q.phrases)))
 	for _, w := range q.words {
@@ -90,9 +89,9 @@ func (q Query) Terms() (part, whole []Term) {
 	return sortUnique(part), sortUnique(whole)
 }
 
-// terms returns the terms that every text with the letters of the word has (inner), and those that a text has only if
-// they are a whole word there (edges). In a matching text other letters may precede the word and follow it: 1.2.3
-// matches v1.2.3. But words of one or two letters match only the beginning of a word.
+// terms returns the terms that every matching text has (inner), and those that are only certain if the text has w as a
+// whole word (edges). A match may have other letters before and after w: 1.2.3 matches v1.2.3. But words of one or two
+// letters match only the beginning of a word.
 func (w word) terms() (inner, edges []Term) {
 	if w.kind == dense {
 		return denseTerms([]rune(w.text)), nil
@@ -100,13 +99,14 @@ func (w word) terms() (inner, edges []Term) {
 	openStart := utf8.RuneCountInString(w.text) > 2
 	parts := strings.Split(w.text, ".")
 	for i, part := range parts {
-		innerOfPart, edgesOfPart := wordTerms(part, openStart && i == 0, i == len(parts)-1)
+		isFirst, isLast := i == 0, i == len(parts)-1
+		innerOfPart, edgesOfPart := wordTerms(part, openStart && isFirst, isLast /* openEnd */)
 		inner, edges = append(inner, innerOfPart...), append(edges, edgesOfPart...)
 	}
 	if s := w.stem.text; s != "" {
-		// Other forms of the word match too, but have only the terms of the stem: the first terms, because the word begins
-		// with its stem. A stem has at least three letters, all of them ASCII.
-		termsOfStem := len(s) - 2 // one for every three letters in a row
+		// Other forms of the word match too, but they share only the terms of the stem. These come first in inner, because the
+		// word begins with its stem. A stem has at least three letters, all of them ASCII.
+		termsOfStem := len(s) - 2 // n letters have n-2 trigrams
 		edges = append(edges, inner[termsOfStem:]...)
 		inner = inner[:termsOfStem]
 	}
@@ -127,7 +127,7 @@ func denseTerms(r []rune) (terms []Term) {
 // after the word. edges has the terms of these open sides, which the text may lack; inner has all others.
 func wordTerms(word string, openStart, openEnd bool) (inner, edges []Term) {
 	chars := slices.Concat([]rune{edge}, []rune(word), []rune{edge})
-	if len(chars) == 3 { // a single letter: longer words that begin with it have only the term with two edges
+	if len(chars) == 3 { // a single letter x: add the term __x, the only one it shares with longer words that begin with x
 		chars = slices.Insert(chars, 0, edge)
 	}
 	for i := range len(chars) - 2 {

@@ -28,7 +28,7 @@ func Tag(name string) Term {
 	hash := fnv.New64a()
 	_, _ = hash.Write([]byte(name)) // never fails
 	h := hash.Sum64()
-	const noCharacter = 0x1fffff // the largest number of 21 bits; the other two places have 21 bits of the hash each
+	const noCharacter = 0x1fffff // above Unicode, so no text has it; the other two arguments are 21 bits of the hash each
 	return termOf(rune(h>>43), rune(h>>22&0x1fffff), noCharacter)
 }
 
@@ -74,7 +74,7 @@ func AppendIndexed(list []Term, text string) []Term {
 // FoldName folds a name or a part of one. It also removes spaces at both ends and repeated spaces inside.
 func FoldName(name string) string { return strings.Join(strings.Fields(Fold(name)), " ") }
 
-// AppendPieces appends the hashes of all pieces of a folded name: of each one, two and three characters in a row.
+// AppendPieces appends the hashes of all pieces of a folded name: all substrings of one to three characters.
 func AppendPieces(list []int32, folded string) []int32 {
 	a, b := edge, edge // the two characters before c
 	for _, c := range folded {
@@ -90,9 +90,9 @@ func AppendPieces(list []int32, folded string) []int32 {
 	return list
 }
 
-// PiecesOf returns hashes of pieces that every name has that contains the folded part.
+// PiecesOf returns the hashes to search for: every name that contains part has these pieces. part must be folded.
 func PiecesOf(part string) []int32 {
-	list := []int32{} // nil would be NULL in a statement
+	list := []int32{} // nil would be NULL in SQL
 	r := []rune(part)
 	for len(r) == 1 || len(r) == 2 {
 		r = slices.Insert(r, 0, edge) // as AppendPieces does for shorter pieces

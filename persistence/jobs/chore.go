@@ -59,10 +59,10 @@ func Chores(db *persistence.DB) []Chore {
 		{"lease.sweep", "30 4 * * *", db.SweepLeases},
 		{"notice.sweep", "15 * * * *", db.SweepNotices}, // messages whose notifications still fail after a day
 		{"notification.expire", "35 * * * *", db.SweepOldNotifications},
-		{"notification.sweep", "45 * * * *", walk(db.SweepNotifications)}, // of users who have too many
+		{"notification.sweep", "45 * * * *", walk(db.SweepNotifications)}, // trims users who have too many
 		{"push.sweep", "*/10 * * * *", sweepPushes(db)},
-		{"upload.sweep", "40 3 * * *", walk(db.SweepUploads)}, // that nothing shows
-		{"file.expire", "50 * * * *", walk(db.ExpireFiles)},   // at the end of their retention period
+		{"upload.sweep", "40 3 * * *", walk(db.SweepUploads)}, // uploads that nothing uses
+		{"file.expire", "50 * * * *", walk(db.ExpireFiles)},   // files past their retention period
 		{"moderation.expire", "55 * * * *", func(ctx context.Context, now protocol.Instant) (bool, error) {
 			return db.ExpireModerationLogs(ctx, now, purgeLimit)
 		}},
@@ -90,8 +90,8 @@ func FileChores(db *persistence.DB, blobs *persistence.Blobs) []Chore {
 	}
 }
 
-// walk returns a Chore.Do that goes through a table, some of its rows in each step. step gets the last row of the
-// previous step, and returns its own last row or, at the end of the table, the zero ID. Another node begins anew.
+// walk returns a Chore.Do that goes through a table in batches. step processes the rows after the given ID and returns the
+// last ID it saw, or the zero ID at the end. The position is only in memory, so another node starts from the top.
 func walk[ID comparable](step func(ctx context.Context, now protocol.Instant, after ID) (ID, error)) stepFunc {
 	var mu sync.Mutex
 	var last, none ID // none stays zero
@@ -126,11 +126,12 @@ func MeasureFiles(
 		for _, f := range files {
 			width, height := 0, 0
 			content, err := blobs.Open(ctx, f.File.StorageType, f.Path, 0, f.File.Size) // 0: from the start
+			isUnreadable := errors.Is(err, persistence.ErrNoBlob) || errors.Is(err, protocol.ErrFileUnsupported)
 			switch {
 			case err == nil:
 				width, height = measure(&f.File, content)
 				content.Close()
-			case !errors.Is(err, persistence.ErrNoBlob) && !errors.Is(err, protocol.ErrFileUnsupported):
+			case !isUnreadable: // an unreadable file gets the size 0 x 0
 				return false, err
 			}
 			if ctx.Err() != nil { // measure may have read only a part of the file

@@ -22,8 +22,8 @@
 //
 // # Reasons
 //
-//   - A job for each due time says whether a chore was done. A lock would only say whether it is running.
-//   - Thumbnails of videos have their own queue, which only nodes with ffmpeg work on, one at a time. ffmpeg may open
+//   - Chores use a job per due time, not a lock: a job records that a chore was done, a lock only that it is running.
+//   - Thumbnails of videos have their own queue, which only nodes with ffmpeg work on, each on one video. ffmpeg may open
 //     only local files of a few types, and has limits for time, memory and output.
 //   - Every minute a chore finds videos without a thumbnail, because the job of an upload may be lost, or the node of
 //     the upload may have no ffmpeg. The attempts are counted in the row of the file before they begin, and there are

@@ -16,8 +16,8 @@ import (
 // Pushes have their own queue, so that chores need not wait for slow push services.
 const (
 	pushQueue    = "push"
-	pushWorkers  = 16               // several times as many as package push lets one user occupy
-	pushAttempts = 5                // they take about five minutes
+	pushWorkers  = 16               // package push lets a single user occupy only a fraction of them
+	pushAttempts = 5                // with river's backoff, all attempts span about five minutes
 	maxPushAge   = 10 * time.Minute // a push that was delayed for longer is dropped
 )
 
@@ -35,11 +35,11 @@ type pushWorker struct {
 	deliver func(ctx context.Context, p persistence.Push) error
 }
 
-// Work sends one push. After an error river tries again. After a RetryLaterError the push waits for the time in the
-// error, but at least for its present age. So each delay is about twice as long as the one before.
+// Work sends one push. River retries after an ordinary error. After a RetryLaterError, the job is postponed by the
+// requested delay or by its own age, whichever is longer. So the delays roughly double.
 func (w *pushWorker) Work(ctx context.Context, j *river.Job[pushJob]) error {
 	err := w.deliver(ctx, j.Args.Push)
-	delay, ok := errors.AsType[*persistence.RetryLaterError](err)
+	retryLater, ok := errors.AsType[*persistence.RetryLaterError](err)
 	if !ok {
 		return err
 	}
@@ -47,7 +47,7 @@ func (w *pushWorker) Work(ctx context.Context, j *river.Job[pushJob]) error {
 	if age > maxPushAge {
 		return nil
 	}
-	return river.JobSnooze(max(delay.After, age))
+	return river.JobSnooze(max(retryLater.After, age))
 }
 
 // EnqueuePushes adds pushes to the queue, as a part of the transaction.

@@ -21,12 +21,12 @@ import (
 )
 
 const (
-	choreWorkers  = 2                     // chores that a node runs at the same time
-	choreTurn     = 20 * time.Second      // after this, the job of a chore with more to do returns to the queue
-	stepPause     = 50 * time.Millisecond // between two steps of a chore
-	choreAttempts = 10                    // they take about four hours
-	keepCompleted = 72 * time.Hour        // river needs a completed job to refuse the same one again
-	pollInterval  = 15 * time.Second      // in case a notification about a new job is lost
+	choreWorkers   = 2                     // chores that a node runs at the same time
+	choreTimeSlice = 20 * time.Second      // after this, the job of a chore with more to do returns to the queue
+	stepPause      = 50 * time.Millisecond // between two steps of a chore
+	choreAttempts  = 10                    // with river's backoff, all attempts span about four hours
+	keepCompleted  = 72 * time.Hour        // river rejects a duplicate only while it still has the completed job
+	pollInterval   = 15 * time.Second      // in case a notification about a new job is lost
 )
 
 // Config configures the work of a node. Only DB is required.
@@ -71,7 +71,7 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 			&river.PeriodicJobOpts{ID: c.Name, RunOnStart: true})) // in case it was due while no node was running
 	}
 	if t := cfg.Thumbnails; t != nil {
-		// Also without ffmpeg, because river refuses to store jobs for which the node has no worker.
+		// Register the worker even without ffmpeg: river refuses to insert jobs for which the node has no worker.
 		river.AddWorker(rc.Workers, &thumbnailWorker{Thumbnails: *t, db: cfg.DB, log: cfg.Log})
 		if t.FFmpeg != "" {
 			rc.Queues[thumbnailQueue] = river.QueueConfig{MaxWorkers: 1}
@@ -106,7 +106,8 @@ func riverConfig(cfg Config) *river.Config {
 		Logger:                      slog.New(slog.DiscardHandler), // river would repeat warnings of the server
 		MaxAttempts:                 choreAttempts,
 		Queues: map[string]river.QueueConfig{
-			choreQueue: {MaxWorkers: choreWorkers}, river.QueueDefault: {MaxWorkers: choreWorkers}, // of the previous release
+			choreQueue:         {MaxWorkers: choreWorkers},
+			river.QueueDefault: {MaxWorkers: choreWorkers}, // for jobs that the previous release inserted
 		},
 		RescueStuckJobsAfter: rescueAfter,
 		Schema:               schema,
@@ -130,7 +131,7 @@ func (j choreJob) Kind() string { return j.chore }
 // queue already has it, even if it is completed.
 func jobConstructor(c Chore, s schedule) river.PeriodicJobConstructor {
 	return func() (river.JobArgs, *river.InsertOpts) {
-		// River may ask a little too early, because clocks are rounded.
+		// Look one second ahead, because river may call this function just before the due time.
 		due := s.lastDue(time.Now().Add(time.Second))
 		return choreJob{Due: due.UTC(), chore: c.Name},
 			&river.InsertOpts{Queue: choreQueue, UniqueOpts: river.UniqueOpts{ByArgs: true}}
@@ -142,16 +143,16 @@ type choreWorker struct {
 	chore Chore
 }
 
-// Work repeats the step of the chore while there is more to do. After choreTurn it returns the job to the queue.
+// Work repeats the step of the chore while there is more to do. After choreTimeSlice it returns the job to the queue.
 func (w *choreWorker) Work(ctx context.Context, _ *river.Job[choreJob]) error {
 	for start := time.Now(); ; time.Sleep(stepPause) {
 		more, err := w.chore.Do(ctx, protocol.InstantOf(time.Now()))
 		switch {
 		case errors.Is(ctx.Err(), context.Canceled): // the node is stopping
-			return river.JobSnooze(0)
+			return river.JobSnooze(0) // returns the job to the queue without a delay
 		case err != nil || !more:
 			return err
-		case time.Since(start) > choreTurn:
+		case time.Since(start) > choreTimeSlice:
 			return river.JobSnooze(0)
 		}
 	}
@@ -180,7 +181,7 @@ func Migrate(ctx context.Context, db *persistence.DB) error {
 	return nil
 }
 
-// HasLeader reports whether a server works on the jobs of a database. For 15 s after a crash it still returns true.
+// HasLeader reports whether any node is running jobs on the database. It stays true for up to 15 s after a crash.
 func HasLeader(ctx context.Context, db *persistence.DB) (found bool, err error) {
 	const query = `SELECT EXISTS (SELECT FROM ` + schema + `.river_leader WHERE expires_at > now())`
 	if err = db.Pool().QueryRow(ctx, query).Scan(&found); err != nil {
@@ -189,9 +190,9 @@ func HasLeader(ctx context.Context, db *persistence.DB) (found bool, err error) 
 	return found, nil
 }
 
-// errorLogger is a river.ErrorHandler. It logs failed jobs, which river retries. Pushes are sent to servers that users
-// have chosen, so their failures are no errors of this server: only the last one is a warning. An unreachable database
-// is a warning, too, because the retries will succeed.
+// errorLogger is a river.ErrorHandler that logs failed jobs. Pushes go to servers that users have chosen, so a failed push
+// is not this server's fault: only its last attempt is logged as a warning. An unreachable database is also only a
+// warning, because a retry will succeed.
 type errorLogger struct{ log *slog.Logger }
 
 func (l errorLogger) HandleError(_ context.Context, job *rivertype.JobRow, err error) *river.ErrorHandlerResult {

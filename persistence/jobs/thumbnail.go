@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	// thumbnailQueue is for nodes with ffmpeg. Each of them works on one video at a time, because that occupies a core.
+	// thumbnailQueue is for nodes with ffmpeg. Each node takes one video at a time, because ffmpeg occupies a core.
 	thumbnailQueue = "thumbnail"
 
 	ffmpegTimeout     = 30 * time.Second // of one run
@@ -28,8 +28,7 @@ const (
 	thumbnailAttempts = 3                // of one job; thumbnailSweep may add others for the same video
 	thumbnailsPerStep = 200              // jobs that one step of thumbnailSweep inserts
 
-	// maxReadyMessages is the largest number of messages for which OnReady is called. In further messages, clients see the
-	// thumbnail when they load the messages again.
+	// maxReadyMessages limits the calls of OnReady per video. Other messages show the thumbnail when they are reloaded.
 	maxReadyMessages = 100
 
 	// runLimited is a shell script that runs a command with limits: 2 GiB of address space, 60 seconds of CPU time and 4
@@ -40,7 +39,7 @@ const (
 // Thumbnails configures thumbnails of videos.
 type Thumbnails struct {
 	Blobs *persistence.Blobs
-	// FFmpeg is the path of the program. Empty: this node makes no thumbnails, but other nodes may.
+	// FFmpeg is the path of the program. Empty: this node makes no thumbnails, but other nodes might.
 	FFmpeg string
 	// OnReady, if not nil, is called for each message that shows a video with a new thumbnail.
 	OnReady func(ctx context.Context, m persistence.PlacedMessage)
@@ -68,7 +67,7 @@ func (thumbnailJob) InsertOpts() river.InsertOpts {
 	return river.InsertOpts{Queue: thumbnailQueue, MaxAttempts: thumbnailAttempts, UniqueOpts: once}
 }
 
-// EnqueueThumbnail adds the thumbnail of a video to the queue. If this node has no ffmpeg, thumbnailSweep does so.
+// EnqueueThumbnail adds the thumbnail of a video to the queue. Without ffmpeg it leaves that to thumbnailSweep.
 func (r *Runner) EnqueueThumbnail(ctx context.Context, file protocol.FileID) error {
 	if r.thumbnails == nil || r.thumbnails.FFmpeg == "" {
 		return nil
@@ -79,7 +78,7 @@ func (r *Runner) EnqueueThumbnail(ctx context.Context, file protocol.FileID) err
 	return nil
 }
 
-// thumbnailSweep adds videos without a thumbnail to the queue. The queue ignores repeated ones.
+// thumbnailSweep returns a chore that queues the videos without a thumbnail every minute. The queue ignores duplicates.
 func thumbnailSweep(db *persistence.DB) Chore {
 	return Chore{"file.thumbnails", "* * * * *", func(ctx context.Context, _ protocol.Instant) (bool, error) {
 		files, err := db.MissingThumbnails(ctx, thumbnailsPerStep)
@@ -110,12 +109,12 @@ func (*thumbnailWorker) Timeout(*river.Job[thumbnailJob]) time.Duration { return
 func (w *thumbnailWorker) Work(ctx context.Context, job *river.Job[thumbnailJob]) error {
 	video, err := w.db.Video(ctx, job.Args.File)
 	switch {
-	case errors.Is(err, protocol.ErrFileNotFound), err == nil && video.Thumbnail != "":
+	case errors.Is(err, protocol.ErrFileNotFound), err == nil && video.Thumbnail != "": // deleted, or already done
 		return nil
 	case err != nil:
 		return err
 	}
-	if mayTry, err := w.db.CountThumbnailTry(ctx, video.File.ID); err != nil || !mayTry {
+	if withinLimit, err := w.db.CountThumbnailTry(ctx, video.File.ID); err != nil || !withinLimit {
 		return err
 	}
 	dir, err := os.MkdirTemp("", "rookery-thumbnail-")

@@ -9,7 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// TakeLease takes the lease of an actor and returns its new owner, as whom the test can write.
+// TakeLease takes the lease of an actor and returns the Owner that the test needs to write as that actor.
 func TakeLease(t testing.TB, db *persistence.DB, kind, id string) persistence.Owner {
 	t.Helper()
 	epoch, err := db.TakeLease(t.Context(), kind, id, "test")
@@ -32,7 +32,7 @@ func AwaitBlocked(t testing.TB, db *persistence.DB, holder *pgx.Conn) {
 }
 
 // Eventually polls until condition returns true. Use it only if no signal reports the change. It fails the test after
-// two minutes; description says in the failure what did not happen.
+// two minutes; description names the awaited condition in the failure message.
 func Eventually(t testing.TB, description string, condition func() bool) {
 	t.Helper()
 	tick := time.NewTicker(10 * time.Millisecond)

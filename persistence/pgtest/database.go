@@ -20,8 +20,8 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// templateLock is the key of the advisory lock that a test binary holds while it makes the template. Several binaries
-// may share a server ("pgtest" in ASCII).
+// templateLock ("pgtest" in ASCII) is the key of the advisory lock that a test binary holds while it makes the template,
+// because several binaries may share a server.
 const templateLock = 0x706774657374
 
 const insufficientPrivilege = "42501" // SQLSTATE
@@ -35,7 +35,7 @@ func New(t testing.TB) *persistence.DB {
 // Empty creates and opens a database without any tables. It is closed and dropped when the test ends.
 func Empty(t testing.TB) *persistence.DB {
 	t.Helper()
-	return open(t, create(t, "template1"))
+	return open(t, cloneDatabase(t, "template1"))
 }
 
 // URL creates a database with the newest schema and returns its URL. It is dropped when the test ends.
@@ -45,12 +45,11 @@ func URL(t testing.TB) string {
 	if err != nil {
 		t.Fatalf("make template database: %v", err)
 	}
-	return create(t, template)
+	return cloneDatabase(t, template)
 }
 
-// FewConnections adds a limit to a URL of this package, unless it has one, so that a server under test opens few
-// connections. Opening one costs Postgres more CPU time than most tests need. Other URLs, without parameters, stay as
-// they are.
+// FewConnections limits the pool size in a URL, because opening a connection costs Postgres more CPU time than most tests
+// need. It leaves a URL unchanged if it already has a limit or has no query parameters.
 func FewConnections(url string) string {
 	if !strings.Contains(url, "?") || strings.Contains(url, "pool_max_conns") {
 		return url
@@ -80,8 +79,8 @@ func open(t testing.TB, dsn string) *persistence.DB {
 	return db
 }
 
-// create clones a template database and returns the URL of the clone.
-func create(t testing.TB, template string) string {
+// cloneDatabase clones a template database and returns the URL of the clone.
+func cloneDatabase(t testing.TB, template string) string {
 	t.Helper()
 	name := "test_" + randomName()
 	err := withAdmin(func(ctx context.Context, c *pgx.Conn) error {

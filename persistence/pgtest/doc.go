@@ -4,13 +4,13 @@
 //	url := pgtest.URL(t)       // the URL of such a database, for a process under test
 //	srv := pgtest.NewServer(t) // a server for this test alone, which the test may stop, start and kill
 //	pair := pgtest.NewPair(t)  // a primary and its synchronous standby, which can take over
-//	p := pgtest.NewProxy(t, url) // a proxy in front of a server, which can lose answers and connections
+//	p := pgtest.NewProxy(t, url) // a proxy in front of a server, which can drop responses and connections
 //	dir := pgtest.Dir(t)       // a directory in which an embedded Postgres can run
 //
 // All tests of a test binary share one server, which starts with the first of them in about a second. Each database is
 // a clone of a migrated template, which takes some tens of milliseconds. If ROOKERY_TEST_POSTGRES_URL is set, the tests
 // use that server instead; its role must be allowed to create databases. The command withpostgres runs many test
-// binaries with one server, so a query about other sessions or locks must name the database of the test.
+// binaries with one server, so a query on sessions or locks must filter by the database of the test.
 //
 // The servers do not sync to disk, because no test can observe that. NewDurableServer does, for benchmarks.
 //

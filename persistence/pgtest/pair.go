@@ -29,15 +29,15 @@ func NewPair(t testing.TB) *Pair {
 	defer cancel()
 	dir := Dir(t)
 	// The superuser replicates and promotes, so it must be able to log in.
-	access := filepath.Join(dir, "pg_hba.conf")
+	hbaFile := filepath.Join(dir, "pg_hba.conf")
 	const rules = "host all all 127.0.0.1/32 trust\nhost replication all 127.0.0.1/32 trust\n"
-	if err := os.WriteFile(access, []byte(rules), 0o644); err != nil { //nolint:gosec // Postgres runs as another user
+	if err := os.WriteFile(hbaFile, []byte(rules), 0o644); err != nil { //nolint:gosec // Postgres runs as another user
 		t.Fatal(err)
 	}
 	settings := maps.Clone(fastSettings)
-	settings["hba_file"] = access
+	settings["hba_file"] = hbaFile
 	standbySettings := maps.Clone(settings)
-	// Until the standby runs, no commit waits for it: package embedded creates the database without these settings.
+	// Commits wait for a standby. The setup does not block on it: package embedded creates the database without settings.
 	settings["synchronous_standby_names"] = "*"
 
 	p := &Pair{t: t}
@@ -61,8 +61,8 @@ func (p *Pair) start(ctx context.Context, dir string, settings map[string]string
 // copyPrimary makes the data of the standby with pg_basebackup, in the form that package embedded expects.
 func (p *Pair) copyPrimary(ctx context.Context, dir string) {
 	p.t.Helper()
-	var programs string
-	p.asSuperuser(ctx, p.primary, `SELECT setting FROM pg_config WHERE name = 'BINDIR'`, &programs)
+	var binDir string
+	p.queryAsSuperuser(ctx, p.primary, `SELECT setting FROM pg_config WHERE name = 'BINDIR'`, &binDir)
 	if err := os.Mkdir(dir, 0o711); err != nil { //nolint:gosec // Postgres runs as another user
 		p.t.Fatal(err)
 	}
@@ -70,7 +70,7 @@ func (p *Pair) copyPrimary(ctx context.Context, dir string) {
 	if err := os.WriteFile(filepath.Join(dir, "password"), []byte(password), 0o600); err != nil {
 		p.t.Fatal(err)
 	}
-	out, err := exec.CommandContext(ctx, filepath.Join(programs, "pg_basebackup"),
+	out, err := exec.CommandContext(ctx, filepath.Join(binDir, "pg_basebackup"),
 		"--pgdata", filepath.Join(dir, "pgdata"), "--dbname", superuserURL(p.primary),
 		"--write-recovery-conf", "--checkpoint", "fast", "--no-sync").CombinedOutput()
 	if err != nil {
@@ -95,20 +95,20 @@ func (p *Pair) Promote() {
 	ctx, cancel := context.WithTimeout(p.t.Context(), startTimeout)
 	defer cancel()
 	var promoted bool
-	p.asSuperuser(ctx, p.standby, fmt.Sprintf(`SELECT pg_promote(true, %d)`, int(startTimeout.Seconds())), &promoted)
+	p.queryAsSuperuser(ctx, p.standby, fmt.Sprintf(`SELECT pg_promote(true, %d)`, int(startTimeout.Seconds())), &promoted)
 	if !promoted {
 		p.t.Fatal("the standby was not promoted in time")
 	}
 }
 
-func (p *Pair) asSuperuser(ctx context.Context, server *embedded.Postgres, query string, value any) {
+func (p *Pair) queryAsSuperuser(ctx context.Context, server *embedded.Postgres, query string, dest any) {
 	p.t.Helper()
 	conn, err := pgx.Connect(ctx, superuserURL(server))
 	if err != nil {
 		p.t.Fatal(err)
 	}
 	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }()
-	if err := conn.QueryRow(ctx, query).Scan(value); err != nil {
+	if err := conn.QueryRow(ctx, query).Scan(dest); err != nil {
 		p.t.Fatalf("%s: %v", query, err)
 	}
 }

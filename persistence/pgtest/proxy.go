@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// Proxy is a TCP proxy on 127.0.0.1 in front of a Postgres server. Tests use it to lose answers and connections.
+// Proxy is a TCP proxy on 127.0.0.1 in front of a Postgres server. Tests use it to drop responses and connections.
 type Proxy struct {
 	url          url.URL
 	target       string
@@ -72,18 +72,18 @@ func (p *Proxy) accept() {
 		p.mu.Lock()
 		p.conns = append(p.conns, client, server)
 		p.mu.Unlock()
-		go p.forward(server, client, false) // requests
-		go p.forward(client, server, true)  // answers
+		go p.forward(server, client, false /* fromServer */)
+		go p.forward(client, server, true /* fromServer */)
 	}
 }
 
-// forward copies data until one of the connections ends. isAnswer says that from is the server.
-func (p *Proxy) forward(to, from net.Conn, isAnswer bool) {
+// forward copies data until one of the connections ends.
+func (p *Proxy) forward(to, from net.Conn, fromServer bool) {
 	defer func() { _ = to.Close() }()
 	buffer := make([]byte, 32<<10)
 	for {
 		n, err := from.Read(buffer)
-		if dropped := isAnswer && p.dropsAnswers.Load(); n > 0 && !dropped {
+		if dropped := fromServer && p.dropsAnswers.Load(); n > 0 && !dropped {
 			if _, err := to.Write(buffer[:n]); err != nil {
 				return
 			}

@@ -29,8 +29,8 @@ var fastSettings = map[string]string{
 	"max_connections":  "600",
 	"shared_buffers":   "64MB",
 	"max_wal_size":     "256MB",
-	// New databases have no statistics, without which Postgres reads whole tables. But each round starts a process for
-	// every database.
+	// New databases have no statistics, so Postgres scans whole tables until autovacuum has run. It should not run more often
+	// than this, because each run starts a process for every database.
 	"autovacuum_naptime":           "15s",
 	"autovacuum_vacuum_cost_delay": "0",
 }
@@ -40,8 +40,8 @@ var fastSettings = map[string]string{
 type serversDir struct {
 	path string
 
-	// reaperInput is the standard input of the reaper, which ends when this process ends. The reference keeps the garbage
-	// collector from closing it earlier.
+	// reaperInput is the reaper's standard input. It closes when this process ends, which triggers the reaper. The reference
+	// keeps the garbage collector from closing it earlier.
 	reaperInput io.WriteCloser
 }
 
@@ -84,7 +84,7 @@ func startReaper(dir string) (input io.WriteCloser, err error) {
 func SharedServer() (url string, err error) { return sharedServer() }
 
 var sharedServer = sync.OnceValues(func() (string, error) {
-	// os.Getenv would keep go test from reusing results, because the URL is often another one.
+	// Not os.Getenv: go test would add the URL, which often changes, to its cache key and never reuse results.
 	if url, _ := syscall.Getenv(URLVariable); url != "" {
 		return url, nil
 	}
@@ -101,8 +101,8 @@ var sharedServer = sync.OnceValues(func() (string, error) {
 	return server.URL(), nil
 })
 
-// Dir returns an empty directory in which an embedded Postgres can run. It is deleted when the test ends. Outside Linux
-// t.TempDir does not work for root: the unprivileged user, as whom Postgres then runs, cannot pass through its parents.
+// Dir returns an empty directory for an embedded Postgres, which is deleted when the test ends. t.TempDir would not work
+// for root outside Linux: Postgres then runs as an unprivileged user, who has no access to its parents.
 func Dir(t testing.TB) string {
 	t.Helper()
 	parent, err := sharedDir()

@@ -14,8 +14,8 @@ import (
 	"github.com/rookery-chat/rookery/persistence/freeport"
 )
 
-// slots is the number of hash slots in every Redis cluster. Each key belongs to one slot, and each slot to one server.
-const slots = 16384
+// slotCount is the number of hash slots in every Redis cluster. Each key belongs to one slot, and each slot to one server.
+const slotCount = 16384
 
 // NewCluster starts a cluster of three servers without replicas, and waits until they accept commands. They end with
 // the test.
@@ -36,8 +36,8 @@ func NewCluster(t testing.TB) []*Server {
 		}
 		servers[i] = start(t, "--cluster-enabled", "yes", "--cluster-port", clusterPort, "--dir", t.TempDir())
 		c := servers[i].Client()
-		first, last := i*slots/len(servers), (i+1)*slots/len(servers)-1
-		if err := c.ClusterAddSlotsRange(ctx, first, last).Err(); err != nil {
+		firstSlot, lastSlot := i*slotCount/len(servers), (i+1)*slotCount/len(servers)-1
+		if err := c.ClusterAddSlotsRange(ctx, firstSlot, lastSlot).Err(); err != nil {
 			t.Fatal(err)
 		}
 		if i == 0 {
@@ -74,7 +74,7 @@ func (s *Server) awaitCluster(ctx context.Context, servers int) {
 	}
 }
 
-// isUp reports whether the server accepts commands for all keys. For the keys of other servers it returns a redirect.
+// isUp reports whether the server accepts commands for all keys. A redirect to another server counts as accepted.
 func isUp(ctx context.Context, c *redis.Client) bool {
 	for n := range 3 { // the keys 0, 1 and 2 belong to different servers
 		if err := c.Get(ctx, strconv.Itoa(n)).Err(); err != nil && redis.HasErrorPrefix(err, "CLUSTERDOWN") {

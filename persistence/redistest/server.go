@@ -19,7 +19,7 @@ const timeout = time.Minute
 type Server struct {
 	t    testing.TB
 	addr string
-	args []string // of redis-server, in addition to those of Start
+	args []string // extra arguments for redis-server
 	cmd  *exec.Cmd
 }
 

@@ -20,7 +20,7 @@ func Start(t *testing.T) (url, dir string) {
 	t.Helper()
 	program := os.Getenv("ROOKERY_TEST_VERSITYGW")
 	if program == "" {
-		program = filepath.Join(root(t), "bin", "versitygw")
+		program = filepath.Join(moduleRoot(t), "bin", "versitygw")
 	}
 	if _, err := os.Stat(program); err != nil {
 		t.Skip("no S3 server: `make versitygw` builds one")
@@ -56,8 +56,8 @@ func Start(t *testing.T) (url, dir string) {
 	return "s3://rookery?region=us-east-1&use_path_style=true&endpoint=http://" + addr, dir
 }
 
-// root returns the directory of the Go module that the test belongs to.
-func root(t *testing.T) string {
+// moduleRoot returns the directory of the Go module that the test belongs to.
+func moduleRoot(t *testing.T) string {
 	t.Helper()
 	dir, err := os.Getwd()
 	if err != nil {
