@@ -14,17 +14,17 @@ func init() {
 	image.RegisterFormat("avif", signature, decode, avifConfig)
 }
 
-// avifConfig reads the width and height with which an AVIF picture is shown. They are the largest in the file, because
-// all others are those of thumbnails and tiles.
+// avifConfig reads the width and height with which an AVIF picture is shown. The file lists several sizes. The largest is
+// that of the picture; the others belong to thumbnails and tiles.
 func avifConfig(r io.Reader) (c image.Config, err error) {
 	index, err := readIndex(r)
 	if err != nil {
 		return c, err
 	}
 	c.ColorModel = color.YCbCrModel
-	properties := fieldReader{b: findBox(findBox(index, "iprp"), "ipco")}
-	isRotated := false // by 90 degrees
-	for len(properties.b) > 0 && !properties.failed {
+	properties := fieldReader{b: findBox(findBox(index, "iprp"), "ipco")} // the list of item properties
+	isRotated := false                                                    // by 90 degrees
+	for properties.hasMore() {
 		switch kind, content := properties.box(); {
 		case kind == "ispe" && len(content) >= 12: // size of a picture: version and flags, width, height
 			c.Width = max(c.Width, int(binary.BigEndian.Uint32(content[4:])))
@@ -49,7 +49,7 @@ func readIndex(r io.Reader) ([]byte, error) {
 		if _, err := io.ReadFull(r, header); err != nil {
 			return nil, ErrFormat
 		}
-		size, kind := int64(binary.BigEndian.Uint32(header))-boxHeader, string(header[4:])
+		size, kind := int64(binary.BigEndian.Uint32(header))-boxHeader, string(header[4:]) // size excludes the header
 		switch {
 		case size < 0, kind == "meta" && size > maxHEIFIndex:
 			return nil, ErrFormat
@@ -70,7 +70,7 @@ func readIndex(r io.Reader) ([]byte, error) {
 // findBox returns the content of the first box of a type, or nil.
 func findBox(boxes []byte, wantedKind string) []byte {
 	f := fieldReader{b: boxes}
-	for len(f.b) > 0 && !f.failed {
+	for f.hasMore() {
 		if kind, content := f.box(); kind == wantedKind {
 			return content
 		}

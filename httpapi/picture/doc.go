@@ -9,8 +9,15 @@
 //	JPEG received   APP1 (EXIF: orientation, place, device)   DQT  SOF  SOS ...  EOI  other data
 //	JPEG returned   APP1 (EXIF: orientation)                  DQT  SOF  SOS ...  EOI
 //
-// A function for each kind of part, such as jpegSegment, sets what Read returns next: new bytes (Reader.out), then a
-// number of unchanged bytes of the input, then a number of zeroed ones. Reader.next is the function for the next part.
+// Each kind of part has a function, such as jpegSegment. It peeks at the input (Reader.in) and decides what Read returns
+// next by setting these fields, which Read handles in this order:
+//
+//	out        new bytes
+//	unchanged  how many bytes of the input to copy
+//	zeroed     how many bytes of the input to replace by zeros
+//	next       the function for the following part; if it is not set, the same function runs again
+//
+// To drop input, the function calls Reader.remove. The "index" of a HEIC or AVIF file is its box "meta".
 //
 // # Concurrency
 //

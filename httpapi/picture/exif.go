@@ -9,8 +9,11 @@ var exifHeader = []byte("Exif\x00\x00")
 // 4 for one that is mirrored or upside down, and 5 to 8 for one that lies on its side.
 const orientationTag = 0x0112
 
-// firstSideways is the lowest orientation of a picture that lies on its side.
-const firstSideways = 5
+// Values of the orientation.
+const (
+	upright       = 1
+	firstSideways = 5 // this and all higher values: the picture lies on its side
+)
 
 // readOrientation returns the orientation in EXIF, which has the format of a TIFF file. It returns 0 if there is none
 // or EXIF is malformed.
@@ -67,15 +70,15 @@ func orientationEXIF(orientation byte) []byte {
 	}
 }
 
-// orientationToKeep returns the orientation that must be written for EXIF in the picture. It returns 0 if the picture
-// is upright, or if earlier EXIF had an orientation already, because only the first one counts.
+// orientationToKeep reads the orientation from a block of EXIF, and returns it if the stripped picture needs it. It
+// returns 0 if there is none, if the picture is upright, or if an earlier block had one: only the first counts.
 func (r *Reader) orientationToKeep(tiff []byte) byte {
 	orientation := readOrientation(tiff)
 	if orientation == 0 || r.hasOrientation {
 		return 0
 	}
 	r.hasOrientation = true
-	if orientation == 1 {
+	if orientation == upright {
 		return 0
 	}
 	return orientation

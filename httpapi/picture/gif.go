@@ -52,8 +52,10 @@ func gifBlock(r *Reader) error {
 		if err != nil {
 			return err
 		}
-		r.unchanged, r.next = gifImageHeaderSize+colorTableSize(header[9])+1, gifKeepData // 1: the code size
-	case b[0] == gifExtension && err == nil:
+		const lzwCodeSize = 1 // one byte between the color table and the data
+		flags := header[9]
+		r.unchanged, r.next = gifImageHeaderSize+colorTableSize(flags)+lzwCodeSize, gifKeepData
+	case b[0] == gifExtension && err == nil: // without an error, Peek has returned the label too
 		return r.gifExtensionBlock(b[1])
 	default:
 		r.out, r.next = []byte{gifTrailer}, removeRest

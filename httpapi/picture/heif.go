@@ -23,7 +23,7 @@ const (
 	maxHEIFIndex  = 256 << 10
 )
 
-// span is a part of a file or of a box, from an offset up to another one.
+// span is a range of byte offsets in a file or a box. It includes from and excludes to.
 type span struct{ from, to int64 }
 
 // heifStart checks that the file begins with the box ftyp. heifBox then keeps this box.
@@ -39,8 +39,9 @@ func heifStart(r *Reader) error {
 	return nil
 }
 
-// heifBox keeps the boxes before the index. In the index it finds where the metadata are, and overwrites those in the
-// index itself. The orientation stays, because these formats do not store it in the metadata.
+// heifBox handles one top-level box. It keeps boxes before the index unchanged. From the index it learns where the
+// metadata are: it zeroes those inside the index, and leaves the others to heifData. The orientation is not lost, because
+// these formats store it outside the metadata.
 func heifBox(r *Reader) error {
 	b, err := r.in.Peek(longBoxHeader)
 	if len(b) < boxHeader {
@@ -101,7 +102,7 @@ func findMetadata(index []byte) (inIndex, inFile []span, err error) {
 	f.take(4) // version and flags
 	var itemInfos, itemLocations []byte
 	var itemData span
-	for len(f.b) > 0 && !f.failed {
+	for f.hasMore() {
 		kind, content := f.box()
 		switch kind {
 		case "iinf":
@@ -132,7 +133,7 @@ func metadataItems(infos []byte) (ids map[uint64]bool, err error) {
 		countSize = 4
 	}
 	f.take(3 + countSize) // flags and number of items
-	for len(f.b) > 0 && !f.failed {
+	for f.hasMore() {
 		kind, content := f.box()
 		if kind != "infe" {
 			continue
@@ -154,6 +155,12 @@ func metadataItems(infos []byte) (ids map[uint64]bool, err error) {
 	return ids, nil
 }
 
+// Construction methods of an item, which say what its offsets are relative to.
+const (
+	relativeToFile = 0
+	relativeToIdat = 1
+)
+
 // extent is a part of the data of an item.
 type extent struct {
 	span
@@ -165,7 +172,7 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 	f := fieldReader{b: locations}
 	version := f.uint(1)
 	f.take(3)          // flags
-	sizes := f.uint(2) // four numbers of 4 bits
+	sizes := f.uint(2) // four numbers of 4 bits each: the sizes in bytes of the fields below
 	offsetSize, lengthSize, baseSize, indexSize := int(sizes>>12), int(sizes>>8&15), int(sizes>>4&15), int(sizes&15)
 	if version == 0 {
 		indexSize = 0
@@ -180,7 +187,7 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 	}
 	var indexExtents, fileExtents []extent
 	for items := f.uint(idSize); items > 0 && !f.failed; items-- {
-		id, method := f.uint(idSize), uint64(0) // method: what the offsets refer to, see below
+		id, method := f.uint(idSize), uint64(relativeToFile)
 		if version > 0 {
 			method = f.uint(2) & 15
 		}
@@ -194,13 +201,13 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 			}
 			e := extent{span{int64(offset), int64(offset + length)}, ids[id]} // #nosec G115 -- bounded
 			switch {
-			case method == 0 && e.to == 0: // an empty item: the file begins with the box ftyp, and not with data
-			case method == 0: // offset in the file
+			case method == relativeToFile && e.to == 0: // an empty item: offset 0 is the box ftyp, so no data can be there
+			case method == relativeToFile:
 				fileExtents = append(fileExtents, e)
-			case method == 1 && e.to <= itemData.to-itemData.from: // offset in idat
+			case method == relativeToIdat && e.to <= itemData.to-itemData.from: // and it fits into idat
 				e.from, e.to = itemData.from+e.from, itemData.from+e.to
 				indexExtents = append(indexExtents, e)
-			case e.isMetadata:
+			case e.isMetadata: // metadata that cannot be located cannot be removed
 				return nil, nil, ErrFormat
 			}
 		}
@@ -211,9 +218,9 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 	return metadataSpans(indexExtents, itemData.to), metadataSpans(fileExtents, math.MaxInt64), nil
 }
 
-// metadataSpans returns the metadata among all extents in a file or in a box, ordered by offset. Metadata with the length
-// 0 reach to the end of the file or box, or to the next extent, so that no picture is lost. If a picture begins at the
-// same offset, there are none.
+// metadataSpans returns the spans of the extents that are metadata, ordered by offset. end is the end of their file or
+// box. A length of 0 means "up to the end", but such an extent is cut at the next one, so that no picture data is zeroed.
+// If the next extent begins at the same offset, nothing remains of it.
 func metadataSpans(extents []extent, end int64) (metadata []span) {
 	slices.SortFunc(extents, func(a, b extent) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
 	for i, e := range extents {
@@ -230,11 +237,13 @@ func metadataSpans(extents []extent, end int64) (metadata []span) {
 	return metadata
 }
 
-// fieldReader reads numbers and boxes. After a read beyond the end it is failed and returns zero values.
+// fieldReader reads numbers and boxes. A read beyond the end sets failed and returns zero values.
 type fieldReader struct {
-	b      []byte // the rest
+	b      []byte // the unread bytes
 	failed bool
 }
+
+func (f *fieldReader) hasMore() bool { return len(f.b) > 0 && !f.failed }
 
 func (f *fieldReader) take(n int) []byte {
 	if n < 0 || n > len(f.b) {

@@ -57,7 +57,7 @@ func jpegSegment(r *Reader) error {
 	if err != nil {
 		return err
 	}
-	size := int(binary.BigEndian.Uint16(b)) // with these two bytes
+	size := int(binary.BigEndian.Uint16(b)) // of the segment, including the two bytes of the size itself
 	if size < 2 {
 		return ErrFormat
 	}
@@ -94,6 +94,7 @@ func (r *Reader) jpegAppSegment(marker byte, size int) error {
 	body := b[2:]
 	switch {
 	case marker == markerAPP0 && size >= jfifSize && bytes.HasPrefix(body, jfifHeader):
+		// A segment is 0xff, the marker, its size in two bytes, and the body.
 		r.out = append([]byte{0xff, marker, 0, jfifSize}, body[:jfifSize-2]...)
 		r.out[len(r.out)-2], r.out[len(r.out)-1] = 0, 0 // width and height of the thumbnail, which is removed
 	case marker == markerAPP1 && bytes.HasPrefix(body, exifHeader):
@@ -123,6 +124,7 @@ func jpegScan(r *Reader) error {
 	}
 	b, _ = r.in.Peek(r.in.Buffered()) // all that is buffered
 	i := 0                            // bytes that belong to the coded data
+	// Stop before the last byte: if it is 0xff, its meaning depends on a byte that is not buffered yet.
 	for i < len(b)-1 {
 		before := bytes.IndexByte(b[i:len(b)-1], 0xff) // bytes before the next 0xff
 		if before < 0 {

@@ -26,7 +26,7 @@ type Reader struct {
 	err       error
 
 	hasOrientation bool   // an orientation was found; later ones are ignored
-	riffLeft       int64  // WebP: bytes until the end of the picture
+	riffRemaining  int64  // WebP: bytes until the end of the picture
 	offset         int64  // HEIC and AVIF: where the next part begins in the file
 	metadata       []span // HEIC and AVIF: metadata after the index, ordered by offset
 }
@@ -91,6 +91,7 @@ func (r *Reader) Read(p []byte) (int, error) {
 	}
 }
 
+// remove discards the next n bytes of the input.
 func (r *Reader) remove(n int64) error {
 	_, err := io.CopyN(io.Discard, r.in, n)
 	return err

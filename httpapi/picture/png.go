@@ -50,12 +50,11 @@ func pngChunk(r *Reader) error {
 	case pngKeptChunks[kind]:
 		r.unchanged = size
 		return nil
-	case kind != "eXIf":
-		return r.remove(size)
-	}
-	b, _ = r.in.Peek(int(min(pngChunkHeader+int64(length), bufferSize))) // less if the picture is truncated
-	if o := r.orientationToKeep(b[pngChunkHeader:]); o != 0 {
-		r.out = makePNGChunk(kind, orientationEXIF(o))
+	case kind == "eXIf": // replaced by a chunk that has only the orientation
+		b, _ = r.in.Peek(int(min(pngChunkHeader+int64(length), bufferSize))) // less if the picture is truncated
+		if o := r.orientationToKeep(b[pngChunkHeader:]); o != 0 {
+			r.out = makePNGChunk(kind, orientationEXIF(o))
+		}
 	}
 	return r.remove(size)
 }
@@ -63,7 +62,7 @@ func pngChunk(r *Reader) error {
 func makePNGChunk(kind string, content []byte) []byte {
 	b := binary.BigEndian.AppendUint32(nil, uint32(len(content))) // #nosec G115 -- content is short
 	b = append(append(b, kind...), content...)
-	return binary.BigEndian.AppendUint32(b, crc32.ChecksumIEEE(b[4:]))
+	return binary.BigEndian.AppendUint32(b, crc32.ChecksumIEEE(b[4:])) // the checksum does not cover the length
 }
 
 func isLetters(s string) bool {

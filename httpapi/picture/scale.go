@@ -80,7 +80,7 @@ func averageBlocks(full image.Image, block int) *image.RGBA {
 			}
 		}
 		for i, sum := range sums {
-			out.Pix[y*out.Stride+i] = byte((sum + pixelsPerBlock/2) / pixelsPerBlock)
+			out.Pix[y*out.Stride+i] = byte((sum + pixelsPerBlock/2) / pixelsPerBlock) // the rounded average
 		}
 	}
 	return out
@@ -88,7 +88,7 @@ func averageBlocks(full image.Image, block int) *image.RGBA {
 
 // rotateUpright rotates and mirrors a picture according to its EXIF orientation.
 func rotateUpright(in *image.RGBA, orientation byte) *image.RGBA {
-	if orientation <= 1 {
+	if orientation <= upright {
 		return in
 	}
 	w, h := in.Rect.Dx(), in.Rect.Dy()
@@ -101,19 +101,19 @@ func rotateUpright(in *image.RGBA, orientation byte) *image.RGBA {
 		for x := range w {
 			target := image.Pt(x, y)
 			switch orientation {
-			case 2:
+			case 2: // mirror left to right
 				target = image.Pt(w-1-x, y)
-			case 3:
+			case 3: // rotate by 180 degrees
 				target = image.Pt(w-1-x, h-1-y)
-			case 4:
+			case 4: // mirror top to bottom
 				target = image.Pt(x, h-1-y)
-			case 5:
+			case 5: // mirror along the main diagonal
 				target = image.Pt(y, x)
-			case 6:
+			case 6: // rotate clockwise
 				target = image.Pt(h-1-y, x)
-			case 7:
+			case 7: // mirror along the other diagonal
 				target = image.Pt(h-1-y, w-1-x)
-			case 8:
+			case 8: // rotate counterclockwise
 				target = image.Pt(y, w-1-x)
 			}
 			out.SetRGBA(target.X, target.Y, in.RGBAAt(x, y))

@@ -25,7 +25,7 @@ const (
 // header is what the beginning of a picture says about it.
 type header struct {
 	width, height int  // as stored
-	orientation   byte // of EXIF, from 1 to 8; 0: none
+	orientation   byte // the EXIF value, from 1 to 8; 0: none
 	isAnimated    bool
 }
 
@@ -52,7 +52,7 @@ func Size(in io.Reader) (width, height int, err error) {
 // orientation of a WebP, and that of a PNG if it comes after the pixels. It does not recognize animated WebP, which
 // image.Decode refuses.
 func readHeader(in io.Reader) (header, error) {
-	start, _ := io.ReadAll(io.LimitReader(in, maxHeader)) // after an error, image.DecodeConfig fails if it needs more
+	start, _ := io.ReadAll(io.LimitReader(in, maxHeader)) // a read error matters only if DecodeConfig needs more bytes
 	c, format, err := image.DecodeConfig(io.MultiReader(bytes.NewReader(start), io.LimitReader(in, maxSizeOffset)))
 	h := header{width: c.Width, height: c.Height}
 	switch format {
@@ -64,7 +64,7 @@ func readHeader(in io.Reader) (header, error) {
 		_, tiff, _ := bytes.Cut(beforePixels, []byte("eXIf"))
 		h.orientation, h.isAnimated = readOrientation(tiff), bytes.Contains(beforePixels, []byte("acTL"))
 	case "gif":
-		h.isAnimated = true // nearly all are, and only the whole file would show it
+		h.isAnimated = true // assumed: nearly all GIFs are, and checking would mean reading the whole file
 	}
 	return h, err
 }

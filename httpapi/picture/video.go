@@ -11,9 +11,9 @@ const maxVideoBoxes = 64
 // Sizes in bytes of the track header, the box tkhd (ISO 14496-12, 8.3.2): version and flags, times and id, layer and
 // volume, and then a transformation matrix, the width and the height.
 const (
-	trackHeaderEnd  = 36 + 4 + 4
-	trackHeader     = 4 + 20 + 16 + trackHeaderEnd
-	longTrackHeader = 4 + 32 + 16 + trackHeaderEnd // with times of 64 bits
+	trackHeaderTail = 36 + 4 + 4 // matrix, width, height
+	trackHeader     = 4 + 20 + 16 + trackHeaderTail
+	longTrackHeader = 4 + 32 + 16 + trackHeaderTail // with times of 64 bits
 )
 
 // VideoSize returns the width and height with which an MP4 or QuickTime video is shown. For other
@@ -24,14 +24,14 @@ func VideoSize(in io.ReadSeeker) (width, height int, err error) {
 		switch {
 		case err != nil:
 			return 0, 0, err
-		case kind == "moov", kind == "trak": // go on with the boxes inside
+		case kind == "moov", kind == "trak": // the movie and its tracks: continue with the boxes inside
 			continue
 		case kind == "tkhd" && (size == trackHeader || size == longTrackHeader):
 			b := make([]byte, size)
 			if _, err := io.ReadFull(in, b); err != nil {
 				return 0, 0, eofToFormat(err)
 			}
-			if w, h := trackSize(b[len(b)-trackHeaderEnd:]); w > 0 && h > 0 { // sound tracks have no size
+			if w, h := trackSize(b[len(b)-trackHeaderTail:]); w > 0 && h > 0 { // sound tracks have no size
 				return w, h, nil
 			}
 		}
@@ -67,10 +67,11 @@ func readBoxHeader(in io.ReadSeeker) (kind string, size, end int64, err error) {
 
 // trackSize returns the width and height with which a track is shown. Phones store upright videos
 // lying on their side, with a matrix that rotates them.
-func trackSize(headerEnd []byte) (width, height int) {
-	number := func(offset int) int { return int(binary.BigEndian.Uint32(headerEnd[offset:])) }
-	width, height = number(36)>>16, number(40)>>16                 // without the 16 bits after the point
-	if isRotated := number(0) == 0 && number(16) == 0; isRotated { // the factors by which x depends on x, and y on y
+func trackSize(tail []byte) (width, height int) {
+	number := func(offset int) int { return int(binary.BigEndian.Uint32(tail[offset:])) }
+	width, height = number(36)>>16, number(40)>>16 // the integer parts of 16.16 fixed-point numbers
+	// A rotation by 90 degrees has zeros as the first two numbers on the diagonal of the 3 x 3 matrix.
+	if isRotated := number(0) == 0 && number(16) == 0; isRotated {
 		width, height = height, width
 	}
 	return width, height

@@ -6,9 +6,9 @@ import (
 )
 
 const (
-	riffHeaderSize = 12
-	riffChunkStart = 8    // type and length of a chunk
-	webpXMPFlag    = 0x04 // of the chunk VP8X: the picture contains XMP
+	riffHeaderSize  = 12
+	riffChunkHeader = 8    // type and length of a chunk
+	webpXMPFlag     = 0x04 // of the chunk VP8X: the picture contains XMP
 )
 
 // webpKeptChunks are the chunks that affect the visible picture (RFC 9649).
@@ -27,59 +27,59 @@ func webpStart(r *Reader) error {
 	if string(b[:4]) != "RIFF" || string(b[8:12]) != signature || size < int64(len(signature)) {
 		return ErrFormat
 	}
-	r.unchanged, r.riffLeft, r.next = riffHeaderSize, size-int64(len(signature)), webpChunk
+	r.unchanged, r.riffRemaining, r.next = riffHeaderSize, size-int64(len(signature)), webpChunk
 	return nil
 }
 
 // webpChunk handles one chunk. Each chunk keeps its size, because the picture began with the total size. A chunk with
 // metadata becomes a chunk of the type JUNK, which decoders skip, with zeros as content.
 func webpChunk(r *Reader) error {
-	if r.riffLeft < riffChunkStart {
-		r.zeroed, r.riffLeft, r.next = r.riffLeft, 0, removeRest
+	if r.riffRemaining < riffChunkHeader { // no room for another chunk
+		r.zeroed, r.riffRemaining, r.next = r.riffRemaining, 0, removeRest
 		return nil
 	}
-	b, err := r.in.Peek(riffChunkStart)
+	b, err := r.in.Peek(riffChunkHeader)
 	if err != nil {
 		return err
 	}
 	kind, length := string(b[:4]), int64(binary.LittleEndian.Uint32(b[4:8]))
-	size := min(riffChunkStart+length+length&1, r.riffLeft) // the length is padded to an even number
-	r.riffLeft -= size
+	size := min(riffChunkHeader+length+length%2, r.riffRemaining) // the length is padded to an even number
+	r.riffRemaining -= size
 	switch {
 	case webpKeptChunks[kind]:
 		r.unchanged = size
-	case kind == "VP8X" && length > 0 && size > riffChunkStart:
+	case kind == "VP8X" && length > 0 && size > riffChunkHeader:
 		return r.webpFlags(size)
 	case kind == "EXIF" && !r.hasOrientation:
 		return r.webpEXIF(size)
 	default:
 		r.out = append([]byte("JUNK"), b[4:8]...)
-		return r.webpReplaceStart(riffChunkStart, size)
+		return r.webpReplaceStart(riffChunkHeader, size)
 	}
 	return nil
 }
 
-// webpFlags keeps the chunk VP8X without the flag for XMP.
+// webpFlags keeps the chunk VP8X, but clears the XMP flag in the first byte of its content.
 func (r *Reader) webpFlags(size int64) error {
-	b, err := r.in.Peek(riffChunkStart + 1)
+	b, err := r.in.Peek(riffChunkHeader + 1)
 	if err != nil {
 		return err
 	}
 	r.out = append(r.out, b...)
-	r.out[riffChunkStart] &^= webpXMPFlag
-	r.unchanged = size - riffChunkStart - 1
-	return r.remove(riffChunkStart + 1)
+	r.out[riffChunkHeader] &^= webpXMPFlag
+	r.unchanged = size - riffChunkHeader - 1
+	return r.remove(riffChunkHeader + 1)
 }
 
 // webpEXIF replaces the content of the chunk EXIF by EXIF with the orientation only. The chunk
 // stays even for an upright picture, because VP8X announces it.
 func (r *Reader) webpEXIF(size int64) error {
-	b, _ := r.in.Peek(int(min(size, bufferSize)))            // less if the picture is truncated
-	tiff := bytes.TrimPrefix(b[riffChunkStart:], exifHeader) // some programs write the header of JPEG too
-	exif := orientationEXIF(max(1, r.orientationToKeep(tiff)))
+	b, _ := r.in.Peek(int(min(size, bufferSize)))             // less if the picture is truncated
+	tiff := bytes.TrimPrefix(b[riffChunkHeader:], exifHeader) // some programs add this prefix, as in a JPEG
+	exif := orientationEXIF(max(upright, r.orientationToKeep(tiff)))
 	r.hasOrientation = true // so that webpChunk removes further EXIF chunks
-	r.out = append(r.out, b[:riffChunkStart]...)
-	if len(b)-riffChunkStart >= len(exif) { // a smaller chunk becomes zeros
+	r.out = append(r.out, b[:riffChunkHeader]...)
+	if len(b)-riffChunkHeader >= len(exif) { // if the new EXIF does not fit, the content is only zeros
 		r.out = append(r.out, exif...)
 	}
 	return r.webpReplaceStart(int64(len(r.out)), size)
