@@ -10,19 +10,19 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A message may notify 100,000 members of a community. So each call of NotifyStep makes the notifications for one batch
-// of users, in the order of their IDs. The table notice has the last user of the previous batch (after_user). Between
-// two batches of a message, NotifyStep handles other messages.
+// A notice is a row of the table notice: a message whose notifications have not all been created yet. One message can notify
+// 100,000 users, so each call of NotifyStep handles only one batch of them, in the order of their IDs. The column after_user
+// has the last user of the previous batch. Between two batches, NotifyStep handles other messages.
 
 // NoticeBatch is how many users one call of NotifyStep handles.
 const NoticeBatch = 1000
 
-// Notice is a message whose notifications are not all made yet.
+// Notice is a row of the table notice, with what NotifyStep needs to know about its message.
 type Notice struct {
 	Message protocol.MessageID
-	After   *protocol.UserID // users up to this ID have been handled; nil: none
+	After   *protocol.UserID // the last user of the previous batch; nil: this is the first batch
 	In      protocol.Place
-	Parent  *protocol.MessageID // the message to which this one replies; nil: it is no reply
+	Parent  *protocol.MessageID // the message to which this one replies; nil: it is not a reply
 	Author  *protocol.UserID    // nil: the account was deleted
 	Seq     int64
 	Spans   []byte // JSON
@@ -37,11 +37,11 @@ type Notice struct {
 	MentionedAliases []protocol.AnyID // alias groups
 	MentionsHere     bool             // the message mentions @here: all members who are online
 	MentionsChannel  bool             // the message mentions @channel: all members
-	HasLevelAllUsers bool             // some users get a notification for every message in the channel
+	HasLevelAllUsers bool             // some users have the notification level "all": every message notifies them
 }
 
 // NotifiesOnlyLevelAll reports whether only users with the notification level "all" are notified: the message is in a
-// channel, mentions nobody and is no reply.
+// channel, mentions nobody and is not a reply.
 func (n *Notice) NotifiesOnlyLevelAll() bool {
 	mentions := len(n.MentionedUsers)+len(n.MentionedAliases) > 0 || n.MentionsHere || n.MentionsChannel
 	return n.Parent == nil && n.In.Group.IsZero() && !mentions
@@ -51,8 +51,8 @@ var (
 	// claimNotice returns the oldest notice that was not postponed, and locks it: other nodes skip it until the transaction
 	// ends. The millisecond is necessary because queued_at is rounded.
 	//
-	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel or as the
-	// default. In public channels of communities with more than $1 members, it is false: only mentions notify so many.
+	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel or as their default.
+	// That level is ignored for replies, and in public channels of communities with more than $1 members.
 	claimNotice = query(`
 		SELECT n.message_id, n.after_user, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL OR (m.channel_id IS NOT NULL AND (c.deleted_at IS NOT NULL OR co.deleted_at IS NOT NULL)) AS deleted,
@@ -90,21 +90,21 @@ var (
 	postponeNotice = query(`UPDATE notice SET queued_at = $2::timestamptz + interval '1 minute' WHERE message_id = (
 		SELECT message_id FROM notice WHERE message_id = $1 FOR UPDATE SKIP LOCKED)`)
 
-	// sweepNotices deletes notices that still fail after a day. Only postponed notices have a queued_at in the future.
-	// Old notices that no node has tried yet stay, because all nodes may have been down for days.
+	// sweepNotices deletes notices that still fail after a day: only a failure moves queued_at into the future
+	// (postponeNotice). Old notices that were never tried stay, because all nodes may have been down for days.
 	sweepNotices = query(`
 		DELETE FROM notice WHERE message_id IN (
 			SELECT n.message_id FROM notice n JOIN message m ON m.id = n.message_id
 			WHERE n.queued_at > now() AND n.queued_at > m.sent_at + interval '1 day' LIMIT $1)`)
 )
 
-// rowExists is an SQL condition: a query with this FROM clause finds a row. Postgres checks it for each user by an
-// index. With EXISTS, Postgres would read all members of the community for each batch of users. OFFSET 0 in the
-// subqueries of notifyStatement has the same purpose.
+// rowExists returns an SQL condition that means EXISTS (SELECT <from>), but makes Postgres do one index lookup for each user.
+// With EXISTS, Postgres would read all members of the community for each batch of users. OFFSET 0 in the subqueries of
+// notifyStatement has the same purpose.
 func rowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1) IS NOT NULL)` }
 
 // notifyStatement returns the statement that makes the notifications of one message for the next batch of users.
-// candidates is a query for these users. Not all of them get a notification. The arguments are:
+// candidates selects the users, and the statement decides which of them to notify. The arguments are:
 //
 //	$1 message     $2 channel or null   $3 group or null   $4 message to which it replies or null   $5 author
 //	$6 community   $7 whether the channel is private
@@ -166,15 +166,15 @@ func notifyStatement(candidates string) string {
 	FROM handled h LEFT JOIN added a ON NOT a.read`
 }
 
-// nextBatch returns a query for notifyStatement: the next users in a column. from has the table and a WHERE clause.
+// nextBatch returns a query for the next $13 user IDs after $12 in the given column. from is "<table> WHERE <condition>".
 func nextBatch(column, from string) string {
 	return `(SELECT ` + column + ` AS user_id FROM ` + from + ` AND ` + column + ` > coalesce($12::uuid, '00000000-0000-0000-0000-000000000000')
 		ORDER BY ` + column + ` LIMIT $13)`
 }
 
-// The candidates of these statements are all members of a community (notifyCommunity), of a private channel
-// (notifyChannel) or of a group (notifyGroup). Those of notifyMentioned are only mentioned users, members of mentioned
-// alias groups, and subscribers of the thread.
+// These statements differ in their candidates: the members of a community (notifyCommunity), of a private channel
+// (notifyChannel) or of a group (notifyGroup). notifyMentioned checks only the mentioned users, the members of mentioned
+// alias groups, and the subscribers of the thread.
 var (
 	notifyCommunity = query(notifyStatement(nextBatch(`user_id`, `membership WHERE community_id = $6`)))
 	notifyChannel   = query(notifyStatement(nextBatch(`user_id`, `channel_membership WHERE channel_id = $2`)))
@@ -206,7 +206,7 @@ func (n *Notice) statement() string {
 
 // NotifyStepResult is the result of NotifyStep.
 type NotifyStepResult struct {
-	Notice Notice                       // zero: there was none
+	Notice Notice                       // zero: the queue was empty
 	Items  []protocol.AddedNotification // the new notifications, without those that are marked as read
 	At     protocol.Instant             // when they were made
 	More   bool                         // the message has more users to notify
@@ -218,9 +218,9 @@ type FindOnline func(ctx context.Context, community protocol.CommunityID, member
 // EnqueuePushes adds pushes to the queue for push services, as a part of the transaction.
 type EnqueuePushes func(ctx context.Context, tx pgx.Tx, pushes []Push) error
 
-// NotifyStep takes the oldest notice and makes its notifications for up to NoticeBatch users, in one transaction. found
-// is false if there is no notice. If enqueue is nil, the notifications are not pushed. After an error, Notice.Message
-// of the result says which message has failed. online and enqueue are called during the transaction.
+// NotifyStep takes the oldest notice and makes its notifications for up to NoticeBatch users, in one transaction. found is
+// false if there is no notice. After an error, the result's Notice.Message says which message failed. The callbacks online
+// and enqueue run inside the transaction. If enqueue is nil, no push notifications are sent.
 func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindOnline, enqueue EnqueuePushes) (_ NotifyStepResult, found bool, err error) {
 	r := NotifyStepResult{At: now}
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
@@ -229,18 +229,18 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindO
 			return err
 		}
 		r.Notice, found = *n, true
-		notifiesNobody := n.Deleted || n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers
+		notifiesNobody := n.Deleted || (n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers)
 		if notifiesNobody {
 			_, err := tx.Exec(ctx, deleteNotice, n.Message)
 			return err
 		}
 		mentioned := n.MentionedUsers
 		if n.MentionsHere && !n.MentionsChannel && n.In.Group.IsZero() { // in groups all members are notified anyway
-			list, err := onlineInBatch(ctx, tx, n, online)
+			onlineMembers, err := onlineInBatch(ctx, tx, n, online)
 			if err != nil {
 				return fmt.Errorf("find members who are online: %w", err)
 			}
-			mentioned = slices.Concat(mentioned, list)
+			mentioned = slices.Concat(mentioned, onlineMembers)
 		}
 		toPush, err := notifyBatch(ctx, tx, &r, mentioned)
 		if err != nil {
@@ -256,19 +256,19 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindO
 
 // onlineInBatch returns which members of the next batch are online, for the mention @here.
 func onlineInBatch(ctx context.Context, tx pgx.Tx, n *Notice, online FindOnline) ([]protocol.UserID, error) {
-	sql, place := nextMembers, protocol.AnyID(n.Community)
+	sql, scope := nextMembers, protocol.AnyID(n.Community)
 	if n.Private {
-		sql, place = nextChannelMembers, protocol.AnyID(n.In.Channel)
+		sql, scope = nextChannelMembers, protocol.AnyID(n.In.Channel)
 	}
-	members, err := collect(ctx, tx, pgx.RowTo[protocol.UserID], sql, place, n.After, NoticeBatch)
+	members, err := collect(ctx, tx, pgx.RowTo[protocol.UserID], sql, scope, n.After, NoticeBatch)
 	if err != nil || len(members) == 0 {
 		return nil, err
 	}
 	return online(ctx, n.Community, members)
 }
 
-// notifyBatch makes the notifications of r.Notice for the next batch of users, and sets r.Items and r.More. mentioned
-// also has the members whom @here mentions. notifyBatch returns the notifications whose users have push subscriptions.
+// notifyBatch makes the notifications of r.Notice for the next batch of users, and sets r.Items and r.More. It returns the
+// notifications whose users have push subscriptions. The list mentioned must include the users whom @here mentions.
 func notifyBatch(ctx context.Context, tx pgx.Tx, r *NotifyStepResult, mentioned []protocol.UserID) (toPush []protocol.AnyID, err error) {
 	n := &r.Notice
 	rows, _ := tx.Query(ctx, n.statement(), n.Message, n.In.Channel, n.In.Group, n.Parent, n.Author, n.Community, n.Private, mentioned,
@@ -276,7 +276,7 @@ func notifyBatch(ctx context.Context, tx pgx.Tx, r *NotifyStepResult, mentioned 
 	var added protocol.AddedNotification
 	var hasPush bool
 	_, err = pgx.ForEachRow(rows, []any{&added.ID, &added.User, &added.Type, &hasPush, &r.More}, func() error {
-		if added.ID.IsZero() {
+		if added.ID.IsZero() { // no new unread notification: the row only carries r.More
 			return nil
 		}
 		r.Items = append(r.Items, added)
@@ -303,8 +303,8 @@ func pushNotifications(ctx context.Context, tx pgx.Tx, notifications []protocol.
 	return enqueue(ctx, tx, pushes)
 }
 
-// PublishWithdrawnByOldNodes stores an event for notifications that nodes of the previous release have withdrawn: these
-// nodes store them in the table withdrawn_notification.
+// PublishWithdrawnByOldNodes empties the table withdrawn_notification, in which nodes of the previous release list the
+// notifications that they have deleted. It stores a NotificationEvent, so that devices update their unread counters.
 func (db *DB) PublishWithdrawnByOldNodes(ctx context.Context) error {
 	return db.exec(ctx, "take withdrawn notifications", takeWithdrawnByOldNodes)
 }
@@ -327,7 +327,7 @@ type NoticeRow struct {
 	Message protocol.MessageID
 }
 
-// insertNotices may run again after the notifications were made. Then NotifyStep runs again, without effect.
+// If insertNotices is retried after the notifications were made, NotifyStep handles the message again but adds no duplicates.
 var insertNotices = newStatement(Statement{
 	Name:  "insert notices",
 	Stage: 3, // after messages and replies
@@ -339,9 +339,9 @@ var insertNotices = newStatement(Statement{
 // Statement implements Row.
 func (*NoticeRow) Statement() *Statement { return insertNotices }
 
-// DeleteNoticesRow deletes the notices of a message and of its replies. If a node is making notifications for one of
-// them, the deletion waits for that transaction. So enqueue this row before the DeleteMessageRow or HideMessageRow,
-// which then deletes all notifications.
+// DeleteNoticesRow deletes the notices of a message and of its replies. If a node is making notifications for one of them,
+// the deletion waits for that transaction. Enqueue this row before the DeleteMessageRow or HideMessageRow, so that those rows
+// also find and delete the notifications that were just made.
 type DeleteNoticesRow struct {
 	Message protocol.MessageID
 }

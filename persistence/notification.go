@@ -11,8 +11,8 @@ import (
 const notificationColumns = `n.id, n.user_id, n.type, n.message_id, n.channel_id, n.direct_message_group_id, n.author_id, n.parent_message_id,
 	n.read, n.dismissed, n.created_at`
 
-// updateNotification returns a statement that changes the notification $1 of the user $2 with the assignment set. If it
-// counted as unread, the statement also stores an event, so that the user's devices decrease their counter.
+// updateNotification returns a statement that applies a SET clause to the notification $1 of the user $2. If the notification
+// was unread, the statement also stores a NotificationEvent, so that the user's devices decrease their counter.
 func updateNotification(set string) string {
 	return `
 	WITH changed AS (
@@ -23,9 +23,9 @@ func updateNotification(set string) string {
 	SELECT ` + notificationColumns + ` FROM changed n`
 }
 
-// selectShown is the end of a query whose WITH part "listed" has notifications. It selects the notifications as clients
-// get them, with the text of the message if the user may still read it.
-var selectShown = `
+// selectShownNotifications ends a query that begins with WITH listed AS (<notifications>). It selects these notifications as
+// clients get them, with the text of the message if the user may still read it.
+var selectShownNotifications = `
 	SELECT ` + notificationColumns + `, a.id, a.username, a.display_name, a.avatar_file_id,
 		m.id, m.spans, m.channel_id, m.direct_message_group_id, c.community_id
 	FROM listed n JOIN app_user a ON a.id = n.author_id
@@ -38,9 +38,9 @@ var (
 		WITH listed AS (
 			SELECT * FROM notification WHERE user_id = $1 AND NOT dismissed AND NOT (read AND $2::boolean)
 			ORDER BY created_at DESC, id DESC LIMIT $3 OFFSET $4
-		)` + selectShown)
+		)` + selectShownNotifications)
 
-	// countNotifications counts all notifications of a user (only the unread ones if $2 is true), and the unread ones.
+	// countNotifications returns the total for the list (which has only unread ones if $2 is true), and the unread count.
 	countNotifications = query(`
 		SELECT count(*) FILTER (WHERE NOT (read AND $2::boolean)), count(*) FILTER (WHERE NOT read)
 		FROM notification WHERE user_id = $1 AND NOT dismissed`)
@@ -55,12 +55,13 @@ var (
 		), event AS (` + storeNoLongerUnread(`changed`) + `)
 		SELECT count(*) FROM changed`)
 
+	// withdrawBatch and withdrawNotifications delete the selected notifications and store an event for the unread ones.
 	deleteNotification = withdrawBatch(`SELECT id FROM notification WHERE id = $1 AND user_id = $2`)
 
 	insertTestNotification = query(`
 		WITH listed AS (
 			INSERT INTO notification (id, user_id, type, author_id, created_at) VALUES ($1, $2, $3, $2, $4) RETURNING *
-		)` + selectShown)
+		)` + selectShownNotifications)
 
 	clearNotifications = query(`
 		WITH ` + withdrawNotifications(`SELECT id FROM notification WHERE user_id = $1`) + `,
@@ -71,7 +72,7 @@ var (
 
 var errNoNotification = protocol.NotFound("Notification not found")
 
-// scanShownNotification reads a row of selectShown.
+// scanShownNotification reads a row of selectShownNotifications.
 func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification, err error) {
 	var m protocol.NoticeMessage
 	var spans []byte
@@ -134,7 +135,7 @@ func (db *DB) DeleteNotification(ctx context.Context, user protocol.UserID, id p
 	return translateError(execOr(ctx, db.pool, errNoNotification, deleteNotification, id, user), "delete notification")
 }
 
-// InsertTestNotification stores a notification from a user to the same user, without a message, to test the devices.
+// InsertTestNotification stores a notification without a message, with which users test their own devices.
 func (db *DB) InsertTestNotification(ctx context.Context, user protocol.UserID, kind string, at protocol.Instant) (protocol.ShownNotification, error) {
 	return readRowOrZero(ctx, db, "make test notification", scanShownNotification, insertTestNotification,
 		protocol.NewRandomID[anyRow](), user, kind, at)
@@ -161,8 +162,8 @@ var (
 		ON CONFLICT (user_id) DO UPDATE SET updated_at = s.updated_at
 		RETURNING ` + settingsColumns)
 
-	// changeNotificationSettings sets the values that are given; NULL: the value stays. Columns that can be null have
-	// two arguments: whether a value is given, and the value.
+	// changeNotificationSettings leaves a setting unchanged if its argument is NULL. A nullable column needs two arguments
+	// instead, "is a value given" and the value: $8 and $9, $10 and $11, $14 and $15.
 	changeNotificationSettings = query(`
 		INSERT INTO user_notification_settings AS s (id, user_id, created_at, updated_at, desktop_enabled, play_sound, sound_type, do_not_disturb,
 			dnd_start_time, dnd_end_time, default_channel_level, dm_notifications, time_zone)
@@ -203,8 +204,7 @@ func (db *DB) ChangeNotificationSettings(
 		c.DNDEndTime.Given, c.DNDEndTime.Value, c.DefaultChannelLevel, c.DMNotifications, c.TimeZone.Given, c.TimeZone.Value)
 }
 
-// ChannelOverride reads the notification level that a user has set for a channel. It returns nil if the user has set
-// none, so that the user's default level applies.
+// ChannelOverride reads the notification level that a user has set for a channel; nil: the user's default level applies.
 func (db *DB) ChannelOverride(ctx context.Context, user protocol.UserID, channel protocol.ChannelID) (*protocol.ChannelOverride, error) {
 	return findRow(ctx, db, "read level of channel", scanStruct[protocol.ChannelOverride], selectOverride, user, channel)
 }
@@ -228,8 +228,8 @@ const notificationRetention = 90 * 24 * 60 * 60 * 1000
 var (
 	sweepOldNotifications = withdrawBatch(`SELECT id FROM notification WHERE created_at < $1 LIMIT $2`)
 
-	// sweepManyNotifications keeps the newest $3 notifications of each of the next $2 users after $1. It deletes at
-	// most $4 others of each user, and returns the last of these users.
+	// sweepManyNotifications checks the next $2 users after the user $1, and returns the last of them. For each user it keeps
+	// the newest $3 notifications, and deletes at most $4 of the older ones.
 	sweepManyNotifications = query(`
 		WITH checked AS (
 			SELECT id FROM app_user WHERE $1::uuid IS NULL OR id > $1::uuid ORDER BY id LIMIT $2
@@ -247,8 +247,8 @@ func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (
 	return tag.RowsAffected() == sweepBatch, translateError(err, "sweep old notifications")
 }
 
-// SweepNotifications deletes the oldest notifications of users who have more than protocol.MaxNotifications. It checks
-// some users after the given one. It returns the last of them, for the next call, or zero if there are no others.
+// SweepNotifications deletes the oldest notifications of users who have more than protocol.MaxNotifications. Each call checks
+// one page of users. Pass the result as the argument after of the next call; it is zero when all users are done.
 func (db *DB) SweepNotifications(ctx context.Context, _ protocol.Instant, after protocol.UserID) (last protocol.UserID, err error) {
 	const checkedUsers = 500
 	return readValue[protocol.UserID](ctx, db, "sweep notifications", sweepManyNotifications, after, checkedUsers,

@@ -14,15 +14,15 @@ import (
 type NotificationEvent struct {
 	ID             int64
 	Added          *protocol.AddedNotifications     // nil: none
-	NoLongerUnread []protocol.WithdrawnNotification // were read, dismissed or deleted
-	// Receipt is the JSON of a readReceiptUpdated event, which AdvanceReceipt has stored; nil: none. If it is set,
-	// NoLongerUnread has notifications of only one user, who receives the receipt after them.
+	NoLongerUnread []protocol.WithdrawnNotification // notifications that were read, dismissed or deleted
+	// Receipt is the JSON of a readReceiptUpdated event, stored by AdvanceReceipt; nil: none. If it is set, all of
+	// NoLongerUnread belongs to one user, whose devices receive that list first and then the receipt.
 	Receipt json.RawMessage
 }
 
 const (
-	// A transaction sends events until it has sent eventBatch events, or events for eventUsers users. It is short,
-	// because other nodes wait until it ends.
+	// One transaction sends at most eventBatch events, and stops early once they concern eventUsers users in total. This
+	// keeps the transaction short, because other nodes wait for it.
 	eventBatch = 64
 	eventUsers = 2 * NoticeBatch
 
@@ -34,7 +34,7 @@ var (
 	selectAnyEvent   = query(`SELECT EXISTS (SELECT FROM notification_event)`)
 	lockEvents       = query(`SELECT pg_advisory_xact_lock($1)`)
 
-	// selectEvents returns the oldest events: at most $1, and no more when they have $2 users together.
+	// selectEvents returns at most $1 of the oldest events. It stops after the event with which their users add up to $2.
 	selectEvents = query(`
 		SELECT id, added, read_ids, user_ids, receipt FROM (
 			SELECT e.*, sum(users) OVER (ORDER BY id) - users AS before FROM (SELECT * FROM notification_event ORDER BY id LIMIT $1) AS e
@@ -54,27 +54,27 @@ var (
 			RETURNING id, user_id
 		) ` + storeNoLongerUnread(`seen`))
 
-	// deleteUnreadable deletes the notifications of $1 whose users may not read the message any more.
+	// deleteUnreadable deletes those of the notifications $1 whose users may not read the conversation any more.
 	deleteUnreadable = withdrawBatch(`SELECT n.id FROM notification n WHERE n.id = ANY ($1::uuid[]) AND NOT ` + conversationReadable)
 
 	deleteEvents    = query(`DELETE FROM notification_event WHERE id = ANY ($1)`)
 	deleteAllEvents = query(`DELETE FROM notification_event`)
 )
 
-// storeNoLongerUnread returns an INSERT for a WITH query. It stores an event for notifications that do not count as
-// unread any more. from is its FROM clause: the name of the part that has the columns id and user_id of these
-// notifications, and perhaps a WHERE clause.
+// storeNoLongerUnread returns an INSERT that stores one event for notifications that do not count as unread any more. from is
+// a FROM clause that yields their columns id and user_id, such as "changed WHERE counted".
 func storeNoLongerUnread(from string) string { return storeNoLongerUnreadWith(`NULL::json`, from) }
 
-// storeNoLongerUnreadWith also stores a NotificationEvent.Receipt, given as an SQL expression. The column users only
-// limits how much is sent at once, so users with several notifications count several times.
+// storeNoLongerUnreadWith also stores a NotificationEvent.Receipt, given as an SQL expression. The column users really counts
+// notifications, not distinct users. That is close enough, because it only serves the limit eventUsers.
 func storeNoLongerUnreadWith(receipt, from string) string {
 	return `INSERT INTO notification_event (read_ids, user_ids, users, receipt)
 		SELECT array_agg(id), array_agg(user_id), count(*), ` + receipt + ` FROM ` + from + ` HAVING count(*) > 0`
 }
 
-// withdrawNotifications returns two parts of a WITH query. "withdrawn" deletes the notifications whose IDs the query
-// selectIDs returns. "event" stores an event for the deleted notifications that still counted as unread.
+// To withdraw a notification is to delete it and update the unread counter on the user's devices. withdrawNotifications
+// returns two parts of a WITH query for this: "withdrawn" deletes the notifications whose IDs the query selectIDs returns,
+// and "event" stores an event for those that were unread.
 func withdrawNotifications(selectIDs string) string {
 	return `withdrawn AS (
 		DELETE FROM notification WHERE id = ANY (ARRAY (` + selectIDs + `)) RETURNING id, user_id, read, dismissed
@@ -108,7 +108,7 @@ func (db *DB) wakeNotificationWorkers() {
 //  2. The user reads the message. MarkNotificationsRead does not see the notification, which is not committed yet.
 //  3. The first transaction commits. SendNotificationEvents finds its event, and marks the notification as read.
 //
-// It deletes the notification if the user has lost the right to read the message in the meantime.
+// In step 3, the notification is deleted if the user has meanwhile lost the right to read the message.
 func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Context, []NotificationEvent)) (more bool, err error) {
 	if err := db.pool.QueryRow(ctx, selectAnyEvent).Scan(&more); err != nil || !more {
 		return false, translateError(err, "look for notification events")
@@ -118,7 +118,8 @@ func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Cont
 			return err
 		}
 		events, err := collect(ctx, tx, db.scanEvent, selectEvents, eventBatch, eventUsers)
-		if more = len(events) > 0; err != nil || !more {
+		more = len(events) > 0
+		if err != nil || !more {
 			return err
 		}
 		send(ctx, events)
@@ -157,7 +158,7 @@ func (db *DB) scanEvent(row pgx.CollectableRow) (e NotificationEvent, err error)
 	if added == nil {
 		return e, nil
 	}
-	if err := json.Unmarshal(added, &e.Added); err != nil { // an error would block all later events, so only log it
+	if err := json.Unmarshal(added, &e.Added); err != nil { // only log it: returning it would block all later events
 		db.log.Error("cannot read a notification event: clients show these notifications only after a reload", "error", err)
 	}
 	return e, nil
@@ -198,8 +199,8 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 // channels and messages whose notifications must be reviewed. Triggers add a row when somebody loses the right to read
 // a conversation, and updateMessages adds one when an edit may have removed a mention.
 var (
-	// conversationReadable is an SQL condition: the user of the notification n may read the conversation to which it
-	// belongs. Test notifications belong to none. For many notifications, rowExists is faster than EXISTS.
+	// conversationReadable is an SQL condition: the user of the notification n may read its conversation. It is true for test
+	// notifications, which have no conversation. rowExists is an EXISTS that is faster for many notifications.
 	conversationReadable = `CASE
 		WHEN n.channel_id IS NOT NULL THEN ` + rowExists(`FROM channel c JOIN community co ON co.id = c.community_id
 			JOIN membership h ON h.user_id = n.user_id AND h.community_id = c.community_id JOIN app_user u ON u.id = n.user_id
@@ -211,9 +212,9 @@ var (
 			THEN ` + rowExists(`FROM direct_message_group_member g WHERE g.user_id = n.user_id AND g.group_id = n.direct_message_group_id`) + `
 		ELSE true END`
 
-	// stillMentioned is an SQL condition: the message of the notification n exists, and it still mentions the user or
-	// has notified the user for another reason. Replies in a group of direct messages notify only mentioned users and
-	// subscribers. Who was online for @here is not known, so @here mentions all users.
+	// stillMentioned is an SQL condition: the message of the notification n exists, and either still mentions the user or
+	// notified them for another reason. A DIRECT_MESSAGE notification for a reply always came from a mention. @here counts as
+	// mentioning everybody, because it is not known who was online.
 	stillMentioned = `(` + rowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL`) + ` AND (
 		n.type IN ('CHANNEL_MESSAGE', 'THREAD_REPLY') OR n.type = 'DIRECT_MESSAGE' AND n.parent_message_id IS NULL
 		OR ` + rowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND (x.user_id = n.user_id OR x.special_kind IS NOT NULL
@@ -264,7 +265,8 @@ var (
 
 	reviewChannel = reviewBatch(reviewKind{scope: "channel_id", sortColumn: "id", keep: conversationReadable, ready: "true"})
 
-	// reviewMessage waits until the notice is gone, because NotifyStep may still use the mentions from before the edit.
+	// reviewMessage waits until NotifyStep has finished the message (its row in notice is gone), because NotifyStep may still
+	// use the mentions from before the edit.
 	reviewMessage = reviewBatch(reviewKind{
 		scope: "message_id", sortColumn: "user_id", keep: stillMentioned,
 		ready: `NOT EXISTS (SELECT FROM notice WHERE message_id = r.message_id)`,

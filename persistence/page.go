@@ -32,8 +32,8 @@ func (p *StoredPage) includeSeq(seq int64) {
 	p.LowestSeq, p.HighestSeq = min(p.LowestSeq, seq), max(p.HighestSeq, seq)
 }
 
-// MessagePage reads the page of a conversation that g describes, with the newest message first. The actor of the
-// conversation sends g only if the client may read the page.
+// MessagePage reads the page of messages that g describes, newest message first. It checks no permissions: the actor of the
+// conversation issues a PageGrant only if the client may read the page.
 func (db *DB) MessagePage(ctx context.Context, in protocol.Place, g protocol.PageGrant) (*StoredPage, error) {
 	sql, args := pageQuery(in, g)
 	rows, _ := db.pool.Query(ctx, sql, args...) // buildPage returns the error
@@ -64,6 +64,7 @@ func pageQuery(in protocol.Place, g protocol.PageGrant) (string, []any) {
 // buildPage makes a JSON object with the messages of rows in the field listName, in the order of the rows or reversed.
 // If there are more than limit messages, it leaves out the rest and adds a continuation token.
 func buildPage(rows pgx.Rows, listName string, in protocol.Place, limit int, reverse bool) (*StoredPage, error) {
+	const usualMessageBytes = 1024
 	page := &StoredPage{}
 	var row messageScan
 	var messages [][]byte // JSON
@@ -71,8 +72,8 @@ func buildPage(rows pgx.Rows, listName string, in protocol.Place, limit int, rev
 	_, err := pgx.ForEachRow(rows, row.targets(), func() error {
 		page.includeSeq(row.m.Seq)
 		if page.More = len(messages) == limit; !page.More {
-			const usualSize = 1024
-			messages, lastSeq = append(messages, row.appendJSON(make([]byte, 0, usualSize))), row.m.Seq
+			messages = append(messages, row.appendJSON(make([]byte, 0, usualMessageBytes)))
+			lastSeq = row.m.Seq
 		}
 		return nil
 	})
@@ -90,13 +91,13 @@ func buildPage(rows pgx.Rows, listName string, in protocol.Place, limit int, rev
 	return page, nil
 }
 
-// messageScan receives a row with messageColumns. The fields of type DriverBytes have JSON for clients, which is copied
-// without decoding it. They are valid until the next row is scanned.
+// messageScan receives a row with messageColumns. The DriverBytes fields hold JSON that is copied to clients without being
+// decoded. They point into the buffer of the driver, so they are valid only until the next row is scanned.
 type messageScan struct {
 	m                  protocol.Message
 	spans, attachments pgtype.DriverBytes // spans is an array; attachments is an array without its brackets
 	extra              pgtype.DriverBytes // a protocol.MessageExtra; empty: none
-	emoji              []string           // emoji[i] is a reaction of users[i]
+	emoji              []string           // users[i] has reacted with emoji[i]
 	users              []protocol.UserID
 }
 

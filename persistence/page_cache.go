@@ -27,14 +27,14 @@ type pageCache struct {
 	hits, misses uint64
 }
 
-// pageKey identifies a page of a conversation: up to limit messages before the seq cursor, or after it (newer).
+// pageKey identifies a page of a conversation: up to limit messages whose seq is below cursor, or above it if newer is set.
 type pageKey struct {
 	cursor int64
 	limit  int
 	newer  bool
 }
 
-func keyOf(g protocol.PageGrant) pageKey { return pageKey{g.Cursor, g.Limit, g.Newer} }
+func pageKeyOf(g protocol.PageGrant) pageKey { return pageKey{g.Cursor, g.Limit, g.Newer} }
 
 type cachedPage struct {
 	*StoredPage
@@ -44,13 +44,13 @@ type cachedPage struct {
 
 func (p *cachedPage) size() int { return len(p.Text) + pageOverhead }
 
-// PageStats are the figures of a node's page cache. Their names are part of the server's JSON statistics.
+// PageStats are the statistics of a node's page cache. Their names are part of the server's JSON statistics.
 type PageStats struct {
 	Pages, Bytes int
 	Hits, Misses uint64
 }
 
-// PageStats returns the present figures of the page cache.
+// PageStats returns the current statistics of the page cache.
 func (db *DB) PageStats() PageStats {
 	c := &db.pages
 	c.mu.Lock()
@@ -58,8 +58,8 @@ func (db *DB) PageStats() PageStats {
 	return PageStats{Pages: c.recent.Len(), Bytes: c.bytes, Hits: c.hits, Misses: c.misses}
 }
 
-// DropCachedPages drops all cached pages of this node. Call it after a change that may concern any message, and of
-// which the actors of the conversations do not know, such as the deletion of an alias group.
+// DropCachedPages drops all cached pages of this node. Call it after a change that can affect any message without the actors
+// of the conversations knowing, such as the deletion of an alias group.
 func (db *DB) DropCachedPages() {
 	c := &db.pages
 	c.mu.Lock()
@@ -84,13 +84,13 @@ func (c *pageCache) drop(e *list.Element) {
 type CachedPages struct {
 	cache   *pageCache                // its lock protects pages
 	pages   map[pageKey]*list.Element // in cache.recent
-	highest int64                     // no cached page has a message with a larger seq
+	highest int64                     // upper bound of the seqs in the cached pages
 
 	changes     uint64                      // number of changed messages so far
-	changedSeqs [maxRememberedChanges]int64 // the n-th changed message is at n % maxRememberedChanges
+	changedSeqs [maxRememberedChanges]int64 // ring buffer: the seq of change n is at n % maxRememberedChanges
 }
 
-// maxRememberedChanges is how many changes CachedPages remembers. If more change during a read, the page is stale.
+// maxRememberedChanges is the size of changedSeqs. If more messages change while a page is read, the page counts as stale.
 const maxRememberedChanges = 64
 
 // NewCachedPages returns the page cache for a new activation.
@@ -103,7 +103,7 @@ func (p *CachedPages) Get(g protocol.PageGrant) json.RawMessage {
 	c := p.cache
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	e := p.pages[keyOf(g)]
+	e := p.pages[pageKeyOf(g)]
 	if e == nil {
 		c.misses++
 		return nil
@@ -113,7 +113,7 @@ func (p *CachedPages) Get(g protocol.PageGrant) json.RawMessage {
 	return e.Value.(*cachedPage).Text
 }
 
-// PageMark is a point in the sequence of changes of a conversation: the numbers of changes and of full drops so far.
+// PageMark is a point in time, given as the numbers of message changes and of calls of DropCachedPages so far.
 type PageMark struct{ changes, fullDrops uint64 }
 
 // Mark returns the mark for the present moment. Call it before a page is read from the database.
@@ -137,9 +137,9 @@ func (p *CachedPages) Stale(page *StoredPage, since PageMark) bool {
 	return false
 }
 
-// Put caches a page that was read after the mark. It ignores pages that are stale, empty or too large. It also ignores
-// pages that begin at an end of the history or at a message ID (g.Cursor is 0), because pageKey does not identify them,
-// and the newest page, because each new message would change it.
+// Put caches a page that was read after the mark, unless the page is stale, empty or too large. The newest page is not
+// cached, because each new message would change it. Nor is a page without a seq as its cursor (it begins at an end of the
+// history or at a message ID), because pageKey cannot identify it.
 func (p *CachedPages) Put(g protocol.PageGrant, page *StoredPage, since PageMark) {
 	isNewest := g.Newer && !page.More
 	if g.Cursor == 0 || isNewest || page.HighestSeq == 0 || len(page.Text) > maxPageBytes || p.Stale(page, since) {
@@ -152,7 +152,7 @@ func (p *CachedPages) Put(g protocol.PageGrant, page *StoredPage, since PageMark
 	if since.fullDrops != c.fullDrops { // DropCachedPages was called during the read
 		return
 	}
-	entry := &cachedPage{page, p, keyOf(g)}
+	entry := &cachedPage{StoredPage: page, owner: p, key: pageKeyOf(g)}
 	if old := p.pages[entry.key]; old != nil { // two requests have read the page at the same time
 		c.drop(old)
 	}

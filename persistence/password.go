@@ -15,8 +15,8 @@ var (
 	setPassword        = query(`UPDATE app_user SET password_hash = $2 WHERE id = $1`)
 	deleteResets       = query(`DELETE FROM password_reset WHERE user_id = $1 AND used_at IS NULL`)
 
-	// deleteSubscriptions also deletes the subscriptions of the session that continues. A thief of its access token may
-	// have subscribed another browser, and nothing distinguishes the subscriptions of the two browsers.
+	// deleteSubscriptions deletes all push subscriptions of a user, even those of the session that stays logged in: a thief
+	// may have subscribed their own browser with a stolen access token of that session.
 	deleteSubscriptions = query(`DELETE FROM push_subscription WHERE user_id = $1`)
 
 	// storeReset replaces an older link, because an account has only one.
@@ -28,10 +28,10 @@ var (
 
 	selectReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL`)
 
-	// useReset marks a link as used, unless another request has used it. With the link, its maker could take over the
-	// account. So the link works only while the maker has the right to make it: instance owners may make links for all
-	// accounts. Others need the action UPDATE_USER, and all actions that the instance roles of the account allow. A
-	// maker who became an owner only after making the link (NOT by_owner) does not count as an owner.
+	// useReset marks a link as used, unless another request has used it. Whoever made the link could take over the account
+	// with it, so it works only while its maker still has the right to make it. An instance owner has that right for all
+	// accounts, but must already have been an owner when making the link (by_owner). Any other maker needs UPDATE_USER and
+	// every action that the account's instance roles allow, and cannot reset an owner's password.
 	useReset = query(`
 		UPDATE password_reset link SET used_at = $3 FROM app_user u, app_user maker
 		WHERE link.token_hash = $1 AND link.user_id = $2 AND link.used_at IS NULL AND link.expires_at > $3
@@ -47,7 +47,7 @@ func (db *DB) PasswordHash(ctx context.Context, user protocol.UserID) (string, e
 	return readRow(ctx, db, "read password hash of user "+user.String(), protocol.ErrUnauthorized, pgx.RowTo[string], selectPasswordHash, user)
 }
 
-// RenewPasswordHash stores another hash of the same password. If the password has changed, it does nothing.
+// RenewPasswordHash replaces the hash old by a new hash of the same password. It does nothing if old is outdated.
 func (db *DB) RenewPasswordHash(ctx context.Context, user protocol.UserID, old, renewed string) error {
 	return db.exec(ctx, "renew password hash", renewPasswordHash, user, old, renewed)
 }
@@ -57,9 +57,9 @@ type PasswordChange struct {
 	User        protocol.UserID
 	OldHash     string             // the hash of the old password, which the user has entered
 	NewHash     string             // of the new password
-	KeptSession protocol.SessionID // the session that continues; zero: none
+	KeptSession protocol.SessionID // the session that stays logged in; zero: none
 	At          protocol.Instant
-	Network     string // only for ResetPassword: the user's network, which becomes a known one (known_network.go)
+	Network     string // only for ResetPassword: where the request came from, to be remembered (known_network.go)
 }
 
 // ChangePassword stores a new password and ends all sessions except c.KeptSession. It returns false and changes nothing
@@ -101,21 +101,21 @@ type NewReset struct {
 	Expires   protocol.Instant
 }
 
-// StoreReset stores a reset link. It replaces the older link of the account. A placeholder cannot have one.
+// StoreReset stores a reset link in place of the account's older one. It refuses placeholders (imported users without login).
 func (db *DB) StoreReset(ctx context.Context, r NewReset) error {
 	err := execOr(ctx, db.pool, errPlaceholder, storeReset, r.TokenHash[:], r.User, r.By, r.ByOwner, r.At, r.Expires)
 	return translateError(err, "store reset link")
 }
 
-// ResetPending reports whether there is an unused reset link whose token has this hash. The caller then hashes the new
-// password, which is slow, for ResetPassword. That also checks whether the link has expired.
+// ResetPending reports whether there is an unused reset link whose token has this hash. It lets the caller skip the slow
+// hashing of the new password for an unknown link. Only ResetPassword checks whether the link has expired.
 func (db *DB) ResetPending(ctx context.Context, hash [32]byte) (bool, error) {
 	user, err := readValue[protocol.UserID](ctx, db, "look for reset link", selectReset, hash[:])
 	return !user.IsZero(), err
 }
 
 // ResetPassword uses a reset link: it sets the password of the link's account, and ends all sessions of this account.
-// It returns the user, or errBadReset if the link is invalid. c has no User, OldHash and KeptSession.
+// It returns the user, or errBadReset if the link is invalid. Leave c.User, c.OldHash and c.KeptSession zero.
 func (db *DB) ResetPassword(ctx context.Context, owner Owner, tokenHash [32]byte, c PasswordChange) (user protocol.UserID, err error) {
 	err = db.fencedTx(ctx, owner, "reset password", func(tx pgx.Tx) error {
 		if err := tx.QueryRow(ctx, selectReset, tokenHash[:]).Scan(&c.User); err != nil {

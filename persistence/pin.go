@@ -31,11 +31,10 @@ func (*PinRow) Statement() *Statement { return pinMessages }
 // Key implements Keyed.
 func (r *PinRow) Key() any { return r.ID }
 
-// HideMessageRow marks a message as deleted that a moderator has removed. The text stays in the database as a record,
-// but nobody can see the message and its replies. The row also unpins the message, deletes the notifications of the
-// message and its replies, and marks their files as deleted, except clips, which their users keep. In long threads, the
-// notifications and files of the replies follow later (PurgeDeleted). If the message is itself a reply, the reply count
-// of its thread decreases.
+// HideMessageRow marks a message as deleted because a moderator has removed it. The text stays in the database as a record,
+// but nobody can see the message or its replies. The row also unpins the message, deletes the notifications of the message
+// and its replies, and marks their files as deleted, except clips of screen shares. For long threads, PurgeDeleted handles
+// the replies later. If the message is itself a reply, the reply count of its thread decreases.
 type HideMessageRow struct {
 	ID     protocol.MessageID
 	At     protocol.Instant
@@ -43,10 +42,10 @@ type HideMessageRow struct {
 	Reason *string
 }
 
-// hideMessages changes only messages that are not marked as deleted ("deleted"), so that no reply count decreases twice
-// if the statement runs again. A thread is long if it has more than 500 replies: the deletion of their notifications
-// and files would block other writes of the conversation for too long. All files get the latest time of $2, because the
-// times hardly differ. The last part leaves out "deleted", because Postgres cannot update a row twice.
+// hideMessages skips messages that are already marked as deleted, so that a retry does not decrease a reply count twice. A
+// thread is long if it has more than 500 replies: deleting their notifications and files here would block other writes for
+// too long. For simplicity, all files get the latest of the times $2 as their deleted_at. The final UPDATE skips parents that
+// this statement has just hidden, because Postgres cannot update a row twice in one statement.
 var hideMessages = newStatement(Statement{
 	Name: "remove messages",
 	SQL: `
@@ -109,7 +108,7 @@ var insertModeration = newStatement(Statement{
 // Statement implements Row.
 func (*ModerationRow) Statement() *Statement { return insertModeration }
 
-// selectPins returns messages of the channel $1 that were pinned after $2, or none if $2 is not pinned any more.
+// selectPins returns the pins of the channel $1 that follow the message $2. It returns none if $2 has been unpinned.
 var selectPins = query(`SELECT ` + messageColumns + `, u.id, u.username, u.display_name, u.avatar_file_id` + messageTable + `
 	LEFT JOIN app_user u ON u.id = m.author_id
 	WHERE m.channel_id = $1 AND m.pinned AND m.deleted_at IS NULL AND ` + threadVisible + `

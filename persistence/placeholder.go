@@ -9,17 +9,16 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A placeholder is a row of app_user for an author of imported messages who has no account yet. No password fits its
-// empty password hash. This file has the links with which people claim placeholders, and the claim by a person without
-// an account. placeholder_merge.go has the claim by a person who has an account.
+// A placeholder is a row of app_user for an author of imported messages who has no account yet. Nobody can log in as a
+// placeholder. An administrator sends the real person a link with which they claim it. This file has these links, and the
+// claim by a person without an account. placeholder_merge.go has the claim by a person who has an account.
 
 // isPlaceholder is an SQL condition: p is a placeholder that is not being deleted.
 const isPlaceholder = `p.placeholder AND p.leaving_at IS NULL AND p.erasing_at IS NULL`
 
-// knownElsewhere returns an SQL condition: the placeholder p is a member of another community than the given one, has
-// direct messages, or has written messages outside the given community. An administrator of one community must not let
-// anybody claim such a placeholder. The messages also count, because the person may have left. community is an SQL
-// expression.
+// knownElsewhere returns an SQL condition: the placeholder p is a member of another community than the given one (an SQL
+// expression), has direct messages, or has written messages outside the given community. The administrator of a single
+// community must not give away such a placeholder. Messages count because they stay after their author has left a community.
 func knownElsewhere(community string) string {
 	return `(EXISTS (SELECT FROM membership m WHERE m.user_id = p.id AND m.community_id <> ` + community + `)
 		OR EXISTS (SELECT FROM direct_message_group_member m WHERE m.user_id = p.id)
@@ -42,7 +41,7 @@ var (
 		ON CONFLICT (user_id) DO UPDATE SET token_hash = excluded.token_hash, created_by = excluded.created_by,
 			community_id = excluded.community_id, expires_at = excluded.expires_at`)
 
-	// selectClaim returns the fields of claim for the token hash $1. A link works only while its creator may make it.
+	// selectClaim returns the link with the token hash $1, as a claim, if its creator would still be allowed to create it.
 	selectClaim = query(`
 		SELECT c.user_id, c.created_by, c.community_id, p.merging_into, ` + mayCreateInvites("c.created_by") + `
 		FROM placeholder_claim c JOIN app_user p ON p.id = c.user_id JOIN app_user u ON u.id = c.created_by AND NOT u.banned
@@ -61,26 +60,26 @@ var (
 
 	selectRegistrationMode = query(`SELECT registration_mode FROM instance_settings`)
 
-	// useClaim replaces the token hash $1 of a link by $2, the hash of NewUser.ID, so that the link works only once. If
-	// the client repeats the registration, selectRegistered finds its account by $2, until sweepClaims deletes the row.
+	// useClaim makes a link unusable by overwriting its token hash $1 with $2, the hash of NewUser.ID. The row stays until
+	// sweepClaims deletes it, so that a retried registration finds the account that it has created (selectRegistered).
 	useClaim = query(`UPDATE placeholder_claim SET token_hash = $2 WHERE token_hash = $1`)
 
 	sweepClaims = query(`DELETE FROM placeholder_claim WHERE expires_at < $1`)
 
-	// dropPlaceholderRoles deletes all roles of the placeholder $1, except those with the name $2, which all members
-	// have. The creator of the link may not have the right to assign other roles.
+	// dropPlaceholderRoles takes all roles from the placeholder $1, except the default member role, whose name is $2.
+	// Otherwise the link could hand out roles that its creator has no right to assign.
 	dropPlaceholderRoles = query(`
 		DELETE FROM role_assignment a USING role r
 		WHERE r.id = a.role_id AND a.user_id = $1 AND (a.community_id IS NULL OR r.name <> $2)`)
 
-	// dropUnknownChannels removes the placeholder $1 from private channels that the link's creator $2 may not enter.
-	dropUnknownChannels = query(`
+	// dropChannelsHiddenFromCreator removes the placeholder $1 from private channels that the link's creator $2 cannot enter.
+	dropChannelsHiddenFromCreator = query(`
 		DELETE FROM channel_membership cm USING channel c
 		WHERE c.id = cm.channel_id AND cm.user_id = $1 AND c.is_private
 			AND NOT EXISTS (SELECT FROM channel_membership own WHERE own.user_id = $2 AND own.channel_id = c.id)
 			AND NOT EXISTS (SELECT FROM app_user o WHERE o.id = $2 AND o.role = 'OWNER')`)
 
-	// recordCommunityClaim and selectCommunityClaims are for Import.CommunityClaims. No import has the run ID 0.
+	// These statements are for Import.CommunityClaims. The run ID 0 marks rows that belong to no import.
 	recordCommunityClaim = query(`
 		INSERT INTO import_row (kind, id, run_id) VALUES ('placeholder claimed in community', $1, 0) ON CONFLICT DO NOTHING`)
 	selectCommunityClaims = query(`SELECT id FROM import_row WHERE kind = 'placeholder claimed in community'`)
@@ -90,9 +89,9 @@ var (
 			password_hash = $4, storage_quota_bytes = $5, created_at = $6
 		WHERE u.id = $1 RETURNING ` + publicUserColumns)
 
-	// joinNow and enterNow set the time before which messages do not count as unread.
-	joinNow  = query(`UPDATE membership SET joined_at = $2 WHERE user_id = $1`)
-	enterNow = query(`UPDATE channel_membership SET joined_at = $2 WHERE user_id = $1`)
+	// Messages from before joined_at do not count as unread, so these statements give the new user a clean start.
+	resetCommunityJoinTimes = query(`UPDATE membership SET joined_at = $2 WHERE user_id = $1`)
+	resetChannelJoinTimes   = query(`UPDATE channel_membership SET joined_at = $2 WHERE user_id = $1`)
 )
 
 var (
@@ -176,12 +175,12 @@ func (db *DB) Claim(ctx context.Context, token string, now protocol.Instant) (sh
 	return shown, translateError(err, "describe claim link")
 }
 
-// prepareClaim adds statements to a batch that remove roles and private channels from a placeholder, if the person who
-// claims it must not get them by the link. memberRole is the name of the role that stays.
+// prepareClaim queues statements that take from a placeholder the roles and private channels that the link must not pass on
+// to the person who claims it. memberRole is the name of the role that stays.
 func prepareClaim(b *pgx.Batch, c *claim, memberRole string) {
 	b.Queue(dropPlaceholderRoles, c.Placeholder, memberRole)
 	if !c.Community.IsZero() {
-		b.Queue(dropUnknownChannels, c.Placeholder, c.By)
+		b.Queue(dropChannelsHiddenFromCreator, c.Placeholder, c.By)
 		b.Queue(recordCommunityClaim, c.Placeholder)
 	}
 }
@@ -193,21 +192,20 @@ func (i *Import) CommunityClaims(ctx context.Context) (map[protocol.AnyID]bool, 
 	return setOf(ids), translateError(err, "load claimed placeholders")
 }
 
-// registerByClaim makes a placeholder the account of a new user if n.InviteCode is the token of its claim link. It sets
-// *r and returns true, or returns false if there is no such link. mode is the registration mode of the instance, and
-// quota the storage quota of new users in bytes.
+// If n.InviteCode is the token of a usable claim link, registerByClaim turns the placeholder into the new user's account,
+// sets *r and returns true. mode is the registration mode of the instance, and quota is a new user's storage quota in bytes.
 func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int64, r *Registered) (claimed bool, err error) {
 	c, err := findClaim(ctx, tx, n.InviteCode, n.At)
 	if err != nil || c == nil || !c.allowsRegistration(mode) {
 		return false, err
 	}
-	if err := execOr(ctx, tx, errBadClaim, useClaim, hashToken(n.InviteCode), hashToken(n.ID.String())); err != nil { // already used
+	if err := execOr(ctx, tx, errBadClaim, useClaim, hashToken(n.InviteCode), hashToken(n.ID.String())); err != nil {
 		return false, err
 	}
 	b := &pgx.Batch{}
 	prepareClaim(b, c, n.MemberRole.Name)
-	b.Queue(joinNow, c.Placeholder, n.At)
-	b.Queue(enterNow, c.Placeholder, n.At)
+	b.Queue(resetCommunityJoinTimes, c.Placeholder, n.At)
+	b.Queue(resetChannelJoinTimes, c.Placeholder, n.At)
 	b.Queue(activatePlaceholder, c.Placeholder, n.Username, n.Email, n.PasswordHash, quota, n.At).QueryRow(func(row pgx.Row) error {
 		return row.Scan(fieldsOf(&r.User)...)
 	})

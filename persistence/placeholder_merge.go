@@ -9,16 +9,16 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// If a person who has an account claims a placeholder, everything that belongs to the placeholder moves to the account.
-// This has three steps, because the placeholder may have millions of traces: messages, reactions, etc. BeginMerge moves
-// the memberships and marks the placeholder. MoveTraces moves the traces in small batches. FinishMerge marks the
-// placeholder as a leaving account, so that its row is deleted (leave.go).
+// A placeholder is a user without an account: the author of imported messages. If a person with an account claims it,
+// everything that it owns moves to the account. There can be millions of such traces (messages, reactions, etc.), so this has
+// three steps. BeginMerge moves the memberships and marks the placeholder. MoveTraces moves the traces in small batches.
+// FinishMerge marks the placeholder for deletion (leave.go).
 
 var (
 	markMerging = query(`UPDATE app_user SET merging_into = $2 WHERE id = $1`)
 
 	// recordClaim records that the account $2 has claimed the placeholder $1, which will be deleted. A later import
-	// then gives new messages of the placeholder to the account. No import has the run ID 0.
+	// then gives new messages of the placeholder to the account. The run ID 0 marks rows that belong to no import.
 	recordClaim = query(`
 		INSERT INTO import_row (kind, id, run_id, foreign_id) VALUES ('` + claimedPlaceholder + `', $1, 0, $2::uuid::text) ON CONFLICT DO NOTHING`)
 
@@ -80,9 +80,9 @@ var (
 		SELECT gen_random_uuid(), f.group_id, $2, $3 FROM former f
 		ON CONFLICT (group_id, user_id) DO NOTHING`)
 
-	// movePairs makes the one-to-one conversations of the placeholder $1 those of the user $2. Their two users are in
-	// pair_low and pair_high, in the order of the IDs. A conversation becomes an ordinary group, without a pair, if the
-	// other person is the user $2, or has a one-to-one conversation with that user already.
+	// movePairs gives the one-to-one conversations of the placeholder $1 to the user $2. Such a conversation has its two
+	// users in pair_low and pair_high, sorted by ID. It becomes an ordinary group (both columns null) if the other person is
+	// the user $2, or already has a one-to-one conversation with the user $2.
 	movePairs = query(`
 		WITH former AS (
 			SELECT id, CASE WHEN pair_low = $1 THEN pair_high ELSE pair_low END AS other
@@ -97,12 +97,12 @@ var (
 		FROM decided d WHERE g.id = d.id`)
 )
 
-// moveStatements are the statements of MoveTraces. Each gives at most $2 rows of the user $1 to the user $3. It changes
-// or selects no row if the user $1 has none any more. It skips rows that other transactions have locked, because
-// waiting for them could cause a deadlock. The next batch finds these rows.
+// moveStatements are the statements of MoveTraces. Each moves at most $2 rows from the placeholder $1 to the user $3, and
+// affects no row once there is nothing to move. Rows that other transactions have locked are skipped until a later batch,
+// because waiting for them could cause a deadlock.
 var moveStatements = []string{
-	// The search index has the author of each message, so the changed messages must be indexed again. DO UPDATE only
-	// locks the row of search_changed, so that a job that has read the old author does not delete it.
+	// The search index has the author of each message, so the messages must be indexed again (search_changed). DO UPDATE
+	// changes nothing, but locks the row, so that an indexing job that has read the old author cannot delete it.
 	query(`
 		WITH moved AS (
 			UPDATE message SET author_id = $3
@@ -124,7 +124,7 @@ var moveStatements = []string{
 			FROM mentioning WHERE m.id = mentioning.id RETURNING m.id
 		)
 		UPDATE message_mention x SET user_id = $3 FROM changed WHERE x.message_id = changed.id AND x.user_id = $1`),
-	// A reaction that the user $3 has made, too, is deleted.
+	// If the user $3 has made the same reaction, the placeholder's reaction is deleted instead of moved.
 	query(`
 		WITH found AS (
 			SELECT r.id, EXISTS (SELECT FROM message_reaction o WHERE o.message_id = r.message_id AND o.emoji = r.emoji AND o.user_id = $3) AS doubled
@@ -152,8 +152,8 @@ type BegunMerge struct {
 	FormerMemberships
 }
 
-// BeginMerge lets an account claim the placeholder of the link with this token, and moves the memberships. It may be
-// repeated. owner is the actor of the instance. memberRole is the name of the role that new members get.
+// BeginMerge lets an account claim the placeholder of the link with this token, and moves the memberships. It is safe to
+// retry. owner is the actor of the instance. memberRole is the name of the role that new members get.
 func (db *DB) BeginMerge(
 	ctx context.Context, owner Owner, token string, account protocol.UserID, memberRole string, now protocol.Instant,
 ) (begun BegunMerge, err error) {
@@ -162,14 +162,15 @@ func (db *DB) BeginMerge(
 		switch {
 		case err != nil:
 			return err
-		case c == nil, !c.MergingInto.IsZero() && c.MergingInto != account:
+		case c == nil, !c.MergingInto.IsZero() && c.MergingInto != account: // invalid, or claimed by somebody else
 			return errBadClaim
 		}
 		begun.Merge = Merge{Placeholder: c.Placeholder, Into: account}
 		if _, err := tx.Exec(ctx, lockUsers, []protocol.UserID{c.Placeholder, account}); err != nil {
 			return err
 		}
-		if err := execOr(ctx, tx, errNoUser, lockFutureMembers, []protocol.UserID{account}); err != nil { // the account is being deleted
+		// lockFutureMembers finds no row if the account is being deleted.
+		if err := execOr(ctx, tx, errNoUser, lockFutureMembers, []protocol.UserID{account}); err != nil {
 			return err
 		}
 		b := &pgx.Batch{}
@@ -197,12 +198,12 @@ func (db *DB) UnfinishedMerges(ctx context.Context) ([]Merge, error) {
 	return listRows(ctx, db, "list unfinished merges", scanStruct[Merge], selectMerges)
 }
 
-// MoveTraces moves messages, pins, mentions, reactions and files of a placeholder to the account m.Into, in batches. It
-// stops after about the duration limit. more is true if there may be other rows: then call it again.
+// MoveTraces moves messages, pins, mentions, reactions and files of a placeholder to the account m.Into, in batches. It stops
+// when roughly the time limit has passed. If more is true, there may be rows left, so call it again.
 func (db *DB) MoveTraces(ctx context.Context, m Merge, limit time.Duration) (more bool, err error) {
 	more, err = db.changeInBatches(ctx, limit, moveStatements, m.Placeholder, rowsPerBatch, m.Into)
 	if err == nil && !more {
-		// Skipped messages would lose their author when the placeholder is deleted.
+		// Check for locked messages that were skipped: they would lose their author when the placeholder is deleted.
 		var unmoved int64
 		unmoved, err = db.execByIndex(ctx, awaitUnmoved, m.Placeholder)
 		more = unmoved > 0
@@ -210,7 +211,7 @@ func (db *DB) MoveTraces(ctx context.Context, m Merge, limit time.Duration) (mor
 	return more, translateError(err, "move messages of placeholder "+m.Placeholder.String())
 }
 
-// FinishMerge marks a placeholder without traces as a leaving account, so that its row is deleted.
+// FinishMerge marks the placeholder for deletion. Call it after MoveTraces has moved everything.
 func (db *DB) FinishMerge(ctx context.Context, owner Owner, m Merge, now protocol.Instant) error {
 	return db.fencedExec(ctx, owner, "finish merge of placeholder", finishMerge, m.Placeholder, now)
 }

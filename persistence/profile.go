@@ -68,12 +68,12 @@ func (db *DB) ChangeProfile(ctx context.Context, id protocol.UserID, c ProfileCh
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err
 		}
-		return storeFoldedNamesOf(ctx, tx, id)
+		return storeFoldedNamesOf(ctx, tx, id) // so that the user search finds the new display name
 	})
 	return p, translateError(err, "change profile")
 }
 
-// applyProfile makes the changes c in u, without storing them, and returns the pictures that u had before. It returns
+// applyProfile makes the changes c in u, without storing them, and returns the pictures that were replaced. It returns
 // NotFound if the user has not uploaded one of the new pictures for a profile.
 func applyProfile(ctx context.Context, tx pgx.Tx, u *protocol.PublicUser, c ProfileChange) (replaced []protocol.FileID, err error) {
 	u.DisplayName = c.DisplayName.Or(u.DisplayName)
@@ -84,7 +84,7 @@ func applyProfile(ctx context.Context, tx pgx.Tx, u *protocol.PublicUser, c Prof
 	for _, picture := range []struct {
 		kind   string
 		change protocol.Patch[protocol.FileID]
-		field  **protocol.FileID // in u
+		field  **protocol.FileID // points to u.AvatarID or u.BannerID
 	}{{protocol.FileUserAvatar, c.Avatar, &u.AvatarID}, {protocol.FileUserBanner, c.Banner, &u.BannerID}} {
 		before, after := *picture.field, picture.change.Value // nil: no picture
 		if !picture.change.Given || sameFile(before, after) {

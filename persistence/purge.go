@@ -10,24 +10,24 @@ import (
 )
 
 // Channels, groups, communities and long threads are only marked as deleted at first. PurgeDeleted deletes their rows
-// later, in steps that are small enough not to slow down other users. It keeps clips, which users have in a library.
+// later, in steps that are small enough not to slow down other users. Clips of screen shares stay in users' libraries.
 //
 // Two tables list the long threads by their first message. After DeleteMessageRow, the message is in buried_thread, and
 // PurgeDeleted deletes the whole thread. After a moderator has removed it (HideMessageRow), it is in removed_thread:
 // the messages stay as a record, and PurgeDeleted deletes only their notifications and files.
 
-// purge says how to delete objects of one kind that are marked as deleted, such as channels. $1 is the ID of the
-// object, and $2 the largest number of rows.
+// purge has the statements that delete one kind of object, such as channels, after it was marked as deleted. In them, $1 is
+// the ID of the object, and $2 the maximum number of rows for one step.
 type purge struct {
 	kind     string   // for errors
-	next     string   // selects the ID of an object to delete; without arguments
+	next     string   // selects the ID of the next object to delete; takes no arguments
 	rows     []string // delete or change rows that refer to the object, one table after the other
 	messages string   // selects messages of the object, which are deleted after these rows; empty: none
-	self     string   // deletes the object after its rows and messages; only with $1
+	self     string   // deletes the object after its rows and messages; takes only $1
 }
 
 // Messages are selected from the newest to the oldest, so that replies are deleted before the message that they reply
-// to. The notifications are deleted first, because the foreign key would delete all those of a message at once.
+// to. The notifications are deleted first: otherwise the foreign key would delete all those of a message in one huge step.
 var purges = []purge{
 	{
 		kind: "removed thread",
@@ -82,8 +82,8 @@ var purges = []purge{
 const threadReplies = `SELECT id FROM message WHERE parent_message_id = $1`
 
 var (
-	// selectBuriedThread returns the first message of a thread, its conversation, and the largest seq there.
-	selectBuriedThread = query(`
+	// selectDeletedThread returns the first message of a thread, its conversation, and the conversation's highest seq.
+	selectDeletedThread = query(`
 		SELECT m.id, m.channel_id, m.direct_message_group_id, greatest(
 			(SELECT max(seq) FROM message WHERE channel_id = m.channel_id),
 			(SELECT max(seq) FROM message WHERE direct_message_group_id = m.direct_message_group_id))
@@ -105,7 +105,7 @@ var (
 // the rows that refer to them. It marks files as deleted; FileSweeper deletes their bytes. Several nodes may call it at
 // the same time. more reports whether there may be other rows: then call it again.
 func (db *DB) PurgeDeleted(ctx context.Context, limit int) (more bool, err error) {
-	if found, err := db.purgeBuriedThread(ctx, limit); found || err != nil {
+	if found, err := db.purgeDeletedThread(ctx, limit); found || err != nil {
 		return err == nil, translateError(err, "purge thread")
 	}
 	for _, p := range purges {
@@ -145,15 +145,15 @@ func (db *DB) purgeStep(ctx context.Context, p purge, id protocol.AnyID, limit i
 	return err
 }
 
-// purgeBuriedThread deletes up to limit replies in a thread of buried_thread or, when there are none left, the message
+// purgeDeletedThread deletes up to limit replies in a thread of buried_thread or, when there are none left, the message
 // with which the thread began. found is false if the table is empty.
-func (db *DB) purgeBuriedThread(ctx context.Context, limit int) (found bool, err error) {
+func (db *DB) purgeDeletedThread(ctx context.Context, limit int) (found bool, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		var parent protocol.MessageID
 		now := protocol.InstantOf(time.Now())
-		// If the newest message of the conversation is deleted below, this row keeps its seq, so that no other gets it.
-		newest := &KeepSeqRow{ID: protocol.MessageID(protocol.NewID[anyRow]()), At: now}
-		err := tx.QueryRow(ctx, selectBuriedThread).Scan(&parent, &newest.In.Channel, &newest.In.Group, &newest.Seq)
+		// The conversation's newest message may be deleted below. This row reserves its seq, so that the seq is not reused.
+		keepSeq := &KeepSeqRow{ID: protocol.MessageID(protocol.NewID[anyRow]()), At: now}
+		err := tx.QueryRow(ctx, selectDeletedThread).Scan(&parent, &keepSeq.In.Channel, &keepSeq.In.Group, &keepSeq.Seq)
 		if err != nil {
 			return ifNoRows(err, nil)
 		}
@@ -162,7 +162,7 @@ func (db *DB) purgeBuriedThread(ctx context.Context, limit int) (found bool, err
 		if err != nil {
 			return err
 		}
-		if len(messages) == 0 { // deleteMessages would only mark the first message while it has many notifications
+		if len(messages) == 0 { // notifications go first: deleteMessages only marks a message that has many of them
 			withdrawn, err := tx.Exec(ctx, purgeThreadNotifications, parent, limit)
 			if err != nil || withdrawn.RowsAffected() > 0 {
 				return err
@@ -172,7 +172,7 @@ func (db *DB) purgeBuriedThread(ctx context.Context, limit int) (found bool, err
 		b := &pgx.Batch{}
 		b.Queue(disableTableScans)
 		b.Queue(deleteMessages.SQL, messages, now)
-		b.Queue(keepSeqs.SQL, keepSeqs.Args([]Row{newest})...)
+		b.Queue(keepSeqs.SQL, keepSeqs.Args([]Row{keepSeq})...)
 		return tx.SendBatch(ctx, b).Close()
 	})
 	return found && err == nil, err

@@ -20,8 +20,8 @@ var (
 	selectVAPID = query(`SELECT vapid_public_key, vapid_private_key, coalesce(vapid_subject, '') FROM instance_settings
 		WHERE vapid_public_key IS NOT NULL AND vapid_private_key IS NOT NULL`)
 
-	// upsertSubscription stores a subscription unless the session $8 has ended. It must come after lockAccountShared in
-	// the same transaction: otherwise the session could end at the same moment, and the subscription would stay.
+	// upsertSubscription stores a subscription unless the session $8 has ended. Run lockAccountShared first, in the same
+	// transaction: otherwise the session could end concurrently, and the subscription would outlive it.
 	upsertSubscription = query(`
 		INSERT INTO push_subscription (id, user_id, endpoint, keys, user_agent, created_at, updated_at, session_id)
 		SELECT $1, u.id, $3, jsonb_build_object('p256dh', $4::text, 'auth', $5::text), $6, $7, $7, $8
@@ -37,7 +37,7 @@ var (
 
 	deleteSubscription = query(`DELETE FROM push_subscription WHERE endpoint = $1 AND user_id = $2`)
 
-	// endSubscriptions is for the sessions $2, and endOtherSubscriptions for all sessions except $2.
+	// endSubscriptions deletes the subscriptions of the sessions $2. endOtherSubscriptions deletes all but those of $2.
 	endSubscriptions      = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id = ANY ($2::uuid[])`)
 	endOtherSubscriptions = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id IS DISTINCT FROM $2`)
 
@@ -68,7 +68,7 @@ var (
 		CROSS JOIN LATERAL (SELECT id FROM push_subscription WHERE user_id = n.user_id OFFSET 0) AS s`)
 )
 
-// VAPID has the keys by which push services identify this instance.
+// VAPID has the key pair by which the push services of browsers identify this instance (RFC 8292).
 type VAPID struct {
 	PublicKey, PrivateKey string // of a P-256 key, as base64url: the uncompressed point, and the secret number
 	Subject               string // contact of the operator; empty: none is stored
@@ -77,7 +77,7 @@ type VAPID struct {
 // AgreeVAPID stores the offered keys if there are none, and returns the stored ones. So all nodes use the same keys.
 func (db *DB) AgreeVAPID(ctx context.Context, offered VAPID) (stored VAPID, err error) {
 	b := &pgx.Batch{}
-	b.Queue(ensureSettings, protocol.NewRandomID[anyRow]())
+	b.Queue(ensureSettings, protocol.NewRandomID[anyRow]()) // creates the row of instance_settings if it is missing
 	b.Queue(agreeVAPID, offered.PublicKey, offered.PrivateKey, offered.Subject)
 	queueRow(b, &stored, selectVAPID)
 	err = db.pool.SendBatch(ctx, b).Close()
@@ -139,8 +139,8 @@ type Delivery struct {
 	TimeZone         *string
 }
 
-// PushDelivery reads everything that a delivery needs. It returns nil if the user has read the notification or may not
-// read the message any more, or if one of them or the subscription was deleted.
+// PushDelivery reads everything that a delivery needs. It returns nil if the user has read or dismissed the notification or
+// lost access to the message, or if the notification, the message or the subscription was deleted.
 func (db *DB) PushDelivery(ctx context.Context, notification, subscription protocol.AnyID) (*Delivery, error) {
 	return findRow(ctx, db, "read delivery", scanStruct[Delivery], selectDelivery, notification, subscription)
 }
@@ -151,7 +151,7 @@ type Push struct {
 	Subscription protocol.AnyID `json:"s"`
 }
 
-// RetryLaterError means that a delivery was not tried yet, and must be tried after this duration.
+// RetryLaterError means that a delivery was not tried yet, and must be tried once the duration After has passed.
 type RetryLaterError struct{ After time.Duration }
 
 func (e *RetryLaterError) Error() string { return fmt.Sprintf("to be delivered in %s", e.After) }

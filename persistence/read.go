@@ -15,8 +15,8 @@ type querier interface {
 	Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error)
 }
 
-// fieldsOf returns the pointers for Rows.Scan. The targets are pointers. It replaces a pointer to a struct by pointers
-// to the fields of the struct and of structs in it, in their order.
+// fieldsOf returns the arguments for Rows.Scan. Each target must be a pointer. A pointer to a struct is expanded into
+// pointers to its fields, in order, and so are nested structs.
 func fieldsOf(targets ...any) []any {
 	fields := make([]reflect.Value, 0, 16)
 	for _, t := range targets {
@@ -85,7 +85,7 @@ func readValue[T any](ctx context.Context, db *DB, operation, sql string, args .
 	return readRowOrZero(ctx, db, operation, pgx.RowTo[T], sql, args...)
 }
 
-// readMap returns the rows of a query by their first column. The other columns are the value.
+// readMap returns the rows of a query as a map. The first column is the key, and the other columns are the value.
 func readMap[K comparable, V any](ctx context.Context, q querier, sql string, args ...any) (map[K]V, error) {
 	rows, _ := q.Query(ctx, sql, args...) // ForEachRow returns the error
 	values := map[K]V{}
@@ -109,7 +109,7 @@ func (db *DB) hasChanged(ctx context.Context, operation, sql string, args ...any
 	return tag.RowsAffected() > 0, translateError(err, operation)
 }
 
-// firstOf is findRow for a transaction or the pool. It returns errors as they are.
+// firstOf returns the first row of a query, or nil. Unlike findRow, it also works in a transaction and does not wrap errors.
 func firstOf[T any](ctx context.Context, q querier, scan pgx.RowToFunc[T], sql string, args ...any) (*T, error) {
 	list, err := collect(ctx, q, scan, sql, args...)
 	if err != nil || len(list) == 0 {
@@ -160,10 +160,10 @@ func queueRow(b *pgx.Batch, v any, sql string, args ...any) {
 	b.Queue(sql, args...).QueryRow(func(row pgx.Row) error { return ifNoRows(row.Scan(fieldsOf(v)...), nil) })
 }
 
-// ifNoRows returns other if err means that a query has found no row, and err otherwise. other may be nil.
-func ifNoRows(err, other error) error {
+// ifNoRows returns replacement, which may be nil, if err says that a query has found no row. Otherwise it returns err.
+func ifNoRows(err, replacement error) error {
 	if errors.Is(err, pgx.ErrNoRows) {
-		return other
+		return replacement
 	}
 	return err
 }

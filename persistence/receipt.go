@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// ReceiptRow moves the read receipt of a user in a place forward. If the stored receipt is newer, it changes nothing.
-// It is for users who send a message, and so have read the earlier ones. AdvanceReceipt is for users who only read.
+// ReceiptRow moves the read receipt of a user in a place forward. If the stored receipt is newer, it changes nothing. It is
+// used when a user sends a message, which counts as reading the earlier ones. Plain reading uses AdvanceReceipt.
 type ReceiptRow struct {
 	ID      protocol.AnyID // of the new row, if the user has no receipt there yet
 	User    protocol.UserID
@@ -23,8 +23,8 @@ type ReceiptRow struct {
 	At      protocol.Instant   // when the user has read it
 }
 
-// advanceReceipts stores only the newest of several rows of one user: for example, an author who sends ten messages
-// also reads them. It sorts the rows, so that two transactions lock them in the same order and cannot cause a deadlock.
+// advanceReceipts stores only the newest row for each user and place: an author who sends ten messages causes ten rows. It
+// sorts the rows, so that two transactions lock them in the same order and cannot deadlock.
 var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
 	table := strings.TrimSuffix(column, "_id") // of the channels or groups
 	return newStatement(Statement{
@@ -50,9 +50,9 @@ func (r *ReceiptRow) Statement() *Statement { return advanceReceipts.of(r.In) }
 
 // upsertReceipt moves the read receipt of a user forward. If the message was deleted, the receipt has only its seq.
 //
-// Reading also ends an unread mark (see MarkUnread). The mark is valid only while its column unread_while is equal to
-// last_read_seq, so it ends when the receipt moves. If the user only reads the marked messages again, the receipt does
-// not move, and "read_again" ends the mark.
+// Reading also clears an unread mark, with which the user has marked messages as unread again (MarkUnread). A mark is valid
+// only while unread_while equals last_read_seq, so moving the receipt clears it. If the user rereads only the marked
+// messages, the receipt does not move, so "read_again" clears the mark.
 var upsertReceipt = forChannelsAndGroups(func(column string) string {
 	return query(`
 	WITH read_again AS (
@@ -71,11 +71,11 @@ var selectReceipt = forChannelsAndGroups(func(column string) string {
 	return query(`SELECT id, last_read_message_id, last_read_seq, last_read_at FROM read_receipt WHERE user_id = $1 AND ` + column + ` = $2`)
 })
 
-// updateNotificationsRead marks notifications in the place $2 as read, for each of the users $1 up to the user's read
-// receipt. Read receipts do not cover replies in threads. But replies that mention the user count as unread mentions in
-// the place, so their notifications all become read. Those for subscribers of the thread (THREAD_REPLY) stay unread.
-// Imported notifications may have no message. The statement also stores an event for the users' devices, with the
-// receipt $3. It locks rows in the order of their IDs, so that two such statements cannot cause a deadlock.
+// updateNotificationsRead marks the notifications of the users $1 in the place $2 as read, up to each user's read receipt.
+// Receipts do not cover replies in threads. Still, all notifications of mentions in replies become read, because they count
+// as unread mentions of the place. THREAD_REPLY notifications stay unread. Imported notifications without a message become
+// read. The statement also stores an event for the users' devices, with the receipt $3. It locks rows in the order of their
+// IDs, so that two such statements cannot deadlock.
 var updateNotificationsRead = forChannelsAndGroups(func(column string) string {
 	return query(`
 	WITH marked AS (UPDATE notification SET read = true WHERE id = ANY (ARRAY (
@@ -106,14 +106,14 @@ type AdvanceResult struct {
 	Receipt protocol.Receipt
 	Seq     int64 // of the message in Receipt, which may be later than the one in ReadProgress
 	Moved   bool  // false: the stored receipt was already at this message or a later one
-	// MarkedNotifications were marked as read. If there are any, an event with the receipt was stored, too.
+	// MarkedNotifications counts the notifications marked as read. If it is not 0, an event with the receipt was stored, too.
 	MarkedNotifications int64
 }
 
 // AdvanceReceipt moves the read receipt of a user forward. If the stored receipt is newer, it stays.
 //
-// AdvanceReceipt returns no error if only the notifications could not be marked as read. Otherwise the caller would not
-// publish the new receipt, and Moved would be false after a retry. The next call marks the notifications.
+// A failure to mark the notifications as read is only logged; the next call marks them. If it were returned, the new receipt
+// would never be published: the caller skips that after an error, and a retry would find Moved false.
 func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (AdvanceResult, error) {
 	r, err := db.moveReceipt(ctx, progress)
 	if err != nil || !progress.MarkNotifications {
@@ -133,7 +133,7 @@ func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (Advanc
 
 // Event returns the event that informs the devices of a user how far the user has read.
 func (r *AdvanceResult) Event(progress ReadProgress) protocol.ReadReceiptUpdated {
-	last := progress.Message // if it was deleted, the stored receipt has no ID, but clients need one to clear the badge
+	last := progress.Message // fallback for a deleted message: clients need an ID to clear the unread badge
 	if r.Receipt.LastReadMessageID != nil {
 		last = *r.Receipt.LastReadMessageID
 	}
@@ -151,8 +151,8 @@ func (db *DB) MarkNotificationsRead(ctx context.Context, in protocol.Place, user
 	return err
 }
 
-// markNotificationsRead does the work of MarkNotificationsRead, and returns how many notifications it has marked. If
-// there are any, it stores an event with them and the receipt; nil: without a receipt.
+// markNotificationsRead does the work of MarkNotificationsRead, and returns how many notifications it has marked. If there
+// are any, it stores an event that lists them. receipt is JSON to include in that event, or nil.
 func (db *DB) markNotificationsRead(ctx context.Context, in protocol.Place, users []protocol.UserID, receipt []byte) (int64, error) {
 	marked, err := db.pool.Exec(ctx, updateNotificationsRead.of(in), users, in.ID(), receipt)
 	if marked.RowsAffected() > 0 {
@@ -178,12 +178,12 @@ func (db *DB) moveReceipt(ctx context.Context, progress ReadProgress) (AdvanceRe
 	return r, translateError(err, "move read receipt")
 }
 
-// selectLastRead returns the last message that the user $1 has read in the place $2. There are two read receipts: the
+// selectLastRead returns the last message that the user $1 has read in the place $2. It compares two read receipts: the
 // stored one, and one that may not be in the database yet (message $3 with the seq $4).
 //
 //   - The receipt for the later message counts. If both are for the same message, the stored one counts.
-//   - If the stored receipt has an unread mark, the user has read only the messages up to unread_behind.
-//   - If the last of these messages was deleted, the result is the newest earlier one among $5 messages.
+//   - If the stored receipt has an unread mark, only the messages up to the seq unread_behind count as read.
+//   - If the last read message was deleted, the result is the newest one before it. The query looks back $5 messages.
 var selectLastRead = forChannelsAndGroups(func(column string) string {
 	return query(`
 	SELECT ` + lastReadMessage("newer.message_id", "newer.seq", column, "$2", "$5") + ` FROM (
@@ -213,9 +213,9 @@ var (
 					OR EXISTS (SELECT FROM channel_membership cm WHERE cm.channel_id = $1 AND cm.user_id = r.user_id)))
 		ORDER BY r.last_read_at DESC, u.id LIMIT $4`)
 
-	// selectGroupReaders does that for a group, but also compares times, as clients do with the result of PeerReads:
-	// members who have read anything there since the message was sent ($5) have read the message. Times alone are not
-	// enough, because the clocks of two nodes may differ.
+	// selectGroupReaders does the same for a group. Here a member also counts as a reader if they have read anything in the
+	// group since the message was sent ($5), because clients apply this rule to the result of PeerReads. The seq is still
+	// compared, because the clocks of two nodes can differ.
 	selectGroupReaders = query(`
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, r.last_read_at
 		FROM read_receipt r JOIN app_user u ON u.id = r.user_id
@@ -225,7 +225,7 @@ var (
 )
 
 // LastRead returns the last message that a user has read in a place, or the zero ID. unstored is the user's newest read
-// receipt if it may not be in the database yet.
+// receipt, which may not have reached the database yet, or zero.
 func (db *DB) LastRead(ctx context.Context, user protocol.UserID, in protocol.Place, unstored protocol.ReadPosition) (protocol.MessageID, error) {
 	const maxScanned = scannedPerUnread * protocol.MaxUnread // as many messages as UnreadIn reads at most
 	return readValue[protocol.MessageID](ctx, db, "look up last read message", selectLastRead.of(in),

@@ -8,9 +8,9 @@ import (
 	"github.com/redis/go-redis/v9"
 )
 
-// OpenRedis returns a client for a redis:// or rediss:// URL. The URL may name a single Redis server, a node of a Redis
-// cluster (?addr=host:port adds more nodes), or a sentinel (with ?master_name=...). It is no error if Redis does not
-// answer yet. But a cluster must answer now, or be recognisable by ?addr=: otherwise the client uses only one node.
+// OpenRedis returns a client for a redis:// or rediss:// URL. The URL names a single server, a node of a Redis cluster
+// (?addr=host:port adds more nodes), or a sentinel (with ?master_name=...). OpenRedis succeeds even if Redis is down. But a
+// cluster node that is down is mistaken for a single server, unless the URL has ?addr=.
 func OpenRedis(ctx context.Context, address string) (redis.UniversalClient, error) {
 	client, err := openRedis(ctx, address)
 	if err != nil {

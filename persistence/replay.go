@@ -15,8 +15,8 @@ const replayColumns = `id, egress_id, user_id, channel_id, node, started_at`
 var (
 	selectReplay = query(`SELECT ` + replayColumns + ` FROM egress_session WHERE user_id = $1 AND status = 'active'`)
 
-	// insertReplay inserts nothing if the community $9 has $10 active recordings already. room_name and segment_path
-	// only repeat the IDs of the channel and the recording, because they must not be null.
+	// insertReplay inserts nothing if the community $9 already has $10 active recordings. The columns room_name and
+	// segment_path must not be null, so they get the IDs of the channel and of the recording.
 	insertReplay = query(`
 		INSERT INTO egress_session (id, egress_id, user_id, room_name, channel_id, segment_path, status, started_at, node)
 		SELECT $1, $2, $3, $4, $5, $6, 'active', $7, $8
@@ -44,10 +44,10 @@ var (
 // Replay is an active recording: its end is not stored yet. Its node may have crashed.
 type Replay struct {
 	ID        protocol.AnyID
-	EgressID  string // from LiveKit Egress, or a similar one if the node itself records
+	EgressID  string // assigned by LiveKit Egress; if the node itself records, an ID of a similar form
 	User      protocol.UserID
 	Channel   protocol.ChannelID
-	Node      string // has the files on its disk
+	Node      string // the node that has the files on its disk
 	StartedAt protocol.Instant
 }
 
@@ -56,10 +56,10 @@ func (db *DB) ActiveReplay(ctx context.Context, user protocol.UserID) (*Replay, 
 	return findRow(ctx, db, "read recording of a user", scanStruct[Replay], selectReplay, user)
 }
 
-// BeginReplay stores a new recording. It returns false and stores nothing if the community has limit active ones.
-func (db *DB) BeginReplay(ctx context.Context, r Replay, community protocol.CommunityID, limit int) (bool, error) {
+// BeginReplay stores a new recording, or returns false if the community already has maxActive active recordings.
+func (db *DB) BeginReplay(ctx context.Context, r Replay, community protocol.CommunityID, maxActive int) (bool, error) {
 	return db.hasChanged(ctx, "begin a recording", insertReplay, r.ID, r.EgressID, r.User, r.Channel.String(), r.Channel,
-		r.ID.String(), r.StartedAt, r.Node, community, limit)
+		r.ID.String(), r.StartedAt, r.Node, community, maxActive)
 }
 
 // EndReplay records that a recording has ended. failure says why it failed; empty: it was stopped. EndReplay returns
@@ -78,8 +78,7 @@ func (db *DB) ReplayOfEgress(ctx context.Context, egress string) (*Replay, error
 	return findRow(ctx, db, "read recording of LiveKit Egress", scanStruct[Replay], selectReplayOfEgress, egress)
 }
 
-// MoveReplay records that newNode continues a recording of oldNode. It returns false and changes nothing if a third
-// node has the recording, or if the recording has ended.
+// MoveReplay hands a recording over from oldNode to newNode. It returns false if oldNode does not have it, or it has ended.
 func (db *DB) MoveReplay(ctx context.Context, id protocol.AnyID, oldNode, newNode string) (bool, error) {
 	return db.hasChanged(ctx, "move a recording", moveReplay, id, oldNode, newNode)
 }
@@ -90,7 +89,7 @@ func (db *DB) NodesOfReplays(ctx context.Context, ids []protocol.AnyID) (map[pro
 	return nodes, translateError(err, "list recordings")
 }
 
-// ClaimReplays records that a node has found the files of recordings on its disk. It returns the active ones of them.
+// ClaimReplays records that a node has found the files of recordings on its disk. It returns those that are still active.
 func (db *DB) ClaimReplays(ctx context.Context, node string, ids []protocol.AnyID) ([]protocol.AnyID, error) {
 	return listRows(ctx, db, "claim recordings", pgx.RowTo[protocol.AnyID], claimReplays, node, ids)
 }

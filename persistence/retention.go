@@ -6,16 +6,16 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The instance, a community and a channel can each have a retention period, after which messages are deleted. The
-// shortest of these periods counts. For direct messages only the period of the instance counts. Pinned messages stay,
-// and a message stays as long as one of its replies. For files see file_retention.go.
+// The instance, a community and a channel can each have a retention period, after which messages are deleted. The shortest
+// period applies. For direct messages, only that of the instance applies. Pinned messages are kept, and so is a message that
+// still has replies. For files see file_retention.go.
 //
 // Jobs delete old messages in small steps. They store no progress: the next messages to delete are the oldest of each
 // conversation, which Postgres finds quickly by an index.
 
 var (
-	// expiredMessages returns the $4 messages of $1 after the seq $2, as oldMessage. Those from before $3 are too old.
-	// With EXISTS instead of rowExists, Postgres could read the replies of all conversations.
+	// expiredMessages returns the next $4 messages of the conversation $1 after the seq $2, as oldMessage. Messages sent
+	// before $3 are too old. rowExists is an EXISTS that keeps Postgres from reading the replies of all conversations.
 	expiredMessages = forChannelsAndGroups(func(column string) string {
 		return query(`
 			SELECT m.id, m.seq, m.sent_at < $3, m.pinned OR ` + rowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `
@@ -43,9 +43,9 @@ var (
 			) AS l WHERE least(i.log_retention_days, co.log_retention_days) IS NOT NULL LIMIT $2)`)
 )
 
-// tooOldBefore returns an SQL expression: the time before which messages of the conversation c are too old at the time
-// $2. It is null if there are no such messages. days is an SQL expression for the retention period; null: messages
-// stay. column is the column of table message that has the ID of the conversation.
+// tooOldBefore returns an SQL expression for the cutoff of the conversation c: the current time $2 minus the retention
+// period. The cutoff is null if no message is that old. days is an SQL expression for the period (null: unlimited). column is
+// the column of the table message that has the ID of the conversation.
 func tooOldBefore(days, column string) string {
 	return `(SELECT kept_since FROM (SELECT $2::timestamptz - make_interval(days => ` + days + `) AS kept_since) AS period
 		WHERE kept_since IS NOT NULL AND (SELECT m.sent_at FROM message m WHERE m.` + column + ` = c.id ORDER BY m.seq LIMIT 1) < kept_since)`
@@ -70,18 +70,18 @@ func (db *DB) ExpiringPlaces(ctx context.Context, now protocol.Instant, after pr
 		after.Group, now, limit)
 }
 
-// ExpiredBatch is a part of the messages of a conversation.
+// ExpiredBatch is the result of ExpiredMessages.
 type ExpiredBatch struct {
 	Messages []protocol.MessageID // to delete
 	Through  int64                // seq of the last message that was too old, whether it stays or not
 	More     bool                 // the next message may be too old, too
 }
 
-// ExpiredMessages checks at most limit messages that follow the seq after. It returns those that were sent before the
-// given time, except messages that are pinned or have replies.
-func (db *DB) ExpiredMessages(ctx context.Context, in protocol.Place, after int64, before protocol.Instant, limit int) (ExpiredBatch, error) {
+// ExpiredMessages checks at most limit messages whose seq is above the given one. It returns those that were sent before the
+// cutoff, except messages that are pinned or have replies.
+func (db *DB) ExpiredMessages(ctx context.Context, in protocol.Place, after int64, cutoff protocol.Instant, limit int) (ExpiredBatch, error) {
 	list, err := listByIndex(ctx, db, "look for old messages in "+in.String(), scanStruct[oldMessage], expiredMessages.of(in),
-		in.ID(), after, before, limit)
+		in.ID(), after, cutoff, limit)
 	b := ExpiredBatch{Through: after, More: len(list) == limit}
 	for _, m := range list {
 		if !m.IsOld { // the messages after it are newer
@@ -110,8 +110,8 @@ func (db *DB) ExpireModerationLogs(ctx context.Context, now protocol.Instant, li
 	return tag.RowsAffected() == int64(limit), translateError(err, "delete old moderation logs")
 }
 
-// ipCutoff returns an SQL expression: rows with IP addresses of users from before this time are deleted. They stay for
-// the given interval, or as long as the instance keeps logs if that is shorter. $1 is the present time.
+// ipCutoff returns an SQL expression for the time before which rows with users' IP addresses are deleted: the current time $1
+// minus the given interval, or minus the instance's log retention period if that is shorter.
 func ipCutoff(interval string) string {
 	return `$1::timestamptz - least(interval '` + interval + `', make_interval(days => (SELECT log_retention_days FROM instance_settings)))`
 }

@@ -177,9 +177,9 @@ func (db *DB) InstanceRights(ctx context.Context, user protocol.UserID) (Instanc
 	return rights, translateError(err, "read instance roles of user")
 }
 
-// changeInstanceRole locks a role of the instance and calls change in the same transaction. rights are the present ones
-// of the caller: the request may have waited for another one that revokes them. Banned users have none. If no role has
-// this ID, it returns errMissing, and if a community has the role, errInCommunity.
+// changeInstanceRole locks a role of the instance and calls change in the same transaction. It reads the caller's rights only
+// after it has the lock, because another request may have revoked them during the wait. A banned caller has no rights. It
+// returns errMissing if no role has this ID, and errInCommunity if the role belongs to a community.
 func (db *DB) changeInstanceRole(ctx context.Context, owner Owner, caller protocol.UserID, id protocol.RoleID,
 	errMissing, errInCommunity *protocol.Error, change func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error) error {
 	return db.fencedTx(ctx, owner, "change instance role", func(tx pgx.Tx) error {
@@ -221,9 +221,9 @@ func (db *DB) CreateInstanceRole(ctx context.Context, owner Owner, r protocol.Ro
 	})
 }
 
-// UpdateInstanceRole changes a role of the instance. It calls change with the rights of the caller and the stored role.
-// change modifies the role, or returns an error if the caller may not do so. UpdateInstanceRole returns the new role
-// and at most limit users who have it, whose cached rights are outdated. If it returns limit users, there may be more.
+// UpdateInstanceRole changes a role of the instance. The callback change gets the caller's rights and the stored role. It
+// modifies the role, or returns an error to refuse. UpdateInstanceRole returns the new role and at most limit of its holders,
+// so that their cached rights can be invalidated. If the list is full, there may be more holders.
 func (db *DB) UpdateInstanceRole(
 	ctx context.Context, owner Owner, caller protocol.Caller, id protocol.RoleID, limit int, change func(InstanceRights, *protocol.Role) error,
 ) (updated protocol.Role, holders []protocol.UserID, err error) {
@@ -247,7 +247,7 @@ func (db *DB) UpdateInstanceRole(
 // DeleteInstanceRole deletes a role of the instance. It calls check with the stored role, and deletes nothing if check
 // returns an error or if users have the role.
 func (db *DB) DeleteInstanceRole(ctx context.Context, owner Owner, id protocol.RoleID, check func(protocol.Role) error) error {
-	nobody := protocol.UserID{} // check needs no rights
+	nobody := protocol.UserID{} // as the caller, because check does not look at the caller's rights
 	return db.changeInstanceRole(ctx, owner, nobody, id, errNoRoleWithID(id), errNoInstanceRole, func(tx pgx.Tx, _ InstanceRights, r protocol.Role) error {
 		if err := check(r); err != nil {
 			return err
@@ -290,7 +290,7 @@ func (db *DB) UnassignInstanceRole(
 ) error {
 	errNotAssigned := protocol.NotFound("User role assignment not found")
 	return db.changeInstanceRole(ctx, owner, caller.UserID, id, errNotAssigned, errNotAssigned, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
-		// Delete first, because errNotAssigned has priority over an error of check, which rolls the deletion back.
+		// Delete before the check, so that errNotAssigned takes priority. If the check fails, the deletion is rolled back.
 		if err := execOr(ctx, tx, errNotAssigned, deleteInstanceAssignment, user, id); err != nil {
 			return err
 		}

@@ -30,8 +30,8 @@ import (
 // Limits of a search, which hardly any search reaches.
 const (
 	maxSearches       = 4      // at the same time on a node
-	maxUnindexedRows  = 65_536 // messages to read that are not in the index yet; each conversation gets an equal part
-	minUnindexedRows  = 4096   // smallest part of a conversation; the total may then be twice as large as maxUnindexedRows
+	maxUnindexedRows  = 65_536 // messages to read that are not in the index yet, shared equally by the conversations
+	minUnindexedRows  = 4096   // minimum share of a conversation; the total can therefore reach 2*maxUnindexedRows
 	maxChangedRows    = 20_000 // messages to read that have changed since they were indexed
 	maxCandidateRows  = 30_000 // candidates to read
 	candidatesPerRead = 128    // candidates of each segment that one query reads
@@ -55,13 +55,13 @@ var (
 type MessageSearch struct {
 	Query    string
 	Channels []protocol.ChannelID // to search in; the caller has checked that the user may read them
-	Group    protocol.GroupID     // to search in instead of Channels
+	Group    protocol.GroupID     // if not zero, this group is searched instead of Channels
 
 	Author        protocol.UserID  // zero: any
 	HasAttachment *bool            // nil: any
 	FileType      string           // of one of the attachments; empty: any
 	After, Before protocol.Instant // between which the message was sent; 0: any time
-	Limit, Offset int              // the part of the list of matches to return; the best match is the first; Limit is at least 1
+	Limit, Offset int              // the page to return from the matches, which are ranked best first; Limit is at least 1
 }
 
 // SearchMessages returns the best matches, and prefers newer messages if several match equally well. It sorts the
@@ -124,7 +124,7 @@ type search struct {
 	segments []segment // that were not searched yet, newest first
 
 	wanted int                            // number of matches to find: MessageSearch.Offset + Limit
-	hits   [fulltext.WholeMatch + 1][]hit // by fulltext.Match; each list has the newest hits first, and at most wanted
+	hits   [fulltext.WholeMatch + 1][]hit // indexed by fulltext.Match; each list has up to s.wanted hits, newest first
 	isHit  map[messageKey]struct{}        // the messages in hits
 }
 
@@ -153,7 +153,7 @@ func newSearch(q MessageSearch, query fulltext.Query, conversations []protocol.A
 
 // searchUnindexed searches messages that are new or have changed since they were indexed. It also lists the segments.
 func (s *search) searchUnindexed(ctx context.Context) error {
-	addHits := func(rows pgx.Rows) error { return s.addHits(rows, nil /* these messages are no candidates */) }
+	addHits := func(rows pgx.Rows) error { return s.addHits(rows, nil /* sources: not from the index */) }
 	b := &pgx.Batch{}
 	b.Queue(setSearchTimeout, fmt.Sprint(searchTimeout.Milliseconds()))
 	perConversation := max(minUnindexedRows, maxUnindexedRows/len(s.conversations))
@@ -163,9 +163,9 @@ func (s *search) searchUnindexed(ctx context.Context) error {
 	return s.tx.SendBatch(ctx, b).Close()
 }
 
-// addHits compares the messages in rows with the query and keeps the best matches in s.hits. sources has the set of
-// candidates from which each message was taken; nil: the messages were no candidates. The newest candidates of a set
-// are read first, so the remaining ones are not newer. addHits records this in candidates.newest.
+// addHits compares the messages in rows with the query and keeps the best matches in s.hits. For messages found through the
+// index, sources has the candidate set that each came from. A set is read newest first, so its unread candidates cannot be
+// newer than the message just read. addHits records this bound in candidates.newest.
 func (s *search) addHits(rows pgx.Rows, sources map[messageKey]*candidates) error {
 	var h hit
 	var text string
@@ -198,13 +198,13 @@ func newestFirst(a, b hit) int {
 	return cmp.Or(cmp.Compare(b.sentAt, a.sentAt), bytes.Compare(a.conversation[:], b.conversation[:]), cmp.Compare(b.seq, a.seq))
 }
 
-// canImprove reports whether a further match of this kind, sent at the time newest or earlier, could be a result.
-func (s *search) canImprove(match fulltext.Match, newest protocol.Instant) bool {
+// canImprove reports whether another match of this kind could still get into the result, if it was sent no later than sentBy.
+func (s *search) canImprove(match fulltext.Match, sentBy protocol.Instant) bool {
 	if match == fulltext.PartMatch && len(s.hits[fulltext.WholeMatch]) >= s.wanted {
 		return false // there are enough better matches
 	}
 	hits := s.hits[match]
-	return len(hits) < s.wanted || hits[s.wanted-1].sentAt <= newest
+	return len(hits) < s.wanted || hits[s.wanted-1].sentAt <= sentBy
 }
 
 // limitReached reports whether the search must end with what it has found.

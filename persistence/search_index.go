@@ -18,8 +18,7 @@ import (
 const (
 	// minSegmentMessages is the smallest number of new messages for which a segment is built.
 	minSegmentMessages = 64
-	// maxSegmentChanges is the number of changed messages after which a segment is built again at once. With fewer
-	// changes, it is built again after an hour.
+	// A segment is rebuilt as soon as maxSegmentChanges of its messages have changed, or an hour after the first change.
 	maxSegmentChanges = 32
 	// A new segment is merged with the previous one if that has at most maxMergeRatio times as many messages. So each
 	// message is indexed only a few times, and a conversation has few segments.
@@ -46,7 +45,7 @@ var (
 		(SELECT max(seq) FROM message WHERE channel_id = $1),
 		(SELECT max(seq) FROM message WHERE direct_message_group_id = $1)), 0)`)
 
-	// selectLastSegments returns the first seqs of the last segments. 32 are more than mergeStart usually merges.
+	// selectLastSegments returns the first seq of each of the newest 32 segments. mergeStart rarely merges that many.
 	selectLastSegments = query(`SELECT first_seq FROM search_segment WHERE context_id = $1 ORDER BY first_seq DESC LIMIT 32`)
 
 	// deleteSearchChanged must run before selectIndexedTexts. If a message changes between the two, selectIndexedTexts
@@ -65,6 +64,7 @@ var (
 			(SELECT array_agg(f.file_type) FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id)
 		FROM ` + messagesInRange)
 
+	// selectSegmentEnd returns the seq before the first message that is preceded by at least $4 bytes of text, or else $3.
 	selectSegmentEnd = query(`
 		SELECT coalesce(min(seq) - 1, $3) FROM (
 			SELECT seq, sum(octet_length(search_text)) OVER (ORDER BY seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS text_before
@@ -86,7 +86,7 @@ var (
 		) AS conversation LEFT JOIN search_state s ON s.context_id = conversation.id
 		WHERE conversation.seq - coalesce(s.indexed_seq, 0) >= $1 LIMIT $2`)
 
-	// selectChangedSegment returns the segment with the most changes: at least $1, or fewer if one is from before $2.
+	// selectChangedSegment returns the most changed segment among those with at least $1 changes, or a change older than $2.
 	selectChangedSegment = query(`
 		SELECT c.context_id, s.first_seq FROM search_changed c JOIN LATERAL (
 			SELECT first_seq, last_seq FROM search_segment WHERE context_id = c.context_id AND first_seq <= c.seq
@@ -117,8 +117,8 @@ var (
 const searchConversationDeleted = `NOT EXISTS (SELECT FROM channel WHERE id = entry.context_id)
 	AND NOT EXISTS (SELECT FROM direct_message_group WHERE id = entry.context_id)`
 
-// recordDeletedForSearch is a part of statements that delete messages. The part "deleted" must have the IDs of these
-// messages. A job then builds their segments again, so that the index does not have their words any more.
+// recordDeletedForSearch is an INSERT for WITH queries that delete messages and return their IDs from a part named "deleted".
+// It makes a job rebuild the segments of these messages, so that their words disappear from the index.
 const recordDeletedForSearch = `
 		INSERT INTO search_changed (context_id, seq)
 		SELECT coalesce(m.channel_id, m.direct_message_group_id), m.seq FROM message m
@@ -162,15 +162,15 @@ func (db *DB) indexConversation(ctx context.Context, id protocol.AnyID) error {
 	return translateError(err, "index messages of "+id.String())
 }
 
-// mergeStart decides with how many of the previous segments a new segment from first to last is merged (maxMergeRatio).
-// It returns the first seq of the merged segment, or first if none is merged.
+// mergeStart decides how many earlier segments to merge into a new segment for the seqs first to last (see maxMergeRatio). It
+// returns the seq at which the merged segment begins, which is first if nothing is merged.
 func mergeStart(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last int64) (int64, error) {
 	starts, err := collect(ctx, tx, pgx.RowTo[int64], selectLastSegments, id)
 	if err != nil {
 		return first, err
 	}
 	for _, start := range starts { // of the newest segment first
-		previousSize, newSize := first-start, last-first+1 // in seqs; each merge makes the new segment larger
+		previousSize, newSize := first-start, last-first+1 // in seqs; newSize includes the segments merged so far
 		if previousSize > maxMergeRatio*newSize || previousSize+newSize > fulltext.MaxTexts {
 			break
 		}
@@ -256,14 +256,14 @@ func buildSegment(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last
 // IndexMessages does one step of the indexing. more reports whether there may be more to do. Several nodes may call it
 // at the same time. A step is the first of these that is necessary:
 //
-//  1. Store the folded names of some users who have none, because a node of an earlier release has stored the users.
+//  1. Store the names for the user search that nodes of an earlier release have left out (FoldMissingNames).
 //  2. Index new messages.
 //  3. Build a segment again that has many or old changes, or that an earlier version has built.
 func (db *DB) IndexMessages(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	if folded, err := db.FoldMissingNames(ctx); err != nil || folded > 0 {
 		return err == nil, err
 	}
-	const conversationsPerStep = 256 // many, because the query reads all conversations
+	const conversationsPerStep = 256 // large, because each step has to scan all conversations
 	ids, err := listRows(ctx, db, "list conversations with messages to index", pgx.RowTo[protocol.AnyID], selectUnindexedConversations,
 		minSegmentMessages, conversationsPerStep)
 	if err != nil {

@@ -10,10 +10,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// searchTerms are terms that the index has for every matching message. The search reads only messages with them.
+// searchTerms are the index terms of a query. A message that lacks one of them cannot match, so the search does not read it.
 type searchTerms struct {
-	part  []fulltext.Term // of every match, also of a fulltext.PartMatch
-	whole []fulltext.Term // which a fulltext.WholeMatch has in addition
+	part  []fulltext.Term // every match has these terms, even a fulltext.PartMatch (words inside longer words)
+	whole []fulltext.Term // a fulltext.WholeMatch (whole words) has these terms, too
 }
 
 // terms returns the terms of the query, and those for the filters of q: the author and the attachments.
@@ -22,8 +22,8 @@ func (q *MessageSearch) terms(query fulltext.Query) (t searchTerms) {
 	if !q.Author.IsZero() {
 		t.part = append(t.part, authorTerm(q.Author))
 	}
-	if q.FileType != "" || q.HasAttachment != nil && *q.HasAttachment {
-		t.part = append(t.part, fileTerm(q.FileType))
+	if q.FileType != "" || (q.HasAttachment != nil && *q.HasAttachment) {
+		t.part = append(t.part, fileTerm(q.FileType)) // "" stands for any attachment
 	}
 	return t
 }
@@ -58,7 +58,7 @@ func (s *search) scanSegment(row pgx.CollectableRow) (seg segment, err error) {
 	return seg, err
 }
 
-// searchSegments searches the segments, newest first, until not even a WholeMatch in the rest could be a result.
+// searchSegments searches the segments, newest first. It stops when the remaining ones are too old to change the result.
 func (s *search) searchSegments(ctx context.Context) error {
 	for len(s.segments) > 0 && s.canImprove(fulltext.WholeMatch, s.segments[0].newest) && !s.limitReached() {
 		n := min(len(s.segments), segmentsPerRead)
@@ -76,7 +76,7 @@ func (s *search) searchSegments(ctx context.Context) error {
 
 // shardKey identifies a shard of the index.
 type shardKey struct {
-	segment messageKey // its first message
+	segment messageKey // the first message of the segment
 	number  int
 }
 
@@ -90,7 +90,7 @@ func (s *search) findCandidates(ctx context.Context, batch []segment) error {
 	shards := map[shardKey][]byte{}
 	for _, seg := range batch {
 		for _, term := range slices.Concat(seg.terms.part, seg.terms.whole) {
-			shards[seg.shardOf(term)] = []byte{0} // no terms, unless the index has the shard
+			shards[seg.shardOf(term)] = []byte{0} // an empty shard, in case the query below finds no row
 		}
 	}
 	var conversations []protocol.AnyID
@@ -128,7 +128,7 @@ func (seg *segment) findCandidates(shards map[shardKey][]byte) error {
 			return err
 		}
 		seg.whole.And(&messages)
-		if i < len(seg.terms.part) {
+		if i < len(seg.terms.part) { // the term is from terms.part
 			seg.part.And(&messages)
 		}
 	}
@@ -170,7 +170,7 @@ func (s *search) takeCandidates(next map[messageKey]*candidates, seg *segment, s
 	}
 	for range min(candidatesPerRead, s.wanted+8) { // 8 more, because some candidates do not match
 		n := set.Pop()
-		if n < 0 {
+		if n < 0 { // the set is empty
 			return
 		}
 		next[messageKey{seg.conversation, seg.firstSeq + int64(n)}] = set

@@ -14,16 +14,16 @@ import (
 // family_id, which is the ID of the session (protocol.SessionID). Access tokens contain this ID, too. They are not
 // stored, but can be revoked: revoked_token has the IDs of ended sessions until their access tokens have expired.
 //
-// A login in a browser that is logged in already replaces the session there. The access token of the replaced session
-// still works until it expires. Therefore the table replaced_session has the ID of the replaced session: when the new
-// session is ended, the access tokens of both are revoked.
+// A login in a browser that is already logged in replaces the old session there. The old session's access token still works
+// until it expires. So the table replaced_session links the old session to its successor: when the successor is ended, the
+// access tokens of both are revoked.
 
 const (
 	// reuseGrace is how long a consumed refresh token may be used again, because several tabs of a browser share the
 	// same token. A later use means that somebody has stolen it.
 	reuseGrace  = 10 * time.Second
-	maxReplaced = 1000 // replaced sessions of one user
-	maxSessions = 250  // of one user, without replaced ones
+	maxReplaced = 1000 // replaced sessions that are remembered for one user
+	maxSessions = 250  // sessions of one user, not counting replaced ones
 )
 
 var (
@@ -39,11 +39,11 @@ var (
 	lockAccountShared = query(`SELECT id FROM app_user WHERE id = $1 AND NOT banned FOR SHARE`)
 	lockIfNotBanned   = query(`SELECT id FROM app_user WHERE id = $1 AND NOT banned FOR NO KEY UPDATE`)
 
-	// replaceSession deletes the refresh tokens of the session $2, which the new session $3 replaces in the same
-	// browser. It also deletes all but $5 of the other sessions, and keeps those with the fewest newer sessions of the
-	// same device and address ("rank"). So a program that logs in every minute loses only its own sessions.
+	// replaceSession deletes the refresh tokens of the session $2, which the new session $3 replaces in the same browser. It
+	// also keeps at most $5 sessions of the user: first the newest of each device and address ("rank" 1), then the second
+	// newest, and so on. So a script that logs in every minute pushes out only its own sessions.
 	//
-	// The deleted sessions become replaced sessions of $3, and so do the sessions that they have replaced before.
+	// $3 becomes the successor of the deleted sessions, and of the sessions that those had replaced. $4 is the current time.
 	replaceSession = query(`
 		WITH live AS (
 			SELECT family_id, max(last_used_at) AS used_at, max(device_name) AS device, max(ip_address) AS address FROM refresh_token
@@ -70,8 +70,8 @@ var (
 		DELETE FROM replaced_session WHERE user_id = $1 AND session_id IN (
 			SELECT session_id FROM replaced_session WHERE user_id = $1 ORDER BY replaced_at DESC, session_id OFFSET $2)`)
 
-	// takeReplaced deletes and returns the replaced sessions whose successor is the session $2, except $3. It also
-	// takes those whose successor has ended already, because the user cannot end them: no list shows them.
+	// takeReplaced deletes and returns the replaced sessions whose successor is the session $2, except those in the list $3.
+	// It includes sessions whose successor has already ended, because the user has no other way to select them.
 	takeReplaced = query(`
 		DELETE FROM replaced_session r WHERE r.user_id = $1 AND r.session_id <> ALL ($3::uuid[]) AND (r.successor_id = $2
 			OR NOT EXISTS (SELECT FROM refresh_token t WHERE t.user_id = $1 AND t.family_id = r.successor_id))
@@ -85,8 +85,8 @@ var (
 		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at, device_name, user_agent, ip_address)
 		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9)`)
 
-	// rotateRefreshToken consumes the refresh token $1 and inserts the next one. $3 has the hashes that the token may
-	// have: those of imported sessions differ. It does nothing if the token was consumed.
+	// rotateRefreshToken consumes the refresh token $1 and inserts the next one, $5. It does nothing if $1 was already
+	// consumed. $3 lists the possible hashes of $1 (tokenHashes), because imported tokens are stored under another hash.
 	rotateRefreshToken = query(`
 		WITH account AS (SELECT id FROM app_user WHERE id = $2 AND NOT banned FOR SHARE),
 		used AS (
@@ -158,7 +158,7 @@ type RefreshToken struct {
 }
 
 // OpenSession stores a new session after a login whose password was checked against hash. The session t.ReplacedSession
-// cannot be refreshed any more. It returns false if the account was banned or deleted or has another password.
+// cannot be refreshed any more. ok is false if the account was banned or deleted, or its password changed, since the check.
 func (db *DB) OpenSession(ctx context.Context, t RefreshToken, hash string) (ok bool, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		found, err := tx.Exec(ctx, lockForLogin, t.User, hash)
@@ -167,7 +167,7 @@ func (db *DB) OpenSession(ctx context.Context, t RefreshToken, hash string) (ok 
 		}
 		ok = true
 		b := &pgx.Batch{}
-		b.Queue(replaceSession, t.User, t.ReplacedSession, t.Session, t.At, maxSessions-1)
+		b.Queue(replaceSession, t.User, t.ReplacedSession, t.Session, t.At, maxSessions-1) // leaves room for the new session
 		b.Queue(inheritSubscriptions, t.User, t.ReplacedSession, t.Session)
 		b.Queue(trimReplaced, t.User, maxReplaced)
 		b.Queue(insertRefreshToken, t.ID, t.User, t.Session, t.TokenHash[:], t.At, t.Expires,
@@ -254,8 +254,8 @@ func (db *DB) SessionByToken(ctx context.Context, user protocol.UserID, token pr
 		token, user, tokenHashes(token, hash))
 }
 
-// SweepSessions deletes refresh tokens, revocations, replaced sessions, reset links, known networks and tickets for
-// calls that have expired. Consumed refresh tokens and known networks expire together with logs if that is earlier.
+// SweepSessions deletes expired refresh tokens, revocations, replaced sessions, reset links, known networks and tickets for
+// calls. Consumed refresh tokens and known networks have IP addresses, so they are not kept longer than logs are.
 func (db *DB) SweepSessions(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	for _, sweep := range []string{sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks} {
@@ -271,10 +271,9 @@ func nullIfEmpty(s string) *string {
 	return &s
 }
 
-// selectEndedSessions returns users whose sessions were ended after $1, each with a list of these sessions. The latest
-// end comes first. A banned user has an empty list, which means all sessions, and then another row, because the ban has
-// also ended each session. The empty list comes first, so that clients get the error for a ban. The lists may also have
-// IDs of single access tokens, which are no sessions.
+// selectEndedSessions returns users whose sessions were ended after $1, most recent first, each with a list of these
+// sessions. The lists can also contain IDs of single access tokens. A banned user also has a row with an empty list, which
+// means all sessions. That row comes first, so that clients get the error for a ban.
 var selectEndedSessions = query(`
 	SELECT user_id, sessions FROM (
 		SELECT id AS user_id, '{}'::uuid[] AS sessions, banned_at AS at FROM app_user WHERE banned AND banned_at > $1
@@ -320,8 +319,8 @@ func revokeSessions(
 	return tx.SendBatch(ctx, b).Close()
 }
 
-// endSessionsExcept ends all sessions of a user except keep (zero: all), also replaced sessions, with their push
-// subscriptions. It returns their number, without replaced ones. The transaction must have run lockAccount.
+// endSessionsExcept ends all sessions of a user except keep (zero: keep none), including replaced ones, and deletes their
+// push subscriptions. The count that it returns excludes replaced sessions. The transaction must have run lockAccount.
 func endSessionsExcept(
 	ctx context.Context, tx pgx.Tx, user protocol.UserID, keep protocol.SessionID, now protocol.Instant,
 ) (int, error) {
@@ -352,9 +351,9 @@ func (db *DB) LogOut(
 	return translateError(db.pool.SendBatch(ctx, b).Close(), "log out")
 }
 
-// EndSession ends a session that the user has chosen in the list of sessions, with its push subscriptions. It also ends
-// the sessions that this session has replaced, except keep: these are the sessions of the refresh token and of the
-// access token with which the user sends this request. EndSession returns all sessions that it has ended.
+// EndSession ends a session that the user has chosen in the list of sessions, and deletes its push subscriptions. It also
+// ends the sessions that this session has replaced, except those in keep. The caller passes as keep the sessions of the
+// request's own refresh token and access token. EndSession returns all sessions that it has ended.
 func (db *DB) EndSession(
 	ctx context.Context, user protocol.UserID, session protocol.SessionID, keep []protocol.SessionID,
 	now protocol.Instant,

@@ -44,10 +44,10 @@ var (
 		LIMIT $3`)
 )
 
-// FirstScreen reads everything that a client needs for its first screen. shown is the community whose channels are on
-// this screen. If the user has more than protocol.MaxStartChannels, some other communities have no list of channels.
-// userIsOwner says whether the user is an owner of the instance. unstored has the user's read receipts that may not be
-// in the database yet. The caller adds the members of the calls, the time and the version.
+// FirstScreen reads everything that a client needs for its first screen. shown is the community on that screen. At most
+// protocol.MaxStartChannels channels are listed, beginning with those of that community. userIsOwner says whether the user is
+// an instance owner. unstored has the user's read receipts that may not be in the database yet. The caller must add the
+// members of the calls, the time and the version.
 func (db *DB) FirstScreen(
 	ctx context.Context, user protocol.UserID, userIsOwner bool, shown protocol.CommunityID, unstored []UnstoredReceipt, now protocol.Instant,
 ) (*protocol.Start, error) {
@@ -55,26 +55,26 @@ func (db *DB) FirstScreen(
 	var communities []protocol.Community
 	var channels []protocol.StartChannel
 	var groups []protocol.DirectGroup
-	var inChannels, inGroups []protocol.Unread
+	var channelUnreads, groupUnreads []protocol.Unread
 	countArgs := unreadArgs(user, userIsOwner, unstored, protocol.MaxOverviewUnread)
 	b := &pgx.Batch{}
 	queueRow(b, &s.User, selectPublicUser, user)
 	queueList(b, &communities, scanStruct[protocol.Community], selectCommunitiesOf, user)
 	queueList(b, &channels, scanStruct[protocol.StartChannel], selectStartChannels, user, userIsOwner, shown, protocol.MaxStartChannels+1)
-	queueList(b, &inChannels, scanStruct[protocol.Unread], selectUnreadChannels, countArgs...)
+	queueList(b, &channelUnreads, scanStruct[protocol.Unread], selectUnreadChannels, countArgs...)
 	queueList(b, &groups, scanDirectGroup, selectDirectGroups, user, protocol.MaxStartGroups)
-	queueList(b, &inGroups, scanStruct[protocol.Unread], selectUnreadGroups, countArgs...)
+	queueList(b, &groupUnreads, scanStruct[protocol.Unread], selectUnreadGroups, countArgs...)
 	queueList(b, &s.Calls, scanPrefix[protocol.StartCall], selectStartCalls, user, userIsOwner, protocol.MaxStartCalls)
 	queueRow(b, &s.Notifications.Unread, countUnreadNotifications, user)
 	queueRow(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[anyRow](), user, now)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
 		return nil, translateError(err, "read first screen of "+user.String())
 	}
-	if err := db.fillCommunities(ctx, s, communities, channels, inChannels); err != nil {
+	if err := db.fillCommunities(ctx, s, communities, channels, channelUnreads); err != nil {
 		return nil, err
 	}
-	unread := make(map[protocol.GroupID]protocol.Unread, len(inGroups))
-	for _, u := range inGroups {
+	unread := make(map[protocol.GroupID]protocol.Unread, len(groupUnreads))
+	for _, u := range groupUnreads {
 		unread[*u.DirectMessageGroupID] = u
 	}
 	for _, g := range groups {
@@ -98,7 +98,7 @@ func (db *DB) fillCommunities(
 	}
 	tooMany := len(channels) > protocol.MaxStartChannels
 	if tooMany {
-		last := channels[len(channels)-1].CommunityID // may have further channels that the query did not return
+		last := channels[len(channels)-1].CommunityID // its list may be incomplete, so drop all its channels
 		channels = channels[:slices.IndexFunc(channels, func(c protocol.StartChannel) bool { return c.CommunityID == last })]
 	}
 	unreadOf := make(map[protocol.ChannelID]protocol.Unread, len(unread))

@@ -10,7 +10,7 @@ import (
 )
 
 const (
-	// fullness is an SQL expression: the used part of the user u's quota (1: all of it). An index has the same one.
+	// fullness is an SQL expression: the fraction of the quota that the user u has used. An index has the same expression.
 	fullness = `CASE WHEN u.storage_quota_bytes = 0 THEN 0 ELSE u.storage_used_bytes::float8 / u.storage_quota_bytes END`
 
 	userStorageColumns = `u.id, u.username, u.storage_used_bytes, u.storage_quota_bytes,
@@ -84,8 +84,7 @@ func (db *DB) UsersByStorage(ctx context.Context, q protocol.ListStorage) (l pro
 	return l, translateError(err, "list storage of users")
 }
 
-// InstanceStorage adds up what all users store. The caller adds the field Server. It is slow, because it reads all
-// users and files.
+// InstanceStorage adds up what all users store. It is slow, because it reads all users and files. It leaves s.Server empty.
 func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, err error) {
 	users := &s.UserStorageDistribution // numbers of users by the part of the quota that they have used
 	b := &pgx.Batch{}
@@ -102,7 +101,7 @@ func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, 
 	if s.TotalUserCount > 0 {
 		s.AverageStoragePerUserBytes = int64(math.Round(float64(s.TotalStorageUsedBytes) / float64(s.TotalUserCount)))
 	}
-	s.UsersApproachingQuota, s.UsersOverQuota = users.Under90Percent, users.Over90Percent // from 75 and from 90 percent on
+	s.UsersApproachingQuota, s.UsersOverQuota = users.Under90Percent, users.Over90Percent // 75 to 90 percent, and 90 or more
 	return s, nil
 }
 

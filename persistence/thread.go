@@ -6,8 +6,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// KeepSeqRow stores an empty message with a seq, marked as deleted, unless the conversation has a message with this
-// seq. It is necessary when the newest message is deleted: otherwise the next message could get the same seq.
+// KeepSeqRow reserves a seq by storing an empty message that is marked as deleted, unless a message with this seq exists. It
+// is needed when the newest message of a conversation is deleted: otherwise the next message could reuse its seq.
 type KeepSeqRow struct {
 	ID  protocol.MessageID
 	In  protocol.Place
@@ -80,7 +80,8 @@ const (
 	seqOfReply = `(SELECT t.seq FROM message t WHERE t.id = $4 AND t.parent_message_id = $1)`
 )
 
-// A page begins after or before the reply $4 or, if that is null, the seq $3. Before 0 means: with the newest reply.
+// A page has up to $2 replies that are newer or older than the reply $4 or, if $4 is null, than the seq $3. In
+// selectOlderReplies, the seq 0 starts the page at the newest reply.
 var (
 	selectNewerReplies = query(repliesTo + `
 		AND m.seq > CASE WHEN $4::uuid IS NULL THEN $3::bigint ELSE ` + seqOfReply + ` END ORDER BY m.seq LIMIT $2`)
@@ -92,8 +93,8 @@ var (
 	selectSubscribed = query(`SELECT EXISTS (SELECT FROM thread_subscriber WHERE user_id = $1 AND parent_message_id = $2)`)
 )
 
-// ThreadPage reads the page of a thread that g describes, with the oldest reply first. The actor of the conversation
-// sends g only if the client may read the thread.
+// ThreadPage reads the page of a thread that g describes, oldest reply first. It checks no permissions: the actor of the
+// conversation issues a ThreadGrant only if the client may read the thread.
 func (db *DB) ThreadPage(ctx context.Context, g protocol.ThreadGrant) (*StoredPage, error) {
 	sql, reverse := selectNewerReplies, false
 	if g.Older {

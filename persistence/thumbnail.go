@@ -47,7 +47,7 @@ func (db *DB) MessagesWithFile(ctx context.Context, id protocol.FileID, after pr
 	return listRows(ctx, db, "list messages with file", scanStruct[PlacedMessage], selectMessagesWithFile, id, after, limit)
 }
 
-// MissingThumbnails lists at most limit videos without a thumbnail after less than five tries to make one.
+// MissingThumbnails lists at most limit videos that have no thumbnail and have been tried fewer than five times.
 func (db *DB) MissingThumbnails(ctx context.Context, limit int) ([]protocol.FileID, error) {
 	return listRows(ctx, db, "list videos without thumbnail", pgx.RowTo[protocol.FileID], selectMissingThumbnails, limit)
 }

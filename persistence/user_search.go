@@ -11,16 +11,16 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// searchWindow is the largest number of users with a matching name that a search reads. Without this limit it could
-// read all users: if nearly all of them match, but are members of the community that the search leaves out.
+// searchWindow is the maximum number of users with a matching name that a search reads. Without it, a search could read all
+// users: when nearly all names match, but those users are in the community that the search excludes.
 const searchWindow = `10000`
 
 // byUsername is an SQL expression by which lists of users are sorted. An index has the same order.
 const byUsername = `u.username COLLATE "C"`
 
-// nameContains is an SQL condition: the username or the display name of the user u contains a text. Its arguments come
-// from nameArgs: $1 is a pattern with the folded text, $2 has the pieces of the text, by which Postgres finds the users
-// in an index, and $3 is a pattern for users without folded names. $1 is '%%' if the text is empty.
+// nameContains is an SQL condition: the username or the display name of the user u contains a text. Names are compared
+// folded, that is, without case and accents. nameArgs makes the arguments: $1 is a LIKE pattern with the folded text ('%%' if
+// it is empty), $2 has the text's pieces for the index on name_parts, and $3 is the pattern for users without folded names.
 const nameContains = `(u.name_parts @> $2::integer[] AND u.folded_name LIKE $1
 	OR u.folded_name IS NULL AND lower(u.username || E'\n' || coalesce(u.display_name, '')) LIKE $3)`
 
@@ -113,7 +113,7 @@ type userNames struct {
 	Email       *string
 }
 
-// folded returns the folded username and display name, one in each line, and the pieces of them and the e-mail address.
+// folded returns the values of the columns folded_name and name_parts. Only name_parts covers the e-mail address.
 func (n *userNames) folded() (text string, parts []int32) {
 	username, display := fulltext.FoldName(n.Username), ""
 	if n.DisplayName != nil {
@@ -143,13 +143,13 @@ func storeFoldedNames(ctx context.Context, tx pgx.Tx, sql string, arg any) (fold
 }
 
 func storeFoldedNamesOf(ctx context.Context, tx pgx.Tx, user protocol.UserID) error {
-	_, err := storeFoldedNames(ctx, tx, selectNames, user) // the number of users is 1
+	_, err := storeFoldedNames(ctx, tx, selectNames, user)
 	return err
 }
 
 // FoldMissingNames stores folded names for some users who have none. It returns their number; 0: all users have them.
 func (db *DB) FoldMissingNames(ctx context.Context) (folded int, err error) {
-	const maxUsers = 500 // whom the transaction locks
+	const maxUsers = 500 // limits how many rows the transaction locks
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		folded, err = storeFoldedNames(ctx, tx, selectUnfolded, maxUsers)
 		return err

@@ -10,10 +10,10 @@ import (
 )
 
 var (
-	// In the tables a call is a room with the ID of its channel or group. A login session joins it with a ticket.
+	// The tables store a call as a room, whose ID is that of its channel or group. A login session needs a ticket to join it.
 
-	// selectVoiceRoom returns $1 as the ID of a channel, $1 as the ID of a group, and the node of the call. An ID is
-	// null if there is no such channel or group.
+	// selectVoiceRoom returns three columns: $1 if it is a voice channel (else null), $1 if it is a group (else null), and
+	// the node of the call.
 	selectVoiceRoom = query(`
 		SELECT (SELECT id FROM channel WHERE id = $1 AND type = 'VOICE' AND deleted_at IS NULL),
 			(SELECT id FROM direct_message_group WHERE id = $1 AND deleted_at IS NULL),
@@ -25,7 +25,7 @@ var (
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, m.joined_at
 		FROM voice_member m JOIN app_user u ON u.id = m.user_id WHERE m.room_id = $1 ORDER BY m.joined_at, u.id`)
 
-	// selectVoiceUsers has the parallel lists $2 and $3: users, and their tickets for the call $1. Owners have no timeout.
+	// selectVoiceUsers checks the users $2 and their tickets $3 (parallel lists) for the call $1. Owners have no timeout.
 	selectVoiceUsers = query(`
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, u.role = 'OWNER', CASE WHEN u.role <> 'OWNER' THEN (
 			SELECT o.expires_at FROM channel c JOIN community_timeout o ON o.community_id = c.community_id AND o.user_id = u.id WHERE c.id = $1) END
@@ -64,7 +64,7 @@ var (
 // VoiceRoom is the stored state of a call.
 type VoiceRoom struct {
 	Place   protocol.Place       // the voice channel or group; zero: there is none with this ID
-	Node    string               // whose media server has the call; empty: none yet
+	Node    string               // the node whose media server hosts the call; empty: none yet
 	Muted   []protocol.UserID    // by a moderator
 	Members []protocol.VoiceUser // who are in the call, according to the last StoreVoiceMembers
 }
@@ -83,7 +83,7 @@ func (db *DB) VoiceRoom(ctx context.Context, id protocol.AnyID) (r VoiceRoom, er
 type VoiceProfile struct {
 	User            protocol.VoiceUser
 	IsInstanceOwner bool
-	TimeoutUntil    protocol.Instant // until then the user may not speak in the call; may be in the past; 0: no timeout
+	TimeoutUntil    protocol.Instant // end of a moderator's timeout, which forbids speaking; can be in the past; 0: none
 }
 
 // VoiceUsers reads the profiles of users. It leaves out those who are banned or deleted, or whose ticket for the call
@@ -119,7 +119,7 @@ func (db *DB) EndVoiceRoom(ctx context.Context, id protocol.AnyID) error {
 	return translateError(db.pool.SendBatch(ctx, b).Close(), "end a call")
 }
 
-// MuteInVoice stores that a moderator mutes a user in a call. mute == false: the user is not muted any more.
+// MuteInVoice stores that a moderator has muted a user in a call, or unmuted them if mute is false.
 func (db *DB) MuteInVoice(ctx context.Context, id protocol.AnyID, user protocol.UserID, mute bool) error {
 	statement := deleteVoiceMute
 	if mute {
@@ -128,14 +128,14 @@ func (db *DB) MuteInVoice(ctx context.Context, id protocol.AnyID, user protocol.
 	return db.exec(ctx, "mute somebody in a call", statement, user, id)
 }
 
-// OtherCall is another call in which a user is.
+// OtherCall says that a user who has joined a call is still in another one.
 type OtherCall struct {
 	User protocol.UserID
 	Room protocol.AnyID
 }
 
-// StoreVoiceMembers stores who is in a call. added has the members who have just joined it. StoreVoiceMembers returns
-// the other calls in which these users are: the caller must remove them there, because a user can be in only one call.
+// StoreVoiceMembers stores who is in a call. added lists those members who have just joined. The result lists the other calls
+// that they are still in. The caller must remove them from those calls, because a user can be in only one.
 func (db *DB) StoreVoiceMembers(
 	ctx context.Context, id protocol.AnyID, members []protocol.VoiceUser, added []protocol.UserID,
 ) ([]OtherCall, error) {
@@ -184,7 +184,7 @@ var (
 		DELETE FROM voice_ticket WHERE id IN (
 			SELECT id FROM voice_ticket WHERE user_id = $1 ORDER BY expires_at DESC, id OFFSET $2)`)
 
-	// endVoiceTickets is for the sessions $2, and endOtherVoiceTickets for all sessions except $2.
+	// endVoiceTickets ends the tickets of the sessions $2, and endOtherVoiceTickets those of all but the session $2.
 	endVoiceTickets      = query(`UPDATE voice_ticket SET ended_at = $3 WHERE user_id = $1 AND session_id = ANY ($2::uuid[]) AND ended_at IS NULL`)
 	endOtherVoiceTickets = query(`UPDATE voice_ticket SET ended_at = $3 WHERE user_id = $1 AND session_id IS DISTINCT FROM $2 AND ended_at IS NULL`)
 
@@ -203,12 +203,12 @@ func (db *DB) VoiceTicket(
 	if session.IsZero() {
 		return id, protocol.ErrUnauthorized
 	}
-	const maxTickets = 500 // that one user can have
+	const maxTicketsPerUser = 500
 	expires := protocol.InstantOf(now.Time().Add(protocol.MaxVoiceTTL * time.Second))
 	b := &pgx.Batch{} // Postgres runs a batch as one transaction
 	b.Queue(lockAccountShared, user)
 	b.Queue(insertVoiceTicket, id, user, room, session, expires).QueryRow(func(row pgx.Row) error { return row.Scan(&id) })
-	b.Queue(trimVoiceTickets, user, maxTickets)
+	b.Queue(trimVoiceTickets, user, maxTicketsPerUser)
 	err := db.pool.SendBatch(ctx, b).Close()
 	return id, translateError(ifNoRows(err, protocol.ErrUnauthorized), "make a ticket for a call")
 }
