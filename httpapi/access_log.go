@@ -11,26 +11,27 @@ type AccessLog string
 
 // Values of AccessLog.
 const (
-	LogFailures AccessLog = "failures" // those with an error status, and slow ones
+	LogFailures AccessLog = "failures" // requests with an error status, and slow requests
 	LogAll      AccessLog = "all"
 	LogNone     AccessLog = "off"
 )
 
-// slowRequest is the time after which LogFailures logs a request that succeeded.
+// slowRequest is the duration from which a request counts as slow. LogFailures logs it even if it succeeded.
 const slowRequest = time.Second
 
 // logAccess logs the request if the configuration demands it.
 func (x *exchange) logAccess() {
 	took := x.s.now().Sub(x.start)
 	hasFailed := x.response.status >= http.StatusBadRequest
-	isSocket := x.response.status == http.StatusSwitchingProtocols // its request can last for hours
+	isSocket := x.response.status == http.StatusSwitchingProtocols // a websocket can stay open for hours
 	isSlow := took >= slowRequest && !isSocket
 	routeName := ""
 	if x.route != nil {
 		routeName = x.route.name
 	}
 	isProbe := routeName == "/healthz" || routeName == "/readyz" // load balancers send these every few seconds
-	isWanted := hasFailed || !isProbe && (isSlow || x.s.cfg.AccessLog == LogAll)
+	logsSuccess := !isProbe && (isSlow || x.s.cfg.AccessLog == LogAll)
+	isWanted := hasFailed || logsSuccess
 	if !isWanted || x.s.cfg.AccessLog == LogNone || !x.s.log.Enabled(x.r.Context(), slog.LevelInfo) {
 		return
 	}

@@ -7,14 +7,15 @@ import (
 )
 
 // changePassword changes the caller's password and starts a new session for the caller. All earlier sessions of the
-// user end, even that of this request, because another person may know its access token.
+// user end, including the one that sent this request, because somebody else might know its access token.
 func (s *Server) changePassword(ctx context.Context, c *operationCall) (*loginReply, error) {
 	if _, err := s.perform(ctx, c, &protocol.AccountPassword.Operation); err != nil {
 		return nil, err
 	}
-	end := sessionEnd("Password has been changed", c.caller.Session) // the actor has ended all other sessions
+	// The operation has ended the user's other sessions, so only the sockets of this session still have to be closed.
+	end := sessionEnd("Password has been changed", c.caller.Session)
 	reply, err := s.startSessionAfterChange(ctx, c)
-	if err != nil { // the password is changed nevertheless, so the old session has ended
+	if err != nil { // there is no new session, but the password has changed and the old session has ended
 		s.publishSessionEnd(ctx, c, c.caller.UserID, end)
 		return nil, err
 	}
@@ -27,7 +28,8 @@ func (s *Server) changePassword(ctx context.Context, c *operationCall) (*loginRe
 // request against the stored hash, because another request may have changed the password again.
 func (s *Server) startSessionAfterChange(ctx context.Context, c *operationCall) (*loginReply, error) {
 	user := c.caller.UserID
-	// If a node of the previous release changed the password, the caller's old session has not ended yet.
+	// The operation normally ends the caller's old session. But during an upgrade it might have run on a node of the
+	// previous release, which does not.
 	err := s.cfg.DB.LogOut(ctx, user, []protocol.SessionID{c.caller.Session}, []protocol.AnyID{c.caller.Token},
 		protocol.InstantOf(s.now()))
 	if err != nil {
@@ -38,7 +40,7 @@ func (s *Server) startSessionAfterChange(ctx context.Context, c *operationCall) 
 		return nil, err
 	}
 	password, _ := bodyFields(c.body)["newPassword"].(string)
-	isCorrect, _, err := s.cfg.Auth.Verify(ctx, account.Hash, password) // a new hash is never outdated
+	isCorrect, _ /* isOutdated */, err := s.cfg.Auth.Verify(ctx, account.Hash, password)
 	switch {
 	case err != nil:
 		return nil, err

@@ -66,8 +66,8 @@ func readLimited(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	if r.ContentLength > maxBody {
 		return nil, protocol.ErrTooLarge
 	}
-	// net/http removes this deadline at the end of the body. It must not stay: net/http reads on to
-	// detect a disconnected client, and would cancel this request and the next ones on the connection.
+	// There is no need to clear this deadline: net/http does so at the end of the body. That matters, because net/http
+	// keeps reading to detect a disconnect, and a timeout there would cancel all requests on the connection.
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTimeout)) // fails in tests without a connection
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	_, isTooLarge := errors.AsType[*http.MaxBytesError](err)
@@ -82,12 +82,14 @@ func readLimited(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	return body, nil
 }
 
-// discardedByServer is how many unread bytes of a body net/http discards before it closes a connection.
+// discardedByServer is the most unread bytes of a body that net/http discards itself. If more remain, it closes the
+// connection.
 const discardedByServer = 256 << 10
 
-// discardBody sends the error response that the caller has written, and then reads the rest of the request's body for
-// at most bodyTimeout. Without this, net/http would reset the connection after a long body. Many clients and proxies
-// then report the reset and not the response, such as a 401 after which they should refresh their token.
+// discardBody must be called after an error response was written. It flushes the response, and then reads the rest of
+// the request's body for at most bodyTimeout. Without this, net/http would reset the connection after a long body. Many
+// clients and proxies would then report the reset instead of the response. For example, a client would miss the 401
+// that tells it to refresh its token.
 func discardBody(x *exchange) {
 	if x.r.ContentLength >= 0 && x.r.ContentLength <= discardedByServer {
 		return // net/http does it
@@ -98,8 +100,8 @@ func discardBody(x *exchange) {
 	}
 }
 
-// validateJSON returns a body if it is one JSON object or array, without the white space around it. An empty body is
-// nil.
+// validateJSON checks that body is one JSON object or array, and returns it without surrounding white space. It returns
+// nil for an empty body.
 func validateJSON(body []byte) (json.RawMessage, error) {
 	const byteOrderMark = "\xef\xbb\xbf"
 	body = bytes.TrimSpace(bytes.TrimPrefix(body, []byte(byteOrderMark)))
@@ -114,8 +116,8 @@ func validateJSON(body []byte) (json.RawMessage, error) {
 		return nil, malformedBody("JSON is nested too deep")
 	}
 	if !json.Valid(body) {
-		var v any
-		return nil, malformedBody(describeJSONError(json.Unmarshal(body, &v)))
+		syntaxErr := json.Unmarshal(body, new(any)) // json.Valid does not say what is wrong
+		return nil, malformedBody(describeJSONError(syntaxErr))
 	}
 	return body, nil
 }
@@ -124,8 +126,8 @@ func malformedBody(text string) error {
 	return &protocol.Error{Code: protocol.CodeMalformed, Message: text}
 }
 
-// describeJSONError returns the text for clients: the syntax error and its position, or the same text for all truncated
-// bodies.
+// describeJSONError describes a syntax error and its position for the client. A truncated body gets a fixed text
+// without a position.
 func describeJSONError(err error) string {
 	syntax, ok := errors.AsType[*json.SyntaxError](err)
 	if ok && syntax.Error() != "unexpected end of JSON input" {
@@ -142,7 +144,7 @@ func exceedsDepth(b []byte, limit int) bool {
 		switch b[i] {
 		case '"': // skip the string
 			for i++; i < len(b) && b[i] != '"'; i++ {
-				if b[i] == '\\' {
+				if b[i] == '\\' { // skip the escaped character, which might be a quote
 					i++
 				}
 			}

@@ -24,8 +24,8 @@ type operationCall struct {
 	tokensInBody bool
 }
 
-// tokenCookies are the tokens that a browser sent as cookies. Server.cookieValues explains why there may
-// be two of each kind.
+// tokenCookies are the tokens that a browser sent as cookies. There can be two of each kind, because each cookie is
+// stored under two names (see Server.cookieNames).
 type tokenCookies struct {
 	access, refresh []string
 }
@@ -36,9 +36,9 @@ func (s *Server) perform(ctx context.Context, c *operationCall, op *protocol.Ope
 	return s.cfg.Do(ctx, op, c.caller, protocol.Input{Path: c.params, Query: c.query, Body: c.body})
 }
 
-// countCall counts a call against the rate limits of its route, and returns these limits; nil: the call has no limits.
-// It counts the calls of each user separately, and those of anonymous callers by network. Commands of an administrator
-// on this machine (caller.Operator) have no limits.
+// countCall counts a call against the rate limits of its route, and returns these limits, or nil if none apply. Calls
+// are counted per user. They are counted per network if the caller is anonymous or the route is marked perNetwork.
+// Commands that the operator runs on the server's machine (caller.Operator) have no limits.
 func (s *Server) countCall(ctx context.Context, c *operationCall) (limits []Limit, result hitResult) {
 	limits = c.route.limits
 	if s.limiter == nil || limits == nil || c.caller.Operator {
@@ -50,7 +50,8 @@ func (s *Server) countCall(ctx context.Context, c *operationCall) (limits []Limi
 		key = c.caller.UserID.String()
 	case c.route.name == protocol.SessionRefresh.Name: // anonymous, because the access token may have expired
 		if user := s.refreshingUser(c); user != "" {
-			key, limits = key+"|"+user, refreshLimits // all users of an office share a network, and may refresh at once
+			// Count per network and user, because everybody in an office shares one network and might refresh at once.
+			key, limits = key+"|"+user, refreshLimits
 		}
 	}
 	return limits, s.countHit(ctx, c.route.name+"|"+key, limits)

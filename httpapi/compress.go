@@ -18,8 +18,8 @@ var gzipWriters = sync.Pool{New: func() any {
 	return w
 }}
 
-// writeCompressed writes a JSON body with gzip. If the response has an entity tag, this must be a weak one, because it
-// is the same with and without compression.
+// writeCompressed writes a JSON body with gzip. If the response has an entity tag, the tag must be weak, because the
+// compressed and the uncompressed response share it.
 func writeCompressed(w http.ResponseWriter, status int, body []byte) {
 	buf := buffers.Get().(*bytes.Buffer)
 	buf.Reset()
@@ -44,7 +44,7 @@ func acceptsGzip(r *http.Request) bool {
 			if strings.EqualFold(strings.TrimSpace(name), "gzip") {
 				weight, hasWeight := strings.CutPrefix(strings.ReplaceAll(params, " ", ""), "q=")
 				q, err := strconv.ParseFloat(weight, 64)
-				return !hasWeight || err == nil && q > 0
+				return !hasWeight || (err == nil && q > 0) // "gzip;q=0" means that the client refuses gzip
 			}
 		}
 	}

@@ -13,10 +13,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Config configures a Server. With the zero value it serves only the front page and health checks. All else needs Auth,
-// DB, Do, EndSockets, Blobs and Recorders.
+// Config configures a Server. With the zero value it serves only the front page and health checks. Everything else
+// needs Auth, DB, Do, EndSockets, Blobs and Recorders.
 type Config struct {
-	Operations []*protocol.Operation // those that are served; nil: all
+	Operations []*protocol.Operation // the operations to serve; nil: all
 	Debug      bool                  // also serves the operations that are marked as Debug
 	Auth       Authenticator         // checks tokens and passwords
 	DB         *persistence.DB       // stores sessions and files
@@ -26,11 +26,12 @@ type Config struct {
 	EndSockets func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error
 
 	// SocketIO and NativeWS upgrade the requests for /socket.io/ and /ws. The context of the request has a
-	// protocol.Peer, which describes the client. nil: the path is unknown.
+	// protocol.Peer, which describes the client. If a function is nil, its path is not served.
 	SocketIO func(w http.ResponseWriter, r *http.Request)
 	NativeWS func(w http.ResponseWriter, r *http.Request)
-	// Signal serves the signaling of voice calls: requests for /rtc. Clients may put protocol.SignalPath in front, which
-	// the server removes. The context of the request has a protocol.Peer. nil: the paths are unknown.
+	// Signal serves the signaling of voice calls: requests for /rtc. Clients may prefix the path with
+	// protocol.SignalPath, which the server removes. The context of the request has a protocol.Peer. If Signal is nil,
+	// these paths are not served.
 	Signal http.HandlerFunc
 	Routes []Route // served besides the operations
 
@@ -45,13 +46,13 @@ type Config struct {
 	CORSOrigins   []string   // origins whose pages may read responses
 	TrustProxy    TrustProxy // determines which proxies are trusted to report the client's address
 	SecureCookies bool       // makes browsers send cookies only over HTTPS
-	// CookieSuffix distinguishes the cookies of this instance from those of others on the same host name. It must be the
-	// same on all nodes of the instance; empty: the cookies have only their usual names.
+	// CookieSuffix distinguishes the cookies of this instance from those of other instances on the same host name. It
+	// must be the same on all nodes of the instance. If it is empty, cookies are set only under names without a suffix.
 	CookieSuffix string
 
 	NoRateLimits      bool                  // turns off all limits for requests and upgrades
 	Redis             redis.UniversalClient // makes all nodes count rate limits together; nil: each node counts on its own
-	SocketsPerAddress int                   // how many sockets a client's network may open here; 0: 2,000, negative: any
+	SocketsPerAddress int                   // most sockets per client network on this node; 0: 2,000, negative: no limit
 
 	Health []HealthPart // what GET /api/health checks
 	// Ready returns an error while load balancers should send no requests to this node; nil: always ready.
@@ -81,15 +82,15 @@ type Authenticator interface {
 	ReadRefresh(token string) (owner protocol.UserID, tokenID protocol.AnyID, err error)
 	IssueAccess(user protocol.UserID, username, role string, session protocol.SessionID) (token string, err error)
 	IssueRefresh(user protocol.UserID) (token string, tokenID protocol.AnyID, err error)
-	// Verify checks a password against a hash. An empty hash fails, and takes as long as any other.
-	// isOutdated reports that the hash was made with an older method and should be replaced.
+	// Verify checks a password against a hash. No password matches an empty hash, but the check takes as long as with a
+	// real hash. isOutdated reports that the hash was made with an older method and should be replaced.
 	Verify(ctx context.Context, hash, password string) (ok, isOutdated bool, err error)
 	Hash(ctx context.Context, password string) (string, error)
 	// InvalidateAccount removes a user's account from the caches of all nodes.
 	InvalidateAccount(ctx context.Context, user protocol.UserID)
 }
 
-// Route is a public route that is no operation.
+// Route is an additional HTTP route that is not an operation. It needs no access token.
 type Route struct {
 	Method  string
 	Path    string
@@ -107,7 +108,7 @@ type InstanceInfo struct {
 	NeedsSetup bool // the first user has not been created
 }
 
-// HealthPart is something without which the server does not work, such as Postgres.
+// HealthPart is a dependency that the server needs in order to work, such as Postgres.
 type HealthPart struct {
 	Name  string
 	Check func(ctx context.Context) error

@@ -7,15 +7,16 @@ import (
 	"time"
 )
 
-// Plain names of the cookies that hold the tokens of a login.
+// Plain names of the cookies that hold the tokens of a login. "Plain" means without Config.CookieSuffix.
 const (
 	accessCookie  = "access_token"
 	refreshCookie = "refresh_token"
 )
 
 // cookieNames returns the names under which browsers keep a cookie. Instances on one host name overwrite each other's
-// plain cookies, because browsers send cookies to every port of a host. So each instance also has a name of its own.
-// Other programs, and nodes of earlier releases, know only the plain name.
+// plain cookies, because browsers send cookies to every port of a host. So each instance also sets the cookie under a
+// name with its own suffix. The plain name is still needed, because other programs and nodes of earlier releases know
+// only that name.
 func (s *Server) cookieNames(plain string) []string {
 	if s.cfg.CookieSuffix == "" {
 		return []string{plain}
@@ -23,8 +24,8 @@ func (s *Server) cookieNames(plain string) []string {
 	return []string{plain, plain + "_" + s.cfg.CookieSuffix}
 }
 
-// setCookies sets a cookie under each of its names. Existing clients expect its attributes in this order, which differs
-// from that of http.SetCookie.
+// setCookies sets a cookie under each of its names. It does not use http.SetCookie, because existing clients expect the
+// attributes in a different order.
 func (s *Server) setCookies(h http.Header, plain, value string, age time.Duration, sameSite string) {
 	expires, secure := s.now().Add(age).UTC().Format(http.TimeFormat), ""
 	if s.cfg.SecureCookies {
@@ -43,9 +44,9 @@ func (s *Server) clearCookies(h http.Header, plain string) {
 	}
 }
 
-// cookieValues returns the different values that a cookie has under its names. That of the plain name comes first,
-// because it may be newer: programs and nodes of earlier releases set no other. But it may also come from another
-// instance on the same host name. Then its token is not valid here.
+// cookieValues returns the distinct values that a cookie has under its names. The value under the plain name comes
+// first. It might be the newer one, because other programs and nodes of earlier releases set only that name. But it
+// might also come from another instance on the same host name, in which case its token is not valid here.
 func (s *Server) cookieValues(r *http.Request, plain string) []string {
 	var values []string
 	for _, name := range s.cookieNames(plain) {

@@ -6,10 +6,12 @@ import "strings"
 // it sends and receives refresh tokens in bodies.
 func isDesktopClient(agent string) bool { return strings.Contains(agent, "Electron") }
 
-// agentName is the name of a browser or system whose lower-case User-Agent contains the mark.
-type agentName struct{ mark, name string }
+// agentName gives the name of a browser or operating system, and the substring of a lower-case User-Agent that
+// identifies it.
+type agentName struct{ substring, name string }
 
-// The first match counts, because browsers name their predecessors too: Edge contains "chrome".
+// The order matters, because the first match wins and a User-Agent names several browsers. For example, the User-Agent
+// of Edge also contains "chrome".
 var (
 	desktopSystems = []agentName{{"windows", " (Windows)"}, {"mac", " (macOS)"}, {"linux", " (Linux)"}}
 	browsers       = []agentName{
@@ -21,7 +23,7 @@ var (
 )
 
 // deviceName returns the name of a client in the list of sessions, for example "Firefox on Linux". Existing clients
-// rely on these names, even on that of Opera, which is "Chrome" for all present versions.
+// rely on these names, including a wrong one: current versions of Opera are reported as "Chrome".
 func deviceName(agent string) string {
 	a := strings.ToLower(agent)
 	switch {
@@ -43,12 +45,12 @@ func deviceName(agent string) string {
 	return name
 }
 
-// findName returns the name of the first match, or otherwise if there is none.
-func findName(agent string, names []agentName, otherwise string) string {
+// findName returns the name of the first entry whose substring occurs in agent. If there is none, it returns fallback.
+func findName(agent string, names []agentName, fallback string) string {
 	for _, n := range names {
-		if strings.Contains(agent, n.mark) {
+		if strings.Contains(agent, n.substring) {
 			return n.name
 		}
 	}
-	return otherwise
+	return fallback
 }

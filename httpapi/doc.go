@@ -3,7 +3,7 @@
 // client, health checks, and the upgrade to websockets.
 //
 // It also implements the conventions of the REST API: order of checks, error bodies, CORS, security headers, rate
-// limits and entity tags. Existing clients, those of another server called Semaphore Chat, rely on them.
+// limits and entity tags. Existing clients, which were written for another server called Semaphore Chat, rely on them.
 //
 // # Terms
 //
@@ -12,17 +12,18 @@
 //   - An operation is a function that clients can call, such as channel.update. Most run in the actor that owns the
 //     data.
 //   - A session is one login of a user on one device. It has access tokens, which authenticate requests for an hour,
-//     and a refresh token, which the client exchanges for new tokens. After the end of a session, Postgres keeps its id
-//     for this hour, so that its access tokens are refused. A login operation issues or revokes tokens of sessions.
-//   - A grant is a reply that allows the caller to read or upload a file. This package then sends or stores the bytes.
+//     and a refresh token, which the client exchanges for new tokens. Postgres keeps the id of an ended session for an
+//     hour, so that its access tokens are refused. A login operation issues or revokes tokens of sessions.
+//   - A grant is an operation's reply that allows the caller to read or upload a file. This package then sends or
+//     stores the bytes.
 //   - The storage, a directory or a bucket, has the content of files. Postgres has a row for each file.
 //   - A signed link is the URL of a file for one user. It works without a token until it expires.
 //   - A socket is an open websocket of a client.
 //   - An exchange, x in the code, is an HTTP request and its response. It contains an operationCall, c: a call of an
 //     operation by an HTTP request or a socket. x.caller and c.caller are the user who calls; zero if nobody is logged
-//     in.
-//   - clientErr in the code is a *protocol.Error: an error that the client may see. Others are logged, and the client
-//     learns only that the request failed.
+//     in. x.s is the Server, x.r the request and x.w the response writer.
+//   - clientErr in the code is a *protocol.Error: an error that the client may see. Other errors are logged, and the
+//     client learns only that the request failed. errors.Is compares only the Code of two such errors.
 //   - A hit is a call, an upgrade to a websocket or a login attempt that counts against a rate limit.
 //   - The network of a client is its IPv4 address, or the first half of its IPv6 address: one customer of an internet
 //     provider usually has all addresses with the same first half.
@@ -46,13 +47,13 @@
 //
 // # Files
 //
-//   - Content is stored while it arrives, and the row in Postgres follows last. So every visible file is complete.
+//   - Content is stored while it arrives, and the row in Postgres is added last. So every visible file is complete.
 //     After a crash a periodic job deletes content without a row.
 //   - Package picture removes metadata from pictures, such as the place where they were taken. So a file can be smaller
-//     than the upload. Its size, its checksum and the user's quota refer to the stored bytes, and all other limits to
-//     the received bytes.
+//     than the upload. Its size, its checksum and the user's quota refer to the stored bytes, but all other limits
+//     apply to the received bytes.
 //   - Files of types that may contain scripts are sent as application/octet-stream. Otherwise they could run scripts
-//     with the rights of the web client.
+//     with the rights of the web client. SVG pictures keep their type, but are sent as attachments.
 //   - Every request checks in Postgres whether the caller may read the file. So a member who was removed loses access
 //     at once, and no cache needs an invalidation.
 //

@@ -15,21 +15,23 @@ const (
 	docsPath     = "/api-docs"
 )
 
-// apiDocs is the API documentation. The server makes it for the first request, because that takes longer than all other
-// work of a start.
+// apiDocs is the API documentation. The server builds it on the first request for it, because building takes longer
+// than all the rest of the server's startup.
 type apiDocs struct {
 	document []byte // OpenAPI
 	page     []byte // HTML that shows the document
 	policy   string // Content-Security-Policy of the page
 }
 
-// newAPIDocs describes all operations. It panics if that fails, because operations are part of the program.
+// newAPIDocs describes all operations. It panics if that fails, because the operations are compiled in, so a failure is
+// a programming error.
 func newAPIDocs(cfg Config) *apiDocs {
 	var d apiDocs
 	var err error
 	d.document, err = apidocs.Document(apidocs.Config{
 		Version: cfg.Version, Operations: cfg.Operations, Limits: describeLimits,
-		Entries: []apidocs.Entry{ // not in Operations; generated clients use the ids as names, so these must not change
+		// Routes that are not operations. Their IDs must not change, because generated clients use them as names.
+		Entries: []apidocs.Entry{
 			{Method: "GET", Path: "/api", ID: "AppController_getHello", Summary: "Hello", Type: "text/html"},
 			{Method: "GET", Path: "/api/health", ID: "HealthController_check", Summary: "Health of the parts",
 				Reply: reflect.TypeFor[report](), OtherStatuses: []int{http.StatusServiceUnavailable}},

@@ -27,14 +27,14 @@ func (s *Server) runHandler(x *exchange) (err error) {
 		}
 	}
 	if x.route == nil {
-		return s.serveWeb(x)
+		return s.serveWeb(x) // a page or file of the web client, or else the error for an unknown route
 	}
-	if x.route.rawBody { // a long body needs more time than Server.http allows
-		rc := http.NewResponseController(x.w)
-		_ = rc.SetReadDeadline(time.Now().Add(s.uploadTimePer128KiB)) // the handler prolongs it while it reads
-		_ = rc.SetWriteDeadline(time.Time{})                          // both fail in tests without a connection
+	if x.route.rawBody { // an upload needs more time than the default timeouts of the http.Server allow
+		rc := http.NewResponseController(x.w)                         // its methods fail in tests without a connection
+		_ = rc.SetReadDeadline(time.Now().Add(s.uploadTimePer128KiB)) // the handler extends it while it reads
+		_ = rc.SetWriteDeadline(time.Time{})                          // no deadline
 	}
-	if x.route.login != nil {
+	if x.route.login != nil { // a login operation
 		x.tokenCookies = tokenCookies{access: s.cookieValues(x.r, accessCookie), refresh: s.cookieValues(x.r, refreshCookie)}
 		x.tokensInBody = isDesktopClient(x.r.UserAgent()) // this client has no cookies
 	}
@@ -97,8 +97,8 @@ func performAs[T any](x *exchange, op *protocol.Operation) (*T, error) {
 	return typed, nil
 }
 
-// queryValues returns the parameters of a query. Of a repeated parameter it returns the last value, and it
-// omits malformed ones.
+// queryValues returns the parameters of a query. If a parameter is repeated, its last value wins. Malformed parameters
+// are omitted.
 func queryValues(u *url.URL) map[string]string {
 	if u.RawQuery == "" {
 		return nil
@@ -111,8 +111,8 @@ func queryValues(u *url.URL) map[string]string {
 	return last
 }
 
-// authenticate returns the caller of the first valid token. Without one, it returns the error for the last token, or
-// protocol.ErrUnauthorized if there are no tokens.
+// authenticate returns the caller of the first valid token. If no token is valid, it returns the error for the last
+// token, or protocol.ErrUnauthorized if there are no tokens.
 func (s *Server) authenticate(x *exchange, accessTokens []string) (protocol.Caller, error) {
 	refusal := error(protocol.ErrUnauthorized)
 	for _, token := range accessTokens {

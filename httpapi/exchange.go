@@ -14,12 +14,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// exchange is one HTTP request and its response.
 type exchange struct {
 	operationCall // route is nil for unknown paths and for upgrades to websockets
 
 	s        *Server
 	r        *http.Request
-	w        http.ResponseWriter // the address of response
+	w        http.ResponseWriter // points to the field response
 	response responseRecorder
 	start    time.Time
 }
@@ -55,14 +56,16 @@ func (w *responseRecorder) begin(status int) {
 // Unwrap lets http.ResponseController reach the connection.
 func (w *responseRecorder) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// fail writes an error response, unless the response has already begun. It logs an error that is no *protocol.Error,
+// fail writes an error response, unless the response has already begun. If err is not a *protocol.Error, fail logs it,
 // and the client sees only that the request failed.
 func (x *exchange) fail(err error) {
 	clientErr, isClientErr := errors.AsType[*protocol.Error](err)
 	switch {
 	case isClientErr:
 	case isCanceled(err):
-		clientErr = protocol.ErrDeadline // nobody receives it, but a 500 in the log would look like a fault of the server
+		// The client has disconnected, so the status matters only for the log, where a 500 would look like a server
+		// fault.
+		clientErr = protocol.ErrDeadline
 	case persistence.IsUnreachable(err):
 		x.log(slog.LevelWarn, "request failed because Postgres or the file storage is unreachable", err)
 		clientErr = protocol.ErrUnavailable
@@ -70,10 +73,10 @@ func (x *exchange) fail(err error) {
 		x.log(slog.LevelError, "request failed; the client received an internal error", err)
 		clientErr = protocol.ErrInternal
 	}
-	if x.response.status != 0 {
+	if x.response.status != 0 { // the response has already begun
 		return
 	}
-	if exceeded, ok := errors.AsType[*limitError](err); ok {
+	if exceeded, ok := errors.AsType[*limitError](err); ok { // a rate limit was exceeded
 		exceeded.setHeaders(x.w.Header())
 	}
 	writeError(x.w, clientErr)
@@ -113,7 +116,8 @@ func userText(u protocol.UserID) string {
 	return u.String()
 }
 
-// A request id of a proxy is accepted if it has only these characters and is not longer than maxRequestID.
+// A request id that a proxy supplies is accepted if it consists of requestIDCharacters and has at most maxRequestID
+// bytes.
 const (
 	requestIDCharacters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_."
 	maxRequestID        = 64

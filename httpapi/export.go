@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// exportTimeout limits an export, because it uses a database connection while the client receives.
+	// exportTimeout limits an export, because it holds a database connection for as long as the client downloads.
 	exportTimeout = 10 * time.Minute
 	// maxExports is how many exports a node runs at the same time. Others wait.
 	maxExports = 2
@@ -23,8 +23,8 @@ var (
 	errManyExports   = protocol.Unavailable("Too many exports at the moment, please retry")
 )
 
-// exportAccount sends all stored data of the caller as a ZIP archive. It sends the data while it reads
-// them, so after an error the client receives only a part of the archive.
+// exportAccount sends all stored data of the caller as a ZIP archive. It streams the archive while it reads the data,
+// so after an error the client receives only a part of the archive.
 func (s *Server) exportAccount(x *exchange) error {
 	release, err := s.exports.acquire(x.r.Context(), x.caller.UserID)
 	if err != nil {
@@ -62,7 +62,7 @@ func (s *Server) exportAccount(x *exchange) error {
 // abortResponse closes the connection, so that the client does not take a partial body for a complete one.
 func abortResponse() { panic(http.ErrAbortHandler) }
 
-// writeExport writes the ZIP archive to the response. It fails if the client receives too slowly.
+// writeExport writes the ZIP archive to the response. It fails if the client downloads too slowly.
 func (s *Server) writeExport(x *exchange, user protocol.UserID) error {
 	ctx, cancel := context.WithTimeout(x.r.Context(), exportTimeout)
 	defer cancel()

@@ -27,14 +27,14 @@ func (s *Server) authenticateFile(x *exchange) (protocol.Caller, error) {
 	if q.Has("sig") || q.Has("exp") || q.Has("uid") {
 		return s.authenticateLink(x, q.Get("sig"), q.Get("exp"), q.Get("uid"))
 	}
-	// Unlike accessTokens, this also uses the cookies if the header has a token. For files, existing clients expect that
-	// an invalid token in the header is ignored.
+	// Other routes ignore the cookies if the Authorization header has a token. For files, existing clients expect the
+	// server to fall back to the cookies if that token is invalid.
 	tokens := s.cookieValues(x.r, accessCookie)
 	if token := bearerToken(x.r); token != "" {
 		tokens = append([]string{token}, tokens...)
 	}
 	caller, err := s.authenticate(x, tokens)
-	if errors.Is(err, protocol.ErrUnauthorized) { // compares only the code
+	if errors.Is(err, protocol.ErrUnauthorized) { // matches every error with the code Unauthorized
 		err = errNoValidFileToken
 	}
 	return caller, err
@@ -51,7 +51,8 @@ func (s *Server) authenticateLink(x *exchange, signature, expires, userID string
 	if err != nil {
 		return caller, errLinkMalformed
 	}
-	if s.now().Unix() > expiresAt || !s.cfg.Files.Verify(signature, x.params["id"], userID, expires) {
+	fileID := x.params["id"]
+	if s.now().Unix() > expiresAt || !s.cfg.Files.Verify(signature, fileID, userID, expires) {
 		return caller, errLinkInvalid
 	}
 	user, err := protocol.ParseID[struct{}](userID)

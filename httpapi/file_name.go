@@ -20,12 +20,13 @@ func cleanFilename(name string) string {
 	if slash := strings.LastIndexAny(name, `/\`); slash >= 0 {
 		name = name[slash+1:]
 	}
-	name = strings.TrimSpace(names.Readable(strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) { // also a line break, which names.Readable would replace by a space
-			return -1
+	withoutControls := strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) { // includes line breaks, which names.Readable would turn into spaces
+			return -1 // drops the character
 		}
 		return r
-	}, name)))
+	}, name)
+	name = strings.TrimSpace(names.Readable(withoutControls)) // Readable removes invisible characters
 	if name == "" || name == "." || name == ".." {
 		return "file"
 	}

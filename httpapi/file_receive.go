@@ -25,11 +25,11 @@ const (
 	discardTimeout = 10 * time.Second // for the deletion of content that is not needed
 )
 
-// upload is a file while it is received and stored.
+// upload is the state of one file that is being received and stored.
 type upload struct {
 	s         *Server
 	x         *exchange
-	allowance persistence.UploadAllowance // when the request began: the free part of the quota, and the largest file
+	allowance persistence.UploadAllowance // the user's free quota and the size limit for a file, read before the upload
 
 	fields    map[string]string // of the form, without the file
 	hasFile   bool              // the form contains a file
@@ -38,11 +38,11 @@ type upload struct {
 	received  countingReader // the bytes of the file
 	size      int64          // bytes without the metadata that package picture removes
 	checksum  hash.Hash
-	isDamaged bool // it is a picture that cannot be parsed, and the content was discarded
+	isDamaged bool // the file is a picture that cannot be parsed; its content was discarded
 
 	path       string         // of the content in the storage; empty: nothing is stored
 	content    io.WriteCloser // writes to the storage; nil: not open
-	mayHaveRow bool           // a row in Postgres refers to the content, or may do so; discard must keep the content
+	mayHaveRow bool           // a row in Postgres might refer to the content, so discard must keep the content
 }
 
 // receive reads the form: the file, and fields before or after it.
@@ -51,6 +51,7 @@ func (u *upload) receive() (err error) {
 	if kind != "multipart/form-data" {
 		return protocol.ErrFileRequired
 	}
+	// body.budget is how many more bytes the client may send. Reading beyond it fails with errBudget.
 	body, end := u.s.receiveBody(u.x, maxPartHeaders)
 	defer end()
 	defer func() {
@@ -62,11 +63,11 @@ func (u *upload) receive() (err error) {
 	if boundary == "" {
 		return errBadMultipart
 	}
-	// File names may contain control characters.
+	// File names can contain control characters, which package multipart refuses. The cleaner removes them.
 	parts := multipart.NewReader(newPartHeaderCleaner(body, boundary), boundary)
-	for range maxParts + 1 { // once more than there are parts, to read the end of the form
+	for range maxParts + 1 { // the extra iteration reads the end of the form
 		body.budget = maxPartHeaders
-		// NextPart would decode content that is marked as quoted-printable.
+		// Not NextPart, because that would decode content that is marked as quoted-printable.
 		part, err := parts.NextRawPart()
 		if err == io.EOF { //nolint:errorlint // a wrapped EOF means that the body was cut off
 			return nil
@@ -100,7 +101,7 @@ type storageError struct{ err error }
 
 func (e *storageError) Error() string { return e.err.Error() }
 
-// asStorageError returns an error as a storageError, and nil for nil.
+// asStorageError wraps err in a storageError. It returns nil if err is nil.
 func asStorageError(err error) error {
 	if err == nil {
 		return nil
@@ -108,7 +109,7 @@ func asStorageError(err error) error {
 	return &storageError{err}
 }
 
-// storageWriter marks the errors of a writer to the storage.
+// storageWriter writes to the storage, and wraps each error in a storageError.
 type storageWriter struct{ io.Writer }
 
 func (w storageWriter) Write(p []byte) (int, error) {
@@ -138,8 +139,8 @@ func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 	return u.receiveContent(part)
 }
 
-// writeSize is how many bytes are written to the storage at once. A form is read in pieces of 4 KiB, and a picture in
-// its blocks, which may have only a few bytes.
+// writeSize is how many bytes are buffered before they are written to the storage. Without the buffer, writes would be
+// small: a form is read 4 KiB at a time, and a picture block by block, where a block can have only a few bytes.
 const writeSize = 64 << 10
 
 // receiveContent detects the type of the file and stores its content without metadata. A file that is damaged or too
@@ -185,11 +186,13 @@ func (c *countingReader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Write appends to the stored content. If the file exceeds the allowance, Write discards the content, and only counts
-// the size of the rest.
+// Write appends to the stored content. If the file exceeds the allowance, Write discards the content. From then on it
+// only counts the bytes.
 func (u *upload) Write(p []byte) (int, error) {
 	u.size += int64(len(p))
-	if u.size > u.allowance.Remaining || u.received.n > u.allowance.Limit { // stays true, because both sizes only grow
+	exceedsQuota := u.size > u.allowance.Remaining
+	exceedsFileLimit := u.received.n > u.allowance.Limit
+	if exceedsQuota || exceedsFileLimit { // then also true in all later calls, because both sizes only grow
 		u.discard() // has no effect after the first time
 		return len(p), nil
 	}
@@ -202,6 +205,7 @@ func (u *upload) Write(p []byte) (int, error) {
 	return u.content.Write(p)
 }
 
+// create opens u.content at a new path in the storage.
 func (u *upload) create() (err error) {
 	path := persistence.NewBlobPath()
 	if u.content, err = u.s.cfg.Blobs.Create(u.x.r.Context(), u.s.cfg.Blobs.NewFileStorageType(), path); err == nil {
@@ -210,20 +214,20 @@ func (u *upload) create() (err error) {
 	return err
 }
 
-// complete ends the stored content.
+// complete closes u.content, which finishes the file in the storage.
 func (u *upload) complete() error {
 	content := u.content
 	u.content = nil
 	return content.Close()
 }
 
-// discard deletes the stored content, unless a row in Postgres refers to it. It may be called several times.
+// discard deletes the stored content, unless a row in Postgres might refer to it. It may be called several times.
 func (u *upload) discard() {
 	if u.path == "" || u.mayHaveRow {
 		return
 	}
 	if u.content != nil {
-		_ = u.complete() // not aborted, because a bucket would keep the parts that were uploaded
+		_ = u.complete() // finish and then delete, because a bucket would keep the parts of an aborted upload
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(u.x.r.Context()), discardTimeout)
 	defer cancel()

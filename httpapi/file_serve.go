@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// userDownloads and nodeDownloads are how many downloads of a user, and of all users, run at the same
-	// time on a node. Others wait, because a page with many pictures requests all of them at once.
+	// userDownloads and nodeDownloads are how many downloads can run at the same time on a node, per user and in total.
+	// Further downloads wait instead of failing, because a page with many pictures requests all of them at once.
 	userDownloads = 64
 	nodeDownloads = 8192
 
@@ -26,7 +26,7 @@ const (
 
 var errManyDownloads = tooManyTransfers("Too many downloads at once, please retry")
 
-// storedFile is content in the storage and the response headers for it.
+// storedFile describes where a file's content is stored, and the response headers to send with it.
 type storedFile struct {
 	storage, path string // where persistence.Blobs has the content
 	size          int64  // -1: unknown
@@ -89,12 +89,14 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 		return err
 	}
 	defer release()
-	start := normalizeRange(r, f.size) // may be wrong if f.size is unknown, but http.ServeContent seeks anyway
+	// start is the offset of the first requested range. It can be wrong if f.size is unknown, which does no harm,
+	// because http.ServeContent seeks to the right offset itself.
+	start := normalizeRange(r, f.size)
 	content, err := s.openFile(x, &f, start)
 	if err != nil {
 		return err
 	}
-	defer func() { _ = content.close() }() // for a panic; otherwise it is closed below
+	defer func() { _ = content.close() }() // in case of a panic; normally it is closed below
 	h["Content-Type"], h["Etag"], h["Cache-Control"] = []string{f.mimeType}, []string{f.tag}, []string{f.cacheControl}
 	if f.mimeType != "application/pdf" { // Safari shows an empty page instead of a PDF in a sandbox
 		h["Content-Security-Policy"] = []string{"sandbox"} // no scripts
@@ -123,7 +125,7 @@ func (s *Server) openFile(x *exchange, f *storedFile, start int64) (*fileContent
 		}
 		f.size = size
 	}
-	if start >= f.size { // a bucket would fail, but http.ServeContent must answer 416
+	if start >= f.size { // a bucket cannot open the file there; http.ServeContent will refuse the range with 416
 		start = 0
 	}
 	r, err := s.cfg.Blobs.Open(ctx, f.storage, f.path, start, f.size)
@@ -142,8 +144,8 @@ func (f *storedFile) storageError(err error) error {
 }
 
 // fileContent passes stored content to http.ServeContent. It records read errors, because
-// http.ServeContent does not return them. It has a mutex, because http.ServeContent reads several ranges
-// in another goroutine, which may still run when ServeContent has returned.
+// http.ServeContent does not return them. It has a mutex, because for a request with several ranges, http.ServeContent
+// reads in another goroutine, which can still be running after ServeContent has returned.
 type fileContent struct {
 	mu  sync.Mutex
 	r   *persistence.BlobReader // nil: closed
@@ -183,8 +185,8 @@ func (c *fileContent) close() error {
 	return c.err
 }
 
-// fileWriter receives the response of http.ServeContent. It fails if the client is too slow, and removes
-// the body and the headers of the file from error responses.
+// fileWriter receives the response of http.ServeContent. Writes fail if the client is too slow. If the response is an
+// error, fileWriter drops its body and the headers that describe the file.
 type fileWriter struct {
 	pacedWriter
 	response http.ResponseWriter

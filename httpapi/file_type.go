@@ -10,13 +10,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// sniffLength is the length of the beginning of a file from which its type is detected, in bytes. Package mimetype
-// reads no more.
+// sniffLength is how many bytes at the beginning of a file are used to detect its type. The code calls these bytes
+// head. Package mimetype reads no more than this.
 const sniffLength = 3072
 
-// detectedTypes lists for a declared type what package mimetype may detect in the content. An entry also
-// includes the types that mimetype derives from it, such as office documents from application/zip. If a
-// declared type is missing here, the content cannot confirm it.
+// detectedTypes maps a type that a client declares to the detected types that confirm it. Package mimetype detects the
+// type from the content. An entry also includes the types that mimetype derives from it, such as office documents from
+// application/zip. If a declared type is missing here, the content cannot confirm it.
 var detectedTypes = map[string][]string{
 	"image/jpeg": {"image/jpeg"}, "image/png": {"image/png"}, "image/gif": {"image/gif"}, "image/bmp": {"image/bmp"},
 	"image/webp": {"image/webp"}, "image/svg+xml": {"image/svg+xml"},
@@ -29,7 +29,7 @@ var detectedTypes = map[string][]string{
 	"audio/webm": {"video/webm", "video/matroska"}, "audio/aac": {"audio/aac", "video/mp4"}, "audio/mp4": {"video/mp4", "video/quicktime"},
 
 	"application/pdf": {"application/pdf"},
-	// Encrypted documents are OLE. RTF files often have the type of Word, and CSV files that of Excel.
+	// Encrypted Office documents are OLE containers. RTF files are often declared as Word, and CSV files as Excel.
 	"application/msword":            {"application/x-ole-storage", "text/rtf", "application/zip"},
 	"application/vnd.ms-powerpoint": {"application/x-ole-storage", "application/zip"},
 	"application/vnd.ms-excel":      {"application/x-ole-storage", "text/plain", "application/zip"},
@@ -83,8 +83,8 @@ func declaredType(header string) string {
 }
 
 // detectType detects the type of a file by its beginning, head. Text is recognized as text even if its first letters
-// are the signature of another type, such as "MZ" or "BM". PDF is the exception, because such a file may contain no
-// binary bytes.
+// are the signature of another type, such as "MZ" or "BM". PDF is the exception, because a real PDF can consist of text
+// only.
 func detectType(head []byte) *mimetype.MIME {
 	detected := mimetype.Detect(head)
 	if !isText(detected) && !detected.Is("application/pdf") && !hasBinaryBytes(head) {
@@ -99,10 +99,10 @@ func detectedTypeName(head []byte) string {
 	return canonicalType(name)
 }
 
-// isDerivedFrom reports whether a type is one of the others, or derived from one, such as text/html from text/plain.
-func isDerivedFrom(m *mimetype.MIME, others []string) bool {
+// isDerivedFrom reports whether m is one of baseTypes or derived from one of them, as text/html is from text/plain.
+func isDerivedFrom(m *mimetype.MIME, baseTypes []string) bool {
 	for ; m != nil; m = m.Parent() {
-		if slices.ContainsFunc(others, m.Is) {
+		if slices.ContainsFunc(baseTypes, m.Is) {
 			return true
 		}
 	}
@@ -111,15 +111,15 @@ func isDerivedFrom(m *mimetype.MIME, others []string) bool {
 
 func isText(m *mimetype.MIME) bool { return isDerivedFrom(m, []string{"text/plain"}) }
 
-// storedType returns the type with which a file is stored: the declared or the detected one. Clients decide by this
-// type how they show the file. For pictures, videos and sounds that browsers cannot show, storedType returns
+// storedType returns the type with which a file is stored: the declared or the detected one. Clients use this type to
+// decide how to show the file. For pictures, videos and sounds that browsers cannot show, storedType returns
 // protocol.TypeUnknown, so that clients show a link and not a broken picture.
 func storedType(declared string, head []byte) string {
 	chosen := detectedTypeName(head)
 	if isDeclaredTypeBetter(declared, chosen, head) {
 		chosen = declared
 	}
-	sentType, _ := protocol.SentType(chosen)   // with which the server sends the file to browsers
+	sentType, _ := protocol.SentType(chosen)   // the Content-Type of a download; TypeUnknown if chosen is not known to be safe
 	if isMedia(chosen) && sentType != chosen { // browsers cannot show it
 		return protocol.TypeUnknown
 	}
@@ -127,8 +127,8 @@ func storedType(declared string, head []byte) string {
 }
 
 // isDeclaredTypeBetter reports whether the declared type describes a file better than the detected one.
-// Browsers derive the declared type from the file extension, which may be wrong. But this type can say more than the
-// content, because many formats are text or ZIP archives.
+// Browsers derive the declared type from the file extension, which may be wrong. But the declared type can be more
+// specific than the detected one, because many formats are text or ZIP archives.
 func isDeclaredTypeBetter(declared, detected string, head []byte) bool {
 	switch {
 	case declared == "":
@@ -148,9 +148,9 @@ func isMedia(mimeType string) bool {
 }
 
 // matchesContent reports whether a declared type fits the content of a file. The type must be a key of detectedTypes.
-// Content without a known signature matches every type except audio/mpeg and pictures: logs contain control characters,
-// and some text encodings and recordings have no signature. This is safe, because the server forbids browsers to detect
-// types themselves.
+// Content without a known signature matches every type except audio/mpeg and pictures: mimetype recognizes neither a
+// log with control characters, nor some text encodings and recordings. This is safe, because the server tells browsers
+// not to detect types themselves (nosniff).
 func matchesContent(declared string, head []byte) bool {
 	accepted := detectedTypes[declared]
 	detected := mimetype.Detect(head)
@@ -165,10 +165,11 @@ func matchesContent(declared string, head []byte) bool {
 		return true // text that mimetype takes for another type, see detectType
 	}
 	switch declared {
-	case "image/svg+xml": // mimetype misses the element after a long comment
+	case "image/svg+xml": // mimetype misses the <svg> element after a long comment
 		return isText(detected) && bytes.Contains(head, []byte("<svg"))
 	case "audio/mpeg": // begins with an ID3 tag, or with a frame, whose first 11 bits are 1
-		return bytes.HasPrefix(head, []byte("ID3")) || len(head) > 1 && head[0] == 0xff && head[1]&0xe0 == 0xe0
+		startsWithFrame := len(head) > 1 && head[0] == 0xff && head[1]&0xe0 == 0xe0
+		return bytes.HasPrefix(head, []byte("ID3")) || startsWithFrame
 	default:
 		return !isDeclaredPicture && detected.Is(protocol.TypeUnknown)
 	}

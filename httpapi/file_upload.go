@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// userUploads and nodeUploads are how many uploads of a user, and of all users, run at the same time
-	// on a node. Others wait.
+	// userUploads and nodeUploads are how many uploads can run at the same time on a node, per user and in total.
+	// Further uploads wait.
 	userUploads = 10
 	nodeUploads = 64
 )
@@ -35,8 +35,8 @@ var (
 // errUnprocessable matches all errors about the content of a file, because errors.Is compares only their code.
 var errUnprocessable = &protocol.Error{Code: protocol.CodeUnprocessable}
 
-// uploadHandler returns the handler of an operation that receives a file. receive stores the file and returns the
-// reply.
+// uploadHandler returns the handler of an operation that receives a file. The function receive must store the file and
+// return the reply.
 func (s *Server) uploadHandler(op *protocol.Operation, receive func(*exchange) (any, error)) handler {
 	receiveInTurn := func(x *exchange) (any, error) {
 		release, err := s.uploads.acquire(x.r.Context(), x.caller.UserID)
@@ -48,10 +48,11 @@ func (s *Server) uploadHandler(op *protocol.Operation, receive func(*exchange) (
 	}
 	return func(x *exchange) error {
 		reply, err := receiveInTurn(x)
-		// After this, net/http reads the rest of the body, which may never come.
+		// When the handler returns, net/http reads the rest of the body. The client might never send it, so set a
+		// deadline.
 		_ = http.NewResponseController(x.w).SetReadDeadline(time.Now().Add(s.uploadTimePer128KiB))
 		switch {
-		case err != nil && x.r.Context().Err() != nil: // any error may follow from the lost connection
+		case err != nil && x.r.Context().Err() != nil: // the client has disconnected, which probably caused err
 			return errUploadAborted
 		case err != nil:
 			return err
@@ -63,7 +64,7 @@ func (s *Server) uploadHandler(op *protocol.Operation, receive func(*exchange) (
 // receiveFile receives a file and stores it. The steps are:
 //
 //  1. receive writes the content to the storage while it arrives. The fields that say what the file is
-//     for may come after the file, so they cannot be checked before.
+//     for may come after the file, so they cannot be checked first.
 //  2. check applies the limits, and asks whether the caller may upload for this purpose.
 //  3. store adds the row to Postgres. From then on other requests can find the file.
 //
@@ -131,8 +132,8 @@ func (u *upload) check() (*protocol.File, error) {
 	}, nil
 }
 
-// authorize checks whether the caller may upload for the resource in the form, such as a message. The operation expects
-// the fields that name the resource as its body.
+// authorize checks whether the caller may upload a file for the resource that the form names, such as a message. The
+// operation FileUpload decides this. It expects a JSON body, so authorize builds one from the form's fields.
 func (u *upload) authorize() (*protocol.UploadGrant, error) {
 	fields := map[string]string{}
 	for _, name := range []string{"resourceType", "resourceId"} {
@@ -161,16 +162,16 @@ func (u *upload) store(f *protocol.File) error {
 		return err
 	}
 	err := u.s.cfg.DB.StoreFile(u.x.r.Context(), *f, u.path)
-	// Only a *protocol.Error proves that there is no row. After any other error, such as a lost connection, the content
-	// must stay. If there is no row, a periodic job deletes the content.
+	// Only a *protocol.Error proves that no row was added. After any other error, such as a lost connection, the row
+	// might exist, so the content must stay. If the row does not exist after all, a periodic job deletes the content.
 	_, isRefusal := errors.AsType[*protocol.Error](err)
 	u.mayHaveRow = !isRefusal
 	return err
 }
 
 // checkPicture measures a picture or video. It refuses pictures whose header is damaged, or that have too
-// many pixels to be decoded safely. It does not refuse such an attachment, but changes its type, so that
-// clients do not show it as a picture.
+// many pixels to be decoded safely. Attachments are the exception: checkPicture accepts them but changes their type, so
+// that clients do not show them as pictures.
 func (u *upload) checkPicture(f *protocol.File) error {
 	err := u.measure(f)
 	if f.ResourceType == protocol.FileAttachment && errors.Is(err, errUnprocessable) {
@@ -193,7 +194,7 @@ func (u *upload) measure(f *protocol.File) error {
 	width, height := MeasureFile(f, r)
 	f.Width, f.Height = &width, &height
 	switch {
-	case f.FileType == "VIDEO", f.MimeType == "image/svg+xml": // the size may be unknown
+	case f.FileType == "VIDEO", f.MimeType == "image/svg+xml": // these are accepted even if their size is unknown
 		return nil
 	case width == 0 && height == 0:
 		return protocol.ErrWrongFileType(f.ResourceType)

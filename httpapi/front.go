@@ -52,7 +52,8 @@ func writePage(x *exchange, status int, page []byte, policy, cacheControl string
 }
 
 // serveClient serves the HTML page of the web client. The page also contains the description of the server
-// from the front page, for curl and browsers without scripts. Besides this server, the page may connect to WebConnects.
+// from the front page, for curl and browsers without scripts. The page may connect to this server and to the addresses
+// in Config.WebConnects.
 func (s *Server) serveClient(x *exchange) error {
 	about, err := s.renderFront(x, "about")
 	if err != nil {
@@ -77,7 +78,8 @@ func (s *Server) renderFront(x *exchange, templateName string) ([]byte, error) {
 	return page.Bytes(), err
 }
 
-// isServerPath reports whether a path belongs to an interface of the server, so that the web client has no page there.
+// isServerPath reports whether a path is reserved for the server itself, such as /api/users. The web client has no
+// pages at such paths.
 func isServerPath(path string) bool {
 	first, _, _ := strings.Cut(strings.TrimPrefix(path, "/"), "/")
 	return slices.Contains(serverPaths, strings.ToLower(first))
@@ -96,7 +98,7 @@ func (s *Server) serveWeb(x *exchange) error {
 	case s.cfg.Web.HasFile(path):
 		s.cfg.Web.ServeFile(x.w, x.r)
 		return nil
-	// Service workers request /index.html (IsPage) without text/html in the header Accept.
+	// IsPage matches /index.html, which service workers request without text/html in the Accept header.
 	case web.IsPage(path), strings.Contains(x.r.Header.Get("Accept"), "text/html"):
 		return s.serveClient(x)
 	}

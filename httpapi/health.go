@@ -12,7 +12,7 @@ import (
 const (
 	healthTimeout = 3 * time.Second
 	// healthCacheTime is how long the results of checks are reused. This limits the work that requests can
-	// cause, because their routes have no rate limit.
+	// cause, because the routes that show these results have no rate limit.
 	healthCacheTime = time.Second
 )
 
@@ -42,7 +42,8 @@ func (c *cached[T]) get(ctx context.Context, now time.Time, read func(context.Co
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.readAt.IsZero() || now.Sub(c.readAt) >= healthCacheTime {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), healthTimeout) // other requests get the value too
+		// If this client disconnects, read must continue, because other requests will get the same value.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), healthTimeout)
 		defer cancel()
 		c.value, c.readAt = read(ctx), now
 	}
@@ -60,11 +61,12 @@ func (s *Server) checkHealth(ctx context.Context) report {
 	type statuses = map[string]partStatus
 	r := report{Status: "ok", Info: statuses{}, Error: statuses{}, Details: statuses{}}
 	for i, part := range s.cfg.Health {
-		status, list := partStatus{"up"}, r.Info
-		if errs[i] != nil {
-			status, list, r.Status = partStatus{"down"}, r.Error, "error"
+		if errs[i] == nil {
+			r.Info[part.Name], r.Details[part.Name] = partStatus{"up"}, partStatus{"up"}
+		} else {
+			r.Error[part.Name], r.Details[part.Name] = partStatus{"down"}, partStatus{"down"}
+			r.Status = "error"
 		}
-		list[part.Name], r.Details[part.Name] = status, status
 	}
 	return r
 }
@@ -99,7 +101,7 @@ func (s *Server) serveAlive(x *exchange) error { return writeText(x, textType, h
 
 // serveReady answers 200 if load balancers should send requests to this node, else 503.
 func (s *Server) serveReady(x *exchange) error {
-	if s.draining.Load() {
+	if s.draining.Load() { // the node is about to stop
 		return writeText(x, textType, http.StatusServiceUnavailable, "draining\n")
 	}
 	ctx, cancel := context.WithTimeout(x.r.Context(), healthTimeout)

@@ -13,9 +13,9 @@ import (
 
 var errStorageFull = protocol.Unavailable("The server has no disk space for the export: free some, then continue the upload")
 
-// receiveImportPart receives a part of an export that an instance owner uploads, and returns the state of the import.
-// The state names the part that the client should send next. So a reply that got lost, or a part that was sent twice,
-// does no harm.
+// receiveImportPart receives one part of an exported archive, which an instance owner uploads in order to import it. It
+// returns the state of the import. The state names the part that the client should send next. So a reply that got lost,
+// or a part that was sent twice, does no harm.
 func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
 	grant, err := performAs[protocol.ImportPartGrant](x, &protocol.ImportPart.Operation)
 	if err != nil {
@@ -31,12 +31,15 @@ func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
 }
 
 // storeImportPart writes the body of a request to the storage. If the server does not need the part, grant.Size is 0,
-// and storeImportPart only reads the body, because a client may not notice a reply before it has sent everything.
+// and storeImportPart reads and discards the body, because a client might not notice a reply before it has sent
+// everything.
 func (s *Server) storeImportPart(x *exchange, grant *protocol.ImportPartGrant) error {
 	if grant.Size > 0 && x.r.ContentLength >= 0 && x.r.ContentLength != grant.Size {
 		return wrongPartSize(grant)
 	}
-	body, end := s.receiveBody(x, protocol.ImportPartSize+1) // + 1, because a read without budget fails, even at the end
+	// Once the budget is used up, every read fails with errBudget. The extra byte allows the read that returns io.EOF.
+	const budget = protocol.ImportPartSize + 1
+	body, end := s.receiveBody(x, budget)
 	defer end()
 	if grant.Size == 0 {
 		_, err := io.Copy(io.Discard, body)
@@ -65,7 +68,7 @@ func wrongPartSize(grant *protocol.ImportPartGrant) error {
 	return protocol.BadRequest(fmt.Sprintf("Part %d must have %d bytes", grant.Number, grant.Size))
 }
 
-// partError translates an error of storeImportPart for the client, and nil to nil.
+// partError translates an error of storeImportPart for the client. It returns nil if err is nil.
 func partError(err error) error {
 	switch {
 	case err == nil:

@@ -12,7 +12,7 @@ import (
 )
 
 // Limit allows at most Max hits in a window of length Per, which begins with the first hit. The hit that exceeds the
-// limit starts a block, which also has the length Per. Hits during a block are refused and do not prolong it.
+// limit starts a block, which also has the length Per. Hits during a block are refused and do not extend it.
 type Limit struct {
 	Name string // short, medium or long; clients see it in the names of headers
 	Max  int
@@ -30,10 +30,10 @@ var limitsOf = map[protocol.RateClass][]Limit{
 	protocol.RateInvite:   perSecondAndMinute(5, 20),
 	protocol.RatePassword: perSecondAndMinute(2, 5),
 	protocol.RateReset:    perSecondAndMinute(3, 10),
-	protocol.RatePerItem:  burstLimits, // applies to sockets, too, unlike RateBurst
+	protocol.RatePerItem:  burstLimits, // unlike RateBurst, this class also limits calls over sockets
 	protocol.RateBurst:    burstLimits,
 	protocol.RateExport:   {{"short", 1, time.Second}, {"medium", 3, time.Minute}, {"long", 10, time.Hour}},
-	// Nobody reaches the first of these limits, but clients see it in headers.
+	// The "short" limit of RateCapture is never reached. It exists because clients see it in headers.
 	protocol.RateCapture: {{"short", 100, 10 * time.Second}, {"medium", 3, time.Minute}, {"long", 15, time.Hour}},
 }
 
@@ -41,13 +41,14 @@ var limitsOf = map[protocol.RateClass][]Limit{
 // notifications as read when a channel is opened, and read every conversation after a reconnect.
 var burstLimits = []Limit{{"short", 200, time.Second}, {"medium", 1000, 10 * time.Second}, {"long", 3000, time.Minute}}
 
-// appliesOnlyToREST reports whether the limits of a class do not apply to sockets, which have their own limits.
+// appliesOnlyToREST reports whether calls over sockets skip the limits of a class. Sockets have rate limits of their
+// own.
 func appliesOnlyToREST(class protocol.RateClass) bool {
 	return class == protocol.RateDefault || class == protocol.RateExempt || class == protocol.RateBurst
 }
 
-// refreshLimits are for refreshes with a valid token. They are high, because every browser tab refreshes its
-// token, and a client that is refused must log in again.
+// refreshLimits apply to requests that exchange a valid refresh token for new tokens. They are high, because every
+// browser tab refreshes its token, and a client that is refused must log in again.
 var refreshLimits = perSecondAndMinute(20, 60)
 
 // perSecondAndMinute returns limits for a second and a minute. The limit for 10 seconds is the same for all classes.
@@ -68,7 +69,7 @@ type bucket struct {
 // hitResult says whether a hit was refused, and how many more hits the limits allow.
 type hitResult struct {
 	refusedBy int                   // index of the limit that refused the hit, or notRefused
-	states    [maxLimits]limitState // by index of the limit; not set after refusedBy
+	states    [maxLimits]limitState // by index of the limit; zero for the limits after the one that refused
 }
 
 const notRefused = -1
@@ -79,7 +80,8 @@ type limitState struct {
 	resetIn   int64 // milliseconds until the window or the block ends
 }
 
-// limiter counts hits. Hits with the same key are counted together, such as all calls of one operation by one user.
+// limiter counts hits. Hits with the same key are counted together. For example, all calls of one operation by one user
+// share a key.
 type limiter interface {
 	// hit counts a hit of a key against each of the limits. now is in Unix milliseconds.
 	hit(ctx context.Context, key string, limits []Limit, now int64) hitResult
@@ -122,8 +124,8 @@ func hitBuckets(buckets *[maxLimits]bucket, limits []Limit, now int64) hitResult
 }
 
 const (
-	maxLimitKeys = 1 << 18 // of a memoryLimiter, with about 200 bytes each
-	evictSample  = 16      // keys that evict compares
+	maxLimitKeys = 1 << 18 // most keys in a memoryLimiter; each takes about 200 bytes
+	evictSample  = 16      // how many keys evict compares
 )
 
 // memoryLimiter counts the hits of this node in memory.
@@ -231,8 +233,8 @@ type limitError struct {
 func (e *limitError) Error() string { return e.refusal.Error() }
 func (e *limitError) Unwrap() error { return e.refusal }
 
-// setHeaders sets Retry-After for the exceeded limit. It removes the headers of the route's limits. They are
-// present if the route accepted the request and a later check, such as that of login attempts, refused it.
+// setHeaders sets Retry-After for the exceeded limit. It also removes the X-RateLimit headers. These are already set if
+// the route's limits accepted the request and a later limit, such as the one for login attempts, refused it.
 func (e *limitError) setHeaders(h http.Header) {
 	for _, names := range headersByLimit {
 		for _, name := range []string{names.limit, names.remaining, names.reset} {

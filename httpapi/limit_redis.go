@@ -16,9 +16,13 @@ const (
 )
 
 // hitScript does in Redis what hitBuckets does in memory, with the clock of Redis. The state of a key is a
-// hash with the fields h (hits), e (end of the window) and b (blocked until) for each limit. It expires with
-// its last window or block. The script returns the index of the limit that refused the hit, or -1, and then
-// for each limit the remaining hits and the milliseconds until its window or block ends.
+// hash with the fields h (hits), e (end of the window) and b (blocked until) for each limit. The field names end with
+// the index of the limit, as in h0. The hash expires when its last window or block ends.
+//
+// KEYS[1] is the key. ARGV has two numbers for each limit: Max, and Per in milliseconds.
+//
+// The result starts with the index of the limit that refused the hit, or -1. Two numbers follow for each limit that was
+// checked: the remaining hits, and the milliseconds until its window or block ends.
 var hitScript = redis.NewScript(`
 local time = redis.call('TIME') -- seconds and microseconds
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
@@ -122,8 +126,9 @@ func (l *redisLimiter) hitRedis(ctx context.Context, key string, limits []Limit)
 		return hitResult{}, err
 	}
 	r := hitResult{refusedBy: int(out[0])}
-	for i := 0; 2*i+2 < len(out); i++ {
-		r.states[i] = limitState{int(out[2*i+1]), out[2*i+2]}
+	pairs := out[1:] // two numbers for each limit that was checked
+	for i := range len(pairs) / 2 {
+		r.states[i] = limitState{remaining: int(pairs[2*i]), resetIn: pairs[2*i+1]}
 	}
 	return r, nil
 }

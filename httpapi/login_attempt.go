@@ -12,8 +12,9 @@ import (
 var (
 	// attemptLimits are for login attempts at one account from one network. A successful login resets their counters.
 	attemptLimits = []Limit{{"short", 10, time.Minute}, {"medium", 20, 10 * time.Minute}, {"long", 50, time.Hour}}
-	// newNetworkLimits are for login attempts at one account from all new networks together: those from which nobody has
-	// logged in to it. An attacker with many networks reaches them, but the user can still log in from a known network.
+	// newNetworkLimits are for login attempts at one account from all new networks together. A network is new if nobody
+	// has logged in to the account from it. These limits stop an attacker who has many networks, while the user can
+	// still log in from a known network.
 	newNetworkLimits = []Limit{{"long", 100, time.Hour}}
 )
 
@@ -24,8 +25,9 @@ type loginAttempt struct {
 }
 
 // countLoginAttempt counts an attempt to log in, and returns an error if there were too many. It must be called before
-// the password is checked, because otherwise parallel attempts would exceed the limits. For an unknown user name, user
-// is zero. Such attempts are counted too, so that the errors do not reveal which accounts exist.
+// the password is checked, because otherwise parallel attempts would exceed the limits. If no account has the user
+// name, the parameter user must be zero. Such attempts are counted too, so that the errors do not reveal which accounts
+// exist.
 func (s *Server) countLoginAttempt(
 	ctx context.Context, c *operationCall, username string, user protocol.UserID,
 ) (loginAttempt, error) {
@@ -47,7 +49,9 @@ func (s *Server) countLoginAttempt(
 	// A refresh token, even one whose session has ended, proves that this browser has logged in before.
 	for _, token := range c.tokenCookies.refresh {
 		owner, _, err := s.cfg.Auth.ReadRefresh(token)
-		hasLoggedIn = hasLoggedIn || err == nil && owner == user
+		if err == nil && owner == user {
+			hasLoggedIn = true
+		}
 	}
 	if hasLoggedIn {
 		return a, nil

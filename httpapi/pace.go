@@ -8,14 +8,14 @@ import (
 )
 
 // A client must send or receive long bodies at a rate of at least paceUnit bytes in timePer128KiB, which is about 4
-// KiB/s. A pacedReader or pacedWriter adds up the time that the client uses, and subtracts the time that was allowed
-// for the bytes transferred. When the result reaches timePer128KiB, the client is too slow. The time that the server
-// needs does not count.
+// KiB/s. A pacedReader or pacedWriter tracks how far the client lags behind this rate. Time spent waiting for the
+// client increases the lag, and transferred bytes reduce it, but not below zero. When the lag reaches timePer128KiB,
+// the client is too slow. Time that the server spends on its own work does not count.
 const (
 	paceUnit      = 128 << 10 // bytes
 	timePer128KiB = 30 * time.Second
-	// crowdedFactor is how many times faster a client must send while all slots for uploads are taken: 64
-	// KiB/s instead of 4. Otherwise a few very slow clients could occupy all slots for days.
+	// crowdedFactor is how many times faster a client must send while the node runs as many uploads as it allows: 64
+	// KiB/s instead of 4. Otherwise a few very slow clients could block all other uploads for days.
 	crowdedFactor = 15
 )
 
@@ -29,8 +29,8 @@ type pacedReader struct {
 	budget        int64         // bytes that may still be read; the caller raises it for each part of the body
 	timePer128KiB time.Duration // the constant of this name, or less in tests
 	isCrowded     func() bool   // reports whether the client must be faster by crowdedFactor
-	// usedShare is the part of the allowed time that the client has used, from 0 to 1. Received bytes reduce it. It is not
-	// a time, because the allowed time changes with isCrowded.
+	// usedShare is the client's lag as a fraction of the allowed lag, from 0 to 1. It is a fraction and not a duration,
+	// because the allowed lag changes with isCrowded.
 	usedShare float64
 }
 
@@ -42,8 +42,8 @@ func (s *Server) receiveBody(x *exchange, budget int64) (body *pacedReader, end 
 		r: x.r.Body, rc: rc, budget: budget, timePer128KiB: s.uploadTimePer128KiB, isCrowded: s.uploads.isFull,
 	}
 	return body, func() {
-		_ = rc.SetReadDeadline(time.Time{})                   // when a deadline passes, net/http cancels the request
-		_ = rc.SetWriteDeadline(time.Now().Add(writeTimeout)) // runHandler has removed it
+		_ = rc.SetReadDeadline(time.Time{})                   // an expired deadline would cancel the request
+		_ = rc.SetWriteDeadline(time.Now().Add(writeTimeout)) // runHandler has removed the write deadline for the upload
 	}
 }
 
@@ -56,25 +56,29 @@ func (p *pacedReader) Read(b []byte) (int, error) {
 		perUnit /= crowdedFactor
 	}
 	start := time.Now()
-	_ = p.rc.SetReadDeadline(start.Add(time.Duration((1 - p.usedShare) * perUnit))) // fails in tests without a connection
+	timeLeft := time.Duration((1 - p.usedShare) * perUnit)
+	_ = p.rc.SetReadDeadline(start.Add(timeLeft)) // fails in tests without a connection
 	n, err := p.r.Read(b[:min(int64(len(b)), p.budget)])
 	p.budget -= int64(n)
-	p.usedShare = max(p.usedShare+float64(time.Since(start))/perUnit-float64(n)/paceUnit, 0)
+	spentShare := float64(time.Since(start)) / perUnit
+	earnedShare := float64(n) / paceUnit
+	p.usedShare = max(p.usedShare+spentShare-earnedShare, 0)
 	return n, err
 }
 
-// pacedWriter sends a long response to a client. A write fails if the client is too slow. It may have at most paceUnit
-// bytes, because it must end within timePer128KiB.
+// pacedWriter sends a long response to a client. A write fails if the client is too slow. Callers must write at most
+// paceUnit bytes at once, because each write has to finish within timePer128KiB.
 type pacedWriter struct {
 	w        io.Writer
 	rc       *http.ResponseController
-	usedTime time.Duration // part of timePer128KiB that the client has used; sent bytes reduce it
+	usedTime time.Duration // the client's lag
 }
 
 func (p *pacedWriter) Write(b []byte) (int, error) {
 	start := time.Now()
 	_ = p.rc.SetWriteDeadline(start.Add(timePer128KiB - p.usedTime)) // fails in tests without a connection
 	n, err := p.w.Write(b)
-	p.usedTime = max(p.usedTime+time.Since(start)-timePer128KiB*time.Duration(n)/paceUnit, 0)
+	earnedTime := timePer128KiB * time.Duration(n) / paceUnit
+	p.usedTime = max(p.usedTime+time.Since(start)-earnedTime, 0)
 	return n, err
 }

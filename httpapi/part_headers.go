@@ -27,9 +27,9 @@ type partHeaderCleaner struct {
 	started   bool   // the first delimiter was read
 	inHeaders bool   // the next bytes are headers of a part, not content
 
-	// What Read returns next: first cleaned, then the next unchanged bytes of r, then err.
-	cleaned   []byte
-	unchanged int // number of bytes
+	// Read returns the following three in this order.
+	cleaned   []byte // a header line that was already read from r
+	unchanged int    // how many bytes to pass on from r as they are
 	err       error
 }
 
@@ -63,12 +63,12 @@ func (c *partHeaderCleaner) Read(p []byte) (int, error) {
 	}
 }
 
-// readFirstDelimiter keeps the delimiter at the beginning of the body. If something else comes first, that counts as
-// content.
+// readFirstDelimiter lets the delimiter at the beginning of the body pass unchanged. If the body begins with anything
+// else, those bytes are treated as content.
 func (c *partHeaderCleaner) readFirstDelimiter() {
 	c.started = true
 	first := c.delimiter[len("\r\n"):]
-	if b, _ := c.r.Peek(len(first)); bytes.Equal(b, first) { // the next read returns the error again
+	if b, _ := c.r.Peek(len(first)); bytes.Equal(b, first) { // if Peek fails, the next read reports the error
 		c.unchanged, c.inHeaders = len(first), true
 	}
 }
@@ -76,7 +76,7 @@ func (c *partHeaderCleaner) readFirstDelimiter() {
 // readHeaderLine cleans one line. An empty line ends the headers.
 func (c *partHeaderCleaner) readHeaderLine() {
 	line, err := c.r.ReadSlice('\n')
-	if err != nil { // the body ends, or the line is too long; both pass unchanged
+	if err != nil { // the body ends, or the line is too long; in both cases the bytes pass unchanged
 		c.cleaned, c.inHeaders = bytes.Clone(line), false
 		if err != bufio.ErrBufferFull { //nolint:errorlint // never wrapped
 			c.err = err
@@ -97,7 +97,7 @@ func (c *partHeaderCleaner) readHeaderLine() {
 	c.cleaned = cleaned
 }
 
-// readContent returns the buffered content unchanged, up to the end of the next delimiter.
+// readContent lets the buffered content pass unchanged, up to the end of the next delimiter.
 func (c *partHeaderCleaner) readContent() {
 	b, err := c.r.Peek(len(c.delimiter))
 	if err != nil { // the rest is too short for another delimiter
@@ -109,5 +109,6 @@ func (c *partHeaderCleaner) readContent() {
 		c.unchanged, c.inHeaders = contentSize+len(c.delimiter), true
 		return
 	}
-	c.unchanged = len(b) - len(c.delimiter) + 1 // the rest may be the beginning of a delimiter
+	heldBack := len(c.delimiter) - 1 // the last bytes might be the beginning of a delimiter
+	c.unchanged = len(b) - heldBack
 }

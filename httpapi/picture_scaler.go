@@ -40,7 +40,7 @@ type pictureScaler struct {
 
 // scaledPicture is a stored version of a picture.
 type scaledPicture struct {
-	size     int64 // bytes; 0: there is none, and the original is sent
+	size     int64 // bytes; 0: no smaller version can be made, so the original is sent
 	mimeType string
 }
 
@@ -75,8 +75,8 @@ func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original
 	return chosen
 }
 
-// waitForScaled returns a version that this node does not know yet. It fails if the version cannot be made, or not
-// within scaleWait. After scaleWait, findOrMake continues, so that a later request gets the version.
+// waitForScaled returns a version that is not in s.known yet. It fails if findOrMake fails or takes longer than
+// scaleWait. In the second case findOrMake continues in the background, so that a later request gets the version.
 func (s *pictureScaler) waitForScaled(x *exchange, original storedFile, path string, width int) (scaledPicture, error) {
 	detached := context.WithoutCancel(x.r.Context()) // other requests may wait for the same version
 	result := s.making.DoChan(path, func() (any, error) { return s.findOrMake(detached, original, path, width) })
@@ -143,7 +143,7 @@ func (s *pictureScaler) typeOfStored(ctx context.Context, storage, path string, 
 }
 
 // make scales a picture, stores the result and returns its size. If the result is not smaller than the original, or the
-// picture cannot be scaled, it stores an empty file, so that no node tries it again.
+// picture cannot be scaled, it stores an empty file, so that no node tries again.
 func (s *pictureScaler) make(ctx context.Context, original storedFile, path string, width int) (size int64, err error) {
 	select {
 	case s.slot <- struct{}{}:
@@ -155,9 +155,11 @@ func (s *pictureScaler) make(ctx context.Context, original storedFile, path stri
 	if err != nil {
 		return 0, err
 	}
-	content, err := picture.Scale(in, width)
+	content, err := picture.Scale(in, width) // content and err are both nil if the picture cannot be scaled
 	in.Close()
-	if err = errors.Join(err, ctx.Err()); err != nil { // Scale returns nil, and no error, for a read that timed out
+	// Scale mistakes a read that timed out for a picture that cannot be scaled. So check ctx too, or a timeout would
+	// store the empty file.
+	if err = errors.Join(err, ctx.Err()); err != nil {
 		return 0, err
 	}
 	if int64(len(content)) >= original.size {

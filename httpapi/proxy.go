@@ -78,7 +78,8 @@ func (t TrustProxy) Client(r *http.Request) netip.Addr {
 	}
 	forwarded := strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")
 	for hop := 0; hop < len(forwarded) && t.trusts(client, hop); hop++ {
-		// client is a trusted proxy, so the address that it has appended is that of the real client or the next proxy.
+		// The address in client belongs to a trusted proxy. That proxy has appended the address that connected to it,
+		// which is the real client or another proxy.
 		previous := parseForwarded(strings.TrimSpace(forwarded[len(forwarded)-1-hop]))
 		if !previous.IsValid() {
 			break
@@ -118,8 +119,8 @@ func parseAddrPort(s string) netip.Addr {
 }
 
 // Origin returns the scheme and host at which the client reached this server, for example
-// "https://chat.example.com". It uses the headers of the nearest proxy if that is trusted, else
-// those of the request. It returns "" if the host is malformed.
+// "https://chat.example.com". If the nearest proxy is trusted, its X-Forwarded headers override the scheme and host of
+// the request. It returns "" if the host is malformed.
 func (t TrustProxy) Origin(r *http.Request) string {
 	scheme, host := "http", r.Host
 	if r.TLS != nil {
@@ -139,7 +140,7 @@ func (t TrustProxy) Origin(r *http.Request) string {
 	return scheme + "://" + host
 }
 
-// lastItem returns the last item of a comma-separated header, which the nearest proxy has added.
+// lastItem returns the last item of a comma-separated header. This is the item that the nearest proxy has added.
 func lastItem(values []string) string {
 	list := strings.Split(strings.Join(values, ","), ",")
 	return strings.TrimSpace(list[len(list)-1])
@@ -156,20 +157,20 @@ func (s *Server) origin(r *http.Request) string {
 	}
 	origin := s.cfg.TrustProxy.Origin(r)
 	if host, isHTTP := strings.CutPrefix(origin, "http://"); isHTTP && s.cfg.SecureCookies {
-		return "https://" + host // such cookies work only if a proxy serves HTTPS to browsers
+		return "https://" + host // secure cookies work only if a proxy serves HTTPS to browsers
 	}
 	return origin
 }
 
 // sameOriginPage returns the origin of the page that sent a request if the page is from this server, else "".
-// Behind a proxy that ends TLS or changes the Host header, only the browser knows this origin. Scripts cannot
-// forge the headers that it reads.
+// Behind a proxy that terminates TLS or changes the Host header, only the browser knows this origin. Scripts cannot
+// forge the headers that this function reads.
 func sameOriginPage(r *http.Request) string {
 	if r.Header.Get("Sec-Fetch-Site") != "same-origin" {
 		return ""
 	}
 	u, err := url.Parse(cmp.Or(r.Header.Get("Origin"), r.Referer()))
-	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
+	if err != nil || u.Host == "" || (u.Scheme != "http" && u.Scheme != "https") {
 		return ""
 	}
 	return u.Scheme + "://" + u.Host

@@ -15,7 +15,7 @@ func ParseTypes(list string) []string { return splitList(strings.ToLower(list)) 
 func CheckTypes(types []string) error {
 	for _, t := range types {
 		main, isWildcard := strings.CutSuffix(t, "/*")
-		isValid := isMediaType(t) || isWildcard && isTypeOrSubtype(main)
+		isValid := isMediaType(t) || (isWildcard && isTypeOrSubtype(main))
 		if !isValid {
 			return fmt.Errorf("%q is no media type such as application/zip or video/*", t)
 		}
@@ -33,7 +33,8 @@ func isMediaType(s string) bool {
 func isTypeOrSubtype(s string) bool {
 	for i, c := range []byte(s) {
 		isAlphanumeric := c >= 'a' && c <= 'z' || c >= '0' && c <= '9'
-		if !isAlphanumeric && (i == 0 || strings.IndexByte("!#$&-^_.+", c) < 0) {
+		isAllowedSymbol := i > 0 && strings.IndexByte("!#$&-^_.+", c) >= 0 // a symbol must not come first
+		if !isAlphanumeric && !isAllowedSymbol {
 			return false
 		}
 	}
@@ -47,8 +48,9 @@ var windowsPrograms = []string{
 	"application/x-ms-dos-executable", "application/x-dosexec", "application/x-exe", "application/exe",
 }
 
-// checkRefused returns an error if a file has a type that the operator refuses. It checks the declared type, the
-// detected type, and the type with which the file would be stored.
+// checkRefused returns an error if a file has a type that the operator refuses. It checks the type that the client
+// declared, the type detected from head (the first bytes of the file), and the type with which the file would be
+// stored.
 func checkRefused(refused []string, declared string, head []byte) error {
 	if len(refused) == 0 {
 		return nil
@@ -61,11 +63,11 @@ func checkRefused(refused []string, declared string, head []byte) error {
 	for _, r := range refused {
 		prefix, isWildcard := strings.CutSuffix(r, "*")
 		for _, t := range types {
-			if t == canonicalType(r) || isWildcard && strings.HasPrefix(t, prefix) {
+			if t == canonicalType(r) || (isWildcard && strings.HasPrefix(t, prefix)) {
 				return protocol.ErrTypeRefused(r)
 			}
 		}
-		if detected.Is(r) { // package mimetype knows more names of a type than aliases
+		if detected.Is(r) { // package mimetype knows alternative names of types that canonicalType does not
 			return protocol.ErrTypeRefused(r)
 		}
 	}

@@ -16,24 +16,25 @@ import (
 )
 
 // Recorders sends messages to the recorders of the nodes. A recorder keeps the last minutes of a user's screen share,
-// from which the user can make clips. Only the node that has recorded them has the files. The operations for recordings
-// return a protocol.ReplayLocation: this node and the id of the recording, which is called Session.
+// from which the user can make clips. The files of a recording exist only on the node that made it. The operations for
+// recordings return a protocol.ReplayLocation, which names that node and the recording. Its field Session is the id of
+// the recording, not of a login.
 type Recorders interface {
 	Ask(ctx context.Context, node string, msg any) (any, error)
 }
 
 const (
 	segmentPrefix = "/api/livekit/replay/preview/segment/"
-	// segmentCacheControl forbids caching, because the segments of the next recording, and of the
-	// next user of the browser, have the same names.
+	// segmentCacheControl forbids caching, because all recordings use the same segment names. A cache would show old
+	// segments in the next recording, or to the next user of the browser.
 	segmentCacheControl = "private, no-store"
-	// closeReplayTimeout is how long a request waits until the recorder has closed the video that was downloaded. If this
-	// fails, the recorder closes it later by itself.
+	// closeReplayTimeout is how long a request waits until the recorder has closed the video that was downloaded. After
+	// a timeout, the recorder closes the video later by itself.
 	closeReplayTimeout = 5 * time.Second
 )
 
-// segmentNames matches the names of segments. The recorder makes no .ts files, but existing clients expect the
-// error "not found" for them, not "malformed name".
+// segmentNames matches the names of segments. It accepts .ts although the recorder makes no such files, because
+// existing clients expect the error "not found" for them, not "malformed name".
 var segmentNames = regexp.MustCompile(`^[\w-]+\.(?:ts|m4s|mp4)$`)
 
 // askRecorder sends a message to the recorder of a node and returns the answer. If the recording has just
@@ -43,7 +44,7 @@ func askRecorder[T any](x *exchange, node string, msg any) (*T, error) {
 	clientErr, isClientErr := errors.AsType[*protocol.Error](err)
 	switch {
 	case isClientErr && clientErr.Message == protocol.ErrNoReplay.Message: // errors.Is does not compare messages
-		return nil, protocol.ErrNoReplayToShow
+		return nil, protocol.ErrNoReplayToShow // the same error, but with the text that clients expect for a preview
 	case err != nil:
 		return nil, err
 	}
@@ -99,7 +100,7 @@ func (s *Server) serveSegment(x *exchange) error {
 	h := x.w.Header()
 	h["Content-Type"], h["Cache-Control"] = []string{protocol.ReplaySegment.Serves}, []string{segmentCacheControl}
 	r := x.r.Clone(x.r.Context())       // because normalizeRange changes its headers
-	_ = normalizeRange(r, segment.size) // the offset is for files that must be opened there
+	_ = normalizeRange(r, segment.size) // the returned offset is not needed, because segment can read at any offset
 	http.ServeContent(newFileWriter(x, segment.size), r, "", time.Time{}, segment.content())
 	if err := segment.failure(); err != nil && x.r.Context().Err() == nil {
 		x.log(slog.LevelWarn, "a recorder failed and the client received only a part of a segment", err)
@@ -108,15 +109,15 @@ func (s *Server) serveSegment(x *exchange) error {
 	return nil
 }
 
-// downloadReplay sends the last minutes of the caller's recording as one video, which the recorder makes for OpenReplay
-// and keeps until CloseReplay.
+// downloadReplay sends the last minutes of the caller's recording as one video. The recorder makes the video when it
+// receives OpenReplay, and keeps it until it receives CloseReplay.
 func (s *Server) downloadReplay(x *exchange) error {
 	recording, err := performAs[protocol.ReplayLocation](x, &protocol.ReplayStream.Operation)
 	if err != nil {
 		return err
 	}
 	videoID := protocol.AnyID(protocol.NewRandomID[struct{}]())
-	defer func() { // even if OpenReplay fails, because only its answer may be lost
+	defer func() { // also if OpenReplay fails, because the recorder might have made the video and only its reply was lost
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(x.r.Context()), closeReplayTimeout)
 		defer cancel()
 		if _, err := s.cfg.Recorders.Ask(ctx, recording.Node, &protocol.CloseReplay{ID: videoID}); err != nil {
@@ -153,8 +154,8 @@ func (s *Server) downloadReplay(x *exchange) error {
 	return nil
 }
 
-// recordingFile reads a file of a recorder. It keeps one part of the file in memory. It has a mutex for the same reason
-// as fileContent.
+// recordingFile reads a file of a recorder. It keeps one part of the file in memory. It has a mutex, because for a
+// request with several ranges, http.ServeContent reads in another goroutine, which can outlive the call.
 type recordingFile struct {
 	read func(offset int64) (*protocol.ReplayPart, error) // asks the recorder
 	size int64

@@ -25,7 +25,7 @@ type resetView struct {
 }
 
 // serveResetPage serves the page to which a reset link leads. The built-in web client shows this page in the
-// language of the user. It gets the form of reset.html too, for browsers without scripts.
+// language of the user. The client's page also includes the form of reset.html, for browsers without scripts.
 func (s *Server) serveResetPage(x *exchange) error {
 	view := resetView{Token: x.r.URL.Query().Get("token")}
 	if s.cfg.Web == nil || !s.cfg.Web.IsBuiltIn() {
@@ -66,6 +66,7 @@ func (s *Server) writeResetPage(x *exchange, status int, view resetView) error {
 	if err := resetPage.Execute(&page, view); err != nil {
 		return err
 	}
+	// Use the Content-Security-Policy of the front page, but allow the form to be submitted to this server.
 	policy := strings.Replace(frontPolicy, "form-action 'none'", "form-action 'self'", 1)
 	return writePage(x, status, page.Bytes(), policy, "no-store")
 }

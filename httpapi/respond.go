@@ -42,8 +42,8 @@ func writeReply(w http.ResponseWriter, r *http.Request, status int, reply any) e
 	return err
 }
 
-// encodeReply returns the JSON of a reply. The result shares the memory of buf, which must be empty, or of a reply that
-// is JSON already.
+// encodeReply returns the JSON of a reply. buf must be empty. The result is not a copy: it points into buf or, if the
+// reply is already a json.RawMessage, into the reply.
 func encodeReply(buf *bytes.Buffer, reply any) ([]byte, error) {
 	if encoded, ok := reply.(json.RawMessage); ok {
 		return encoded, nil
@@ -54,7 +54,7 @@ func encodeReply(buf *bytes.Buffer, reply any) ([]byte, error) {
 	return bytes.TrimSuffix(buf.Bytes(), []byte("\n")), err // the encoder appends a line break
 }
 
-// writeJSON writes a JSON body. If the client of a GET already has the same body, it answers 304 instead.
+// writeJSON writes a JSON body. If the client of a GET already has the same body, writeJSON responds with 304 instead.
 func writeJSON(w http.ResponseWriter, r *http.Request, status int, body []byte) {
 	h := w.Header()
 	if status == http.StatusOK && (r.Method == http.MethodGet || r.Method == http.MethodHead) {

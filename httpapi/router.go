@@ -23,13 +23,14 @@ type route struct {
 	name    string   // of the operation, for limits and logs
 	params  []string // names of the path parameters in their order
 	handler handler
-	login   loginOperation // runs a login operation, for handler and for sockets; nil for other operations
+	login   loginOperation // runs a login operation, both for HTTP and for sockets; nil for other routes
 	limits  []Limit        // nil: not limited
 	public  bool           // needs no access token
 	rawBody bool           // the handler reads the body itself
 
-	acceptsLinks bool // a signed link is valid instead of an access token
-	// perNetwork counts calls by network even if the user is known, so that nobody avoids the limits by more accounts.
+	acceptsLinks bool // a signed link is accepted in place of an access token
+	// perNetwork counts calls by network even if the user is known, so that nobody can get around the limits by using
+	// several accounts.
 	perNetwork bool
 }
 
@@ -76,7 +77,8 @@ func splitPath(path string) []string {
 	return strings.Split(path, "/")
 }
 
-// find returns the route of an escaped path and its unescaped parameters, or nil. The route of GET also serves HEAD.
+// find returns the route for a method and a URL-escaped path, or nil if there is none. It also returns the path
+// parameters, unescaped. A GET route also serves HEAD.
 func (rt *router) find(method, path string) (*route, map[string]string) {
 	if method == "HEAD" {
 		method = "GET"
@@ -95,7 +97,8 @@ func (rt *router) find(method, path string) (*route, map[string]string) {
 	return r, params
 }
 
-// find matches the remaining segments of a path below n. It appends the values of parameters to values.
+// find matches the remaining segments of a path below n. The slice values holds the path parameters matched so far, and
+// find returns it with the remaining ones appended.
 func (n *node) find(method string, segments, values []string) (*route, []string) {
 	if len(segments) == 0 {
 		return n.routes[method], values

@@ -36,8 +36,8 @@ type loginReply struct {
 	accessToken, refreshToken string
 	// clearAccess and clearRefresh make browsers delete the cookie.
 	clearAccess, clearRefresh bool
-	// ended names sessions of the caller whose sockets close after the reply, because the client needs its tokens to
-	// connect again; nil: none.
+	// ended names the caller's sessions that have ended; nil: none. Their sockets must be closed only after the reply
+	// is sent, because the client needs the new tokens to reconnect.
 	ended *protocol.EndSessions
 }
 
@@ -95,8 +95,8 @@ func (s *Server) login(ctx context.Context, c *operationCall) (*loginReply, erro
 }
 
 // startSession starts a session for an account whose password was checked against account.Hash. It replaces the session
-// that the client had before. The refresh token in the request identifies that session, because many clients share
-// their device name and address.
+// that the client had before. The refresh token in the request identifies that session. Device name and address could
+// not, because many clients have the same ones.
 func (s *Server) startSession(
 	ctx context.Context, c *operationCall, account persistence.LoginRow,
 ) (*loginReply, error) {
@@ -109,8 +109,8 @@ func (s *Server) startSession(
 		return nil, err
 	}
 	row.Session = protocol.SessionID(protocol.NewRandomID[struct{}]())
-	row.Network = c.caller.Network() // OpenSession adds it to the known networks, see countLoginAttempt
-	if len(previous) > 0 {           // the first is the newest, see cookieValues
+	row.Network = c.caller.Network() // OpenSession records it as known, which relaxes the limits for later logins
+	if len(previous) > 0 {           // a browser can send two refresh cookies; the first is the newer one
 		row.ReplacedSession = previous[0]
 	}
 	isStored, err := s.cfg.DB.OpenSession(ctx, row, account.Hash)
@@ -149,7 +149,7 @@ func (s *Server) refresh(ctx context.Context, c *operationCall) (*loginReply, er
 	return nil, err
 }
 
-// exchangeRefreshToken makes a refresh token invalid and issues new tokens for its session.
+// exchangeRefreshToken invalidates a refresh token and issues new tokens for its session.
 func (s *Server) exchangeRefreshToken(ctx context.Context, c *operationCall, token string) (*loginReply, error) {
 	user, tokenID, err := s.cfg.Auth.ReadRefresh(token)
 	if err != nil {
@@ -192,7 +192,8 @@ func (s *Server) newRefreshToken(
 	if err != nil {
 		return persistence.RefreshToken{}, "", err
 	}
-	// Postgres stores only UTF-8 without zero bytes. The limit of the length may split a character.
+	// Postgres stores only UTF-8 without zero bytes. Truncating can split a character, so ToValidUTF8 runs again
+	// afterwards.
 	agent := strings.ToValidUTF8(strings.ReplaceAll(c.caller.Agent, "\x00", ""), "")
 	storedAgent := strings.ToValidUTF8(agent[:min(len(agent), maxAgent)], "")
 	now := s.now()
@@ -225,7 +226,8 @@ func (s *Server) logout(ctx context.Context, c *operationCall) (*loginReply, err
 	if err != nil {
 		return nil, err
 	}
-	sessions, accessTokenIDs := append(sessions, c.caller.Session), []protocol.AnyID{c.caller.Token}
+	sessions = append(sessions, c.caller.Session)
+	accessTokenIDs := []protocol.AnyID{c.caller.Token}
 	for _, token := range c.tokenCookies.access {
 		if owner, _, err := s.cfg.Auth.ReadAccess(token); err == nil && owner.UserID == user {
 			sessions, accessTokenIDs = append(sessions, owner.Session), append(accessTokenIDs, owner.Token)
@@ -237,12 +239,15 @@ func (s *Server) logout(ctx context.Context, c *operationCall) (*loginReply, err
 	}
 	s.publishSessionEnd(ctx, c, user, sessionEnd("logged out", sessions...))
 	reply := &loginReply{body: protocol.Text{Message: "Logged out successfully"}, clearAccess: true}
-	_, reply.clearRefresh = c.refreshTokens() // without a refresh token, existing clients expect only one deleted cookie
+	// Existing clients expect the refresh cookie to be deleted only if they have sent a refresh token.
+	_, sentRefreshToken := c.refreshTokens()
+	reply.clearRefresh = sentRefreshToken
 	return reply, nil
 }
 
 // refreshTokens returns the refresh tokens in the cookies of a request or, if there are none, the one in its body.
-// If the field of the body is malformed, sent is true, but tokens is empty.
+// The result sent reports whether the client sent any. If the body's refreshToken is not a string, sent is true but
+// tokens is empty.
 func (c *operationCall) refreshTokens() (tokens []string, sent bool) {
 	if len(c.tokenCookies.refresh) > 0 {
 		return c.tokenCookies.refresh, true
@@ -279,7 +284,7 @@ func (s *Server) refreshingUser(c *operationCall) string {
 }
 
 // sessionsOfRefreshTokens returns the sessions to which the refresh tokens of a request belong. It ignores tokens of
-// other users, but not tokens that were already exchanged for new ones.
+// other users. A token that was already exchanged for a new one still identifies its session.
 func (s *Server) sessionsOfRefreshTokens(
 	ctx context.Context, c *operationCall, user protocol.UserID,
 ) ([]protocol.SessionID, error) {
@@ -315,4 +320,5 @@ func sessionEnd(reason string, sessions ...protocol.SessionID) protocol.EndSessi
 	return protocol.EndSessions{Logins: protocol.Logins{Only: sessions}, Reason: reason}
 }
 
+// isNotFound reports whether err is a *protocol.Error with the code NotFound, whatever its text.
 func isNotFound(err error) bool { return errors.Is(err, protocol.NotFound("")) }

@@ -33,8 +33,9 @@ func (s *Server) loginHandler(op *protocol.Operation, run loginOperation) handle
 	}
 }
 
-// setTokenCookies sets the cookies for new tokens, and deletes cookies that are no longer valid. Browsers send a Lax
-// cookie also if a link on another site leads here, for example to a file. They never send a Strict one then.
+// setTokenCookies sets the cookies for new tokens, and deletes cookies that are no longer valid. When a user follows a
+// link from another site, for example to a file, the browser sends SameSite=Lax cookies but not SameSite=Strict ones.
+// So it sends the access token, but not the refresh token.
 func (s *Server) setTokenCookies(h http.Header, reply *loginReply) {
 	if reply.accessToken != "" {
 		s.setCookies(h, accessCookie, reply.accessToken, protocol.AccessTokenLifetime, "Lax")
@@ -52,7 +53,8 @@ func (s *Server) setTokenCookies(h http.Header, reply *loginReply) {
 // tokens too, so that users can log out of a client that they have not used for some time.
 func (s *Server) authenticateLogout(x *exchange) error {
 	caller, err := s.authenticate(x, s.accessTokens(x.r))
-	// errors.Is would also accept the errors for revoked tokens and banned users, which must stay errors.
+	// An expired token yields exactly ErrUnauthorized. Compare with ==, because errors.Is would also match the errors
+	// for revoked tokens and banned users, who must still be refused.
 	if clientErr, _ := errors.AsType[*protocol.Error](err); clientErr == protocol.ErrUnauthorized {
 		caller, err = s.callerOfExpiredToken(x.r)
 	}
@@ -60,7 +62,8 @@ func (s *Server) authenticateLogout(x *exchange) error {
 	return err
 }
 
-// callerOfExpiredToken returns the caller of the first access token with a valid signature.
+// callerOfExpiredToken returns the caller of the first access token with a valid signature, even if the token has
+// expired.
 func (s *Server) callerOfExpiredToken(r *http.Request) (protocol.Caller, error) {
 	for _, token := range s.accessTokens(r) {
 		if caller, _, err := s.cfg.Auth.ReadAccess(token); err == nil {

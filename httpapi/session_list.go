@@ -24,7 +24,8 @@ func (s *Server) listSessions(ctx context.Context, c *operationCall) (*loginRepl
 	return &loginReply{body: list}, nil
 }
 
-// currentSession returns the session of the refresh token that the client sent or, without one, of its access token.
+// currentSession returns the session of the refresh token that the client sent. If the client sent none, it returns the
+// session of the access token.
 func (s *Server) currentSession(ctx context.Context, c *operationCall) (protocol.SessionID, error) {
 	presented, err := s.sessionsOfRefreshTokens(ctx, c, c.caller.UserID)
 	switch {
@@ -54,8 +55,9 @@ func (s *Server) revokeSession(ctx context.Context, c *operationCall) (*loginRep
 	if err != nil {
 		return nil, err
 	}
-	// EndSession also ends the sessions that the chosen session has replaced, because their access tokens still work.
-	keep := []protocol.SessionID{current, c.caller.Session} // these must not end, even if they were replaced
+	// A login replaces the client's previous session, but the access tokens of that session still work. So EndSession
+	// also ends the sessions that the chosen session has replaced, except those in keep.
+	keep := []protocol.SessionID{current, c.caller.Session} // the sessions that this request uses
 	ended, err := s.cfg.DB.EndSession(ctx, user, session, keep, now)
 	if err != nil {
 		return nil, err

@@ -10,16 +10,17 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// HandlesSocketCall reports whether socket clients must call an operation through Call: login operations, and
-// operations with strict rate limits, which clients could otherwise avoid by using a socket. It returns false for
-// RESTOnly operations, because Config.Do refuses them for sockets.
+// HandlesSocketCall reports whether socket clients must call an operation through Call. This is true for login
+// operations. It is also true for operations with strict rate limits, because clients could otherwise avoid the limits
+// by using a socket. It returns false for RESTOnly operations, because Config.Do refuses them for sockets.
 func (s *Server) HandlesSocketCall(op *protocol.Operation) bool {
 	route := s.routesByName[op.Name]
 	return route != nil && !op.RESTOnly && (route.login != nil || !appliesOnlyToREST(op.Rate))
 }
 
-// Call performs an operation for which HandlesSocketCall is true, and returns the reply as JSON, or nil if it is empty. Parameters
-// that REST has in the path are fields of the body. The caller of Call must hide errors that are no *protocol.Error.
+// Call performs an operation for which HandlesSocketCall is true. It returns the reply as JSON, or nil if the reply is
+// empty. The path parameters of the REST route must be fields of body. Only errors of type *protocol.Error may be shown
+// to the client.
 func (s *Server) Call(
 	ctx context.Context, op *protocol.Operation, caller protocol.Caller, body json.RawMessage,
 ) (any, error) {
@@ -50,7 +51,7 @@ func (s *Server) Call(
 	return json.RawMessage(encoded), nil
 }
 
-// performForSocket runs any operation and returns its reply.
+// performForSocket runs a login operation or an ordinary one, and returns its reply.
 func (s *Server) performForSocket(ctx context.Context, c *operationCall, op *protocol.Operation) (any, error) {
 	if c.route.login == nil {
 		return s.perform(ctx, c, op)
@@ -59,7 +60,9 @@ func (s *Server) performForSocket(ctx context.Context, c *operationCall, op *pro
 	if err != nil {
 		return nil, err
 	}
-	if reply.ended != nil { // package connection closes the socket of this call only after the reply
+	// If the operation has ended sessions, close their sockets. The client still gets the reply, because package
+	// connection closes the calling socket only after it has sent the reply.
+	if reply.ended != nil {
 		s.publishSessionEnd(ctx, c, c.caller.UserID, *reply.ended)
 	}
 	return reply.body, nil

@@ -8,7 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// slotTimeout is how long a transfer waits for a slot.
+// slotTimeout is how long a transfer (an upload, download or export) waits for a slot, which permits it to run.
 const slotTimeout = 30 * time.Second
 
 // tooManyTransfers returns the error for a transfer that gets no slot in time.
@@ -28,7 +28,7 @@ type transferSlots struct {
 
 // userSlots limits the transfers of one user.
 type userSlots struct {
-	taken chan struct{} // has one element for each transfer that runs, or that only waits for a slot of the node
+	taken chan struct{} // has one element for each of the user's transfers that runs or waits for a slot of the node
 	uses  int           // transfers that run or wait for any slot; at 0 the userSlots is deleted
 }
 
@@ -65,7 +65,8 @@ func (t *transferSlots) acquire(ctx context.Context, user protocol.UserID) (rele
 // isFull reports whether all slots of the node are taken.
 func (t *transferSlots) isFull() bool { return len(t.taken) == cap(t.taken) }
 
-// addUse returns the slots of a user, which exist until removeUse was called as often as addUse.
+// addUse returns the slots of a user and increments their reference count. Each call must be paired with a call of
+// removeUse.
 func (t *transferSlots) addUse(user protocol.UserID) *userSlots {
 	t.mu.Lock()
 	defer t.mu.Unlock()

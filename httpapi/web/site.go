@@ -23,6 +23,7 @@ import (
 //go:embed dist
 var dist embed.FS
 
+// page is the name of the client's only HTML page.
 const page = "index.html"
 
 // Site is a web client.
@@ -31,12 +32,12 @@ type Site struct {
 	isBuiltIn bool
 
 	mu     sync.Mutex
-	loaded map[string]*file // of the built-in client, by name; the files of other clients may change
+	loaded map[string]*file // cached files by name; only for the built-in client, because other files can change
 }
 
 // file is a file of the built-in client as browsers get it.
 type file struct {
-	plain, gzip []byte // gzip is nil if it is not much smaller
+	plain, gzip []byte // gzip is nil unless compression saves more than 10%
 	tag         string // entity tag without quotes
 }
 
@@ -71,6 +72,7 @@ func (s *Site) HasFile(urlPath string) bool {
 // IsPage reports whether a path names the page. Besides "/" this is "/index.html", which service workers request.
 func IsPage(urlPath string) bool { return fileName(urlPath) == page }
 
+// fileName returns the name of the client's file at a URL path. For "/" this is the page.
 func fileName(urlPath string) string {
 	if name := strings.TrimPrefix(path.Clean("/"+urlPath), "/"); name != "" {
 		return name
@@ -120,8 +122,8 @@ func (s *Site) serveOther(w http.ResponseWriter, r *http.Request, name string) {
 	http.ServeContent(w, r, name, info.ModTime(), content)
 }
 
-// ServePage sends the page of the client. noScript is HTML that browsers without scripts show. connect has the
-// addresses besides this server to which the client may connect.
+// ServePage sends the page of the client. noScript is HTML that browsers without scripts show. The slice connect lists
+// the addresses, besides this server, to which the client may connect.
 func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, noScript []byte, connect []string) {
 	content, _ := fs.ReadFile(s.files, page) // empty if the file was deleted while the server runs
 	w.Header().Set("Cache-Control", "no-cache")
@@ -131,9 +133,10 @@ func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, noScript []byte
 	}
 	w.Header().Set("Content-Security-Policy", policy(connect))
 	content = bytes.Replace(content, []byte("<noscript>"), append([]byte("<noscript>"), noScript...), 1)
-	send(w, r, page, newFile(content)) // not kept like other files, because noScript may change
+	send(w, r, page, newFile(content)) // not cached like other files, because noScript can change
 }
 
+// appendNoScript inserts a <noscript> element at the end of the page's body.
 func appendNoScript(content, noScript []byte) []byte {
 	end := bytes.LastIndex(content, []byte("</body>"))
 	if end < 0 {
