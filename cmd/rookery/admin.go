@@ -21,7 +21,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// adminCommands returns the commands of package admin with the settings of the server.
+// adminCommands returns the commands of package admin. Each of them accepts all settings of the server.
 func adminCommands() []*cli.Command {
 	return admin.Commands(func(command cli.Command, action admin.Action) *cli.Command {
 		return withConfig(command, func(ctx context.Context, c *config, command *cli.Command) error {
@@ -31,12 +31,12 @@ func adminCommands() []*cli.Command {
 					return startForCommand(ctx, *c, socketDir)
 				},
 			}, command)
-		}, "data") // their help lists only this setting
+		}, "data") // the help of these commands lists only --data
 	})
 }
 
-// serveAdmin lets commands on this machine reach the server through a socket in dir, until stop is called. If that
-// fails, the server works without it. addr is where the server listens for clients.
+// serveAdmin lets admin commands reach the server through a Unix socket in dir, until stop is called. If the socket
+// cannot be opened, serveAdmin only logs a warning. addr is where the server listens for clients.
 func (s *server) serveAdmin(ctx context.Context, dir string, addr net.Addr) (stop func()) {
 	stop, err := admin.Serve(ctx, dir, admin.Config{
 		API: s.http, Reload: s.nodeDirectory.Reload, Log: s.log,
@@ -49,11 +49,12 @@ func (s *server) serveAdmin(ctx context.Context, dir string, addr net.Addr) (sto
 	return stop
 }
 
-// adminState returns what commands need to know, with the token of an owner. The token is empty before the set-up.
+// adminState returns what admin commands need to know about this server. That includes an access token with which they
+// act as an instance owner. The token is empty if the instance has no owner yet.
 func (s *server) adminState(ctx context.Context, addr net.Addr) (admin.State, error) {
 	state := admin.State{URL: cmp.Or(s.cfg.publicURL, clientURL(addr)), OpenFileLimit: admin.OpenFileLimit()}
 	state.Settings = s.cfg.adminSettings()
-	state.Settings.DatabaseURL = s.db.Pool().Config().ConnString() // also that of the embedded Postgres
+	state.Settings.DatabaseURL = s.db.Pool().Config().ConnString() // cfg has no URL for the embedded Postgres
 
 	const limit = 1 // any owner will do
 	owners, err := s.db.AdminUsers(ctx, persistence.AccountFilter{Role: protocol.RoleOwner, Banned: new(false)}, limit)
@@ -63,13 +64,15 @@ func (s *server) adminState(ctx context.Context, addr net.Addr) (admin.State, er
 	return state, err
 }
 
-// startForCommand starts a server for one command of package admin, because no other server runs. It has no media
-// server and no recordings. Its only address is a socket in socketDir, which serves the command until stop is called.
+// startForCommand starts a temporary server for an admin command that has found no running server. The temporary server
+// has no media server and makes no recordings. It listens only on a Unix socket in socketDir, until stop is called.
 func startForCommand(ctx context.Context, cfg config, socketDir string) (stop func(), err error) {
 	if _, err := os.Stat(filepath.Join(cfg.data, secretsFile)); errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("no server has run with the data directory %s: name another with --data", cfg.data)
 	}
-	cfg.voice, cfg.recordings, cfg.profileListen, cfg.monitoring.listen = "off", 0, "", "" // cfg is a copy for this server
+	// cfg is a copy, so these changes affect only the temporary server.
+	cfg.voice, cfg.recordings = "off", 0
+	cfg.profileListen, cfg.monitoring.listen = "", ""
 	log := commandLogger()
 	addr, err := net.ResolveTCPAddr("tcp", cfg.listen) // only for URLs: nothing listens there
 	if err != nil {
@@ -107,13 +110,14 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 	return started.close, nil
 }
 
-// refuseSecondServer returns an error if a server uses the database and this process does not join its cluster. That
-// server would not notice what a command changes: its clients would stay connected after the end of their logins.
+// refuseSecondServer returns an error if a running server uses the database and this process is not set to join its
+// cluster. That server would not notice what a command changes. For example, a user whom the command logs out would stay
+// connected.
 func refuseSecondServer(ctx context.Context, cfg *config, db *persistence.DB) error {
 	if cfg.join != "" || cfg.databaseURL == "" { // only one process can use the embedded Postgres
 		return nil
 	}
-	running, err := jobs.HasLeader(ctx, db) // running servers elect one for their jobs
+	running, err := jobs.HasLeader(ctx, db) // running servers elect a leader for background jobs
 	if err == nil && running {
 		err = errors.New("a server with another data directory uses this database: run the command there, " +
 			"or wait 15 seconds if that server has crashed")
@@ -123,7 +127,7 @@ func refuseSecondServer(ctx context.Context, cfg *config, db *persistence.DB) er
 
 // adminSettings returns the settings that the commands of package admin need.
 func (c *config) adminSettings() admin.Settings {
-	absolute := func(path string) string { // because a command may run in another directory than the server
+	absolute := func(path string) string { // the command and the server can have different working directories
 		if full, err := filepath.Abs(path); err == nil && path != "" {
 			return full
 		}
@@ -155,8 +159,8 @@ func (c *config) adminSettings() admin.Settings {
 	return s
 }
 
-// remotingAddress returns the address after that of --cluster-listen, at which nodes send each other messages; empty:
-// there is no cluster, or the system chooses the ports.
+// remotingAddress returns the address for remoting: the host of --cluster-listen with the next higher port. It returns ""
+// if --cluster-listen is not set, or if its port is 0, which lets the system choose.
 func remotingAddress(clusterListen string) string {
 	host, text, _ := net.SplitHostPort(clusterListen)
 	if port, err := strconv.Atoi(text); err == nil && port > 0 {
@@ -165,7 +169,7 @@ func remotingAddress(clusterListen string) string {
 	return ""
 }
 
-// portAddress returns the address of a port for voice; empty: the media server chooses the port, or has none.
+// portAddress returns ":port" for a port of the media server. It returns "" for 0, which means that the port is not set.
 func portAddress(port int) string {
 	if port == 0 {
 		return ""

@@ -15,10 +15,10 @@ import (
 	"github.com/rookery-chat/rookery/persistence/backup"
 )
 
-// storageFlags say where the data of a server are.
+// storageFlags are the flags that say where a server stores its data.
 var storageFlags = []string{"data", "database-url", "files", "blob-url"}
 
-// backUp is the command backup.
+// backUp implements "rookery backup". The argument is a file, "-" for standard output, or "verify" and a file.
 func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 	args := command.Args()
 	switch {
@@ -63,7 +63,8 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 	return printSummary(command.Root().Writer, "backed up to "+file, summary)
 }
 
-// createFile writes an archive under a temporary name and renames it when it is complete. No other user can read it.
+// createFile has create write an archive to a temporary file, and renames the file when it is complete. Only the system
+// user who runs the command can read the file.
 func createFile(name string, create func(io.Writer) (*backup.Summary, error)) (*backup.Summary, error) {
 	file, err := os.CreateTemp(filepath.Dir(name), "."+filepath.Base(name)+".*.incomplete") // with mode 0600
 	if err != nil {
@@ -86,7 +87,8 @@ func createFile(name string, create func(io.Writer) (*backup.Summary, error)) (*
 	return summary, nil
 }
 
-// verifyBackup is the command backup verify.
+// verifyBackup implements "rookery backup verify". It checks that the archive is undamaged, and then restores its rows
+// into a temporary database as a test.
 func verifyBackup(ctx context.Context, cfg *config, command *cli.Command, file string) error {
 	progress := newProgressLine(os.Stderr)
 	defer progress.clear()
@@ -119,7 +121,7 @@ func verifyBackup(ctx context.Context, cfg *config, command *cli.Command, file s
 	return printSummary(command.Root().Writer, file+" is complete and can be restored", &archive.Summary)
 }
 
-// restore is the command restore.
+// restore implements "rookery restore".
 func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	if command.Args().Len() != 1 {
 		return fmt.Errorf("restore needs one file, %w", errUsage)
@@ -133,7 +135,7 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	}
 	defer archive.Close()
 	if !hasDatabase(cfg) {
-		if err := archive.Check(ctx); err != nil { // first: a damaged archive must not lead to a new database
+		if err := archive.Check(ctx); err != nil { // do not create a database for a damaged archive
 			return err
 		}
 		if err := makeDataDir(cfg.data); err != nil {
@@ -160,10 +162,10 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	return printSummary(command.Root().Writer, "restored "+file, &archive.Summary)
 }
 
-// printSummary prints what an archive contains, and what is missing in it. done says what the command has done.
-func printSummary(out io.Writer, done string, s *backup.Summary) error {
+// printSummary prints what an archive contains and what it lacks. The output begins with headline, such as "backed up".
+func printSummary(out io.Writer, headline string, s *backup.Summary) error {
 	_, err := fmt.Fprintf(out, "%s: users %d, messages %d, files %d, as of %s\n",
-		done, s.Rows("app_user"), s.Rows("message"), s.Files-s.Missing, s.Created.Local().Format("2006-01-02 15:04:05 MST"))
+		headline, s.Rows("app_user"), s.Rows("message"), s.Files-s.Missing, s.Created.Local().Format("2006-01-02 15:04:05 MST"))
 	if s.Missing > 0 {
 		fmt.Fprintf(out, "%d more files were already missing in the storage: missing/ in the archive lists them\n", s.Missing)
 	}
@@ -176,13 +178,16 @@ func printSummary(out io.Writer, done string, s *backup.Summary) error {
 // progressInterval is the time between two updates of a progressLine.
 const progressInterval = 200 * time.Millisecond
 
-// progressLine shows the progress of a command in one line of a terminal. Elsewhere it shows nothing.
+// eraseLine makes a terminal move the cursor to the start of the line and erase the line.
+const eraseLine = "\r\x1b[K"
+
+// progressLine shows the progress of a command in one line of a terminal.
 type progressLine struct {
-	terminal *os.File // nil: none
+	terminal *os.File // nil: the output is not a terminal
 	updated  time.Time
 }
 
-// newProgressLine returns a line in out, which may be something else than a terminal.
+// newProgressLine returns a progressLine that writes to out. If out is not a terminal, the line shows nothing.
 func newProgressLine(out *os.File) *progressLine {
 	info, err := out.Stat()
 	if err != nil || info.Mode()&os.ModeCharDevice == 0 {
@@ -191,18 +196,18 @@ func newProgressLine(out *os.File) *progressLine {
 	return &progressLine{terminal: out}
 }
 
-// show replaces the line by the name of a step and its progress in percent. It may be called very often.
+// show replaces the line by the name of a step and its progress in percent. It skips calls that come too soon.
 func (p *progressLine) show(step string, done, total int64) {
 	if p.terminal == nil || time.Since(p.updated) < progressInterval {
 		return
 	}
 	p.updated = time.Now()
-	fmt.Fprintf(p.terminal, "\r\x1b[K%s: %d%%", step, 100*min(done, total)/max(total, 1))
+	fmt.Fprintf(p.terminal, eraseLine+"%s: %d%%", step, 100*min(done, total)/max(total, 1))
 }
 
 // clear removes the line.
 func (p *progressLine) clear() {
 	if p.terminal != nil && !p.updated.IsZero() {
-		fmt.Fprint(p.terminal, "\r\x1b[K")
+		fmt.Fprint(p.terminal, eraseLine)
 	}
 }

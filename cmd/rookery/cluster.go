@@ -37,6 +37,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 		return err
 	}
 	s.monitor.activity = activity.New()
+	// env holds what all actors on this node share.
 	env := &turn.Env{DB: s.db, Writer: s.writer, Log: s.log, WakeNotice: s.onMessagesStored, Observer: s.monitor.activity}
 	s.node, err = cluster.Start(ctx, cluster.Config{
 		Log:       s.log,
@@ -46,7 +47,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 		Join:      s.cfg.seeds(),
 		Secret:    secret,
 		TLS:       mutualTLS,
-		Kinds: []cluster.Kind{
+		Kinds: []cluster.Kind{ // each Cluster method returns what the node needs to run actors of that kind
 			channel.New().Cluster(env),
 			dm.New().Cluster(env),
 			community.New().Cluster(env),
@@ -60,8 +61,8 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 			}).Cluster(env),
 		},
 		Prepare: func(n *cluster.Node) error {
-			env.Node, s.node = n, n // actors may need them before Start returns
-			// The console shows which nodes have come and gone.
+			env.Node, s.node = n, n // actors can receive messages before cluster.Start returns
+			// A view is the list of cluster members. Record the nodes that leave it, so that instance owners can see them.
 			n.OnView(func(v cluster.View) { s.monitor.activity.ViewChanged(n.ID(), v) })
 			return s.startNodeServices(n, keys)
 		},
@@ -95,7 +96,7 @@ func (s *server) startNodeServices(n *cluster.Node, keys *secrets) (err error) {
 	return err
 }
 
-// displayName returns the name of this node for people: --node-name or, without it, the host name.
+// displayName returns the human-readable name of this node: --node-name if it is set, otherwise the host name.
 func (c *config) displayName() string {
 	host, _ := os.Hostname() // after an error the node has no name, and its address is shown
 	return cmp.Or(c.nodeName, host)
@@ -134,10 +135,11 @@ func (c *config) seeds() []string {
 }
 
 // deadConnectionTimeout is the longest time until server and client notice that their connection is dead: Socket.IO
-// sends a ping after 25 s, and waits 60 s for the answer. A client that resumes has missed these events, too.
+// sends a ping after 25 s, and waits 60 s for the answer.
 const deadConnectionTimeout = 85 * time.Second
 
-// eventWindow returns how long nodes keep events for clients that resume; negative: they keep none.
+// eventWindow returns how long nodes keep events for clients that resume. A negative result means that they keep none.
+// The window includes deadConnectionTimeout, because a client already misses events before the break is noticed.
 func (c *config) eventWindow() time.Duration {
 	if c.resumeWindow == 0 {
 		return -1
@@ -145,7 +147,8 @@ func (c *config) eventWindow() time.Duration {
 	return c.resumeWindow + deadConnectionTimeout
 }
 
-// sessionWindow returns how long a session waits for its client to resume; negative: it ends with its connection.
+// sessionWindow returns how long a session waits for its client to resume. A negative result means that a session ends
+// with its connection.
 func (c *config) sessionWindow() time.Duration {
 	if c.resumeWindow == 0 {
 		return -1

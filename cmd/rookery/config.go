@@ -19,7 +19,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/web"
 )
 
-// config holds the values of all settings of the server.
+// config holds the values of all settings of the server. The help texts in the define methods explain each of them.
 type config struct {
 	listen        string // host:port
 	publicURL     string // at which browsers reach this server; empty: taken from each request
@@ -40,22 +40,22 @@ type config struct {
 	clusterCert      string // path, like the next two
 	clusterKey       string
 	clusterCA        string
-	join             string // gossip addresses of other nodes, a list
+	join             string // comma-separated gossip addresses of other nodes
 
 	https httpsConfig
 
 	rateLimits    string // on or off
-	corsOrigin    string // a list
+	corsOrigin    string // comma-separated
 	trustProxy    string
 	secureCookies bool
 	apiDocs       string // on or off
 	web           string // directory of a web client, or off; empty: the built-in one
 	debugPanel    bool
-	privatePush   bool // push services may have private addresses
+	privatePush   bool // allow push services at private IP addresses
 
 	filesDir     string
 	blobURL      string
-	refusedTypes string // media types of files, a list
+	refusedTypes string // comma-separated media types that users cannot upload
 
 	voice              string // on or off
 	livekitURL         string
@@ -65,16 +65,16 @@ type config struct {
 	mediaAddress       string
 	mediaUDP           int           // port
 	mediaTCP           int           // port
-	voiceReconcile     time.Duration // after which the participants of a call are compared with the media server again
+	voiceReconcile     time.Duration // how often the participants of a call are compared with the media server's list
 
 	replayMode             string // modeRecorder or modeEgress
 	replaySegments         string // directory
 	replayOutput           string // the same directory as LiveKit Egress sees it
 	replaySegmentLength    time.Duration
-	recordings             int // at the same time on this node
-	recordingsPerCommunity int // at the same time
+	recordings             int // limit of simultaneous recordings on this node
+	recordingsPerCommunity int // limit of simultaneous recordings in one community
 
-	// Keys that replace the generated ones. All nodes need the same.
+	// Keys that replace the generated ones. All nodes need the same keys.
 	jwtSecret, jwtRefreshSecret string // sign access and refresh tokens
 	fileSecret                  string // signs links to files
 	vapidPublic, vapidPrivate   string // identify this instance to push services
@@ -83,9 +83,9 @@ type config struct {
 	settings *settings.Set
 }
 
-// define adds all settings of the server to a command. The arguments are the variable for the value, the flag, the
-// environment variable, the default (secrets have none), the help text, in which the backquotes mark the placeholder,
-// and for some settings the name of the flag in earlier releases.
+// define adds all settings of the server to s. The arguments of each call are the field that receives the value, the flag,
+// the environment variable, the default (secrets have none) and the help text. The help shows the words in backquotes as
+// the placeholder for the value: --listen host:port.
 func (c *config) define(s *settings.Set) {
 	s.Text(&c.listen, "listen", "ROOKERY_LISTEN", "127.0.0.1:3000", "`host:port` for clients")
 	s.Text(&c.publicURL, "public-url", "ROOKERY_PUBLIC_URL", "",
@@ -158,28 +158,29 @@ func (c *config) defineCluster(s *settings.Set) {
 	s.Text(&c.join, "join", "ROOKERY_JOIN", "", "comma-separated gossip `addresses` of other nodes")
 }
 
-// defaultDocs returns the default of --api-docs. If $ENABLE_SWAGGER is set, only its value "true" means on. Otherwise
-// the default is on, unless $NODE_ENV is production.
+// defaultDocs returns the default of --api-docs. If $ENABLE_SWAGGER is set, the default is on only if its value is "true".
+// If it is not set, the default is on unless $NODE_ENV is "production".
 func defaultDocs() string {
 	enabled, isSet := os.LookupEnv("ENABLE_SWAGGER")
-	if enabled == "true" || !isSet && os.Getenv("NODE_ENV") != "production" {
+	if enabled == "true" || (!isSet && os.Getenv("NODE_ENV") != "production") {
 		return "on"
 	}
 	return "off"
 }
 
-// withConfig returns a command that has the settings of the server and calls run with their values. The command refuses
-// wrong settings before that. Its help lists all settings, or only those named in shown.
+// withConfig adds the settings of the server to a command. The returned command validates the settings and then calls run.
+// Its help lists only the settings named in flagsInHelp, or all settings if flagsInHelp is empty.
 func withConfig(command cli.Command, run func(ctx context.Context, c *config, command *cli.Command) error,
-	shown ...string) *cli.Command {
+	flagsInHelp ...string) *cli.Command {
 	c := &config{settings: settings.New()}
 	c.define(c.settings)
-	if len(shown) > 0 {
-		c.settings.ShowOnly(shown...)
+	if len(flagsInHelp) > 0 {
+		c.settings.ShowOnly(flagsInHelp...)
 	}
 	command.Flags = append(command.Flags, c.settings.Flags()...)
 	command.Action = func(ctx context.Context, command *cli.Command) error {
-		if command.ArgsUsage == "" && command.Args().Present() {
+		takesArguments := command.ArgsUsage != ""
+		if !takesArguments && command.Args().Present() {
 			return fmt.Errorf("unexpected argument %q, %w", command.Args().First(), errUsage)
 		}
 		if err := c.settings.Check(); err != nil {
@@ -196,7 +197,7 @@ func withConfig(command cli.Command, run func(ctx context.Context, c *config, co
 	return &command
 }
 
-// printConfig is the command config.
+// printConfig implements "rookery config".
 func printConfig(_ context.Context, c *config, command *cli.Command) error {
 	return c.settings.Print(command.Root().Writer, command)
 }
@@ -221,6 +222,8 @@ func (c *config) check() error {
 	if c.writeQueue < 1 {
 		return errors.New("--write-queue must be at least 1")
 	}
+	// With only one of the two keys, the server would ignore it and use a generated pair. Browsers that subscribed to web
+	// push with the operator's public key would then receive nothing.
 	if (c.vapidPublic == "") != (c.vapidPrivate == "") {
 		return errors.New("$VAPID_PUBLIC_KEY and $VAPID_PRIVATE_KEY belong together: with other keys no browser gets what " +
 			"it subscribed to")
@@ -237,8 +240,11 @@ func (c *config) checkAddresses() error {
 		addresses["--https-listen"], addresses["--http-listen"] = c.https.httpsListen, c.https.httpListen
 	}
 	for name, addr := range addresses {
-		isOff := addr == "" && name != "--listen" && name != "--https-listen" // clients need these two
-		if _, _, err := net.SplitHostPort(addr); err != nil && !isOff {
+		isRequired := name == "--listen" || name == "--https-listen"
+		if addr == "" && !isRequired { // an empty address turns the listener off
+			continue
+		}
+		if _, _, err := net.SplitHostPort(addr); err != nil {
 			return fmt.Errorf("%s %q is not host:port", name, addr)
 		}
 	}
@@ -261,7 +267,8 @@ func (c *config) checkClients() error {
 	}
 	for _, origin := range httpapi.ParseOrigins(c.corsOrigin) {
 		scheme, host, ok := strings.Cut(origin, "://")
-		if origin != "null" && (!ok || scheme == "" || strings.Contains(host, "/")) { // desktop clients send null or file://
+		isWellFormed := ok && scheme != "" && !strings.Contains(host, "/")
+		if !isWellFormed && origin != "null" { // desktop clients send the origin "null" or "file://"
 			return fmt.Errorf("--cors-origin %q is not like https://chat.example.com", origin)
 		}
 	}
@@ -274,7 +281,7 @@ func (c *config) checkClients() error {
 	return nil
 }
 
-// maxNodeName is the largest size of --node-name in bytes, because gossip has little room for it.
+// maxNodeName is the maximum length of --node-name in bytes. The name travels in gossip messages, which are small.
 const maxNodeName = 64
 
 func (c *config) checkCluster() error {
@@ -302,14 +309,14 @@ func (c *config) webClient() (*web.Site, error) {
 	case "":
 		return web.BuiltIn(), nil
 	case "off":
-		return nil, nil //nolint:nilnil // no web client is no error
+		return nil, nil //nolint:nilnil // running without a web client is not an error
 	default:
 		return web.Folder(c.web)
 	}
 }
 
 // externalMediaOrigins returns the origins of an external media server. The content security policy must let the web
-// client connect to them. LiveKit takes WebSockets and HTTP requests at the same port.
+// client connect to them. There are two, because LiveKit accepts WebSockets and HTTP requests at the same port.
 func (c *config) externalMediaOrigins() []string {
 	u, err := url.Parse(c.livekitURL)
 	if c.livekitURL == "" || err != nil || u.Host == "" {
@@ -338,7 +345,8 @@ func (c *config) logger(out io.Writer) (*slog.Logger, error) {
 	}
 }
 
-// commandLogger returns the logger of commands other than serve, which print their own results.
+// commandLogger returns the logger for commands other than serve. It logs only warnings and errors, because those commands
+// print their results themselves.
 func commandLogger() *slog.Logger {
 	return slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
 }

@@ -22,7 +22,7 @@ func (s *server) openEdges(keys *secrets) error {
 	}
 	s.nodeDirectory = dispatch.NewNodeDirectory(s.node, s.log)
 	s.dispatcher = dispatch.New(dispatch.Config{
-		Nodes: s.nodeDirectory, Console: console.New(s.node).Get, // Get describes the cluster to instance owners
+		Nodes: s.nodeDirectory, Console: console.New(s.node).Get, // the console shows instance owners what the cluster does
 		Cluster: s.node, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log, Machine: machine, Version: version,
 		Debug: s.cfg.debugPanel, Files: linkKey, Push: s.push, Voice: s.media, Recorders: s.recorder,
 		CheckSemaphore: checkSemaphore, // for imports from Semaphore Chat
@@ -30,21 +30,23 @@ func (s *server) openEdges(keys *secrets) error {
 	if err := s.nodeDirectory.Serve(s.localNode()); err != nil { // answers what other nodes ask about this one
 		return err
 	}
-	s.relay.OnNewMessage(s.dispatcher.RememberMessage) // clients may refer to a message before it is stored
+	// A client can refer to a message before it is in Postgres, so the dispatcher caches where each new message was posted.
+	s.relay.OnNewMessage(s.dispatcher.RememberMessage)
 	s.sockets = s.newSocketServer()
 	s.http, err = s.newHTTPServer(keys, linkKey)
 	return err
 }
 
-// newSocketServer makes the server of Socket.IO and the native protocol.
+// newSocketServer makes the WebSocket server. It speaks Socket.IO and Rookery's own (native) protocol.
 func (s *server) newSocketServer() *connection.Server {
 	return connection.NewServer(connection.Config{
 		Node: s.node, Relay: s.relay, Poller: s.socketPoller, Log: s.log,
 		Auth: s.authenticator.Authenticate, Accounts: s.authenticator,
-		// A refused token does not count as a failed login if ReadAccess accepts it: it is only expired or revoked.
+		// Issued reports whether this instance issued a token, even if the token has expired or was revoked since.
+		// Connecting with such a token does not count as a failed login.
 		Issued: func(token string) bool { _, _, err := s.authenticator.ReadAccess(token); return err == nil },
 		Do: func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error) {
-			if s.http.HandlesSocketCall(op) { // such as logins, for which it has the code and the rate limits
+			if s.http.HandlesSocketCall(op) { // logins, and operations whose strict rate limits the HTTP server enforces
 				return s.http.Call(ctx, op, caller, body)
 			}
 			return s.doTraced(ctx, op, caller, protocol.Input{Body: body})
@@ -53,7 +55,7 @@ func (s *server) newSocketServer() *connection.Server {
 	})
 }
 
-// newHTTPServer makes the server of REST, files, the web client and the upgrades to WebSockets.
+// newHTTPServer makes the server for the REST API, files, the web client and WebSocket upgrades. linkKey signs file links.
 func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*httpapi.Server, error) {
 	proxy, err := httpapi.ParseTrustProxy(s.cfg.trustProxy)
 	if err != nil {
@@ -73,10 +75,10 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 			return err
 		},
 		SocketIO: s.sockets.ServeSocketIO, NativeWS: s.sockets.ServeNative, Signal: s.media.Signalling(),
-		Routes: append(s.metricsRoutes(), httpapi.Route{
+		Routes: append(s.metricsRoutes(), httpapi.Route{ // the webhook at which media servers report who joins or leaves
 			Method: http.MethodPost, Path: mediaReportPath, Handler: s.media.Reports(),
-			RawBody: true,                // the signature of a report is for these bytes
-			Rate:    protocol.RateExempt, // a media server may send many reports
+			RawBody: true,                // the signature of a report covers the exact bytes of the body
+			Rate:    protocol.RateExempt, // a busy media server sends many reports
 		}),
 		PublicURL: s.cfg.publicURL, CORSOrigins: httpapi.ParseOrigins(s.cfg.corsOrigin), TrustProxy: proxy,
 		SecureCookies: s.cfg.secureCookies, CookieSuffix: cookieSuffix,

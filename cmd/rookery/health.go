@@ -14,8 +14,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// healthParts lists what /api/health checks. Clients expect the part redis even if no Redis is configured. Then this
-// process does the work of Redis, and the part is always healthy.
+// healthParts lists what /api/health checks. Clients expect an entry named "redis" even if no Redis is configured. In that
+// case the entry is always healthy.
 func (s *server) healthParts() []httpapi.HealthPart {
 	checkRedis := func(context.Context) error { return nil }
 	if s.redis != nil {
@@ -24,7 +24,7 @@ func (s *server) healthParts() []httpapi.HealthPart {
 	return []httpapi.HealthPart{{Name: "database", Check: s.checkStoring}, {Name: "redis", Check: checkRedis}}
 }
 
-// checkReady returns why this node should get no requests; nil: it is ready.
+// checkReady returns nil if this node is ready for requests, and otherwise an error with the reason.
 func (s *server) checkReady(ctx context.Context) error {
 	switch {
 	case !s.ready.Load():
@@ -35,7 +35,7 @@ func (s *server) checkReady(ctx context.Context) error {
 	return s.checkStoring(ctx)
 }
 
-// walSegment is the space that Postgres needs to continue its log. Without it Postgres stops.
+// walSegment is the size in bytes of one file of Postgres's write-ahead log. Postgres stops if it has no room for the next.
 const walSegment = 16 << 20
 
 // hasFullDisk reports whether the embedded Postgres has too little disk space to run.
@@ -47,7 +47,7 @@ func (c *config) hasFullDisk() bool {
 	return known && free < walSegment
 }
 
-// checkStoring returns an error if the database is read-only, down or out of disk space, or a part of the writer fails.
+// checkStoring returns an error if the database is read-only, down or out of disk space, or if the writer keeps failing.
 func (s *server) checkStoring(ctx context.Context) error {
 	if err := s.db.CheckWritable(ctx); err != nil {
 		return err
@@ -55,8 +55,8 @@ func (s *server) checkStoring(ctx context.Context) error {
 	return s.writer.CheckStoring()
 }
 
-// instanceInfo returns what the front page shows about the instance. It calls the same operations as a client without a
-// login. If an operation fails or takes too long, the value keeps its default.
+// instanceInfo returns what the front page shows about the instance. It calls two operations as an anonymous client
+// would. If an operation fails or times out, the corresponding field keeps its default.
 func (s *server) instanceInfo(ctx context.Context) httpapi.InstanceInfo {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()

@@ -20,10 +20,11 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// redirectTimeout is the time for a request to the port that redirects to HTTPS.
+// redirectTimeout is the read, write and idle timeout of the HTTP server that redirects to HTTPS.
 const redirectTimeout = 10 * time.Second
 
-// httpsConfig holds the settings of HTTPS without a proxy.
+// httpsConfig holds the settings with which the server serves HTTPS itself, without a reverse proxy. The certificate comes
+// either from files, or from a certificate authority such as Let's Encrypt by the ACME protocol.
 type httpsConfig struct {
 	domain        string
 	httpsListen   string
@@ -33,7 +34,7 @@ type httpsConfig struct {
 	acmeDirectory string // URL
 }
 
-// define adds the settings to a command.
+// define adds the HTTPS settings to s.
 func (c *httpsConfig) define(s *settings.Set) {
 	s.Text(&c.domain, "domain", "ROOKERY_DOMAIN", "",
 		"`name` of this server, such as chat.example.com: serve HTTPS with a certificate that Let's Encrypt issues. You "+
@@ -66,7 +67,7 @@ func (c *config) applyDomain() error {
 		return nil
 	}
 	_, port, err := net.SplitHostPort(h.httpsListen)
-	// With port 0 the system chooses the port only when the server listens, but the URL needs it before.
+	// Port 0 is refused: the system would choose a port only when the server listens, but the URL is needed now.
 	if n, portErr := strconv.ParseUint(port, 10, 16); err != nil || portErr != nil || n == 0 {
 		return fmt.Errorf("--https-listen %q is not host:port", h.httpsListen)
 	}
@@ -97,7 +98,7 @@ func (c *config) checkHTTPS() error {
 	return nil
 }
 
-// httpsPorts are the ports of HTTPS without a proxy.
+// httpsPorts holds the listeners and the certificate with which the server serves HTTPS itself.
 type httpsPorts struct {
 	cfg     *config
 	log     *slog.Logger
@@ -106,11 +107,11 @@ type httpsPorts struct {
 	files   *certificate.Files // nil: an authority issues the certificate
 
 	// Set by start.
-	order    *certificate.Order // gets certificates from the authority; nil: files is used
-	redirect *http.Server       // answers at the port http; nil: there is none
+	order    *certificate.Order // gets and renews the certificate; nil: the certificate comes from files
+	redirect *http.Server       // serves the listener p.http; nil: there is no such listener
 }
 
-// openHTTPS opens the ports, if HTTPS is on. The server accepts connections there only after start.
+// openHTTPS opens the ports, if HTTPS is on. Connections are not accepted until start has been called.
 func openHTTPS(ctx context.Context, cfg *config, log *slog.Logger) (_ *httpsPorts, err error) {
 	p := &httpsPorts{cfg: cfg, log: log}
 	if !cfg.https.enabled() {
@@ -135,7 +136,7 @@ func openHTTPS(ctx context.Context, cfg *config, log *slog.Logger) (_ *httpsPort
 	return p, err
 }
 
-// close closes the ports, also if start was never called.
+// close closes the ports. It works even if start was never called.
 func (p *httpsPorts) close() {
 	for _, l := range []net.Listener{p.clients, p.http} {
 		if l != nil {
@@ -144,8 +145,8 @@ func (p *httpsPorts) close() {
 	}
 }
 
-// start begins to redirect clients to HTTPS and to renew the certificate. It returns a list with the listener on which
-// the server must accept clients. The list is empty if HTTPS is off.
+// start begins to redirect clients to HTTPS and to renew the certificate. It returns the TLS listener on which the caller
+// must accept clients, as a slice of one element. The slice is empty if HTTPS is off.
 func (p *httpsPorts) start(db *persistence.DB) ([]net.Listener, error) {
 	if p.clients == nil {
 		return nil, nil
@@ -159,7 +160,8 @@ func (p *httpsPorts) start(db *persistence.DB) ([]net.Listener, error) {
 			Domain: p.cfg.https.domain, Directory: p.cfg.https.acmeDirectory, Storage: db.Certificates(), Log: p.log,
 			HTTPSAddress: p.clients.Addr().String(), HTTPAddress: addressOf(p.http),
 		})
-		tlsConfig, handler = p.order.TLS(), p.order.Challenges(handler) // both also answer the authority
+		// The authority verifies the domain by sending a challenge to one of the two ports, so both must answer challenges.
+		tlsConfig, handler = p.order.TLS(), p.order.Challenges(handler)
 	}
 	if p.http != nil {
 		p.redirect = &http.Server{
@@ -192,7 +194,7 @@ func (p *httpsPorts) redirectToHTTPS(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, p.cfg.publicURL+r.URL.RequestURI(), http.StatusPermanentRedirect)
 }
 
-// addressOf returns the address of a listener, which may be nil.
+// addressOf returns the address of a listener, or "" if the listener is nil.
 func addressOf(l net.Listener) string {
 	if l == nil {
 		return ""
@@ -200,8 +202,8 @@ func addressOf(l net.Listener) string {
 	return l.Addr().String()
 }
 
-// applyPublicURL checks --public-url, or derives it from --domain. It sets the allowed origin and the Secure
-// attribute of cookies to match, unless the operator has set these, too.
+// applyPublicURL checks --public-url, or derives it from --domain. From that URL it derives --cors-origin and
+// --secure-cookies, unless the operator has set them. isSet reports whether the operator has set a flag.
 func (c *config) applyPublicURL(isSet func(name string) bool) error {
 	if err := c.applyDomain(); err != nil {
 		return err

@@ -17,7 +17,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// openJob opens the source of an import, as the flags of the command say.
+// openJob opens the source that the command line names. It returns the job that imports the data of that source.
 type openJob func(ctx context.Context, command *cli.Command) (job importer.Job, closeSource func(), err error)
 
 // importCommand returns the command import, with a subcommand for each source.
@@ -43,19 +43,21 @@ func importCommand() *cli.Command {
 	}
 }
 
-// newImport returns the subcommand for a source. If a flag of the source has the name of a setting of this server, such
-// as --files, the setting gets a prefix: --server-files.
+// newImport returns the subcommand that imports from one source. The subcommand has the given flags and the settings of
+// this server. If a flag and a setting have the same name, the setting gets a prefix: --files becomes --server-files.
 func newImport(name, usage string, open openJob, flags ...cli.Flag) *cli.Command {
-	own := slices.Concat(flags, []cli.Flag{
+	importFlags := slices.Concat(flags, []cli.Flag{
 		&cli.BoolFlag{Name: "dry-run", Usage: "only show what would be imported"},
 		&cli.StringFlag{Name: "report", Usage: "append a line for each record that is repaired or left out to this `file`"},
 	})
 	run := func(ctx context.Context, cfg *config, command *cli.Command) error {
 		return runImport(ctx, cfg, command, open)
 	}
-	command := withConfig(cli.Command{Name: name, Usage: usage, Flags: own, HideHelpCommand: true}, run, storageFlags...)
-	for _, setting := range command.Flags[len(own):] { // withConfig has appended the settings of this server
-		for _, flag := range own {
+	command := withConfig(cli.Command{Name: name, Usage: usage, Flags: importFlags, HideHelpCommand: true},
+		run, storageFlags...) // the help lists only the settings in storageFlags
+	serverSettings := command.Flags[len(importFlags):] // withConfig has appended them
+	for _, setting := range serverSettings {
+		for _, flag := range importFlags {
 			if text, ok := setting.(*cli.StringFlag); ok && text.Name == flag.Names()[0] {
 				text.Name = "server-" + text.Name
 			}
@@ -64,6 +66,7 @@ func newImport(name, usage string, open openJob, flags ...cli.Flag) *cli.Command
 	return command
 }
 
+// openSemaphore is the openJob for a Semaphore Chat server.
 func openSemaphore(ctx context.Context, command *cli.Command) (job importer.Job, closeSource func(), err error) {
 	cfg := semaphore.Config{Files: command.String("files")}
 	if command.String("from") == "" {
@@ -91,7 +94,7 @@ func openSemaphore(ctx context.Context, command *cli.Command) (job importer.Job,
 	return job, closeSource, nil
 }
 
-// runImport carries out an import while the server runs, or while it is stopped.
+// runImport carries out an import. It works whether or not the server is running.
 func runImport(ctx context.Context, cfg *config, command *cli.Command, open openJob) error {
 	job, closeSource, err := open(ctx, command)
 	if err != nil {
@@ -118,10 +121,11 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 	return importer.Run(ctx, target, job, options)
 }
 
-// importConns is how many connections an import opens. A running server needs most connections itself.
+// importConns is how many connections to Postgres an import opens. It is small, to leave enough for a running server.
 const importConns = 4
 
-// openTarget opens the database and the storage of this server. If the server runs, its settings count instead of cfg.
+// openTarget opens the database and the file storage that an import writes to. If a server is running with this data
+// directory, openTarget uses that server's settings instead of cfg.
 func openTarget(ctx context.Context, cfg *config) (target importer.Target, closeTarget func(), err error) {
 	var opened closers
 	defer func() {
@@ -129,14 +133,15 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 			opened.close()
 		}
 	}()
+	// The import must run as the same system user as the server. Otherwise the server could not read the imported files.
 	settings := cfg.adminSettings()
-	if _, err := os.Stat(cfg.data); err == nil { // otherwise no server has run yet
+	if _, err := os.Stat(cfg.data); err == nil { // without a data directory there is no user to compare with
 		if err := settings.CheckUser(); err != nil {
 			return target, nil, err
 		}
 	}
-	if os.Geteuid() == 0 { // root can write into any directory, but the server could not read these files
-		if err := requireOwner(cfg.blobConfig().Dir); err != nil {
+	if os.Geteuid() == 0 { // root could write to the upload directory even if it belongs to another user
+		if err := requireOwnDirectory(cfg.blobConfig().Dir); err != nil {
 			return target, nil, err
 		}
 	}
@@ -163,7 +168,7 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 		return target, nil, err
 	}
 	opened = append(opened, target.DB.Close)
-	if server == nil { // a server on another machine may use the database: it would not load what was imported
+	if server == nil { // no server runs here, but one might run on another machine, and it would not notice the import
 		if err := refuseSecondServer(ctx, cfg, target.DB); err != nil {
 			return target, nil, err
 		}
@@ -176,9 +181,10 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 	return target, opened.close, target.Blobs.CheckAccess(ctx)
 }
 
-// reloadServer makes the server of a data directory, which may have started during the import, load what was imported.
-func reloadServer(ctx context.Context, data string) error {
-	server, err := admin.FindServer(ctx, data)
+// reloadServer makes the server that uses a data directory load the imported data. It looks for the server again, because
+// one might have started during the import. If none is running, it does nothing.
+func reloadServer(ctx context.Context, dataDir string) error {
+	server, err := admin.FindServer(ctx, dataDir)
 	if err != nil || server == nil {
 		return err
 	}

@@ -21,20 +21,19 @@ import (
 )
 
 // newFileImport returns the subcommand that imports exports of a platform. The subcommand has the name of the platform,
-// and its only argument is the file or folder with the export.
-func newFileImport(platform, usage, argument string, flag cli.Flag) *cli.Command {
+// and its only argument is the file or folder with the export. argsUsage describes that argument in the help.
+func newFileImport(platform, usage, argsUsage string, flag cli.Flag) *cli.Command {
 	command := newImport(platform, usage, openArgument, flag)
-	command.ArgsUsage = argument
+	command.ArgsUsage = argsUsage
 	return command
 }
 
-// openArgument opens the export in the argument of a command, as the flags of the command say.
+// openArgument opens the export whose path is the command's argument, and returns the job that imports it.
 func openArgument(ctx context.Context, command *cli.Command) (job importer.Job, closeSource func(), err error) {
 	if command.Args().Len() != 1 {
 		return job, nil, fmt.Errorf("name one export: %s, %w", command.ArgsUsage, errUsage)
 	}
-	// Each command has only one of these flags, and the others are empty. openExport takes them in the form in which the
-	// database has the options of an import from the web client.
+	// A subcommand has only one of the flags --name, --server and --public; the other two read as zero values.
 	options := &persistence.ImportClaim{Name: cmp.Or(command.String("name"), command.String("server")),
 		Public: command.Bool("public")}
 	source, err := openExport(ctx, command.Name, options, command.Args().First())
@@ -52,7 +51,8 @@ func openArgument(ctx context.Context, command *cli.Command) (job importer.Job, 
 	return job, func() { _ = source.Close() }, nil
 }
 
-// openExport opens the export of a platform at a path. Only the Name and Public of the options count.
+// openExport opens the export of a platform at a path. The options are an ImportClaim, the database record of an import
+// that was started in the web client, because those imports call openExport too. Only Name and Public are read.
 func openExport(ctx context.Context, platform string, options *persistence.ImportClaim,
 	path string) (worker.Source, error) {
 	switch platform {
@@ -78,9 +78,9 @@ func (s *server) startImports() {
 // semaphoreTimeout is how long checkSemaphore tries to reach a database.
 const semaphoreTimeout = 5 * time.Second
 
-// checkSemaphore checks whether an owner can import from the Semaphore database at a URL. It returns the address and
-// name of the database, without the password.
-func checkSemaphore(ctx context.Context, url string) (place string, err error) {
+// checkSemaphore checks whether the Semaphore Chat database at a URL can be imported. It returns "host:port/name" of the
+// database, which has no password and can be shown to the user.
+func checkSemaphore(ctx context.Context, url string) (displayName string, err error) {
 	database, err := semaphore.ParseURL(url)
 	if err != nil {
 		return "", protocol.BadRequest(semaphore.Explain(err, nil /* no database */))

@@ -15,8 +15,8 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/loadtest"
 )
 
-// Variables with the login of an instance owner. They do not begin with ROOKERY_, because serve refuses unknown
-// variables of that kind.
+// Environment variables with the name and password of an instance owner. They do not begin with ROOKERY_, because serve
+// refuses to start if it finds an unknown variable with that prefix.
 const (
 	ownerVariable    = "LOADTEST_OWNER"
 	passwordVariable = "LOADTEST_PASSWORD"
@@ -55,22 +55,22 @@ func loadTestCommand() *cli.Command {
 	}
 }
 
-// askOwner returns the login of an instance owner, from the variables or the terminal.
+// askOwner returns the name and password of an instance owner. Unless the environment has both, it prompts at the terminal.
 func askOwner(ctx context.Context, url string) (name, password string, err error) {
 	name, password = os.Getenv(ownerVariable), os.Getenv(passwordVariable)
 	if name != "" && password != "" {
 		return name, password, nil
 	}
 	terminal := int(os.Stdin.Fd())
-	before, err := term.GetState(terminal)
+	originalState, err := term.GetState(terminal)
 	if err != nil {
 		return "", "", fmt.Errorf("without a terminal, the login of an owner must be in $%s and $%s",
 			ownerVariable, passwordVariable)
 	}
-	// The end of ctx cannot interrupt reading from a terminal, so it ends the process. Before that, the terminal must
-	// show typed letters again, which it hides while it reads the password.
+	// A read from the terminal cannot be interrupted, so exit the process when ctx is cancelled (Ctrl-C). Restore the
+	// terminal first, because ReadPassword turns its echo off.
 	stopWatching := context.AfterFunc(ctx, func() {
-		_ = term.Restore(terminal, before)
+		_ = term.Restore(terminal, originalState)
 		fmt.Fprintln(os.Stderr)
 		os.Exit(1)
 	})

@@ -8,17 +8,17 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// machine returns the load and size of this machine. Values that the platform does not offer are zero.
+// machine returns the load and size of this machine. Values that the operating system does not report are zero.
 func machine() protocol.Machine {
 	m := protocol.Machine{CPUCores: runtime.NumCPU(), Platform: runtime.GOOS}
 	m.Hostname, _ = os.Hostname()
-	readMachine(&m)
+	readMachine(&m) // adds memory, disk, CPU model, load average and uptime
 	m.MemoryUsedPercent = percent(m.MemoryUsedBytes, m.MemoryTotalBytes)
 	m.DiskUsedPercent = percent(m.DiskUsedBytes, m.DiskTotalBytes)
 	return m
 }
 
-// percent returns the share of part in whole with two decimals, and 0 if whole is 0.
+// percent returns part/whole as a percentage, rounded to two decimals. It returns 0 if whole is 0.
 func percent(part, whole uint64) float64 {
 	if whole == 0 {
 		return 0

@@ -33,20 +33,21 @@ func readMachine(m *protocol.Machine) {
 	}
 }
 
-// readValues reads lines like "name : value". If a name repeats, the first value counts.
+// readValues reads a file with lines like "name : value". If a name repeats, its first value wins. An unreadable file
+// gives an empty map.
 func readValues(path string) map[string]string {
-	list := map[string]string{}
+	values := map[string]string{}
 	text, err := os.ReadFile(path)
 	if err != nil {
-		return list
+		return values
 	}
 	for lines := bufio.NewScanner(bytes.NewReader(text)); lines.Scan(); {
 		name, value, ok := strings.Cut(lines.Text(), ":")
-		if name = strings.TrimSpace(name); ok && list[name] == "" {
-			list[name] = strings.TrimSpace(value)
+		if name = strings.TrimSpace(name); ok && values[name] == "" {
+			values[name] = strings.TrimSpace(value)
 		}
 	}
-	return list
+	return values
 }
 
 // parseBytes returns the number of bytes in a text like "16384 kB", or 0 if the text has no number.
@@ -55,7 +56,7 @@ func parseBytes(text string) uint64 {
 	return n << 10
 }
 
-// freeSpace returns how many bytes this process may still write to the file system of a directory.
+// freeSpace returns how many bytes this process can still write to the file system of a directory.
 func freeSpace(dir string) (bytes uint64, known bool) {
 	var fs syscall.Statfs_t
 	if err := syscall.Statfs(dir, &fs); err != nil {

@@ -11,8 +11,8 @@ import (
 // readMachine sets nothing on this platform.
 func readMachine(*protocol.Machine) {}
 
-// On this platform the next functions return that the value is unknown.
-
+// freeSpace reports that the free disk space is unknown on this platform.
 func freeSpace(string) (bytes uint64, known bool) { return 0, false }
 
-func processorTime() time.Duration { return 0 } // of this process
+// processorTime returns 0, because the processor time of this process is unknown on this platform.
+func processorTime() time.Duration { return 0 }

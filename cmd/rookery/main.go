@@ -10,17 +10,17 @@ import (
 	"runtime/debug"
 	"strings"
 	"syscall"
-	_ "time/tzdata" // users choose time zones for do-not-disturb, and containers may lack the database
+	_ "time/tzdata" // users choose time zones for do-not-disturb, and some containers have no time zone database
 
 	"github.com/urfave/cli/v3"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 )
 
-// version is set by the linker to the newest tag. A binary of go install has the version of its module.
+// version is set by the linker to the newest Git tag. If it is not, as with go install, run sets it to the module version.
 var version = "dev"
 
-// errUsage is wrapped by errors in the command line. They end the process with exit code 2.
+// errUsage marks a mistake in the command line. An error that wraps it ends the process with exit code 2.
 var errUsage = admin.ErrUsage
 
 func main() {
@@ -37,12 +37,12 @@ func main() {
 	os.Exit(1)
 }
 
-// run executes a command line, whose first part is the name of the program.
+// run executes a command line. args[0] is the name of the program.
 func run(ctx context.Context, args []string, out io.Writer) error {
 	if info, ok := debug.ReadBuildInfo(); ok && version == "dev" && info.Main.Version != "" {
 		version = info.Main.Version
 	}
-	// The help lists a flag only under its present name, not under those of earlier releases.
+	// Make the help show only the first name of each flag. The other names are aliases from earlier releases.
 	cli.FlagNamePrefixer = func(names []string, placeholder string) string {
 		return strings.TrimSpace("--" + names[0] + " " + placeholder)
 	}
@@ -55,9 +55,11 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 		// Without this handler, package cli prints errors and ends the process.
 		ExitErrHandler: func(context.Context, *cli.Command, error) {},
 	}
-	return root.Run(ctx, args) //nolint:wrapcheck // errors of the commands
+	return root.Run(ctx, args) //nolint:wrapcheck // the commands have already wrapped their errors
 }
 
+// commands returns all subcommands. withConfig gives a command the settings of the server. If flag names follow the
+// action, the help lists only those settings.
 func commands() []*cli.Command {
 	list := []*cli.Command{
 		withConfig(cli.Command{Name: "serve", Usage: "start the server"}, serve),
@@ -86,7 +88,7 @@ func commands() []*cli.Command {
 	return list
 }
 
-// noCommand answers command lines whose first argument is no command.
+// noCommand runs if the command line names no known command. It prints the help, or returns an error for a wrong name.
 func noCommand(_ context.Context, root *cli.Command) error {
 	name := root.Args().First()
 	if name == "" || name == "help" {

@@ -25,7 +25,7 @@ import (
 // monitoringConfig holds the settings for operators who watch the server.
 type monitoringConfig struct {
 	listen       string // host:port for Prometheus
-	token        string // for /metrics at the address for clients
+	token        string // bearer token that allows reading /metrics at the --listen address
 	accessLog    string // failures, all or off
 	logAddresses string // on or off
 }
@@ -40,7 +40,7 @@ func (m *monitoringConfig) define(s *settings.Set) {
 	s.Text(&m.logAddresses, "log-addresses", "ROOKERY_LOG_ADDRESSES", "on", "`on or off`: log the addresses of clients")
 }
 
-// minMetricsToken is the least length of --metrics-token, so that nobody can guess it.
+// minMetricsToken is the minimum length of --metrics-token, so that nobody can guess it.
 const minMetricsToken = 16
 
 func (m *monitoringConfig) check() error {
@@ -50,18 +50,18 @@ func (m *monitoringConfig) check() error {
 	if m.accessLog != "failures" && m.accessLog != "all" && m.accessLog != "off" {
 		return fmt.Errorf("--access-log is %q, must be failures, all or off", m.accessLog)
 	}
-	return trace.Check() // variables of OpenTelemetry, which have no flags
+	return trace.Check() // validates the OpenTelemetry environment variables, which have no flags
 }
 
-// monitoring has what operators watch the server with.
+// monitoring holds the parts of the server that produce metrics and traces.
 type monitoring struct {
 	metrics    *http.Server       // nil: --metrics-listen is not set
-	calls      voiceroom.Calls    // counts calls
+	calls      voiceroom.Calls    // counts voice calls and their participants
 	activity   *activity.Recorder // counts what actors do
 	stopTraces func(context.Context) error
 }
 
-// stop sends the last traces and closes the address for Prometheus. Each of them may be off.
+// stop sends the remaining traces and closes the HTTP server for Prometheus. It skips whichever was not started.
 func (m *monitoring) stop(ctx context.Context) (err error) {
 	if m.stopTraces != nil {
 		err = m.stopTraces(ctx)
@@ -83,7 +83,7 @@ func (s *server) doTraced(ctx context.Context, op *protocol.Operation, caller pr
 
 var processStart = time.Now()
 
-// stats reads the figures of this node.
+// stats reads the current statistics of this node.
 func (s *server) stats() metrics.Stats {
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
@@ -99,7 +99,7 @@ func (s *server) stats() metrics.Stats {
 	}
 }
 
-// openMonitoring sends traces, and serves the figures of this node to the other nodes and at --metrics-listen.
+// openMonitoring sets up tracing. It also serves the statistics of this node, to the other nodes and at --metrics-listen.
 func (s *server) openMonitoring(ctx context.Context) (err error) {
 	if s.monitor.stopTraces, err = trace.Setup(ctx, version, s.log); err != nil {
 		return err
@@ -113,7 +113,7 @@ func (s *server) openMonitoring(ctx context.Context) (err error) {
 	return err
 }
 
-// openProfile serves Go profiles and the figures of this node at --profile-listen.
+// openProfile serves Go profiles and the statistics of this node at --profile-listen.
 func (s *server) openProfile(ctx context.Context) (err error) {
 	paths := http.NewServeMux()
 	paths.HandleFunc("/debug/pprof/", pprof.Index)
@@ -124,10 +124,11 @@ func (s *server) openProfile(ctx context.Context) (err error) {
 	return err
 }
 
-// serveOperators serves paths at the address of a flag, for operators only. It returns nil if the address is empty.
+// serveOperators starts an HTTP server for operators at addr, or returns nil if addr is empty. flag is the name of the
+// setting that addr came from, for error messages.
 func (s *server) serveOperators(ctx context.Context, flag, addr string, paths http.Handler) (*http.Server, error) {
 	if addr == "" {
-		return nil, nil //nolint:nilnil // no address is no error
+		return nil, nil //nolint:nilnil // an empty address turns the server off
 	}
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", addr)
 	if err != nil {
@@ -142,7 +143,7 @@ func (s *server) serveOperators(ctx context.Context, flag, addr string, paths ht
 	return server, nil
 }
 
-// metricsRoutes returns the route of /metrics at the address for clients, if --metrics-token is set.
+// metricsRoutes returns the route that adds /metrics to the HTTP server for clients, or nil if --metrics-token is not set.
 func (s *server) metricsRoutes() []httpapi.Route {
 	if s.cfg.monitoring.token == "" {
 		return nil
@@ -153,35 +154,36 @@ func (s *server) metricsRoutes() []httpapi.Route {
 	}}
 }
 
-// serveStats answers /debug/stats with the figures of this node, and /debug/stats?nodes=all with those of all nodes.
+// serveStats answers /debug/stats with the statistics of this node, and /debug/stats?nodes=all with those of all nodes.
 func (s *server) serveStats(w http.ResponseWriter, r *http.Request) {
-	var figures any
+	var stats any
 	if r.URL.Query().Get("nodes") == "all" {
-		figures = metrics.OfAllNodes(r.Context(), s.node)
+		stats = metrics.OfAllNodes(r.Context(), s.node)
 	} else {
-		figures = s.stats()
+		stats = s.stats()
 	}
 	w.Header().Set("Content-Type", "application/json")
-	if err := json.NewEncoder(w).Encode(figures); err != nil {
+	if err := json.NewEncoder(w).Encode(stats); err != nil {
 		s.log.Debug("statistics could not be sent", "error", err)
 	}
 }
 
+// openFilesInterval is how often the task of watchOpenFiles runs.
 const openFilesInterval = 10 * time.Second
 
-// watchOpenFiles returns a periodic task that warns when the connections of clients need almost all files that this
-// process may open. Beyond the limit no client can connect, and Postgres and uploads fail too. The Go runtime has
-// raised the limit as far as the system allows.
+// watchOpenFiles returns a periodic task that warns when client connections use over 80 % of the process's limit of open
+// files. At the limit no client can connect, and database connections and uploads fail too. Only the operator can help,
+// because the Go runtime has already raised the limit as far as the system allows. A limit of 0 means unknown.
 func watchOpenFiles(log *slog.Logger, limit uint64, sockets func() int) func(context.Context) {
-	warned := false // a warning was logged since the number was last well below the limit
+	warned := false // prevents repeated warnings
 	return func(context.Context) {
 		open := uint64(sockets())
 		switch {
-		case limit > 0 && open > limit/10*8 && !warned: // 80 %
+		case limit > 0 && open > limit/10*8 && !warned:
 			log.Warn("almost no more clients can connect: raise the limit of open files, with systemd by LimitNOFILE=, "+
 				"in a shell by ulimit -Hn", "connections", open, "limit", limit)
 			warned = true
-		case open < limit/10*7: // well below, so that small changes cause no new warnings
+		case open < limit/10*7: // reset only below 70 %, so that a number that hovers around 80 % warns once
 			warned = false
 		}
 	}

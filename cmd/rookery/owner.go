@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 )
 
-// checkDataOwner returns an error if the data directory, or a part of it that the server needs, belongs to another user
-// and cannot be used. This happens when root restores the data of a server that does not run as root.
+// checkDataOwner returns an error if the server cannot use the data directory, or something that it needs in there,
+// because another system user owns it. This happens when root restores the data of a server that does not run as root.
 func checkDataOwner(cfg *config) error {
 	parts := []string{cfg.data, filepath.Join(cfg.data, secretsFile)}
 	if cfg.databaseURL == "" {
@@ -42,25 +42,26 @@ func checkFilesOwner(cfg *config) error {
 	return checkOwner(dir, parts)
 }
 
-// checkOwner returns an error for the first path that this process may not use because another user owns it.
+// checkOwner returns an error for the first path that belongs to another system user and that this process cannot access.
+// The error tells the operator to run chown on dir.
 func checkOwner(dir string, paths []string) error {
 	const read, readWriteEnter = 4, 7 // as in chmod
 	for _, path := range paths {
 		info, err := os.Stat(path)
 		if err != nil {
-			continue // the file does not exist, or this process may not enter its directory, which was checked before
+			continue // the path does not exist, or its parent cannot be entered; a parent comes earlier in paths
 		}
 		needed := uint32(read)
 		if info.IsDir() {
 			needed = readWriteEnter
 		}
 		stat, ok := info.Sys().(*syscall.Stat_t)
-		isOwn := !ok || int(stat.Uid) == os.Geteuid()
-		if isOwn || !errors.Is(syscall.Access(path, needed), fs.ErrPermission) {
-			continue
+		isForeign := ok && int(stat.Uid) != os.Geteuid()
+		if isForeign && errors.Is(syscall.Access(path, needed), fs.ErrPermission) {
+			owner, serverUser := admin.UserName(int(stat.Uid)), admin.UserName(os.Geteuid())
+			return fmt.Errorf("%s belongs to user %s, but this server runs as %s: run chown -R %s %s",
+				path, owner, serverUser, serverUser, dir)
 		}
-		return fmt.Errorf("%s belongs to user %s, but this server runs as %[3]s: run chown -R %[3]s %[4]s",
-			path, admin.UserName(int(stat.Uid)), admin.UserName(os.Geteuid()), dir)
 	}
 	return nil
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // openPush makes the sender of web push with the VAPID keys that identify this instance to push services.
-// The keys come from the settings. Otherwise all nodes agree on the stored keys, or on new ones.
+// If the settings have no keys, it uses those in the database. The first node that starts generates and stores them.
 func (s *server) openPush(ctx context.Context) error {
 	keys := persistence.VAPID{PublicKey: s.cfg.vapidPublic, PrivateKey: s.cfg.vapidPrivate}
 	if keys.PublicKey == "" || keys.PrivateKey == "" {
@@ -17,12 +17,12 @@ func (s *server) openPush(ctx context.Context) error {
 		if err != nil {
 			return fmt.Errorf("make VAPID keys: %w", err)
 		}
-		if keys, err = s.db.AgreeVAPID(ctx, proposed); err != nil {
+		if keys, err = s.db.AgreeVAPID(ctx, proposed); err != nil { // stores proposed only if no keys are stored yet
 			return err
 		}
 	}
-	// The subject is the contact of this instance for push services. It comes from the settings, the public URL or the
-	// stored keys; if none is valid, it is the page of this project.
+	// The subject is a URL at which push services can contact the operator. If none of the three candidates is valid,
+	// FirstValidSubject returns the web page of the Rookery project.
 	given := s.cfg.vapidSubject
 	keys.Subject = push.FirstValidSubject(given, s.cfg.publicURL, keys.Subject)
 	if given != "" && keys.Subject != given {

@@ -34,7 +34,7 @@ func (c *config) defineReplay(s *settings.Set) {
 	s.Int(&c.recordingsPerCommunity, "recordings-per-community", "ROOKERY_RECORDINGS_PER_COMMUNITY", 8,
 		"`number` of screen shares that are recorded at the same time in one community")
 	s.Duration(&c.replaySegmentLength, "replay-segment-length", "ROOKERY_REPLAY_SEGMENT_LENGTH", replay.DefaultSegment,
-		"`length` of the files in which replays are recorded", "replay-segment")
+		"`length` of the files in which replays are recorded", "replay-segment" /* the flag's former name */)
 }
 
 func (c *config) checkReplay() error {
@@ -68,13 +68,13 @@ func (c *config) checkEgress() error {
 	return nil
 }
 
-// newRecorder makes the recorder of this node, which starts to work when it joins the cluster. It needs s.media.
+// newRecorder makes the recorder of this node. The recorder is idle until the node joins the cluster. s.media must be set.
 func (s *server) newRecorder() *recorder.Recorder {
 	cfg := recorder.Config{
 		DB: s.db, Blobs: s.blobs, Log: s.log, MediaServer: s.media.OwnServer,
 		Dir: filepath.Join(s.cfg.data, replayDir), MaxRecordings: s.cfg.recordings, SegmentLength: s.cfg.replaySegmentLength,
 		EnqueueThumbnail: func(ctx context.Context, id protocol.FileID) error {
-			if !s.ready.Load() { // s.jobs may still be nil; a periodic job finds videos without a thumbnail later
+			if !s.ready.Load() { // s.jobs might still be nil; a periodic job finds videos without a thumbnail later
 				return nil
 			}
 			return s.jobs.EnqueueThumbnail(ctx, id)

@@ -29,16 +29,16 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	if err != nil {
 		return err
 	}
-	// The port comes first: if the server already runs, a second one must not touch its data.
+	// Open the port first. If a server is already running, this fails before we have touched that server's data.
 	listener, err := listen(ctx, "--listen", cfg.listen)
 	if err != nil {
 		return err
 	}
 	defer listener.Close()
-	if err := checkDataOwner(cfg); err != nil {
+	if err := checkDataOwner(cfg); err != nil { // fails if the data belongs to another system user and is inaccessible
 		return err
 	}
-	if err := checkFilesOwner(cfg); err != nil { // the server can do everything else
+	if err := checkFilesOwner(cfg); err != nil { // the same check for uploads; the server can run without them
 		log.Error("some uploaded files cannot be read or deleted", "error", err)
 	}
 	https, err := openHTTPS(ctx, cfg, log)
@@ -67,7 +67,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	if err != nil {
 		return err
 	}
-	if os.Getenv("GOGC") == "" { // otherwise the operator has chosen the value
+	if os.Getenv("GOGC") == "" { // tune the garbage collector to the load, unless the operator has configured it
 		go governGarbage(ctx, func() int { return s.socketPoller.Stats().Open })
 	}
 	httpsListeners, err := https.start(db)
@@ -78,7 +78,8 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	defer https.stop() // ends the redirects to HTTPS and the renewal of the certificate
 	failed := s.start(append(httpsListeners, listener)...)
 	stopAdmin := s.serveAdmin(ctx, cfg.data, listener.Addr())
-	defer stopAdmin() // after s.stop: until then, commands find this server and start none of their own
+	// The admin socket stays open until s.stop has returned. An admin command that found no socket would start a second server.
+	defer stopAdmin()
 	log.Info("listening", "address", listener.Addr().String())
 	s.greet(ctx, command.Root().Writer, listener.Addr())
 	select {
@@ -91,8 +92,8 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	return err
 }
 
-// makeDataDir creates the data directory and checks that it is writable. Other users may open files in it, because
-// Postgres may run as another user, but not list them.
+// makeDataDir creates the data directory and checks that it is writable. Mode 0711 lets other system users enter the
+// directory but not list it. They must be able to enter it, because the embedded Postgres can run as another user.
 func makeDataDir(dir string) error {
 	if err := os.MkdirAll(dir, 0o711); err != nil {
 		return fmt.Errorf("make data directory: %w", err)
@@ -141,7 +142,7 @@ func openDatabase(ctx context.Context, cfg persistence.Config) (*persistence.DB,
 	return db, nil
 }
 
-// postgresURL is the command postgres-url. Postgres answers at this URL only while the server runs.
+// postgresURL implements "rookery postgres-url". The embedded Postgres answers at that URL only while the server runs.
 func postgresURL(_ context.Context, cfg *config, command *cli.Command) error {
 	url, err := embedded.URL(filepath.Join(cfg.data, postgresDir))
 	if err != nil {

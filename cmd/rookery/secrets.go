@@ -34,8 +34,8 @@ type secretVault interface {
 
 const secretsFile = "secrets.json"
 
-// loadSecrets returns the secrets and writes them to the data directory. The first of these that has a secret wins:
-// the settings, the database, the data directory. Otherwise it is generated.
+// loadSecrets returns the secrets and writes them to secretsFile in the data directory. Each secret comes from the first
+// place that has it: the settings, the database (vault), or secretsFile. A secret that none of them has is generated.
 func loadSecrets(ctx context.Context, cfg *config, vault secretVault) (*secrets, error) {
 	path := filepath.Join(cfg.data, secretsFile)
 	s := secrets{fileLinks: cfg.fileSecret}
@@ -51,7 +51,7 @@ func loadSecrets(ctx context.Context, cfg *config, vault secretVault) (*secrets,
 	for _, v := range []struct {
 		name  string
 		value *string
-		given string // by the operator; empty: none
+		given string // the value from the settings; empty: not set
 	}{
 		{"jwt", &s.Access, cfg.jwtSecret},
 		{"jwt-refresh", &s.Refresh, cfg.jwtRefreshSecret},
@@ -66,6 +66,7 @@ func loadSecrets(ctx context.Context, cfg *config, vault secretVault) (*secrets,
 		if *v.value == "" {
 			*v.value = newSecret()
 		}
+		// If the database already has this secret, its value replaces ours.
 		if *v.value, err = vault.AgreeSecret(ctx, v.name, *v.value); err != nil {
 			return nil, err
 		}
@@ -110,7 +111,7 @@ func (s *secrets) gossipKey() ([]byte, error) {
 }
 
 // linkKey returns the key that signs links to files. Unless the operator has set one, it is derived
-// from the key of tokens, so that all nodes have the same.
+// from the secret of access tokens, so that all nodes have the same key.
 func (s *secrets) linkKey() ([]byte, error) {
 	if s.fileLinks != "" {
 		return []byte(s.fileLinks), nil

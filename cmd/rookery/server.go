@@ -34,7 +34,7 @@ import (
 const (
 	// takeOverInterval is how often this node takes over calls and recordings of nodes that have failed.
 	takeOverInterval = 10 * time.Second
-	// republishInterval is how often this node publishes changes again that not all nodes have acknowledged.
+	// republishInterval is how often this node looks for changes that some node has not acknowledged.
 	republishInterval = 2 * time.Second
 	// Cron schedules of jobs that run once in the cluster.
 	everyMinute = "* * * * *"
@@ -77,7 +77,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	s := &server{cfg: cfg, log: log, db: db}
 	defer func() {
 		if err != nil {
-			s.abandon()
+			s.undoFailedStart()
 		}
 	}()
 	s.writer = writebehind.New(db, writebehind.Config{Log: log, MaxRows: cfg.writeQueue, DiskFull: cfg.hasFullDisk})
@@ -95,23 +95,23 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if err := s.joinCluster(ctx, keys); err != nil { // also makes the authenticator and the relay
 		return nil, err
 	}
-	if err := s.authenticator.LoadImportedKeys(ctx); err != nil { // users of an imported server stay logged in with them
+	if err := s.authenticator.LoadImportedKeys(ctx); err != nil { // keeps logins from an imported server valid
 		return nil, err
 	}
 	if err := s.openPush(ctx); err != nil {
 		return nil, err
 	}
-	voice, err := s.mediaConfig(keys, addr)
+	mediaServerConfig, err := s.mediaConfig(keys, addr)
 	if err != nil {
 		return nil, err
 	}
-	if err := s.media.Start(voice); err != nil {
+	if err := s.media.Start(mediaServerConfig); err != nil {
 		return nil, err
 	}
 	if err := s.recorder.Recover(ctx); err != nil { // opens the recordings of the previous process
 		return nil, err
 	}
-	if err := s.openEdges(keys); err != nil {
+	if err := s.openEdges(keys); err != nil { // makes the dispatcher, the WebSocket server and the HTTP server
 		return nil, err
 	}
 	if err := s.openProfile(ctx); err != nil {
@@ -128,22 +128,24 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	return s, nil
 }
 
-// startPeriodic starts the tasks that every node repeats. Most of them load actors that have work left, because an
-// actor is otherwise loaded only when it receives a request.
+// startPeriodic starts the tasks that every node repeats. An actor is normally loaded only when it receives a request.
+// So after a node failure, these tasks must load the actors that have unfinished work.
 func (s *server) startPeriodic() {
 	s.periodic = []func(){
+		// Warn when the process is about to run out of file descriptors.
 		repeat(openFilesInterval,
 			watchOpenFiles(s.log, admin.OpenFileLimit(), func() int { return s.socketPoller.Stats().Open })),
 		repeat(takeOverInterval, func(ctx context.Context) {
 			s.recorder.TakeOverRecordings(ctx)
-			s.media.StartRoomActors(ctx)
+			s.media.StartRoomActors(ctx) // each voice call needs a running actor to notice who joins or leaves
 		}),
+		// Load the actors that have stored a change, such as revoked access, that some node has not acknowledged. An actor
+		// publishes such changes again when it is loaded.
 		repeat(republishInterval, (&dispatch.Jobs{DB: s.db, Node: s.node, Log: s.log}).LoadUnacknowledged),
 	}
 }
 
-// startJobs starts chores, which are scheduled work that runs once in the cluster, and the service that notifies users
-// of messages.
+// startJobs starts the job runner and the notice service. A chore is a scheduled job that runs on only one of the nodes.
 func (s *server) startJobs(ctx context.Context) (err error) {
 	work := &dispatch.Jobs{DB: s.db, Node: s.node, Log: s.log}
 	chores := append(jobs.Chores(s.db),
@@ -152,7 +154,7 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 		jobs.Chore{Name: "file.gone", Schedule: everyMinute, Do: s.dispatcher.ContinueFileDeletions},
 		jobs.Chore{Name: "message.expire", Schedule: everyHour, Do: work.ExpireMessages},
 		jobs.Chore{Name: "account.erase", Schedule: everyMinute, Do: work.EraseAccounts},
-		jobs.MeasureFiles(s.db, s.blobs, httpapi.MeasureFile))
+		jobs.MeasureFiles(s.db, s.blobs, httpapi.MeasureFile)) // finds the width and height of images and videos
 	chores = append(chores, jobs.FileChores(s.db, s.blobs)...)
 	s.jobs, err = jobs.Start(ctx,
 		jobs.Config{DB: s.db, Chores: chores, Log: s.log, Deliver: s.push.Deliver, Thumbnails: s.thumbnails()})
@@ -164,15 +166,15 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 	return nil
 }
 
-// onMessagesStored wakes the notice service after actors have stored messages that may notify somebody. Messages from
-// before its start are found by the service itself.
+// onMessagesStored wakes the notice service after actors have stored messages that might need notifications. If the
+// service has not started yet, nothing is lost: it finds those messages itself.
 func (s *server) onMessagesStored() {
 	if n := s.noticeService.Load(); n != nil {
 		n.Wake()
 	}
 }
 
-// deliverNotification queues a notification from the actor of a user, so that web push sends it to his browsers.
+// deliverNotification queues the notification with this id for web push to the user's browsers. User actors call it.
 func (s *server) deliverNotification(ctx context.Context, id protocol.AnyID) error {
 	if n := s.noticeService.Load(); n != nil {
 		return n.EnqueuePushes(ctx, id)
@@ -180,7 +182,7 @@ func (s *server) deliverNotification(ctx context.Context, id protocol.AnyID) err
 	return protocol.ErrUnavailable
 }
 
-// start serves clients who connect to the listeners. The channel receives an error if that fails.
+// start serves clients on the listeners in the background. The returned channel receives the error of a failed listener.
 func (s *server) start(listeners ...net.Listener) <-chan error {
 	failed := make(chan error, len(listeners))
 	s.ready.Store(true)
@@ -197,8 +199,8 @@ func (s *server) start(listeners ...net.Listener) <-chan error {
 // periodicTimeout bounds one run of a periodic task, so that a run that hangs does not prevent the next.
 const periodicTimeout = 30 * time.Second
 
-// repeat runs a task again and again until stop is called, first after one interval. Runs never overlap. Stop cancels a
-// run that is under way and waits for it.
+// repeat runs a task once per interval until stop is called. The first run comes after one interval, and runs never
+// overlap. Calling stop cancels the current run and waits for it to return.
 func repeat(interval time.Duration, task func(context.Context)) (stop func()) {
 	ctx, cancel := context.WithCancel(context.Background())
 	stopped := make(chan struct{})
@@ -211,9 +213,9 @@ func repeat(interval time.Duration, task func(context.Context)) (stop func()) {
 			case <-ctx.Done():
 				return
 			case <-ticker.C:
-				limited, done := context.WithTimeout(ctx, periodicTimeout)
-				task(limited)
-				done()
+				runCtx, cancelRun := context.WithTimeout(ctx, periodicTimeout)
+				task(runCtx)
+				cancelRun()
 			}
 		}
 	}()

@@ -13,12 +13,12 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Time limits of the steps of a stop. Together they must stay below the time after which supervisors kill
-// a process, which is 90 s with systemd. Some steps use the same limit, one after the other.
+// Timeouts of the shutdown steps. The whole shutdown must end before a supervisor kills the process, which systemd does
+// after 90 s. When you add them up, note that several steps use the same constant.
 const (
 	moveTimeout    = 25 * time.Second // for clients to continue their sessions on other nodes
-	drainTimeout   = 10 * time.Second // for HTTP requests without an answer, then for actors
-	requestTimeout = 3 * time.Second  // for the rest of HTTP responses; clients can resume longer downloads
+	drainTimeout   = 10 * time.Second // for HTTP handlers to begin their responses, and again for actors to move
+	requestTimeout = 3 * time.Second  // for HTTP responses to finish; clients can resume a download that is cut off
 	closeTimeout   = 20 * time.Second // for the rows that wait for Postgres
 )
 
@@ -34,7 +34,7 @@ func (s *server) stop() {
 		}
 	}
 	s.stopPeriodic()
-	// Jobs and imports depend only on the database and the files, so they stop while connections and actors do.
+	// Jobs and imports depend only on the database and the files, so they can stop in parallel with the next steps.
 	jobsStopped, importsStopped := make(chan error, 1), make(chan error, 1)
 	go func() { jobsStopped <- withTimeout(drainTimeout, s.jobs.Stop) }()
 	go func() { importsStopped <- withTimeout(drainTimeout, s.imports.Stop) }()
@@ -67,7 +67,7 @@ func (s *server) stop() {
 	s.log.Info("stopped")
 }
 
-// closers undo the steps of a start.
+// closers is a list of cleanup functions, in the order in which their resources were opened.
 type closers []func()
 
 // close calls all of them, the last one first.
@@ -83,19 +83,20 @@ func (s *server) stopPeriodic() {
 	}
 }
 
-// withTimeout runs a step. Its ctx ends after a time limit.
+// withTimeout calls step with a context that expires after limit.
 func withTimeout(limit time.Duration, step func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(context.Background(), limit)
 	defer cancel()
 	return step(ctx)
 }
 
-// abandon ends what a failed newServer has started and what does not end with this process: the membership in the
-// cluster, and the media server. It also stores what actors have changed for other nodes.
-func (s *server) abandon() {
+// undoFailedStart cleans up after newServer has failed. The process is about to exit, so it ends only what would outlive
+// the process: the cluster membership and the media server. It also flushes the writer, because actors on this node might
+// already have handled requests from other nodes.
+func (s *server) undoFailedStart() {
 	ctx, cancel := context.WithTimeout(context.Background(), drainTimeout)
 	defer cancel()
-	s.stopPeriodic() // these tasks would start more
+	s.stopPeriodic() // these tasks would load more actors
 	if s.node != nil {
 		_ = s.node.Stop(ctx)
 	}
@@ -108,7 +109,7 @@ func (s *server) abandon() {
 var errSlowDrain = protocol.Unavailable("Some clients or actors did not move in time. They move when the server " +
 	"stops; its log says more")
 
-// localNode returns the functions with which this node answers the others.
+// localNode returns the functions with which this node answers requests from other nodes.
 func (s *server) localNode() dispatch.LocalNode {
 	return dispatch.LocalNode{
 		Load: func() protocol.NodeLoad {
@@ -128,8 +129,8 @@ func (s *server) reload() error {
 	})
 }
 
-// drain moves the clients and actors of this node to the others. It still answers requests that a load balancer sends
-// until it notices that /readyz fails, and runs until an operator stops it.
+// drain moves the clients and actors of this node to the other nodes. The node keeps running until an operator stops it.
+// It also keeps answering HTTP requests, because a load balancer needs some time to notice that /readyz fails.
 func (s *server) drain() error {
 	s.log.Info("draining: clients and actors move to other nodes")
 	s.ready.Store(false)

@@ -12,7 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// openRedis connects to the Redis of --redis-url, if there is one. A Redis that does not answer yet is no error.
+// openRedis connects to the Redis of --redis-url, if there is one. If Redis does not answer, it only logs a warning.
 func (s *server) openRedis(ctx context.Context) error {
 	if s.cfg.redisURL == "" {
 		return nil
@@ -38,7 +38,8 @@ func (c *config) blobConfig() persistence.BlobConfig {
 	return persistence.BlobConfig{Dir: dir, URL: c.blobURL}
 }
 
-// openBlobs opens the storage of files. A wrong address is an error, but not a bucket that does not answer yet.
+// openBlobs opens the storage of uploaded files. An invalid address is an error. If the storage does not answer,
+// openBlobs only logs a warning.
 func (s *server) openBlobs(ctx context.Context) (err error) {
 	if s.blobs, err = persistence.OpenBlobs(ctx, s.cfg.blobConfig()); err != nil {
 		return fmt.Errorf("open storage of files: %w", err)
@@ -51,8 +52,8 @@ func (s *server) openBlobs(ctx context.Context) (err error) {
 	return nil
 }
 
-// thumbnails configures the job that makes thumbnails of videos, if ffmpeg is installed. OnReady notifies the actor
-// that has the video's message.
+// thumbnails configures the job that makes thumbnails of videos, if ffmpeg is installed. When a thumbnail is ready, the
+// job notifies the actor of the channel or direct conversation (m.Place) in which the video was posted.
 func (s *server) thumbnails() *jobs.Thumbnails {
 	t := &jobs.Thumbnails{Blobs: s.blobs, FFmpeg: jobs.FindFFmpeg()}
 	t.OnReady = func(_ context.Context, m persistence.PlacedMessage) {

@@ -12,25 +12,26 @@ import (
 	"github.com/rookery-chat/rookery/persistence/embedded"
 )
 
-// storedDatabase is the database of a server that may run or not.
+// storedDatabase is a command's connection to the database of a server. The server does not have to be running.
 type storedDatabase struct {
 	*persistence.DB
 	url          string
 	stopPostgres func()
 }
 
-// hasDatabase reports whether the server of these settings has a database. It may be empty.
+// hasDatabase reports whether --database-url is set or the data directory has an embedded Postgres. It does not check
+// whether the database contains anything.
 func hasDatabase(cfg *config) bool {
 	_, err := os.Stat(filepath.Join(cfg.data, postgresDir))
 	return cfg.databaseURL != "" || err == nil
 }
 
-// openOrCreateDatabase connects to the database and leaves its schema as it is. If no server runs, it starts the
-// embedded Postgres until close. That also creates a database if there is none.
+// openOrCreateDatabase connects to the database without migrating it. If the embedded Postgres is needed and not running,
+// it is started, and runs until close is called. Starting it creates an empty database if there is none.
 func openOrCreateDatabase(ctx context.Context, cfg *config) (*storedDatabase, error) {
 	log := commandLogger()
 	open := func(url string, stopPostgres func()) (*storedDatabase, error) {
-		// A running server needs most connections itself.
+		// Open few connections, to leave enough for a running server.
 		db, err := persistence.Open(ctx, persistence.Config{URL: url, MaxConns: 2, Log: log})
 		if err != nil {
 			stopPostgres()
@@ -40,11 +41,11 @@ func openOrCreateDatabase(ctx context.Context, cfg *config) (*storedDatabase, er
 	}
 	if cfg.databaseURL == "" {
 		if url, err := embedded.URL(filepath.Join(cfg.data, postgresDir)); err == nil {
-			if db, err := open(url, func() {}); err == nil { // Postgres belongs to the server that runs
+			if db, err := open(url, func() {}); err == nil { // a running server has started Postgres, so do not stop it
 				return db, nil
 			}
 		}
-		if err := requireOwner(filepath.Join(cfg.data, postgresDir)); err != nil {
+		if err := requireOwnDirectory(filepath.Join(cfg.data, postgresDir)); err != nil {
 			return nil, err
 		}
 	}
@@ -55,9 +56,9 @@ func openOrCreateDatabase(ctx context.Context, cfg *config) (*storedDatabase, er
 	return open(url, stop)
 }
 
-// requireOwner returns an error if a directory belongs to another user. If root started the Postgres in it, the server
-// could not use its files afterwards.
-func requireOwner(dir string) error {
+// requireOwnDirectory returns an error if a directory belongs to another system user. Without this check, a command run
+// by root could create files there that the server cannot use afterwards.
+func requireOwnDirectory(dir string) error {
 	info, err := os.Stat(dir)
 	if err != nil {
 		return nil //nolint:nilerr // the directory does not exist yet, so it belongs to nobody

@@ -42,7 +42,7 @@ func (c *config) defineVoice(s *settings.Set) {
 	s.Duration(&c.voiceReconcile, "voice-reconcile-interval", "ROOKERY_VOICE_RECONCILE_INTERVAL",
 		voiceroom.DefaultReconcileInterval,
 		"`time` after which the participants of a call are compared with the media server again, in case a report of it "+
-			"was lost", "voice-look")
+			"was lost", "voice-look" /* the flag's former name */)
 }
 
 func (c *config) checkVoice() error {
@@ -66,17 +66,17 @@ func (c *config) externalMedia() sfu.Config {
 	return sfu.Config{URL: c.livekitURL, InternalURL: c.livekitInternalURL, Key: c.livekitKey, Secret: c.livekitSecret}
 }
 
-// mediaConfig describes the external media server, or the one that this process starts. addr is
-// where this server listens for clients, and for reports of the media server.
+// mediaConfig describes the external media server, or the one that this process starts. addr is where this server
+// listens for clients. The media server sends its reports to the same address.
 func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	cfg := s.cfg.externalMedia()
 	cfg.Log, cfg.Webhook = s.log, clientURL(addr)+mediaReportPath
-	if cfg.URL != "" {
+	if cfg.URL != "" { // an external media server
 		return cfg, nil
 	}
 	cfg.MediaAddress, cfg.UDPPort, cfg.TCPPort = s.cfg.mediaIP(), s.cfg.mediaUDP, s.cfg.mediaTCP
 	if host, _, err := net.SplitHostPort(s.node.GossipAddr()); err == nil {
-		cfg.SignalAddress = net.ParseIP(host) // other nodes forward their clients to this address
+		cfg.SignalAddress = net.ParseIP(host) // other nodes forward the signalling of their clients to this address
 	}
 	if s.cfg.voice != "on" { // cfg.Command stays empty, so this node has no media server
 		return cfg, nil
@@ -93,19 +93,19 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	if cfg.Key == "" || cfg.Secret == "" {
 		cfg.Key, cfg.Secret = mediaKey, keys.Voice
 	}
-	if cfg.MediaAddress.IsLoopback() && s.cfg.trustProxy != "" { // a proxy has clients on other machines
+	if cfg.MediaAddress.IsLoopback() && s.cfg.trustProxy != "" { // a reverse proxy suggests clients on other machines
 		s.log.Warn("calls work only for browsers on this machine: set --media-address to its public address", "address",
 			cfg.MediaAddress.String())
 	}
-	if cfg.MediaAddress.IsPrivate() && s.cfg.https.domain != "" { // clients come from the internet
+	if cfg.MediaAddress.IsPrivate() && s.cfg.https.domain != "" { // --domain suggests clients on the internet
 		s.log.Warn("calls work only in the local network: set --media-address to the public address", "address",
 			cfg.MediaAddress.String())
 	}
 	return cfg, nil
 }
 
-// mediaIP returns the address to which browsers send voice and video: the one that the operator names, or that of the
-// port for clients, or the first of this machine.
+// mediaIP returns the IP address to which browsers send voice and video. It prefers --media-address, then the address at
+// which the server listens for clients, then the first IPv4 address of this machine.
 func (c *config) mediaIP() net.IP {
 	if ip := net.ParseIP(c.mediaAddress); ip != nil {
 		return ip
@@ -127,7 +127,7 @@ func (c *config) mediaIP() net.IP {
 	return firstAddress()
 }
 
-// firstAddress returns the first IPv4 address of this machine that others may reach, or the loopback address.
+// firstAddress returns this machine's first IPv4 address that is neither loopback nor link-local, or else 127.0.0.1.
 func firstAddress() net.IP {
 	addrs, _ := net.InterfaceAddrs() // after an error the list is empty
 	for _, a := range addrs {
@@ -138,7 +138,7 @@ func firstAddress() net.IP {
 	return net.IPv4(127, 0, 0, 1)
 }
 
-// serveMedia is the sub-command sfu: the media server that serve starts as a child process.
+// serveMedia implements "rookery sfu", the media server that serve starts as a child process.
 func serveMedia(_ context.Context, command *cli.Command) error {
 	if command.Args().Present() {
 		return errors.New("sfu takes no arguments: serve starts it and writes its configuration to its standard input")

@@ -8,7 +8,7 @@ import (
 
 // figure is a metric with one value.
 type figure struct {
-	name  string // without the prefix; those of counters end with _total
+	name  string // without the prefix "rookery_"; the name of a counter ends with _total
 	help  string
 	value float64
 }
@@ -62,7 +62,7 @@ func (s *Stats) counters() []figure {
 	}
 }
 
-// family is a metric that has a value for each value of a label, such as each kind of actor.
+// family is a metric with one label. For example, "actors" has the label "kind", and one number for each kind of actor.
 type family struct {
 	name, help, label string
 	kind              prometheus.ValueType
@@ -113,8 +113,8 @@ type collector struct {
 	read func() Stats
 }
 
-// Describe implements prometheus.Collector. It describes nothing, because the registry calls it before the server has
-// started and has figures. The registry then checks each scrape instead.
+// Describe implements prometheus.Collector. It describes nothing, because the registry calls it while the server is still
+// starting, when the figures cannot be read yet. The registry checks the metrics at each scrape instead.
 func (collector) Describe(chan<- *prometheus.Desc) {}
 
 // Collect implements prometheus.Collector.
@@ -136,12 +136,12 @@ func (c collector) Collect(metrics chan<- prometheus.Metric) {
 	}
 }
 
-// metric converts a snapshot to a histogram of Prometheus, in which a bucket also counts the values of all lower ones.
+// metric converts the snapshot to a Prometheus histogram. Its buckets are cumulative: each includes all lower buckets.
 func (d distribution) metric() prometheus.Metric {
 	upTo, total := make(map[float64]uint64, len(d.value.Bounds)), uint64(0)
 	for i, count := range d.value.Counts {
 		total += count
-		if i < len(d.value.Bounds) {
+		if i < len(d.value.Bounds) { // the last bucket has no upper bound, so it only adds to the total
 			upTo[float64(d.value.Bounds[i])*d.scale] = total
 		}
 	}

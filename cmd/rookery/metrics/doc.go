@@ -1,11 +1,12 @@
 // Package metrics publishes the figures of a node: for Prometheus, as JSON at /debug/stats, and to the other nodes of
 // the cluster.
 //
-// Stats has all figures. Each package counts its own, which costs at most an atomic addition for each event. The
-// figures are read only when somebody requests them. OfAllNodes reads the Stats of all nodes.
+// A figure is one measured value, such as the number of open connections. Stats has all figures of a node. Each package
+// counts its own figures, at the cost of at most one atomic addition per update. They are read only when somebody
+// requests them. OfAllNodes reads the Stats of all nodes.
 //
-// The lists in collector.go name each figure for Prometheus. To add one, add it to the Stats of its package and a line
-// to one of the lists. The page deploy/monitoring.md describes it.
+// The lists in collector.go give each figure its name in Prometheus. To add a figure, add a field to the Stats of the
+// package that counts it, add a line to one of the lists, and describe the figure in deploy/monitoring.md.
 //
 // # Concurrency
 //
@@ -14,6 +15,6 @@
 // # Reasons
 //
 //   - Nodes send each other figures as JSON, so that nodes of two releases can read each other.
-//   - Prometheus scrapes every node by itself. Stats.Node is no label, because Prometheus adds the label "instance",
-//     and the id of a node changes with each start.
+//   - Prometheus scrapes every node by itself. The node id is not exported as a label, because it changes with each start,
+//     and because Prometheus already adds the label "instance".
 package metrics

@@ -11,7 +11,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
-// maxScrapes is how many requests to a Handler run at the same time. Others get status 503.
+// maxScrapes is how many requests a Handler serves at the same time. Further requests get status 503.
 const maxScrapes = 4
 
 // Handler serves the figures of this node, of the Go runtime and of the process to Prometheus.
@@ -26,13 +26,13 @@ func newRegistry(read func() Stats) *prometheus.Registry {
 	return r
 }
 
-// RequireToken passes requests on if their Authorization header has the token, as Prometheus sends it with the setting
-// "authorization".
+// RequireToken passes a request to next if it has the header "Authorization: Bearer <token>", and otherwise answers 401.
+// Prometheus sends that header if its scrape configuration has the setting "authorization".
 func RequireToken(token string, next http.Handler) http.HandlerFunc {
 	want := sha256.Sum256([]byte(token))
 	return func(w http.ResponseWriter, r *http.Request) {
 		given, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
-		hash := sha256.Sum256([]byte(given)) // the comparison of hashes takes the same time for each token
+		hash := sha256.Sum256([]byte(given)) // hashes have a fixed length, so timing does not reveal the token's length
 		if subtle.ConstantTimeCompare(hash[:], want[:]) != 1 {
 			w.Header().Set("WWW-Authenticate", "Bearer")
 			http.Error(w, "send the token of --metrics-token as \"Authorization: Bearer TOKEN\"", http.StatusUnauthorized)

@@ -15,10 +15,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// actorName is the name under which each node answers protocol.AskStatistics.
+// actorName is the name of the actor on each node that answers protocol.AskStatistics.
 const actorName = "statistics"
 
-// nodeTimeout bounds the wait for one node, which may just have failed.
+// nodeTimeout limits the wait for a node's reply. A node that has just failed never replies.
 const nodeTimeout = 2 * time.Second
 
 // Share lets the other nodes read the figures of this one.
@@ -27,8 +27,8 @@ func Share(n *cluster.Node, read func() Stats) error {
 		if _, ok := ctx.Message().(*protocol.AskStatistics); !ok {
 			return
 		}
-		reply := cluster.Replier(ctx)
-		go func() { // reading the figures takes a while, and must not block the actor
+		reply := cluster.Replier(ctx) // a function that answers this request, even after the handler has returned
+		go func() {                   // reading the figures takes a while, and must not block the actor
 			text, err := json.Marshal(read())
 			reply(&protocol.Statistics{JSON: text}, err)
 		}()

@@ -15,7 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 )
 
-// Stats are the figures of a node. Their names are those of the JSON at /debug/stats, which other programs read.
+// Stats are the figures of a node. The field names are the JSON keys at /debug/stats, which other programs rely on.
 type Stats struct {
 	Node       string // id
 	Version    string
@@ -24,10 +24,10 @@ type Stats struct {
 	Nodes      int       // members of the cluster that this node sees
 	Goroutines int
 	Heap       uint64 // bytes in use
-	OpenFiles  uint64 // limit of the process; 0: unknown
+	OpenFiles  uint64 // how many files the process is allowed to open; 0: unknown
 
-	Processors       int     // that the process may use
-	ProcessorSeconds float64 // that it has used since the start; 0: unknown
+	Processors       int     // how many processors the process can use (GOMAXPROCS)
+	ProcessorSeconds float64 // processor time that the process has used since its start; 0: unknown
 
 	Sockets  socket.Stats // connections of clients
 	Relay    relay.Stats  // events to clients
@@ -58,7 +58,7 @@ func PoolOf(p *pgxpool.Pool) Pool {
 	}
 }
 
-// Voice describes the calls whose actors run on this node, and the recordings that it makes.
+// Voice describes the calls whose actors run on this node, and the recordings that this node makes.
 type Voice struct {
 	Rooms, Users int64
 	Recordings   int

@@ -11,30 +11,32 @@ import (
 )
 
 const (
-	prefix = "ROOKERY_" // of the variables that belong to this program
-	// testPrefix begins the variables of the project's tests, which servers inherit from them.
+	// prefix begins the names of Rookery's own environment variables.
+	prefix = "ROOKERY_"
+	// testPrefix begins the variables that configure tests. A server that a test starts inherits them, so Check allows them.
 	testPrefix = prefix + "TEST_"
 )
 
-// kubernetesVariable matches what Kubernetes sets in each container for a service whose name begins with rookery,
-// such as ROOKERY_SERVICE_HOST and ROOKERY_PORT_3000_TCP_ADDR.
+// kubernetesVariable matches the variables that Kubernetes sets in each container for a service whose name begins with
+// rookery, such as ROOKERY_SERVICE_HOST and ROOKERY_PORT_3000_TCP_ADDR. Check allows them.
 var kubernetesVariable = regexp.MustCompile(`^ROOKERY_([A-Z0-9_]+_)?(SERVICE_(HOST|PORT)|PORT(_[0-9]+_(TCP|UDP|SCTP)|$))`)
 
-// Check returns the first error in the configuration file and in the names of environment variables.
+// Check returns the first problem that it finds: an unreadable or invalid file, an unknown key in the configuration file,
+// or a wrong environment variable.
 func (s *Set) Check() error {
 	if errs := s.configFile().errs; len(errs) > 0 {
 		return errs[0]
 	}
 	for name := range s.configFile().values {
 		if !slices.ContainsFunc(s.all, func(item *setting) bool { return item.name == name }) {
-			return fmt.Errorf("%s: there is no setting %q%s", s.config, name,
+			return fmt.Errorf("%s: there is no setting %q%s", s.configPath, name,
 				didYouMean(name, s.names(func(item *setting) string { return item.name })))
 		}
 	}
 	return s.checkVariables()
 }
 
-// checkVariables returns an error for an unknown variable of Rookery, or a secret that is set directly and by a file.
+// checkVariables returns an error for an unknown ROOKERY_ variable, or for a secret that is set as both X and X_FILE.
 func (s *Set) checkVariables() error {
 	known := append(s.names(func(item *setting) string { return item.variable }), configVariable)
 	for _, item := range s.all {
@@ -65,13 +67,14 @@ func (s *Set) names(nameOf func(*setting) string) []string {
 	return names
 }
 
-// didYouMean returns the end of an error text: the known name most similar to a wrong one; empty: none is similar.
+// didYouMean returns ", did you mean X?", where X is the known name most similar to the wrong name. It returns "" if no
+// name is similar. Package cli offers suggestions only for flags, so each name is wrapped in a flag.
 func didYouMean(wrong string, known []string) string {
 	flags := make([]cli.Flag, len(known))
 	for i, name := range known {
 		flags[i] = &cli.StringFlag{Name: name}
 	}
-	if best := strings.TrimLeft(cli.SuggestFlag(flags, wrong, true /* never --help */), "-"); best != "" {
+	if best := strings.TrimLeft(cli.SuggestFlag(flags, wrong, true /* do not suggest --help */), "-"); best != "" {
 		return ", did you mean " + best + "?"
 	}
 	return ""

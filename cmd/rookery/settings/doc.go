@@ -2,8 +2,8 @@
 //
 //  1. the flag on the command line, such as --listen
 //  2. the environment variable, such as ROOKERY_LISTEN
-//  3. for secrets, the file that the variable with the suffix _FILE names, as container platforms provide them
-//  4. the configuration file of --config, a list in TOML of lines like listen = "0.0.0.0:3000"
+//  3. for secrets only, a file whose path is in the variable with the suffix _FILE, such as JWT_SECRET_FILE
+//  4. the TOML configuration file of --config, with lines like listen = "0.0.0.0:3000"
 //
 // A command defines each setting once, with its flag, variable, default and meaning:
 //
@@ -11,8 +11,8 @@
 //	s.Text(&cfg.listen, "listen", "ROOKERY_LISTEN", "127.0.0.1:3000", "`host:port` for clients")
 //	command := &cli.Command{Name: "serve", Flags: s.Flags(), Action: ...}
 //
-// When the command runs, the variables have their values. It must call Check first: a misspelt variable or
-// key is an error, because a server that ignores it would run with other settings than its operator believes.
+// By the time the Action runs, cfg.listen has its value. The Action must first call Check, which reports misspelt
+// environment variables and keys. A server that ignored them would not run with the settings that its operator intended.
 //
 // # Concurrency
 //

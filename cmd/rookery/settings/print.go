@@ -14,7 +14,7 @@ import (
 
 const masked = "********"
 
-// Print writes each setting as a line of a configuration file, and where its value comes from. It masks secrets.
+// Print writes each setting as a line of a configuration file, with the origin of its value as a comment. It masks secrets.
 func (s *Set) Print(out io.Writer, command *cli.Command) error {
 	lines := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	for _, item := range s.all {
@@ -22,7 +22,7 @@ func (s *Set) Print(out io.Writer, command *cli.Command) error {
 		switch {
 		case !command.IsSet(item.name):
 			origin = "default"
-		case origin == "":
+		case origin == "": // neither a variable nor a file supplied the value, so it came from the command line
 			origin = "--" + item.name
 		}
 		value := command.Value(item.name)
@@ -38,7 +38,7 @@ func (s *Set) Print(out io.Writer, command *cli.Command) error {
 	return lines.Flush() //nolint:wrapcheck // the caller knows what it writes to
 }
 
-// mask hides a secret. If the secret is a URL, it hides only the password and the query, which may contain credentials.
+// mask hides a secret. If the secret is a URL, it hides only the password and the query, which can contain credentials.
 func mask(secret string) string {
 	if secret == "" {
 		return ""

@@ -17,11 +17,12 @@ const fileSuffix = "_FILE"
 // unless the flag is on the command line.
 type source struct {
 	item   *setting
-	place  string // in errors and in the output of Print
+	place  string // describes the source in errors and in the output of Print, such as "$ROOKERY_LISTEN"
 	lookup func() (string, bool)
 }
 
-// Lookup implements cli.ValueSource, like String and GoString.
+// Lookup returns the value, if the source has one, and records its origin. With String and GoString it implements
+// cli.ValueSource.
 func (s source) Lookup() (string, bool) {
 	value, ok := s.lookup()
 	if ok {
@@ -33,19 +34,19 @@ func (s source) Lookup() (string, bool) {
 func (s source) String() string   { return s.place }
 func (s source) GoString() string { return s.place }
 
-// variableSource gives package cli the name of the variable for the help.
+// variableSource is a source that is an environment variable. Its methods let package cli show the variable in the help.
 type variableSource struct{ source }
 
 func (s variableSource) IsFromEnv() bool { return true }
 func (s variableSource) Key() string     { return s.item.variable }
 
-// sources returns the places of a setting besides the command line.
+// sources returns the places to look up a setting that is not on the command line, in order of precedence.
 func (s *Set) sources(item *setting) cli.ValueSourceChain {
 	chain := cli.NewValueSourceChain(variableSource{source{item, "$" + item.variable, func() (string, bool) {
 		value, ok := os.LookupEnv(item.variable)
-		// An empty text is a value: it turns off --http-listen, for example. An empty number or switch is none.
-		// isText is also false for secrets, because an empty one must not hide the file that the next source reads.
-		return value, ok && (value != "" || item.isText)
+		// For a Text setting, an empty variable is a value: it turns off --http-listen, for example. For other settings it
+		// counts as not set. That includes secrets, so that an empty JWT_SECRET does not hide JWT_SECRET_FILE.
+		return value, ok && (value != "" || item.allowsEmpty)
 	}}})
 	if item.isSecret {
 		chain.Append(cli.NewValueSourceChain(source{item, "$" + item.variable + fileSuffix,
@@ -58,7 +59,7 @@ func (s *Set) sources(item *setting) cli.ValueSourceChain {
 	return chain
 }
 
-// secretFile reads the file that a variable names. The line break at its end does not count.
+// secretFile reads a secret from the file that the setting's _FILE variable names, and removes trailing line breaks.
 func (s *Set) secretFile(item *setting) (string, bool) {
 	path := os.Getenv(item.variable + fileSuffix)
 	if path == "" {
@@ -72,17 +73,18 @@ func (s *Set) secretFile(item *setting) (string, bool) {
 	return strings.TrimRight(string(content), "\r\n"), true
 }
 
-// file is the content of the configuration file. Package cli cannot receive errors of sources, so Check returns them.
+// file is the content of the configuration file. A source cannot return an error to package cli, so errors are kept here
+// until Check returns them.
 type file struct {
 	values map[string]string // by name of the setting
-	errs   []error           // also those of files with secrets
+	errs   []error           // from reading the configuration file or a file with a secret
 }
 
-// configFile returns the content of the configuration file. The first call reads it. Then s.config is set,
-// because package cli looks up the values in the order of the flags, and --config is the first one.
+// configFile returns the content of the configuration file. The first call reads the file. By that time s.configPath is
+// already set, because package cli looks up the values in the order of the flags, and --config is the first flag.
 func (s *Set) configFile() *file {
 	if s.file == nil {
-		s.file = readFile(s.config)
+		s.file = readFile(s.configPath)
 	}
 	return s.file
 }
