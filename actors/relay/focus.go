@@ -216,7 +216,6 @@ func (s *shard) sendUpdates() {
 		s.notifyDue(sub, now)
 	}
 	clear(s.updatesDue)
-	s.startFlushTimer()
 }
 
 // sendDueUnread sends the "unread" events of a subscriber that are due.

@@ -8,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cespare/xxhash/v2"
+
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/wirepb"
@@ -86,6 +88,16 @@ func TestDisconnectWhileReadingMissedEvents(t *testing.T) {
 	expectMissed(t, third.take(again.Events[1].Offset), "five")
 }
 
+// mixHash is that of package cluster, which addresses a node by the mixed hash of its id.
+func mixHash(h uint64) uint64 {
+	h ^= h >> 33
+	h *= 0xff51afd7ed558ccd
+	h ^= h >> 33
+	h *= 0xc4ceb9fe1a85ec53
+	h ^= h >> 33
+	return h
+}
+
 // After the cluster has reported a lost message, no session can resume: the node may have missed any event.
 func TestNoResumeAfterLoss(t *testing.T) {
 	n := startNode(t, Config{ResumeWindow: time.Minute})
@@ -93,12 +105,18 @@ func TestNoResumeAfterLoss(t *testing.T) {
 	sent := int64(0) // messages that another node claims to have sent
 	reportLoss := func() {
 		sent++
-		system.Root.Send(system.NewLocalPID("rookery"), &wirepb.Envelope{Type: "!told", Tally: 1, Body: binary.AppendVarint(nil, sent)})
+		system.Root.Send(system.NewLocalPID("rookery"), &wirepb.Envelope{
+			Type: "!told", Node: mixHash(xxhash.Sum64String(n.node.ID())), Tally: 1, Body: binary.AppendVarint(nil, sent),
+		})
 	}
 	first := n.connect(socket.SocketIO)
 	first.open()
 	reportLoss()
-	<-first.ended // the node resets the relay at most every few seconds
+	select {
+	case <-first.ended: // the next reset of the relay is now some seconds away
+	case <-time.After(testTimeout):
+		t.Fatal("the relay did not abort the socket")
+	}
 	c := n.connect(socket.SocketIO)
 	c.open()
 	reportLoss()

@@ -22,8 +22,8 @@ type shard struct {
 	self *actor.PID
 	root *actor.RootContext // sends messages to actors, also from the goroutines of timers
 
-	unflushed      []*subscriber        // with frames that wait for flush
-	awaitingAnswer []*subscriber        // with events that wait for the answer to the request that caused them
+	sender         socket.Sender        // writes the events to the sockets
+	awaitingAnswer []*socket.Socket     // with events that wait for the answer to the request that caused them
 	updatesDue     map[*subscriber]bool // true for subscribers with updates that wait for sendUpdates
 
 	flushTimerRuns, answerTimerRuns, updateTimerRuns, sweepTimerRuns bool // see startTimer
@@ -69,6 +69,7 @@ func (s *shard) Receive(ctx actor.Context) {
 			return
 		}
 		s.handle(ctx)
+		s.writePushed()
 	}
 }
 
@@ -134,18 +135,18 @@ func (s *shard) deliver(d *delivery) {
 			s.notifyWatcher(sub, d.topics, now)
 		}
 	})
+	s.writePushed() // now, so that the span includes the writes
 	s.relay.deliveries.Add(delivered)
 	span.SetNumber("sockets", int(delivered))
 	span.End(nil) // without an error
 	s.addToHistory(d)
-	s.startFlushTimer()
 }
 
-// push sends a subscriber its next event. The frame may wait for the next flush.
+// push sends a subscriber its next event. The frame may wait until writePushed runs.
 func (s *shard) push(sub *subscriber, f *socket.Frame, now int64) {
 	s.assignNumber(sub, f)
-	if mustFlush := !sub.parked && sub.socket.PushNumbered(f, sub.lastNumber, now); mustFlush {
-		s.unflushed = append(s.unflushed, sub)
+	if !sub.parked {
+		s.sender.Push(sub.socket, f, sub.lastNumber, now)
 	}
 }
 
@@ -166,14 +167,14 @@ const answerTimeout = 20 * time.Millisecond
 func (s *shard) pushWithAnswer(sub *subscriber, f *socket.Frame, now int64) {
 	s.assignNumber(sub, f)
 	if mustFlush := !sub.parked && sub.socket.PushLater(f, sub.lastNumber, now); mustFlush {
-		s.awaitingAnswer = append(s.awaitingAnswer, sub)
+		s.awaitingAnswer = append(s.awaitingAnswer, sub.socket)
 		s.startTimer(&s.answerTimerRuns, answerTimeout, (*shard).flushUnanswered)
 	}
 }
 
 // flushUnanswered writes the events that still wait for an answer.
 func (s *shard) flushUnanswered() {
-	s.awaitingAnswer = flushAll(s.awaitingAnswer)
+	s.awaitingAnswer = socket.FlushAll(s.awaitingAnswer, socket.Now())
 }
 
 // holdBack keeps an event until open sends the greeting. It aborts a socket with too many such events.
@@ -185,25 +186,12 @@ func (s *shard) holdBack(sub *subscriber, d *delivery) {
 	sub.heldBack = append(sub.heldBack, d)
 }
 
-// startFlushTimer makes flush run soon if frames wait for it.
-func (s *shard) startFlushTimer() {
-	if len(s.unflushed) > 0 {
-		s.startTimer(&s.flushTimerRuns, flushInterval, (*shard).flush)
+// writePushed writes the frames that were pushed to quiet sockets. The other sockets have to wait for flushInterval.
+// The timer for them starts again only after they were written, so a busy shard combines more frames in each write.
+func (s *shard) writePushed() {
+	if othersWait := s.sender.WriteQuiet(); othersWait {
+		s.startTimer(&s.flushTimerRuns, flushInterval, func(s *shard) { s.sender.WriteRest() })
 	}
-}
-
-// flush writes all waiting frames. The timer starts again only after that, so a busy shard writes less often.
-func (s *shard) flush() {
-	s.unflushed = flushAll(s.unflushed)
-}
-
-// flushAll writes the waiting frames of the subscribers, and returns the emptied list for reuse.
-func flushAll(list []*subscriber) []*subscriber {
-	for _, sub := range list {
-		sub.socket.Flush()
-	}
-	clear(list)
-	return list[:0]
 }
 
 // subscribe implements Relay.Subscribe.
@@ -238,7 +226,6 @@ func (s *shard) open(sock *socket.Socket, greeting []byte, taken *protocol.Sessi
 		}
 	}
 	sub.heldBack = nil
-	s.startFlushTimer()
 }
 
 // typing forwards a typing indicator to the owner of the topic, which publishes it.

@@ -16,6 +16,7 @@ type Config struct {
 	Tick            time.Duration // a socket's events within it are written together; default 4 ms, negative: each alone
 	ImmediateWrites int           // events per second that sockets write without delay; default 25,000, negative: all
 	SendBuffer      int           // SO_SNDBUF in bytes; default 256 KiB, negative: the system's default
+	NoIOUring       bool          // write to each socket with a system call of its own, as systems without io_uring do
 
 	// Limits of the frames that wait for one socket. Beyond them, the poller closes the socket.
 	MaxQueueBytes int           // default 1 MiB
@@ -30,6 +31,9 @@ type Config struct {
 	PingInterval time.Duration // default 25 s, which the server announces to Socket.IO clients
 	PongTimeout  time.Duration // how long the peer may take to answer a ping; default 60 s
 }
+
+// maxSocketsPerCall is the number of sockets that one system call writes to, if the system has io_uring.
+const maxSocketsPerCall = 64
 
 // Largest inbound messages in bytes.
 const (
@@ -103,5 +107,5 @@ func (e *CloseError) Error() string {
 
 var clockStart = time.Now() // when Now was 0
 
-// Now returns the nanoseconds on a monotonic clock. A caller of Push reads the clock once for many sockets.
+// Now returns the nanoseconds on a monotonic clock. A caller of Sender.Push reads the clock once for many sockets.
 func Now() int64 { return int64(time.Since(clockStart)) }

@@ -1,9 +1,9 @@
 // Package socket reads and writes websocket connections after their upgrade. An idle connection costs neither a
-// goroutine nor a buffer, and a burst of events costs one system call per connection.
+// goroutine nor a buffer, and a burst of events costs one write per connection.
 //
-//	relay ------------ PushNumbered(event) --+               +--> write, if the socket is quiet
-//	                                         +--> Socket ----+--> queue --> Flush: one writev
-//	connection actor - Send(reply) ----------+    (mutex)    +--> queue --> when the send buffer has room
+//	relay ------------ Sender.Push(event) --+                   +--> written at once, if the socket is quiet
+//	                                        +--> Socket.queue --+--> written after a tick, with the events since then
+//	connection actor - Send(reply) ---------+    (mutex)        +--> written when the send buffer has room
 //
 //	epoll loop --> read --> frames --> Handler.OnMessage
 //	clock -------> pings, and deadlines for slow or silent peers
@@ -36,10 +36,10 @@
 //   - The package has its own epoll loops. With the runtime's poller each connection needs a goroutine with its stack
 //     and buffer. The epoll descriptor itself waits in the runtime's poller, so an idle loop occupies no thread.
 //   - Reads and writes are raw system calls: the descriptors never block, so the scheduler need not know.
-//   - A push to a quiet socket writes the shared bytes immediately, without a copy or an allocation. A push within a
-//     tick after that waits for Flush, which writes all waiting frames with one call.
-//   - Immediate writes have a budget per second. Beyond it all frames wait for Flush, so a sender that falls behind
-//     needs fewer calls. With 1,000 sockets and 400 events/s each this gives 370,000 deliveries/s instead of 60,000.
+//   - To flush a socket means to write all its waiting frames together. No frame is copied for that.
+//   - A quiet socket is flushed at once, within a budget per second. Beyond the budget all frames wait for a tick, so a
+//     relay that falls behind needs fewer writes.
+//   - Where Linux allows io_uring, one system call flushes up to 64 sockets (ring_linux.go). Elsewhere each needs a writev.
 //   - A slow reader is closed. No frame is ever skipped, so its session can resume after the last event it received.
 //   - Large replies do not make a peer slow. Until they are written, the socket reads no further requests.
 //   - One goroutine checks the deadlines of all sockets every second, because a timer per socket needs more memory.

@@ -10,6 +10,15 @@ import (
 // loop does not exist on this system: every socket is a fallback socket.
 type loop struct{}
 
+// ring does not exist on this system.
+type ring struct{}
+
+func (p *Poller) openRings() {}
+
+func (p *Poller) closeRings() {}
+
+func (p *Poller) flushAll(list []*Socket, now int64) { flushEach(list, now) }
+
 func (p *Poller) startLoops() error { return nil }
 
 func (p *Poller) stopLoops() {}

@@ -2,6 +2,7 @@ package socket
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -259,3 +260,24 @@ func queued(s *Socket) (frames, bytes int) {
 }
 
 var framingNames = map[Framing]string{SocketIO: "socketio", Native: "native"}
+
+// pushed has the number of the last event that a test has pushed to each socket, as the relay would count it.
+var pushed = struct {
+	sync.Mutex
+	lastNumber map[*Socket]int64
+}{lastNumber: map[*Socket]int64{}}
+
+// Push sends the next event of a socket as the relay does. If it returns true, the event waits for Flush.
+func (s *Socket) Push(f *Frame, now int64) (mustFlush bool) { return s.PushNumbered(f, 0, now) }
+
+// PushNumbered is Push for an event with the given number; 0 stands for the next number.
+func (s *Socket) PushNumbered(f *Frame, number, now int64) (mustFlush bool) {
+	var w Sender
+	pushed.Lock()
+	pushed.lastNumber[s] = cmp.Or(number, pushed.lastNumber[s]+1)
+	w.Push(s, f, pushed.lastNumber[s], now)
+	pushed.Unlock()
+	return w.WriteQuiet()
+}
+
+func (s *Socket) Flush() { FlushAll([]*Socket{s}, Now()) }

@@ -127,7 +127,7 @@ func TestMissedEventsRaiseTheLimits(t *testing.T) {
 			t.Fatalf("only %d bytes wait", bytes)
 		}
 		for i := range later {
-			conn.socket.Push(largeEvent(missed+i, 1000), Now())
+			conn.socket.PushNumbered(largeEvent(missed+i, 1000), int64(101+missed+i), Now())
 		}
 		for i := range missed + later {
 			_, b, err := conn.peer.frame()

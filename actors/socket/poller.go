@@ -15,6 +15,7 @@ type Poller struct {
 	cfg    Config
 	budget budget
 	loops  []*loop
+	rings  chan *ring // those that nobody uses at the moment; nil if the system has no io_uring
 
 	nextLoop        atomic.Uint64 // distributes sockets over loops
 	incompleteBytes atomic.Int64  // memory of the incomplete messages of all sockets
@@ -39,6 +40,7 @@ func NewPoller(cfg Config) (*Poller, error) {
 	if err := p.startLoops(); err != nil {
 		return nil, fmt.Errorf("start epoll loops: %w", err)
 	}
+	p.openRings()
 	p.goroutines.Go(p.watchDeadlines)
 	return p, nil
 }
@@ -90,7 +92,7 @@ func (p *Poller) newSocket(o Options) *Socket {
 type Stats struct {
 	Open        int    // sockets that are open now
 	SlowReaders uint64 // sockets closed with ErrSlowReader
-	Writes      uint64 // system calls; fewer than frames when frames are written together
+	Writes      uint64 // to a connection; fewer than frames when frames are written together
 	BytesIn     uint64
 }
 
@@ -123,5 +125,6 @@ func (p *Poller) Close() {
 	p.openSockets.Wait()
 	close(p.quit)
 	p.stopLoops()
+	p.closeRings()
 	p.goroutines.Wait()
 }

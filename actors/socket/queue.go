@@ -79,7 +79,11 @@ func (q *queue) unwrittenOfFirst(framing Framing) int {
 
 // removeWritten removes the next n bytes, which were written, from the queue.
 func (q *queue) removeWritten(n int, framing Framing) {
-	q.bytes -= n
+	if q.bytes -= n; q.bytes == 0 { // the usual case, which needs no sizes
+		clear(q.entries)
+		q.entries, q.offset = q.entries[:0], 0
+		return
+	}
 	q.offset += n
 	written := 0 // entries
 	for written < len(q.entries) {

@@ -1,8 +1,6 @@
 package socket
 
 import (
-	"fmt"
-	"io"
 	"net"
 	"os"
 	"runtime"
@@ -112,12 +110,14 @@ func TestIdleMemory(t *testing.T) {
 	before, routines := heap(), runtime.NumGoroutine()
 	conns := idlePeers(t, ln, n)
 	sockets := make([]*Socket, n)
+	var sender Sender
 	for i, c := range conns {
 		if sockets[i], err = p.Add(c, Options{Framing: SocketIO, Handler: ignore{}}); err != nil {
 			t.Fatal(err)
 		}
-		sockets[i].Push(eventN(i), Now())
+		sender.Push(sockets[i], eventN(i), 1, Now())
 	}
+	sender.WriteQuiet()
 	clear(conns) // the sockets have descriptors of their own, so the connections must not count
 	perSocket := (int64(heap()) - int64(before)) / n
 	t.Logf("%d bytes of heap and stack per idle socket, %d goroutines more", perSocket, runtime.NumGoroutine()-routines)
@@ -128,68 +128,4 @@ func TestIdleMemory(t *testing.T) {
 		t.Errorf("%d goroutines for %d sockets", more, n)
 	}
 	runtime.KeepAlive(sockets)
-}
-
-// receivers adds n sockets whose peers read and discard everything.
-func receivers(b *testing.B, p *Poller, n int) []*Socket {
-	b.Helper()
-	ln, err := net.ListenTCP("tcp4", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)})
-	if err != nil {
-		b.Fatal(err)
-	}
-	defer ln.Close()
-	sockets := make([]*Socket, n)
-	for i := range sockets {
-		peer, err := net.Dial("tcp4", ln.Addr().String())
-		if err != nil {
-			b.Fatal(err)
-		}
-		go func() { _, _ = io.Copy(io.Discard, peer) }()
-		c, err := ln.Accept()
-		if err != nil {
-			b.Fatal(err)
-		}
-		if sockets[i], err = p.Add(c, Options{Framing: SocketIO, Handler: ignore{}}); err != nil {
-			b.Fatal(err)
-		}
-		b.Cleanup(func() { _ = peer.Close() })
-	}
-	return sockets
-}
-
-// BenchmarkDelivery sends one event to one of 1,000 sockets: with a plain write, with a
-// push to a quiet socket, and with ten pushes per flush.
-func BenchmarkDelivery(b *testing.B) {
-	const n = 1000
-	f := NewFrame(Event{Name: "newMessage", Payload: fmt.Appendf(nil, `"%0400d"`, 1)})
-	b.Run("write", func(b *testing.B) {
-		p := newPoller(b, Config{})
-		sockets := receivers(b, p, n)
-		raw := f.SocketIO()
-		for i := 0; b.Loop(); i++ {
-			if _, err := unix.Write(int(sockets[i%n].fd), raw); err != nil && err != unix.EAGAIN {
-				b.Fatal(err)
-			}
-		}
-	})
-	b.Run("push", func(b *testing.B) {
-		p := newPoller(b, Config{Tick: -1})
-		sockets := receivers(b, p, n)
-		b.ReportAllocs()
-		for i := 0; b.Loop(); i++ {
-			sockets[i%n].Push(f, Now())
-		}
-	})
-	b.Run("joined10", func(b *testing.B) {
-		p := newPoller(b, Config{})
-		sockets := receivers(b, p, n)
-		b.ReportAllocs()
-		for i := 0; b.Loop(); i++ {
-			s := sockets[i/10%n]
-			s.Push(f, 0) // 0 lies before the last flush, so the socket is not quiet and the frame waits
-			if i%10 == 9 {
-				s.Flush()
-			}
-		}
-	})
 }

@@ -20,7 +20,6 @@ type Socket struct {
 	closeErr     error      // why the socket closes
 	queue        *queue     // frames that wait; nil for none
 	lastWrite    int64      // Now() of the last write of events; replies and pings do not count
-	lastNumber   int64      // native: number of the last event
 	nextPing     int64      // Now() when the next ping is due
 	pongDeadline int64      // Now() until when the peer must answer the last ping; 0 if no answer is due
 	lingerUntil  int64      // Now() until when a closing socket waits for the peer
@@ -36,8 +35,8 @@ type flag uint16
 
 const (
 	blocked           flag = 1 << iota // new frames wait: the send buffer is full, or the writing goroutine runs
-	flushPromised                      // a caller of Push will call Flush at its next tick
-	lateFlushPromised                  // a caller of PushLater will call Flush, in case no Send comes before
+	flushPromised                      // a Sender will flush the socket within a tick
+	lateFlushPromised                  // a caller of PushLater will flush the socket, in case no Send comes before
 	paused                             // Pause was called
 	tooManyReplies                     // the socket reads no requests until its replies are written
 	readDisarmed                       // epoll does not report readable data

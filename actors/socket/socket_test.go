@@ -150,7 +150,8 @@ func TestQuietPushDoesNotAllocate(t *testing.T) {
 	}()
 	f := eventN(1)
 	f.nativeTail()
-	if n := testing.AllocsPerRun(500, func() { conn.socket.Push(f, Now()) }); n != 0 {
+	var sender Sender
+	if n := testing.AllocsPerRun(500, func() { sender.Push(conn.socket, f, 1, Now()); sender.WriteQuiet() }); n != 0 {
 		t.Errorf("%v allocations", n)
 	}
 	reply := []byte(`{"id":1,"ok":null}`)

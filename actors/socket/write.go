@@ -4,33 +4,22 @@ import "github.com/gobwas/ws"
 
 // The callers of the functions in this file hold the socket's mutex.
 
-// writeEntry writes a frame. The socket must have no queue; it gets one if the frame has to wait.
-func (s *Socket) writeEntry(e entry, now int64) {
-	var buf [maxNativeHead]byte
-	head, body := e.segments(s.framing, buf[:0])
-	if written, full := s.writeParts(head, body); full {
-		s.queueRest(e, written, now)
-	}
-}
-
-// writePrivate is writeEntry for a frame of only this socket. It copies the payload only if a part has to wait.
+// writePrivate writes a frame that only this socket gets. The socket must have no queue. If a part of the frame has to
+// wait, the socket gets a queue with a copy of the payload.
 func (s *Socket) writePrivate(op ws.OpCode, payload []byte, now int64) {
 	var buf [ws.MaxHeaderSize]byte
-	if written, full := s.writeParts(appendHeader(buf[:0], op, len(payload)), payload); full {
-		s.queueRest(entry{frame: privateFrame(op, payload)}, written, now)
+	written, full := s.writeParts(appendHeader(buf[:0], op, len(payload)), payload)
+	if !full {
+		return
 	}
-}
-
-// queueRest queues a frame that is partly sent: written is the number of these bytes.
-func (s *Socket) queueRest(e entry, written int, now int64) {
 	s.queue = newQueue(now)
-	s.queue.push(e, s.framing)
+	s.queue.push(entry{frame: privateFrame(op, payload)}, s.framing)
 	s.queue.removeWritten(written, s.framing)
 	s.block()
 }
 
 // enqueue adds a frame to the queue. If the queue exceeds its limits because the peer does not read, enqueue closes the
-// socket and returns false. If the frames only wait for Flush and fill half of the queue, enqueue writes them early.
+// socket and returns false. If the frames only wait for a flush and fill half of the queue, enqueue writes them early.
 func (s *Socket) enqueue(e entry, now int64) (open bool) {
 	if s.queue == nil {
 		s.queue = newQueue(now)

@@ -29,7 +29,7 @@ func (s *Socket) shutWrite() {
 	s.makeReaderCheckFlags() // the reading goroutine closes the descriptor if the peer has closed, too
 }
 
-// batch contains the frames of one writev call in parts. heads is the memory for the heads of native events.
+// batch contains the frames of one write in parts. heads is the memory for the heads of native events.
 type batch struct {
 	parts [256]unix.Iovec // up to two for each frame
 	heads [128 * maxNativeHead]byte
@@ -41,28 +41,35 @@ var batchPool = sync.Pool{New: func() any { return new(batch) }}
 func (s *Socket) writeQueue(now int64) {
 	b := batchPool.Get().(*batch)
 	defer batchPool.Put(b)
-	for {
+	for more := true; more; {
 		parts, size := b.fill(s.queue, s.framing)
 		s.poller.writes.Add(1)
-		n, err := writev(int(s.fd), b.parts[:parts])
+		written, err := writev(int(s.fd), b.parts[:parts])
 		clear(b.parts[:parts])
-		if err != nil {
-			s.abandon(err)
-			return
-		}
-		if n > 0 {
-			s.queue.lastProgress = now
-			s.queue.removeWritten(n, s.framing)
-		}
-		if len(s.queue.entries) == 0 {
-			s.onQueueWritten()
-			return
-		}
-		if n < size {
-			s.block()
-			return
-		}
+		more = s.finishWrite(size, written, err, now)
 	}
+}
+
+// finishWrite handles the result of a call that tried to write size bytes of the queue. It returns true if more frames
+// wait and the send buffer may have room for them. The caller holds the mutex.
+func (s *Socket) finishWrite(size, written int, err error, now int64) (more bool) {
+	if err != nil {
+		s.abandon(err)
+		return false
+	}
+	if written > 0 {
+		s.queue.lastProgress = now
+		s.queue.removeWritten(written, s.framing)
+	}
+	switch {
+	case len(s.queue.entries) == 0:
+		s.onQueueWritten()
+	case written < size:
+		s.block()
+	default:
+		return true
+	}
+	return false
 }
 
 // fill puts as many frames of the queue into the batch as fit. It returns the number of parts and their bytes.
@@ -119,12 +126,17 @@ func (s *Socket) writeParts(head, body []byte) (written int, full bool) {
 // never blocks.
 func writev(fd int, iov []unix.Iovec) (int, error) {
 	n, _, errno := unix.RawSyscall(unix.SYS_WRITEV, uintptr(fd), uintptr(unsafe.Pointer(&iov[0])), uintptr(len(iov)))
+	return writeResult(int(n), errno)
+}
+
+// writeResult converts the result of a system call that writes. A full send buffer is no error.
+func writeResult(written int, errno unix.Errno) (int, error) {
 	switch errno {
 	case 0:
-		return int(n), nil
+		return written, nil
 	case unix.EAGAIN, unix.EINTR: // epoll reports when there is room
 		return 0, nil
 	default:
-		return 0, os.NewSyscallError("writev", errno)
+		return 0, os.NewSyscallError("write", errno)
 	}
 }

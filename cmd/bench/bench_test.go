@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 
 func TestNoEventIsLost(t *testing.T) {
 	l := load{Conns: 20, Rate: 200, Size: 400, EventSize: 700, Seconds: 0.5}
-	for _, target := range []target{childTarget{"floor", 0}, childTarget{"floor", 5e6}, childTarget{"transport", 4e6}} {
+	for _, target := range []target{childTarget{command: "floor"}, childTarget{"floor", []string{"--tick=5ms"}}, childTarget{command: "transport"}} {
 		session := openSession(t.Context(), target, l.Conns, 8)
 		defer session.close()
 		for range 3 {

@@ -6,7 +6,6 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"time"
 )
 
 // runFanout compares the senders that need no server: floor and transport.
@@ -17,8 +16,8 @@ func runFanout(ctx context.Context, args []string) {
 	highest := flags.Bool("highest", false, "find the highest rate without loss and delay")
 	_ = flags.Parse(args)
 	targets := []target{
-		childTarget{command: "floor"}, childTarget{"floor", 5 * time.Millisecond},
-		childTarget{"transport", 4 * time.Millisecond},
+		childTarget{command: "floor"}, childTarget{"floor", []string{"--tick=5ms"}},
+		childTarget{"transport", []string{"--no-io-uring"}}, childTarget{command: "transport"},
 	}
 	printRowHead()
 	base := 0.0 // figure of the floor, with which the others are compared
@@ -49,14 +48,14 @@ func runOnce(ctx context.Context, t target, load load) roundResult {
 
 // printRowHead prints the heading for printRow.
 func printRowHead() {
-	fmt.Printf("%-16s %9s %12s %8s %7s %10s %9s %7s %9s %9s\n",
+	fmt.Printf("%-24s %9s %12s %8s %7s %10s %9s %7s %9s %9s\n",
 		"target", "rate", "deliveries/s", "lost", "writes%", "cpu s/M", "of floor", "cpu%", "p50 ms", "p99 ms")
 }
 
 // printRow prints the result of one round. ratio compares it with the floor.
 func printRow(round roundResult, ratio float64) {
 	sent, received := round.sent, round.received
-	fmt.Printf("%-16s %9.1f %12.0f %8d %7.1f %10.2f %9.2f %7.0f %9.2f %9.2f\n",
+	fmt.Printf("%-24s %9.1f %12.0f %8d %7.1f %10.2f %9.2f %7.0f %9.2f %9.2f\n",
 		round.target, round.load.Rate, round.perSecond(), received.Lost, 100*float64(sent.Writes)/float64(sent.Deliveries),
 		sent.perMillion(), ratio, 100*sent.CPU/sent.Seconds, received.P50, received.P99)
 }

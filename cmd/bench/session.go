@@ -5,7 +5,7 @@ package main
 import (
 	"context"
 	"strconv"
-	"time"
+	"strings"
 )
 
 // bareLoop is how the table of results names the command floor.
@@ -112,18 +112,14 @@ func (s *session) warmUp(ctx context.Context, load load) {
 // childTarget is a target that is a command of this program.
 type childTarget struct {
 	command string
-	tick    time.Duration // its option --tick
+	options []string
 }
 
-func (c childTarget) name() string {
-	if c.tick == 0 {
-		return c.command
-	}
-	return c.command + " " + c.tick.String()
-}
+func (c childTarget) args() []string { return append([]string{c.command}, c.options...) }
+func (c childTarget) name() string   { return strings.Join(c.args(), " ") }
 
 func (c childTarget) start(ctx context.Context) runningTarget {
-	p := spawn(ctx, c.command, "--tick", c.tick.String())
+	p := spawn(ctx, c.args()...)
 	var hello listeningLine
 	p.readResult("listening", &hello)
 	return &runningChild{childTarget: c, process: p, address: hello.Addr}

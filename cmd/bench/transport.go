@@ -31,8 +31,9 @@ func runTransport(ctx context.Context, args []string) {
 	t := &transport{arrived: make(chan *socket.Socket, 1024)}
 	flags := flag.NewFlagSet("transport", flag.ExitOnError)
 	flags.DurationVar(&t.tick, "tick", 4*time.Millisecond, "combine the frames of each tick into one write")
+	noIOUring := flags.Bool("no-io-uring", false, "write to each socket with a system call of its own")
 	_ = flags.Parse(args)
-	t.poller = must(socket.NewPoller(socket.Config{Tick: t.tick}))
+	t.poller = must(socket.NewPoller(socket.Config{Tick: t.tick, NoIOUring: *noIOUring}))
 	defer t.poller.Close()
 	ln := must(new(net.ListenConfig).Listen(ctx, "tcp4", "127.0.0.1:0"))
 	server := &http.Server{Handler: t, ReadHeaderTimeout: 10 * time.Second}
@@ -91,18 +92,18 @@ func (t *transport) OnClose(_ *socket.Socket, err error) {
 	}
 }
 
-// broadcast sends events as the relay does. It passes each event to every socket, and at the next tick
-// it flushes the sockets for which Push has returned true.
+// broadcast sends events as the relay does, with a socket.Sender.
 func (t *transport) broadcast(ctx context.Context, sockets []*socket.Socket, load *load) sendReport {
 	report := sendReport{Event: "sent", Events: load.events()}
 	before := t.poller.Stats().Writes
 	begin, monotonicBegin, cpu := time.Now(), monotonic(), cpuSeconds()
-	var unflushed []*socket.Socket
+	var sender socket.Sender
+	framesWait := false
 	nextTick := begin.Add(t.tick)
-	for i := 0; i < report.Events || len(unflushed) > 0; {
+	for i := 0; i < report.Events || framesWait; {
 		check(ctx.Err())
 		wakeAt := nextTick
-		if at := begin.Add(load.due(i)); i < report.Events && (len(unflushed) == 0 || at.Before(nextTick)) {
+		if at := begin.Add(load.due(i)); i < report.Events && (!framesWait || at.Before(nextTick)) {
 			wakeAt = at
 		}
 		time.Sleep(time.Until(wakeAt))
@@ -111,16 +112,13 @@ func (t *transport) broadcast(ctx context.Context, sockets []*socket.Socket, loa
 			f := socket.NewFrame(socket.Event{Name: "newMessage", Payload: load.event(i, monotonicBegin)})
 			at := socket.Now()
 			for _, s := range sockets {
-				if s.Push(f, at) {
-					unflushed = append(unflushed, s)
-				}
+				sender.Push(s, f, int64(i), at)
 			}
+			framesWait = sender.WriteQuiet()
 		}
 		if now = time.Now(); !now.Before(nextTick) {
-			for _, s := range unflushed {
-				s.Flush()
-			}
-			unflushed = unflushed[:0]
+			sender.WriteRest()
+			framesWait = false
 			nextTick = time.Now().Add(t.tick)
 		}
 	}

@@ -1,0 +1,110 @@
+package socket
+
+import (
+	"runtime"
+
+	"golang.org/x/sys/unix"
+)
+
+// maxRings limits the rings of a poller. Each needs up to 600 KB of memory.
+const maxRings = 32
+
+// openRings opens a ring for each processor, so that all can flush sockets at the same time. A ring is an instance of
+// io_uring. If the system refuses the first one, p.rings stays nil.
+func (p *Poller) openRings() {
+	var rings []*ring
+	for !p.cfg.NoIOUring && len(rings) < min(runtime.GOMAXPROCS(0), maxRings) {
+		r, err := newRing()
+		if err != nil {
+			break
+		}
+		rings = append(rings, r)
+	}
+	if len(rings) > 0 {
+		p.rings = make(chan *ring, len(rings))
+	}
+	for _, r := range rings {
+		p.rings <- r
+	}
+}
+
+// closeRings waits until no ring is in use, and closes all.
+func (p *Poller) closeRings() {
+	for range cap(p.rings) {
+		(<-p.rings).close()
+	}
+}
+
+// flushAll implements FlushAll. It uses a ring if there are several sockets and a ring is free.
+func (p *Poller) flushAll(list []*Socket, now int64) {
+	if len(list) > 1 {
+		select {
+		case r := <-p.rings:
+			for len(list) > 0 {
+				list = r.flushSome(list, now)
+			}
+			p.rings <- r
+		default:
+		}
+	}
+	flushEach(list, now)
+}
+
+// flushSome flushes sockets from the start of the list with one system call, and returns the rest of the list.
+//
+// A socket must stay locked until its write has finished, so flushSome holds many mutexes at once. It waits only for the
+// first mutex, and ends the group at a socket that is locked. So it cannot deadlock, even if the list has a socket twice.
+func (r *ring) flushSome(list []*Socket, now int64) (rest []*Socket) {
+	count := 0 // of the elements of r.sends in use
+	for ; len(list) > 0 && count < len(r.sends); list = list[1:] {
+		s := list[0]
+		if count == 0 {
+			s.mu.Lock()
+		} else if !s.mu.TryLock() {
+			break
+		}
+		switch {
+		case !s.beginFlush(now):
+		case s.fallback != nil:
+			s.flush(now)
+		default:
+			r.sends[count].prepare(s)
+			count++
+			continue // the socket stays locked
+		}
+		s.mu.Unlock()
+	}
+	if count == 0 {
+		return list
+	}
+	r.sends[0].socket.poller.writes.Add(uint64(count))
+	performed := r.sendAll(count)
+	for i := range count {
+		r.sends[i].finish(i < performed, now)
+	}
+	return list
+}
+
+// prepare describes the write of the waiting frames of a locked socket.
+func (w *ringSend) prepare(s *Socket) {
+	parts, size := w.batch.fill(s.queue, s.framing)
+	w.socket, w.size, w.message.Iov = s, size, &w.batch.parts[0]
+	w.message.SetIovlen(parts)
+}
+
+// finish handles the result of the write and unlocks the socket. Frames that the ring has not tried to write, because it
+// refused the request or because there were too many, are written without the ring.
+func (w *ringSend) finish(wasPerformed bool, now int64) {
+	s := w.socket
+	w.socket = nil
+	clear(w.batch.parts[:w.message.Iovlen])
+	more := true
+	if wasPerformed {
+		written, err := writeResult(int(w.result), unix.Errno(max(-w.result, 0)))
+		more = s.finishWrite(w.size, written, err, now)
+	}
+	if more {
+		s.writeQueue(now)
+	}
+	s.mu.Unlock()
+}

@@ -1,0 +1,147 @@
+package socket
+
+import (
+	"errors"
+	"os"
+	"sync/atomic"
+	"unsafe"
+
+	"golang.org/x/sys/unix"
+)
+
+// ring is an instance of io_uring, with which one system call sends to many sockets. It has two circular queues in
+// memory that the process shares with the kernel: the process adds requests to the submission queue, and the kernel adds
+// their results to the completion queue. See io_uring(7).
+//
+// Every request is a sendmsg that must not wait, so the kernel completes it during the system call. Therefore both
+// queues are empty between two calls of sendAll. Only one goroutine at a time may use a ring.
+type ring struct {
+	fd       int
+	layout   ringParams
+	queues   []byte // shared: the head and tail of both queues, and the completions
+	requests []byte // shared: an array of submission
+
+	sends [maxSocketsPerCall]ringSend
+}
+
+// ringSend is one write of sendAll.
+type ringSend struct {
+	socket  *Socket
+	batch   batch
+	message unix.Msghdr // refers to the parts of batch
+	size    int         // bytes to write
+	result  int32       // bytes written, or the negative error number
+}
+
+// The following types and constants are those of linux/io_uring.h.
+type (
+	// ringParams is io_uring_params. The kernel fills in at which offsets of ring.queues the parts of the queues are.
+	ringParams struct {
+		submissionEntries, completionEntries uint32
+		_                                    [3]uint32
+		features                             uint32
+		_                                    [4]uint32
+		submissions                          struct{ head, tail, _, _, _, _, indexes, _, _, _ uint32 }
+		completions                          struct{ head, tail, _, _, _, entries, _, _, _, _ uint32 }
+	}
+	// submission is io_uring_sqe.
+	submission struct {
+		opcode       uint8
+		_            [3]uint8
+		fd           int32
+		_            uint64
+		message      uint64 // address of a unix.Msghdr
+		_            uint32
+		messageFlags uint32
+		userData     uint64 // the kernel copies it to the completion
+		_            [3]uint64
+	}
+	// completion is io_uring_cqe.
+	completion struct {
+		userData uint64
+		result   int32
+		_        uint32
+	}
+)
+
+const (
+	opSendmsg         = 9          // IORING_OP_SENDMSG
+	enterGetEvents    = 1          // IORING_ENTER_GETEVENTS
+	offsetOfRequests  = 0x10000000 // IORING_OFF_SQES
+	featureNativeWork = 1 << 9     // IORING_FEAT_NATIVE_WORKERS: Linux 5.12, which has everything else that ring needs
+)
+
+// newRing creates a ring. It fails on old kernels, and where io_uring is forbidden, as in most containers.
+func newRing() (*ring, error) {
+	r := &ring{}
+	fd, _, errno := unix.Syscall(unix.SYS_IO_URING_SETUP, maxSocketsPerCall, uintptr(unsafe.Pointer(&r.layout)), 0)
+	if errno != 0 {
+		return nil, os.NewSyscallError("io_uring_setup", errno)
+	}
+	r.fd = int(fd)
+	const access = unix.PROT_READ | unix.PROT_WRITE
+	var queuesErr, requestsErr error
+	indexesEnd := r.layout.submissions.indexes + 4*r.layout.submissionEntries // the last part of queues; 4 bytes per index
+	r.queues, queuesErr = unix.Mmap(r.fd, 0, int(indexesEnd), access, unix.MAP_SHARED)
+	r.requests, requestsErr = unix.Mmap(r.fd, offsetOfRequests, maxSocketsPerCall*int(unsafe.Sizeof(submission{})), access, unix.MAP_SHARED)
+	if queuesErr != nil || requestsErr != nil || r.layout.features&featureNativeWork == 0 {
+		r.close()
+		return nil, errors.Join(errors.ErrUnsupported, queuesErr, requestsErr)
+	}
+	for i := range uint32(maxSocketsPerCall) { // slot i of the submission queue always refers to request i
+		r.word(r.layout.submissions.indexes + 4*i).Store(i)
+	}
+	return r, nil
+}
+
+func (r *ring) close() {
+	_ = unix.Munmap(r.queues)
+	_ = unix.Munmap(r.requests)
+	_ = unix.Close(r.fd)
+}
+
+// word returns the number at an offset of the shared queues.
+func (r *ring) word(offset uint32) *atomic.Uint32 {
+	return (*atomic.Uint32)(unsafe.Pointer(&r.queues[offset]))
+}
+
+// sendAll performs the first count elements of r.sends and sets their results. It returns how many it has performed,
+// which is less than count only if the kernel has refused the others, for example for lack of memory.
+func (r *ring) sendAll(count int) (performed int) {
+	head, tail := r.word(r.layout.submissions.head), r.word(r.layout.submissions.tail)
+	first := tail.Load() // head and tail count all requests since the start; the slot is that number modulo the size
+	requests := (*[maxSocketsPerCall]submission)(unsafe.Pointer(&r.requests[0]))
+	for i := range r.sends[:count] {
+		send := &r.sends[i]
+		requests[(first+uint32(i))%maxSocketsPerCall] = submission{
+			opcode: opSendmsg, fd: send.socket.fd, message: uint64(uintptr(unsafe.Pointer(&send.message))),
+			messageFlags: unix.MSG_DONTWAIT | unix.MSG_NOSIGNAL, userData: uint64(i),
+		}
+	}
+	tail.Store(first + uint32(count))
+	r.enter(count, 0)
+	performed = int(head.Load() - first)
+	tail.Store(head.Load()) // removes the requests that the kernel has not taken
+	for missing := performed - r.takeResults(); missing > 0; missing -= r.takeResults() {
+		r.enter(0, missing) // not expected, but the kernel must have finished with the frames before they are released
+	}
+	return performed
+}
+
+// enter submits requests and waits for completions. The queues show what has happened, so it ignores errors.
+func (r *ring) enter(submit, waitFor int) {
+	_, _, _ = unix.RawSyscall6(unix.SYS_IO_URING_ENTER, uintptr(r.fd), uintptr(submit), uintptr(waitFor), enterGetEvents, 0, 0)
+}
+
+// takeResults moves the results from the completion queue to r.sends, and returns their number.
+func (r *ring) takeResults() int {
+	head := r.word(r.layout.completions.head)
+	first, end := head.Load(), r.word(r.layout.completions.tail).Load()
+	completions := unsafe.Slice((*completion)(unsafe.Pointer(&r.queues[r.layout.completions.entries])), r.layout.completionEntries)
+	for n := first; n != end; n++ {
+		c := completions[n%r.layout.completionEntries]
+		r.sends[c.userData].result = c.result
+	}
+	head.Store(end)
+	return int(end - first)
+}

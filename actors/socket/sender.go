@@ -1,0 +1,101 @@
+package socket
+
+import (
+	"sync/atomic"
+	"time"
+)
+
+// Sender sends events to many sockets with few system calls. Only one goroutine at a time may use it.
+//
+// The caller calls Push for each receiver of an event, and then WriteQuiet. If that returns true, some frames still
+// wait, and the caller must call WriteRest after one tick.
+type Sender struct {
+	quiet []*Socket // their frames wait for WriteQuiet
+	busy  []*Socket // their frames wait for WriteRest
+	now   int64     // of the last Push
+}
+
+// Push queues an event for a socket. number is the number of the event in the client's session, and now is Now().
+func (w *Sender) Push(s *Socket, f *Frame, number, now int64) {
+	s.mu.Lock()
+	isQuiet := s.queue == nil && now-s.lastWrite >= int64(s.poller.cfg.Tick)
+	mustFlush := s.queueEvent(f, number, now, flushPromised)
+	s.mu.Unlock()
+	switch {
+	case !mustFlush:
+	case isQuiet && s.poller.budget.take(now):
+		w.quiet, w.now = append(w.quiet, s), now
+		if len(w.quiet) == maxSocketsPerCall { // so that only a few sockets have a queue at the same time
+			w.WriteQuiet()
+		}
+	default:
+		w.busy = append(w.busy, s)
+	}
+}
+
+// WriteQuiet writes the frames of the sockets that were quiet. It reports whether frames of other sockets still wait.
+func (w *Sender) WriteQuiet() (othersWait bool) {
+	w.quiet = FlushAll(w.quiet, w.now)
+	return len(w.busy) > 0
+}
+
+// WriteRest writes the frames of the sockets that were not quiet.
+func (w *Sender) WriteRest() { w.busy = FlushAll(w.busy, Now()) }
+
+// FlushAll writes the waiting frames of sockets, as far as their send buffers have room. The sockets must belong to the
+// same Poller. FlushAll returns the emptied list for reuse.
+func FlushAll(list []*Socket, now int64) []*Socket {
+	if len(list) > 0 {
+		list[0].poller.flushAll(list, now)
+	}
+	clear(list)
+	return list[:0]
+}
+
+// flushEach is FlushAll with one system call for each socket.
+func flushEach(list []*Socket, now int64) {
+	for _, s := range list {
+		s.mu.Lock()
+		if s.beginFlush(now) {
+			s.flush(now)
+		}
+		s.mu.Unlock()
+	}
+}
+
+// beginFlush records that the promised flush takes place. It returns false if there is nothing to write, or if the
+// socket is blocked. The caller holds the mutex.
+func (s *Socket) beginFlush(now int64) (mustWrite bool) {
+	s.flags &^= flushPromised | lateFlushPromised
+	if s.queue == nil || s.isAny(blocked) {
+		return false
+	}
+	s.lastWrite = now
+	return true
+}
+
+// budget limits how many frames all sockets together write without waiting for a tick. Suppose that sending an event to
+// all sockets takes longer than a tick. Without the budget, the next event would find every socket quiet again, and no
+// write would ever combine several frames.
+//
+// It is a token bucket (GCRA): each write moves spentUntil by the time in which the budget allows one write.
+type budget struct {
+	cost       int64        // nanoseconds per write; 0 for no limit
+	spentUntil atomic.Int64 // Now() when the budget is full again
+}
+
+// budgetBurst is how far spentUntil may be in the future. At 25,000 writes per second, it allows 2,500 writes at once.
+const budgetBurst = 100 * time.Millisecond
+
+// take reports whether a frame may be written immediately. Concurrent callers may exceed the budget by a few writes.
+func (b *budget) take(now int64) bool {
+	if b.cost == 0 {
+		return true
+	}
+	spent := max(b.spentUntil.Load(), now)
+	if spent-now > int64(budgetBurst) {
+		return false
+	}
+	b.spentUntil.Store(spent + b.cost)
+	return true
+}
