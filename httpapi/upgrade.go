@@ -49,13 +49,18 @@ func (c *socketCounts) add(network string) (release func()) {
 	c.mu.Lock()
 	c.open[network]++
 	c.mu.Unlock()
-	return sync.OnceFunc(func() {
+	isCounted := true // sync.OnceFunc would take more memory for each socket
+	return func() {
 		c.mu.Lock()
 		defer c.mu.Unlock()
+		if !isCounted {
+			return
+		}
+		isCounted = false
 		if c.open[network]--; c.open[network] <= 0 {
 			delete(c.open, network)
 		}
-	})
+	}
 }
 
 // isFull reports whether a network has as many open sockets as it may have.

@@ -96,13 +96,11 @@ func (db *DB) readAccountStates(ctx context.Context, keys []accountAt) (map[acco
 	var key accountAt
 	var s AccountState
 	var actions []string
-	rows, _ := db.pool.Query(ctx, selectAccountStates, users, times) // ForEachRow returns the error
 	columns := []any{&key.user, &key.now, &s.Username, &s.Role, &s.Banned, &actions, &s.Revoked}
-	_, err := pgx.ForEachRow(rows, columns, func() error {
+	err := db.forEachJoinedRow(ctx, selectAccountStates, []any{users, times}, columns, func() {
 		s.Actions = protocol.ParseActionSet(actions)
 		states[key] = s
 		s.Revoked = nil // so that the next row gets its own array
-		return nil
 	})
 	return states, err
 }

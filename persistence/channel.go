@@ -42,7 +42,7 @@ var (
 	markChannelDeleted = query(`UPDATE channel SET deleted_at = $2 WHERE id = $1`)
 
 	// incrementTopicsVersion must run in each transaction that creates or deletes a channel, or makes it private or
-	// public. The version lets nodes notice such a change even if they missed its event (see DB.TopicsVersion).
+	// public. Only nodes of the previous release read the version, to notice such a change while a client connects.
 	incrementTopicsVersion = query(`UPDATE community SET rooms_version = rooms_version + 1 WHERE id = $1`)
 
 	// ensureChannelMembership changes nothing if the user is a member already.

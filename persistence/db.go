@@ -55,11 +55,10 @@ type DB struct {
 	seen     seenUsers  // whose last_seen is not stored yet
 	space    spaceCheck // of the disk
 
-	// Every client needs these values when it connects, so one statement reads them for many callers.
+	// Every client needs these values when it connects. A joinedRead reads a value for many callers with one statement.
 	accounts          joinedRead[accountAt, AccountState]
 	users             joinedRead[protocol.UserID, UserRows]
-	topics            joinedRead[protocol.UserID, []userTopic]
-	topicsVersions    joinedRead[protocol.UserID, []int64] // one number in each list
+	topics            joinedRead[protocol.UserID, []protocol.Topic]
 	presenceAudiences joinedRead[protocol.UserID, []protocol.Topic]
 	overviews         joinedRead[protocol.UserID, protocol.Overview] // of ordinary users without unstored receipts
 
@@ -103,10 +102,9 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 func (db *DB) setJoinedReads() {
 	db.accounts.read = db.readAccountStates
 	db.users.read = db.readUsers
-	db.topics.read = listForUsers[userTopic](db, selectTopics)
-	db.topicsVersions.read = listForUsers[int64](db, selectTopicsVersions)
+	db.topics.read = db.readTopics
 	db.overviews.read = db.readOverviews
-	db.presenceAudiences.read = listForUsers[protocol.Topic](db, selectPresenceAudience, maxAcquaintances)
+	db.presenceAudiences.read = db.readPresenceAudiences
 }
 
 func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {

@@ -67,3 +67,6 @@ func ExportQueries() (all string) {
 	}
 	return all
 }
+
+// ReadTopics reads the topics of several users with one statement.
+var ReadTopics = (*DB).readTopics

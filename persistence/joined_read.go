@@ -9,8 +9,6 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
-
-	"github.com/rookery-chat/rookery/protocol"
 )
 
 const (
@@ -119,18 +117,17 @@ func forEachUser(sql string) string {
 		strings.ReplaceAll(sql, "$1", "of_user.id") + `) AS result`
 }
 
-// listForUsers returns a function for joinedRead.read. It runs a query that forEachUser has made, and returns the rows
-// of each user. args are the arguments from $2 on. T must not have pointers: all rows are read into one variable.
-func listForUsers[T any](db *DB, sql string, args ...any) func(context.Context, []protocol.UserID) (map[protocol.UserID][]T, error) {
-	return func(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]T, error) {
-		rows, _ := db.pool.Query(ctx, sql, append([]any{users}, args...)...) // ForEachRow returns the error
-		lists := make(map[protocol.UserID][]T, len(users))
-		var user protocol.UserID
-		var row T
-		_, err := pgx.ForEachRow(rows, fieldsOf(&user, &row), func() error {
-			lists[user] = append(lists[user], row)
-			return nil
-		})
-		return lists, err
-	}
+// useGenericPlan makes Postgres plan each statement of this transaction only once per connection. Otherwise it would
+// plan the first five executions, too, and after a restart that would take longer than the executions themselves.
+var useGenericPlan = query(`SELECT set_config('plan_cache_mode', 'force_generic_plan', true)`)
+
+// forEachJoinedRow runs the statement of a joined read. It reads each row into the variables in columns, and calls use.
+func (db *DB) forEachJoinedRow(ctx context.Context, sql string, args, columns []any, use func()) error {
+	b := &pgx.Batch{} // Postgres runs a batch as one transaction
+	b.Queue(useGenericPlan)
+	b.Queue(sql, args...).Query(func(rows pgx.Rows) error {
+		_, err := pgx.ForEachRow(rows, columns, func() error { use(); return nil })
+		return err
+	})
+	return db.pool.SendBatch(ctx, b).Close()
 }

@@ -52,6 +52,17 @@ func (db *DB) PresenceAudience(ctx context.Context, user protocol.UserID) ([]pro
 	return slices.Clone(audience), translateError(err, "list friends and groups of "+user.String())
 }
 
+// readPresenceAudiences reads the topics for several calls of PresenceAudience.
+func (db *DB) readPresenceAudiences(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]protocol.Topic, error) {
+	audiences := map[protocol.UserID][]protocol.Topic{}
+	var user protocol.UserID
+	var topic protocol.Topic
+	err := db.forEachJoinedRow(ctx, selectPresenceAudience, []any{users, maxAcquaintances}, fieldsOf(&user, &topic), func() {
+		audiences[user] = append(audiences[user], topic)
+	})
+	return audiences, err
+}
+
 // VisibleUser is a user whose presence another user may see.
 type VisibleUser struct {
 	User protocol.UserID

@@ -23,7 +23,13 @@ const (
 func readableCommunities(owner string) string {
 	return `
 	SELECT m.community_id AS id FROM membership m JOIN community co ON co.id = m.community_id
-	WHERE m.user_id = $1 AND co.deleted_at IS NULL AND (` + owner + ` OR EXISTS (
+	WHERE m.user_id = $1 AND co.deleted_at IS NULL AND ` + memberMayRead(owner)
+}
+
+// memberMayRead returns an SQL condition: the user of the membership m may read messages in its community. owner is an
+// SQL condition, too: this user is an instance owner.
+func memberMayRead(owner string) string {
+	return `(` + owner + ` OR EXISTS (
 		SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id
 		WHERE a.user_id = m.user_id AND a.community_id = m.community_id AND 'READ_MESSAGE' = ANY (r.actions)))`
 }

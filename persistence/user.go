@@ -30,39 +30,6 @@ var (
 			WHERE m.user_id = u.id AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id)
 		FROM app_user u WHERE u.id = ANY (` + usersArg + `)`)
 
-	// topics is a query for the topics of the events that the user $1 may receive. They begin with the
-	// protocol.TopicKind: 1 user, 2 community, 3 channel, 4 group of direct messages, 5 alias group.
-	topics = `
-		SELECT 1, $1::uuid
-		UNION ALL
-		SELECT 2, m.community_id FROM membership m JOIN community c ON c.id = m.community_id
-		WHERE m.user_id = $1 AND c.deleted_at IS NULL
-		UNION ALL
-		SELECT 3, id FROM (` + readableChannels(isInstanceOwner) + `) AS readable
-		UNION ALL
-		SELECT 4, m.group_id FROM direct_message_group_member m WHERE m.user_id = $1
-		UNION ALL
-		SELECT 5, g.id FROM alias_group_member a JOIN alias_group g ON g.id = a.alias_group_id
-		JOIN membership m ON m.community_id = g.community_id AND m.user_id = a.user_id
-		JOIN community c ON c.id = g.community_id
-		WHERE a.user_id = $1 AND c.deleted_at IS NULL`
-
-	// topicsVersion is a query for a number that changes when topics may return other rows. It is the XOR (#) of four
-	// numbers: the sum of rooms_version, which a community increases when its channels change (+ 1, because it begins at
-	// 0), and hashes of the user's groups of direct messages, of the communities in which the user may read, and of the
-	// user's alias groups. So the result may also decrease.
-	topicsVersion = `
-		SELECT coalesce(sum(c.rooms_version + 1), 0)::bigint # (
-			SELECT coalesce(bit_xor(uuid_hash_extended(g.id, 0)), 0) FROM direct_message_group_member g WHERE g.user_id = $1) # (
-			SELECT coalesce(bit_xor(uuid_hash_extended(readable.id, 1)), 0) FROM (` + readableCommunities(isInstanceOwner) + `) AS readable) # (
-			SELECT coalesce(bit_xor(uuid_hash_extended(a.alias_group_id, 2)), 0) FROM alias_group_member a WHERE a.user_id = $1)
-		FROM membership m JOIN community c ON c.id = m.community_id
-		WHERE m.user_id = $1 AND c.deleted_at IS NULL`
-
-	selectTopics = query(forEachUser(`
-		SELECT current.version, topic.* FROM (` + topicsVersion + `) AS current (version), (` + topics + `) AS topic`))
-	selectTopicsVersions = query(forEachUser(topicsVersion))
-
 	// lockInstance makes registrations and the set-up of the instance wait for each other, so that only one user
 	// becomes the first.
 	lockInstance = query(`SELECT registration_mode, default_storage_quota_bytes FROM instance_settings FOR NO KEY UPDATE`)
@@ -134,43 +101,14 @@ func (db *DB) User(ctx context.Context, id protocol.UserID) (UserRows, error) {
 }
 
 func (db *DB) readUsers(ctx context.Context, ids []protocol.UserID) (map[protocol.UserID]UserRows, error) {
-	type row struct {
-		User        protocol.PublicUser
-		Communities []protocol.CommunityID
-	}
-	list, err := collect(ctx, db.pool, scanStruct[row], selectUsersWithCommunities, ids)
-	users := make(map[protocol.UserID]UserRows, len(list))
-	for _, r := range list {
-		users[r.User.ID] = UserRows{User: &r.User, Communities: r.Communities}
-	}
+	users := make(map[protocol.UserID]UserRows, len(ids))
+	var user protocol.PublicUser
+	var communities []protocol.CommunityID
+	err := db.forEachJoinedRow(ctx, selectUsersWithCommunities, []any{ids}, fieldsOf(&user, &communities), func() {
+		users[user.ID] = UserRows{User: new(user), Communities: communities}
+		user, communities = protocol.PublicUser{}, nil // so that the next row gets its own memory
+	})
 	return users, err
-}
-
-// userTopic is a topic of a user. All topics of the same answer have the same version.
-type userTopic struct {
-	Version int64
-	Topic   protocol.Topic
-}
-
-// Topics lists the topics of the events that the sockets of a user may receive: the user, communities, channels that
-// the user may read, groups of direct messages and alias groups. The list is valid while TopicsVersion returns version.
-func (db *DB) Topics(ctx context.Context, id protocol.UserID) (list []protocol.Topic, version int64, err error) {
-	topics, _, err := db.topics.get(ctx, id)
-	list = make([]protocol.Topic, len(topics))
-	for i, t := range topics {
-		list[i], version = t.Topic, t.Version
-	}
-	return list, version, translateError(err, "list topics of user "+id.String())
-}
-
-// TopicsVersion returns the present version of the list that Topics returns. With it, a caller notices that the list
-// has changed even if an event was lost.
-func (db *DB) TopicsVersion(ctx context.Context, id protocol.UserID) (int64, error) {
-	versions, _, err := db.topicsVersions.get(ctx, id)
-	if err != nil {
-		return 0, translateError(err, "read version of topics")
-	}
-	return versions[0], nil // the query returns one version for each user
 }
 
 // NewUser describes a registration.

@@ -122,7 +122,7 @@ func ParseID[T any](s string) (ID[T], error) {
 func (id ID[T]) IsZero() bool { return id == ID[T]{} }
 
 // String returns the form xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx in lower case.
-func (id ID[T]) String() string { return string(id.append(nil)) }
+func (id ID[T]) String() string { return string(id.append(make([]byte, 0, 36))) }
 
 // append appends the text form to b.
 func (id ID[T]) append(b []byte) []byte {

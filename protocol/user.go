@@ -131,22 +131,21 @@ type Connect struct {
 	Parked bool `json:"p"`
 }
 
-// Connected lists the topics that a socket must join. The list can change while the socket is joining them. So
-// afterwards the connection sends SyncTopics with Version and CommunitiesVersion. If either version has changed, it
-// joins the new topics.
+// Connected lists the topics that a socket must join. The list can change while the socket is joining them. If that may
+// have happened, the connection sends SyncTopics, and joins the new topics if Version or Checksum has changed.
 type Connected struct {
-	User               PublicUser `json:"u"`
-	Topics             []Topic    `json:"t"`
-	Version            int64      `json:"v"` // of the user's own topics, such as direct message groups
-	CommunitiesVersion int64      `json:"r"` // version of the topics of the user's communities
+	User     PublicUser `json:"u"`
+	Topics   []Topic    `json:"t"`
+	Version  int64      `json:"v"` // rises when the user actor learns that the topics may have changed
+	Checksum int64      `json:"r"` // differs for different topics
 }
 
-// SyncTopics asks a user actor whether the topics of a socket have changed. The answer is
-// *Connected. Its Topics are empty if nothing has changed.
+// SyncTopics asks a user actor for the present topics of a socket. The answer is *Connected. Actors of the previous
+// release leave out its Topics if Version and Checksum are still the same.
 type SyncTopics struct {
-	Conn               ConnID `json:"c"`
-	Version            int64  `json:"v"` // see Connected
-	CommunitiesVersion int64  `json:"r"` // see Connected
+	Conn     ConnID `json:"c"`
+	Version  int64  `json:"v"` // of the topics that the socket has joined
+	Checksum int64  `json:"r"` // of these topics
 }
 
 // Disconnect notifies a user actor that a socket is closed.

@@ -323,7 +323,7 @@ func TestDeleteChannel(t *testing.T) {
 	if _, err := w.db.CommunityOfChannel(t.Context(), news.ID); err == nil {
 		t.Error("a deleted channel is found")
 	}
-	topics, _, err := w.db.Topics(t.Context(), admin.UserID)
+	topics, err := w.db.Topics(t.Context(), admin.UserID)
 	if err != nil || slices.Contains(topics, protocol.ChannelTopic(news.ID)) {
 		t.Errorf("topics = %v, %v", topics, err)
 	}

@@ -200,7 +200,7 @@ func TestDeleteCommunity(t *testing.T) {
 	wantError(t, w.run(deleteCommunity(w.s, w.turn(admin), protocol.RemoveCommunity{ID: id})).err, errNoCommunity)
 
 	ctx := t.Context()
-	topics, _, err := w.db.Topics(ctx, mia.UserID)
+	topics, err := w.db.Topics(ctx, mia.UserID)
 	if err != nil || !slices.Equal(topics, []protocol.Topic{protocol.UserTopic(mia.UserID)}) {
 		t.Errorf("topics = %v, %v", topics, err)
 	}

@@ -26,7 +26,7 @@ func (w *world) connect(users ...protocol.Caller) {
 // storedRooms returns the rooms that a socket would join if it connected now.
 func (w *world) storedRooms(user protocol.UserID) map[protocol.Topic]bool {
 	w.t.Helper()
-	topics, _, err := w.db.Topics(w.t.Context(), user)
+	topics, err := w.db.Topics(w.t.Context(), user)
 	if err != nil {
 		w.t.Fatal(err)
 	}

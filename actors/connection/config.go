@@ -20,6 +20,8 @@ type Relay interface {
 	// Subscribe makes topics the only rooms of a socket. Unless onJoined gets an error, the socket misses no event from
 	// then on. The relay sends *protocol.CloseSockets and *protocol.MemberListChanged to the actor conn.
 	Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error))
+	// Moves counts the messages so far that made the relay move sockets into or out of rooms.
+	Moves() uint64
 	// Unsubscribe removes the socket from all rooms.
 	Unsubscribe(s *socket.Socket, caller *protocol.Caller)
 

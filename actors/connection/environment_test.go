@@ -54,8 +54,10 @@ type environment struct {
 	idle           map[protocol.ConnID]bool
 	heartbeats     int
 	disconnects    int
-	closedByClient int // disconnects whose clients closed the connection themselves
-	roomSyncs      int // times that a connection had joined all rooms
+	closedByClient int    // disconnects whose clients closed the connection themselves
+	roomSyncs      int    // requests for rooms after Connect
+	roomJoins      int    // times that a socket has joined its rooms
+	afterRoomsRead func() // not nil: runs between reading the rooms for Connect and the answer
 	typing         []protocol.Typing
 	takeRequests   chan protocol.TakeSession // see settings
 
@@ -135,7 +137,7 @@ func (env *environment) startNode(cfg *settings, join []string) *testNode {
 		r = silentRelay{n.relay}
 	}
 	n.server = connection.NewServer(connection.Config{
-		Node: n.node, Relay: r, Poller: n.poller, Log: log, Auth: env.authenticate, Do: env.do, Limits: cfg.limits, Accounts: cfg.accounts,
+		Node: n.node, Relay: countingRelay{r, env}, Poller: n.poller, Log: log, Auth: env.authenticate, Do: env.do, Limits: cfg.limits, Accounts: cfg.accounts,
 		Issued: func(token string) bool { return strings.HasPrefix(token, "token-") },
 	})
 	mux := http.NewServeMux()
@@ -214,6 +216,19 @@ func fakeKind(kind protocol.Kind, receive func(id string, ctx actor.Context)) cl
 	}}
 }
 
+// countingRelay is a relay that counts environment.roomJoins.
+type countingRelay struct {
+	connection.Relay
+	env *environment
+}
+
+func (r countingRelay) Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error)) {
+	r.Relay.Subscribe(s, conn, caller, topics, func(err error) {
+		r.env.update(func() { r.env.roomJoins++ })
+		onJoined(err)
+	})
+}
+
 // receiveUser is the fake user actor.
 func (env *environment) receiveUser(id string, ctx actor.Context) {
 	user := protocol.UserID(must(protocol.ParseID[struct{}](id)))
@@ -221,6 +236,10 @@ func (env *environment) receiveUser(id string, ctx actor.Context) {
 		c := &protocol.Connected{User: protocol.PublicUser{ID: user, Username: "ada"}, Version: env.roomsVersion}
 		if withTopics {
 			c.Topics = append([]protocol.Topic{protocol.UserTopic(user)}, env.rooms[user]...)
+			c.Checksum = int64(len(c.Topics))
+		}
+		if _, isConnect := ctx.Message().(*protocol.Connect); isConnect && env.afterRoomsRead != nil {
+			env.afterRoomsRead()
 		}
 		cluster.Reply(ctx, c)
 	}
@@ -237,12 +256,7 @@ func (env *environment) receiveUser(id string, ctx actor.Context) {
 	case *protocol.AskOverview:
 		cluster.Reply(ctx, env.overview(user, m.Unread))
 	case *protocol.SyncTopics:
-		env.update(func() {
-			if m.Version == env.roomsVersion {
-				env.roomSyncs++
-			}
-			reply(m.Version != env.roomsVersion)
-		})
+		env.update(func() { env.roomSyncs++; reply(true) })
 	case *protocol.Heartbeat:
 		env.update(func() {
 			env.heartbeats++

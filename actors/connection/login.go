@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/actors/socket"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -48,12 +49,12 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 			Conn: protocol.ConnID(protocol.NewRandomID[struct{}]()), Address: c.handshake.address, Agent: c.handshake.userAgent,
 		},
 	}
-	go func() {
+	workers.Go(func() {
 		defer cancel()
 		l.err = l.run(ctx)
 		l.suspicious = l.err != nil && !retryable(l.err) && !l.server.cfg.Issued(l.token)
 		l.conn.post(func(c *conn) { c.onLoginDone(l) })
-	}()
+	})
 }
 
 // run waits until other logins leave room for this one, and logs in.
@@ -115,10 +116,7 @@ func (l *loginAttempt) register(ctx context.Context) error {
 	nodeID := l.server.cfg.Node.ID()
 	var err error
 	connect := l.server.connectMessage(l.caller, false /* not idle */)
-	if l.connected, err = l.server.askUser(ctx, l.caller, connect); err != nil {
-		return err
-	}
-	if err := l.server.joinRooms(ctx, l.socket, l.conn.pid, l.caller, l.connected); err != nil {
+	if l.connected, err = l.server.joinRooms(ctx, l.socket, l.conn.pid, l.caller, connect); err != nil {
 		return err
 	}
 	if nodeID != l.server.cfg.Node.ID() { // the node rejoined the cluster, and the user actor knows only its old id

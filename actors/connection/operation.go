@@ -7,6 +7,7 @@ import (
 	"runtime/debug"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -30,11 +31,11 @@ func (c *conn) startRequests() {
 	c.requests.startRunnable(func(r *request) {
 		c.goroutines++
 		r.conn, r.caller, r.accountRevision = c, c.caller, c.accountRevision
-		c.server.workers.start(r)
+		workers.Go(func() { c.server.runRequest(r) })
 	})
 }
 
-// runRequest runs on a worker. It checks the login again, runs the operation and returns the request to its connection.
+// runRequest runs on a goroutine of its own. It checks the login again, runs the operation and returns the request to its connection.
 func (s *Server) runRequest(r *request) {
 	// Not canceled when the client disconnects: the operation may have changed something already.
 	ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
@@ -95,14 +96,17 @@ func (c *conn) onRequestDone(r *request) {
 	c.reduceBacklog(r.weight)
 }
 
-// setPresence sets whether the user is idle: {"idle":true} means idle, and any other payload active.
+// setPresence sets whether the user is idle: {"idle":true} means idle, and any other payload active. Clients
+// repeat this as their heartbeat, which the server does not need: it refreshes open connections itself.
 func (c *conn) setPresence(payload json.RawMessage) {
 	var m struct {
 		Idle any `json:"idle"`
 	}
 	_ = json.Unmarshal(payload, &m) // after an error, m says active
-	c.idle = m.Idle == true
-	c.refresh() // sends c.idle to the user actor
+	if idle := m.Idle == true; idle != c.idle {
+		c.idle = idle
+		c.refresh() // sends c.idle to the user actor
+	}
 }
 
 // publishTyping informs a room that the user is typing, or has stopped. A payload that names no room is ignored.

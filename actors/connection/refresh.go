@@ -8,6 +8,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -33,14 +34,14 @@ func (c *conn) refresh() {
 		roomsVersion: c.roomsVersion, idle: c.idle, parked: c.state == stateParked,
 		fullCheck: c.refreshCount%fullCheckEvery == 0,
 	}
-	go func() {
+	workers.Go(func() {
 		ctx, cancel := context.WithTimeout(t.server.ctx, loginTimeout)
 		defer cancel()
 		if t.err = t.checkAccount(ctx); t.err == nil {
 			t.err = t.syncRooms(ctx)
 		}
 		t.conn.post(func(c *conn) { c.onRefreshDone(t) })
-	}()
+	})
 }
 
 // refreshTask is a refresh that runs on a goroutine of its own and is then passed to onRefreshDone.
@@ -86,17 +87,14 @@ func (t *refreshTask) syncRooms(ctx context.Context) error {
 	rooms, err := t.server.askUser(ctx, t.caller, heartbeat) // returns only their version
 	knownVersion := t.roomsVersion
 	if t.fullCheck {
-		knownVersion = unknownVersion // so that the user actor answers with the rooms
+		knownVersion = unknownVersion // so that the rooms are joined again in any case
 	}
 	if err != nil || rooms.Version == knownVersion {
 		return err
 	}
-	rooms, err = t.server.askUser(ctx, t.caller, &protocol.SyncTopics{Conn: t.caller.Conn, Version: knownVersion})
-	if err != nil || rooms.Version == knownVersion { // the answer contains no rooms if they have not changed
-		return err
-	}
 	t.roomsVersion = unknownVersion // if joining fails, the next refresh tries again
-	if err := t.server.joinRooms(ctx, t.socket, t.conn.pid, t.caller, rooms); err != nil {
+	request := &protocol.SyncTopics{Conn: t.caller.Conn, Version: unknownVersion}
+	if rooms, err = t.server.joinRooms(ctx, t.socket, t.conn.pid, t.caller, request); err != nil {
 		return err
 	}
 	t.roomsVersion = rooms.Version
@@ -147,33 +145,39 @@ func (s *Server) connectMessage(caller *protocol.Caller, idle bool) *protocol.Co
 }
 
 // askUser sends a Connect, Heartbeat or SyncTopics to the caller's user actor. The answer contains the version of the
-// user's rooms. It contains the rooms themselves after Connect, and after SyncTopics if they have changed.
+// user's rooms. Except after a Heartbeat, it also contains the rooms themselves.
 func (s *Server) askUser(ctx context.Context, caller *protocol.Caller, msg any) (*protocol.Connected, error) {
 	return cluster.ReplyAs[protocol.Connected](s.cfg.Node.Ask(ctx, string(protocol.KindUser), caller.UserID.String(), msg))
 }
 
-// joinRooms subscribes a socket to rooms. The user's own rooms (Version) and those of the user's communities
-// (CommunitiesVersion) may change in the meantime, so it then asks the user actor, and repeats this until nothing has
-// changed. Afterwards rooms has the rooms that the socket has joined.
+// joinRooms asks the user actor for the user's rooms, subscribes a socket to them, and returns them. request is a
+// *protocol.Connect or a *protocol.SyncTopics.
+//
+// The rooms may change after the actor has read them, for example because somebody creates a channel. The relay then
+// moves all subscribed sockets, but may not have this one yet. So if the relay has moved any sockets in the meantime,
+// joinRooms asks again, until the answer stays the same.
 func (s *Server) joinRooms(
-	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, rooms *protocol.Connected,
-) error {
+	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, request any,
+) (*protocol.Connected, error) {
+	var joined *protocol.Connected
 	for range maxRoomSyncs {
-		if err := s.subscribe(ctx, sock, conn, caller, rooms.Topics); err != nil {
-			return err
-		}
-		current, err := s.askUser(ctx, caller, &protocol.SyncTopics{
-			Conn: caller.Conn, Version: rooms.Version, CommunitiesVersion: rooms.CommunitiesVersion,
-		})
+		movesBefore := s.cfg.Relay.Moves()
+		rooms, err := s.askUser(ctx, caller, request)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if current.Version == rooms.Version && current.CommunitiesVersion == rooms.CommunitiesVersion {
-			return nil
+		if joined != nil && rooms.Version == joined.Version && rooms.Checksum == joined.Checksum {
+			return joined, nil
 		}
-		rooms.Version, rooms.CommunitiesVersion, rooms.Topics = current.Version, current.CommunitiesVersion, current.Topics
+		if err := s.subscribe(ctx, sock, conn, caller, rooms.Topics); err != nil {
+			return nil, err
+		}
+		if s.cfg.Relay.Moves() == movesBefore {
+			return rooms, nil
+		}
+		joined, request = rooms, &protocol.SyncTopics{Conn: caller.Conn, Version: rooms.Version, Checksum: rooms.Checksum}
 	}
-	return protocol.ErrUnavailable
+	return nil, protocol.ErrUnavailable
 }
 
 // subscribe makes the topics the only rooms of the socket, and waits until it has joined them.

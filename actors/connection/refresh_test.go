@@ -54,7 +54,7 @@ func TestLostRevocation(t *testing.T) {
 		env := newEnvironment(t, func(s *settings) { s.accounts = accounts })
 		c := login(t, env.nodes[0], newUser())
 		accounts.change(func() { accounts.revoked = true; accounts.revision++ })
-		c.send(`42["presenceOnline"]`)
+		c.send(`42["subscribeAll"]`)
 		c.expect(`41`)
 		c.expectClose(0)
 	})
@@ -91,12 +91,33 @@ func TestLostRoomChange(t *testing.T) {
 	env := newEnvironment(t, func(s *settings) { s.limits.Heartbeat = 30 * time.Millisecond })
 	u, ch := newUser(), newChannel()
 	c := login(t, env.nodes[0], u)
-	syncs := 0
+	joins := 0
 	env.update(func() { // the full check finds the change, because the version stays the same
 		env.rooms[u] = []protocol.Topic{protocol.ChannelTopic(ch)}
-		syncs = env.roomSyncs
+		joins = env.roomJoins
 	})
-	env.waitFor("rooms", func() bool { return env.roomSyncs > syncs })
+	env.waitFor("rooms", func() bool { return env.roomJoins > joins+1 /* the next join may still have the old rooms */ })
+	env.publish(message(ch, 1, `{"m":1}`))
+	c.expect(`42["newMessage",{"m":1}]`)
+}
+
+// A channel is created after the user actor has read the rooms for a login, and before the socket has joined them. So
+// the relay cannot move the socket, and the login must ask again. Without such a change it must not ask.
+func TestRoomsChangeDuringLogin(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	u, ch := newUser(), newChannel()
+	login(t, env.nodes[0], newUser())
+	env.update(func() {
+		if env.roomSyncs != 0 {
+			t.Errorf("an undisturbed login asked %d more times for its rooms", env.roomSyncs)
+		}
+		env.afterRoomsRead = func() {
+			env.rooms[u] = []protocol.Topic{protocol.ChannelTopic(ch)}
+			env.sendToRelays(&protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: env.rooms[u]})
+		}
+	})
+	c := login(t, env.nodes[0], u)
 	env.publish(message(ch, 1, `{"m":1}`))
 	c.expect(`42["newMessage",{"m":1}]`)
 }

@@ -10,8 +10,11 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/actors/socket"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
+
+const sweepInterval = 2 * time.Second // between two searches for rate limits that are no longer needed
 
 // Server accepts websockets and runs a connection for each. It is safe for concurrent use.
 type Server struct {
@@ -28,7 +31,6 @@ type Server struct {
 	frameLimit    rateLimit     // of each native connection
 	loginFailures loginFailures // limits the failed logins of each IP address
 	loginSlots    chan struct{} // one element per running login; its capacity limits them
-	workers       workers
 
 	ctx        context.Context // canceled by Close
 	cancel     context.CancelFunc
@@ -60,9 +62,8 @@ func NewServer(cfg Config) *Server {
 	if _, err := cfg.Node.Spawn(sessionActorName, sessionProps); err != nil {
 		cfg.Log.Error("sessions of this node cannot continue on other sockets: their actor did not start", "error", err)
 	}
-	s.workers.run = s.runRequest
 	smallMailbox := actor.WithMailbox(actor.UnboundedLockfree()) // takes less memory than the default
-	s.props = actor.PropsFromProducer(func() actor.Actor { return &connActor{} }, smallMailbox)
+	s.props = actor.PropsFromProducer(func() actor.Actor { return &connActor{} }, smallMailbox, actor.WithDispatcher(workers.Dispatcher))
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.background.Go(s.runHeartbeats)
 	return s
@@ -73,11 +74,10 @@ func (s *Server) Close() {
 	s.conns.close()
 	s.cancel()
 	s.background.Wait()
-	s.workers.close()
 }
 
 // runHeartbeats calls onHeartbeatDue for each connection once per Limits.Heartbeat. The connections are in groups, and
-// each tick serves the next group. runHeartbeats also sweeps the workers and rate limits.
+// each tick serves the next group. runHeartbeats also frees the rate limits that are no longer needed.
 func (s *Server) runHeartbeats() {
 	heartbeat := time.NewTicker(max(s.cfg.Limits.Heartbeat/heartbeatGroups, time.Millisecond))
 	defer heartbeat.Stop()
@@ -91,7 +91,6 @@ func (s *Server) runHeartbeats() {
 			}
 			group = (group + 1) % heartbeatGroups
 		case <-sweep.C:
-			s.workers.sweep()
 			s.quotas.sweep(socket.Now())
 			s.loginFailures.sweep(socket.Now())
 		case <-s.ctx.Done():

@@ -257,7 +257,7 @@ func TestSubscribeAll(t *testing.T) {
 
 	env.update(func() { env.rooms[u] = []protocol.Topic{protocol.ChannelTopic(second)}; env.roomsVersion++ })
 	c.send(`42["subscribeAll"]`)
-	env.waitFor("rooms", func() bool { return env.roomSyncs == 2 })
+	env.waitFor("rooms", func() bool { return env.roomJoins == 2 })
 	env.publish(message(second, 1, `{"m":2}`))
 	c.expect(`42["newMessage",{"m":2}]`)
 	env.publish(message(first, 2, `{"m":3}`)) // the user is no longer a member

@@ -11,6 +11,7 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"github.com/rookery-chat/rookery/actors/socket"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -57,7 +58,10 @@ func (f *front) Receive(ctx actor.Context) {
 		f.reset()
 
 	// From the owners of topics, and from package notice.
-	case *protocol.Fanout, *protocol.MoveSockets, *protocol.RemoveSockets:
+	case *protocol.Fanout:
+		f.handlePublished(m)
+	case *protocol.MoveSockets, *protocol.RemoveSockets:
+		f.relay.moves.Add(1)
 		f.handlePublished(m)
 	case *protocol.AddedNotifications:
 		f.sendNotifications(m)
@@ -107,7 +111,7 @@ func (f *front) start() {
 		ref := &shardRef{rooms: newRooms()}
 		props := actor.PropsFromProducer(func() actor.Actor {
 			return &shard{relay: f.relay, ref: ref, front: front, rooms: ref.rooms, updatesDue: map[*subscriber]bool{}}
-		})
+		}, actor.WithDispatcher(workers.Dispatcher))
 		ref.pid = f.ctx.SpawnPrefix(props, "shard"+strconv.Itoa(i))
 		f.shards[i] = ref
 	}

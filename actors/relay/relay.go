@@ -12,6 +12,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -61,6 +62,7 @@ type Relay struct {
 	deliveries      atomic.Uint64 // see Stats
 	sockets, parked atomic.Int64  // see Stats
 
+	moves        atomic.Uint64 // see Moves
 	lastPosition atomic.Uint64 // of the latest event; goes on after a restart of the front
 	onMessage    atomic.Pointer[func(protocol.MessageID, protocol.Topic)]
 }
@@ -68,7 +70,8 @@ type Relay struct {
 // Start starts the relay of a node. Call it from cluster.Config.Prepare, before other nodes send events.
 func Start(node *cluster.Node, cfg Config) (*Relay, error) {
 	r := &Relay{node: node, cfg: cfg.withDefaults()}
-	front, err := node.Spawn(Name, actor.PropsFromProducer(func() actor.Actor { return &front{relay: r} }))
+	props := actor.PropsFromProducer(func() actor.Actor { return &front{relay: r} }, actor.WithDispatcher(workers.Dispatcher))
+	front, err := node.Spawn(Name, props)
 	if err != nil {
 		return nil, fmt.Errorf("start relay: %w", err)
 	}
@@ -104,6 +107,10 @@ func (r *Relay) OnNewMessage(f func(protocol.MessageID, protocol.Topic)) { r.onM
 func (r *Relay) Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error)) {
 	r.post(&subscribe{socket: s, conn: conn, caller: caller, topics: topics, onJoined: onJoined})
 }
+
+// Moves counts the messages MoveSockets and RemoveSockets that the relay has received. If the number is the same before
+// a caller reads the rooms of a user and after Subscribe has joined them, the socket has missed no change of the rooms.
+func (r *Relay) Moves() uint64 { return r.moves.Load() }
 
 // Open sends the greeting, the missed events of a resumed session, and the events that were held back. From then on
 // the socket receives every event immediately. taken is what TakeSession returned, or nil for a new session. The relay

@@ -13,6 +13,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -25,7 +26,7 @@ const (
 
 // Cluster returns the description of the kind by which a cluster node starts its actors.
 func (k *Kind[S]) Cluster(env *Env) cluster.Kind {
-	options := []actor.PropsOption{actor.WithDispatcher(turns)}
+	options := []actor.PropsOption{actor.WithDispatcher(workers.Dispatcher)}
 	if k.SmallMailboxes {
 		options = append(options, actor.WithMailbox(actor.UnboundedLockfree()))
 	}
@@ -119,11 +120,11 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 func (a *activation[S]) load() {
 	ctx, cancel := context.WithTimeout(context.Background(), loadTimeout)
 	a.cancelLoad = cancel
-	go func() {
+	workers.Go(func() {
 		defer cancel()
 		data, err := a.readData(ctx)
 		a.post(func(a *activation[S]) { a.finishLoad(data, err) })
-	}()
+	})
 }
 
 // loadedData is what an activation reads from Postgres before its first turn.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cluster/trace"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 	"github.com/rookery-chat/rookery/protocol"
@@ -116,14 +117,14 @@ func (a *activation[S]) commit(out Outcome, isStructural bool, reply replyFunc) 
 	a.structuralRunning = a.structuralRunning || isStructural // a structural Commit may run already
 	a.pendingWork.Add(1)
 	work, span := out.Commit, out.span
-	go func() {
+	workers.Go(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 		defer cancel()
 		commitSpan := trace.Continue(span.AsParent(), "commit")
 		continuation, err := work(ctx)
 		commitSpan.End(err)
 		a.post(func(a *activation[S]) { a.finishCommit(continuation, err, span, isStructural, reply) })
-	}()
+	})
 }
 
 // finishCommit runs the continuation of a Commit, or replies with its error. Then it serves waiting requests.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/cluster/trace"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -165,10 +166,10 @@ func (a *activation[S]) waitForVerdict(v Verdict, r request) {
 
 // ask sends a request to another actor. onAnswer gets the answer or the error, in the mailbox.
 func (a *activation[S]) ask(q Ask, onAnswer func(*activation[S], Answer)) {
-	go func() {
+	workers.Go(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), cmp.Or(q.Timeout, askTimeout))
 		defer cancel()
 		reply, err := a.env.Node.Ask(ctx, string(q.Kind), q.ID, q.Msg)
 		a.post(func(a *activation[S]) { onAnswer(a, Answer{reply, err}) })
-	}()
+	})
 }

@@ -40,7 +40,7 @@
 // # Concurrency
 //
 // Only turns touch State. The rooms of a new socket are read during a Commit. If the rooms change during it,
-// State.roomsVersion rises. The socket notices that when it asks again after joining them (protocol.SyncTopics).
+// State.roomsVersion rises, and the actor reads them again.
 //
 // # What it does not do
 //

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/cespare/xxhash/v2"
+
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -18,18 +20,27 @@ func (s *State) connect(_ turn.Turn, m *protocol.Connect) (turn.Outcome, error) 
 	return s.loadRooms(func(t turn.Turn) (turn.Outcome, error) { return s.register(t, m) })
 }
 
-// loadRooms reads the rooms of the user's sockets. The outcome is that of next, with the rooms as the reply.
+// loadRooms reads the rooms of the user's sockets and then calls next. The rooms become the reply of its outcome.
 func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
-	version := s.roomsVersion // from before the read: if the rooms change during it, the socket asks again
-	var communitiesVersion int64
-	return turn.QueryThen(func(ctx context.Context) (topics []protocol.Topic, err error) {
-		topics, communitiesVersion, err = s.db.Topics(ctx, s.id)
-		return topics, err
+	version := s.roomsVersion
+	return turn.QueryThen(func(ctx context.Context) ([]protocol.Topic, error) {
+		return s.db.Topics(ctx, s.id)
 	}, func(t turn.Turn, topics []protocol.Topic) (turn.Outcome, error) {
+		if s.roomsVersion != version { // the rooms have changed during the read, so the result may be outdated
+			return s.loadRooms(next)
+		}
 		out, err := next(t)
-		out.Reply = &protocol.Connected{User: s.user, Topics: topics, Version: version, CommunitiesVersion: communitiesVersion}
+		out.Reply = &protocol.Connected{User: s.user, Topics: topics, Version: version, Checksum: checksumOf(topics)}
 		return out, err
 	})
+}
+
+// checksumOf returns a number that depends on the topics, but not on their order.
+func checksumOf(topics []protocol.Topic) (sum int64) {
+	for _, t := range topics {
+		sum += int64(xxhash.Sum64(t.ID[:]))
+	}
+	return sum
 }
 
 // register registers a socket, perhaps once more, and updates the user's presence.
@@ -78,28 +89,13 @@ func (s *State) heartbeat(t turn.Turn, m *protocol.Heartbeat) (turn.Outcome, err
 	return out, nil
 }
 
-// syncRooms replies with the rooms if they may have changed since the socket got them, and otherwise only with two
-// versions. Version changes with the user's own rooms. CommunitiesVersion changes when channels of the user's
-// communities are created or deleted, or become public or private, and when the user joins or leaves an alias group.
-func (s *State) syncRooms(_ turn.Turn, m *protocol.SyncTopics) (turn.Outcome, error) {
-	switch {
-	case s.noAccount:
+// syncRooms reads the rooms again and replies with them. The socket compares their checksum with that of its own rooms.
+func (s *State) syncRooms(turn.Turn, *protocol.SyncTopics) (turn.Outcome, error) {
+	if s.noAccount {
 		return turn.Outcome{}, errNoUser
-	case m.Version != s.roomsVersion:
-		return s.replyRooms()
 	}
-	return turn.QueryThen(func(ctx context.Context) (int64, error) {
-		return s.db.TopicsVersion(ctx, s.id)
-	}, func(_ turn.Turn, communitiesVersion int64) (turn.Outcome, error) {
-		if m.Version != s.roomsVersion || m.CommunitiesVersion != communitiesVersion {
-			return s.replyRooms()
-		}
-		return turn.Outcome{Reply: &protocol.Connected{User: s.user, Version: s.roomsVersion, CommunitiesVersion: communitiesVersion}}, nil
-	})
+	return s.loadRooms(turn.ReplyWith(nil)) // loadRooms sets the reply
 }
-
-// replyRooms replies with the rooms of the user's sockets.
-func (s *State) replyRooms() (turn.Outcome, error) { return s.loadRooms(turn.ReplyWith(nil)) } // loadRooms replaces nil
 
 // disconnect removes a closed socket. If the client closed it on purpose, there is no grace period.
 func (s *State) disconnect(t turn.Turn, m *protocol.Disconnect) (turn.Outcome, error) {

@@ -55,21 +55,21 @@ func TestConnect(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		w.run(w.s.joinChannel(w.turn(), &protocol.ChannelOpened{Community: nest, Channel: protocol.Channel{ID: open}}))
-		r := w.run(then(w.turn()))
-		sync := w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn, Version: r.reply.(*protocol.Connected).Version}))
-		if c := sync.reply.(*protocol.Connected); len(c.Topics) != len(want) || c.Version != w.s.roomsVersion {
-			t.Errorf("the socket does not get the new rooms: %+v", c)
+		opened := w.newChannel(nest, "opened", public)
+		w.run(w.s.joinChannel(w.turn(), &protocol.ChannelOpened{Community: nest, Channel: protocol.Channel{ID: opened}}))
+		joined := w.run(then(w.turn())).reply.(*protocol.Connected)
+		if !slices.Contains(joined.Topics, protocol.ChannelTopic(opened)) || joined.Version != w.s.roomsVersion {
+			t.Errorf("the socket does not get the new rooms: %+v", joined)
 		}
-		rooms := sync.reply.(*protocol.Connected).CommunitiesVersion
-		sync = w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn, Version: w.s.roomsVersion, CommunitiesVersion: rooms}))
-		if c := sync.reply.(*protocol.Connected); c.Topics != nil || c.CommunitiesVersion != rooms {
-			t.Errorf("nothing changed, but topics were read: %+v", c)
+		sync := func() *protocol.Connected {
+			request := &protocol.SyncTopics{Conn: conn, Version: joined.Version, Checksum: joined.Checksum}
+			return w.run(w.s.syncRooms(w.turn(), request)).reply.(*protocol.Connected)
 		}
-		// A community does this when a channel is created, deleted, or made private or public.
-		w.exec(`UPDATE community SET rooms_version = rooms_version + 1 WHERE id = $1`, nest)
-		sync = w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn, Version: w.s.roomsVersion, CommunitiesVersion: rooms}))
-		if c := sync.reply.(*protocol.Connected); len(c.Topics) != len(want) || c.CommunitiesVersion == rooms || c.Version != w.s.roomsVersion {
+		if c := sync(); c.Checksum != joined.Checksum || c.Version != joined.Version {
+			t.Errorf("nothing changed, but the answer did: %+v", c)
+		}
+		w.newChannel(nest, "later", public) // a community does not notify the actors of its members
+		if c := sync(); len(c.Topics) != len(joined.Topics)+1 || c.Checksum == joined.Checksum {
 			t.Errorf("the socket does not get the room of a new public channel: %+v", c)
 		}
 	})

@@ -1,0 +1,85 @@
+package workers
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/asynkron/protoactor-go/actor"
+)
+
+// shared is the pool of the process.
+var shared = pool{sweepInterval: time.Second}
+
+// Go runs f concurrently, like the go statement.
+func Go(f func()) { shared.run(f) }
+
+// Dispatcher makes protoactor-go run the mailboxes of actors with Go.
+var Dispatcher actor.Dispatcher = dispatcher{}
+
+type dispatcher struct{}
+
+func (dispatcher) Schedule(runMailbox func()) { Go(runMailbox) }
+
+// Throughput is the number of messages after which a busy mailbox lets other goroutines run.
+func (dispatcher) Throughput() int { return 300 }
+
+// pool has the idle workers. Each waits on a channel of its own for its next function.
+type pool struct {
+	sweepInterval time.Duration
+
+	mu           sync.Mutex
+	idle         []chan func() // the worker that was busy most recently comes last
+	unused       int           // idle[:unused] have been idle since the last sweep
+	sweepPlanned bool
+}
+
+// run passes f to the worker that was busy most recently, or to a new one.
+func (p *pool) run(f func()) {
+	p.mu.Lock()
+	last := len(p.idle) - 1
+	if last < 0 {
+		p.mu.Unlock()
+		go p.work(f)
+		return
+	}
+	worker := p.idle[last]
+	p.idle = slices.Delete(p.idle, last, last+1)
+	p.unused = min(p.unused, last)
+	p.mu.Unlock()
+	worker <- f // does not block: the channel of an idle worker has room
+}
+
+// work is the goroutine of a worker. It runs f and then further functions, until sweep closes its channel.
+func (p *pool) work(f func()) {
+	next := make(chan func(), 1)
+	for ; f != nil; f = <-next {
+		f()
+		p.mu.Lock()
+		p.idle = append(p.idle, next)
+		p.planSweep()
+		p.mu.Unlock()
+	}
+}
+
+// planSweep starts the timer for sweep, unless it runs already. The caller holds the mutex.
+func (p *pool) planSweep() {
+	if !p.sweepPlanned {
+		p.sweepPlanned = true
+		time.AfterFunc(p.sweepInterval, p.sweep)
+	}
+}
+
+// sweep ends the workers that have been idle since the last sweep.
+func (p *pool) sweep() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, worker := range p.idle[:p.unused] {
+		close(worker)
+	}
+	p.idle = slices.Delete(p.idle, 0, p.unused)
+	p.unused, p.sweepPlanned = len(p.idle), false
+	if len(p.idle) > 0 {
+		p.planSweep()
+	}
+}

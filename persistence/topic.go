@@ -1,0 +1,71 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// isOwnerOfInstance is an SQL condition about the user of the membership m.
+const isOwnerOfInstance = `m.user_id IN (SELECT id FROM app_user WHERE role = 'OWNER')`
+
+// selectTopics returns topicRows for the users $1. The numbers are protocol.TopicKinds: 2 community, 3 channel, 4 group
+// of direct messages, 5 alias group. Many users share the public channels of a community, so these come only once.
+var selectTopics = query(`
+	WITH joined AS MATERIALIZED (
+		SELECT m.user_id, m.community_id, ` + memberMayRead(isOwnerOfInstance) + ` AS may_read
+		FROM membership m JOIN community c ON c.id = m.community_id
+		WHERE m.user_id = ANY (` + usersArg + `) AND c.deleted_at IS NULL
+	)
+	SELECT user_id, 2, community_id, may_read FROM joined
+	UNION ALL
+	SELECT community_id, 3, id, false FROM channel
+	WHERE community_id = ANY (ARRAY (SELECT DISTINCT community_id FROM joined WHERE may_read)) AND deleted_at IS NULL AND NOT is_private
+	UNION ALL
+	SELECT m.user_id, 3, p.id, false FROM channel_membership cm JOIN channel p ON p.id = cm.channel_id
+	JOIN membership m ON m.user_id = cm.user_id AND m.community_id = p.community_id JOIN community c ON c.id = m.community_id
+	WHERE cm.user_id = ANY (` + usersArg + `) AND p.is_private AND p.deleted_at IS NULL AND c.deleted_at IS NULL
+		AND ` + memberMayRead(isOwnerOfInstance) + `
+	UNION ALL
+	SELECT user_id, 4, group_id, false FROM direct_message_group_member WHERE user_id = ANY (` + usersArg + `)
+	UNION ALL
+	SELECT m.user_id, 5, g.id, false FROM alias_group_member a JOIN alias_group g ON g.id = a.alias_group_id
+	JOIN membership m ON m.user_id = a.user_id AND m.community_id = g.community_id JOIN community c ON c.id = m.community_id
+	WHERE a.user_id = ANY (` + usersArg + `) AND c.deleted_at IS NULL`)
+
+// topicRow is a row of selectTopics.
+type topicRow struct {
+	Of      protocol.AnyID // the user whose topic it is; for a public channel: its community
+	Topic   protocol.Topic
+	MayRead bool // the topic is a community, and the user may read its public channels
+}
+
+// Topics lists the topics of the events that the sockets of a user may receive: the user, communities, channels that
+// the user may read, groups of direct messages and alias groups. Callers must not change the list.
+func (db *DB) Topics(ctx context.Context, id protocol.UserID) ([]protocol.Topic, error) {
+	topics, _, err := db.topics.get(ctx, id)
+	return topics, translateError(err, "list topics of user "+id.String())
+}
+
+// readTopics reads the topics for several calls of Topics.
+func (db *DB) readTopics(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]protocol.Topic, error) {
+	rowsOf := make(map[protocol.AnyID][]topicRow, len(users))
+	var row topicRow
+	err := db.forEachJoinedRow(ctx, selectTopics, []any{users}, fieldsOf(&row), func() {
+		rowsOf[row.Of] = append(rowsOf[row.Of], row)
+	})
+	topicsOf := make(map[protocol.UserID][]protocol.Topic, len(users))
+	for _, user := range users {
+		topics := append(make([]protocol.Topic, 0, 8), protocol.UserTopic(user))
+		for _, own := range rowsOf[protocol.AnyID(user)] {
+			topics = append(topics, own.Topic)
+			if own.MayRead {
+				for _, publicChannel := range rowsOf[own.Topic.ID] {
+					topics = append(topics, publicChannel.Topic)
+				}
+			}
+		}
+		topicsOf[user] = topics
+	}
+	return topicsOf, err
+}
