@@ -1,28 +1,13 @@
-// Command bench measures how much processor time and memory the server needs. It compares most
-// results with those of a simpler program that runs on the same machine at the same time, and
-// prints all results with their targets in one table.
-//
-//	bench all --rookery bin/rookery           everything, in about ten minutes
-//	bench server-fanout                       processor time to deliver an event to many clients
-//	bench server-highest                      highest rate of events without loss or delay
-//	bench memory | storm | failover | sends | history | search | notices | sizes | recording    one subject each
-//	bench storm --compare OTHER               two builds of the server in turns
-//	bench import --messages 1000000           time and memory to import an export of Discord
-//	bench messages --messages 10000000        requests with so many messages in the database; a part of sizes
-//	bench memberships                         a user in 200 communities; a part of sizes
-//	bench nodes --sizes 4,8,16                what the nodes of a large cluster cost each other
-//	bench fanout --conns 1000 --rate 10       floor and transport only, without a server
-//	bench fanout --highest
-//
-// --profiles DIR stores CPU and heap profiles of the server. --keep leaves its data directory.
-// If a result misses its target, bench still succeeds.
+// Command bench measures how much processor time and memory the server needs. It compares most results with those of a
+// simpler program on the same machine, and prints all results with their goals in one table. deploy/benchmark.md lists
+// the commands, their options and the present figures. If a result misses its goal, bench still succeeds.
 //
 // # Processes
 //
 // bench starts the server with its own Postgres and an empty data directory, and itself several
 // times, with these commands:
 //
-//   - floor sends events with the least possible work: an epoll loop writes prepared frames of
+//   - floor, the bare loop, sends events with the least possible work: an epoll loop writes prepared frames of
 //     the server's size to all connections. With --tick it combines the frames of each tick.
 //   - transport sends the same events with package actors/socket.
 //   - subscribers opens many connections, and measures when each event arrives.
@@ -31,16 +16,6 @@
 //
 // They read orders from standard input and write results to standard output, as one JSON object
 // per line. Each process does its work on one goroutine.
-//
-// # Reading the table
-//
-// All processes share the machine, but each counts its own processor time. The column "others"
-// says how many processors unrelated programs used. Unrelated programs change the measured rates much,
-// and the processor time per event only little.
-//
-// The measurement failover takes longer on a busy machine, because the clients need processor time, too.
-//
-// On the loopback interface, a send also includes the kernel's work for the receiver.
 //
 // # Errors
 //

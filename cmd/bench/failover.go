@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -26,10 +27,17 @@ const (
 	calmSeconds     = 10              // with messages before the node fails, for comparison
 )
 
-// failover kills one of three nodes whose clients are all in one community. It measures how long it takes until the
-// last client receives messages again, and how long other users wait for their own messages until then.
-func failover(ctx context.Context, s *setup) {
-	progress("failover: %d clients on %d nodes", failoverClients, failoverNodes)
+// failover kills one of three nodes.
+func failover(ctx context.Context, s *setup) { s.measureLossOfNode(ctx, "is killed", syscall.SIGKILL) }
+
+// drain stops one of three nodes in order, so that it hands over its sessions.
+func drain(ctx context.Context, s *setup) { s.measureLossOfNode(ctx, "drains", syscall.SIGTERM) }
+
+// measureLossOfNode sends a signal to one of three nodes whose clients are all in one community. It measures how long
+// it takes until the last client receives messages again, and how long other users wait for their own messages until
+// then. effect describes the signal for the table.
+func (s *setup) measureLossOfNode(ctx context.Context, effect string, signal syscall.Signal) {
+	progress("%d clients on %d nodes, of which one %s", failoverClients, failoverNodes, effect)
 	ctx, cancel := context.WithTimeout(ctx, failoverTimeout)
 	defer cancel()
 	s.addUsers(ctx, failoverClients)
@@ -50,29 +58,33 @@ func failover(ctx context.Context, s *setup) {
 	defer clients.stop()
 	var ready readyLine
 	clients.readResult("ready", &ready)
-	progress("failover: all clients are connected after %.1f s", ready.Seconds)
+	progress("all clients are connected after %.1f s", ready.Seconds)
 	_ = nodes[0].waitUntilIdle(ctx) // so many clients may keep it busy
 	calm := s.sendDuring(ctx, nodes[0], func() { check(pause(ctx, calmSeconds*time.Second)) })
 	var report returnReport
+	before := nodes[0].cpuUsage()
 	during := s.sendDuring(ctx, nodes[0], func() {
 		clients.writeOrder(returnOrder{Clients: failoverClients / failoverNodes, Timeout: returnTimeout.Seconds()})
 		clients.readResult("listening", nil)
-		check(nodes[failoverNodes-1].cmd.Process.Kill())
+		check(nodes[failoverNodes-1].cmd.Process.Signal(signal))
 		clients.readResult("returned", &report)
 	})
 	s.results.add(result{
-		name: fmt.Sprintf("one of %d nodes fails, %d clients: s until the last client receives messages again",
-			failoverNodes, failoverClients),
+		name: fmt.Sprintf("one of %d nodes %s, %d clients: s until the last client receives messages again",
+			failoverNodes, effect, failoverClients),
 		value: report.Seconds, otherCPUs: others.cpus(),
 		note: fmt.Sprintf("sends of others: p50 %.0f and p99 %.0f ms, before the failure %.0f and %.0f ms; "+
-			"%d sessions continued, %d began anew; %d messages lost, %d repeated",
+			"%d sessions continued, %d began anew; %d messages lost, %d repeated; %.1f CPU s of Postgres",
 			during.Quantile(0.5), during.Quantile(0.99), calm.Quantile(0.5), calm.Quantile(0.99),
-			report.Resumed, report.New, report.Lost, report.Repeated),
+			report.Resumed, report.New, report.Lost, report.Repeated, nodes[0].cpuUsage().since(before).postgres),
 	})
 }
 
 // addUsers adds members to the community until there are n users.
 func (s *setup) addUsers(ctx context.Context, n int) {
+	if len(s.users) >= n {
+		return
+	}
 	server := s.startServer(ctx)
 	defer server.stop() // the next start loads the community with them
 	db := s.connectDatabase(ctx)

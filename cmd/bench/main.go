@@ -26,7 +26,8 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"server-highest": measure("server-highest", serverHighest),
 	"memory":         measure("memory", memory),     // of idle connections
 	"storm":          measure("storm", storm),       // many clients connect at once
-	"failover":       measure("failover", failover), // one of three nodes fails
+	"failover":       measure("failover", failover), // one of three nodes is killed
+	"drain":          measure("drain", drain),       // one of three nodes stops in order
 	"sends":          measure("sends", sends),       // messages stored per second
 	"history":        measure("history", history),   // pages of a long channel
 	"search":         measure("search", searches),
@@ -45,7 +46,7 @@ func measure(name string, parts ...measurement) func(context.Context, []string) 
 
 func main() {
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
-		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|sends|history|search|"+
+		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|drain|sends|history|search|"+
 			"notices|sizes|memberships|messages|recording|import|fanout|nodes [flags]")
 		os.Exit(2)
 	}

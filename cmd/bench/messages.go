@@ -53,6 +53,7 @@ func messageCounts(ctx context.Context, s *setup) {
 	for i, step := range messageSteps {
 		s.compareSizes(ctx, fmt.Sprintf("%s, with %d messages", step.name, m.count), baseName, few[i], many[i])
 	}
+	m.measurePartitioning(ctx)
 }
 
 // messageSteps are the requests to measure. Each round uses another channel.
@@ -87,13 +88,18 @@ func (m *storedMessages) get(ctx context.Context, path string) {
 	check(m.reader.Call(ctx, "GET", path, nil, nil))
 }
 
+// connectReader sets m.reader and m.socket. The caller must close the socket.
+func (m *storedMessages) connectReader(ctx context.Context, server *server) {
+	m.reader = client.API{Base: "http://" + server.addr, Token: m.users[1].token}
+	m.socket = must(client.Dial(ctx, server.addr, client.Options{Token: m.users[1].token}))
+}
+
 // timeSteps stores messages until there are count, and measures all steps with a new server.
 func (m *storedMessages) timeSteps(ctx context.Context, count int) [][]time.Duration {
 	m.store(ctx, count)
 	server := m.startServer(ctx)
 	defer server.stop()
-	m.reader = client.API{Base: "http://" + server.addr, Token: m.users[1].token}
-	m.socket = must(client.Dial(ctx, server.addr, client.Options{Token: m.users[1].token}))
+	m.connectReader(ctx, server)
 	defer m.socket.Close()
 	times := make([][]time.Duration, len(messageSteps))
 	for i, step := range messageSteps {

@@ -1,0 +1,128 @@
+//go:build linux
+
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+	"golang.org/x/sync/errgroup"
+
+	client "github.com/rookery-chat/rookery/cmd/load"
+)
+
+// The statements below divide the table of messages into partitions, as deploy/scaling.md describes. %[1]s is the
+// boundary: the present table keeps all smaller ids, and a new table gets the others.
+const (
+	addBoundary      = `ALTER TABLE message ADD CONSTRAINT message_boundary CHECK (id < '%[1]s') NOT VALID`
+	validateBoundary = `ALTER TABLE message VALIDATE CONSTRAINT message_boundary`
+
+	// swapTables changes only the catalog. Postgres runs all statements of this text as one transaction.
+	swapTables = `
+		CREATE TEMPORARY TABLE old_key ON COMMIT DROP AS
+			SELECT conrelid::regclass::text AS of_table, conname, pg_get_constraintdef(oid) AS definition,
+				confrelid = 'message'::regclass AS to_message
+			FROM pg_constraint WHERE contype = 'f' AND 'message'::regclass IN (conrelid, confrelid);
+		CREATE TEMPORARY TABLE old_trigger ON COMMIT DROP AS
+			SELECT tgname, pg_get_triggerdef(oid) AS definition FROM pg_trigger WHERE tgrelid = 'message'::regclass AND NOT tgisinternal;
+		ALTER TABLE message RENAME TO message_1;
+		CREATE TABLE message_2 (LIKE message_1 INCLUDING ALL);
+		ALTER TABLE message_2 DROP CONSTRAINT message_boundary;
+		CREATE TABLE message (LIKE message_1 INCLUDING DEFAULTS, PRIMARY KEY (id)) PARTITION BY RANGE (id);
+		ALTER TABLE message ATTACH PARTITION message_1 FOR VALUES FROM (MINVALUE) TO ('%[1]s');
+		ALTER TABLE message ATTACH PARTITION message_2 FOR VALUES FROM ('%[1]s') TO (MAXVALUE);
+		DO $$ DECLARE old record; BEGIN
+			FOR old IN SELECT * FROM old_key LOOP
+				IF old.of_table = 'message' THEN
+					EXECUTE 'ALTER TABLE message_2 ADD CONSTRAINT ' || old.conname || ' ' || old.definition;
+					old.of_table := 'message_1';
+				END IF;
+				IF old.to_message THEN
+					EXECUTE 'ALTER TABLE ' || old.of_table || ' DROP CONSTRAINT ' || old.conname
+						|| ', ADD CONSTRAINT ' || old.conname || ' ' || replace(old.definition, ' NOT VALID', '') || ' NOT VALID';
+				END IF;
+			END LOOP;
+			FOR old IN SELECT * FROM old_trigger LOOP
+				EXECUTE 'DROP TRIGGER ' || old.tgname || ' ON message_1';
+				EXECUTE old.definition;
+			END LOOP;
+		END $$`
+
+	// selectKeyValidations returns a statement for each foreign key that swapTables has pointed to the new table.
+	selectKeyValidations = `
+		SELECT 'ALTER TABLE ' || conrelid::regclass || ' VALIDATE CONSTRAINT ' || conname FROM pg_constraint
+		WHERE contype = 'f' AND confrelid = 'message'::regclass AND NOT convalidated`
+)
+
+// lockAttempts is how often a statement may fail to get its locks.
+const lockAttempts = 60
+
+// measurePartitioning divides the table of messages while a user sends messages, and measures how long the sends wait.
+// Afterwards it repeats all messageSteps, which fail if the server cannot use the divided table.
+func (m *storedMessages) measurePartitioning(ctx context.Context) {
+	server := m.startServer(ctx)
+	defer server.stop()
+	m.connectReader(ctx, server)
+	defer m.socket.Close()
+	db := m.connectDatabase(ctx)
+	defer db.Close(context.WithoutCancel(ctx))
+	must(m.socket.SendMessage(ctx, m.generalChannel, "this message loads the channel"))
+
+	sending, stopSending := context.WithCancel(ctx)
+	defer stopSending()
+	var latency client.Histogram
+	var sender errgroup.Group
+	sender.Go(func() error {
+		for pause(sending, 10*time.Millisecond) == nil {
+			start := time.Now()
+			if _, err := m.socket.SendMessage(ctx, m.generalChannel, "hello"); err != nil {
+				return err
+			}
+			latency.Add(int64(time.Since(start)))
+		}
+		return nil
+	})
+	began := time.Now()
+	partitionMessages(ctx, db)
+	seconds := time.Since(began).Seconds()
+	stopSending()
+	check(sender.Wait())
+	for _, step := range messageSteps {
+		step.run(m, ctx, 0)
+	}
+	m.results.add(result{
+		name: fmt.Sprintf("the table with %d messages is divided while the server runs: s", m.count), value: seconds,
+		note: fmt.Sprintf("sends during that time: p50 %.0f ms, the slowest %.0f ms", latency.Quantile(0.5), latency.Quantile(1)),
+	})
+}
+
+// partitionMessages makes the table of messages the first partition of a new table.
+func partitionMessages(ctx context.Context, db *pgx.Conn) {
+	tomorrow := time.Now().Add(24 * time.Hour).UnixMilli() // the ids of messages begin with their time
+	boundary := fmt.Sprintf("%012x%020d", tomorrow, 0)
+	must(db.Exec(ctx, "SET lock_timeout = '500ms'")) // while a statement waits for a lock, the server waits behind it
+	execWithLocks(ctx, db, fmt.Sprintf(addBoundary, boundary))
+	execWithLocks(ctx, db, validateBoundary)
+	execWithLocks(ctx, db, fmt.Sprintf(swapTables, boundary))
+	for _, validation := range must(pgx.CollectRows(must(db.Query(ctx, selectKeyValidations)), pgx.RowTo[string])) {
+		execWithLocks(ctx, db, validation)
+	}
+}
+
+// execWithLocks runs a statement, and repeats it while it cannot get its locks.
+func execWithLocks(ctx context.Context, db *pgx.Conn, sql string) {
+	const lockNotAvailable, deadlockDetected = "55P03", "40P01"
+	for attempt := 1; ; attempt++ {
+		_, err := db.Exec(ctx, sql)
+		refusal, isRefused := errors.AsType[*pgconn.PgError](err)
+		if !isRefused || refusal.Code != lockNotAvailable && refusal.Code != deadlockDetected || attempt == lockAttempts {
+			check(err)
+			return
+		}
+		check(pause(ctx, time.Second))
+	}
+}
