@@ -28,12 +28,11 @@ func (s *Socket) abort(err error) {
 	s.mu.Unlock()
 }
 
-// close starts the closing handshake. Closing takes these steps:
+// close starts the closing handshake. Closing takes these steps, which set the flags in parentheses:
 //
-//  1. close queues the close frame after the waiting frames (flag closing), and the
-//     reading goroutine calls OnClose (closeReported).
+//  1. close queues the close frame after the waiting frames (closing). The reading goroutine calls OnClose (closeReported).
 //  2. After the last byte is written, the write side is shut down (writeShut).
-//  3. The socket waits until the peer closes the connection, at most for Linger (abandoned).
+//  3. The socket waits until the peer closes the connection, or until Config.Linger has passed (abandoned).
 //     It does not wait if the peer's close frame came first (peerClosed).
 //  4. The reading goroutine closes the descriptor (released).
 //
@@ -69,7 +68,7 @@ func (s *Socket) abandon(err error) {
 
 // dropQueue drops the waiting frames. The caller holds the mutex.
 func (s *Socket) dropQueue() {
-	if s.queue != nil && s.fallback == nil { // for a fallback socket, takeFrames sees the flag abandoned
+	if s.queue != nil && s.fallback == nil { // the writing goroutine of a fallback socket drops the queue itself
 		s.queue.release()
 		s.queue = nil
 	}

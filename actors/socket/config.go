@@ -13,7 +13,7 @@ import (
 
 // Config configures a Poller. The zero value works.
 type Config struct {
-	Tick            time.Duration // a socket's events within it are written together; default 4 ms, negative: each alone
+	Tick            time.Duration // how long a socket collects events for one write; default 4 ms, negative: no delay
 	ImmediateWrites int           // events per second that sockets write without delay; default 25,000, negative: all
 	SendBuffer      int           // SO_SNDBUF in bytes; default 256 KiB, negative: the system's default
 	NoIOUring       bool          // write to each socket with a system call of its own, as systems without io_uring do
@@ -24,7 +24,7 @@ type Config struct {
 	SlowAfter     time.Duration // how long the peer may read nothing while frames wait; default 15 s
 
 	MessageTimeout     time.Duration // how long a peer may take to complete a message; default 20 s
-	MaxIncompleteBytes int64         // of the incomplete messages of all sockets; default 256 MiB
+	MaxIncompleteBytes int64         // memory limit for the incomplete messages of all sockets; default 256 MiB
 
 	Linger time.Duration // how long a closing socket waits until the peer closes the connection; default 2 s
 
@@ -72,7 +72,7 @@ type Options struct {
 
 // Handler receives the messages of a socket. Its methods run one after the other for each socket, and must not block.
 type Handler interface {
-	// OnMessage receives a complete text message. data is valid, and may be changed, during the call only.
+	// OnMessage receives a complete text message. The handler may change data, but must not keep it after the call.
 	OnMessage(s *Socket, data []byte)
 	// OnClose runs exactly once, after the last OnMessage. Err is
 	//   - ErrClosed after Close and Abort

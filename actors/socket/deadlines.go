@@ -47,10 +47,10 @@ func (s *Socket) checkDeadlines(now int64) {
 	}
 }
 
-// checkHeartbeat sends a ping that is due, or closes the socket if the last got no answer. The caller holds the mutex.
+// checkHeartbeat sends a ping that is due, or closes the socket if a pong is overdue. The caller holds the mutex.
 func (s *Socket) checkHeartbeat(now int64) {
 	switch {
-	case s.pongDeadline == 0:
+	case s.pongDeadline == 0: // no ping waits for an answer
 		if now >= s.nextPing {
 			s.ping(now)
 		}

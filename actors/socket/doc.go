@@ -16,12 +16,13 @@
 //   - The relay delivers events to the sockets of this node. A connection actor answers the requests of one client.
 //   - The peer is the client at the other end of a connection.
 //   - The reading goroutine of a socket reads it and calls its handler. Many sockets share an epoll loop for this.
-//   - The stash of a paused socket has the bytes that it has read but not processed.
+//   - The stash of a paused socket holds the bytes that the socket has read but not yet processed.
 //   - A fallback socket is one that epoll cannot serve: a TLS connection, or any connection on a system other than
 //     Linux. It has its own reading goroutine, and a writing goroutine while frames wait.
 //   - A socket is quiet if no event was written to it for a tick, by default 4 ms. It is blocked while its frames have
-//     to wait: the send buffer is full, or the writing goroutine runs. If abandoned, it closes without waiting for the
-//     peer.
+//     to wait: the send buffer is full, or the writing goroutine runs.
+//   - An abandoned socket closes without waiting for the peer. A released socket has closed its descriptor.
+//   - A time in an int64, such as the parameter now, is a value of Now: nanoseconds on a monotonic clock.
 //   - The framing of a socket is Socket.IO or native (package rookeryws). All receivers of an event share its encoded
 //     bytes, except for the head of a native event, which contains the event number.
 //
@@ -37,10 +38,10 @@
 //     and buffer. The epoll descriptor itself waits in the runtime's poller, so an idle loop occupies no thread.
 //   - Reads and writes are raw system calls: the descriptors never block, so the scheduler need not know.
 //   - To flush a socket means to write all its waiting frames together. No frame is copied for that.
-//   - A quiet socket is flushed at once, within a budget per second. Beyond the budget all frames wait for a tick, so a
-//     relay that falls behind needs fewer writes.
+//   - A quiet socket is flushed at once. A budget limits the number of such writes per second. When it is used up, all
+//     events wait for a tick, so a relay that falls behind needs fewer writes.
 //   - Where Linux allows io_uring, one system call flushes up to 64 sockets (ring_linux.go). Elsewhere each needs a writev.
 //   - A slow reader is closed. No frame is ever skipped, so its session can resume after the last event it received.
-//   - Large replies do not make a peer slow. Until they are written, the socket reads no further requests.
+//   - A peer that has requested large replies does not count as slow. Its socket reads no requests until they are written.
 //   - One goroutine checks the deadlines of all sockets every second, because a timer per socket needs more memory.
 package socket

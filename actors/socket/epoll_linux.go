@@ -27,7 +27,7 @@ type loop struct {
 
 	mu      sync.Mutex
 	byFD    map[int]*Socket // the sockets of the loop by descriptor
-	toCheck []*Socket       // the loop has to check their flags
+	toCheck []*Socket       // sockets that wait for checkFlags
 }
 
 const (
@@ -35,7 +35,7 @@ const (
 	readBuffer = 64 << 10 // bytes that a loop reads at once
 )
 
-// startLoops starts a loop for every two processors, from 1 to 4.
+// startLoops starts one loop for every two processors, but at least 1 and at most 4.
 func (p *Poller) startLoops() error {
 	for range min(max(runtime.GOMAXPROCS(0)/2, 1), 4) {
 		l, err := newLoop(p)
@@ -65,7 +65,7 @@ func (p *Poller) loopFor(conn net.Conn) *loop {
 	return p.loops[p.nextLoop.Add(1)%uint64(len(p.loops))]
 }
 
-// newLoop creates an epoll set and its eventfd. Then run must be started.
+// newLoop creates an epoll set and its eventfd. The caller must start the goroutine loop.run.
 func newLoop(p *Poller) (*loop, error) {
 	fd, err := unix.EpollCreate1(unix.EPOLL_CLOEXEC)
 	if err != nil {
@@ -86,7 +86,7 @@ func newLoop(p *Poller) (*loop, error) {
 	return l, nil
 }
 
-// control adds, changes or removes a descriptor of the epoll set. Events are those that epoll reports.
+// control adds, changes or removes a descriptor of the epoll set. events selects what epoll reports for it.
 func (l *loop) control(op, fd int, events uint32) error {
 	return unix.EpollCtl(l.fd, op, fd, &unix.EpollEvent{Events: events, Fd: int32(fd)})
 }
@@ -103,7 +103,7 @@ func (l *loop) add(s *Socket, conn net.Conn, buffered []byte) error {
 	if len(buffered) > 0 {
 		s.ensureInbound().stash = append([]byte(nil), buffered...)
 	}
-	l.mu.Lock() // until byFD has the socket, handleEvents waits with its first event
+	l.mu.Lock() // keeps handleEvents from looking the socket up before it is in byFD
 	err = l.control(unix.EPOLL_CTL_ADD, fd, unix.EPOLLIN)
 	if err == nil {
 		l.byFD[fd] = s
@@ -114,7 +114,7 @@ func (l *loop) add(s *Socket, conn net.Conn, buffered []byte) error {
 	}
 	if len(buffered) > 0 {
 		s.mu.Lock()
-		s.makeReaderCheckFlags() // which also parses the stash
+		s.makeReaderCheckFlags() // the reading goroutine then parses the stash
 		s.mu.Unlock()
 	}
 	return nil
@@ -136,7 +136,7 @@ func duplicate(conn syscall.Conn) (int, error) {
 	return fd, unix.SetNonblock(fd, true)
 }
 
-// setOptions sets the options of a connection, as far as it has them. The heartbeat replaces TCP keep-alive.
+// setOptions ignores errors, because a Unix socket has no TCP options. The heartbeat replaces TCP keep-alive.
 func setOptions(fd, sendBuffer int) {
 	_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_NODELAY, 1)
 	_ = unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_KEEPALIVE, 0)
@@ -149,7 +149,7 @@ func setOptions(fd, sendBuffer int) {
 func (l *loop) run() {
 	defer func() { _ = unix.Close(l.wakeFD) }()
 	raw, err := l.file.SyscallConn()
-	if err != nil { // only without a file
+	if err != nil { // only if l.file is nil
 		return
 	}
 	var events [maxEvents]unix.EpollEvent
@@ -185,8 +185,8 @@ func (l *loop) handleEvents(fd int, events uint32) {
 	}
 }
 
-// read reads the socket once and processes the data. A closing socket discards them, and waits for the end of the
-// connection. For a paused socket epoll reports no more data (readDisarmed), unless the connection is broken.
+// read reads the socket once and processes the data. A closing socket discards the data and waits for the end of the
+// connection. A paused socket is not read unless its connection is broken: read tells epoll to stop reporting its data.
 func (l *loop) read(s *Socket, isBroken bool) {
 	s.mu.Lock()
 	isClosing := s.isAny(closing)

@@ -10,7 +10,7 @@ import (
 )
 
 // fallback is the transport of a socket that epoll cannot serve. Its methods get the socket as a parameter. They ignore
-// errors of deadlines, which occur only after the connection was closed: then Read and Write fail, too.
+// errors from setting a deadline: that fails only on a closed connection, where Read and Write fail, too.
 type fallback struct {
 	conn net.Conn
 	wake chan struct{} // wakes the reading goroutine while the socket is paused
@@ -37,7 +37,7 @@ func (p *Poller) addFallback(s *Socket, conn net.Conn, buffered []byte) {
 	p.goroutines.Go(func() { s.fallback.read(s, buffered) })
 }
 
-// read is the reading goroutine. It processes buffered before it reads the connection, see Options.Buffered.
+// read is the reading goroutine. buffered holds bytes that were read from the connection before Poller.Add.
 func (t *fallback) read(s *Socket, buffered []byte) {
 	_ = t.conn.SetDeadline(time.Time{})
 	s.parse(buffered)
@@ -92,8 +92,8 @@ func (t *fallback) closeConn(s *Socket, buf []byte) {
 	s.freeMemory()
 }
 
-// makeReaderCheckFlags makes the reading goroutine check the socket's flags. It interrupts a Read only if the socket
-// has to be reported as closed, or released. The caller holds the mutex.
+// makeReaderCheckFlags makes the reading goroutine check the socket's flags. It interrupts a Read only if that
+// goroutine has to call OnClose or close the connection. The caller holds the mutex.
 func (t *fallback) makeReaderCheckFlags(s *Socket) {
 	if s.isAny(closing) && (!s.isAny(closeReported) || s.mayRelease()) {
 		_ = t.conn.SetReadDeadline(alreadyPast)
@@ -149,8 +149,8 @@ func (t *fallback) takeFrames(s *Socket, b []byte) []byte {
 	return b
 }
 
-// closeWrite shuts down the write side after the last frame of a closing socket, for which shutWrite only sets a flag.
-// It may block on the network and therefore runs without the mutex.
+// closeWrite shuts down the write side after the last frame of a closing socket. That can block on the network, so it
+// happens here, without the mutex, and Socket.shutWrite only sets the flag writeShut.
 func (t *fallback) closeWrite(s *Socket) {
 	s.mu.Lock()
 	wroteLast := s.isAny(writeShut) && !s.isAny(abandoned)

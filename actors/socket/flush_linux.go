@@ -9,8 +9,8 @@ import (
 // maxRings limits the rings of a poller. Each needs up to 600 KB of memory.
 const maxRings = 32
 
-// openRings opens a ring for each processor, so that all can flush sockets at the same time. A ring is an instance of
-// io_uring. If the system refuses the first one, p.rings stays nil.
+// openRings opens a ring for each processor, so that all processors can flush sockets at the same time. A ring is an
+// instance of io_uring. If the system allows no ring at all, p.rings stays nil.
 func (p *Poller) openRings() {
 	var rings []*ring
 	for !p.cfg.NoIOUring && len(rings) < min(runtime.GOMAXPROCS(0), maxRings) {
@@ -28,7 +28,7 @@ func (p *Poller) openRings() {
 	}
 }
 
-// closeRings waits until no ring is in use, and closes all.
+// closeRings waits until no ring is in use, and closes every ring.
 func (p *Poller) closeRings() {
 	for range cap(p.rings) {
 		(<-p.rings).close()
@@ -47,15 +47,15 @@ func (p *Poller) flushAll(list []*Socket, now int64) {
 		default:
 		}
 	}
-	flushEach(list, now)
+	flushEach(list, now) // one system call per socket; the list is empty if a ring was used
 }
 
 // flushSome flushes sockets from the start of the list with one system call, and returns the rest of the list.
 //
-// A socket must stay locked until its write has finished, so flushSome holds many mutexes at once. It waits only for the
-// first mutex, and ends the group at a socket that is locked. So it cannot deadlock, even if the list has a socket twice.
+// A socket must stay locked until its write has finished, so flushSome holds many mutexes at once. It waits for a mutex
+// only while it holds none, and otherwise stops at a locked socket. So it cannot deadlock, even if a socket is listed twice.
 func (r *ring) flushSome(list []*Socket, now int64) (rest []*Socket) {
-	count := 0 // of the elements of r.sends in use
+	count := 0 // writes prepared in r.sends; their sockets are locked
 	for ; len(list) > 0 && count < len(r.sends); list = list[1:] {
 		s := list[0]
 		if count == 0 {
@@ -64,7 +64,7 @@ func (r *ring) flushSome(list []*Socket, now int64) (rest []*Socket) {
 			break
 		}
 		switch {
-		case !s.beginFlush(now):
+		case !s.beginFlush(now): // nothing can be written
 		case s.fallback != nil:
 			s.flush(now)
 		default:
@@ -85,25 +85,26 @@ func (r *ring) flushSome(list []*Socket, now int64) (rest []*Socket) {
 	return list
 }
 
-// prepare describes the write of the waiting frames of a locked socket.
+// prepare sets w up to write the waiting frames of s. The caller holds the socket's mutex.
 func (w *ringSend) prepare(s *Socket) {
 	parts, size := w.batch.fill(s.queue, s.framing)
-	w.socket, w.size, w.message.Iov = s, size, &w.batch.parts[0]
+	w.socket, w.size, w.message.Iov = s, size, &w.batch.parts[0] // parts is the array of iovecs that fill has set
 	w.message.SetIovlen(parts)
 }
 
-// finish handles the result of the write and unlocks the socket. Frames that the ring has not tried to write, because it
-// refused the request or because there were too many, are written without the ring.
+// finish handles the result of the write and unlocks the socket. If the kernel did not perform the write, or if not all
+// frames fitted into the batch, finish writes the remaining frames without the ring.
 func (w *ringSend) finish(wasPerformed bool, now int64) {
 	s := w.socket
 	w.socket = nil
 	clear(w.batch.parts[:w.message.Iovlen])
-	more := true
+	mustWriteMore := true
 	if wasPerformed {
-		written, err := writeResult(int(w.result), unix.Errno(max(-w.result, 0)))
-		more = s.finishWrite(w.size, written, err, now)
+		errno := unix.Errno(max(-w.result, 0)) // result is the number of bytes written, or a negated errno
+		written, err := writeResult(int(w.result), errno)
+		mustWriteMore = s.finishWrite(w.size, written, err, now)
 	}
-	if more {
+	if mustWriteMore {
 		s.writeQueue(now)
 	}
 	s.mu.Unlock()

@@ -28,10 +28,10 @@ type Event struct {
 	Name    string
 	Payload json.RawMessage // valid JSON; nil for none
 
-	// Native: the conversation and the place there. Messages are numbered by Seq, and their changes by Rev.
+	// Native framing only: the event's conversation and its place in it. Messages are numbered by Seq, and their changes by Rev.
 	Stream string // for example "channel:" and an id; empty for none
 	Epoch  int64  // changes when the conversation gets a new owner
-	Seq    int64  // negative for none, and also 0 if the event has a Rev
+	Seq    int64  // negative for none; in an event with a Rev, 0 also means none
 	Rev    int64  // 0 for none
 
 	Offset string // Socket.IO: offset for connection state recovery; empty for none
@@ -41,7 +41,7 @@ type Event struct {
 type Frame struct {
 	event Event
 
-	// Made when they are needed first.
+	// Encoded forms and variants of the event, each created on first use.
 	socketIOFrame    atomic.Pointer[[]byte] // complete websocket frame
 	tail             atomic.Pointer[[]byte] // native payload after the event number, which all receivers share
 	offsetRemoved    atomic.Pointer[Frame]
@@ -84,8 +84,8 @@ func (f *Frame) withoutOffset() *Frame {
 	})
 }
 
-// reactionStart begins a reaction in a payload. protocol.CountReactions shortens every list "userIds", but those in
-// payloads without reactions must stay complete.
+// reactionStart is how a reaction begins in a payload. Payloads without it must not go through protocol.CountReactions,
+// which would shorten every list named "userIds", even one that belongs to no reaction.
 var reactionStart = []byte(`{"emoji":`)
 
 // withReactionCounts returns the event with the number of users per reaction, and the ids of the first ten only.
@@ -95,7 +95,7 @@ func (f *Frame) withReactionCounts() *Frame {
 			return f
 		}
 		event := f.event
-		nobody := protocol.UserID{} // all receivers share the result, so it says nothing about one of them
+		nobody := protocol.UserID{} // all receivers share the result, so it is computed for no particular user
 		event.Payload = protocol.CountReactions(event.Payload, nobody)
 		return NewFrame(event)
 	})

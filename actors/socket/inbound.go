@@ -36,7 +36,7 @@ func (in *inbound) incomplete() bool {
 	return in.frameStart != nil || in.payloadLeft > 0 || in.fragmented
 }
 
-// parse passes messages in data, which it may change, to the handler. All functions below run on the reading goroutine.
+// parse passes the messages in data to the handler. It may modify data. All functions below run on the reading goroutine.
 func (s *Socket) parse(data []byte) {
 	for len(data) > 0 && !s.stashOrDrop(data) { // each message may pause or close the socket
 		var err error
@@ -50,8 +50,8 @@ func (s *Socket) parse(data []byte) {
 	s.updateIncomplete()
 }
 
-// stashOrDrop returns false if the socket may process data now. A closing socket drops data. A paused socket stashes
-// data, and so does one that has to process an older stash first.
+// stashOrDrop returns false if the socket may process data now. A closing socket drops data. A paused socket appends
+// data to its stash. So does a socket that still has a stash, to keep the bytes in order.
 func (s *Socket) stashOrDrop(data []byte) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -265,7 +265,7 @@ func (s *Socket) handleControl(op ws.OpCode, payload []byte) error {
 // maxQueuedPongs bounds the pongs that wait for one socket.
 const maxQueuedPongs = 8
 
-// answerPing sends a pong, unless too many wait: then the peer sends pings faster than it reads.
+// answerPing sends a pong, unless too many pongs are queued, which means that the peer pings faster than it reads.
 func (s *Socket) answerPing(payload []byte) {
 	s.mu.Lock()
 	tooMany := false

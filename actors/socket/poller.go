@@ -15,7 +15,7 @@ type Poller struct {
 	cfg    Config
 	budget budget
 	loops  []*loop
-	rings  chan *ring // those that nobody uses at the moment; nil if the system has no io_uring
+	rings  chan *ring // idle instances of io_uring; nil if io_uring is unavailable or turned off
 
 	nextLoop        atomic.Uint64 // distributes sockets over loops
 	incompleteBytes atomic.Int64  // memory of the incomplete messages of all sockets
@@ -45,11 +45,11 @@ func NewPoller(cfg Config) (*Poller, error) {
 	return p, nil
 }
 
-// Add takes over a connection after its upgrade, and closes it after an error. OnMessage may run before Add returns.
+// Add takes over a connection after its upgrade. If Add fails, it closes conn. OnMessage may run before Add returns.
 func (p *Poller) Add(conn net.Conn, o Options) (*Socket, error) {
 	s := p.newSocket(o)
 	p.mu.Lock()
-	defer p.mu.Unlock() // not earlier: Close must find the socket in the map, and remove must not run before it is there
+	defer p.mu.Unlock() // held to the end, so that neither Close nor remove runs before the socket is in the map
 	if p.closed {
 		_ = conn.Close()
 		return nil, ErrPollerClosed
@@ -92,7 +92,7 @@ func (p *Poller) newSocket(o Options) *Socket {
 type Stats struct {
 	Open        int    // sockets that are open now
 	SlowReaders uint64 // sockets closed with ErrSlowReader
-	Writes      uint64 // to a connection; fewer than frames when frames are written together
+	Writes      uint64 // writes to connections; one write can carry several frames
 	BytesIn     uint64
 }
 

@@ -2,8 +2,8 @@ package socket
 
 import "github.com/gobwas/ws"
 
-// PushAll sends the events that a session missed. Their numbers are consecutive and end with lastNumber. A peer is not
-// slow when it gets many events at once. So until all are written, the limit of the queue is higher by their size.
+// PushAll sends the events that a session missed. Their numbers are consecutive and end with lastNumber. Until all of
+// them are written, their size is added to the limit of the queue, so that the peer is not closed as a slow reader.
 func (s *Socket) PushAll(list []*Frame, lastNumber, now int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -25,7 +25,7 @@ func (s *Socket) PushAll(list []*Frame, lastNumber, now int64) {
 	}
 }
 
-// PushLater queues an event that the next Send or SendReply should write, too. If it returns true, the caller must call
+// PushLater queues an event to be written with the next Send or SendReply. If it returns true, the caller must call
 // FlushAll after a short time, because there may be no reply.
 func (s *Socket) PushLater(f *Frame, number, now int64) (mustFlush bool) {
 	s.mu.Lock()
@@ -33,8 +33,8 @@ func (s *Socket) PushLater(f *Frame, number, now int64) (mustFlush bool) {
 	return s.queueEvent(f, number, now, lateFlushPromised)
 }
 
-// queueEvent adds an event to the queue. It returns true if nothing else will write the event in time. In that case it
-// sets the flag promise, and its caller must flush the socket. The caller holds the mutex.
+// queueEvent adds an event to the queue. If nothing else will write the event in time, it returns true: the caller must
+// flush the socket. It then sets promise, which is flushPromised or lateFlushPromised. The caller holds the mutex.
 func (s *Socket) queueEvent(f *Frame, number, now int64, promise flag) (mustFlush bool) {
 	if s.isAny(closing) {
 		return false
@@ -60,8 +60,8 @@ func (s *Socket) entryFor(f *Frame, number int64) entry {
 // Send sends a text frame to this socket alone, after the waiting frames. The caller may reuse the payload.
 func (s *Socket) Send(payload []byte) { s.send(ws.OpText, payload, 0) }
 
-// SendReply is Send for the reply to a request. A peer is not slow when it has asked for much, so the limits of the
-// queue rise by the size of the reply. While more than MaxQueueBytes of replies wait, the socket reads no requests.
+// SendReply is Send for the reply to a request. The size of the reply is added to the limit of the queue, so that the
+// peer is not closed as a slow reader. While more than MaxQueueBytes of replies wait, the socket reads no requests.
 func (s *Socket) SendReply(payload []byte) { s.send(ws.OpText, payload, len(payload)) }
 
 // send sends a frame to this socket alone. replyBytes is the size of the payload if it is a reply, and 0 otherwise.
@@ -83,7 +83,7 @@ func (s *Socket) send(op ws.OpCode, payload []byte, replyBytes int) {
 	}
 }
 
-// countReply raises the limit of a queue by the size of a reply. Too large replies stop the reading of requests.
+// countReply raises the limit of a queue by the size of a reply. Beyond MaxQueueBytes of replies, reading pauses.
 func (s *Socket) countReply(replyBytes int) {
 	if s.queue == nil {
 		return

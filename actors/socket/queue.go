@@ -8,7 +8,7 @@ import (
 // entry is one frame for one socket.
 type entry struct {
 	frame  *Frame
-	number int64 // of a native event
+	number int64 // the event's number in the session; only the native framing sends it
 }
 
 // size returns the bytes that the entry takes on the connection.
@@ -18,7 +18,7 @@ func (e entry) size(framing Framing) int {
 	return len(head) + len(body)
 }
 
-// segments returns the bytes of the entry: the head, which only native events have, in buf, and the shared body.
+// segments returns the bytes of the entry. Only native events have a head, which is built in buf. The body is shared.
 func (e entry) segments(framing Framing, buf []byte) (head, body []byte) {
 	switch {
 	case e.frame.raw != nil: // a frame for only this socket, such as a reply
@@ -35,9 +35,9 @@ func (e entry) segments(framing Framing, buf []byte) (head, body []byte) {
 type queue struct {
 	entries      []entry
 	offset       int   // bytes of the first entry that are written
-	bytes        int   // of all entries that are not written yet
+	bytes        int   // unwritten bytes of all entries
 	lastProgress int64 // Now() when the kernel last took a byte, or when the queue was created
-	pongs        int   // see answerPing
+	pongs        int   // pings that arrived while this queue existed; answerPing limits the pongs with it
 
 	// A socket whose queue exceeds MaxQueueBytes is closed, because its peer reads too slowly. What the peer has asked
 	// for raises this limit until all frames are written:
@@ -85,16 +85,16 @@ func (q *queue) removeWritten(n int, framing Framing) {
 		return
 	}
 	q.offset += n
-	written := 0 // entries
-	for written < len(q.entries) {
-		size := q.entries[written].size(framing)
+	writtenEntries := 0
+	for writtenEntries < len(q.entries) {
+		size := q.entries[writtenEntries].size(framing)
 		if q.offset < size {
 			break
 		}
 		q.offset -= size
-		written++
+		writtenEntries++
 	}
-	q.entries = slices.Delete(q.entries, 0, written)
+	q.entries = slices.Delete(q.entries, 0, writtenEntries)
 }
 
 // dropUnstarted removes all entries except one that is partly written: the peer must receive its rest.

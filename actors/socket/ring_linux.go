@@ -18,8 +18,8 @@ import (
 type ring struct {
 	fd       int
 	layout   ringParams
-	queues   []byte // shared: the head and tail of both queues, and the completions
-	requests []byte // shared: an array of submission
+	queues   []byte // shared memory: head and tail of both queues, the completions, and the indexes into requests
+	requests []byte // shared memory: an array of the struct submission
 
 	sends [maxSocketsPerCall]ringSend
 }
@@ -27,15 +27,15 @@ type ring struct {
 // ringSend is one write of sendAll.
 type ringSend struct {
 	socket  *Socket
-	batch   batch
-	message unix.Msghdr // refers to the parts of batch
+	batch   batch       // the frames to write, as iovecs
+	message unix.Msghdr // points to the iovecs of batch
 	size    int         // bytes to write
 	result  int32       // bytes written, or the negative error number
 }
 
 // The following types and constants are those of linux/io_uring.h.
 type (
-	// ringParams is io_uring_params. The kernel fills in at which offsets of ring.queues the parts of the queues are.
+	// ringParams is io_uring_params. The kernel fills it in. submissions and completions hold offsets into ring.queues.
 	ringParams struct {
 		submissionEntries, completionEntries uint32
 		_                                    [3]uint32
@@ -68,7 +68,7 @@ const (
 	opSendmsg         = 9          // IORING_OP_SENDMSG
 	enterGetEvents    = 1          // IORING_ENTER_GETEVENTS
 	offsetOfRequests  = 0x10000000 // IORING_OFF_SQES
-	featureNativeWork = 1 << 9     // IORING_FEAT_NATIVE_WORKERS: Linux 5.12, which has everything else that ring needs
+	featureNativeWork = 1 << 9     // IORING_FEAT_NATIVE_WORKERS: only used to detect Linux 5.12 or later
 )
 
 // newRing creates a ring. It fails on old kernels, and where io_uring is forbidden, as in most containers.
@@ -100,13 +100,13 @@ func (r *ring) close() {
 	_ = unix.Close(r.fd)
 }
 
-// word returns the number at an offset of the shared queues.
+// word returns the 32-bit word at a byte offset in r.queues.
 func (r *ring) word(offset uint32) *atomic.Uint32 {
 	return (*atomic.Uint32)(unsafe.Pointer(&r.queues[offset]))
 }
 
-// sendAll performs the first count elements of r.sends and sets their results. It returns how many it has performed,
-// which is less than count only if the kernel has refused the others, for example for lack of memory.
+// sendAll performs the first count elements of r.sends and sets their results. It returns how many were performed.
+// That is less than count only if the kernel refused the rest, for example for lack of memory.
 func (r *ring) sendAll(count int) (performed int) {
 	head, tail := r.word(r.layout.submissions.head), r.word(r.layout.submissions.tail)
 	first := tail.Load() // head and tail count all requests since the start; the slot is that number modulo the size
@@ -119,16 +119,16 @@ func (r *ring) sendAll(count int) (performed int) {
 		}
 	}
 	tail.Store(first + uint32(count))
-	r.enter(count, 0)
+	r.enter(count, 0 /* wait for no completion */)
 	performed = int(head.Load() - first)
 	tail.Store(head.Load()) // removes the requests that the kernel has not taken
 	for missing := performed - r.takeResults(); missing > 0; missing -= r.takeResults() {
-		r.enter(0, missing) // not expected, but the kernel must have finished with the frames before they are released
+		r.enter(0 /* submit nothing */, missing) // not expected; waits because the kernel may still read the frames
 	}
 	return performed
 }
 
-// enter submits requests and waits for completions. The queues show what has happened, so it ignores errors.
+// enter submits requests and waits for completions. It ignores errors, because the queues show what has happened.
 func (r *ring) enter(submit, waitFor int) {
 	_, _, _ = unix.RawSyscall6(unix.SYS_IO_URING_ENTER, uintptr(r.fd), uintptr(submit), uintptr(waitFor), enterGetEvents, 0, 0)
 }

@@ -10,9 +10,9 @@ import (
 // The caller calls Push for each receiver of an event, and then WriteQuiet. If that returns true, some frames still
 // wait, and the caller must call WriteRest after one tick.
 type Sender struct {
-	quiet []*Socket // their frames wait for WriteQuiet
-	busy  []*Socket // their frames wait for WriteRest
-	now   int64     // of the last Push
+	quiet []*Socket // sockets that WriteQuiet will flush
+	busy  []*Socket // sockets that WriteRest will flush
+	now   int64     // when the last socket was added to quiet
 }
 
 // Push queues an event for a socket. number is the number of the event in the client's session, and now is Now().
@@ -22,10 +22,10 @@ func (w *Sender) Push(s *Socket, f *Frame, number, now int64) {
 	mustFlush := s.queueEvent(f, number, now, flushPromised)
 	s.mu.Unlock()
 	switch {
-	case !mustFlush:
+	case !mustFlush: // the socket is closing, blocked, or already waiting for a flush
 	case isQuiet && s.poller.budget.take(now):
 		w.quiet, w.now = append(w.quiet, s), now
-		if len(w.quiet) == maxSocketsPerCall { // so that only a few sockets have a queue at the same time
+		if len(w.quiet) == maxSocketsPerCall { // enough for one system call; writing now frees their queues early
 			w.WriteQuiet()
 		}
 	default:
@@ -39,7 +39,7 @@ func (w *Sender) WriteQuiet() (othersWait bool) {
 	return len(w.busy) > 0
 }
 
-// WriteRest writes the frames of the sockets that were not quiet.
+// WriteRest writes the frames of the sockets that were not quiet, or that exceeded the budget for immediate writes.
 func (w *Sender) WriteRest() { w.busy = FlushAll(w.busy, Now()) }
 
 // FlushAll writes the waiting frames of sockets, as far as their send buffers have room. The sockets must belong to the
@@ -63,8 +63,8 @@ func flushEach(list []*Socket, now int64) {
 	}
 }
 
-// beginFlush records that the promised flush takes place. It returns false if there is nothing to write, or if the
-// socket is blocked. The caller holds the mutex.
+// beginFlush clears the flags that say that the socket is waiting for a flush. It returns false if there is nothing to
+// write, or if the socket is blocked. The caller holds the mutex.
 func (s *Socket) beginFlush(now int64) (mustWrite bool) {
 	s.flags &^= flushPromised | lateFlushPromised
 	if s.queue == nil || s.isAny(blocked) {
@@ -78,9 +78,9 @@ func (s *Socket) beginFlush(now int64) (mustWrite bool) {
 // all sockets takes longer than a tick. Without the budget, the next event would find every socket quiet again, and no
 // write would ever combine several frames.
 //
-// It is a token bucket (GCRA): each write moves spentUntil by the time in which the budget allows one write.
+// It is a token bucket (GCRA): each write moves spentUntil further into the future, by cost.
 type budget struct {
-	cost       int64        // nanoseconds per write; 0 for no limit
+	cost       int64        // one second divided by the allowed writes per second, in nanoseconds; 0 for no limit
 	spentUntil atomic.Int64 // Now() when the budget is full again
 }
 

@@ -16,18 +16,18 @@ type Socket struct {
 	inbound         *inbound     // the incomplete message, or nil; only the reading goroutine uses it
 	incompleteSince atomic.Int64 // Now() when the incomplete message began; 0 for none
 
-	mu           sync.Mutex // guards the fields below that change
+	mu           sync.Mutex // guards the fields below, except the constant framing and maxMessage
 	closeErr     error      // why the socket closes
 	queue        *queue     // frames that wait; nil for none
 	lastWrite    int64      // Now() of the last write of events; replies and pings do not count
 	nextPing     int64      // Now() when the next ping is due
-	pongDeadline int64      // Now() until when the peer must answer the last ping; 0 if no answer is due
-	lingerUntil  int64      // Now() until when a closing socket waits for the peer
+	pongDeadline int64      // Now() by which the peer must answer the last ping; 0 if no answer is due
+	lingerUntil  int64      // Now() at which a closing socket stops waiting for the peer
 	fd           int32      // -1 for a fallback socket, and after release
 	framing      Framing
 	flags        flag
 
-	maxMessage int32 // bytes of an inbound message
+	maxMessage int32 // size limit of an inbound message, in bytes
 }
 
 // flag is a part of the state of a socket.
@@ -84,7 +84,7 @@ func (s *Socket) endPause(reason flag) {
 	}
 	s.flags &^= reason
 	if s.incompleteSince.Load() != 0 {
-		s.incompleteSince.Store(Now()) // the time for the message starts again, because the socket did not read its rest
+		s.incompleteSince.Store(Now()) // restarts the message's timeout: the peer could not complete it during the pause
 	}
 	s.makeReaderCheckFlags()
 }

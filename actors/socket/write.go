@@ -34,8 +34,8 @@ func (s *Socket) enqueue(e entry, now int64) (open bool) {
 	return !s.isAny(closing)
 }
 
-// queueExceedsLimits reports whether too many bytes wait, without the first frame, which may have any size. The events
-// that a session missed and the replies to requests raise the limit, because a peer that gets much at once is not slow.
+// queueExceedsLimits reports whether too many bytes wait. The first frame does not count, so a frame can have any size.
+// A session's missed events and the replies to requests raise the limit: they come in bulk, however fast the peer reads.
 func (s *Socket) queueExceedsLimits() bool {
 	cfg, q := &s.poller.cfg, s.queue
 	maxBytes := cfg.MaxQueueBytes + q.missedBytes + min(q.replyBytes, cfg.MaxReplyBytes)
@@ -63,7 +63,7 @@ func (s *Socket) onQueueWritten() {
 	}
 }
 
-// block leaves the queue to epoll, which reports when the send buffer has room, or to a new writing goroutine.
+// block makes epoll report when the send buffer has room again. For a fallback socket it starts the writing goroutine.
 func (s *Socket) block() {
 	s.flags |= blocked
 	if s.fallback != nil {

@@ -13,7 +13,7 @@ func (s *Socket) onWritable() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.flags &^= blocked
-	s.flush(Now()) // may set the flag again
+	s.flush(Now()) // sets blocked again if the send buffer fills up
 	s.setEpollEvents()
 }
 
@@ -29,7 +29,7 @@ func (s *Socket) shutWrite() {
 	s.makeReaderCheckFlags() // the reading goroutine closes the descriptor if the peer has closed, too
 }
 
-// batch contains the frames of one write in parts. heads is the memory for the heads of native events.
+// batch describes the frames of one write. The heads of native events differ per socket, so they are built in heads.
 type batch struct {
 	parts [256]unix.Iovec // up to two for each frame
 	heads [128 * maxNativeHead]byte
@@ -72,7 +72,7 @@ func (s *Socket) finishWrite(size, written int, err error, now int64) (more bool
 	return false
 }
 
-// fill puts as many frames of the queue into the batch as fit. It returns the number of parts and their bytes.
+// fill puts as many frames of the queue into the batch as fit. It returns the number of parts and their total size.
 func (b *batch) fill(q *queue, framing Framing) (parts, size int) {
 	heads := b.heads[:0]
 	toSkip := q.offset // bytes of the first frame that are written already
@@ -97,9 +97,8 @@ func (b *batch) fill(q *queue, framing Framing) (parts, size int) {
 	return parts, size
 }
 
-// writeParts writes two parts with one call. Full means that the send buffer had no room for all of it, or that the
-// socket has a writing goroutine for this. After an error, writeParts abandons the socket and full is false. The caller
-// holds the mutex.
+// writeParts writes two parts with one call. full is true if the caller must queue the rest: the send buffer is full, or
+// s is a fallback socket. After an error, writeParts abandons the socket and full is false. The caller holds the mutex.
 func (s *Socket) writeParts(head, body []byte) (written int, full bool) {
 	if s.fallback != nil {
 		return 0, true
@@ -122,8 +121,7 @@ func (s *Socket) writeParts(head, body []byte) (written int, full bool) {
 	return written, written < len(head)+len(body)
 }
 
-// writev returns how many bytes the send buffer had room for. It does not notify the scheduler, because the descriptor
-// never blocks.
+// writev returns how many bytes the send buffer had room for. RawSyscall is safe, because the descriptor never blocks.
 func writev(fd int, iov []unix.Iovec) (int, error) {
 	n, _, errno := unix.RawSyscall(unix.SYS_WRITEV, uintptr(fd), uintptr(unsafe.Pointer(&iov[0])), uintptr(len(iov)))
 	return writeResult(int(n), errno)
