@@ -13,7 +13,7 @@ import (
 //  1. A client moves from node A to node B. Its new socket joins its rooms at B.
 //  2. Node C publishes event 7. B received it before the socket joined, and A has not received it yet.
 //  3. B asks A for the session. If A answered now, the client would never receive event 7.
-//  4. So A first asks every node for a confirmation, the message protocol.Flushed. That of C arrives after event 7.
+//  4. So A first asks every node for a confirmation, the message protocol.Flushed. C's confirmation follows event 7.
 //     Then A answers B, with event 7 among the missed events.
 //
 // One round of confirmations serves all requests that wait when it starts. Later requests wait for the next round.
@@ -23,10 +23,10 @@ type barrier struct {
 	thisRound   []*takeSession  // requests that wait for the confirmations of this round, and then for failovers
 	nextRound   []*takeSession  // requests that wait for the next round
 
-	sockets map[*socket.Socket]bool // true for the sockets of all these requests, which the front must not unsubscribe
+	sockets map[*socket.Socket]bool // sockets of the requests in both rounds; the front must not unsubscribe them
 }
 
-// barrierLimit is how long a round waits for confirmations. A node without one has failed or is disconnected.
+// barrierLimit is how long a round waits for confirmations. A node that takes longer counts as failed or disconnected.
 const barrierLimit = time.Second
 
 // barrierTimeout is the message that ends a round that still waits for confirmations.
@@ -92,9 +92,9 @@ func (f *front) endBarrierRoundIfConfirmed() {
 	}
 }
 
-// forwardSessionRequests forwards the requests of a finished round to their shards. endFailover calls it again.
+// forwardSessionRequests forwards the requests of a finished round to their shards, unless a failover has queued events.
 func (f *front) forwardSessionRequests() {
-	if f.barrier.unconfirmed != nil || f.queuedForFailovers > 0 { // events of these sessions may still arrive
+	if f.barrier.unconfirmed != nil || f.queuedForFailovers > 0 { // endFailover or the end of the round will retry
 		return
 	}
 	passed := f.barrier.thisRound

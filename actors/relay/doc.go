@@ -16,9 +16,9 @@
 //   - subscriber: a client's socket that receives the events of topics. All sockets of a user are in the same shard.
 //   - room: the subscribers of one topic in one shard.
 //   - connection: the actor that belongs to a client's socket. It may watch the member lists of communities (watch.go).
-//   - session: what a client resumes when it reconnects. A session has one socket after the other.
+//   - session: what a client resumes when it reconnects. Each reconnect gives the session a new socket.
 //   - parked subscriber: its socket is closed, and its session may resume.
-//   - frame: an event in the form in which sockets send it. greeting: the first data that a socket sends.
+//   - frame: an event in the form in which sockets send it. greeting: the first data that the client receives.
 //   - stream: the events of a conversation, which is a channel or a direct message group.
 //   - focused mode: a session in this mode receives messages only of the channels that its client shows (focus.go).
 //   - failover: another actor replaces the failed owner of a stream (failover.go).
@@ -30,9 +30,9 @@
 //     which a Socket.IO client sends back when it reconnects.
 //   - number: counts the events of a session. A client of the native protocol sends it back.
 //   - serial: counts the events of the actor that published them. It is the same on all nodes.
-//   - seq and rev: count the messages of a stream, and the changes to them. Other events have the value 0. After the
-//     failure of an owner the next owner may use them again, so they are compared together with the epoch, which is the
-//     number of the owner.
+//   - seq and rev: count the messages of a stream, and the changes to them. Other events have the value 0. After a
+//     failover the next owner can reuse a seq or rev, so they are compared together with the epoch.
+//   - epoch: increases when a stream gets a new owner.
 //
 // # From subscription to resumption
 //

@@ -12,21 +12,20 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// failover repairs what the sockets of this node have received of a conversation whose owner, the actor that publishes
-// its events, failed. Until then, new events of the conversation wait in the queue. Example:
+// failover is a running repair after the owner of a conversation has failed. It makes the messages that this node's
+// clients have received match the database. Meanwhile, new events of the conversation wait in the queue. Example:
 //
 //  1. The owner publishes messages 1 to 4 and fails. Node A receives all of them, node B only 1 and 2. The database has
 //     1 to 3.
 //  2. The next owner sends protocol.OwnerReplaced: messages up to 3 are stored.
-//  3. The shards of node A, the actors that write to its sockets, report message 4 as unstored. The front, the actor
-//     that manages the shards, withdraws the message: clients receive deleteMessage.
+//  3. The shards of node A report message 4 as unstored. The front withdraws it: clients receive deleteMessage.
 //  4. The shards of node B report 2 as their newest stored message. The front fetches message 3 from the next owner and
 //     delivers it.
-//  5. Both fronts deliver the events of their queues. Message 4 may be there again, repeated by its author's client.
+//  5. Both fronts deliver the events of their queues. A queue can contain message 4 again, if its author has resent it.
 type failover struct {
 	queue      []any             // *protocol.Fanout and *protocol.MoveSockets, in order
 	unreported int               // number of shards that have not reported
-	behind     []*failoverReport // of shards that miss stored messages
+	behind     []*failoverReport // reports of the shards that lack stored messages
 }
 
 // failoverRequest asks a shard what its sockets received from the failed owner.
@@ -50,7 +49,7 @@ type missedMessages struct {
 	missed   *protocol.Missed // nil when the owner did not answer
 }
 
-// missedTimeout limits the wait for the next owner. New events of the conversation wait as long.
+// missedTimeout limits the wait for the next owner. New events of the conversation stay queued during this wait.
 const missedTimeout = 3 * time.Second
 
 // queueForFailover queues a message during a failover of one of its topics, and reports whether it has done that.
@@ -96,13 +95,13 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 				report.unstored = append(report.unstored, d)
 			}
 		}
-		room.repairedUpTo = s.rooms.lastPosition // the authors may repeat withdrawn messages, which must then stay
+		room.repairedUpTo = s.rooms.lastPosition // a later failover must not withdraw them again: they may have been resent
 	}
 	ctx.Send(s.front, report)
 }
 
-// handleFailoverReport withdraws the unstored messages of a shard. After the last report it fetches missed messages, if
-// a shard misses some, or ends the failover.
+// handleFailoverReport withdraws the unstored messages of a shard. After the last report it ends the failover, or first
+// fetches the stored messages that a shard lacks.
 func (f *front) handleFailoverReport(m *failoverReport) {
 	stream, running := m.request.event.Stream, m.request.failover
 	if f.failovers[stream] != running { // front.reset has replaced the shards, and with them all failovers
@@ -126,8 +125,8 @@ func (f *front) handleFailoverReport(m *failoverReport) {
 	}
 }
 
-// deletionEvents returns the events by which clients delete a message again. payload is that of the message's event
-// newMessage, newDirectMessage or newThreadReply.
+// deletionEvents returns the events that make clients delete a withdrawn message. payload comes from the event that
+// published the message: newMessage, newDirectMessage or newThreadReply.
 func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 	var published struct {
 		Message, Reply  struct{ ID protocol.MessageID } // newThreadReply has a reply, the others a message
@@ -158,7 +157,7 @@ func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 	return events
 }
 
-// fetchMissed asks the next owner for the messages that shards miss. The answer arrives as *missedMessages.
+// fetchMissed asks the next owner for the messages that shards lack. The answer arrives as *missedMessages.
 func (f *front) fetchMissed(stream protocol.Topic, running *failover) {
 	oldest := slices.MinFunc(running.behind, func(a, b *failoverReport) int { return cmp.Compare(a.newest.Seq, b.newest.Seq) }).newest
 	root, self, node := f.ctx.ActorSystem().Root, f.ctx.Self(), f.relay.node
@@ -179,7 +178,7 @@ func (f *front) fetchMissed(stream protocol.Topic, running *failover) {
 	}()
 }
 
-// deliverMissed sends each shard the stored messages that it misses, and ends the failover.
+// deliverMissed sends each shard the stored messages that it lacks, and ends the failover.
 func (f *front) deliverMissed(m *missedMessages) {
 	if f.failovers[m.stream] != m.failover { // front.reset has replaced the shards, and with them all failovers
 		return
@@ -192,7 +191,7 @@ func (f *front) deliverMissed(m *missedMessages) {
 	f.endFailover(m.stream, m.failover)
 }
 
-// sendMissed sends a shard the stored messages that it misses. Events of the next owner are in the queue.
+// sendMissed sends a shard the stored messages that it lacks. It skips newer ones, which wait in the failover's queue.
 func (f *front) sendMissed(report *failoverReport, stream protocol.Topic, events []protocol.MissedEvent) {
 	for _, e := range events {
 		if e.Seq > report.newest.Seq && e.Seq <= report.request.event.Seq {

@@ -11,7 +11,7 @@ import (
 )
 
 // updateInterval is the shortest time between two "unread" events about one channel, and between two
-// *protocol.MemberListChanged about one community. Like socket.Now, it has the unit nanoseconds.
+// *protocol.MemberListChanged about one community. It is in nanoseconds, like socket.Now.
 const updateInterval = int64(time.Second)
 
 // Limits of the events that the shard keeps for one session in focused mode.
@@ -28,7 +28,7 @@ const (
 // therefore keeps the events of the session until the client acknowledges them.
 type focusState struct {
 	channels  map[protocol.Topic]bool // true for channels in focus
-	community protocol.Topic          // in focus
+	community protocol.Topic          // the community in focus
 	unread    map[protocol.Topic]*unread
 
 	sent      []*socket.Frame // events that the client has not acknowledged, oldest first
@@ -54,7 +54,7 @@ func (fs *focusState) recordSent(f *socket.Frame) {
 	fs.sentBytes += len(f.Event().Payload)
 	for len(fs.sent) > maxSentFrames || fs.sentBytes > maxSentBytes && len(fs.sent) > 1 {
 		fs.sentBytes -= len(fs.sent[0].Event().Payload)
-		fs.sent = withoutFirst(fs.sent) // dropOldest would move all other events, for each new one
+		fs.sent = withoutFirst(fs.sent) // constant time, whereas dropOldest moves all remaining events
 	}
 }
 
@@ -83,7 +83,7 @@ func (fs *focusState) lastSent(n int64) (list []protocol.MissedEvent, complete b
 	return list, true
 }
 
-// setFocus changes the focus. Channels in focus have no unread messages.
+// setFocus changes the focus, and resets the unread counts of the channels that are now in focus.
 func (fs *focusState) setFocus(f *protocol.Focus) {
 	fs.channels = make(map[protocol.Topic]bool, len(f.Channels))
 	for _, t := range f.Channels {
@@ -93,10 +93,10 @@ func (fs *focusState) setFocus(f *protocol.Focus) {
 	fs.community = protocol.CommunityTopic(f.Community)
 }
 
-// receives reports whether the session receives an event. Events of channels need the channel in focus. The events
-// userOnline and userOffline have the topics of all rooms of a user, and need one of:
+// receives reports whether the session receives an event. It receives a channel's events only while the channel is in
+// focus. It receives a presence event (userOnline, userOffline) only if one of the event's topics is:
 //   - a community that is in focus or that the connection watches;
-//   - the topic of the session's own user: the other user is a friend;
+//   - the topic of the session's own user, which means that the event is about a friend;
 //   - a direct message group that the subscriber is in.
 //
 // The session receives all other events.
@@ -155,8 +155,8 @@ func (s *shard) countUnread(sub *subscriber, d *delivery, now int64) {
 	}
 }
 
-// countMention counts a mention of the user in a message that the session did not receive. The message itself does not
-// say whom it notifies: it may mention a group, and users may have muted the channel.
+// countMention counts a mention of the user in a message that the session did not receive. d is the user's notification.
+// The message itself does not say whom it notifies: it may mention a group, and users may have muted the channel.
 func (s *shard) countMention(sub *subscriber, d *delivery) {
 	if len(sub.focus.unread) == 0 {
 		return
@@ -198,7 +198,7 @@ func (s *shard) sendUnread(sub *subscriber, channel protocol.Topic, u *unread, n
 	if err != nil {
 		panic(err) // plain numbers always encode
 	}
-	event := socket.Event{Name: "unread", Payload: payload, Stream: channel.String(), Seq: -1} // -1: no seq
+	event := socket.Event{Name: "unread", Payload: payload, Stream: channel.String(), Seq: -1} // -1 omits seq; 0 would be sent
 	s.push(sub, socket.NewFrame(event), now)
 }
 
@@ -213,7 +213,7 @@ func (s *shard) sendUpdates() {
 	now := socket.Now()
 	for sub := range s.updatesDue {
 		s.sendDueUnread(sub, now)
-		s.notifyDue(sub, now)
+		s.notifyDueMemberLists(sub, now)
 	}
 	clear(s.updatesDue)
 }
@@ -268,9 +268,7 @@ func (s *shard) acknowledge(sock *socket.Socket, number int64) {
 	if sub == nil || sub.focus == nil {
 		return
 	}
-	n, sent := 0, len(sub.focus.sent) // the number of the oldest event in memory is sub.lastNumber-sent+1
-	for n < sent && sub.lastNumber-int64(sent-n) < number {
-		n++
-	}
-	sub.focus.dropOldest(n)
+	lastDropped := sub.lastNumber - int64(len(sub.focus.sent)) // focus.sent holds the events after this number
+	lastAcknowledged := min(max(number, lastDropped), sub.lastNumber)
+	sub.focus.dropOldest(int(lastAcknowledged - lastDropped))
 }

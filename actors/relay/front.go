@@ -15,8 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// front is the actor that receives all messages of the relay. It forwards each message to the shards that need it: the
-// actors that write to the sockets.
+// front is the actor that receives all messages of the relay. It forwards each message to the shards that need it.
 type front struct {
 	relay              *Relay
 	ctx                actor.Context // of the current message
@@ -26,10 +25,10 @@ type front struct {
 	nodeTag            string                       // names this node in the offsets of events
 	barrier            barrier
 
-	recentNotifications *lru.Cache[uint64, struct{}] // see sendToUserOnce
+	recentNotifications *lru.Cache[uint64, struct{}] // ids of delivered events, to detect duplicates
 }
 
-// maxRecentNotifications is several times the number of events that arrive twice after a crash, see sendToUserOnce.
+// maxRecentNotifications is well above the number of events that arrive twice after a crash, see sendToUserOnce.
 const maxRecentNotifications = 1 << 13
 
 // shardRef is a shard as the front sees it.
@@ -38,12 +37,12 @@ type shardRef struct {
 	rooms   *rooms
 	stopped atomic.Bool // the shard refuses the messages in its mailbox
 
-	// Messages that may add subscribers to rooms.
+	// Counts of the messages that can add subscribers to rooms. They differ while such a message is in the mailbox.
 	joinsSent    uint64        // by the front
 	joinsHandled atomic.Uint64 // by the shard
 }
 
-// mayHaveSubscribers reports whether a topic has subscribers in the shard, or may get them by messages in its mailbox.
+// mayHaveSubscribers reports whether a topic has subscribers in the shard, or could get some from a pending join.
 func (s *shardRef) mayHaveSubscribers(topics ...protocol.Topic) bool {
 	return s.joinsHandled.Load() != s.joinsSent || s.rooms.hasSubscribers(topics)
 }
@@ -105,7 +104,7 @@ func (f *front) start() {
 	f.failovers, f.queuedForFailovers = map[protocol.Topic]*failover{}, 0
 	f.barrier = barrier{round: f.barrier.round, sockets: map[*socket.Socket]bool{}}
 	f.shards = make([]*shardRef, f.relay.cfg.Shards)
-	f.recentNotifications, _ = lru.New[uint64, struct{}](maxRecentNotifications) // fails only without a size
+	f.recentNotifications, _ = lru.New[uint64, struct{}](maxRecentNotifications) // fails only for a size below 1
 	front := f.ctx.Self()
 	for i := range f.shards {
 		ref := &shardRef{rooms: newRooms()}
@@ -137,7 +136,7 @@ func refuse(msg any) {
 	}
 }
 
-// shardOf returns the shard that holds the sockets of a user. The random end of the user's id selects it.
+// shardOf returns the shard that holds the sockets of a user. The last 4 bytes of the id, which are random, select it.
 func (f *front) shardOf(u protocol.UserID) *shardRef {
 	return f.shards[binary.LittleEndian.Uint32(u[12:])%uint32(len(f.shards))]
 }
@@ -198,8 +197,8 @@ func (f *front) moveSockets(m *protocol.MoveSockets) {
 	}
 }
 
-// notificationSerial is Serial.N of all events about notifications, which Serial.From alone identifies. In other
-// events, Serial.N is the number that the publishing actor gave them.
+// notificationSerial is the Serial.N of every event about a notification. Normally Serial.From is the publishing actor
+// and Serial.N counts its events. For a notification, Serial.From is the id of the event, so there is nothing to count.
 const notificationSerial = math.MaxUint64
 
 // sendNotifications delivers new notifications, each to its user only.
@@ -214,7 +213,7 @@ func (f *front) sendNotifications(m *protocol.AddedNotifications) {
 func (f *front) sendNotificationsRead(m *protocol.NotificationsWithdrawn) {
 	for i := range m.Items {
 		n := &m.Items[i]
-		id := ^shortID(n.ID) // differs from the id of its newNotification event
+		id := ^shortID(n.ID) // inverted, to differ from the id of the newNotification event
 		f.sendToUserOnce(n.User, "notificationRead", id, func() []byte {
 			payload, _ := json.Marshal(protocol.NotificationWasRead{NotificationID: n.ID}) // an id always encodes
 			return payload
@@ -222,8 +221,8 @@ func (f *front) sendNotificationsRead(m *protocol.NotificationsWithdrawn) {
 	}
 }
 
-// shortID returns the second half of a notification's id, which is random. The first half identifies another event:
-// the readReceiptUpdated that package notice publishes.
+// shortID returns the second half of a notification's id, which is random. The first half is not used here,
+// because package notice already identifies its readReceiptUpdated event with it.
 func shortID(id protocol.AnyID) uint64 { return binary.LittleEndian.Uint64(id[8:]) }
 
 // sendToUserOnce delivers an event about a notification to one user, unless it has delivered the event with this id
@@ -244,7 +243,7 @@ func (f *front) sendToUserOnce(user protocol.UserID, name string, id uint64, pay
 	}))
 }
 
-// newDelivery gives an event the next position.
+// newDelivery prepares an event for the shards, and gives it the next position.
 func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 	d := &delivery{
 		name: m.Name, topics: m.Topics, exceptConn: m.Except, authorConn: m.AuthorSocket, exceptRoom: m.Without,

@@ -13,7 +13,7 @@ import (
 // methods of subscriber find out which events a subscriber has received.
 type history struct {
 	all       []*delivery // oldest first
-	unencoded int         // the number of events without encoded forms, which are the oldest
+	unencoded int         // all[:unencoded] have dropped their encoded bytes, see encodedTime
 	bytes     int         // sum of delivery.size
 }
 
@@ -80,11 +80,11 @@ func withoutFirst[T any](list []*T) []*T {
 	return list[1:]
 }
 
-// expire removes an event from the recent events of the room, if it is there: the room may be newer.
+// expire removes an event from the recent events of the room, if it is there. A room created after the event lacks it.
 func (r *room) expire(d *delivery) {
 	if len(r.recent) > 0 && r.recent[0] == d {
 		r.recent = withoutFirst(r.recent)
-		r.expired = d.position
+		r.expiredUpTo = d.position
 		r.newest = newerMessage(r.newest, d.frame.Event())
 	}
 }
@@ -108,9 +108,8 @@ func (r *room) newestMessage() protocol.SeqMark {
 	return r.newest
 }
 
-// learnNewest sets the newest message of a room that has not received a message yet. marks has the newest message of
-// each stream that a resumed session has received. A failover compares this message with the last stored
-// one, to find out what the clients miss.
+// learnNewest sets the newest message of a room that has not received a message yet. marks holds, by stream, the newest
+// message that a resumed session has received. A failover needs room.newest to find out which messages clients lack.
 func (r *room) learnNewest(marks map[string]protocol.SeqMark) {
 	if len(marks) > 0 && r.newestMessage().Seq == 0 {
 		r.newest = marks[r.topic.String()]
@@ -118,10 +117,11 @@ func (r *room) learnNewest(marks map[string]protocol.SeqMark) {
 }
 
 func (s *shard) startSweepTimer() {
-	s.startTimer(&s.sweepTimerRuns, max(s.relay.cfg.ResumeWindow/8, time.Second), (*shard).sweep) // events may stay an eighth longer
+	interval := max(s.relay.cfg.ResumeWindow/8, time.Second) // an event can outlive ResumeWindow by this much
+	s.startTimer(&s.sweepTimerRuns, interval, (*shard).sweep)
 }
 
-// sweep expires events while no new ones arrive, and what subscribers keep about older events.
+// sweep expires events even when no new events arrive. It also frees what subscribers remember about expired events.
 func (s *shard) sweep() {
 	now := socket.Now()
 	s.expireDeliveries(now)
@@ -130,7 +130,7 @@ func (s *shard) sweep() {
 		oldest = s.history.all[0].position
 	}
 	for _, sub := range s.rooms.subscribers {
-		sub.dropStays(oldest)
+		sub.dropStays(oldest) // a stay records a period that the subscriber spent in a room
 		if r := sub.resumption; r != nil && r.at < now-int64(s.relay.cfg.ResumeWindow) {
 			s.dropMissed(r)
 			r.marks, r.seqs, r.revs, r.newest = nil, nil, nil, nil

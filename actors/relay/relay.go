@@ -28,7 +28,7 @@ type Config struct {
 	// How long an event stays in memory for sessions that may resume. A negative value turns resumption off. The
 	// default, 205 s, is two minutes plus the time until the node notices a dead connection.
 	ResumeWindow time.Duration
-	// Limit for the memory that these events take: the oldest expire early. Default 64 MiB
+	// Memory limit for the events kept for resumption. Beyond it, the oldest events expire early. Default 64 MiB.
 	MaxHistoryBytes int
 }
 
@@ -63,7 +63,7 @@ type Relay struct {
 	sockets, parked atomic.Int64  // see Stats
 
 	moves        atomic.Uint64 // see Moves
-	lastPosition atomic.Uint64 // of the latest event; goes on after a restart of the front
+	lastPosition atomic.Uint64 // position of the latest event; kept here so that it survives a restart of the front
 	onMessage    atomic.Pointer[func(protocol.MessageID, protocol.Topic)]
 }
 
@@ -102,14 +102,14 @@ func (r *Relay) OnNewMessage(f func(protocol.MessageID, protocol.Topic)) { r.onM
 // The relay calls onJoined once. Without an error the socket misses no event of its topics from then on. The error
 // protocol.ErrUnavailable means that the relay was reset and does not know the socket: the client has to reconnect.
 //
-// The actor conn receives *protocol.CloseSockets when it must close the socket, and *protocol.MemberListChanged. The
-// relay keeps caller, which must not change.
+// conn is the connection's actor. It receives *protocol.MemberListChanged, and *protocol.CloseSockets when it must close
+// the socket. caller identifies the user and the connection. The relay keeps this pointer, so do not modify *caller.
 func (r *Relay) Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error)) {
 	r.post(&subscribe{socket: s, conn: conn, caller: caller, topics: topics, onJoined: onJoined})
 }
 
-// Moves counts the messages MoveSockets and RemoveSockets that the relay has received. If the number is the same before
-// a caller reads the rooms of a user and after Subscribe has joined them, the socket has missed no change of the rooms.
+// Moves counts the messages MoveSockets and RemoveSockets that the relay has received. Call it before reading a user's
+// topics and again after Subscribe has joined them. If both counts are equal, the socket has missed no change of rooms.
 func (r *Relay) Moves() uint64 { return r.moves.Load() }
 
 // Open sends the greeting, the missed events of a resumed session, and the events that were held back. From then on
@@ -124,8 +124,8 @@ func (r *Relay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte,
 	})
 }
 
-// SetFocus sets the channels and the community that the client shows. Before Open, a focus with Only puts the session
-// into focused mode (see focusState). All other sessions receive every event of their rooms, whatever the focus.
+// SetFocus sets the channels and the community that the client shows. If f.Only is set before Open, the session
+// enters focused mode (see focusState). All other sessions receive every event of their rooms, whatever the focus.
 func (r *Relay) SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus) {
 	r.onShard(caller, func(sh *shard) { sh.setFocus(s, &f) })
 }

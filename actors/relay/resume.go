@@ -9,20 +9,20 @@ import (
 
 // resumption describes how a subscriber resumed the session of an earlier socket.
 type resumption struct {
-	at          int64                  // socket.Now() at that time
-	startOffset string                 // of the last event before those in missed
-	missed      []protocol.MissedEvent // which the socket received with the greeting; see dropMissed
+	at          int64                  // socket.Now() when the session resumed
+	startOffset string                 // offset of the last event before those in missed
+	missed      []protocol.MissedEvent // sent with the greeting; kept in case the client has to resume again
 	bytes       int                    // size of missed
-	lastNumber  int64                  // of the last missed event
-	tooLarge    uint64                 // if the missed events were too large to keep: position of the last event until then
+	lastNumber  int64                  // number of the last missed event
+	tooLarge    uint64                 // 0, or the shard's last position when missed was dropped for its size
 
 	// What the session had received before. The shard skips these events. All are nil after Config.ResumeWindow.
 	marks map[markKey]uint64          // Serial.N by publishing actor
 	seqs  map[string]protocol.SeqMark // by stream
 	revs  map[string]protocol.RevMark // by stream
 
-	// newest has the newest message by stream. Unlike with seqs, the session may lack earlier ones. So it serves only
-	// to skip messages that a failover sends again.
+	// newest has the newest message by stream. Unlike seqs, it does not imply that the session has all earlier messages.
+	// So it serves only to skip messages that a failover sends again.
 	newest map[string]protocol.SeqMark
 }
 
@@ -185,7 +185,7 @@ func (s *subscriber) findOffset(offset, node string) (ofGreeting []protocol.Miss
 	position, tag, isValid := protocol.SplitOffset(offset)
 	isDelivered := isValid && tag == protocol.NodeTag(node) && position > s.startPosition
 	if r := s.resumption; r != nil {
-		if ofGreeting, found := r.after(offset); found { // first, because such an event may also have a position of this node
+		if ofGreeting, found := r.after(offset); found { // takes precedence: isDelivered can be true as well
 			return ofGreeting, s.startPosition, true
 		}
 		return nil, position, isDelivered && position > r.tooLarge
@@ -197,7 +197,7 @@ func (s *subscriber) findOffset(offset, node string) (ofGreeting []protocol.Miss
 }
 
 // missedAfterNumber returns what a native client has missed after event n. It counts back from the last event: first
-// the events that this subscriber delivered, then those that it received with its greeting.
+// the events that the shard delivered to this subscriber, then those that were sent with the greeting.
 func (s *subscriber) missedAfterNumber(n int64) (list []protocol.MissedEvent, complete bool) {
 	missed := s.lastNumber - n
 	if n < 0 || missed < 0 {
@@ -223,7 +223,7 @@ func (s *subscriber) missedAfterNumber(n int64) (list []protocol.MissedEvent, co
 		return nil, false
 	}
 	received = received[int64(len(received))-delivered:]
-	if s.hasExpiredAfter(received[0].position) { // received lacks the expired events, so its last ones begin too early
+	if s.hasExpiredAfter(received[0].position) { // an expired event leaves a gap, so counting back went too far
 		return nil, false
 	}
 	for _, d := range received {

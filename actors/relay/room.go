@@ -15,7 +15,7 @@ type room struct {
 	stamp   uint64 // see rooms.newStamp
 
 	recent       []*delivery      // latest events of the topic, oldest first, see history.go
-	expired      uint64           // position of the last event that was removed from recent
+	expiredUpTo  uint64           // position of the last event that was removed from recent
 	newest       protocol.SeqMark // latest message before those in recent; zero when it is not known
 	repairedUpTo uint64           // position up to which failovers have withdrawn unstored messages
 }
@@ -35,16 +35,16 @@ type joinedRoom struct {
 
 // rooms are the rooms of a shard. Only the shard uses them, except for hasSubscribers, which the front calls.
 type rooms struct {
-	mu           sync.RWMutex             // for byTopic: the shard locks it only for changes, because the front only reads
+	mu           sync.RWMutex             // guards byTopic; the shard is the only writer, so it reads without the lock
 	byTopic      map[protocol.Topic]*room // has no empty rooms
 	subscribers  map[*socket.Socket]*subscriber
-	lastPosition uint64 // of the last event
+	lastPosition uint64 // position of the last event that the shard has delivered
 
 	lastStamp uint64 // see newStamp
 }
 
-// newStamp returns a value that no room and no subscriber has as its stamp. A method sets it as the stamp of rooms or
-// subscribers to recognize them later, which costs less than a set.
+// newStamp returns a value that no room and no subscriber has as its stamp. A method tags rooms or subscribers with
+// the value to recognize them later. That is cheaper than collecting them in a map.
 func (rs *rooms) newStamp() uint64 {
 	rs.lastStamp++
 	return rs.lastStamp
@@ -119,22 +119,22 @@ func (rs *rooms) room(t protocol.Topic) *room {
 
 // setTopics makes the topics the only rooms of a subscriber.
 func (rs *rooms) setTopics(s *subscriber, topics []protocol.Topic) {
-	before, wanted := rs.newStamp(), rs.newStamp()
+	joinedBefore, wanted := rs.newStamp(), rs.newStamp()
 	for i := range s.joined {
-		s.joined[i].room.stamp = before
+		s.joined[i].room.stamp = joinedBefore
 	}
 	if s.joined == nil {
 		s.joined = make([]joinedRoom, 0, len(topics))
 	}
 	for _, t := range topics {
 		r := rs.room(t)
-		if r.stamp != before && r.stamp != wanted { // the list may name a topic twice
+		if r.stamp != joinedBefore && r.stamp != wanted { // the list may name a topic twice
 			rs.join(s, r)
 		}
 		r.stamp = wanted
 	}
 	for i := len(s.joined) - 1; i >= 0; i-- {
-		if s.joined[i].room.stamp == before {
+		if s.joined[i].room.stamp == joinedBefore { // and not stamped as wanted since
 			rs.leave(s, uint32(i))
 		}
 	}
@@ -226,10 +226,10 @@ func (rs *rooms) removeAllExcept(t protocol.Topic, keep []protocol.UserID) {
 	rs.removeMembers(t, func(s *subscriber) bool { return !kept[s.caller.UserID] })
 }
 
-// removeOutsiders removes all subscribers that are not in the room of outer from the rooms of the topics.
-func (rs *rooms) removeOutsiders(topics []protocol.Topic, outer protocol.Topic) {
+// removeOutsiders removes subscribers from the rooms of the topics, unless they are also in the community's room.
+func (rs *rooms) removeOutsiders(topics []protocol.Topic, community protocol.Topic) {
 	inside := rs.newStamp()
-	if r := rs.byTopic[outer]; r != nil {
+	if r := rs.byTopic[community]; r != nil {
 		for i := range r.members {
 			r.members[i].subscriber.stamp = inside
 		}

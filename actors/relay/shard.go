@@ -23,7 +23,7 @@ type shard struct {
 	root *actor.RootContext // sends messages to actors, also from the goroutines of timers
 
 	sender         socket.Sender        // writes the events to the sockets
-	awaitingAnswer []*socket.Socket     // with events that wait for the answer to the request that caused them
+	awaitingAnswer []*socket.Socket     // sockets whose events wait for the answer to the client's own request
 	updatesDue     map[*subscriber]bool // true for subscribers with updates that wait for sendUpdates
 
 	flushTimerRuns, answerTimerRuns, updateTimerRuns, sweepTimerRuns bool // see startTimer
@@ -39,12 +39,12 @@ type delivery struct {
 	exceptRoom  protocol.Topic  // subscribers in this room do not receive the event; zero: no room
 	serial      protocol.Serial // number that the publishing actor gave the event
 	position    uint64          // number of the event on this node
-	repairEpoch int64           // from front.sendRepair: number of the next owner; 0 for all other events
-	at          int64           // socket.Now()
-	trace       string          // protocol.Fanout.Trace
+	repairEpoch int64           // epoch of the next owner if a failover sends the event as a repair; otherwise 0
+	at          int64           // socket.Now() when the front created the delivery
+	trace       string          // trace context of the publisher, for the span of deliver
 }
 
-// startTimer runs a function on the shard after some time, unless the timer is running already.
+// startTimer runs a function on the shard after a delay. *runs is true until then, and makes further calls do nothing.
 func (s *shard) startTimer(runs *bool, after time.Duration, function func(*shard)) {
 	if *runs {
 		return
@@ -123,7 +123,7 @@ func (s *shard) deliver(d *delivery) {
 		switch {
 		case !sub.greeted:
 			s.holdBack(sub, d)
-		case sub.focus != nil && !s.passesFocus(sub, d, now): // the session receives only a count
+		case sub.focus != nil && !s.passesFocus(sub, d, now): // out of focus: at most an unread count is sent
 			return
 		case sub.connID == d.authorConn:
 			s.pushWithAnswer(sub, d.frame, now)
@@ -239,7 +239,7 @@ func (s *shard) typing(sock *socket.Socket, topic protocol.Topic, active bool) {
 	}
 }
 
-// closeSockets forwards m to the connections of those logins of the user that m names. They close their sockets.
+// closeSockets forwards m to the user's connections whose login session m selects. They close their sockets.
 func (s *shard) closeSockets(ctx actor.Context, m *protocol.CloseSockets) {
 	s.rooms.eachSubscriber([]protocol.Topic{protocol.UserTopic(m.User)}, func(sub *subscriber) {
 		if m.Has(sub.caller.Session) {

@@ -19,16 +19,16 @@ type subscriber struct {
 	socket     *socket.Socket
 	resumption *resumption // nil for a new session
 	focus      *focusState // nil when the session is not in focused mode
-	lastNumber int64       // of its last event
-	stamp      uint64      // see rooms.newStamp
+	lastNumber int64       // number of the session's last event
+	stamp      uint64      // temporary tag that marks it as visited, see rooms.newStamp
 	greeted    bool        // the greeting was sent
 	parked     bool        // its session may resume
 
-	conn          *actor.PID // see Relay.Subscribe
+	conn          *actor.PID // the connection's actor
 	caller        *protocol.Caller
 	watch         []watched    // communities that the connection watches
 	heldBack      []*delivery  // events that wait for the greeting
-	startPosition uint64       // of the last event before it subscribed
+	startPosition uint64       // position of the last event before it subscribed
 	joined        []joinedRoom // its rooms, in no order
 	endedStays    []stay       // in rooms that the subscriber has left, latest last
 	droppedStays  uint64       // position of the last event of the stays that dropStays has removed
@@ -39,13 +39,13 @@ func (s *subscriber) isIn(t protocol.Topic) bool {
 	return slices.ContainsFunc(s.joined, func(j joinedRoom) bool { return j.room.topic == t })
 }
 
-// stay is the time that a subscriber has spent in a room. It received events with positions after < position <= upTo.
+// stay is the time that a subscriber has spent in a room. It covers the events with after < position <= upTo.
 type stay struct {
 	room        *room
 	after, upTo uint64
 }
 
-// dropStays removes stays that ended before the oldest event in memory.
+// dropStays removes stays that ended before the oldest event in memory. oldest is the position of that event.
 func (s *subscriber) dropStays(oldest uint64) {
 	s.endedStays = slices.DeleteFunc(s.endedStays, func(st stay) bool {
 		if st.upTo >= oldest {
@@ -56,9 +56,9 @@ func (s *subscriber) dropStays(oldest uint64) {
 	})
 }
 
-// lastReceived returns the position of the last event during the stay, or 0. After events expired, it may be too high.
+// lastReceived returns the position of the last event during the stay, or 0. It can be too high if events expired.
 func (st stay) lastReceived() uint64 {
-	last := min(st.room.expired, st.upTo)
+	last := min(st.room.expiredUpTo, st.upTo)
 	for _, d := range st.room.recent { // a room that was deleted since still has its events
 		if d.position <= st.upTo {
 			last = d.position
@@ -87,7 +87,7 @@ func (s *subscriber) stays(yield func(stay) bool) {
 // hasExpiredAfter reports whether an event that the subscriber received after a position may have expired.
 func (s *subscriber) hasExpiredAfter(position uint64) bool {
 	for st := range s.stays {
-		if min(st.room.expired, st.upTo) > max(position, st.after) {
+		if min(st.room.expiredUpTo, st.upTo) > max(position, st.after) {
 			return true
 		}
 	}
@@ -127,8 +127,8 @@ func (s *subscriber) received(d *delivery) bool {
 	return s.connID != d.exceptConn && !wasInExceptRoom && !s.resumption.received(d)
 }
 
-// newestMessages returns the newest message of each conversation that the client has. From them, the next node finds
-// out during a failover which messages the client misses.
+// newestMessages returns the newest message of each conversation that the client has. The node to which the session
+// moves uses them in a failover, to find out which messages the client lacks.
 func (s *subscriber) newestMessages() map[string]protocol.SeqMark {
 	marks := map[string]protocol.SeqMark{}
 	if r := s.resumption; r != nil {
@@ -143,13 +143,13 @@ func (s *subscriber) newestMessages() map[string]protocol.SeqMark {
 	return marks
 }
 
-// serialMarks returns the number of the last event that the subscriber has received, for each publishing actor and
+// serialMarks returns the serial of the last event that the subscriber has received, for each publishing actor and
 // topic. The node to which the session moves skips events up to there.
 func (s *subscriber) serialMarks() []protocol.SerialMark {
 	marks := map[markKey]uint64{}
 	if r := s.resumption; r != nil {
 		for k, n := range r.marks {
-			if n != notificationSerial { // each notification has a mark of its own, and nodes need only those of recent ones
+			if n != notificationSerial { // drops old notifications, which have one mark each and would pile up
 				marks[k] = n
 			}
 		}

@@ -16,7 +16,7 @@ func (r *Relay) WatchMembers(s *socket.Socket, caller *protocol.Caller, topics [
 // watched is a community that a connection watches.
 type watched struct {
 	topic      protocol.Topic
-	notifiedAt int64 // socket.Now()
+	notifiedAt int64 // socket.Now() of the last notification
 	due        bool  // a change waits for sendUpdates
 }
 
@@ -33,7 +33,7 @@ func (s *shard) watch(sock *socket.Socket, topics []protocol.Topic) {
 	if sub == nil {
 		return
 	}
-	s.notifyDue(sub, socket.Now()) // the new list does not know what is due
+	s.notifyDueMemberLists(sub, socket.Now()) // replacing the list below would lose the pending notifications
 	sub.watch = make([]watched, len(topics))
 	for i, t := range topics {
 		sub.watch[i].topic = t
@@ -60,8 +60,8 @@ func (s *shard) notifyWatcher(sub *subscriber, changed []protocol.Topic, now int
 	}
 }
 
-// notifyDue notifies the connection of a subscriber of the changes that waited.
-func (s *shard) notifyDue(sub *subscriber, now int64) {
+// notifyDueMemberLists sends a subscriber's connection the notifications that notifyWatcher has postponed.
+func (s *shard) notifyDueMemberLists(sub *subscriber, now int64) {
 	for i := range sub.watch {
 		if w := &sub.watch[i]; w.due {
 			s.notify(sub, w, now)
@@ -74,17 +74,16 @@ func (s *shard) notify(sub *subscriber, w *watched, now int64) {
 	s.root.Send(sub.conn, &protocol.MemberListChanged{Topic: w.topic})
 }
 
-// notifyOfLeaving notifies the connections that watch a community which users leave. There is no event when they leave by
-// choice.
+// notifyOfLeaving notifies the watchers of each community that users leave in m. Leaving by choice publishes no event.
 func (f *front) notifyOfLeaving(m *protocol.MoveSockets) {
 	for _, t := range m.Leave {
 		if t.Kind != protocol.TopicKindCommunity {
 			continue
 		}
-		left := []protocol.Topic{t}
+		communities := []protocol.Topic{t}
 		task := &shardTask{run: func(sh *shard) {
 			now := socket.Now()
-			sh.rooms.eachSubscriber(left, func(sub *subscriber) { sh.notifyWatcher(sub, left, now) })
+			sh.rooms.eachSubscriber(communities, func(sub *subscriber) { sh.notifyWatcher(sub, communities, now) })
 		}}
 		for _, s := range f.shards {
 			if s.mayHaveSubscribers(t) {
