@@ -24,7 +24,7 @@ func (k actorKey) String() string { return k.kind + "/" + k.id }
 type hostedKind struct {
 	Kind
 	active    atomic.Int64                  // number of activations
-	lastProps atomic.Pointer[extendedProps] // the newest result of clusterProps, for other activations of the kind
+	lastProps atomic.Pointer[extendedProps] // caches the latest result of clusterProps, so that activations share it
 }
 
 const activationsShards = 64
@@ -79,10 +79,10 @@ func (a *activations) deliver(key actorKey, message any) status {
 		if created {
 			a.start(h, topo) // after enqueue, so that the message is answered if the start fails
 		}
-		if result != statusLost {
+		if result != statusLost { // statusLost: the activation has stopped
 			return result
 		}
-		a.remove(h) // the activation has stopped, but may not have been removed yet; try again with a new one
+		a.remove(h) // it may still be in its shard; remove it and try again with a new activation
 	}
 }
 
@@ -99,21 +99,21 @@ func (a *activations) findOrCreate(key actorKey, kind *hostedKind) (h *hostedAct
 		return nil, false
 	}
 	h = &hostedActor{node: a.node, kind: kind, id: key.id}
-	h.running.Add(1)
+	h.running.Add(1) // a WaitGroup; done when the activation has stopped
 	shard.actors[key] = h
 	kind.active.Add(1)
 	return h, true
 }
 
-// start starts a new activation as soon as previous owners of the actor have stopped theirs, but returns before that.
-// checked is the topology in which this node owns the actor.
-func (a *activations) start(h *hostedActor, checked *topology) {
+// start spawns a new activation. If previous owners must stop the actor first, start waits for them in the background.
+// checkedTopo is the topology in which the caller found that this node owns the actor.
+func (a *activations) start(h *hostedActor, checkedTopo *topology) {
 	key := h.key()
-	if current := a.node.topology.Load(); current != checked && !current.owns(key) {
+	if current := a.node.topology.Load(); current != checkedTopo && !current.owns(key) {
 		h.release() // releaseNotOwned may have run before findOrCreate and missed this activation
 		return
 	}
-	previous := checked.previousOwners(key)
+	previous := checkedTopo.previousOwners(key)
 	if len(previous) == 0 {
 		a.spawn(h)
 		return
@@ -188,8 +188,8 @@ func (a *activations) releaseNotOwned(topo *topology) {
 	}
 }
 
-// handOver releases an actor for another node that owns it now, and returns its activation, or nil if there is none. The
-// actor does not start here again for handedOverTTL.
+// handOver releases an actor because another node owns it now. It returns the released activation, or nil if the actor
+// was not running here. The actor does not start here again for handedOverTTL.
 func (a *activations) handOver(key actorKey) *hostedActor {
 	shard := a.shard(key)
 	shard.mu.Lock()

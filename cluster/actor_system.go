@@ -24,12 +24,12 @@ func newActorSystem(log *slog.Logger) *actor.ActorSystem {
 	return system
 }
 
-// registryBuckets is the number of buckets in the process registry. Each has 32 maps with a lock of their own.
-// protoactor-go uses 1,024 buckets. Then most of ten thousand actors have a map of their own, which needs more memory
-// than their mailboxes. The registry is read only when a PID is used for the first time, so 512 locks suffice.
+// registryBuckets is the number of buckets in the process registry. Each bucket has 32 maps, each with its own lock.
+// With protoactor-go's default of 1,024 buckets, most of 10,000 actors would get a map to themselves, which takes more
+// memory than their mailboxes. The registry is read only on the first use of a PID, so 16 * 32 locks are enough.
 const registryBuckets = 16
 
-// compactProcessRegistry gives a new actor system a registry with fewer buckets, and moves its first processes there.
+// compactProcessRegistry gives a new actor system a registry with fewer buckets, and copies the existing processes into it.
 func compactProcessRegistry(system *actor.ActorSystem) {
 	compact := &actor.SliceMap{LocalPIDs: make([]cmap.ConcurrentMap, registryBuckets)}
 	for i := range compact.LocalPIDs {
@@ -166,7 +166,7 @@ func (h *hostedActor) handleAsk(next actor.ReceiverFunc, rc actor.ReceiverContex
 	panicked = false
 }
 
-// handleStop passes actor.Stopping, Stopped or Restarting to the actor. It recovers from a panic, so the actor stops.
+// handleStop passes actor.Stopping, Stopped or Restarting to the actor. It recovers a panic, so that stopping continues.
 func (h *hostedActor) handleStop(next actor.ReceiverFunc, rc actor.ReceiverContext, env *actor.MessageEnvelope) {
 	defer func() {
 		if r := recover(); r != nil {

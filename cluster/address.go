@@ -14,20 +14,20 @@ import (
 	"time"
 )
 
-// chooseAddresses sets where the node listens (bindHost, bindPort), and where others reach it (host, advertisedPort).
+// chooseAddresses sets the address on which gossip listens, and the address at which other nodes reach it.
 func (g *membership) chooseAddresses() error {
 	cfg := &g.node.cfg
 	host, port, err := net.SplitHostPort(cfg.Listen)
 	if err != nil {
 		return fmt.Errorf("cluster: Listen must be host:port: %w", err)
 	}
-	if g.bindPort, err = parsePort(port); err != nil {
+	if g.gossipBindPort, err = parsePort(port); err != nil {
 		return fmt.Errorf("cluster: Listen: %w", err)
 	}
-	if g.host, g.advertisedPort, err = splitAddress(cfg.Advertise); err != nil {
+	if g.host, g.advertisedGossipPort, err = splitAddress(cfg.Advertise); err != nil {
 		return fmt.Errorf("cluster: Advertise: %w", err)
 	}
-	if g.advertisedPort != 0 && g.bindPort == 0 {
+	if g.advertisedGossipPort != 0 && g.gossipBindPort == 0 {
 		return errors.New("cluster: Advertise has a port, so Listen must have a port other than 0")
 	}
 	if g.bindHost, err = resolveHost(g.node.ctx, host); err != nil {
@@ -73,7 +73,7 @@ func (n *Node) GossipAddr() string {
 	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	return net.JoinHostPort(g.host, strconv.Itoa(cmp.Or(g.advertisedPort, g.bindPort)))
+	return net.JoinHostPort(g.host, strconv.Itoa(cmp.Or(g.advertisedGossipPort, g.gossipBindPort)))
 }
 
 // splitAddress parses host:port, or a host alone with port 0. An IPv6 address needs brackets only if a port follows.
@@ -187,13 +187,13 @@ func interfaceAddresses() ([]interfaceAddress, error) {
 // internalDevice matches the names of network devices for the containers and virtual machines of this machine.
 var internalDevice = regexp.MustCompile(`^(docker|br-|veth|virbr|podman|cni|flannel|cali|lxc|lxdbr|vmnet|vboxnet)`)
 
-// bestAddress returns the private address that other machines reach most likely, or nil. It prefers devices with a
-// default route, then other devices, then those for containers. For equal devices it prefers IPv4.
+// bestAddress returns the private address that other machines are most likely to reach, or nil. Devices with a default
+// route rank first and container devices last. Within the same rank it prefers IPv4.
 func bestAddress(list []interfaceAddress, hasDefaultRoute map[string]bool) net.IP {
 	rank := func(a interfaceAddress) (n int) { // the lowest is best
 		switch {
 		case hasDefaultRoute[a.device]:
-			n = 0
+			n = 0 // steps of 2 leave room for the IPv6 penalty below
 		case internalDevice.MatchString(a.device):
 			n = 4
 		default:
@@ -214,10 +214,11 @@ func bestAddress(list []interfaceAddress, hasDefaultRoute map[string]bool) net.I
 // defaultRouteDevices returns the network devices that have a default route for IPv4. It finds them only on Linux.
 func defaultRouteDevices() map[string]bool {
 	devices := map[string]bool{}
-	routes, _ := os.ReadFile("/proc/net/route") // device, destination, gateway, flags, ..., mask, ...
+	const device, destination, mask = 0, 1, 7 // columns of the routing table
+	routes, _ := os.ReadFile("/proc/net/route")
 	for line := range strings.Lines(string(routes)) {
-		if f := strings.Fields(line); len(f) > 7 && f[1] == "00000000" && f[7] == "00000000" {
-			devices[f[0]] = true
+		if f := strings.Fields(line); len(f) > mask && f[destination] == "00000000" && f[mask] == "00000000" {
+			devices[f[device]] = true
 		}
 	}
 	return devices

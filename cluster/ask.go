@@ -58,7 +58,7 @@ type deliveredKey struct{}
 // queue to its node. If the caller then sends another message to the actor, that message arrives second, unless the
 // actor moves in between.
 //
-// f runs on the goroutine of Ask and must not block. It is called for each try that gets so far.
+// f runs on the goroutine of Ask and must not block. Ask calls it again for each retry that is delivered.
 func WithDelivered(ctx context.Context, f func()) context.Context {
 	return context.WithValue(ctx, deliveredKey{}, f)
 }
@@ -138,9 +138,8 @@ func (n *Node) askMember(ctx context.Context, m *Member, key actorKey, outgoing 
 	return n.awaitAnswer(ctx, pending, send)
 }
 
-// awaitAnswer waits for the answer to an ask that was delivered. It calls resend again and again, unless that is nil,
-// because the connection to another node may have lost the ask or the answer. The askFilter of the other node ignores
-// repetitions that are not needed.
+// awaitAnswer waits for the answer to an ask that was delivered. Unless resend is nil, it calls resend at growing
+// intervals, because the connection may have lost the ask or the answer. The receiving node filters out duplicates.
 func (n *Node) awaitAnswer(ctx context.Context, pending *pendingAsk, resend func() error) askResult {
 	if delivered, ok := ctx.Value(deliveredKey{}).(func()); ok {
 		delivered()
@@ -210,8 +209,8 @@ type pendingAsks struct {
 	byRequest   map[uint32]*pendingAsk
 }
 
-// newPendingAsks starts with a random request id. If this node was restarted, other nodes may still have asks of its
-// previous process, and their askFilter must not take new asks for repetitions of them.
+// newPendingAsks starts at a random request id. After a restart of this node, other nodes may still remember the ids
+// that its previous process used, and would drop new asks with the same ids as duplicates.
 func newPendingAsks() *pendingAsks {
 	return &pendingAsks{lastRequest: rand.Uint32(), byRequest: map[uint32]*pendingAsk{}}
 }
@@ -221,7 +220,7 @@ func (a *pendingAsks) add(m *Member) *pendingAsk {
 	p := newPendingAsk()
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.lastRequest = max(1, a.lastRequest+1) // not 0, which means "no request"
+	a.lastRequest = max(1, a.lastRequest+1) // skips 0 on overflow, because 0 means "no request"
 	p.request, p.address = a.lastRequest, m.endpoint.Address
 	a.byRequest[p.request] = p
 	return p

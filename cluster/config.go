@@ -22,10 +22,10 @@ type Config struct {
 	// With port 0 the system chooses both ports. Empty means a single node.
 	Listen string
 	// Advertise is the host, or host:port, at which other nodes reach this node's gossip. It is needed when that differs
-	// from Listen: behind NAT, or in a container with published ports. If Advertise has a port, remoting uses the port
-	// after that of Listen, and others must reach it at the port after that of Advertise. Default: the host of Listen
-	// or, if that is a wildcard, the address from which this machine reaches the nodes of Join, or else one of its
-	// private addresses.
+	// from Listen: behind NAT, or in a container with published ports. If Advertise has a port, remoting listens on
+	// the Listen port + 1, and other nodes connect to the Advertise port + 1. The default is the host of Listen. If that
+	// host is a wildcard, the default is the local address from which this machine reaches the nodes of Join, or else
+	// one of its private addresses.
 	Advertise string
 	// Join lists gossip addresses of other members (host:port). Host names are resolved on each attempt. The node also
 	// starts when none of them answers; see HasJoined.
@@ -45,7 +45,7 @@ type Config struct {
 
 // Kind is a kind of virtual actor. The actors of a kind are distributed over all nodes that have it in their Config.
 type Kind struct {
-	// Name is short, because gossip carries it, and has no "/".
+	// Name must be short, because gossip carries it, and must not contain "/".
 	Name string
 	// Props returns the Props with which protoactor-go creates the actor. It is called for each activation and must not
 	// block. Return the same Props for every id to save much memory; the actor gets its id from Identity.
@@ -68,12 +68,12 @@ const (
 
 	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to confirm what they received
 
-	maxQueuedMessages = 16384    // that wait to be written to one other node; see also peerQueue.reserve
-	maxQueuedBytes    = 32 << 20 // of these messages
+	maxQueuedMessages = 16384    // messages that wait to be written to one other node
+	maxQueuedBytes    = 32 << 20 // total size of those messages
 	maxMessage        = 16 << 20 // bytes of one encoded message
-	maxGRPCMessage    = 80 << 20 // bytes; remoting may write a full queue as one message, and urgent messages double maxQueuedBytes
+	maxGRPCMessage    = 80 << 20 // bytes; must hold a whole queue, which urgent messages can fill to 2*maxQueuedBytes
 	maxUnansweredAsks = 1 << 16  // to one actor
-	maxBacklog        = 1 << 16  // messages without an answer that wait for the start of one actor
+	maxBacklog        = 1 << 16  // messages that wait for one actor to start; asks are not refused by this limit
 )
 
 // withDefaults returns the Config with its defaults, or an error if a value is invalid.

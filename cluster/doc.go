@@ -12,15 +12,15 @@
 //     Config.Join.
 //   - Remoting writes messages to other nodes, with package protoactor-go, which also runs the actors. In that package,
 //     Props say how to create an actor, a PID is its address, and its mailbox is the queue of its messages.
-//   - A node admits another one to its view when both gossip and remoting reach the other. It declares a member dead
-//     that gossip has lost, if the member's process has ended or does not answer for five more seconds. A node that was
-//     declared dead but still runs must rejoin under a new id.
+//   - A node admits a peer to its view when it reaches the peer over both gossip and remoting. When gossip loses a
+//     member, the node declares it dead as soon as its process has ended, or after five seconds at the latest. A node
+//     that was declared dead but still runs must rejoin under a new id.
 //   - A draining member owns no actors, because it is about to leave or has not joined completely.
-//   - An ask is a message whose sender waits for the answer. A signal is a message of this package itself to another
-//     node.
+//   - An ask is a message whose sender waits for the answer. A signal is a control message that this package sends
+//     to another node. Both travel in a wirepb.Envelope, like every message between nodes.
 //   - A recovery follows when messages to named actors were lost: the node calls its OnLoss functions.
 //
-// The way of an ask to a virtual actor on another node, and of its answer:
+// The path of an ask to a virtual actor on another node, and of its answer:
 //
 //	asking node                             owner
 //	Ask ─ view ─ peerQueue ─ remoting ───► inboundEndpoint ─ activations ─ actor
@@ -40,7 +40,7 @@
 //
 // Send delivers at most once. Ask delivers at least once before its deadline, so the message must be idempotent or
 // carry an id. An actor may run on two nodes for a moment, for example after a paused node resumes. Storage must
-// therefore check an epoch with every write; this package has no epochs.
+// therefore reject the writes of the older activation; this package does not do that.
 //
 // # Design
 //

@@ -82,11 +82,11 @@ const (
 	processCheckInterval = 200 * time.Millisecond
 )
 
-// confirmDeath removes a node that gossip has lost, when its process has ended or after maxSilence. On a busy machine, a
-// process may wait seconds for a processor. That is no reason to start its actors on other nodes.
-func (d *gossipDelegate) confirmDeath(id string, lostAt time.Time, remoting string) {
+// confirmDeath waits until the process of a lost node has ended, or for maxSilence, and then removes the node. It waits
+// because on a busy machine a process can go seconds without CPU time, which is no reason to move its actors.
+func (d *gossipDelegate) confirmDeath(id string, lostAt time.Time, remotingAddr string) {
 	ctx := d.membership.node.ctx
-	for time.Since(lostAt) < maxSilence && d.isLost(id, lostAt) && processExists(ctx, remoting) {
+	for time.Since(lostAt) < maxSilence && d.isLost(id, lostAt) && processExists(ctx, remotingAddr) {
 		sleep(ctx, processCheckInterval)
 	}
 	d.removeLost(id, lostAt)
@@ -100,12 +100,12 @@ func processExists(ctx context.Context, address string) bool {
 		return false
 	}
 	defer func() { _ = conn.Close() }()
-	_ = conn.SetReadDeadline(time.Now().Add(100 * time.Millisecond)) // fails only if the connection is closed: then Read does, too
+	_ = conn.SetReadDeadline(time.Now().Add(100 * time.Millisecond)) // if this fails, Read fails too
 	_, err = conn.Read(make([]byte, 1))
-	return err == nil || errors.Is(err, os.ErrDeadlineExceeded)
+	return err == nil || errors.Is(err, os.ErrDeadlineExceeded) // a timeout means that the connection stayed open
 }
 
-// isLost reports whether gossip has not found a node again since lostAt.
+// isLost reports whether the node has stayed lost since lostAt, without gossip finding it again.
 func (d *gossipDelegate) isLost(id string, lostAt time.Time) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -138,7 +138,7 @@ func (d *gossipDelegate) NodeMeta(limit int) []byte {
 	return b
 }
 
-// NotifyMsg receives a deadNotice. Nodes send no other messages over gossip.
+// NotifyMsg receives a deadNotice: another node has declared this one dead. Nodes send no other messages over gossip.
 func (d *gossipDelegate) NotifyMsg(b []byte) {
 	var notice deadNotice
 	if json.Unmarshal(b, &notice) != nil {

@@ -34,7 +34,7 @@ type hostedActor struct {
 	state        actorState
 	pid          *actor.PID
 	backlog      []any          // messages, while stateStarting
-	unanswered   []*receivedAsk // in any order; each has its index, and a map would take more memory
+	unanswered   []*receivedAsk // unordered; each ask knows its index here. A map would take more memory.
 	releaseTimer *time.Timer    // calls hostedActor.kill after releaseTimeout; nil before release
 
 	lastUsed atomic.Int64 // unix nanoseconds of the last message
@@ -99,7 +99,7 @@ func (h *hostedActor) accept(message any) (mailbox *actor.PID, result status) {
 	if isAsk {
 		ask.actor, ask.index = h, len(h.unanswered)
 		h.unanswered = append(h.unanswered, ask)
-		if h.node.counters.received.Add(1)%16 == 0 { // measure how long some asks wait
+		if h.node.counters.received.Add(1)%16 == 0 { // measure the mailbox wait of every 16th ask
 			ask.queuedAt = time.Now()
 		}
 	}
@@ -126,7 +126,7 @@ func (h *hostedActor) spawn(props *actor.Props, processName string) error {
 	if released {
 		return nil
 	}
-	h.node.spawning.Store(processName, h) // the new actor takes h from there into its context
+	h.node.spawning.Store(processName, h) // the new actor looks h up by its process name and stores it in its context
 	defer h.node.spawning.Delete(processName)
 	pid, err := h.node.system.Root.SpawnNamed(h.clusterProps(props), processName)
 	if err != nil {
@@ -135,7 +135,7 @@ func (h *hostedActor) spawn(props *actor.Props, processName string) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.pid = pid
-	if h.state == stateStopped { // killed by release, which does not wait for the start, or panicked in actor.Started
+	if h.state == stateStopped { // meanwhile the actor was killed, or it panicked in actor.Started
 		h.node.system.Root.Stop(pid)
 		return nil
 	}
@@ -179,7 +179,7 @@ func (h *hostedActor) removeAnswered(ask *receivedAsk) {
 	if last < 0 { // the actor has stopped, and removeAndAnswerAsks answers the ask
 		return
 	}
-	h.unanswered[ask.index] = h.unanswered[last]
+	h.unanswered[ask.index] = h.unanswered[last] // move the last ask into the gap
 	h.unanswered[ask.index].index = ask.index
 	h.unanswered[last] = nil
 	h.unanswered = h.unanswered[:last]
@@ -199,8 +199,8 @@ func Identity(ctx actor.Context) string {
 	return ""
 }
 
-// hostedActorOf returns nil for actors that were started without this package. For some of them protoactor-go reads
-// beyond the end of a slice and panics.
+// hostedActorOf returns the hostedActor in the actor's context, or nil if this package did not start the actor. For
+// such an actor, ctx.Get may panic with an index out of range, which is why the function recovers.
 func hostedActorOf(ctx actor.Context) (h *hostedActor) {
 	defer func() {
 		if recover() != nil {

@@ -44,10 +44,11 @@ func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
 		return
 	}
 	if env.Type == signalAccepted {
-		return // the answer follows
+		return // only a receipt; the real answer follows
 	}
 	result := askResult{encodedReply: env}
-	if i := slices.Index(statusSignals, env.Type); i > 0 { // -1: a reply or an error; 0: the empty type of the reply nil
+	// statusSignals is indexed by status. Index 0 is no signal: it is the empty type, which a nil reply has.
+	if i := slices.Index(statusSignals, env.Type); i > 0 {
 		result = askResult{status: status(i)}
 	}
 	p.answer(result)
@@ -60,7 +61,7 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 		n.sendAnswer(sender, askResult{status: statusNotHere})
 		return
 	}
-	if strings.HasPrefix(env.Type, "!") { // only the names of signals begin so
+	if strings.HasPrefix(env.Type, "!") { // only signal names begin with "!"
 		e.handleSignal(env, sender)
 		return
 	}
@@ -68,7 +69,7 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 		n.activations.sendToAll(env.Kind, env)
 		return
 	}
-	if env.Tally != 0 { // to a named actor; Tally is the sentMessages.pair under which both nodes count such messages
+	if env.Tally != 0 { // for a named actor; both nodes count such messages under the key Tally, to detect losses
 		n.lossDetector.received.counter(env.Tally).Add(1)
 	}
 	target := actorKey{env.Kind, env.Id}
@@ -78,7 +79,7 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 	}
 	ask := &receivedAsk{message: env, remoteAsker: sender}
 	if isNew := n.askFilter.recordReceived(ask); !isNew {
-		return // the answer to the first message is also that to its repetition
+		return // a duplicate; the answer to the original ask covers it
 	}
 	if result := n.deliver(target, ask); result != statusDone {
 		n.askFilter.recordAnswered(ask)
@@ -86,7 +87,7 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 	}
 }
 
-// handleSignal handles a signal that is no answer, and answers it.
+// handleSignal handles a signal that is a request, and answers it.
 func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) {
 	n := e.node
 	switch env.Type {
@@ -96,9 +97,9 @@ func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) 
 		h := n.activations.handOver(actorKey{env.Kind, env.Id})
 		go func() {
 			if h != nil {
-				h.running.Wait()
+				h.running.Wait() // until the activation has stopped
 			}
-			n.flush() // the last messages of the activation, even if it had stopped just before the signal
+			n.flush() // wait until the activation's last messages have arrived; it may have just stopped even if h is nil
 			n.sendAnswer(sender, askResult{status: statusDone})
 		}()
 	case signalSentCount:

@@ -60,7 +60,7 @@ func (g *membership) contactAddresses(addresses []string) {
 			if err != nil {
 				g.joinProgress.lastErr = err
 				g.node.log.Debug("no gossip at this address", "address", address, "error", err)
-			} else if g.isAlone() { // so this node answered itself: gossip would know any other node now
+			} else if g.isAlone() { // the join succeeded but found no other node, so the address is this node's own
 				g.joinProgress.reachedSelf = true
 			}
 		})
@@ -123,12 +123,12 @@ func (g *membership) admitAfterHello(m Member) {
 		ctx, cancel := context.WithTimeout(n.ctx, helloTimeout)
 		result := n.requestSignal(ctx, &m, &wirepb.Envelope{Type: signalHello})
 		g.mu.Lock()
-		alive := !g.stopped && g.delegate.isAlive(m.ID)
-		if result.status == statusDone || !alive {
-			if alive {
-				g.admitted[m.ID] = true
-			} else {
+		giveUp := g.stopped || !g.delegate.isAlive(m.ID)
+		if result.status == statusDone || giveUp {
+			if giveUp {
 				delete(g.admitted, m.ID)
+			} else {
+				g.admitted[m.ID] = true
 			}
 			g.mu.Unlock()
 			cancel()
@@ -136,7 +136,7 @@ func (g *membership) admitAfterHello(m Member) {
 			return
 		}
 		g.mu.Unlock()
-		if try%20 == 2 { // after 1.5 seconds, then every ten seconds
+		if try%20 == 2 { // on the third try, then every 20 tries (ten seconds)
 			n.log.Warn("a node takes part in gossip but does not answer over remoting, so it is not admitted; "+
 				"check its address, firewall and certificate", "node", m.ID, "address", m.Address())
 		}

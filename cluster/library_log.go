@@ -41,8 +41,8 @@ type gossipLog struct{ log *slog.Logger }
 func (g gossipLog) Write(line []byte) (int, error) {
 	label, text, _ := strings.Cut(strings.TrimSpace(string(line)), " ")
 	level := slog.LevelDebug
-	isOwnEnd := strings.HasSuffix(text, net.ErrClosed.Error()) // memberlist still sends while this node closes its sockets
-	if !isOwnEnd && (label == "[ERR]" || label == "[WARN]") {
+	isShutdown := strings.HasSuffix(text, net.ErrClosed.Error()) // memberlist still sends while this node closes its sockets
+	if !isShutdown && (label == "[ERR]" || label == "[WARN]") {
 		level = slog.LevelWarn
 	}
 	g.log.Log(context.Background(), level, "gossip", "text", text)

@@ -15,10 +15,9 @@ import (
 // way. Named actors such as the relay pass events on to clients, which must notice when they miss an event. So both
 // nodes count these messages and compare the counts.
 //
-// Example: node a has sent 12 messages to named actors of b, and b has received 11. Within compareInterval a sends the
-// count 12 to b, over the same connection as the messages before it. Now b knows that a message is missing. It adds 1
-// to its own count, so that it notices the loss only once, and plans a recovery: it calls all OnLoss functions after
-// recoveryDelay.
+// Example: node A has sent 12 messages to named actors of node B, and B has received 11. Within compareInterval, A sends the
+// count 12 to B, over the same connection as the messages. Now B knows that a message is missing. It adds 1 to its own
+// count, so that it notices the loss only once, and plans a recovery: it calls all OnLoss functions after recoveryDelay.
 const (
 	compareInterval  = 250 * time.Millisecond // between two comparisons of the counts
 	recoveryDelay    = 250 * time.Millisecond // one recovery serves all losses that are noticed within this time
@@ -27,7 +26,7 @@ const (
 
 // sentMessages counts the messages from this node to the named actors of another one.
 type sentMessages struct {
-	pair      uint64 // identifies the two nodes by their current ids, in both directions; sent as Envelope.tally
+	pair      uint64 // hash of the two nodes' current ids, the same on both nodes; sent as Envelope.Tally
 	count     atomic.Int64
 	confirmed atomic.Int64 // the value of count that the other node compared last
 }
@@ -110,7 +109,7 @@ func (n *Node) Recovering() bool { return n.lossDetector.openRecoveries.Load() >
 // OnLoss registers f to be called when messages to named actors of this node may have been lost. When this node rejoins
 // under a new ID, because the others had declared it dead, f is called twice: for the messages that were lost before,
 // and for those that were lost during the rejoin. This node has killed its activations by then, but its named actors
-// and client connections continue, so f must send again what other nodes have stored under the old ID.
+// and client connections continue, so f must resend whatever other nodes have stored under the old ID.
 func (n *Node) OnLoss(f func()) {
 	n.onLossMu.Lock()
 	defer n.onLossMu.Unlock()

@@ -15,23 +15,23 @@ import (
 )
 
 const (
-	viewDelay          = 20 * time.Millisecond  // gossip events within this time make one view
+	viewDelay          = 20 * time.Millisecond  // gossip events within this time are merged into one new view
 	reopenInterval     = 200 * time.Millisecond // between attempts to open gossip again
 	contactInterval    = 3 * time.Second        // between attempts to reach former members
 	lostAddressTTL     = 10 * time.Minute       // how long the node tries to reach a former member
 	announceTimeout    = 500 * time.Millisecond // for other nodes to learn that this one joins or leaves
-	deadNoticeInterval = 500 * time.Millisecond // between repetitions of a deadNotice
+	deadNoticeInterval = 500 * time.Millisecond // between notices to a node that it was declared dead
 )
 
-// membership takes part in gossip and makes a View of it after each change. It admits no id that was declared dead.
+// membership takes part in gossip and builds a new View after each change. It never readmits an id that was declared dead.
 type membership struct {
 	node *Node
 
 	// Set before start.
-	bindHost       string
-	host           string // where others reach gossip and remoting
-	advertisedPort int    // of gossip; 0: the same as bindPort
-	remotingPort   int    // where others reach remoting
+	bindHost               string
+	host                   string // where other nodes reach gossip and remoting
+	advertisedGossipPort   int    // 0: the same as gossipBindPort
+	advertisedRemotingPort int
 
 	updateRequests chan struct{}                         // capacity 1
 	deadNotices    chan deadNotice                       // received from nodes that have declared this one dead
@@ -41,19 +41,19 @@ type membership struct {
 
 	updating sync.Mutex // held during updateView, because calls of setView must not overlap
 
-	mu           sync.Mutex // guards the following fields
-	bindPort     int        // for gossip; 0 until the system has chosen it
-	id           string     // of this node
-	delegate     *gossipDelegate
-	joinProgress joinProgress
-	joining      bool // until finishJoining returns; this node must not own actors yet
-	draining     bool
-	stopped      bool                 // shutdown was called; the view does not change any more
-	rejoining    bool                 // gossip is restarting under a new id; the view does not change
-	lastView     map[string]bool      // ids of the members in the last view
-	declaredDead map[string]bool      // ids that this node never admits again
-	admitted     map[string]bool      // id -> whether the node has answered admitAfterHello
-	lastSeen     map[string]time.Time // gossip address -> when gossip last had a node there
+	mu             sync.Mutex // guards the following fields
+	gossipBindPort int        // 0 until the system has chosen it
+	id             string     // of this node
+	delegate       *gossipDelegate
+	joinProgress   joinProgress
+	joining        bool // until finishJoining returns; this node must not own actors yet
+	draining       bool
+	stopped        bool                 // shutdown was called; the view does not change any more
+	rejoining      bool                 // gossip is restarting under a new id; the view does not change
+	lastView       map[string]bool      // ids of the members in the last view
+	declaredDead   map[string]bool      // ids that this node never admits again
+	admitted       map[string]bool      // by node id; false while admitAfterHello waits for the node's answer
+	lastSeen       map[string]time.Time // gossip address -> when gossip last had a node there
 }
 
 // newMembership returns a membership that has chosen the addresses of the node, but takes no part in gossip yet.
@@ -70,7 +70,7 @@ func newMembership(n *Node) (*membership, error) {
 // selfMember describes this node. The caller holds mu.
 func (g *membership) selfMember() Member {
 	return Member{
-		ID: g.id, Name: g.node.cfg.Name, Host: g.host, Port: g.remotingPort,
+		ID: g.id, Name: g.node.cfg.Name, Host: g.host, Port: g.advertisedRemotingPort,
 		Draining: g.joining || g.draining, kinds: g.node.kindNames,
 	}
 }
@@ -94,15 +94,15 @@ func (g *membership) start(ctx context.Context) error {
 func (g *membership) openGossip() error {
 	c := memberlist.DefaultLANConfig()
 	c.Name = g.id
-	c.BindAddr, c.BindPort = cmp.Or(g.bindHost, "0.0.0.0"), g.bindPort
-	c.AdvertisePort = cmp.Or(g.advertisedPort, g.bindPort)
+	c.BindAddr, c.BindPort = cmp.Or(g.bindHost, "0.0.0.0"), g.gossipBindPort
+	c.AdvertisePort = cmp.Or(g.advertisedGossipPort, g.gossipBindPort)
 	var err error
 	if c.AdvertiseAddr, err = resolveHost(g.node.ctx, g.host); err != nil {
 		return err
 	}
 	// These values are for a fast local network: the others notice a killed node after about two seconds. A node that does
-	// not answer a probe over UDP and TCP has 1.5 seconds (SuspicionMult times ProbeInterval) to object. Then confirmDeath
-	// decides whether it has ended or is only busy.
+	// not answer a probe over UDP and TCP has 1.5 seconds (SuspicionMult * ProbeInterval) to show that it is alive.
+	// After that, gossipDelegate.confirmDeath decides whether its process has ended or is only busy.
 	c.ProbeInterval, c.ProbeTimeout, c.SuspicionMult = 300*time.Millisecond, 150*time.Millisecond, 5
 	c.GossipInterval, c.PushPullInterval = 50*time.Millisecond, 10*time.Second // PushPull compares all nodes over TCP
 	c.TCPTimeout = 2 * time.Second
@@ -119,8 +119,8 @@ func (g *membership) openGossip() error {
 	defer g.mu.Unlock()
 	g.delegate = delegate
 	g.gossip.Store(gossip)
-	if g.bindPort == 0 {
-		g.bindPort = int(gossip.LocalNode().Port) // used again after a rejoin
+	if g.gossipBindPort == 0 {
+		g.gossipBindPort = int(gossip.LocalNode().Port) // used again after a rejoin
 	}
 	return nil
 }
@@ -128,7 +128,7 @@ func (g *membership) openGossip() error {
 // publishSelf gossips a changed description of this node and updates the view.
 func (g *membership) publishSelf() {
 	gossip := g.gossip.Load()
-	if gossip == nil { // rejoin is restarting it, and it will begin with the new description
+	if gossip == nil { // rejoin is restarting gossip, which will start with the new description
 		return
 	}
 	if err := gossip.UpdateNode(announceTimeout); err != nil {
@@ -209,8 +209,8 @@ func (g *membership) requestUpdate() {
 	}
 }
 
-// updateView makes this node and the admitted ones the members of the view. It declares former members dead: they left
-// on purpose, or confirmDeath has found that they failed. In both cases no node uses their ids again.
+// updateView builds a view of this node and the admitted nodes. Members that were in the last view but are missing now
+// have left or failed. updateView declares them dead, because in both cases their ids are never used again.
 func (g *membership) updateView() {
 	g.updating.Lock()
 	defer g.updating.Unlock()
@@ -236,18 +236,18 @@ func (g *membership) updateView() {
 	g.node.setView(view)
 }
 
-// admittedMembers returns the other nodes in gossip that were admitted. For a new node it starts admitAfterHello. The
-// caller holds mu.
+// admittedMembers returns the other nodes in gossip that were admitted. For a node that it sees for the first time, it
+// starts admitAfterHello, which tests the remoting connection. The caller holds mu.
 func (g *membership) admittedMembers() []Member {
 	var members []Member
 	alive := map[string]bool{}
-	for _, m := range g.delegate.aliveMembers() {
+	for _, m := range g.delegate.aliveMembers() { // memberlist's Name is the node id
 		alive[m.Name] = true
 		var meta gossipMeta
 		if m.Name == g.id || g.declaredDead[m.Name] || json.Unmarshal(m.Meta, &meta) != nil {
 			continue
 		}
-		if meta.Host == g.host && meta.Port == g.remotingPort { // this node before a restart, or before it rejoined
+		if meta.Host == g.host && meta.Port == g.advertisedRemotingPort { // this node under a former id
 			continue
 		}
 		member := Member{

@@ -18,7 +18,7 @@ type namedActors struct {
 }
 
 // Spawn starts a named actor on this node. All nodes reach it with AskNode and SendToNodes. It runs until it stops
-// itself or the node stops, also when the node rejoins under a new ID. After a panic it restarts: its state is lost,
+// itself or the node stops; it survives a rejoin under a new ID. After a panic it restarts: its state is lost,
 // the messages in its mailbox are not. After more than ten panics in ten seconds it stops.
 func (n *Node) Spawn(name string, props *actor.Props) (*actor.PID, error) {
 	if name == "" || name == endpointName || strings.Contains(name, "/") {

@@ -22,7 +22,7 @@ type Node struct {
 	kinds     map[string]*hostedKind // by name
 	kindNames []string               // in the order of Config.Kinds
 
-	ctx    context.Context // ends at the end of Stop
+	ctx    context.Context // canceled when Stop finishes
 	cancel context.CancelFunc
 
 	system     *actor.ActorSystem
@@ -37,7 +37,7 @@ type Node struct {
 	pendingAsks    *pendingAsks   // asks of this node that wait for other nodes
 	askFilter      *askFilter     // drops repeated asks of other nodes
 	peerQueues     *peerQueues    // limits the messages that wait for each other node
-	flushRounds    flushRounds    // shared by the calls of flush
+	flushRounds    flushRounds    // lets concurrent calls of flush share their requests
 	lossDetector   lossDetector   // notices lost messages to named actors
 	connectionEnds connectionEnds // keeps a new connection open when the previous one ends
 	counters       counters
@@ -47,7 +47,7 @@ type Node struct {
 	stopOnPanic    actor.SupervisorStrategy // for virtual actors
 	restartOnPanic actor.SupervisorStrategy // for named actors
 
-	onViewMu, onLossMu sync.Mutex // held while the functions run
+	onViewMu, onLossMu sync.Mutex // held while the onView or onLoss callbacks run
 	onView             []func(View)
 	onLoss             []func()
 
@@ -65,7 +65,7 @@ func Start(ctx context.Context, cfg Config) (*Node, error) {
 	n := newNode(cfg)
 	if err := n.start(ctx); err != nil {
 		if n.membership != nil {
-			_ = n.membership.shutdown(false /* no other node needs to know */)
+			_ = n.membership.shutdown(false /* do not announce the departure */)
 		}
 		n.close()
 		return nil, err
@@ -91,7 +91,7 @@ func newNode(cfg Config) *Node {
 	n.askFilter = &askFilter{answeredAt: map[askID]time.Time{}}
 	n.namedActors.actors = map[string]*hostedActor{}
 	n.peerQueues = &peerQueues{maxMessages: maxQueuedMessages, maxBytes: maxQueuedBytes, dropped: &n.counters.dropped}
-	mustJoin := cfg.Listen != "" // then the node owns no actors before it has joined
+	mustJoin := cfg.Listen != "" // a node with a Listen address owns no actors until it has joined
 	self := Member{ID: n.system.ID, Name: cfg.Name, Draining: mustJoin, kinds: n.kindNames}
 	n.topology.Store(&topology{view: newView(self.ID, []Member{self})})
 	n.system.ProcessRegistry.Add(&inboundEndpoint{n}, endpointName)
@@ -125,13 +125,13 @@ func (n *Node) listen(ctx context.Context) error {
 		return err
 	}
 	n.membership = g
-	if g.bindPort != 0 { // the error of memberlist would not wrap syscall.EADDRINUSE
-		if _, err := freePort(ctx, g.bindHost, g.bindPort); err != nil {
+	if g.gossipBindPort != 0 { // test the port here, because memberlist's error would not wrap syscall.EADDRINUSE
+		if _, err := freePort(ctx, g.bindHost, g.gossipBindPort); err != nil {
 			return fmt.Errorf("cluster: listen for gossip: %w", err)
 		}
 	}
-	// Functions receive an event in the order of their subscriptions. recordEnd must count the end of a connection before
-	// remoting reacts to it, and handleConnectionEnd must run after that.
+	// Subscribers get an event in the order in which they subscribed, and startRemoting subscribes too. recordEnd must
+	// count a closed connection before remoting reacts to it, and handleConnectionEnd must run after remoting.
 	n.system.EventStream.Subscribe(n.connectionEnds.recordEnd)
 	if err := n.startRemoting(); err != nil {
 		return err
@@ -139,7 +139,7 @@ func (n *Node) listen(ctx context.Context) error {
 	n.system.EventStream.Subscribe(n.handleConnectionEnd)
 	selfMember := g.selfMember() // has the port that startRemoting has chosen
 	n.topology.Store(&topology{view: newView(g.id, []Member{selfMember})})
-	go every(n.ctx, compareInterval, n.compareNewCounts)
+	go every(n.ctx, compareInterval, n.compareNewCounts) // detects lost messages
 	go every(n.ctx, answerMemory, n.askFilter.forgetOldAnswers)
 	return nil
 }
@@ -158,8 +158,8 @@ func every(ctx context.Context, interval time.Duration, f func()) {
 	}
 }
 
-// handleConnectionEnd ends the asks to a node when the connection to it has ended. It is called for every event of the
-// actor system. Remoting has already dropped the messages in its queue.
+// handleConnectionEnd fails the pending asks to a node whose connection has closed. Remoting has already dropped the
+// messages that were queued for that node. All other events of the actor system are ignored.
 func (n *Node) handleConnectionEnd(event any) {
 	if e, ok := event.(*remote.EndpointTerminatedEvent); ok {
 		n.peerQueues.forget(e.Address)
@@ -167,7 +167,7 @@ func (n *Node) handleConnectionEnd(event any) {
 	}
 }
 
-// disconnect makes remoting close the connection to another node, and handleConnectionEnd end the asks to it.
+// disconnect makes remoting close the connection to another node. This also triggers handleConnectionEnd.
 func (n *Node) disconnect(m *Member) {
 	n.system.EventStream.Publish(&remote.EndpointTerminatedEvent{Address: m.Address()})
 }
@@ -213,7 +213,7 @@ func (n *Node) Drain(ctx context.Context) error {
 	n.drainOnce.Do(func() {
 		n.drainErr = n.HandOver(ctx)
 		if n.membership != nil {
-			n.flush() // so that others receive the last messages of the activations
+			n.flush() // wait until other nodes have received the activations' last messages
 			n.drainErr = errors.Join(n.drainErr, n.membership.shutdown(true /* announce that this node leaves */))
 		}
 	})

@@ -24,22 +24,22 @@ const (
 	// Requests:
 	signalHello     = "!hello"   // tests whether remoting works
 	signalRelease   = "!release" // the sender owns this actor now; answered when the actor has stopped
-	signalSentCount = "!told"    // the body is sentMessages.count
+	signalSentCount = "!told"    // the body is the number of messages sent to the receiver's named actors
 
 	// Answers to an ask:
 	signalAccepted = "!accepted" // the answer follows; only nodes of the previous release send it
 	signalError    = "!error"    // the body is a protocol.Error
 )
 
-// statusSignals are the answers to an ask whose status is not statusDone.
+// statusSignals has, indexed by status, the signal that answers a failed ask. The entry of statusDone (0) is empty.
 var statusSignals = []string{
 	statusNotHere: "!moved", statusLost: "!lost", statusFull: "!full", statusUnknownKind: "!unknown",
 }
 
 // enqueue passes an envelope to remoting, which writes it to another node. It fails if the envelope is too large or the
-// peerQueue is full. The other node answers to sender; nil: no answer is expected. Answers and signals are urgent.
-func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, sender *actor.PID, urgent bool) error {
-	const overhead = 64 // bytes, about
+// peerQueue is full. The answer goes to replyTo, which is nil if none is expected. Answers and signals are urgent.
+func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, replyTo *actor.PID, urgent bool) error {
+	const overhead = 64 // estimated bytes of the envelope's other fields
 	size := int64(len(env.Body) + len(env.Type) + len(env.Kind) + len(env.Id) + overhead)
 	if size > maxMessage {
 		n.counters.dropped.Add(1)
@@ -51,7 +51,7 @@ func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, sender *actor.
 	if !q.reserve(size, urgent) {
 		return protocol.ErrUnavailable
 	}
-	n.system.Root.RequestWithCustomSender(receiver, &queuedEnvelope{envelope: env, queue: q, size: size}, sender)
+	n.system.Root.RequestWithCustomSender(receiver, &queuedEnvelope{envelope: env, queue: q, size: size}, replyTo)
 	return nil
 }
 
@@ -109,8 +109,8 @@ func (q *queuedEnvelope) Serialize() (remote.RootSerialized, error) {
 // serializedEnvelope is what remoting writes.
 type serializedEnvelope struct{ *wirepb.Envelope }
 
-// Deserialize implements remote.RootSerialized. Remoting does not call it, because the receiver has no type with this
-// method: it gets the wirepb.Envelope itself.
+// Deserialize exists only to satisfy remote.RootSerialized. It is never called, because the receiving node decodes a
+// plain wirepb.Envelope.
 func (s serializedEnvelope) Deserialize() (remote.RootSerializable, error) { return nil, nil }
 
 // peerQueues limits the messages that wait in remoting's queue to each other node, because remoting does not.

@@ -13,7 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
-// ErrMoving is the error with which an activation replies when it is about to stop. Then the next owner gets the ask.
+// ErrMoving is the reply of an activation that is about to stop. The asking node then sends the ask to the next owner.
 var ErrMoving = errors.New("cluster: the actor is moving")
 
 // askResult is the result of one try of an ask. Only one of reply, err and encodedReply is set.
@@ -44,7 +44,7 @@ type receivedAsk struct {
 
 	// Where the answer goes:
 	localAsker  *pendingAsk // an ask of this node; nil if another node asks
-	remoteAsker *actor.PID  // on the asking node, where its RequestId identifies the ask
+	remoteAsker *actor.PID  // the answer address on the other node; its RequestId identifies the ask
 
 	queuedAt time.Time // when the ask entered the mailbox; zero: it is not measured
 
@@ -61,7 +61,7 @@ func (a *receivedAsk) answer(result askResult) {
 	} else {
 		n := a.actor.node
 		n.sendAnswer(a.remoteAsker, result)
-		n.askFilter.recordAnswered(a) // if the asking node tries again, the ask has a new id
+		n.askFilter.recordAnswered(a) // does not block a retry after an error, because a retry has a new id
 	}
 	a.actor.removeAnswered(a)
 }
@@ -87,8 +87,8 @@ func (a *receivedAsk) publicError(err error) error {
 	return protocol.ErrInternal
 }
 
-// Reply answers the ask that the actor is handling. It does nothing if the current message needs no answer. If another
-// node asks, protocol.WireTypes must have the type of value.
+// Reply answers the ask that the actor is handling. It does nothing if the current message needs no answer. If the ask
+// came from another node, the reply's type must be listed in protocol.WireTypes.
 func Reply(ctx actor.Context, value any) { Replier(ctx)(value, nil) }
 
 // Replier returns a function that answers the ask that the actor is handling, now or later, from any goroutine. Only

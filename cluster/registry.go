@@ -69,8 +69,8 @@ func decode(e *wirepb.Envelope) (any, error) {
 	return v.Elem().Interface(), nil
 }
 
-// Times are encoded as text (RFC 3339 with nanoseconds). As numbers, CBOR encodes them as floats, which lose the
-// nanoseconds. Strings that are not valid UTF-8 are accepted, so that a message with such a text arrives.
+// Timestamps are encoded as text (RFC 3339 with nanoseconds), because CBOR's numeric form is a float, which loses
+// nanoseconds. The decoder accepts invalid UTF-8, so that such a string does not cause the whole message to be dropped.
 var (
 	encoder = must(cbor.EncOptions{
 		Time:          cbor.TimeRFC3339Nano,

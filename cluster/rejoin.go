@@ -19,8 +19,8 @@ import (
 //  2. The node kills its activations and joins under a new id. Its actor system, named actors and client connections
 //     stay.
 //
-// After a network partition both sides have declared each other dead, and only one of them rejoins: the smaller one, or
-// with equal sizes the one that does not have the smallest id.
+// After a network partition both sides have declared each other dead, but only one side rejoins: the one with fewer
+// members. If the sizes are equal, the side with the smallest node id stays and the other side rejoins.
 
 // deadNotice informs a node that the sender has declared it dead.
 type deadNotice struct {
@@ -50,7 +50,7 @@ func (g *membership) notifyDeadMembers() {
 	}
 }
 
-// handleDeadNotice rejoins, unless both nodes have declared each other dead and the sender must rejoin.
+// handleDeadNotice makes this node rejoin, unless both nodes have declared each other dead and this node's side wins.
 func (g *membership) handleDeadNotice(ctx context.Context, notice deadNotice) {
 	view := g.node.topology.Load().view
 	if notice.DeadID != view.self {
@@ -100,8 +100,8 @@ func (g *membership) rejoin(ctx context.Context) {
 
 	g.mu.Lock()
 	g.rejoining = true
-	// The others are alive: only this node was cut off. With an empty lastView, updateView does not declare them dead
-	// when the new gossip has not found them yet.
+	// The other nodes are alive; only this node was cut off. Clear lastView, or updateView would declare them dead if the
+	// restarted gossip has not found them yet.
 	wereDeclaredDead := g.declaredDead
 	g.declaredDead, g.lastView = map[string]bool{}, map[string]bool{}
 	g.mu.Unlock()
@@ -112,12 +112,12 @@ func (g *membership) rejoin(ctx context.Context) {
 	g.contactAddresses(slices.Compact(seeds))
 	g.mu.Lock()
 	g.rejoining = false
-	n.activations.closed.Store(g.draining) // true if HandOver was called
+	n.activations.closed.Store(g.draining) // allow new activations again, unless the node is draining
 	g.mu.Unlock()
 	n.callOnLoss()
 	g.updateView()
 	go func() {
-		if err := g.finishJoining(ctx); err != nil { // the node stops
+		if err := g.finishJoining(ctx); err != nil { // fails only when the node is stopping
 			return
 		}
 		n.log.Info("rejoined the cluster", "node", n.ID())
@@ -154,9 +154,8 @@ func (g *membership) restartGossip(ctx context.Context) bool {
 // reportLossTo makes the members with these ids call their OnLoss functions. This node had declared them dead although
 // they were alive, so they did not receive what its actors sent in the meantime.
 func (n *Node) reportLossTo(ids map[string]bool) {
-	view := n.topology.Load().view
-	for i := range view.Members {
-		if m := &view.Members[i]; ids[m.ID] {
+	for _, m := range n.topology.Load().view.Members {
+		if ids[m.ID] {
 			m.sent.count.Add(1) // counts a message that was not sent, so the member notices that one is missing
 		}
 	}

@@ -18,8 +18,8 @@ type Release struct {
 	Idle bool
 }
 
-// Reload makes this node load everything again, after an import has changed the database without the actors. It
-// releases all activations; their next messages start new ones. Then it calls OnLoss functions: the clients reconnect.
+// Reload makes this node load everything again, after an import has written to the database directly. It releases all
+// activations, so that the next messages start new ones. Then it calls the OnLoss functions, which make clients reconnect.
 func (n *Node) Reload(ctx context.Context) error {
 	if err := n.activations.releaseAll(ctx); err != nil {
 		return fmt.Errorf("wait until all actors have saved their state: %w", err)
@@ -55,7 +55,7 @@ func (h *hostedActor) kill() {
 	if isLate {
 		h.node.log.Warn("an actor did not stop in time and was killed; its last changes may not be stored", "actor", h.name())
 	}
-	// Without a mailbox, spawn has not finished, and stops the actor itself.
+	// If there is no mailbox yet, spawn is still running and will stop the actor itself.
 	if mailbox := h.removeAndAnswerAsks(askResult{status: statusNotHere}); mailbox != nil {
 		h.node.system.Root.Stop(mailbox)
 	}
@@ -69,7 +69,7 @@ const maxIdleReleases = 500
 func (a *activations) startIdleReleases() {
 	for _, k := range a.node.kinds {
 		if k.IdleAfter > 0 {
-			interval := min(k.IdleAfter/4, 10*time.Second) // by which a release may be late
+			interval := min(k.IdleAfter/4, 10*time.Second) // an idle actor is released up to this much too late
 			go every(a.node.ctx, interval, func() { a.releaseIdle(k) })
 		}
 	}
@@ -112,7 +112,7 @@ func (n *Node) releaseAtPreviousOwners(key actorKey, previous []*Member) {
 	for _, m := range previous {
 		wg.Go(func() {
 			result := n.requestSignal(ctx, m, &wirepb.Envelope{Type: signalRelease, Kind: key.kind, Id: key.id})
-			timedOut := result.status != statusDone && ctx.Err() != nil // otherwise the member has probably left
+			timedOut := result.status != statusDone && ctx.Err() != nil // after any other failure, the member has probably left
 			if timedOut && n.ctx.Err() == nil {
 				n.log.Warn("the previous owner did not confirm in time that it stopped an actor, "+
 					"which may now run on both nodes for a moment", "actor", key.String(), "node", m.ID)
@@ -123,8 +123,8 @@ func (n *Node) releaseAtPreviousOwners(key actorKey, previous []*Member) {
 }
 
 // flushRounds lets calls of flush share their requests to other nodes: a thousand actors that move together need a few
-// requests. In each round, the node compares its counts with all other nodes (see loss.go). A call during a round waits
-// for the next one, because the current round may have begun before the caller's last message.
+// requests. In each round, the node sends every other node the number of messages sent to it, and waits for a confirmation.
+// A call during a round waits for the next round, because the current one may have begun before the caller's last message.
 type flushRounds struct {
 	running sync.Mutex // held during a round
 
@@ -156,7 +156,7 @@ func (n *Node) runFlushRound() {
 	r.mu.Lock()
 	r.next = nil // later callers need another round
 	r.mu.Unlock()
-	// Compare with all members, because messages to virtual actors are not counted. When a member confirms the count,
-	// it has received these messages, too, because they use the same connection.
+	// Select every member, even if its count has not changed: the count omits messages to virtual actors. Those use the
+	// same connection as the count, so a member that confirms the count has received them too.
 	n.compareCounts(func(*Member) bool { return true })
 }

@@ -19,29 +19,30 @@ import (
 	"google.golang.org/grpc/keepalive"
 )
 
-// startRemoting starts remoting on the first free port above that of gossip, and sets membership.remotingPort. If
-// Config.Advertise has a port, it tries only the next port, because others expect remoting there.
+// startRemoting starts remoting on the first free port above the gossip port, and records the port to advertise. If
+// Config.Advertise has a port, only the gossip port + 1 is tried, because other nodes expect remoting there.
 func (n *Node) startRemoting() error {
 	g := n.membership
-	tries := 64 // ports
-	if g.advertisedPort != 0 {
-		tries = 1
+	isPortMapped := g.advertisedGossipPort != 0 // other nodes connect through NAT or a published container port
+	portsToTry := 64
+	if isPortMapped {
+		portsToTry = 1
 	}
 	var err error
-	for i := 1; i <= tries; i++ {
-		port := 0 // the system chooses one
-		if g.bindPort != 0 {
-			port = g.bindPort + i
+	for offset := 1; offset <= portsToTry; offset++ {
+		listenPort := 0 // the system chooses one
+		if g.gossipBindPort != 0 {
+			listenPort = g.gossipBindPort + offset
 		}
 		// Remoting accepts a port, not a listener. If another process takes the port in between, startOnPort fails.
-		if port, err = freePort(n.ctx, g.bindHost, port); err != nil {
+		if listenPort, err = freePort(n.ctx, g.bindHost, listenPort); err != nil {
 			continue
 		}
-		g.remotingPort = port
-		if g.advertisedPort != 0 {
-			g.remotingPort = g.advertisedPort + 1
+		g.advertisedRemotingPort = listenPort
+		if isPortMapped {
+			g.advertisedRemotingPort = g.advertisedGossipPort + 1
 		}
-		if err = n.startOnPort(port); err == nil {
+		if err = n.startOnPort(listenPort); err == nil {
 			return nil
 		}
 	}
@@ -71,13 +72,13 @@ func (n *Node) startOnPort(port int) (err error) {
 	return nil
 }
 
-// remoteConfig configures remoting. It listens on port, and other nodes connect to membership.remotingPort.
+// remoteConfig configures remoting to listen on the given port. Other nodes connect to the advertised port.
 func (n *Node) remoteConfig(port int) *remote.Config {
 	g := n.membership
 	server, client := n.credentials()
 	bracketedHost := strings.TrimSuffix(net.JoinHostPort(g.bindHost, ""), ":") // remoting appends the port
 	config := remote.Configure(bracketedHost, port,
-		remote.WithAdvertisedHost(net.JoinHostPort(g.host, strconv.Itoa(g.remotingPort))),
+		remote.WithAdvertisedHost(net.JoinHostPort(g.host, strconv.Itoa(g.advertisedRemotingPort))),
 		remote.WithEndpointWriterBatchSize(200),  // messages that are written together
 		remote.WithEndpointWriterQueueSize(1024), // at first; the queue grows, and peerQueues limit it
 		remote.WithServerOptions(
@@ -116,7 +117,7 @@ func (n *Node) credentials() (grpc.ServerOption, grpc.DialOption) {
 	return grpc.Creds(credentials.NewTLS(server)), grpc.WithTransportCredentials(credentials.NewTLS(client))
 }
 
-// connectionEnds prevents that the end of one connection also ends the following connections to the same address.
+// connectionEnds keeps the failure of one connection from also closing later connections to the same address.
 //
 // When a gRPC stream to an address fails, remoting publishes an EndpointTerminatedEvent. On this event it closes the
 // connection that it has to the address at this time, and drops the messages in its queue. If this is already the next

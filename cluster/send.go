@@ -53,17 +53,17 @@ func (n *Node) sendToMember(m *Member, key actorKey, outgoing *outgoingMessage) 
 	}
 	isToNamedActor := key.kind == ""
 	if isToNamedActor {
-		env.Tally = m.sent.pair // the receiver counts the messages of this pair of nodes
+		env.Tally = m.sent.pair // the key under which both nodes count these messages, to detect losses
 	}
 	_ = n.enqueue(m.endpoint, env, nil /* no answer is expected */, false /* not urgent */)
 	if isToNamedActor {
-		// Count the message even if enqueue refused it, because the receiver lacks it. Count after enqueue: otherwise
-		// compareCountWith could send the new count before the message, which would then seem lost.
+		// Count the message even if enqueue refused it, so that the receiver notices the loss. Count only after enqueue:
+		// otherwise the new count could reach the receiver before the message, which would then seem lost.
 		m.sent.count.Add(1)
 	}
 }
 
-// deliverOrDrop passes a message that needs no answer to an actor of this node. If that fails, it counts the message.
+// deliverOrDrop passes a message that needs no answer to an actor of this node, or counts it as dropped.
 func (n *Node) deliverOrDrop(key actorKey, message any) {
 	result := n.deliver(key, message)
 	if result != statusDone {

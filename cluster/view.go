@@ -22,7 +22,7 @@ type Member struct {
 
 	isSelf   bool          // the member is this node
 	kinds    []string      // of actors that the node can run
-	idHash   uint64        // for ownerWithout and Envelope.Node
+	idHash   uint64        // hash of ID; used to choose owners and to address envelopes
 	endpoint *actor.PID    // the node's inbound endpoint
 	sent     *sentMessages // counts messages to the node's named actors; set by setView
 }
@@ -41,7 +41,7 @@ type View struct {
 	self string // id of this node
 }
 
-// newView sorts members, and sets those of their fields that follow from self, ID, Host and Port.
+// newView sorts the members by ID and fills in their derived fields. self is the id of this node.
 func newView(self string, members []Member) *View {
 	slices.SortFunc(members, func(a, b Member) int { return strings.Compare(a.ID, b.ID) })
 	for i := range members {
@@ -85,20 +85,20 @@ func (v *View) equal(other *View) bool {
 }
 
 // owner returns the member that runs the virtual actor, or nil if no member accepts its kind.
-func (v *View) owner(key actorKey) *Member { return v.ownerWithout("", key) }
+func (v *View) owner(key actorKey) *Member { return v.ownerWithout("" /* exclude nobody */, key) }
 
-// ownerWithout returns the member that would own the virtual actor if the member with the id excluded did not exist, or
-// nil if no other member accepts its kind.
+// ownerWithout returns the member that would own the virtual actor if the member excludedID did not exist. It returns
+// nil if no other member accepts the actor's kind.
 //
 // It uses rendezvous hashing (Thaler and Ravishankar, 1996): each member gets a weight for the actor, and the highest
 // weight wins. So few actors move: those that a new member gets, or those that a leaving member had.
-func (v *View) ownerWithout(excluded string, key actorKey) *Member {
+func (v *View) ownerWithout(excludedID string, key actorKey) *Member {
 	hash := hashActor(key)
 	var best *Member
 	var highest uint64
 	for i := range v.Members {
 		m := &v.Members[i]
-		if !m.acceptsKind(key.kind) || m.ID == excluded {
+		if !m.acceptsKind(key.kind) || m.ID == excludedID {
 			continue
 		}
 		if weight := mixHash(hash ^ m.idHash); best == nil || weight > highest {
@@ -227,7 +227,7 @@ func (n *Node) setView(v *View) {
 	}
 	for i := range v.Members {
 		m := &v.Members[i]
-		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // pair is the same on both nodes
+		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // XOR: both nodes compute the same value
 		if before := old.view.find(m.ID); before != nil && old.view.self == v.self {
 			m.sent = before.sent // continue to count, because both nodes have the same ids as before
 		}
@@ -236,7 +236,7 @@ func (n *Node) setView(v *View) {
 	n.topology.Store(topo)
 	for m := range old.view.others() {
 		if v.find(m.ID) == nil {
-			n.lossDetector.ignoreLosses(m.sent) // m may still send messages, but others own its actors now
+			n.lossDetector.ignoreLosses(m.sent) // m's actors have moved, so its lost messages no longer matter
 			n.disconnect(m)
 		}
 	}

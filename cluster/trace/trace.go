@@ -45,7 +45,7 @@ func Start(ctx context.Context, name string) (context.Context, Span) {
 	return ctx, Span{span}
 }
 
-// Continue begins a span below that of another actor or node, whose Span.AsParent is parent; empty: not traced.
+// Continue begins a child of a span from another actor or node. parent is that span's AsParent, or empty if not traced.
 func Continue(parent, name string) Span {
 	t := tracer.Load()
 	if parent == "" || t == nil { // this request, or this node, is not traced
@@ -56,7 +56,7 @@ func Continue(parent, name string) Span {
 	return Span{span}
 }
 
-// AsParent returns the text with which Continue begins a span below this one.
+// AsParent returns the string to pass to Continue to begin a child of this span.
 func (s Span) AsParent() string {
 	if s.span == nil {
 		return ""
@@ -106,7 +106,7 @@ func Check() error {
 			protocol)
 	}
 	u, err := url.Parse(endpoint())
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
+	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" {
 		return errors.New("$OTEL_EXPORTER_OTLP_ENDPOINT must look like http://127.0.0.1:4318")
 	}
 	return nil
@@ -132,7 +132,7 @@ func Setup(ctx context.Context, version string, log *slog.Logger) (stop func(con
 		return nil, fmt.Errorf("send traces: %w", err)
 	}
 	names := resource.WithAttributes(semconv.ServiceName("rookery"), semconv.ServiceVersion(version))
-	serviceInfo, err := resource.New(ctx, names, resource.WithHost(), resource.WithFromEnv()) // variables have precedence
+	serviceInfo, err := resource.New(ctx, names, resource.WithHost(), resource.WithFromEnv()) // OTEL variables win
 	if err != nil {
 		return nil, fmt.Errorf("$OTEL_RESOURCE_ATTRIBUTES: %w", err)
 	}

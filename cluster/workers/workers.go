@@ -14,7 +14,7 @@ var shared = pool{sweepInterval: time.Second}
 // Go runs f concurrently, like the go statement.
 func Go(f func()) { shared.run(f) }
 
-// Dispatcher makes protoactor-go run the mailboxes of actors with Go.
+// Dispatcher makes protoactor-go run the mailboxes of actors on this package's workers.
 var Dispatcher actor.Dispatcher = dispatcher{}
 
 type dispatcher struct{}
@@ -53,7 +53,7 @@ func (p *pool) run(f func()) {
 // work is the goroutine of a worker. It runs f and then further functions, until sweep closes its channel.
 func (p *pool) work(f func()) {
 	next := make(chan func(), 1)
-	for ; f != nil; f = <-next {
+	for ; f != nil; f = <-next { // a closed channel yields nil
 		f()
 		p.mu.Lock()
 		p.idle = append(p.idle, next)
