@@ -24,7 +24,7 @@ const (
 	commitTimeout = 30 * time.Second // for Outcome.Commit
 )
 
-// Cluster returns the description of the kind by which a cluster node starts its actors.
+// Cluster returns the cluster.Kind with which a node starts the actors of this kind.
 func (k *Kind[S]) Cluster(env *Env) cluster.Kind {
 	options := []actor.PropsOption{actor.WithDispatcher(workers.Dispatcher)}
 	if k.SmallMailboxes {
@@ -35,7 +35,7 @@ func (k *Kind[S]) Cluster(env *Env) cluster.Kind {
 	return cluster.Kind{Name: string(k.Name), IdleAfter: k.IdleAfter, Props: func(string) *actor.Props { return props }}
 }
 
-// activation is an actor while it is in memory. Only the newest one of a kind and id can store rows.
+// activation is an actor while it is in memory. Only the newest activation of an actor can store rows.
 type activation[S any] struct {
 	kind *Kind[S]
 	env  *Env
@@ -44,7 +44,7 @@ type activation[S any] struct {
 	state       *S // nil while it loads
 	startedAt   time.Time
 	epoch       int64  // number of the lease; 0 for kinds without leases
-	eventSource uint64 // random; together with eventCount it identifies an event, which a client may get from two nodes
+	eventSource uint64 // random; with eventCount it identifies an event, so that duplicates can be recognized
 	eventCount  uint64 // events that the activation has published
 	system      *actor.ActorSystem
 	self        *actor.PID
@@ -72,21 +72,18 @@ type request struct {
 	reply replyFunc
 }
 
-// replyFunc answers a request. It may run on any goroutine. Several methods wrap a reply function: they return another
-// one that does more before or after the reply.
+// replyFunc answers a request. It may run on any goroutine. Several methods wrap a replyFunc to add work around the reply.
 type replyFunc = func(value any, err error)
 
 // noReply is the reply function of turns that nobody requested.
 func noReply(any, error) {}
 
-// callback is a message of the activation to itself: a function to run in its mailbox. The function gets the activation
-// as a parameter, because after a panic protoactor-go gives the mailbox to a new one.
+// callback is a message that an activation sends to itself. It carries a function to run on the actor's goroutine.
 type callback[S any] struct {
 	run func(a *activation[S])
 }
 
-// post runs a function in the mailbox of this activation. Any goroutine may call it. It uses the actor system
-// in which the activation started, because a node that rejoined the cluster has another one.
+// post queues a function in the mailbox, so that it runs on the actor's goroutine. Any goroutine may call post.
 func (a *activation[S]) post(run func(a *activation[S])) {
 	a.system.Root.Send(a.self, &callback[S]{run})
 }
@@ -106,8 +103,8 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 		if a.cancelLoad != nil {
 			a.cancelLoad()
 		}
-	case *protocol.Prune: // does nothing: dispatch.Jobs sends it only to start the activation
-	case *protocol.Graft: // during an update, nodes of the previous release send it and wait for the reply
+	case *protocol.Prune: // a periodic job sends it only to start the activation, so there is nothing more to do
+	case *protocol.Graft: // obsolete, but during a rolling upgrade older nodes still send it and wait for a reply
 		cluster.Replier(ctx)(&protocol.Done{}, nil)
 	case actor.SystemMessage, actor.AutoReceiveMessage: // other messages of protoactor-go
 	default:
@@ -134,7 +131,7 @@ type loadedData[S any] struct {
 	unacknowledged []int64
 }
 
-// readData takes the lease first, so that no other activation changes the data later.
+// readData reads what the activation needs. It takes the lease first, so that no older activation can still change the data.
 func (a *activation[S]) readData(ctx context.Context) (data loadedData[S], err error) {
 	if a.kind.Leased {
 		data.epoch, err = a.env.DB.TakeLease(ctx, string(a.kind.Name), a.id, a.env.Node.ID())
@@ -192,8 +189,8 @@ func (a *activation[S]) reportMove() {
 	}
 }
 
-// release stops the activation because another node must run the actor, or because nobody uses it (m.Idle). An unused
-// activation that is busy does not stop.
+// release stops the activation because the actor moves to another node, or because it got no requests for a while
+// (m.Idle). In the idle case a busy activation keeps running.
 func (a *activation[S]) release(m *cluster.Release) {
 	if m.Idle && a.isBusy() {
 		return
@@ -236,8 +233,8 @@ func (a *activation[S]) refuseWaiting() {
 	a.waitingForLoad, a.waitingForStructural, a.waitingForVerdict = nil, nil, nil
 }
 
-// stopIfDone ends a stopping activation when no work is pending. Before that it runs Kind.LastTurn. If this returns
-// rows, the activation ends when they are stored.
+// stopIfDone ends a stopping activation when no work is pending. Before that it runs Kind.LastTurn. If the last turn
+// returns rows, the activation ends only after they are stored.
 func (a *activation[S]) stopIfDone() {
 	if !a.stopping.Load() || a.pendingWork.Load() > 0 || a.stopped {
 		return
@@ -246,7 +243,7 @@ func (a *activation[S]) stopIfDone() {
 		a.lastTurnDue = false
 		out := a.kind.LastTurn(a.state, a.newTurn())
 		a.perform(out, nil /* no error */, hot, noReply)
-		if len(out.Rows) > 0 { // finishWork makes Receive call stopIfDone again
+		if len(out.Rows) > 0 { // once the rows are stored, a message wakes Receive, which calls stopIfDone again
 			return
 		}
 	}
@@ -282,9 +279,9 @@ func (a *activation[S]) clientError(err error) error {
 		return shown
 	}
 	switch {
-	case errors.Is(err, persistence.ErrFenced): // a newer activation has the lease, and package cluster sends the request there
+	case errors.Is(err, persistence.ErrFenced): // a newer activation has the lease; package cluster retries there
 		return cluster.ErrMoving
-	case errors.Is(err, persistence.ErrAlreadyDone): // successIfStored then replaces ErrUnavailable by a success
+	case errors.Is(err, persistence.ErrAlreadyDone): // a repeated command; successIfStored turns this error into success
 		return protocol.ErrUnavailable
 	case persistence.IsUnreachable(err):
 		a.log().Warn("Postgres is unreachable, the request failed and the caller may repeat it", "error", err)

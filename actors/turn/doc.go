@@ -1,12 +1,12 @@
-// Package turn runs the requests of virtual actors. All kinds of actors share it: a kind brings its state, a way to
+// Package turn runs the requests of virtual actors. All kinds of actors share it: a kind supplies its state, a way to
 // load it, and one handler for each type of request. Package cluster decides on which node an actor runs.
 //
 // # Terms
 //
 //   - activation: an actor while it is in memory. The first request starts it.
-//   - lease: the right to store rows. Each activation takes it from the previous one of the same actor. The number of
-//     the lease, called epoch, increases each time.
-//   - command: a request of a client, with a number that is the same when the request is repeated. All other requests
+//   - lease: the right to store rows. Each activation takes it over from the actor's previous activation. The number
+//     of the lease, called the epoch, increases with each takeover.
+//   - command: a request of a client, with an id that stays the same when the request is retried. All other requests
 //     are messages between actors.
 //   - verdict: the decision whether the caller may use an operation. Some actors must ask another actor first.
 //   - relay: the actor on each node that delivers events to the websockets there. Sockets that receive the same events
@@ -39,14 +39,14 @@
 // still run only once:
 //   - The activation remembers recent commands and gives the repeated command the first answer.
 //   - After a failover that answer is lost. If the reply says only that the command succeeded, or the handler has the
-//     option RunsOnce, Postgres has stored the number of the command together with its effect. The new activation finds
-//     the number and replies with success (successIfStored) or the present state. Other commands may run again.
+//     option RunsOnce, Postgres has stored the id of the command together with its effect. The new activation finds
+//     the id and replies with success (successIfStored) or the present state. Other commands may run again.
 //
 // # Changes that others must acknowledge
 //
-// Some changes have an effect only when other actors and nodes know them, such as the removal of a member. The
-// transaction that stores such a change also stores that it is unacknowledged. Acknowledgement deletes this
-// row. An activation that finds unacknowledged changes sends the whole current state again (redeliver.go).
+// Some changes, such as the removal of a member, take effect only when other actors and nodes know about them. The
+// transaction that stores such a change also inserts a row that marks it as unacknowledged. The acknowledgement deletes
+// that row. An activation that finds unacknowledged changes sends the whole current state again (redeliver.go).
 //
 // # Concurrency
 //

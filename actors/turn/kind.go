@@ -30,7 +30,7 @@ type Env struct {
 type Observer interface {
 	// MessagePublished is called for each new message of a conversation.
 	MessagePublished(conversation protocol.Origin)
-	// TookOver is called when an actor has loaded that ran on another node before.
+	// TookOver is called when an actor that ran on another node before has finished loading here.
 	TookOver(moved protocol.Origin, from cluster.Member, loadTime time.Duration)
 }
 
@@ -84,13 +84,13 @@ const (
 	// WritesRows marks handlers that return Rows. When the write queue is full, their requests are refused before
 	// the handler can change anything.
 	WritesRows
-	// NeedsAcknowledgement marks structural handlers whose change others must acknowledge, such as the removal of a
-	// member. The function that Commit returns sends the change to these others, and returns an error unless all have
-	// acknowledged it. The outcome of this function must have neither Rows nor InvalidateAccounts: with them the reply
-	// would run on another goroutine, but it records in the activation whether the change is acknowledged.
+	// NeedsAcknowledgement marks structural handlers whose change other actors or nodes must acknowledge, such as the
+	// removal of a member. The Continuation that Commit returns sends them the change, and returns an error unless all
+	// acknowledge it. Its Outcome must have neither Rows nor InvalidateAccounts. Those would move the reply to another
+	// goroutine, but the reply function updates the activation's list of unacknowledged changes.
 	NeedsAcknowledgement
 	// RunsOnce marks structural handlers whose change must not happen twice, such as moving a channel up by one place,
-	// and whose reply contains more than success. If an earlier activation has already stored the command, the
+	// and whose reply contains more than success. If a previous activation has already stored the command, the
 	// transaction in Commit fails with persistence.ErrAlreadyDone. Commit must then return the present state.
 	RunsOnce
 )

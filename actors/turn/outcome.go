@@ -15,7 +15,7 @@ type Turn struct {
 	Now    protocol.Instant
 	Caller protocol.Caller   // zero for messages between actors
 	Self   protocol.Origin   // the actor
-	Owner  persistence.Owner // the activation and the command, for writes to Postgres; its Epoch is 0 for kinds without a lease
+	Owner  persistence.Owner // identifies the activation and the command in writes to Postgres
 	Node   string            // id of the node that runs the turn
 }
 
@@ -63,7 +63,7 @@ type Outcome struct {
 	Messages []Message
 	// Like Messages, but sent when the rows are committed, just before the reply.
 	MessagesWhenStored []Message
-	// Messages to this activation after a delay. They start even when the handler returns an error.
+	// Messages to this activation after a delay. The timers start even when the handler returns an error.
 	Timers []Timer
 	// True stops the activation after this turn. The next request loads the state again.
 	Stop bool
@@ -74,13 +74,13 @@ type Outcome struct {
 // Continuation runs as a turn after a Commit, and changes the state.
 type Continuation func(t Turn) (Outcome, error)
 
-// CommitThen returns an outcome that calls work on its own goroutine. If work succeeds, next runs as a turn. work may
-// read only those parts of the state that never change.
+// CommitThen returns an outcome that calls the function work on its own goroutine. If it succeeds, the function next
+// runs as a turn. Because work runs outside the actor, it must read only those parts of the state that never change.
 func CommitThen(work func(ctx context.Context) error, next Continuation) (Outcome, error) {
 	return Outcome{Commit: func(ctx context.Context) (Continuation, error) { return next, work(ctx) }}, nil
 }
 
-// QueryThen is like CommitThen, but next also gets a result of work, which may read and write.
+// QueryThen is like CommitThen, but passes the result of work to next. Despite the name, work may also write.
 func QueryThen[R any](work func(ctx context.Context) (R, error), next func(t Turn, result R) (Outcome, error)) (Outcome, error) {
 	return Outcome{Commit: func(ctx context.Context) (Continuation, error) {
 		result, err := work(ctx)
@@ -93,7 +93,7 @@ func QueryAndReply[R any](work func(ctx context.Context) (R, error)) (Outcome, e
 	return QueryThen(work, func(_ Turn, result R) (Outcome, error) { return Outcome{Reply: &result}, nil })
 }
 
-// AskThen returns an outcome that sends requests to other actors. When all have answered or failed, next follows.
+// AskThen returns an outcome that sends the asks. When all are answered or have failed, the outcome next is performed.
 func AskThen(asks []Ask, next Outcome) Outcome {
 	if len(asks) == 0 {
 		return next

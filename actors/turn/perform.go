@@ -61,13 +61,14 @@ func (a *activation[S]) store(out Outcome, reply replyFunc) {
 	if value == nil {
 		value = &protocol.Done{}
 	}
-	if len(out.Rows) == 0 && (!out.ReplyWhenStored || a.pendingWork.Load() == 0) { // no earlier rows wait
+	awaitsEarlierRows := out.ReplyWhenStored && a.pendingWork.Load() > 0
+	if len(out.Rows) == 0 && !awaitsEarlierRows {
 		a.send(out.MessagesWhenStored)
 		reply(value, nil)
 		return
 	}
 	a.pendingWork.Add(1)
-	onRefused, onStored, messages := out.OnRefused, out.OnStored, out.MessagesWhenStored // copies, to free the rest of out
+	onRefused, onStored, messages := out.OnRefused, out.OnStored, out.MessagesWhenStored // so onDone does not retain out
 	span := trace.Continue(out.span.AsParent(), "commit")
 	onDone := func(err error) {
 		span.End(err)
@@ -85,7 +86,7 @@ func (a *activation[S]) store(out Outcome, reply replyFunc) {
 	}
 	write := writebehind.Write{
 		Owner: a.owner(), Rows: out.Rows, Done: onDone,
-		CanUndo: onRefused != nil, // while the disk of Postgres is full, such rows are refused, and others wait
+		CanUndo: onRefused != nil, // on a full database disk, undoable writes fail at once; other writes wait
 	}
 	if err := a.env.Writer.Enqueue(write); err != nil {
 		onDone(err)
@@ -108,13 +109,13 @@ func (a *activation[S]) handleRefusal(onRefused func(Turn, error) Outcome, err e
 		a.stopWithoutLastTurn()
 		a.refuseWaiting()
 	case onRefused != nil:
-		a.perform(onRefused(a.newTurn(), err), nil, hot, noReply)
+		a.perform(onRefused(a.newTurn(), err), nil /* no error */, hot, noReply)
 	}
 }
 
 // commit runs the Commit of an outcome on another goroutine. Then finishCommit runs as a turn.
 func (a *activation[S]) commit(out Outcome, isStructural bool, reply replyFunc) {
-	a.structuralRunning = a.structuralRunning || isStructural // a structural Commit may run already
+	a.structuralRunning = a.structuralRunning || isStructural // a hot Commit must not clear the flag
 	a.pendingWork.Add(1)
 	work, span := out.Commit, out.span
 	workers.Go(func() {
@@ -136,7 +137,7 @@ func (a *activation[S]) finishCommit(continuation Continuation, err error, span 
 	switch {
 	case errors.Is(err, persistence.ErrFenced):
 		a.stopWithoutLastTurn()
-	case errors.Is(err, persistence.ErrCommitUnknown): // the change may be stored, and the next activation then loads it
+	case errors.Is(err, persistence.ErrCommitUnknown): // the state may be stale now; stop, so that it is loaded again
 		a.stopAfterLastTurn()
 	}
 	if err != nil {
@@ -149,7 +150,7 @@ func (a *activation[S]) finishCommit(continuation Continuation, err error, span 
 	a.serveWaitingStructural()
 }
 
-// serveWaitingStructural serves waiting structural requests until the Commit of one of them runs.
+// serveWaitingStructural serves the waiting structural requests in order, until one of them starts a Commit.
 func (a *activation[S]) serveWaitingStructural() {
 	for len(a.waitingForStructural) > 0 && !a.structuralRunning && !a.stopping.Load() {
 		next := a.waitingForStructural[0]

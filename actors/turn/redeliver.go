@@ -11,8 +11,8 @@ import (
 // redeliverAfter is the pause before an activation sends unacknowledged changes again.
 const redeliverAfter = 20 * time.Second
 
-// finishDeliveryAfterReply wraps the Commit and the reply function of a change that others must acknowledge. If the
-// change is stored, finishDelivery runs after the reply, whose error then means that an acknowledgement is missing.
+// finishDeliveryAfterReply wraps the Commit and the reply function of a change that others must acknowledge. If Commit
+// succeeds, finishDelivery runs after the reply. An error in that reply means that an acknowledgement is missing.
 func (a *activation[S]) finishDeliveryAfterReply(
 	change int64, commit func(context.Context) (Continuation, error), reply replyFunc,
 ) (func(context.Context) (Continuation, error), replyFunc) {
@@ -48,8 +48,8 @@ func (a *activation[S]) finishDelivery(changes []int64, err error) {
 	}
 	if a.env.Writer.Enqueue(write) != nil {
 		a.finishWork()
-		// Later the activation tries again to delete the rows. While they exist, a periodic job sends messages to this
-		// actor, so that the activation never becomes idle.
+		// Retry the deletion later. It cannot be left to the next activation: while the rows exist, a periodic job keeps
+		// sending messages to this actor, so this activation never becomes idle.
 		a.postAfter(redeliverAfter, func(a *activation[S]) { a.finishDelivery(changes, nil) })
 	}
 }

@@ -25,13 +25,13 @@ type recentCommand struct {
 	repeats  []replyFunc // of repeated requests that wait for the answer
 }
 
-// commandCache holds recent commands by their number.
+// commandCache holds recent commands by their id.
 type commandCache = simplelru.LRU[uint64, *recentCommand]
 
-// rememberCommand records that a structural command starts. It returns a function that answers all its requests.
+// rememberCommand records that a structural command starts. The returned function answers the command and its repetitions.
 func (a *activation[S]) rememberCommand(r request) replyFunc {
 	cmd, ok := r.msg.(protocol.AnyCommand)
-	if !ok || cmd.CommandID() == 0 { // only commands with a number are repeated
+	if !ok || cmd.CommandID() == 0 { // only commands with an id are repeated
 		return r.reply
 	}
 	if a.recentCommands == nil {
@@ -46,7 +46,7 @@ func (a *activation[S]) rememberCommand(r request) replyFunc {
 	}
 }
 
-// finishCommand runs after the first answer to a command. It gives the answer to repeated requests, also to later ones.
+// finishCommand passes a command's answer to the repetitions that are waiting, and keeps it for later repetitions.
 func (a *activation[S]) finishCommand(id uint64, command *recentCommand, value any, err error) {
 	a.pendingWork.Add(-1)
 	for _, reply := range command.repeats {
@@ -108,13 +108,13 @@ func (h *handler[S]) successReply() any {
 // next activation does not find the channel, and the caller must get "success" instead of "not found".
 func (a *activation[S]) successIfStored(h *handler[S], owner persistence.Owner, reply replyFunc) replyFunc {
 	success := h.successReply()
-	// Callers stop repeating a command after commandMemory. So later no command of a previous activation arrives.
+	// Callers repeat a command for at most commandMemory, so only a young activation can get its predecessor's commands.
 	mayBeStored := owner.Command != 0 && time.Since(a.startedAt) <= commandMemory
 	if success == nil || !mayBeStored {
 		return reply
 	}
 	return func(value any, err error) {
-		if _, isRefused := errors.AsType[*protocol.Error](err); !isRefused { // after ErrMoving the request is sent again
+		if _, isRefused := errors.AsType[*protocol.Error](err); !isRefused { // success, or ErrMoving, which is retried
 			reply(value, err)
 			return
 		}

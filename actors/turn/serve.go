@@ -21,7 +21,7 @@ var errQueueFull = protocol.Unavailable("Too many requests are waiting, please r
 // first one instead, and a stopping activation refuses requests.
 func (a *activation[S]) serveWhenLoaded(r request) {
 	switch {
-	case a.answerIfRepeated(r):
+	case a.answerIfRepeated(r): // nothing more to do
 	case a.stopping.Load():
 		r.reply(nil, cluster.ErrMoving)
 	case a.state == nil:
@@ -52,11 +52,11 @@ func (a *activation[S]) serve(r request) {
 	t := a.newTurn()
 	if cmd, ok := r.msg.(protocol.AnyCommand); ok { // other actors need no permission
 		t.Caller = cmd.By()
-		if h.has(RunsOnce) || h.successReply() != nil {
+		if h.has(RunsOnce) || h.successReply() != nil { // successReply: a structural command that replies only "success"
 			t.Owner.Command = int64(cmd.CommandID()) // Postgres stores it with the change, so that a repetition is recognized
 		}
-		// A stored command may have taken the permission from its own caller, who repeats it. successIfStored then
-		// replies with success.
+		// A command can remove its own caller's permission. If the caller then repeats it, authorize refuses it, and
+		// successIfStored turns that refusal into success.
 		if !a.authorize(t, h.op, request{r.msg, a.successIfStored(h, t.Owner, r.reply)}) {
 			return
 		}
@@ -84,9 +84,10 @@ func (a *activation[S]) serve(r request) {
 func (a *activation[S]) handleStructural(h *handler[S], t Turn, r request) {
 	if h.has(NeedsAcknowledgement) {
 		a.changeCount++
-		t.Owner.Change = a.epoch<<32 | int64(a.changeCount) // unique among all activations of the actor
+		t.Owner.Change = a.epoch<<32 | int64(a.changeCount) // an id that is unique across the actor's activations
 	}
-	span, reply := a.startSpan(r.msg, a.successIfStored(h, t.Owner, a.rememberCommand(r)))
+	replyToAllRepeats := a.rememberCommand(r)
+	span, reply := a.startSpan(r.msg, a.successIfStored(h, t.Owner, replyToAllRepeats))
 	out, err := h.run(a.state, t, r.msg)
 	out.span = span
 	if h.has(NeedsAcknowledgement) && out.Commit != nil {
@@ -120,9 +121,9 @@ func (a *activation[S]) authorize(t Turn, op *protocol.Operation, r request) boo
 	}
 	verdict := Deny
 	switch {
-	case t.Caller.Anonymous(): // package dispatch refuses such callers before
+	case t.Caller.Anonymous(): // denied; package dispatch normally refuses such callers earlier
 	case op.Resource == protocol.ResourceInstance:
-		verdict.Allowed = t.Caller.Owner || t.Caller.Actions.Has(op.Permission) // Owner: of the instance
+		verdict.Allowed = t.Caller.Owner || t.Caller.Actions.Has(op.Permission) // Owner: the caller owns the instance
 	case a.kind.Authorize != nil:
 		verdict = a.kind.Authorize(a.state, t, op)
 	}
@@ -164,7 +165,7 @@ func (a *activation[S]) waitForVerdict(v Verdict, r request) {
 	})
 }
 
-// ask sends a request to another actor. onAnswer gets the answer or the error, in the mailbox.
+// ask sends a request to another actor. onAnswer runs on this actor's goroutine, with the answer or the error.
 func (a *activation[S]) ask(q Ask, onAnswer func(*activation[S], Answer)) {
 	workers.Go(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), cmp.Or(q.Timeout, askTimeout))
