@@ -14,8 +14,8 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// configureSession makes Postgres plan each statement of a lane once, and by index. Planning costs more than storing a
-// small batch. The statements find rows by key, but a plan for a small table would read all of it after it has grown.
+// configureSession makes Postgres plan each statement only once, because planning costs more than storing a small batch. It
+// also discourages sequential scans: a plan made while a table was small would keep scanning it after it has grown.
 const configureSession = `
 	SELECT set_config('plan_cache_mode', 'force_generic_plan', false), set_config('enable_seqscan', 'off', false)`
 
@@ -46,8 +46,8 @@ func (c *laneConn) run(ctx context.Context, t transaction, timeout time.Duration
 	return err
 }
 
-// send runs the check of the leases and the executions. Without BEGIN, Postgres commits all statements of a pipeline
-// together. So send encodes all arguments before it sends anything: after an error, Postgres would commit what it has.
+// send runs the lease check and the executions as one pipeline, which Postgres commits as a whole without BEGIN. It encodes
+// all arguments first: if encoding failed halfway through sending, Postgres would commit the statements sent so far.
 func (c *laneConn) send(ctx context.Context, t transaction) error {
 	b := &pgx.Batch{}
 	persistence.CheckLeases(b, t.owners)
@@ -130,7 +130,7 @@ func (c *laneConn) open(ctx context.Context) error {
 	return nil
 }
 
-// close closes the connection. In the pool, other statements would run with the settings of configureSession.
+// close closes the connection instead of reusing it, so that no other user of the pool gets configureSession's settings.
 func (c *laneConn) close() {
 	if c.conn == nil {
 		return
@@ -145,10 +145,10 @@ func (c *laneConn) close() {
 // isSessionUnusable reports whether err would repeat in the same session: a pooler has lost a prepared statement.
 func isSessionUnusable(err error) bool {
 	pe, ok := errors.AsType[*pgconn.PgError](err)
-	return ok && pe.Code == "26000"
+	return ok && pe.Code == "26000" // invalid_sql_statement_name
 }
 
-// isRetryable reports whether the same transaction can succeed later, because its rows did not cause the error of run.
+// isRetryable reports whether the same transaction can succeed later. err is the error that run returned.
 func (c *laneConn) isRetryable(err error) bool {
 	if errors.Is(err, errNoConnection) || errors.Is(err, context.DeadlineExceeded) {
 		return true

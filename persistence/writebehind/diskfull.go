@@ -53,5 +53,5 @@ func (l *lane) refuseQueued() {
 		}
 	}
 	l.mu.Unlock()
-	l.refuse(queue, isUndoable, errDiskFull) // the others are still in l.queue
+	l.refuse(queue, isUndoable, errDiskFull) // the result is not needed: the remaining writes are in l.queue
 }

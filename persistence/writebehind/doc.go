@@ -1,6 +1,6 @@
 // Package writebehind stores rows in Postgres without making actors wait: an actor calls Writer.Enqueue, which returns
-// at once, and a callback receives the result. The owner of a row is a run of an actor, which may write while it holds
-// the lease of the actor. Each takeover of the lease raises its epoch: see package persistence.
+// at once, and a callback receives the result. The owner of a row is the running instance of an actor that writes it.
+// An owner may write only while it holds the actor's lease. The lease's epoch is a number that rises with each takeover.
 //
 // # How a row is stored
 //
@@ -8,21 +8,21 @@
 //     use the same lane, so their order is kept. There are at most four lanes.
 //  2. The lane takes many writes, of any owners, as one batch.
 //  3. plan merges the rows of the batch into few executions of statements: one INSERT of a thousand messages instead of
-//     a thousand INSERTs. It may sort inserts of one owner by the stage of their statement, from 1 on. Rows of stage 0
-//     keep their place. Two rows with the same key need two executions.
+//     a thousand INSERTs. Each statement has a stage. An owner's inserts (stage 1 and up) may be reordered by stage;
+//     rows of stage 0 keep their place. Two rows with the same key need two executions.
 //  4. The lane sends one transaction in one round trip: the check of the owners' leases and the executions.
 //  5. Each Write.Done receives its result.
 //
 // # What can go wrong
 //
-//   - An owner lost its lease: the lane refuses its writes with persistence.ErrFenced and sends the others again.
+//   - An owner lost its lease: the lane refuses its writes with persistence.ErrFenced and sends the rest again.
 //   - Postgres refuses a row: the lane halves the batch until the faulty write is alone, and refuses only that one.
 //   - Postgres cannot be reached: the lane retries until it can. The queue grows up to Config.MaxRows and
 //     Config.MaxBytes; then Enqueue refuses new writes.
 //   - The disk of the database is full: writes that their owner can undo fail at once, because senders wait for them,
 //     and Writer.Full makes actors refuse new ones. See diskfull.go.
 //   - The connection breaks before the answer to COMMIT arrives: the rows may be stored or not. The lane ends the lost
-//     session on the server, so that it cannot commit later, and sends the batch again. Statements must allow that: see
+//     session on the server, so that it cannot commit later, and sends the batch again. Statements must be idempotent: see
 //     persistence.Statement.
 //
 // # Concurrency

@@ -18,7 +18,7 @@ type queuedWrite struct {
 	size int // sum of persistence.SizeOf
 }
 
-// countedRows is what the write counts for all limits. A write without rows takes memory, too.
+// countedRows is the number of rows that count toward the limits. An empty write counts as one, because it uses memory too.
 func (q queuedWrite) countedRows() int { return max(1, len(q.Rows)) }
 
 // lane is a queue of writes and the goroutine that stores them, one batch after the other.
@@ -108,24 +108,20 @@ func (l *lane) nextBatch(expectedRows int, maxWait time.Duration) []queuedWrite 
 	return l.takeBatch()
 }
 
-// awaitRows waits until that many rows are queued, the lane is closed, or timeout receives a value. It reports whether
+// awaitRows waits until at least minRows rows are queued, the lane is closed, or the timeout fires. It reports whether
 // the queue has any writes.
-func (l *lane) awaitRows(rows int, timeout <-chan time.Time) bool {
+func (l *lane) awaitRows(minRows int, timeout <-chan time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.wakeAtRows = rows
-	for l.queuedRows < rows && !l.closed {
+	l.wakeAtRows = minRows
+	for expired := false; l.queuedRows < minRows && !l.closed && !expired; {
 		l.mu.Unlock()
-		expired := false
 		select {
 		case <-l.wake:
 		case <-timeout:
 			expired = true
 		}
 		l.mu.Lock()
-		if expired {
-			break
-		}
 	}
 	return len(l.queue) > 0
 }

@@ -54,15 +54,15 @@ func addRow(level []execution, row persistence.Row) []execution {
 
 // ownerLevels chooses the levels of one owner's rows. The caller must pass them to next in the order of Enqueue.
 type ownerLevels struct {
-	levelOfStage1 int // for the next rows; stage 2 has the level after it, and so on
+	levelOfStage1 int // the level that the next row of stage 1 gets; stage 2 gets the following level, and so on
 	highest       int // highest level so far; -1: none
 
-	statement *persistence.Statement // of the row before, if it has stage 0; otherwise nil
+	statement *persistence.Statement // of the previous row, if it has stage 0; otherwise nil
 	keys      map[any]struct{}       // of the owner's rows that share the execution of this statement
 }
 
-// next returns the level of the owner's next row. Rows of stage 0 get a new level, unless they can join the execution
-// of the row before: same statement, different key.
+// next returns the level of the owner's next row. A row of stage 0 gets a new level after all earlier rows. As an exception,
+// it shares the level of the previous row if it has the same statement and a key that is new in that execution.
 func (o *ownerLevels) next(row persistence.Row) int {
 	s := row.Statement()
 	if s.Stage > 0 {
@@ -79,7 +79,7 @@ func (o *ownerLevels) next(row persistence.Row) int {
 	if s != o.statement || repeatsKey {
 		o.highest++
 		o.statement, o.keys = s, nil
-		o.levelOfStage1 = o.highest + 1
+		o.levelOfStage1 = o.highest + 1 // later inserts must run after this row
 	}
 	if isKeyed {
 		if o.keys == nil {

@@ -40,8 +40,8 @@ func (l *lane) store(batch []queuedWrite) {
 			l.store(batch[:len(batch)/2])
 			batch = batch[len(batch)/2:]
 		case persistence.IsForeignKeyViolation(err) && referenceRetries < maxReferenceRetries:
-			// Something that a row refers to, perhaps a user, may have been deleted while the statement ran. When the
-			// statement runs again, it omits the row. But another user may be deleted in the meantime.
+			// A row refers to something, such as a user, that may have been deleted while the statement ran. On a retry the
+			// statement skips that row. Several retries may be needed, because another user can be deleted meanwhile.
 			referenceRetries++
 		default:
 			l.completeAll(batch, err)
@@ -92,8 +92,8 @@ func ownersIn(batch []queuedWrite) []persistence.Owner {
 	return owners
 }
 
-// commit stores the batch in one transaction. It retries after errors that have nothing to do with the rows, and
-// returns any other error. If the disk is full, it retries only for writes that cannot be undone.
+// commit stores the batch in one transaction. It retries after errors that have nothing to do with the rows, and returns any
+// other error. On a full disk it returns errDiskFull if the batch has undoable writes and is certainly not stored.
 func (l *lane) commit(batch []queuedWrite) error {
 	t, err := newTransaction(batch)
 	if err != nil || len(t.owners) == 0 { // without owners there are no rows
@@ -106,7 +106,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 		attemptStart := time.Now()
 		if err = l.conn.run(l.writer.ctx, t, timeout); err == nil {
 			l.writer.counters.countCommit(t, time.Since(attemptStart))
-			l.writer.diskFull.foundAt.Store(0)
+			l.writer.diskFull.foundAt.Store(0) // the disk has space
 			if !lastLogged.IsZero() {
 				l.writer.cfg.Log.Info("the database can be reached again and stores rows", "retries", retries)
 			}
@@ -121,8 +121,8 @@ func (l *lane) commit(batch []queuedWrite) error {
 		l.writer.counters.retries.Add(1)
 		l.failure.Store(&laneFailure{since: start, err: err})
 		if l.writer.checkFullDisk(err) {
-			l.refuseQueued()
-			maybeStored := len(l.conn.lost) > 0 // by a lost session
+			l.refuseQueued()                    // only the queued writes that can be undone
+			maybeStored := len(l.conn.lost) > 0 // a session whose connection broke may have committed the batch
 			if slices.ContainsFunc(batch, isUndoable) && !maybeStored {
 				return errDiskFull
 			}

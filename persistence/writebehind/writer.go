@@ -20,8 +20,8 @@ import (
 type Config struct {
 	// MaxRows limits the rows that are queued or being stored. Default: 100,000.
 	MaxRows int
-	// DiskFull reports whether the disk of the database is full. The Writer asks while the database does not answer:
-	// Postgres stops when it cannot write its log. Nil: only errors of Postgres show that.
+	// DiskFull reports whether the database's disk is full. The Writer calls it after a failed attempt, because Postgres
+	// stops answering when it cannot write its log. If nil, the Writer relies on the errors of Postgres alone.
 	DiskFull func() bool
 	// Log receives outages and refused rows. Nil: nothing is logged.
 	Log *slog.Logger
@@ -30,7 +30,7 @@ type Config struct {
 	Lanes        int           // transactions that run at the same time, each on a connection of its own
 	MaxBatchRows int           // default: 1,000
 	MaxBytes     int           // limits the rows that are queued or being stored; default: 256 MiB
-	FirstTimeout time.Duration // of a transaction; after a timeout it has twice as much time. Default: 30 s
+	FirstTimeout time.Duration // for a transaction's first attempt; doubles after each timeout. Default: 30 s
 }
 
 // withDefaults replaces values that are not set. poolSize is the size of the connection pool.
@@ -63,7 +63,7 @@ type Write struct {
 	Done func(error)
 }
 
-// These errors are wrapped, because errors.Is compares only the codes of protocol errors, which are equal here.
+// errors.Is treats protocol errors with the same code as equal. Wrapping gives each of these errors its own identity.
 var (
 	errFull     = fmt.Errorf("%w", protocol.Unavailable("Too much is waiting to be stored, please retry"))
 	errClosing  = fmt.Errorf("%w", protocol.Unavailable("The server is shutting down, please retry"))
@@ -87,7 +87,7 @@ type Writer struct {
 // New starts a Writer. Close it before db.
 func New(db *persistence.DB, cfg Config) *Writer {
 	w := &Writer{cfg: cfg.withDefaults(int(db.Pool().Config().MaxConns)), hashSeed: maphash.MakeSeed()}
-	w.counters.commitRows = histogram.New(1, 3, 10, 30, 100, 300, 1000) // ranges of numbers of rows
+	w.counters.commitRows = histogram.New(1, 3, 10, 30, 100, 300, 1000) // bucket bounds, in rows
 	w.counters.commitTime = histogram.NewTimes()
 	w.ctx, w.cancel = context.WithCancel(context.Background())
 	for range w.cfg.Lanes {
@@ -138,7 +138,7 @@ func (w *Writer) Flush(ctx context.Context, owner persistence.Owner) error {
 	completed := make(chan struct{})
 	err := w.Enqueue(Write{Owner: owner, Done: func(error) { close(completed) }})
 	if errors.Is(err, errClosing) {
-		completed = w.laneOf(owner).done // which the lane closes when it has completed all writes
+		completed = w.laneOf(owner).done // wait instead until the closing lane has completed all its writes
 	} else if err != nil {
 		return err
 	}
@@ -193,7 +193,7 @@ func (w *Writer) complete(q queuedWrite, err error) {
 	case errors.Is(err, errClosing):
 		w.counters.abandoned.Add(1)
 	default:
-		w.counters.poisoned.Add(1)
+		w.counters.poisoned.Add(1) // the rows themselves are faulty
 		w.cfg.Log.Error("the database refused rows, which are lost", "owner", q.Owner.String(), "error", err)
 	}
 	if q.Done != nil {
