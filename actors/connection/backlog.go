@@ -25,7 +25,7 @@ func (c *conn) OnMessage(s *socket.Socket, data []byte) {
 		return
 	}
 	s.Pause()
-	if c.backlog.Load() <= resumeBacklog { // the actor reduced it before the pause, and will not call Resume
+	if c.backlog.Load() <= resumeBacklog { // the actor shrank the backlog before Pause, so its Resume came too early
 		s.Resume()
 	}
 }
@@ -49,7 +49,7 @@ func (c *conn) onFrame(data []byte) {
 	c.runAfterGreeting(r)
 }
 
-// reduceBacklog removes the weight of a finished frame. At resumeBacklog the socket reads again.
+// reduceBacklog subtracts the weight of a finished frame. When the backlog falls to resumeBacklog, reading resumes.
 func (c *conn) reduceBacklog(weight int32) {
 	after := c.backlog.Add(-weight)
 	before := after + weight

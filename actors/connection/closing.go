@@ -23,7 +23,7 @@ func (c *conn) abort() {
 }
 
 // close closes the socket with a closing handshake; with code 0 the close frame is empty. It drops the requests that
-// have not been started. The client can resume the session, unless the caller ends it.
+// have not been started. The client can resume the session, unless endSession is called, too.
 func (c *conn) close(code ws.StatusCode, reason string) {
 	c.state = stateClosing
 	c.dropWaitingRequests()
@@ -51,7 +51,7 @@ func (c *conn) onLoginRevoked(reason string, hasNewLogin bool) {
 	}
 }
 
-// onNodeDraining closes the connection after its requests are answered. A parked session waits for another node.
+// onNodeDraining closes the connection after its requests are answered. A parked session stays, for another node to take.
 func (c *conn) onNodeDraining(frame closeFrame) {
 	if c.state != stateClosing && c.state != stateParked {
 		c.state = stateClosing

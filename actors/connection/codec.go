@@ -8,7 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// codec is one of the two protocols. It has no state of the connection: that is in conn.
+// codec is one of the two protocols. It holds no state: all state of a connection is in conn.
 type codec interface {
 	isNative() bool
 	// canResume reports whether the client can resume its session on another socket.
@@ -47,7 +47,7 @@ func encodeResult(result any) (json.RawMessage, error) {
 }
 
 // clientError returns the error of a request for the client: r.err if it is a *protocol.Error, and ErrInternal
-// otherwise. It logs errors that the client does not get.
+// otherwise. In the second case it logs r.err, which the client does not see.
 func (s *Server) clientError(r *request) *protocol.Error {
 	if e, ok := errors.AsType[*protocol.Error](r.err); ok {
 		return e

@@ -20,24 +20,24 @@ type Relay interface {
 	// Subscribe makes topics the only rooms of a socket. Unless onJoined gets an error, the socket misses no event from
 	// then on. The relay sends *protocol.CloseSockets and *protocol.MemberListChanged to the actor conn.
 	Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error))
-	// Moves counts the messages so far that made the relay move sockets into or out of rooms.
+	// Moves returns how many commands to move sockets into or out of rooms the relay has received so far.
 	Moves() uint64
 	// Unsubscribe removes the socket from all rooms.
 	Unsubscribe(s *socket.Socket, caller *protocol.Caller)
 
-	// Open sends the greeting, the events that the client of a resumed session missed (taken; nil: a new session),
-	// and the events since Subscribe. It calls onSent, if not nil, after the greeting.
+	// Open sends the greeting, then the missed events of a resumed session, then the events since Subscribe.
+	// For a new session, taken is nil. Open calls onSent, if not nil, after the greeting.
 	Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SessionTaken, onSent func())
 	// Park keeps the events for the session of a closed socket.
 	Park(s *socket.Socket, caller *protocol.Caller)
 	// TakeSession ends the session of a socket, and passes the events that its client missed to onTaken.
 	TakeSession(s *socket.Socket, caller *protocol.Caller, m *protocol.TakeSession, onTaken func(*protocol.SessionTaken))
 
-	// SetFocus sets the channels of which a focused client gets all events.
+	// SetFocus sets the channels for which a focused client gets all events.
 	SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus)
 	// Ack reports that the client has processed its events up to number n.
 	Ack(s *socket.Socket, caller *protocol.Caller, n int64)
-	// WatchMembers sets the communities whose changes of members or presence the relay reports to the connection.
+	// WatchMembers makes the relay notify the connection when members or their presence change in the given communities.
 	WatchMembers(s *socket.Socket, caller *protocol.Caller, topics []protocol.Topic)
 	// Typing publishes that the user is typing in a room, or has stopped.
 	Typing(s *socket.Socket, caller *protocol.Caller, topic protocol.Topic, active bool)
@@ -49,7 +49,7 @@ type Authenticate func(ctx context.Context, token string) (protocol.Caller, erro
 // Do runs an operation with the JSON body of the client. It returns a pointer to the reply type, JSON, or nil.
 type Do func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error)
 
-// Accounts checks logins again that may be days old. *auth.Authenticator implements it.
+// Accounts rechecks the login of a socket, which may be days old. *auth.Authenticator implements it.
 type Accounts interface {
 	// Revision returns the current revision of the user's account.
 	Revision(user protocol.UserID) uint32
@@ -82,7 +82,7 @@ type Limits struct {
 	Heartbeat      time.Duration // between refreshes of the presence; default 30 s
 	ResumeWindow   time.Duration // for a client to return to its session; default 2 min; negative: it cannot return
 
-	ParallelLogins     int           // further logins wait; default 512, so that many share the statements in Postgres
+	ParallelLogins     int           // default 512: high, because concurrent logins share SQL statements
 	Events             int           // that a user sends in EventWindow, for each protocol.EventGroup; default 50
 	EventWindow        time.Duration // default 10 s
 	Frames             int           // of a native connection in FrameWindow; default 120
@@ -92,9 +92,9 @@ type Limits struct {
 }
 
 const (
-	loginTimeout   = 15 * time.Second // for a login, without the wait for other logins
+	loginTimeout   = 15 * time.Second // for a login, not counting its wait in the queue of logins
 	requestTimeout = 65 * time.Second // for an operation; a message may wait a minute for Postgres
-	lingerTimeout  = 6 * time.Second  // for other nodes to take one more session of a draining node
+	lingerTimeout  = 6 * time.Second  // a drain ends if other nodes take no session for this long
 )
 
 func (l Limits) withDefaults() Limits {

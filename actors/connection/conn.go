@@ -44,12 +44,12 @@ type conn struct {
 	closedByClient      bool  // the client closed the connection itself
 	idle                bool  // the user is away from the keyboard
 	refreshing          bool  // the login, presence and rooms are being refreshed, see refresh
-	refreshRequested    bool  // another refresh follows the present one
+	refreshRequested    bool  // another refresh must follow the running one
 	focused             bool  // native: the session is focused, see doc.go
 	wantsReactionCounts bool  // native: the client gets counts of reactions instead of their users
 	failedLogins        uint8 // on this socket
 	refreshCount        uint8 // number of refreshes, modulo 256; see fullCheckEvery
-	goroutines          int32 // that will post their result to this actor
+	goroutines          int32 // running goroutines that will post their result to this actor
 
 	socket             *socket.Socket
 	handshake          *handshake  // nil after the greeting was sent
@@ -57,12 +57,12 @@ type conn struct {
 	requests           requests
 
 	caller          *protocol.Caller // nil before the login; the value is shared and never changed
-	accountRevision uint32           // of the account when caller was checked
+	accountRevision uint32           // revision of the account when caller was last checked
 	eventQuota      *quota           // limits the events that the user sends; nil before the login and while parked
 	session         *session         // nil before the login, and after the session has ended or moved
 	parkTimer       *time.Timer      // ends a parked session
 	refreshedAt     int64            // when the last refresh began, by socket.Now
-	roomsVersion    int64            // of the rooms that were joined
+	roomsVersion    int64            // version of the rooms that the socket has joined
 
 	// Native protocol only.
 	frameBucket int64 // state of the token bucket for frames
@@ -180,7 +180,7 @@ func (c *conn) onSocketClosed(err error) {
 
 // onGreetingSent runs the requests that came before the greeting was sent.
 func (c *conn) onGreetingSent() {
-	if c.handshake == nil { // onLoginDone has done this for a closed socket
+	if c.handshake == nil { // already called by onLoginDone, because the socket had closed
 		return
 	}
 	early := c.handshake.earlyRequests

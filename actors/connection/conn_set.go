@@ -8,7 +8,7 @@ const heartbeatGroups = 30
 // connSet contains the connections of a Server.
 type connSet struct {
 	mu        sync.Mutex
-	isParked  map[*conn]bool // has all connections; true: the socket is closed, and the session waits for its client
+	isParked  map[*conn]bool // has a key for every connection, open (false) or parked (true)
 	open      int            // connections that are not parked
 	nextGroup uint8          // conn.heartbeatGroup of the next connection
 	closed    bool
@@ -31,7 +31,6 @@ func (s *connSet) add(c *conn) bool {
 	return true
 }
 
-// park marks an open connection as parked.
 func (s *connSet) park(c *conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -40,7 +39,6 @@ func (s *connSet) park(c *conn) {
 	s.signalEmpty()
 }
 
-// remove removes a connection, if it is in the connSet.
 func (s *connSet) remove(c *conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

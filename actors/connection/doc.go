@@ -9,14 +9,14 @@
 //	Server.runRequest        on a goroutine: checks the login, calls Config.Do
 //	conn.onRequestDone       sends the reply
 //
-// Events do not pass the connection: the relay, which is one actor per node, sends them to the sockets directly.
+// Events bypass the connection: the relay, which is one actor per node, sends them to the sockets directly.
 //
 // # Terms
 //
 //   - A login begins when the user enters a password. Its id is protocol.Caller.Session. On each new socket, the client
 //     sends the token of its login: in the packet CONNECT of Socket.IO, or in hello of the native protocol.
 //   - A session is the series of events that one client receives. It begins with the greeting: the answer to CONNECT in
-//     Socket.IO, the event "ready" in the native protocol. Unnumbered events do not belong to it: they can get lost.
+//     Socket.IO, the event "ready" in the native protocol. Unnumbered events are outside of it and can get lost.
 //   - A client resumes its session when it continues it on another socket. Until then the session is parked. The client
 //     names its last event by the offset in Socket.IO, and by the number in the native protocol.
 //   - The rooms of a user are topics, such as the user's channels. All sockets of the user receive the events of these
@@ -28,8 +28,9 @@
 //     by presence and role. Other lists have the order of joining.
 //   - In a quiet community, so many members are online that it publishes no events about their presence.
 //   - A focused session gets only counts of the messages in channels that its client does not show.
-//   - The backlog of a connection is what it has not finished: frames and requests. If it is too large, reading stops.
+//   - The backlog of a connection is its unfinished frames and requests. If it is too large, the socket is not read.
 //
+// workers.Go is like the go statement, but reuses goroutines. socket.Now is a clock that counts nanoseconds.
 // The Append functions of packages socketio and rookeryws append a frame to a buffer, which may be nil. The type
 // parameter of protocol.NewRandomID[struct{}] and protocol.ParseID[struct{}] has no meaning.
 //
@@ -38,9 +39,8 @@
 // Only the actor of a connection uses its state, and this actor never waits. Logins, operations and questions to other
 // actors run on goroutines, which post a function to the actor when they are done. An idle connection has no goroutine.
 //
-// Requests for one kind of actor reach the mailboxes in the order in which the client sent them: each starts when the
-// one before has been delivered. It does not wait for the answer, so users can send while Postgres is down.
-//
+// Requests for one kind of actor reach the mailboxes in the order in which the client sent them. A request waits until
+// the previous one is delivered, but not until it is answered, so users can send while Postgres is down.
 // A request keeps its goroutine until it is answered, because many operations also read Postgres.
 //
 // # Sessions

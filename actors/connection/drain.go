@@ -13,12 +13,12 @@ const (
 )
 
 // Drain refuses new connections, and closes each open one when its requests are answered. Their sessions stay for a few
-// seconds, so that clients can resume them on other nodes. Drain waits for all this, or returns the error of ctx.
+// seconds, so that clients can resume them on other nodes. Drain returns after that, or when ctx ends.
 func (s *Server) Drain(ctx context.Context) error {
 	s.conns.close()
 	toHandOver := s.sessions.notParked() // their clients will connect to other nodes
 	conns := s.conns.list(isOpen)
-	batchSize := (len(conns) + drainBatches - 1) / drainBatches
+	batchSize := (len(conns) + drainBatches - 1) / drainBatches // rounded up
 	for i, c := range conns {
 		if i > 0 && i%batchSize == 0 {
 			select {
@@ -38,7 +38,8 @@ func (s *Server) Drain(ctx context.Context) error {
 	}
 }
 
-// awaitSessionsTaken waits until other nodes, if any, have taken the sessions, or have taken none for lingerTimeout.
+// awaitSessionsTaken waits until other nodes have taken the sessions. It gives up if no session is taken for
+// lingerTimeout, or if there is no other node.
 func (s *Server) awaitSessionsTaken(ctx context.Context, sessions []*session) error {
 	poll := time.NewTicker(drainInterval)
 	defer poll.Stop()

@@ -16,7 +16,7 @@ type loginAttempt struct {
 	server        *Server
 	codec         codec
 	socket        *socket.Socket
-	conn          *conn // used only to post to it, and for its pid
+	conn          *conn // the goroutine may use only conn.post and conn.pid
 	token         string
 	toResume      *resumeRequest // session that the client wants to resume; nil: a new one
 	withoutUnread bool           // the client wants no counts of unread messages
@@ -57,7 +57,7 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 	})
 }
 
-// run waits until other logins leave room for this one, and logs in.
+// run logs in. If Limits.ParallelLogins logins are running already, it first waits for one of them to end.
 func (l *loginAttempt) run(ctx context.Context) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -80,7 +80,7 @@ func (l *loginAttempt) run(ctx context.Context) (err error) {
 	if err := l.register(ctx); err != nil {
 		return err
 	}
-	// From now on, a revocation closes the socket. This check finds earlier revocations.
+	// Now that the socket is registered, a revocation closes it. Checking again catches a revocation before that.
 	if err := l.authenticate(ctx); err != nil {
 		return err
 	}
@@ -95,7 +95,8 @@ func (l *loginAttempt) authenticate(ctx context.Context) error {
 	if l.token == "" {
 		return protocol.ErrUnauthorized
 	}
-	// Before Auth, so that no change is missed. The first call does not know the user yet: only the second result counts.
+	// The revision is read before Auth, so that a change during Auth is noticed later. In the first call the user's id
+	// is still zero and the revision is meaningless; the second call overwrites it.
 	l.accountRevision = l.server.cfg.Accounts.Revision(l.caller.UserID)
 	caller, err := l.server.cfg.Auth(ctx, l.token)
 	switch {
@@ -146,11 +147,11 @@ func (c *conn) onLoginDone(l *loginAttempt) {
 	}
 	switch {
 	case l.err == nil && l.resumed != nil && c.socketClosed && !c.sessionEnded:
-		// The socket broke while the session moved to this connection. It has to be parked here.
+		// The socket broke while the session was moving to this connection, so the session is parked here.
 		c.startSession(l)
 		c.onGreetingSent()    // now, because a parked connection would drop the requests that came early
 		c.onSocketClosed(nil) // nil: the client did not leave on purpose
-	case c.state != stateLoggingIn: // the connection closes, and stop unregisters it
+	case c.state != stateLoggingIn: // the connection is closing; conn.stop will unregister it
 	case l.err != nil:
 		c.onLoginFailed(l)
 	default:
@@ -166,9 +167,9 @@ func (c *conn) onLoginFailed(l *loginAttempt) {
 	case !retryable(l.err):
 		c.failedLogins++
 		if l.suspicious {
-			c.server.loginFailures.add(c.handshake.address, socket.Now())
+			c.server.loginFailures.record(c.handshake.address, socket.Now())
 		}
-	case !errors.Is(l.err, context.Canceled): // canceled: the server closes
+	case !errors.Is(l.err, context.Canceled): // canceled means that the server is shutting down
 		c.server.cfg.Log.Warn("login failed for another reason than its token; the client will try again", "error", l.err)
 	}
 	c.codec.loginFailed(c, l.err)
@@ -180,7 +181,7 @@ func (c *conn) startSession(l *loginAttempt) {
 	c.stopLoginTimer()
 	c.roomsVersion = l.connected.Version
 	c.refreshedAt = socket.Now()
-	c.refreshCount = l.caller.Conn[0] // random, so that connections make their full checks at different times
+	c.refreshCount = l.caller.Conn[0] // a random byte, to spread the full checks (see fullCheckEvery) over time
 	if c.server.keepsSessions() && c.codec.canResume() {
 		c.session = &session{
 			key: l.sessionKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(),

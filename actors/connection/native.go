@@ -37,7 +37,7 @@ func (native) canResume() bool { return true }
 func (native) handleFrame(c *conn, data []byte) *request {
 	var ok bool
 	if c.frameBucket, ok = c.server.frameLimit.take(c.frameBucket, socket.Now()); !ok {
-		c.closeWithCode(rookeryws.CloseTooMany)
+		c.closeWithStandardReason(rookeryws.CloseTooMany)
 		return nil
 	}
 	r, err := rookeryws.DecodeRequest(data)
@@ -51,11 +51,11 @@ func (native) handleFrame(c *conn, data []byte) *request {
 	case r.Op == rookeryws.OpHello:
 		c.onHello(&r)
 	case r.Op == rookeryws.OpAck:
-		if c.focused && c.state == stateLive { // the relay keeps unacknowledged events only of focused sessions
+		if c.focused && c.state == stateLive { // only focused sessions need acknowledgements
 			c.server.cfg.Relay.Ack(c.socket, c.caller, r.N)
 		}
 	case c.state == stateAwaitingLogin: // everything else has to follow a hello
-		c.closeWithCode(rookeryws.CloseNoHello)
+		c.closeWithStandardReason(rookeryws.CloseNoHello)
 	case r.Op == rookeryws.OpFocus:
 		c.setFocus(&r)
 	case r.Op == rookeryws.OpTypingStart, r.Op == rookeryws.OpTypingStop, r.Op == rookeryws.OpPresence:
@@ -68,8 +68,9 @@ func (native) handleFrame(c *conn, data []byte) *request {
 	return nil
 }
 
-// closeWithCode closes the connection with a code and its standard reason.
-func (c *conn) closeWithCode(code ws.StatusCode) { c.close(code, rookeryws.CloseReason(code)) }
+func (c *conn) closeWithStandardReason(code ws.StatusCode) {
+	c.close(code, rookeryws.CloseReason(code))
+}
 
 // closeForBadFrame closes the connection and says what is wrong with the client's frame.
 func (c *conn) closeForBadFrame(err error) {
@@ -191,7 +192,7 @@ func (c *conn) onTypingOrPresence(r *rookeryws.Request) {
 	c.replyOK(r.ID)
 }
 
-// operationRequest returns the request for an operation. If the client may not call it here, it gets an error.
+// operationRequest returns the request for an operation. For an unknown or HTTP-only one, it sends an error instead.
 func (c *conn) operationRequest(r *rookeryws.Request) *request {
 	op := c.server.operationsByName[r.Op]
 	switch {
@@ -218,7 +219,7 @@ func (c *conn) replyError(id int64, e *protocol.Error) {
 	}
 }
 
-// sendResult answers a request. After sending a message, clients get only its id, seq and time.
+// sendResult answers a request. A client that has sent a chat message gets back only its id, seq and time.
 func (native) sendResult(c *conn, r *request) {
 	if !r.wantsReply {
 		return
@@ -249,19 +250,19 @@ func (native) sendError(c *conn, r *request, e *protocol.Error) {
 // loginFailed closes the connection. The code asks the client to try again, or to get a new token.
 func (native) loginFailed(c *conn, err error) {
 	if retryable(err) {
-		c.closeWithCode(rookeryws.CloseUnavailable)
+		c.closeWithStandardReason(rookeryws.CloseUnavailable)
 		return
 	}
-	c.closeWithCode(rookeryws.CloseBadToken)
+	c.closeWithStandardReason(rookeryws.CloseBadToken)
 }
 
 // loginTimedOut closes the connection. The client has sent no hello, or its login takes too long.
 func (native) loginTimedOut(c *conn) {
 	if c.state == stateAwaitingLogin {
-		c.closeWithCode(rookeryws.CloseNoHello)
+		c.closeWithStandardReason(rookeryws.CloseNoHello)
 		return
 	}
-	c.closeWithCode(rookeryws.CloseUnavailable)
+	c.closeWithStandardReason(rookeryws.CloseUnavailable)
 }
 
 func (native) closeRevoked(c *conn, reason string, hasNewLogin bool) {
@@ -275,7 +276,7 @@ func (native) closeRevoked(c *conn, reason string, hasNewLogin bool) {
 	c.close(code, reason)
 }
 
-func (native) closeReplaced(c *conn) { c.closeWithCode(rookeryws.CloseReplaced) }
+func (native) closeReplaced(c *conn) { c.closeWithStandardReason(rookeryws.CloseReplaced) }
 
 func (native) drainFrame(jitter float64) closeFrame {
 	reconnectAfter := time.Duration(jitter * float64(drainSpread))

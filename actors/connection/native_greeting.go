@@ -32,7 +32,8 @@ type readyLimits struct {
 	FrameWindowMs int64 `json:"frameWindowMs"`
 }
 
-// greeting returns the event "resumed" or "ready". Before "ready" it sends "reset" if the session to resume has ended.
+// greeting returns the event "resumed" or "ready". If the client asked for a session that could not be resumed,
+// greeting first sends the event "reset" itself.
 func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 	token := sessionPrefix + l.server.sessionToken(l.sessionKey)
 	if l.resumed != nil {
@@ -64,7 +65,7 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 
 // overview asks the user actor for the user's communities and unread messages.
 func (l *loginAttempt) overview(ctx context.Context) (*protocol.Overview, error) {
-	m := &protocol.AskOverview{Owner: l.caller.Owner, Unread: !l.withoutUnread} // Owner: of the instance
+	m := &protocol.AskOverview{Owner: l.caller.Owner, Unread: !l.withoutUnread} // Owner: the user owns the instance
 	id := l.caller.UserID.String()
 	o, err := cluster.ReplyAs[protocol.Overview](l.server.cfg.Node.Ask(ctx, string(protocol.KindUser), id, m))
 	if err == nil && o.Communities == nil {
@@ -73,7 +74,7 @@ func (l *loginAttempt) overview(ctx context.Context) (*protocol.Overview, error)
 	return o, err
 }
 
-// groups returns all groups of the user. The overview contains only groups with unread messages.
+// groups returns all direct message groups of the user. The overview contains only groups with unread messages.
 func (l *loginAttempt) groups(overview *protocol.Overview) []protocol.GroupOverview {
 	withUnread := make(map[protocol.GroupID]protocol.GroupOverview, len(overview.Groups))
 	for _, g := range overview.Groups {

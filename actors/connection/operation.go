@@ -23,11 +23,10 @@ func (c *conn) runAfterGreeting(r *request) {
 // enqueueRequest runs a request as soon as the requests before it are delivered.
 func (c *conn) enqueueRequest(r *request) {
 	c.requests.add(r)
-	c.startRequests()
+	c.startRunnableRequests()
 }
 
-// startRequests starts the requests that need not wait for others any more.
-func (c *conn) startRequests() {
+func (c *conn) startRunnableRequests() {
 	c.requests.startRunnable(func(r *request) {
 		c.goroutines++
 		r.conn, r.caller, r.accountRevision = c, c.caller, c.accountRevision
@@ -35,7 +34,7 @@ func (c *conn) startRequests() {
 	})
 }
 
-// runRequest runs on a goroutine of its own. It checks the login again, runs the operation and returns the request to its connection.
+// runRequest rechecks the login, runs the operation, and posts the result to the connection. It has its own goroutine.
 func (s *Server) runRequest(r *request) {
 	// Not canceled when the client disconnects: the operation may have changed something already.
 	ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
@@ -43,7 +42,7 @@ func (s *Server) runRequest(r *request) {
 	ctx = cluster.WithDelivered(ctx, func() { // runs when the request is in the mailbox of its actor
 		r.delivered.Store(true)
 		if r.conn.requests.hasWaiting.Load() {
-			r.conn.post((*conn).startRequests)
+			r.conn.post((*conn).startRunnableRequests)
 		}
 	})
 	caller, revision, err := s.cfg.Accounts.Recheck(ctx, *r.caller, r.accountRevision)
@@ -92,12 +91,12 @@ func (c *conn) onRequestDone(r *request) {
 		c.codec.sendResult(c, r)
 	}
 	c.requests.remove(r)
-	c.startRequests()
+	c.startRunnableRequests()
 	c.reduceBacklog(r.weight)
 }
 
-// setPresence sets whether the user is idle: {"idle":true} means idle, and any other payload active. Clients
-// repeat this as their heartbeat, which the server does not need: it refreshes open connections itself.
+// setPresence records whether the user is idle: {"idle":true} means idle, and any other payload means active. Clients
+// resend the same value as a heartbeat. Such repeats are ignored, because the server refreshes connections itself.
 func (c *conn) setPresence(payload json.RawMessage) {
 	var m struct {
 		Idle any `json:"idle"`

@@ -9,8 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// rateLimit is a token bucket. Each event takes a token, and an empty bucket is full again after the window. The state
-// of a bucket is fullAt: when it will be full (GCRA, ITU-T I.371). Times are those of socket.Now.
+// rateLimit describes a token bucket, from which each event takes a token. The whole state of a bucket is one number,
+// fullAt: the time, by socket.Now, at which the bucket will be full again (GCRA, ITU-T I.371).
 type rateLimit struct {
 	interval int64 // nanoseconds until a bucket gets another token
 	window   int64 // nanoseconds until an empty bucket is full
@@ -30,13 +30,13 @@ func (r rateLimit) take(fullAt, now int64) (newFullAt int64, ok bool) {
 	return newFullAt, true
 }
 
-// quota limits the events that a user sends to this node. Those of the same protocol.EventGroup share a limit.
+// quota limits the events that a user sends to this node. Events of the same protocol.EventGroup share a limit.
 type quota struct {
 	buckets [protocol.EventGroups]atomic.Int64 // fullAt of a token bucket for each group
 
 	// Guarded by the mutex of quotas.
 	connections int
-	releasedAt  int64 // when a connection ended last
+	releasedAt  int64 // when the user last lost a connection
 }
 
 // quotas holds the quotas of users. Each remains until its buckets are full, so that reconnecting gains nothing.
@@ -66,8 +66,7 @@ func (q *quotas) allow(userQuota *quota, group protocol.EventGroup, now int64) b
 	}
 }
 
-// countOnline returns the number of users with connections.
-func (q *quotas) countOnline() int {
+func (q *quotas) countOnlineUsers() int {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	return q.online
@@ -123,14 +122,13 @@ type loginFailures struct {
 
 func (f *loginFailures) init(rate rateLimit) { f.rate, f.fullAt = rate, map[string]int64{} }
 
-// add counts a failed login.
-func (f *loginFailures) add(address string, now int64) {
+func (f *loginFailures) record(address string, now int64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.fullAt[address], _ = f.rate.take(f.fullAt[address], now) // an empty bucket stays empty
 }
 
-// exceeded reports whether an address has no token left. If so, it may try again after retryAfter.
+// exceeded reports whether an address has no token left. If so, it gets its next token after retryAfter.
 func (f *loginFailures) exceeded(address string, now int64) (retryAfter time.Duration, exceeded bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -30,9 +30,9 @@ type ownerAnswer struct {
 // rebuildSession makes a session to replace one whose node has failed. The client has sent its position in each stream.
 // The owners of these conversations return the events after it.
 //
-// Example: the client has seen message 41 of channel A and message 7 of channel B, which it may not read any more. The
-// session begins with a gap event that names B, followed by the messages of A from 42 on. The gap event also says that
-// events of streams may be missing that the client did not name (OtherData).
+// Example: the client has seen message 41 of channel A and message 7 of channel B, but has since lost access to B. The
+// session begins with a gap event that names B, followed by the messages of A from 42 on. The gap event always sets
+// OtherData, which warns the client that it may also have missed events outside the streams that it named.
 //
 // It returns nil if the client named no conversation that it may read.
 func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTaken {
@@ -44,7 +44,7 @@ func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTake
 	gap := protocol.Gap{Messages: slices.AppendSeq([]string{}, maps.Keys(notAsked)), Changes: []string{}, OtherData: true}
 	taken := &protocol.SessionTaken{
 		Fate: protocol.SessionResumed, Seqs: map[string]protocol.SeqMark{}, Revs: map[string]protocol.RevMark{},
-		Events: make([]protocol.MissedEvent, 1), // the first is the gap event
+		Events: make([]protocol.MissedEvent, 1), // reserved for the gap event, which is set at the end
 	}
 	totalBytes := 0
 	for range asked {
@@ -68,15 +68,15 @@ func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTake
 			gap.Changes = append(gap.Changes, stream)
 		}
 	}
-	taken.Newest = taken.Seqs        // the newest messages; the session lacks none before them
+	taken.Newest = taken.Seqs        // the session has every message up to the newest of each stream
 	payload, _ := json.Marshal(&gap) // cannot fail for these types
 	taken.Events[0] = protocol.MissedEvent{Name: "gap", Payload: payload}
 	taken.LastEvent = l.toResume.lastEvent + int64(len(taken.Events)) // the client's numbers continue
 	return taken
 }
 
-// askOwners asks the owners of the conversations that the client named and the user may read. The channel receives an
-// answer from each; asked is their number. notAsked are conversations that were deleted or that the user has left.
+// askOwners queries the owner of each conversation that the client named and the user may read. asked is the number of
+// answers to expect. notAsked has the remaining named streams, such as channels that were deleted or that the user left.
 func (l *loginAttempt) askOwners(
 	ctx context.Context,
 ) (answers <-chan ownerAnswer, asked int, notAsked map[string]rookeryws.Position) {

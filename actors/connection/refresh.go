@@ -12,14 +12,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// One of fullCheckEvery refreshes is a full check: about one every eight minutes. It loads the account and the rooms
-// even if no message about a change has reached this node, because such a message can be lost.
+// Every 16th refresh, about once every eight minutes, is a full check. It reloads the account and the rooms even
+// if this node was not notified of a change, because such a notification can be lost.
 const fullCheckEvery = 16
 
 // unknownVersion is different from every version of the rooms.
 const unknownVersion = -1
 
-// refresh checks the login, renews the presence, and joins new rooms. During a refresh it only requests another one.
+// refresh checks the login, renews the presence, and joins new rooms. If a refresh is running, a second one follows it.
 func (c *conn) refresh() {
 	if c.refreshing {
 		c.refreshRequested = true
@@ -48,7 +48,7 @@ func (c *conn) refresh() {
 type refreshTask struct {
 	server          *Server
 	socket          *socket.Socket
-	conn            *conn // used only to post to it, and for its pid
+	conn            *conn // the goroutine may use only conn.post and conn.pid
 	caller          *protocol.Caller
 	accountRevision uint32
 	roomsVersion    int64 // of the rooms that are joined
@@ -56,7 +56,7 @@ type refreshTask struct {
 	parked          bool
 	fullCheck       bool // see fullCheckEvery
 
-	// Set while the refresh runs, as are caller, accountRevision and roomsVersion.
+	// Results. The refresh also updates caller, accountRevision and roomsVersion above.
 	accountChanged bool
 	err            error // ErrUnauthorized: the login was revoked
 }
@@ -67,7 +67,7 @@ func (t *refreshTask) checkAccount(ctx context.Context) error {
 	accounts := t.server.cfg.Accounts
 	knownRevision := t.accountRevision
 	if t.fullCheck {
-		knownRevision = accounts.Revision(t.caller.UserID) - 1 // another revision makes Recheck load the account
+		knownRevision = accounts.Revision(t.caller.UserID) - 1 // outdated on purpose, so that Recheck reads the account
 	}
 	caller, revision, err := accounts.Recheck(ctx, *t.caller, knownRevision)
 	switch {
@@ -84,7 +84,7 @@ func (t *refreshTask) checkAccount(ctx context.Context) error {
 func (t *refreshTask) syncRooms(ctx context.Context) error {
 	heartbeat := &protocol.Heartbeat{Connect: *t.server.connectMessage(t.caller, t.idle)}
 	heartbeat.Parked = t.parked
-	rooms, err := t.server.askUser(ctx, t.caller, heartbeat) // returns only their version
+	rooms, err := t.server.askUser(ctx, t.caller, heartbeat) // the answer has only the version of the rooms
 	knownVersion := t.roomsVersion
 	if t.fullCheck {
 		knownVersion = unknownVersion // so that the rooms are joined again in any case
@@ -113,7 +113,7 @@ func (c *conn) onRefreshDone(t *refreshTask) {
 	switch {
 	case c.state != stateLive && c.state != stateParked: // the connection closes already
 	case errors.Is(t.err, protocol.ErrUnauthorized):
-		c.onLoginRevoked("", false) // the reason is not known, and there is no new login
+		c.onLoginRevoked("" /* reason unknown */, false /* no new login */)
 	case t.err != nil:
 		c.server.cfg.Log.Warn("presence and rooms of a connection were not refreshed; the next heartbeat tries again",
 			"user", c.caller.UserID.String(), "error", t.err)
@@ -123,8 +123,8 @@ func (c *conn) onRefreshDone(t *refreshTask) {
 	}
 }
 
-// onHeartbeatDue refreshes the connection, unless the client caused a refresh recently. It refreshes a parked
-// connection only every other time, which is enough to keep it registered.
+// onHeartbeatDue refreshes the connection, unless that was done less than half a heartbeat interval ago. A parked
+// connection is refreshed only at every second heartbeat, which is enough to keep it registered with the user actor.
 func (c *conn) onHeartbeatDue() {
 	minInterval := c.server.cfg.Limits.Heartbeat / 2
 	if c.state == stateParked {
@@ -136,7 +136,7 @@ func (c *conn) onHeartbeatDue() {
 	}
 }
 
-// maxRoomSyncs is how often joinRooms tries to join rooms that keep changing.
+// maxRoomSyncs limits the rounds of joinRooms, in case the rooms keep changing.
 const maxRoomSyncs = 20
 
 // connectMessage returns the message that registers a connection with the user actor.
@@ -153,13 +153,13 @@ func (s *Server) askUser(ctx context.Context, caller *protocol.Caller, msg any) 
 // joinRooms asks the user actor for the user's rooms, subscribes a socket to them, and returns them. request is a
 // *protocol.Connect or a *protocol.SyncTopics.
 //
-// The rooms may change after the actor has read them, for example because somebody creates a channel. The relay then
-// moves all subscribed sockets, but may not have this one yet. So if the relay has moved any sockets in the meantime,
-// joinRooms asks again, until the answer stays the same.
+// The rooms may change between the actor's read and the subscription, for example when somebody creates a channel. The
+// relay then moves only the sockets that are already subscribed, and would skip this one. So if the relay has moved any
+// sockets in the meantime, joinRooms asks again, and subscribes again if the answer differs.
 func (s *Server) joinRooms(
 	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, request any,
 ) (*protocol.Connected, error) {
-	var joined *protocol.Connected
+	var joined *protocol.Connected // the rooms that the previous round subscribed to
 	for range maxRoomSyncs {
 		movesBefore := s.cfg.Relay.Moves()
 		rooms, err := s.askUser(ctx, caller, request)

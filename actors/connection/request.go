@@ -15,27 +15,27 @@ type request struct {
 	id         int64           // number that the client chose, repeated in the answer
 	wantsReply bool
 	weight     int32         // in the backlog, until the request is done
-	window     *memberWindow // that the result is for; nil for most requests
+	window     *memberWindow // the window whose rows the request reads; nil for most requests
 	internal   bool          // the connection itself made the request, and sends no answer
 
 	running   bool
 	delivered atomic.Bool // the request is in the mailbox of its actor
 
-	// Set when the request starts. While it runs, only the worker uses these fields.
-	conn            *conn            // used only to post to it, and to read requests.hasWaiting
+	// Set when the request starts. While it runs, only its goroutine uses these fields.
+	conn            *conn            // the goroutine may use only conn.post and conn.requests.hasWaiting
 	caller          *protocol.Caller // with the rights that the operation uses
 	accountRevision uint32           // of caller
-	accountChanged  bool             // the worker has changed caller
+	accountChanged  bool             // the goroutine has replaced caller
 	result          any
 	err             error
 }
 
-// actorKind returns the kind of actor that executes the request. Empty means that its order does not matter.
+// actorKind returns the kind of actor that executes the request. "" means that the request may run in any order.
 func (r *request) actorKind() protocol.Kind {
 	switch {
-	case r.op.Home == protocol.KindEdge, r.op.Key == protocol.KeyNew: // no actor, or one that has no other requests yet
+	case r.op.Home == protocol.KindEdge, r.op.Key == protocol.KeyNew: // needs no actor, or creates a new one
 		return ""
-	case r.op.Home == protocol.KindDM: // shares one order with KindChannel, which has some operations for groups, too
+	case r.op.Home == protocol.KindDM: // counts as KindChannel, because some channel operations also serve groups
 		return protocol.KindChannel
 	default:
 		return r.op.Home
@@ -45,7 +45,7 @@ func (r *request) actorKind() protocol.Kind {
 // requests are the unanswered requests in the order of the client. Only the actor uses them, except for hasWaiting.
 type requests struct {
 	list []*request
-	// hasWaiting: some requests may wait for the delivery of earlier ones. Only then do the workers report deliveries.
+	// hasWaiting is true if a request may be waiting for an earlier one. Only then are deliveries reported to the actor.
 	hasWaiting atomic.Bool
 }
 

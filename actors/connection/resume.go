@@ -26,7 +26,7 @@ type resumeRequest struct {
 	lastEvent int64                         // native: number of the last event that the client received
 	positions map[string]rookeryws.Position // native: the client's position in each stream, see rebuildSession
 
-	resetReason protocol.SessionFate // why no node could hand over the session
+	resetReason protocol.SessionFate // why no node handed over the session; sent only if the client gets a new one
 }
 
 // resumeSession takes the session that the client wants to resume from its node, or rebuilds it, and sets
@@ -38,16 +38,16 @@ func (l *loginAttempt) resumeSession(ctx context.Context) {
 	}
 	taken := l.takeSession(ctx)
 	if taken != nil && taken.Fate == protocol.SessionResumed {
-		// The key stays: Socket.IO clients compare it, and a native client may have missed the greeting with a new one.
+		// The session keeps its key. Socket.IO clients compare it, and a native client might never receive a new key.
 		l.resumed, l.sessionKey = taken, l.toResume.key
 		return
-	}
-	if len(l.toResume.positions) > 0 {
-		l.resumed = l.rebuildSession(ctx)
 	}
 	l.toResume.resetReason = protocol.SessionUnknown
 	if taken != nil {
 		l.toResume.resetReason = taken.Fate
+	}
+	if len(l.toResume.positions) > 0 {
+		l.resumed = l.rebuildSession(ctx)
 	}
 }
 
@@ -63,7 +63,7 @@ func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 	m := &protocol.TakeSession{
 		Node: node.ID(), Key: requested.key, User: l.caller.UserID, Login: l.caller.Session, Native: l.codec.isNative(),
 		Offset: requested.offset, LastEvent: requested.lastEvent,
-		RequestID: protocol.AnyID(protocol.NewRandomID[struct{}]()), // by which a node recognizes a late repetition of m
+		RequestID: protocol.AnyID(protocol.NewRandomID[struct{}]()), // lets a node recognize a late copy of m
 	}
 	members := node.View().Members
 	answers := make(chan *protocol.SessionTaken, len(members))
@@ -85,14 +85,13 @@ func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 // sessionActorName is the name of the actor that hands over sessions. Nodes of the previous release use it too.
 const sessionActorName = "sessions"
 
-// rememberedTakes is how many of the last requests that moved a session are stored with it. A request goes to all
-// nodes, and may reach one of them seconds late. If that node has the session again by then, it refuses the request.
+// rememberedTakes is how many ids of TakeSession requests a session remembers. A request goes to all nodes, and may
+// reach one of them seconds late. If the session has moved to that node by then, the node knows the id and refuses it.
 const rememberedTakes = 8
 
 // sessionActor hands over sessions to the connections that resume them, on this and other nodes. It never waits.
 type sessionActor struct{ server *Server }
 
-// Receive implements actor.Actor.
 func (a *sessionActor) Receive(ctx actor.Context) {
 	m, ok := ctx.Message().(*protocol.TakeSession)
 	if !ok {
@@ -106,15 +105,16 @@ func (a *sessionActor) Receive(ctx actor.Context) {
 	}
 	a.server.cfg.Relay.TakeSession(s.socket, s.caller, m, func(taken *protocol.SessionTaken) {
 		taken.SocketID = s.socketID
-		lastTakes := s.takenBy[max(len(s.takenBy)-rememberedTakes+1, 0):] // leaves room for m.RequestID
-		taken.RequestIDs = append(slices.Clone(lastTakes), m.RequestID)
+		ids := append(slices.Clone(s.takenBy), m.RequestID)
+		taken.RequestIDs = ids[max(len(ids)-rememberedTakes, 0):] // only the newest
 		reply(taken, nil)
-		a.server.sessions.handovers.Add(-1)
+		a.server.sessions.handovers.Add(-1) // undoes the Add in sessions.take; a drain waits until the count is 0
 		s.conn.post((*conn).onSessionTaken)
 	})
 }
 
-// take removes the session that m asks for and returns it, or nil and the reason. It refuses a late m and other logins.
+// take removes and returns the session that m asks for, or returns nil and the reason. It refuses a late copy of a
+// request, and a request with another login or protocol than the session has.
 func (t *sessions) take(m *protocol.TakeSession) (*session, protocol.SessionFate) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

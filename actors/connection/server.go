@@ -63,13 +63,14 @@ func NewServer(cfg Config) *Server {
 		cfg.Log.Error("sessions of this node cannot continue on other sockets: their actor did not start", "error", err)
 	}
 	smallMailbox := actor.WithMailbox(actor.UnboundedLockfree()) // takes less memory than the default
-	s.props = actor.PropsFromProducer(func() actor.Actor { return &connActor{} }, smallMailbox, actor.WithDispatcher(workers.Dispatcher))
+	reuseGoroutines := actor.WithDispatcher(workers.Dispatcher)
+	s.props = actor.PropsFromProducer(func() actor.Actor { return &connActor{} }, smallMailbox, reuseGoroutines)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.background.Go(s.runHeartbeats)
 	return s
 }
 
-// Close refuses new connections and stops the server. The sockets stay open until the caller closes Config.Poller.
+// Close refuses new connections and stops the server. The sockets stay open until Config.Poller is closed.
 func (s *Server) Close() {
 	s.conns.close()
 	s.cancel()

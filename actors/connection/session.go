@@ -29,9 +29,9 @@ type session struct {
 	key      protocol.SessionKey // secret that the client must know
 	socketID string              // Socket.IO: id that the client sees, which stays the same on later sockets
 	native   bool
-	caller   *protocol.Caller // at the time of the login
-	socket   *socket.Socket   // for which the relay keeps the events
-	conn     *conn            // that the client uses, or used last
+	caller   *protocol.Caller // as it was at the time of the login
+	socket   *socket.Socket   // the relay keeps the events under this socket
+	conn     *conn            // the client's current or last connection
 	takenBy  []protocol.AnyID // ids of the last requests that moved the session, to refuse late copies of them
 }
 
@@ -56,8 +56,8 @@ func (t *sessions) add(s *session) {
 	t.byKey[s.key] = s
 }
 
-// park marks a session as parked. It reports false if another connection has taken the session, or the node has parked
-// maxParked. If the user has maxParkedPerUser, park removes the oldest one. The caller has to end its connection.
+// park marks a session as parked. It fails if another connection has taken the session, or if maxParked is reached. If
+// the user is at maxParkedPerUser, park removes and returns their oldest session, whose connection the caller must end.
 func (t *sessions) park(s *session) (removed *session, ok bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -108,7 +108,6 @@ func (t *sessions) remove(s *session) {
 	}
 }
 
-// notParked returns the sessions whose clients are connected.
 func (t *sessions) notParked() []*session {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -121,8 +120,8 @@ func (t *sessions) notParked() []*session {
 	return list
 }
 
-// stillHeld returns the sessions of a list that this node still has, and reuses the memory of the list. isSending means
-// that the node still sends the events of a session that was taken.
+// stillHeld returns those sessions of list that this node still has, and overwrites list. isSending is true while the
+// node is still sending the missed events of any session that was taken.
 func (t *sessions) stillHeld(list []*session) (held []*session, isSending bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -138,9 +137,8 @@ type SessionStats struct {
 	RateLimited uint64 // events that were refused, because their user sent too many
 }
 
-// Sessions returns the statistics of this node's sessions.
 func (s *Server) Sessions() SessionStats {
-	stats := SessionStats{Users: s.quotas.countOnline(), RateLimited: s.quotas.refused.Load()}
+	stats := SessionStats{Users: s.quotas.countOnlineUsers(), RateLimited: s.quotas.refused.Load()}
 	s.sessions.mu.Lock()
 	defer s.sessions.mu.Unlock()
 	stats.Held, stats.Parked = len(s.sessions.byKey), s.sessions.parkedCount

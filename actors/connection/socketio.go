@@ -31,7 +31,8 @@ func (socketIO) isNative() bool { return false }
 
 func (k socketIO) canResume() bool { return k.supportsRecovery }
 
-// handleFrame closes the connection after every frame that a client must not send now.
+// handleFrame decodes and handles a frame, and returns a request if the frame asks for an operation. If the frame is
+// malformed or not allowed in the current state, handleFrame aborts the connection.
 func (socketIO) handleFrame(c *conn, data []byte) *request {
 	packet, err := socketio.Decode(data)
 	if err != nil {
@@ -74,8 +75,8 @@ func (c *conn) onConnect(packet *socketio.Packet) {
 	c.logIn(token, socketIOResumeRequest(auth.PID, auth.Offset))
 }
 
-// socketIOResumeRequest returns the session that a client wants to resume, or nil for a new one. Pid is the session
-// token, and offset is that of the last event that the client received.
+// socketIOResumeRequest returns the session that a client wants to resume, or nil for a new one. pid is Socket.IO's
+// name for the session token. offset identifies the last event that the client received.
 func socketIOResumeRequest(pid, offset string) *resumeRequest {
 	if pid == "" {
 		return nil
@@ -100,7 +101,7 @@ func (k socketIO) greeting(_ context.Context, l *loginAttempt) ([]byte, error) {
 // socketID returns the id of a Socket.IO socket, which has 20 characters.
 func socketID(id protocol.ConnID) string { return base64.RawURLEncoding.EncodeToString(id[:15]) }
 
-// loginFailed sends AUTH_FAILED only for a wrong token, because clients then log out. Otherwise they reconnect.
+// loginFailed sends AUTH_FAILED only for a wrong token, because clients then log out. After abort they reconnect.
 func (socketIO) loginFailed(c *conn, err error) {
 	if retryable(err) {
 		c.abort()
@@ -153,14 +154,15 @@ func (c *conn) eventRequest(packet *socketio.Packet) *request {
 	case op == &protocol.MessageSend.Operation && isForGroup(packet.Payload):
 		c.sendException(protocol.ErrForbidden, packet.Name, packet.Payload)
 		return nil
-	case len(packet.Payload) == 0 && op.Permission != protocol.ActionNone: // it names no channel or community to check
-		c.refuseEvent(op, packet, protocol.ErrInternal) // as existing clients expect
+	case len(packet.Payload) == 0 && op.Permission != protocol.ActionNone:
+		// A permission is checked in the channel or community that the payload names, and there is no payload.
+		c.refuseEvent(op, packet, protocol.ErrInternal) // existing clients expect this error
 		return nil
 	}
 	return &request{op: op, body: packet.Payload, id: packet.AckID, wantsReply: packet.HasAck}
 }
 
-// isForGroup reports whether a message is for a group. The event sendMessage is for channels only.
+// isForGroup reports whether a message is for a direct message group. The event sendMessage refuses those.
 func isForGroup(payload json.RawMessage) bool {
 	if !bytes.Contains(payload, []byte(`"directMessageGroupId"`)) {
 		return false
@@ -195,7 +197,7 @@ func (c *conn) allowEvent(group protocol.EventGroup, packet *socketio.Packet) bo
 	return false
 }
 
-// refuseEvent informs the client that an event had no effect. op is nil for events that are no operation.
+// refuseEvent informs the client that an event had no effect. op is nil if the event has no operation.
 func (c *conn) refuseEvent(op *protocol.Operation, packet *socketio.Packet, e *protocol.Error) {
 	c.sendException(e, packet.Name, packet.Payload)
 	if op != nil && op.AckHasError && packet.HasAck {
@@ -208,7 +210,7 @@ func (c *conn) sendException(e *protocol.Error, event string, payload json.RawMe
 	c.socket.Send(socketio.AppendEvent(nil, "exception", e.Exception(event, payload)))
 }
 
-// sendResult acknowledges a request, if clients expect that of its operation. For a message they expect only its id.
+// sendResult acknowledges a request if its operation has a reply in Socket.IO. A chat message is reduced to its id.
 func (socketIO) sendResult(c *conn, r *request) {
 	if !r.wantsReply || !r.op.AckHasReply {
 		return
@@ -250,5 +252,5 @@ func (socketIO) closeRevoked(c *conn, _ string, _ bool) {
 // which would make the client reconnect.
 func (socketIO) closeReplaced(c *conn) { c.close(0, "") }
 
-// drainFrame returns an empty close frame: clients choose themselves when to reconnect.
-func (socketIO) drainFrame(float64) closeFrame { return closeFrame{} }
+// drainFrame returns the close frame for a node that shuts down. It is empty: clients choose when to reconnect.
+func (socketIO) drainFrame(_ /* jitter */ float64) closeFrame { return closeFrame{} }

@@ -78,7 +78,7 @@ type upgradeOptions struct {
 	loginTimeout time.Duration
 }
 
-// upgrade makes the request a websocket and starts its connection.
+// upgrade turns the request into a websocket and starts its connection.
 func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgradeOptions) {
 	tcp, buffered, _, err := ws.HTTPUpgrader{Protocol: options.subprotocol}.Upgrade(r, w)
 	if err != nil { // Upgrade has answered the request
@@ -126,8 +126,8 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 // recoveryParam is the query parameter by which a Socket.IO client can say whether it supports recovery: 1 or 0.
 const recoveryParam = "recovery"
 
-// supportsRecovery reports whether a Socket.IO client supports connection state recovery. It then gets the offset of
-// each event as an additional argument, which other clients would pass to their event handlers.
+// supportsRecovery reports whether a Socket.IO client supports connection state recovery. Such a client gets each
+// event's offset as an additional argument. A client without support would pass that argument to its event handlers.
 //
 // Clients without support usually do not say so, and are recognized by their request:
 //   - python-socketio and the Swift client put "transport" before "EIO" in the query, unlike the JavaScript client.

@@ -8,8 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
-// maxWindows bounds the windows of one connection.
-const maxWindows = 8
+const maxWindows = 8 // of one connection
 
 // memberWindow is the part of a member list that a native client shows. The client gets all rows once, and then the
 // changed ones.
@@ -33,14 +32,13 @@ type memberWindow struct {
 
 var errWindow = protocol.BadRequest("A window names a community and up to 100 members")
 
-// isRoster reports whether the rows come from MemberRoster.
 func (w *memberWindow) isRoster() bool { return w.operation == &protocol.MemberRoster.Operation }
 
 // windowOptions is what a client sends to open, move or close a window.
 type windowOptions struct {
 	CommunityID protocol.CommunityID `json:"communityId"`
 	Count       int                  `json:"count"`  // rows; 0 closes the window
-	After       string               `json:"after"`  // list: see protocol.ListMembers
+	After       string               `json:"after"`  // for a list: the cursor at which it begins, see protocol.ListMembers
 	Offset      *int                 `json:"offset"` // number of the first row of a roster; nil: the client wants a list
 }
 
@@ -135,11 +133,11 @@ func (c *conn) onWindowRead(window *memberWindow, result any, err error) {
 		delete(c.windows, window.community)
 		c.watchCommunities()
 		if window.opened {
-			c.sendChangedRows(window, nil, nil) // the window is empty now
+			c.sendChangedRows(window, nil /* no rows */, nil /* no groups */)
 		}
 		return
 	}
-	if !window.isRoster() { // countOnline asks which of these members are online; the rows of a roster contain that
+	if !window.isRoster() { // countOnline needs the ids; the rows of a roster already say who is online
 		window.memberIDs = memberIDsOf(rows)
 	}
 	isFirst := !window.opened

@@ -34,8 +34,8 @@ type presenceCounted struct {
 	onlineMembers []protocol.UserID // members in askedFor that are online; becomes knownOnline, so never nil
 }
 
-// countOnline asks the community how many members are online, and in a quiet community also which members of the
-// window. It asks for them one last time when the community is no longer quiet and the client begins to rely on events.
+// countOnline asks the community how many members are online. If the community is quiet, it also asks which members of
+// the window are online. It asks that once more after the community stops being quiet; from then on, events take over.
 func (c *conn) countOnline(window *memberWindow) {
 	c.goroutines++
 	node, community, ctx := c.server.cfg.Node, window.community.String(), c.server.ctx
@@ -52,7 +52,8 @@ func (c *conn) countOnline(window *memberWindow) {
 			return
 		}
 		counted.online, counted.quiet = presence.Online, presence.TooManyOnline
-		if isRoster || !counted.quiet && !wasQuiet { // the rows of a roster, or events, say which members are online
+		reliesOnEvents := !counted.quiet && !wasQuiet
+		if isRoster || reliesOnEvents { // the client learns from the rows or from events who is online
 			return
 		}
 		online := &protocol.OnlineMembers{}
@@ -83,7 +84,7 @@ func (c *conn) onPresenceCounted(counted *presenceCounted) {
 	if counted.askedFor != nil {
 		c.sendPresenceChanges(window, counted)
 	}
-	if counted.quiet || window.knownOnline != nil { // after a failed request only knownOnline shows that it was quiet
+	if counted.quiet || window.knownOnline != nil { // if the request failed, knownOnline shows that the community was quiet
 		c.schedulePresencePoll(window)
 	}
 }
@@ -119,7 +120,7 @@ func (c *conn) sendPresenceChanges(window *memberWindow, counted *presenceCounte
 	}
 }
 
-// schedulePresencePoll calls onPresencePollDue after presencePollInterval, unless that is scheduled.
+// schedulePresencePoll calls onPresencePollDue after presencePollInterval, unless a call is already scheduled.
 func (c *conn) schedulePresencePoll(window *memberWindow) {
 	if !window.pollScheduled {
 		window.pollScheduled = true
@@ -140,7 +141,6 @@ func (c *conn) onPresencePollDue(window *memberWindow) {
 	}
 }
 
-// memberIDsOf returns the users of member list rows.
 func memberIDsOf(rows []json.RawMessage) (users []protocol.UserID) {
 	for _, row := range rows {
 		var r struct {
