@@ -12,8 +12,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// createGroup creates a group with other users. For only one other user it returns their one-to-one conversation if
-// there is one. It replies when the sockets of all members are in the room of the group.
+// createGroup creates a group with other users. With only one other user, it returns the existing one-to-one
+// conversation, if any. It replies when the sockets of all members are in the room of the group.
 func (s *State) createGroup(t turn.Turn, req protocol.CreateDirect) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -48,7 +48,7 @@ func admitMembers(id protocol.GroupID, members []protocol.UserID) turn.Outcome {
 	}
 }
 
-// notifyGroups notifies groups of two users that one blocks or unblocks the other, and replies after their answers.
+// notifyGroups informs the groups that one member has blocked or unblocked the other. It replies after they answer.
 func (s *State) notifyGroups(groups []protocol.GroupID, blocked bool) turn.Outcome {
 	success := turn.Outcome{Reply: &protocol.Success{Success: true}}
 	out := success // this reply is sent if there are no Asks

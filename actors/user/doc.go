@@ -1,4 +1,4 @@
-// Package user contains the actor of a user, which knows the user's sockets on all nodes, and so whether he is online.
+// Package user contains the actor of a user, which knows the user's sockets on all nodes, and so whether the user is online.
 //
 // The actor replies to a new socket with the rooms that it joins (protocol.Connect), changes the rooms of connected
 // sockets when a community admits or removes the user, publishes events for the user's own devices, publishes presence,
@@ -11,9 +11,9 @@
 // happens next. Commit reads or writes Postgres on a goroutine of its own; turn.CommitThen, turn.QueryThen and
 // turn.QueryAndReply return an Outcome with a Commit. Asks are requests to other actors. The function that follows
 // Commit or Asks runs in a new turn without a Caller, and returns the next Outcome. Messages are sent to other actors
-// and not answered. Timers are sent to this actor. Events go to the nodes with sockets of the user, or to all if
-// ToAllNodes is set. Turn.Owner identifies this actor and the command to Postgres, but Caller.Owner means that the user
-// is an instance owner. Structural handlers run one after the other, each with its Commit.
+// and not answered. Timers are sent to this actor. Events go to the nodes with sockets of the user, or to all nodes if
+// ToAllNodes is set. A handler marked Structural waits until the previous such handler and its Commit have finished.
+// Turn.Owner tells Postgres which actor and command is writing. Caller.Owner is unrelated: the user owns the instance.
 //
 // # Terms
 //
@@ -23,7 +23,7 @@
 //   - A client is idle while the user is away from the screen, and active otherwise.
 //   - A parked socket has lost its client, which may connect again and resume the session.
 //   - An activation is the actor from its loading on a node until it stops. After a failover a new activation knows no
-//     sockets. It is settled after deadAfter, when all sockets have had time to register.
+//     sockets. It is settled after 90 s (deadAfter), when all sockets have had time to register.
 //   - errors.Is compares only the codes of protocol errors. So protocol.NotFound("") stands for every "not found".
 //
 // # A user goes offline
@@ -31,11 +31,11 @@
 //  1. Ada's last connection breaks. Her page may only be reloading, so the actor waits for gracePeriod. If a
 //     client connects before it ends, nothing is published. After a logout there is no grace period.
 //  2. The actor reports to Ada's communities that she is offline (protocol.MemberPresence). Each replies whether that is
-//     new to it, and whether it is small enough for events about single members.
+//     news to it, and whether so few members are online that it publishes the presence of each.
 //  3. The actor publishes one event, userOffline, to these communities, to Ada's friends and to her groups.
 //
-// An activation that is not settled sends events to all nodes. If a socket of an earlier activation closes before any
-// client has connected, the user is published as offline only when it is settled: other sockets may still register.
+// An activation that is not settled sends events to all nodes. It may learn that a socket has closed before any client
+// has registered. It then waits until it is settled to publish the user as offline: other sockets may still register.
 //
 // # Concurrency
 //
@@ -44,7 +44,7 @@
 //
 // # What it does not do
 //
-// It writes to no socket; the relay of each node does. Nothing prevents that two activations run for a moment. This
+// It writes to no socket; the relay of each node does. Two activations of a user may overlap for a moment. This
 // does no harm: last_seen only rises, and changes of the user's data lock their rows in Postgres.
 //
 // # Decisions

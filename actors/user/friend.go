@@ -17,7 +17,7 @@ var (
 // Values for the parameter deleted: whether a change has stored or deleted a friendship or a friend request.
 const isStored, isDeleted = false, true
 
-// requestFriend sends a friend request, or accepts that of the other user. The id identifies repeated requests.
+// requestFriend sends a friend request, or accepts one that the other user has sent. req.ID identifies a retry.
 func (s *State) requestFriend(t turn.Turn, req protocol.RequestFriend) (turn.Outcome, error) {
 	if req.UserID == s.id {
 		return turn.Outcome{}, protocol.Forbidden("Cannot send friend request to yourself")
@@ -56,12 +56,12 @@ func (s *State) removeFriend(t turn.Turn, req protocol.RemoveFriend) (turn.Outco
 	})
 }
 
-// answerConditions returns the conditions under which the user may accept or decline a friend request: he must have
-// received it. User A of a Friendship has sent the request to user B. forbidden is the error text for others.
-func (s *State) answerConditions(forbidden string) persistence.FriendChange {
+// answerConditions returns the conditions for accepting or declining a friend request: it is pending, and this user is
+// its recipient (UserBID; the sender is UserAID). Any other user gets an error with forbiddenText.
+func (s *State) answerConditions(forbiddenText string) persistence.FriendChange {
 	return persistence.FriendChange{
 		RequiredStatus: protocol.FriendPending, Allowed: func(f protocol.Friendship) bool { return f.UserBID == s.id },
-		Unknown: errNoRequest, Forbidden: protocol.Forbidden(forbidden), Conflict: errNotPending,
+		Unknown: errNoRequest, Forbidden: protocol.Forbidden(forbiddenText), Conflict: errNotPending,
 	}
 }
 
@@ -72,7 +72,7 @@ func (s *State) changeFriendship(t turn.Turn, id protocol.FriendshipID, change p
 	})
 }
 
-// publishFriendship stores or deletes a friendship or a friend request with write, and notifies both users. After a
+// publishFriendship calls write, which stores or deletes a friendship or a request, and notifies both users. After a
 // deletion the reply is Success, otherwise the friendship.
 func publishFriendship(deleted bool, write func(context.Context) (protocol.Friendship, error)) (turn.Outcome, error) {
 	return turn.QueryThen(write, func(_ turn.Turn, f protocol.Friendship) (turn.Outcome, error) {
@@ -118,9 +118,8 @@ func (s *State) unblockUser(_ turn.Turn, req protocol.UnblockUser) (turn.Outcome
 	})
 }
 
-// changeBlock stores with write that the user blocks or unblocks another user. Then it notifies the groups of these two
-// users and the user's devices. If the block has ended a friendship, write returns the friendship, and changeBlock
-// notifies the devices of both users.
+// changeBlock calls write to store a block or its removal. Then it notifies the groups of the two users, and this
+// user's devices. If the block ended a friendship, write returns it, and the devices of both users are notified.
 func (s *State) changeBlock(
 	other protocol.UserID, blocked bool, write func(context.Context) (*protocol.Friendship, error),
 ) (turn.Outcome, error) {

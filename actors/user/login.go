@@ -8,9 +8,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// changePassword stores a new password and ends all logins. Before it replies, all nodes refuse their tokens. The
-// sockets of the caller's login stay open until the HTTP server has issued new tokens, because their clients would at
-// once connect again with the old ones.
+// changePassword stores a new password and ends all logins. Before it replies, all nodes refuse the old tokens. The
+// sockets of the caller's own login stay open until the HTTP server has issued new tokens. If they closed earlier, their
+// clients would reconnect at once with the old tokens.
 func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -22,7 +22,7 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 	return turn.QueryThen(func(ctx context.Context) (bool, error) {
 		return s.db.ChangePassword(ctx, change)
 	}, func(later turn.Turn, changed bool) (turn.Outcome, error) {
-		if !changed { // another change has replaced the password that package dispatch has checked
+		if !changed { // the password was changed by another request after package dispatch verified it
 			return turn.Outcome{}, protocol.Forbidden("Current password is incorrect")
 		}
 		out, err := s.endSessions(later, &protocol.EndSessions{ // only t, the first turn, has a Caller
@@ -35,7 +35,7 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 }
 
 // endSessions makes all nodes close the sockets of logins that have ended. Clients show the reason. The user leaves the
-// calls that he has joined with these logins.
+// calls that were joined with these logins.
 func (s *State) endSessions(t turn.Turn, m *protocol.EndSessions) (turn.Outcome, error) {
 	if m.HasNewLogin { // the client connects again with a new login, so there is a grace period
 		s.brokenAt = t.Now
@@ -70,8 +70,8 @@ func (s *State) closeDeletedAccount(t turn.Turn, m *protocol.AccountDeleted) (tu
 	return thenLeaveCalls(t, out, false /* leave all calls */), err
 }
 
-// leaveCalls removes the user from all calls. With OnlyOfEndedLogins it removes him only from the calls that he has
-// joined with a login that has ended. The actors of the calls find out which calls these are.
+// leaveCalls removes the user from all calls. With OnlyOfEndedLogins, the user leaves only the calls that were joined
+// with a login that has ended. The actors of the calls find out which calls these are.
 func (s *State) leaveCalls(_ turn.Turn, m *protocol.LeaveCalls) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) ([]protocol.AnyID, error) {
 		return s.db.CallsOf(ctx, s.id)
@@ -88,8 +88,8 @@ func (s *State) leaveCalls(_ turn.Turn, m *protocol.LeaveCalls) (turn.Outcome, e
 	})
 }
 
-// thenLeaveCalls returns out with a message to this actor itself, which leaveCalls handles. A call of leaveCalls would
-// return a Commit, and then the other effects of out would be ignored.
+// thenLeaveCalls adds a message to out that makes this actor run leaveCalls in a later turn. Running leaveCalls directly
+// would return a Commit, and package turn would then ignore the other effects of out.
 func thenLeaveCalls(t turn.Turn, out turn.Outcome, onlyOfEndedLogins bool) turn.Outcome {
 	leave := &protocol.LeaveCalls{OnlyOfEndedLogins: onlyOfEndedLogins}
 	out.Messages = append(out.Messages, turn.Message{Kind: t.Self.Kind, ID: t.Self.ID, Msg: leave})

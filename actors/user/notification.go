@@ -34,7 +34,7 @@ func (s *State) deleteNotification(_ turn.Turn, req protocol.DeleteNotification)
 	return turn.CommitThen(func(ctx context.Context) error { return s.db.DeleteNotification(ctx, s.id, req.ID) }, turn.ReplyWith(&protocol.None{}))
 }
 
-// markAllNotificationsRead marks all notifications as read, and replies with their number.
+// markAllNotificationsRead marks all notifications as read, and replies with how many it marked.
 func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotifications) (turn.Outcome, error) {
 	return turn.QueryAndReply(func(ctx context.Context) (protocol.Count, error) {
 		n, err := s.db.ReadNotifications(ctx, s.id)

@@ -11,7 +11,7 @@ import (
 // last_seen is a column in Postgres. It has the time at which the user was last online.
 const (
 	lastSeenInterval = time.Minute     // between two writes of last_seen while the user is online
-	recentlySeen     = 2 * time.Minute // a user with a newer last_seen may be online, although no socket has registered yet
+	recentlySeen     = 2 * time.Minute // a user seen this recently may be online, even if no socket has registered yet
 )
 
 // Timer messages.
@@ -23,7 +23,7 @@ type (
 // nextTurn returns a timer that fires at once, so that the handler of msg runs as the next turn.
 func nextTurn(msg any) turn.Timer { return turn.Timer{Msg: msg} }
 
-// goOnline makes the user online, because a client has connected. The timers publish that.
+// goOnline makes the user online, because a client has connected. The returned timer publishes the change.
 func (s *State) goOnline() []turn.Timer {
 	s.online, s.gracePeriodEnd, s.offlineWhenSettled = true, 0, false
 	if s.publishedOnline {
@@ -42,11 +42,12 @@ func (s *State) startGracePeriodIfNoClient(t turn.Turn) []turn.Timer {
 		if s.offlineWhenSettled || s.isSettled(t.Now) {
 			return nil
 		}
-		// An earlier activation may have published that the user is online. Then settle publishes the opposite.
+		// An earlier activation may have published that the user is online. State.settle will correct that.
 		s.offlineWhenSettled = true
-		return []turn.Timer{{After: deadAfter - time.Duration(t.Now-s.loadedAt)*time.Millisecond, Msg: &settleTimer{}}}
+		sinceLoad := time.Duration(t.Now-s.loadedAt) * time.Millisecond
+		return []turn.Timer{{After: deadAfter - sinceLoad, Msg: &settleTimer{}}}
 	}
-	if s.gracePeriodEnd != 0 { // heartbeats and removals of parked sockets must not prolong it
+	if s.gracePeriodEnd != 0 { // a grace period is running; heartbeats and removals of parked sockets must not prolong it
 		return nil
 	}
 	s.gracePeriodEnd = t.Now + milliseconds(gracePeriod)
@@ -57,22 +58,22 @@ func (s *State) startGracePeriodIfNoClient(t turn.Turn) []turn.Timer {
 // another client is connected or may come back.
 func (s *State) goOfflineIfNoClient(t turn.Turn) []turn.Timer {
 	mayComeBack := s.brokenAt != 0 && t.Now-s.brokenAt < milliseconds(gracePeriod)
-	if connected, _ := s.countClients(); connected == 0 && s.online && !mayComeBack && !s.mayMissSockets(t) {
+	if connected, _ := s.countClients(); connected == 0 && s.online && !mayComeBack && !s.mayHaveUnknownSockets(t) {
 		return s.goOffline(t)
 	}
 	return s.startGracePeriodIfNoClient(t)
 }
 
-// goOffline makes the user offline without a grace period. The timers publish that.
+// goOffline makes the user offline without a grace period. The returned timer publishes the change.
 func (s *State) goOffline(t turn.Turn) []turn.Timer {
 	s.online, s.gracePeriodEnd = false, 0
 	s.recordSeen(t.Now)
 	return []turn.Timer{nextTurn(&presenceTimer{})}
 }
 
-// mayMissSockets reports whether the user may have sockets that have not registered with this activation yet: an
-// earlier activation has written last_seen a moment ago.
-func (s *State) mayMissSockets(t turn.Turn) bool {
+// mayHaveUnknownSockets reports whether the user may have sockets that have not registered with this activation yet.
+// That is so if this activation is new, and an earlier one wrote last_seen a moment ago.
+func (s *State) mayHaveUnknownSockets(t turn.Turn) bool {
 	isNewActivation := !s.isSettled(t.Now) && s.lastSeenWritten == 0
 	return isNewActivation && s.user.LastSeen != nil && t.Now-*s.user.LastSeen < milliseconds(recentlySeen)
 }
@@ -108,11 +109,11 @@ func (s *State) publishPresence(t turn.Turn, _ *presenceTimer) (turn.Outcome, er
 	return out, nil
 }
 
-// presenceReported publishes the event to the communities, friends and groups after the communities have answered. If
-// all answer that they knew this already, an earlier activation has published it.
+// presenceReported runs when the communities have answered, and publishes the event to them and to friends and groups.
+// If every community knew the presence already, an earlier activation has published it, and nothing is published.
 func (s *State) presenceReported(online bool, communities []protocol.CommunityID, answers []turn.Answer) turn.Outcome {
 	topics := []protocol.Topic{protocol.UserTopic(s.id)}
-	mayBeNew := len(communities) == 0 // then nobody knows whether it is new
+	mayBeNew := len(communities) == 0 // without communities, nobody can say that it is already known
 	for i, a := range answers {
 		reply, answered := a.Reply.(*protocol.PresenceAnswer)
 		mayBeNew = mayBeNew || !answered || reply.Changed
@@ -123,8 +124,8 @@ func (s *State) presenceReported(online bool, communities []protocol.CommunityID
 	if !mayBeNew {
 		return s.endPublishing(turn.Outcome{})
 	}
-	// A deleted user's groups are notified by the instance. With a Commit, package turn would ignore the CloseSockets that
-	// closeDeletedAccount adds to this outcome.
+	// For a deleted account the event is published without the Commit below, because a Commit would make package turn
+	// ignore the CloseSockets that closeDeletedAccount adds. The instance actor notifies the user's groups.
 	if s.noAccount {
 		return s.endPublishing(s.presenceEvent(online, topics))
 	}
@@ -163,7 +164,7 @@ func (s *State) refreshPresence(t turn.Turn) turn.Outcome {
 	if t.Now-s.lastSeenWritten >= milliseconds(lastSeenInterval) {
 		s.recordSeen(t.Now)
 	}
-	// While a publication is in progress, publishPresence reports.
+	// A publication that is pending or in progress makes its own report.
 	if t.Now-s.reportedAt < milliseconds(reportInterval) || !s.publishedOnline || s.publishingPresence {
 		return out
 	}
@@ -181,8 +182,8 @@ func (s *State) onlineReport(community protocol.CommunityID) turn.Message {
 }
 
 // repeatPresenceReport answers a community that considers the user online, but has received no report for some minutes.
-// If the user is offline, an earlier activation has failed before it could publish that, so repeatPresenceReport does.
-// All sockets have had time to register, even if the activation is not settled.
+// If the user is offline, an earlier activation failed before publishing that, so it is published now. There is no need
+// to wait until this activation is settled: during those minutes, any open socket would have registered.
 func (s *State) repeatPresenceReport(t turn.Turn, m *protocol.RepeatMemberPresence) (turn.Outcome, error) {
 	if s.online {
 		return turn.Outcome{Messages: []turn.Message{s.onlineReport(m.Community)}}, nil
@@ -199,7 +200,7 @@ func (s *State) publishMissedOffline() turn.Outcome {
 // replyWhetherOnline replies whether the user is online, or may be online with sockets that have not registered yet.
 func (s *State) replyWhetherOnline(t turn.Turn, _ *protocol.AskOnline) (turn.Outcome, error) {
 	_, active := s.countClients()
-	return turn.Outcome{Reply: &protocol.IsOnline{Online: s.online || s.mayMissSockets(t), Active: active > 0}}, nil
+	return turn.Outcome{Reply: &protocol.IsOnline{Online: s.online || s.mayHaveUnknownSockets(t), Active: active > 0}}, nil
 }
 
 // recordSeen updates last_seen in the state, and a little later in Postgres.

@@ -45,7 +45,7 @@ func (s *State) publishProfile(_ turn.Turn, p persistence.Profile) (turn.Outcome
 	return turn.Outcome{Reply: &user, Events: []protocol.Event{event}, ToAllNodes: true}, nil
 }
 
-// reloadProfile reads a changed user again, and informs the communities whether the user is an instance owner.
+// reloadProfile rereads the user's row after a change, and informs the communities whether the user is an instance owner.
 func (s *State) reloadProfile(turn.Turn, *protocol.ProfileChanged) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (persistence.UserRows, error) {
 		return s.db.User(ctx, s.id)

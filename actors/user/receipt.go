@@ -38,7 +38,7 @@ func (s *State) markReadBySending(t turn.Turn, m *protocol.AuthorHasRead) (turn.
 	return turn.Outcome{Events: []protocol.Event{s.event("readReceiptUpdated", receiptEvent(m.In, m.Message, m.At))}}, nil
 }
 
-// receiptEvent returns the event for the user's devices that he has read a place up to a message.
+// receiptEvent returns the event for the user's devices that says up to which message a place has been read.
 func receiptEvent(place protocol.Place, message protocol.MessageID, at protocol.Instant) protocol.ReadReceiptUpdated {
 	return protocol.ReadReceiptUpdated{
 		ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(), LastReadMessageID: message, LastReadAt: at,
@@ -53,8 +53,8 @@ func (s *State) countUnread(t turn.Turn, _ protocol.ListUnread) (turn.Outcome, e
 	})
 }
 
-// markRead moves a read position forward, and marks the notifications of these messages as read. Before, the actor of
-// the place has checked that the user may read there.
+// markRead moves a read position forward, and marks the notifications of these messages as read. The actor of the
+// place has already checked that the user may read there.
 func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -84,13 +84,13 @@ func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.
 // the event for the user's devices.
 func (s *State) publishRead(request *protocol.AdvanceReadPosition, stored persistence.AdvanceResult, event protocol.ReadReceiptUpdated) turn.Outcome {
 	out := turn.Outcome{Reply: &stored.Receipt}
-	// If the user has also read notifications, package notice publishes events about them and then this event. This event
-	// must come last: clients subtract one from a counter for each notification, and here set the counter to 0.
+	// If notifications were marked as read, package notice publishes this event instead, after its events about them.
+	// The order matters: clients decrement a counter for each notification, and set it to 0 on this event.
 	if stored.MarkedNotifications == 0 {
 		out.Events = append(out.Events, s.event("readReceiptUpdated", event))
 	}
-	// If the user had read so far by sending a message, the other members know it already. They get no needless event,
-	// because existing clients clear their own counters upon it.
+	// ReadByWriting means that the user sent this or a later message, so the other members know that it was read. They
+	// get no event then, because existing clients clear their own unread counters when they receive one.
 	isGroup := !request.In.Group.IsZero()
 	if isGroup && stored.Moved && !request.ReadByWriting {
 		reader := s.user

@@ -20,13 +20,14 @@ func (s *State) connect(_ turn.Turn, m *protocol.Connect) (turn.Outcome, error) 
 	return s.loadRooms(func(t turn.Turn) (turn.Outcome, error) { return s.register(t, m) })
 }
 
-// loadRooms reads the rooms of the user's sockets and then calls next. The rooms become the reply of its outcome.
+// loadRooms reads the user's rooms from Postgres and then calls next. It returns the outcome of next, with the rooms as
+// the reply. It must read again if the rooms change meanwhile: the node of an unregistered socket may not be notified.
 func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
 	version := s.roomsVersion
 	return turn.QueryThen(func(ctx context.Context) ([]protocol.Topic, error) {
 		return s.db.Topics(ctx, s.id)
 	}, func(t turn.Turn, topics []protocol.Topic) (turn.Outcome, error) {
-		if s.roomsVersion != version { // the rooms have changed during the read, so the result may be outdated
+		if s.roomsVersion != version {
 			return s.loadRooms(next)
 		}
 		out, err := next(t)
@@ -43,7 +44,7 @@ func checksumOf(topics []protocol.Topic) (sum int64) {
 	return sum
 }
 
-// register registers a socket, perhaps once more, and updates the user's presence.
+// register adds a socket or renews its registration, and updates the user's presence.
 func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -78,8 +79,8 @@ func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, 
 	return out, nil
 }
 
-// heartbeat registers a socket again. The reply has the version of the rooms, not the rooms. If the socket has another
-// version, it asks for the rooms (syncRooms).
+// heartbeat renews the registration of a socket, and replies with only the version of the rooms. A connection that has
+// joined another version then asks for the rooms (syncRooms).
 func (s *State) heartbeat(t turn.Turn, m *protocol.Heartbeat) (turn.Outcome, error) {
 	out, err := s.register(t, &m.Connect)
 	if err != nil {
@@ -89,7 +90,7 @@ func (s *State) heartbeat(t turn.Turn, m *protocol.Heartbeat) (turn.Outcome, err
 	return out, nil
 }
 
-// syncRooms reads the rooms again and replies with them. The socket compares their checksum with that of its own rooms.
+// syncRooms reads the rooms again and replies with them. The checksum shows the connection whether they changed.
 func (s *State) syncRooms(turn.Turn, *protocol.SyncTopics) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -111,7 +112,7 @@ func (s *State) disconnect(t turn.Turn, m *protocol.Disconnect) (turn.Outcome, e
 	return turn.Outcome{Timers: s.startGracePeriodIfNoClient(t)}, nil
 }
 
-// settleTimer fires when the activation is settled, if it then has to publish that the user is offline.
+// settleTimer fires when the activation becomes settled. It is started only together with State.offlineWhenSettled.
 type settleTimer struct{}
 
 // isSettled reports whether all sockets of the user have had time to register with this activation.
@@ -172,8 +173,8 @@ func (s *State) joinCommunity(_ turn.Turn, m *protocol.MemberJoined) (turn.Outco
 
 // leaveCommunity makes the user's sockets leave the rooms of a community that the user has left.
 func (s *State) leaveCommunity(_ turn.Turn, m *protocol.MemberLeft) (turn.Outcome, error) {
-	others := slices.Clone(s.communities) // because publishPresence may still use the old slice
-	s.communities = slices.DeleteFunc(others, func(c protocol.CommunityID) bool { return c == m.Community })
+	copied := slices.Clone(s.communities) // because publishPresence may still use the old slice
+	s.communities = slices.DeleteFunc(copied, func(c protocol.CommunityID) bool { return c == m.Community })
 	return turn.Outcome{MoveSockets: s.moveSockets(protocol.MoveSockets{Leave: m.Topics()})}, nil
 }
 
@@ -194,9 +195,8 @@ func (s *State) leaveChannel(_ turn.Turn, m *protocol.ChannelClosed) (turn.Outco
 	}, nil
 }
 
-// recheckMembership runs when a community has replied that the user is not a member. If the user's state has the
-// community, one of the two is wrong. So recheckMembership reads the user's communities from Postgres. If the user is a
-// member, it makes the community read the membership, too.
+// recheckMembership runs when a community has replied that the user is not a member. If s.communities lists it anyway,
+// one of the two actors is wrong, and Postgres decides. If the user is a member, the community is asked to reload them.
 func (s *State) recheckMembership(_ turn.Turn, m *protocol.NotMember) (turn.Outcome, error) {
 	if !slices.Contains(s.communities, m.Community) {
 		return turn.Outcome{}, nil
@@ -217,14 +217,14 @@ func (s *State) recheckMembership(_ turn.Turn, m *protocol.NotMember) (turn.Outc
 	})
 }
 
-// moveSockets returns the messages to the relays with which all sockets of the user join and leave the rooms in m.
+// moveSockets raises the version of the rooms, and returns m addressed to all sockets of the user.
 func (s *State) moveSockets(m protocol.MoveSockets) []protocol.MoveSockets {
 	s.roomsVersion++
 	m.SocketsOf = protocol.UserTopic(s.id)
 	return []protocol.MoveSockets{m}
 }
 
-// raiseRoomsVersion runs when a community has changed the user's rooms. Connecting sockets then read their rooms again.
+// raiseRoomsVersion runs when a community has changed the user's rooms. Connections then read their rooms again.
 func (s *State) raiseRoomsVersion(turn.Turn, *protocol.TopicsChanged) (turn.Outcome, error) {
 	s.roomsVersion++
 	return turn.Outcome{}, nil

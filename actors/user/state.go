@@ -33,7 +33,7 @@ type State struct {
 	reportedAt         protocol.Instant // when the communities last got a report
 	gracePeriodEnd     protocol.Instant // 0: there is no grace period
 	brokenAt           protocol.Instant // when a client last lost its connection; 0: none did, or a client has connected since
-	offlineWhenSettled bool             // settleTimer runs, and publishes that the user is offline unless a client connects before
+	offlineWhenSettled bool             // settleTimer will publish that the user is offline; a new client clears this
 	lastSeenWritten    protocol.Instant // the last value that this activation wrote to last_seen; 0: none
 
 	unstoredPositions []persistence.UnstoredReceipt // read positions that may not be stored yet, oldest first
@@ -53,7 +53,7 @@ func load(ctx context.Context, db *persistence.DB, id protocol.UserID, now proto
 	}
 	s := &State{
 		db: db, id: id, loadedAt: now, noAccount: rows.User == nil, communities: rows.Communities,
-		roomsVersion: int64(now), // not the version of an earlier activation, which sockets may still have
+		roomsVersion: int64(now), // starts at the time, so that it differs from the versions of earlier activations
 	}
 	s.user.ID = id
 	if rows.User != nil {
@@ -78,8 +78,8 @@ func (s *State) removeSockets(match func(socket) bool) {
 	}
 }
 
-// eventNodes returns the nodes that must get events for the user, which are those with sockets of the user. Until the
-// activation is settled, they are not known, and it returns all nodes.
+// eventNodes returns the nodes that must get the user's events: those with sockets of the user. Until the activation is
+// settled, some sockets may be unknown, so eventNodes returns all nodes.
 func (s *State) eventNodes(now protocol.Instant) []string {
 	if !s.isSettled(now) {
 		return s.nodes()
@@ -99,7 +99,7 @@ func (s *State) mustStayInMemory() bool {
 	return len(s.sockets) > 0 || s.online || s.publishedOnline || s.publishingPresence
 }
 
-// countClients returns the number of sockets with a connected client, and how many of these clients the user is using.
+// countClients returns the number of sockets with a connected client, and how many of these clients are not idle.
 func (s *State) countClients() (connected, active int) {
 	for _, sock := range s.sockets {
 		if sock.closing || sock.Parked {
