@@ -16,21 +16,21 @@ import (
 const (
 	// accountLifetime is how long a loaded account is used before it is loaded again.
 	accountLifetime = 10 * time.Second
-	// maxAccounts bounds the cache, which may have twice as many. An account takes about 300 bytes.
+	// maxAccounts bounds each of the cache's two generations. An account takes about 300 bytes.
 	maxAccounts = 1 << 16
-	// revisionCounters is the number of counters in accounts.revisions. Several users share a counter, so each
-	// invalidation also concerns one in 4,096 other users, whose accounts are then loaded again without need.
+	// revisionCounters is the number of counters in accounts.revisions. Users share counters, so invalidating one user
+	// also invalidates 1/4096 of all other users. That is harmless: their accounts are just loaded again.
 	revisionCounters = 4096
 )
 
-// checkAccount returns the error for a valid token of an account, or nil. The account is nil if the user was deleted.
+// checkAccount returns an error if the account refuses a correctly signed token. a is nil if the user was deleted.
 func checkAccount(a *persistence.AccountState, token protocol.AnyID, session protocol.SessionID) error {
 	switch {
 	case a == nil:
 		return protocol.ErrUnauthorized
 	case a.Banned: // checked before revocations: a ban also revokes all tokens, and the client should learn of the ban
 		return ErrBanned
-	case slices.Contains(a.Revoked, token), slices.Contains(a.Revoked, protocol.AnyID(session)): // a token, or a login
+	case slices.Contains(a.Revoked, token), slices.Contains(a.Revoked, protocol.AnyID(session)): // Revoked has both kinds of id
 		return ErrRevoked
 	}
 	return nil
@@ -64,7 +64,7 @@ func (a *accounts) revisionCounter(user protocol.UserID) *atomic.Uint32 {
 	return &a.revisions[randomBits%revisionCounters]
 }
 
-// get returns a user's account, or nil if the user does not exist. Concurrent calls share a load, except after an invalidation.
+// get returns a user's account, or nil if the user does not exist. It never uses a load from before an invalidation.
 func (a *accounts) get(ctx context.Context, user protocol.UserID) (*persistence.AccountState, error) {
 	revision := a.revisionCounter(user).Load()
 	if c, ok := a.cache.get(user); ok && c.revision == revision && a.now().Before(c.expires) {

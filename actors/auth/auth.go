@@ -20,7 +20,7 @@ const (
 	loadTimeout = 5 * time.Second
 	// verifiedLifetime is how long the cache of verified tokens keeps a token that nobody uses.
 	verifiedLifetime = 10 * time.Second
-	// maxVerifiedTokens bounds this cache, which may have twice as many. A token takes about 250 bytes.
+	// maxVerifiedTokens bounds each of that cache's two generations. A token takes about 250 bytes.
 	maxVerifiedTokens = 8192
 )
 
@@ -48,7 +48,7 @@ type Authenticator struct {
 	accounts *accounts
 	verified recent[tokenHash, accessToken] // valid access tokens, for verifyAccess
 
-	importedKeys atomic.Pointer[[]string] // of refresh tokens that another chat server issued before its logins were imported
+	importedKeys atomic.Pointer[[]string] // verify refresh tokens that were imported from another chat server
 }
 
 // New returns the Authenticator of a node and starts the actor that receives the invalidations of other nodes.
@@ -112,10 +112,10 @@ func (a *Authenticator) Revision(user protocol.UserID) uint32 {
 	return a.accounts.revisionCounter(user).Load()
 }
 
-// Recheck checks whether a caller whom Authenticate accepted earlier is still accepted. It returns the caller with his
+// Recheck checks whether a caller whom Authenticate accepted earlier is still accepted. It returns the caller with the
 // current rights, and the current revision for the next call. It returns the same errors as Authenticate.
 //
-// revision is that of the last check. If it is still the current one, Recheck returns the caller unchanged.
+// Pass the revision from the last check. If the account still has that revision, Recheck returns the caller unchanged.
 func (a *Authenticator) Recheck(
 	ctx context.Context, caller protocol.Caller, revision uint32,
 ) (checked protocol.Caller, current uint32, err error) {

@@ -1,5 +1,5 @@
-// Package auth authenticates callers. It issues and verifies tokens, hashes and checks passwords, and caches on every
-// node what decides whether a valid token is still accepted: the account's role, rights, ban and revoked tokens.
+// Package auth authenticates callers. It issues and verifies tokens, hashes and checks passwords, and caches accounts
+// on every node. An account's role, rights, ban and revoked tokens decide whether a valid token is still accepted.
 //
 // It owns the format of the tokens, the password hashes, and the actor named "gate" that runs on every node and
 // receives invalidations. It stores nothing: package httpapi creates sessions (logins) and stores their refresh tokens.
@@ -12,8 +12,8 @@
 //  2. InvalidateAccount asks every node to drop Ada's account from its cache, and waits at most two seconds.
 //  3. The administrator gets the answer. Now each request of Ada loads her account again and is refused.
 //
-// A node that does not acknowledge is cut off or dead. Its cached accounts expire after 10 s, or when it is back. A
-// node that dies between steps 1 and 2 has informed nobody, so others drop all accounts when a node disappears.
+// A node that does not acknowledge is cut off or dead. Its cached accounts expire after 10 s, or when it reconnects. A
+// node that dies between steps 1 and 2 has informed nobody, so all nodes drop their cached accounts when one disappears.
 //
 // # Open sockets
 //

@@ -65,7 +65,7 @@ func (a *Authenticator) handleDeadNode() {
 }
 
 // whenMemberDies returns a callback for cluster.Node.OnView, which calls it with the members of the cluster after each
-// change. The callback calls onDeath when a member disappeared that was not draining (shutting down in order).
+// change. The callback calls onDeath when a member disappeared that was not draining (shutting down gracefully).
 func whenMemberDies(onDeath func()) func(cluster.View) {
 	var before []cluster.Member
 	return func(v cluster.View) {

@@ -31,7 +31,7 @@ const (
 	maxPassword = 1024
 	// bcryptBytes is how many bytes of a password bcrypt uses.
 	bcryptBytes = 72
-	// waitersPerSlot bounds the queue, so that nobody waits much longer than a second.
+	// waitersPerSlot bounds the queue. At 20 ms per hash, nobody waits much longer than a second.
 	waitersPerSlot = 50
 )
 
@@ -42,11 +42,11 @@ var (
 
 // Passwords hashes and checks passwords, a limited number at the same time.
 type Passwords struct {
-	slots chan struct{} // one element per password that is hashed now
-	queue chan struct{} // one element per password that is hashed now or waits
+	slots chan struct{} // semaphore: one element per running hash
+	queue chan struct{} // semaphore: one element per running or waiting hash
 }
 
-// unknownUserHash is compared with the password if the user does not exist. This takes as long as for other users.
+// unknownUserHash is compared with the password if the user does not exist. The check then takes the usual time.
 var unknownUserHash = formatArgon2(make([]byte, argonSalt), make([]byte, argonKey))
 
 // newPasswords returns Passwords that hash up to n passwords at the same time.
@@ -70,7 +70,7 @@ func (p *Passwords) Hash(ctx context.Context, password string) (string, error) {
 // Verify reports whether the password matches a hash. When renew is true, the caller should store a new hash of the
 // same password, because the old hash is bcrypt, has other parameters, or is of another Unicode form.
 //
-// For an unknown user pass an empty hash. It takes as long as a real one, so that nobody learns which users exist.
+// For an unknown user pass an empty hash. Verify then takes the usual time, so nobody learns which users exist.
 func (p *Passwords) Verify(ctx context.Context, hash, password string) (ok, renew bool, err error) {
 	release, err := p.acquire(ctx)
 	if err != nil {
@@ -158,7 +158,7 @@ func compareArgon2(hash string, password []byte) (ok, renew bool, err error) {
 	if err != nil || version != argon2.Version {
 		return false, false, errors.New("password hash is neither bcrypt nor argon2id of a known version")
 	}
-	// With other parameters argon2 would panic or take too long.
+	// Outside these bounds argon2 would panic or take too long.
 	if memory < 8 || memory > 1<<20 || time < 1 || time > 100 || threads < 1 || threads > 64 {
 		return false, false, errors.New("password hash has argon2 parameters out of range")
 	}

@@ -5,15 +5,15 @@ import (
 	"time"
 )
 
-// recent is a cache that deletes entries that nobody has used for a lifetime, at the latest after another one. So it
-// frees its memory soon after thousands of users have logged in, and an idle server runs no timer for it.
+// recent is a cache with two generations. At the end of each period, older is dropped and newer becomes older. So an
+// unused entry is deleted after one to two periods. That frees memory soon after thousands of users have logged in.
 type recent[K comparable, V any] struct {
-	lifetime time.Duration
-	maxSize  int // entries that newer and older may each have
+	lifetime time.Duration // length of a period
+	maxSize  int           // of each generation; when newer is full, it becomes older early
 
 	mu           sync.Mutex
 	newer, older map[K]V // entries that were used in the present period, and in the one before
-	timerRuns    bool    // for the end of the period
+	timerRuns    bool    // a timer will call endPeriod; an empty cache needs none
 }
 
 func (r *recent[K, V]) get(key K) (value V, found bool) {
@@ -48,7 +48,7 @@ func (r *recent[K, V]) addLocked(key K, value V) {
 	}
 }
 
-// endPeriod deletes the entries that were not used in the period that ends, and begins another one if others are left.
+// endPeriod deletes the entries that were not used in this period. If any entries remain, it starts the next period.
 func (r *recent[K, V]) endPeriod() {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -45,7 +45,7 @@ func (a *Authenticator) IssueAccess(
 // operatorLifetime is the lifetime of the tokens of IssueOperator, longer than any command takes.
 const operatorLifetime = 15 * time.Minute
 
-// IssueOperator returns an access token for commands that an administrator runs on this machine. With it he acts as the
+// IssueOperator returns an access token for commands that an administrator runs on this machine. The token acts as the
 // given instance owner, and may replace the owner's password. The session is a random id, because there is no login.
 func (a *Authenticator) IssueOperator(owner protocol.UserID, username string) (string, error) {
 	return sign(a.cfg.AccessSecret, accessClaims{
@@ -81,8 +81,8 @@ func sign(secret []byte, claims jwt.Claims) (string, error) {
 	return token, nil
 }
 
-// ReadRefresh verifies the expiry of a refresh token, and its signature by this server or by one whose logins were
-// imported. The caller must also check the token's row in Postgres.
+// ReadRefresh checks that a refresh token has not expired, and that it was signed by this server or by a server whose
+// logins were imported. The caller must also check the token's row in Postgres.
 func (a *Authenticator) ReadRefresh(token string) (user protocol.UserID, id protocol.AnyID, err error) {
 	var c jwt.RegisteredClaims
 	err = a.parse(token, &c, a.cfg.RefreshSecret, jwt.WithExpirationRequired())
@@ -113,7 +113,7 @@ func (a *Authenticator) ReadAccess(token string) (caller protocol.Caller, expire
 }
 
 // verifyAccess verifies the signature and expiry of an access token. It caches valid tokens, because a client sends the
-// same token for an hour, and the signature would be most of a request's cost.
+// same token for an hour, and verifying the signature would be most of a request's cost.
 func (a *Authenticator) verifyAccess(token string) (accessToken, error) {
 	hash := tokenHash(sha256.Sum256([]byte(token)))
 	if t, ok := a.verified.get(hash); ok && a.cfg.Now().Before(t.expires) {
@@ -126,7 +126,7 @@ func (a *Authenticator) verifyAccess(token string) (accessToken, error) {
 	return t, err
 }
 
-// parseAccess verifies and decodes an access token. expiry is as for parse.
+// parseAccess verifies and decodes an access token. See parse for the expiry option.
 func (a *Authenticator) parseAccess(token string, expiry jwt.ParserOption) (t accessToken, err error) {
 	var claims accessClaims
 	if err := a.parse(token, &claims, a.cfg.AccessSecret, expiry); err != nil {
@@ -150,7 +150,7 @@ func (a *Authenticator) parse(token string, into jwt.Claims, secret []byte, expi
 	if _, err := jwt.ParseWithClaims(token, into, key, onlyHS256, jwt.WithTimeFunc(a.cfg.Now), expiry); err != nil {
 		return errInvalidToken
 	}
-	// jwt.WithoutClaimsValidation also accepts a token without an expiry, but callers read it.
+	// jwt.WithoutClaimsValidation would accept a token without an expiry, which parseAccess then dereferences.
 	if expires, err := into.GetExpirationTime(); err != nil || expires == nil {
 		return errInvalidToken
 	}
