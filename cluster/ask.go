@@ -40,6 +40,29 @@ func (n *Node) AskNode(ctx context.Context, nodeID, name string, msg any) (any, 
 	})
 }
 
+// NodeAnswer is the result of AskNode for one member.
+type NodeAnswer struct {
+	Node  Member
+	Reply any
+	Err   error
+}
+
+// AskAllNodes calls AskNode for all members at the same time, including this node, and returns the results
+// in the order of the members' ids.
+func (n *Node) AskAllNodes(ctx context.Context, name string, msg any) []NodeAnswer {
+	members := n.View().Members
+	answers := make([]NodeAnswer, len(members))
+	var asks sync.WaitGroup
+	for i, m := range members {
+		asks.Go(func() {
+			reply, err := n.AskNode(ctx, m.ID, name, msg)
+			answers[i] = NodeAnswer{m, reply, err}
+		})
+	}
+	asks.Wait()
+	return answers
+}
+
 // ReplyAs converts the result of Ask or AskNode to the type of the expected reply.
 func ReplyAs[T any](reply any, err error) (*T, error) {
 	if err != nil {

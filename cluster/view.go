@@ -69,6 +69,15 @@ func (v View) Member(id string) (Member, bool) {
 	return Member{}, false
 }
 
+// IDs returns the ids of all members.
+func (v View) IDs() []string {
+	ids := make([]string, len(v.Members))
+	for i := range v.Members {
+		ids[i] = v.Members[i].ID
+	}
+	return ids
+}
+
 func (v *View) find(id string) *Member {
 	i, ok := slices.BinarySearchFunc(v.Members, id, func(m Member, id string) int { return strings.Compare(m.ID, id) })
 	if !ok {

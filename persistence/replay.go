@@ -31,7 +31,6 @@ var (
 		SELECT ` + replayColumns + ` FROM egress_session
 		WHERE status = 'active' AND ($1::uuid IS NULL OR id > $1) ORDER BY id LIMIT $2`)
 
-	selectReplayOfEgress = query(`SELECT ` + replayColumns + ` FROM egress_session WHERE egress_id = $1 AND status = 'active'`)
 	setEgressID          = query(`UPDATE egress_session SET egress_id = $2 WHERE id = $1 AND status = 'active'`)
 	moveReplay           = query(`UPDATE egress_session SET node = $3 WHERE id = $1 AND node = $2 AND status = 'active'`)
 	selectNodesOfReplays = query(`SELECT id, node FROM egress_session WHERE id = ANY ($1) AND status = 'active'`)
@@ -71,11 +70,6 @@ func (db *DB) EndReplay(ctx context.Context, id protocol.AnyID, failure string, 
 // SetEgressID stores the ID that LiveKit Egress has given to a recording. It returns false if the recording has ended.
 func (db *DB) SetEgressID(ctx context.Context, id protocol.AnyID, egress string) (bool, error) {
 	return db.hasChanged(ctx, "name a recording", setEgressID, id, egress)
-}
-
-// ReplayOfEgress finds an active recording by its EgressID. It returns nil if there is none.
-func (db *DB) ReplayOfEgress(ctx context.Context, egress string) (*Replay, error) {
-	return findRow(ctx, db, "read recording of LiveKit Egress", scanStruct[Replay], selectReplayOfEgress, egress)
 }
 
 // MoveReplay hands a recording over from oldNode to newNode. It returns false if oldNode does not have it, or it has ended.

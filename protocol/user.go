@@ -138,6 +138,9 @@ type Connected struct {
 	Topics   []Topic    `json:"t"`
 	Version  int64      `json:"v"` // rises when the user actor learns that the topics may have changed
 	Checksum int64      `json:"r"` // differs for different topics
+	// IsCurrent means that the actor has checked that Version did not rise while it read Topics. Actors of the previous
+	// release do not check this, so the connection must always send SyncTopics to them.
+	IsCurrent bool `json:"x,omitempty"`
 }
 
 // SyncTopics asks a user actor for the present topics of a socket. The answer is *Connected. Actors of the previous

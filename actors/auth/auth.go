@@ -66,8 +66,8 @@ func New(cfg Config) (*Authenticator, error) {
 	a.verified.lifetime, a.verified.maxSize = verifiedLifetime, maxVerifiedTokens
 	cfg.Node.OnLoss(a.accounts.invalidateAll)         // lost messages may have been invalidations
 	cfg.Node.OnView(whenMemberDies(a.handleDeadNode)) // also closes the sockets of ended logins
-	if _, err := cfg.Node.Spawn(actorName, a.actorProps()); err != nil {
-		return nil, fmt.Errorf("start actor %q: %w", actorName, err)
+	if _, err := cfg.Node.Spawn(ActorName, a.actorProps()); err != nil {
+		return nil, fmt.Errorf("start actor %q: %w", ActorName, err)
 	}
 	return a, nil
 }

@@ -2,6 +2,7 @@ package auth
 
 import (
 	"context"
+	"log/slog"
 	"slices"
 	"sync"
 	"time"
@@ -12,32 +13,36 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// actorName names the actor that receives invalidations. Nodes of the previous release send to this name, too.
-const actorName = "gate"
+// ActorName names the actor that receives invalidations. Nodes of the previous release send to this name, too.
+const ActorName = "gate"
 
 // acknowledgeTimeout bounds the wait for the acknowledgements of other nodes.
 const acknowledgeTimeout = 2 * time.Second
 
-// InvalidateAccount drops a user's account from the caches of all nodes. It waits for their acknowledgements, at most
-// acknowledgeTimeout. It ignores a canceled ctx: the nodes must learn of the change even if the client has gone.
+// InvalidateAccount is InvalidateAccounts for one user. It drops the account from this node's cache in any case.
 func (a *Authenticator) InvalidateAccount(ctx context.Context, user protocol.UserID) {
 	a.accounts.invalidate(user)
+	InvalidateAccounts(ctx, a.cfg.Node, a.cfg.Log, user)
+}
+
+// InvalidateAccounts drops accounts from the caches of all nodes. It waits for their acknowledgements, but at most for
+// acknowledgeTimeout. It ignores a canceled ctx: the nodes must learn of the change even if the client has disconnected.
+func InvalidateAccounts(ctx context.Context, node *cluster.Node, log *slog.Logger, users ...protocol.UserID) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), acknowledgeTimeout)
 	defer cancel()
-	var nodes sync.WaitGroup
-	for _, m := range a.cfg.Node.View().Members {
-		if m.ID == a.cfg.Node.ID() {
-			continue
-		}
-		nodes.Go(func() {
-			changed := &protocol.AccountChanged{User: user, From: a.cfg.Node.ID()} // nodes of the previous release read From
-			if _, err := a.cfg.Node.AskNode(ctx, m.ID, actorName, changed); err != nil {
-				a.cfg.Log.Warn("node did not acknowledge a changed account; it may accept the old rights for 10 s",
-					"node", m.ID, "user", user.String(), "error", err)
+	var all sync.WaitGroup
+	for _, user := range users {
+		all.Go(func() {
+			changed := &protocol.AccountChanged{User: user, From: node.ID()} // nodes of the previous release read From
+			for _, answer := range node.AskAllNodes(ctx, ActorName, changed) {
+				if answer.Err != nil {
+					log.Warn("node did not acknowledge a changed account; it may accept the old rights for 10 s",
+						"node", answer.Node.ID, "user", user.String(), "error", answer.Err)
+				}
 			}
 		})
 	}
-	nodes.Wait()
+	all.Wait()
 }
 
 // actorProps describes the actor that drops data from the caches of this node at the request of any node.

@@ -57,6 +57,7 @@ type environment struct {
 	closedByClient int    // disconnects whose clients closed the connection themselves
 	roomSyncs      int    // requests for rooms after Connect
 	roomJoins      int    // times that a socket has joined its rooms
+	oldUserActors  bool   // they answer as those of the previous release
 	afterRoomsRead func() // not nil: runs between reading the rooms for Connect and the answer
 	typing         []protocol.Typing
 	takeRequests   chan protocol.TakeSession // see settings
@@ -236,7 +237,7 @@ func (env *environment) receiveUser(id string, ctx actor.Context) {
 		c := &protocol.Connected{User: protocol.PublicUser{ID: user, Username: "ada"}, Version: env.roomsVersion}
 		if withTopics {
 			c.Topics = append([]protocol.Topic{protocol.UserTopic(user)}, env.rooms[user]...)
-			c.Checksum = int64(len(c.Topics))
+			c.Checksum, c.IsCurrent = int64(len(c.Topics)), !env.oldUserActors
 		}
 		if _, isConnect := ctx.Message().(*protocol.Connect); isConnect && env.afterRoomsRead != nil {
 			env.afterRoomsRead()

@@ -172,7 +172,7 @@ func (s *Server) joinRooms(
 		if err := s.subscribe(ctx, sock, conn, caller, rooms.Topics); err != nil {
 			return nil, err
 		}
-		if s.cfg.Relay.Moves() == movesBefore {
+		if rooms.IsCurrent && s.cfg.Relay.Moves() == movesBefore {
 			return rooms, nil
 		}
 		joined, request = rooms, &protocol.SyncTopics{Conn: caller.Conn, Version: rooms.Version, Checksum: rooms.Checksum}

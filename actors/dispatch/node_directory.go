@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
@@ -77,26 +76,12 @@ func (d *NodeDirectory) members() []cluster.Member {
 	return d.node.View().Members
 }
 
-// nodeReply is the reply of a node, or the error of the request to it.
-type nodeReply struct {
-	node  cluster.Member
-	value any
-	err   error
-}
-
 // askAll sends a request to all nodes, including this one, and waits for their replies.
-func (d *NodeDirectory) askAll(ctx context.Context, msg any) []nodeReply {
-	members := d.members()
-	replies := make([]nodeReply, len(members))
-	var asks sync.WaitGroup
-	for i, m := range members {
-		asks.Go(func() {
-			value, err := d.node.AskNode(ctx, m.ID, nodeActor, msg)
-			replies[i] = nodeReply{m, value, err}
-		})
+func (d *NodeDirectory) askAll(ctx context.Context, msg any) []cluster.NodeAnswer {
+	if d == nil {
+		return nil
 	}
-	asks.Wait()
-	return replies
+	return d.node.AskAllNodes(ctx, nodeActor, msg)
 }
 
 // Reload makes all nodes reload their data. It is needed after an import, which writes directly to Postgres. The error
@@ -104,8 +89,8 @@ func (d *NodeDirectory) askAll(ctx context.Context, msg any) []nodeReply {
 func (d *NodeDirectory) Reload(ctx context.Context) error {
 	var errs []error
 	for _, r := range d.askAll(ctx, &protocol.ReloadData{}) {
-		if r.err != nil {
-			errs = append(errs, fmt.Errorf("node %s: %w", r.node.ID, r.err))
+		if r.Err != nil {
+			errs = append(errs, fmt.Errorf("node %s: %w", r.Node.ID, r.Err))
 		}
 	}
 	return errors.Join(errs...)
@@ -117,7 +102,7 @@ func (d *NodeDirectory) unstoredPlaces(ctx context.Context, user protocol.UserID
 	ctx, cancel := context.WithTimeout(ctx, unstoredTimeout)
 	defer cancel()
 	for _, r := range d.askAll(ctx, &protocol.AskUnstored{User: user}) {
-		if unstored, ok := r.value.(*protocol.Unstored); ok {
+		if unstored, ok := r.Reply.(*protocol.Unstored); ok {
 			places = append(places, unstored.Places...)
 		}
 	}
@@ -131,14 +116,14 @@ func (d *NodeDirectory) list(ctx context.Context) []protocol.ClusterNode {
 	list := []protocol.ClusterNode{}
 	for _, r := range d.askAll(ctx, &protocol.AskNodeLoad{}) {
 		n := protocol.ClusterNode{
-			ID: r.node.ID, Self: r.node.ID == d.node.ID(), State: protocol.NodeUnknown, Actors: map[string]int64{},
+			ID: r.Node.ID, Self: r.Node.ID == d.node.ID(), State: protocol.NodeUnknown, Actors: map[string]int64{},
 		}
-		if r.node.Host != "" { // empty if the server runs as a single node
-			n.Address = r.node.Address()
+		if r.Node.Host != "" { // empty if the server runs as a single node
+			n.Address = r.Node.Address()
 		}
-		if load, ok := r.value.(*protocol.NodeLoad); ok {
+		if load, ok := r.Reply.(*protocol.NodeLoad); ok {
 			n.State, n.Version, n.Sockets, n.Actors = protocol.NodeActive, load.Version, load.Sockets, load.Actors
-			if r.node.Draining {
+			if r.Node.Draining {
 				n.State = protocol.NodeDraining
 			}
 		}

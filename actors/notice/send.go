@@ -5,7 +5,6 @@ import (
 	"encoding/binary"
 	"math"
 	"slices"
-	"sync"
 	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
@@ -66,11 +65,7 @@ func (s *Service) prepareEvents() {
 
 // sendEvents sends events to all relays and waits until they have arrived, so that the next sender cannot overtake them.
 func (s *Service) sendEvents(ctx context.Context, list []persistence.NotificationEvent) {
-	members := s.cfg.Node.View().Members
-	nodes := make([]string, len(members))
-	for i, m := range members {
-		nodes[i] = m.ID
-	}
+	nodes := s.cfg.Node.View().IDs()
 	for i := range list {
 		e := &list[i]
 		if e.Added != nil {
@@ -83,7 +78,11 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 			s.cfg.Node.SendToNodes(nodes, relayName, receiptEvent(e))
 		}
 	}
-	s.awaitArrival(ctx, nodes)
+	// Messages between two nodes keep their order, so a node that answers has received all events. A node that does not
+	// answer in time has probably failed.
+	ctx, cancel := context.WithTimeout(ctx, arrivalTimeout)
+	defer cancel()
+	s.cfg.Node.AskAllNodes(ctx, confirmerName, &protocol.ConfirmNotices{})
 }
 
 // receiptEvent returns the event that tells a user's devices that the user has read messages and their notifications.
@@ -98,19 +97,4 @@ func receiptEvent(e *persistence.NotificationEvent) *protocol.Fanout {
 		// This N marks events about notifications. Actors number their own events from 1, so they never reach it.
 		Serial: protocol.Serial{From: binary.LittleEndian.Uint64(first.ID[:8]), N: math.MaxUint64},
 	}
-}
-
-// awaitArrival waits until the other nodes have received all events that this node has sent. Messages between two nodes
-// keep their order, so a node that answers ConfirmNotices has received everything before it.
-func (s *Service) awaitArrival(ctx context.Context, nodes []string) {
-	ctx, cancel := context.WithTimeout(ctx, arrivalTimeout)
-	defer cancel()
-	var all sync.WaitGroup
-	for _, id := range nodes {
-		if id != s.cfg.Node.ID() {
-			// Errors are ignored: the node has probably failed.
-			all.Go(func() { _, _ = s.cfg.Node.AskNode(ctx, id, confirmerName, &protocol.ConfirmNotices{}) })
-		}
-	}
-	all.Wait()
 }

@@ -145,8 +145,8 @@ func TestEgressID(t *testing.T) {
 	if err != nil || r.EgressID != "EG_lk" {
 		t.Fatalf("start: %+v, %v", r, err)
 	}
-	stored, err := w.db.ReplayOfEgress(t.Context(), "EG_lk")
-	if err != nil || stored == nil || stored.ID != r.SessionID {
+	stored, err := w.db.ActiveReplay(t.Context(), alice)
+	if err != nil || stored == nil || stored.ID != r.SessionID || stored.EgressID != "EG_lk" {
 		t.Errorf("stored: %+v, %v", stored, err)
 	}
 	if moved, err := w.db.MoveReplay(t.Context(), r.SessionID, "n2", "n3"); err != nil || moved {
@@ -163,7 +163,7 @@ func TestEgressID(t *testing.T) {
 	if r, _, err := w.complete(w.stop(turn.Turn{Now: now}, protocol.None{})); err != nil || r.EgressID != "EG_lk" || !slices.Equal(w.calls, []string{"stop EG_lk"}) {
 		t.Errorf("stop: %+v, %v, %v", r, err, w.calls)
 	}
-	if left, err := w.db.ReplayOfEgress(t.Context(), "EG_lk"); err != nil || left != nil {
+	if left, err := w.db.ActiveReplay(t.Context(), alice); err != nil || left != nil {
 		t.Errorf("after the stop: %+v, %v", left, err)
 	}
 }

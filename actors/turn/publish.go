@@ -2,26 +2,18 @@ package turn
 
 import (
 	"context"
-	"sync"
-	"time"
 
+	"github.com/rookery-chat/rookery/actors/auth"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Names of actors that every node has.
-const (
-	relayName = "relay" // delivers events to the sockets of the node, see package relay
-	authName  = "gate"  // invalidates the caches of accounts and of pages of messages, see package auth
-)
-
-// invalidateTimeout limits the wait until all nodes have dropped an account from their cache. The cache of a node that
-// does not answer expires within seconds.
-const invalidateTimeout = 2 * time.Second
+// relayName names the actor on every node that delivers events to the sockets there; see package relay.
+const relayName = "relay"
 
 // publish sends the messages of an outcome to the relays and to other actors, except for MessagesWhenStored.
 func (a *activation[S]) publish(out Outcome) {
 	if out.InvalidatePages {
-		a.env.Node.SendToNodes(a.env.NodeIDs(), authName, &protocol.DropCachedPages{})
+		a.env.Node.SendToNodes(a.env.Node.View().IDs(), auth.ActorName, &protocol.DropCachedPages{})
 	}
 	if len(out.Events)+len(out.MoveSockets)+len(out.RemoveSockets)+len(out.CloseSockets) > 0 {
 		a.sendToRelays(out)
@@ -36,7 +28,7 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 	if a.kind.EventNodes != nil && !out.ToAllNodes {
 		nodes = a.kind.EventNodes(a.state, a.newTurn().Now)
 	} else {
-		nodes = a.env.NodeIDs()
+		nodes = a.env.Node.View().IDs()
 	}
 	for i := range out.MoveSockets {
 		a.env.Node.SendToNodes(nodes, relayName, &out.MoveSockets[i])
@@ -55,16 +47,6 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 	for i := range out.CloseSockets {
 		a.env.Node.SendToNodes(nodes, relayName, &out.CloseSockets[i])
 	}
-}
-
-// NodeIDs returns the ids of all nodes of the cluster.
-func (e *Env) NodeIDs() []string {
-	members := e.Node.View().Members
-	nodes := make([]string, len(members))
-	for i, m := range members {
-		nodes[i] = m.ID
-	}
-	return nodes
 }
 
 // send sends messages to other actors. Any goroutine may call it.
@@ -89,26 +71,8 @@ func (a *activation[S]) invalidateBeforeReply(users []protocol.UserID, reply rep
 		a.pendingWork.Add(1) // the activation must not stop before the reply: callers repeat unanswered commands
 		go func() {
 			defer a.finishWork()
-			a.invalidateAccounts(users)
+			auth.InvalidateAccounts(context.Background(), a.env.Node, a.env.Log, users...)
 			reply(value, nil)
 		}()
 	}
-}
-
-// invalidateAccounts returns when all nodes have dropped the accounts, or after invalidateTimeout.
-func (a *activation[S]) invalidateAccounts(users []protocol.UserID) {
-	ctx, cancel := context.WithTimeout(context.Background(), invalidateTimeout)
-	defer cancel()
-	var answers sync.WaitGroup
-	for _, m := range a.env.Node.View().Members {
-		for _, u := range users {
-			answers.Go(func() {
-				if _, err := a.env.Node.AskNode(ctx, m.ID, authName, &protocol.AccountChanged{User: u, From: a.env.Node.ID()}); err != nil {
-					a.log().Warn("node did not confirm that it dropped a changed account, old rights stay valid there for some seconds",
-						"node", m.ID, "error", err)
-				}
-			})
-		}
-	}
-	answers.Wait()
 }

@@ -33,7 +33,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 		if err != nil {
 			return nil, err
 		}
-		s.nodes, s.sendPush = env.NodeIDs, sendPush
+		s.nodes, s.sendPush = func() []string { return env.Node.View().IDs() }, sendPush
 		return s, nil
 	}
 

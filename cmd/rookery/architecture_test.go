@@ -22,7 +22,7 @@ var layers = []struct {
 	{"httpapi", []string{"httpapi", "persistence", "protocol"}},
 	{"actors/socket", []string{"protocol"}},
 	{"actors/rules", []string{"protocol"}},
-	{"actors/turn", []string{"cluster", "persistence", "protocol"}},
+	{"actors/turn", []string{"actors/auth", "cluster", "persistence", "protocol"}},
 	{"actors/auth", []string{"cluster", "persistence", "protocol"}},
 	{"actors/dispatch", []string{"cluster", "persistence", "protocol"}},
 	{"actors/conversation", []string{"actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},

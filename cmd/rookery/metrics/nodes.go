@@ -4,9 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"slices"
-	"strings"
-	"sync"
 	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
@@ -47,27 +44,20 @@ type NodeStats struct {
 func OfAllNodes(ctx context.Context, n *cluster.Node) []NodeStats {
 	ctx, cancel := context.WithTimeout(ctx, nodeTimeout)
 	defer cancel()
-	members := n.View().Members
-	list := make([]NodeStats, len(members))
-	var asked sync.WaitGroup
-	for i, m := range members {
-		asked.Go(func() {
-			list[i].Node = m.ID
-			stats, err := ofNode(ctx, n, m.ID)
-			if err != nil {
-				list[i].Error = err.Error()
-				return
-			}
-			list[i].Stats = stats
-		})
+	var list []NodeStats
+	for _, answer := range n.AskAllNodes(ctx, actorName, &protocol.AskStatistics{}) {
+		stats, err := decodeStats(answer)
+		node := NodeStats{Node: answer.Node.ID, Stats: stats}
+		if err != nil {
+			node.Error = err.Error()
+		}
+		list = append(list, node)
 	}
-	asked.Wait()
-	slices.SortFunc(list, func(a, b NodeStats) int { return strings.Compare(a.Node, b.Node) })
 	return list
 }
 
-func ofNode(ctx context.Context, n *cluster.Node, id string) (*Stats, error) {
-	reply, err := cluster.ReplyAs[protocol.Statistics](n.AskNode(ctx, id, actorName, &protocol.AskStatistics{}))
+func decodeStats(answer cluster.NodeAnswer) (*Stats, error) {
+	reply, err := cluster.ReplyAs[protocol.Statistics](answer.Reply, answer.Err)
 	if err != nil {
 		return nil, fmt.Errorf("read statistics: %w", err)
 	}
