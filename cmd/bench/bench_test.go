@@ -39,12 +39,12 @@ func TestNoEventIsLost(t *testing.T) {
 
 func TestMarker(t *testing.T) {
 	before := monotonic()
-	n, sent, ok := marker(payload(4711, 400, 0, monotonic()))
+	n, sent, ok := parseMarker(payload(4711, 400, 0, monotonic()))
 	if !ok || n != 4711 || sent < before || sent > monotonic() {
 		t.Errorf("marker = %d, %d, %v", n, sent, ok)
 	}
 	for _, b := range []string{"", "~", "~1:2", "~x:2~", `42["userOnline",{}]`} {
-		if _, _, ok := marker([]byte(b)); ok {
+		if _, _, ok := parseMarker([]byte(b)); ok {
 			t.Errorf("%q has a marker", b)
 		}
 	}
@@ -66,7 +66,7 @@ func TestEventSize(t *testing.T) {
 func TestFramesInPieces(t *testing.T) {
 	all := bytes.Join([][]byte{serverFrame([]byte("one")), serverFrame(make([]byte, 200)), serverFrame(make([]byte, 70000)), clientFrame(ws.OpText, "two")}, nil)
 	for _, step := range []int{1, 7, 1000, len(all)} {
-		var s stream
+		var s frameReader
 		var got []int
 		for b := bytes.Clone(all); len(b) > 0; b = b[min(step, len(b)):] {
 			s.eachFrame(b[:min(step, len(b))], func(_ ws.OpCode, p []byte) { got = append(got, len(p)) })

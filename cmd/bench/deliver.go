@@ -35,7 +35,7 @@ type runningServer struct {
 	*serverTarget
 	conns []*httpConn
 
-	// The last call of send sets these fields for collectReport.
+	// send sets these fields, and collectReport reads them.
 	load           load
 	startedAt      time.Time
 	startUsage     cpuUsage
@@ -70,8 +70,8 @@ func (r *runningServer) send(ctx context.Context, load load) {
 				return
 			}
 			time.Sleep(time.Until(r.startedAt.Add(load.due(n))))
-			text := message(load.FirstEvent+n, load.Size, start+int64(load.due(n)))
-			postMessage(r.conns[i], r.setup.users[i].token, r.setup.generalChannel, "", text)
+			text := messageText(load.FirstEvent+n, load.Size, start+int64(load.due(n)))
+			postMessage(r.conns[i], r.setup.users[i].token, r.setup.generalChannel, "" /* no nonce */, text)
 		}
 	})
 }
@@ -82,12 +82,12 @@ func (r *runningServer) dial(ctx context.Context) {
 	for range authorCount {
 		conn := dialHTTP(ctx, r.server.addr)
 		r.conns = append(r.conns, conn)
-		// The measurement must not include that the server accepts the connection.
-		conn.do(conn.request(http.MethodGet, "/healthz", "", nil))
+		// A first request makes the server accept the connection before the measurement begins.
+		conn.do(conn.request(http.MethodGet, "/healthz", "" /* no token */, nil))
 	}
 }
 
-// postMessage sends one message to a channel. If nonce is not empty, the server stores only one message with it.
+// postMessage sends one message to a channel. The server stores only one message per nonce; "" means no nonce.
 func postMessage(conn *httpConn, token, channel, nonce string, text []byte) {
 	fields := client.MessageBody(channel, string(text))
 	if nonce != "" {
@@ -143,7 +143,7 @@ func (s *setup) measureFanout(ctx context.Context, conns int, goal goal) {
 	measured := runOnce(ctx, &serverTarget{setup: s, server: server, profileName: fmt.Sprint("fanout-", conns)}, load)
 	floor := runOnce(ctx, childTarget{command: "floor"}, load)
 	printRowHead()
-	printRow(floor, 1)
+	printRow(floor, 1 /* ratio to itself */)
 	ratio := measured.sent.perMillion() / floor.sent.perMillion()
 	printRow(measured, ratio)
 	s.results.add(result{
@@ -171,7 +171,7 @@ func serverHighest(ctx context.Context, s *setup) {
 	highest := findHighestRate(ctx, target, conns, load)
 	ratio := highest.load.Rate / floor.load.Rate
 	printRowHead()
-	printRow(floor, 1)
+	printRow(floor, 1 /* ratio to itself */)
 	printRow(highest, ratio)
 	s.results.add(result{
 		name:  "highest rate, 1000 subscribers, nothing lost, p99 < 250 ms: deliveries/s",

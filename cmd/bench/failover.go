@@ -21,16 +21,16 @@ import (
 
 const (
 	failoverNodes   = 3
-	failoverClients = 15_000          // of one community, over all nodes
+	failoverClients = 15_000          // on all nodes together; they are members of one community
 	failoverTimeout = 5 * time.Minute // of the whole measurement
 	returnTimeout   = 2 * time.Minute // until all clients receive messages again
-	calmSeconds     = 10              // with messages before the node fails, for comparison
+	calmSeconds     = 10              // how long latency is measured before the node fails, for comparison
 )
 
 // failover kills one of three nodes.
 func failover(ctx context.Context, s *setup) { s.measureLossOfNode(ctx, "is killed", syscall.SIGKILL) }
 
-// drain stops one of three nodes in order, so that it hands over its sessions.
+// drain shuts one of three nodes down gracefully, so that it hands over its sessions.
 func drain(ctx context.Context, s *setup) { s.measureLossOfNode(ctx, "drains", syscall.SIGTERM) }
 
 // measureLossOfNode sends a signal to one of three nodes whose clients are all in one community. It measures how long
@@ -43,7 +43,7 @@ func (s *setup) measureLossOfNode(ctx context.Context, effect string, signal sys
 	s.addUsers(ctx, failoverClients)
 	var nodes []*server
 	defer func() {
-		for _, node := range slices.Backward(nodes) { // the first one has the database
+		for _, node := range slices.Backward(nodes) { // the first node stops last, because it runs Postgres
 			node.stop()
 		}
 	}()
@@ -59,7 +59,7 @@ func (s *setup) measureLossOfNode(ctx context.Context, effect string, signal sys
 	var ready readyLine
 	clients.readResult("ready", &ready)
 	progress("all clients are connected after %.1f s", ready.Seconds)
-	_ = nodes[0].waitUntilIdle(ctx) // so many clients may keep it busy
+	_ = nodes[0].waitUntilIdle(ctx) // go on after a timeout: with so many clients it might never be idle
 	calm := s.sendDuring(ctx, nodes[0], func() { check(pause(ctx, calmSeconds*time.Second)) })
 	var report returnReport
 	before := nodes[0].cpuUsage()
@@ -86,15 +86,15 @@ func (s *setup) addUsers(ctx context.Context, n int) {
 		return
 	}
 	server := s.startServer(ctx)
-	defer server.stop() // the next start loads the community with them
+	defer server.stop() // the server sees the new members only after a restart
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))
 	s.insertMembers(ctx, db, n-len(s.users))
 	s.writeTokens()
 }
 
-// startCluster starts nodes that share the Postgres of the first one. It appends each to nodes when it runs, so that
-// the caller can stop them if the next one fails.
+// startCluster starts nodes that share the Postgres of the first node. It appends each node to *nodes as soon as the
+// node runs, so that the caller can stop the running nodes if a later one fails to start.
 func (s *setup) startCluster(ctx context.Context, nodes *[]*server) {
 	seed := must(freeport.Addr())
 	first := s.startServer(ctx, "--cluster-listen", seed)
@@ -109,9 +109,9 @@ func (s *setup) startCluster(ctx context.Context, nodes *[]*server) {
 	}
 }
 
-// sendDuring sends messages over a node while run runs, and returns how long each took. Every sender has a channel of
-// its own. One further user sends to the channel of all clients.
-func (s *setup) sendDuring(ctx context.Context, node *server, run func()) *client.Histogram {
+// sendDuring sends messages to a node until the function action returns, and returns their latencies. Every sender
+// writes to a private channel. One more user writes to the general channel, which all clients receive.
+func (s *setup) sendDuring(ctx context.Context, node *server, action func()) *client.Histogram {
 	const senderInterval, generalInterval = 3 * time.Second, time.Second
 	sending, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -128,7 +128,7 @@ func (s *setup) sendDuring(ctx context.Context, node *server, run func()) *clien
 			return catch(func() { s.sendOnSchedule(sending, node, s.users[i].token, schedule, &latencies[i]) })
 		})
 	}
-	run()
+	action()
 	cancel()
 	check(all.Wait())
 	sum := &client.Histogram{}
@@ -143,18 +143,18 @@ type sendSchedule struct {
 	channel  string
 	first    time.Time
 	interval time.Duration
-	count    *int // messages so far, which numbers them
+	count    *int // messages sent so far; gives each message its number
 }
 
 // sendOnSchedule sends messages until ctx ends. The latency of each counts from the time when it was due, and includes
-// repetitions after errors.
+// retries after errors.
 func (s *setup) sendOnSchedule(ctx context.Context, node *server, token string, schedule sendSchedule,
 	latency *client.Histogram) {
 	conn := dialHTTP(context.WithoutCancel(ctx), node.addr)
 	defer conn.close()
 	for due := schedule.first; pause(ctx, time.Until(due)) == nil; due = due.Add(schedule.interval) {
 		*schedule.count++
-		text, nonce := message(*schedule.count, messageSize, 0), newID()
+		text, nonce := messageText(*schedule.count, messageSize, 0 /* no time */), newID()
 		for catch(func() { postMessage(conn, token, schedule.channel, nonce, text) }) != nil {
 			if pause(ctx, 100*time.Millisecond) != nil {
 				return // the measurement has ended

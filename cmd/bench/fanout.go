@@ -8,7 +8,7 @@ import (
 	"fmt"
 )
 
-// runFanout compares the senders that need no server: floor and transport.
+// runFanout compares the targets that need no server: floor and transport.
 func runFanout(ctx context.Context, args []string) {
 	var load load
 	flags := flag.NewFlagSet("fanout", flag.ExitOnError)
@@ -40,7 +40,7 @@ func runFanout(ctx context.Context, args []string) {
 
 // runOnce connects clients to a target and runs one round.
 func runOnce(ctx context.Context, t target, load load) roundResult {
-	session := openSession(ctx, t, load.Conns, 64)
+	session := openSession(ctx, t, load.Conns, defaultHandshakes)
 	defer session.close()
 	session.warmUp(ctx, load)
 	return session.runRound(ctx, load)
@@ -63,7 +63,7 @@ func printRow(round roundResult, ratio float64) {
 // Steps of findHighestRate.
 const (
 	rateStep     = 1.5 // factor between two rates until both a reached and a missed rate are known
-	rateAccuracy = 1.1 // stop when the lowest missed rate is only this much higher than the highest reached one
+	rateAccuracy = 1.1 // the search ends when lowest missed rate / highest reached rate is at most this
 )
 
 // findHighestRate finds the highest rate of events at which none is lost and the p99 latency is below cleanP99. It
@@ -75,12 +75,12 @@ func findHighestRate(ctx context.Context, t target, conns int, load load) (best 
 			open.close()
 		}
 	}()
-	// isReached reports whether the target reaches load.Rate in one of three attempts, because other programs may cause
-	// a failure.
+	// isReached reports whether the target reaches load.Rate in any of three attempts. A single attempt can fail
+	// because other programs use the machine.
 	isReached := func() bool {
 		for range 3 {
 			if open == nil {
-				open = openSession(ctx, t, conns, 64)
+				open = openSession(ctx, t, conns, defaultHandshakes)
 				open.idleSeconds = 2 // each round that loses events waits for this time
 			}
 			var round roundResult

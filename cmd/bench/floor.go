@@ -22,7 +22,7 @@ import (
 type floor struct {
 	tick            time.Duration // frames of one tick are written together; 0: each frame by itself
 	socket          *os.File      // accepts connections
-	epoll, listener int           // file descriptors; listener is that of socket
+	epoll, listener int           // file descriptors of the epoll instance and of the field socket
 	conns           map[int]*floorConn
 	ready           []int  // file descriptors of the clients that have finished the handshake
 	buf             []byte // for reading
@@ -31,7 +31,7 @@ type floor struct {
 
 // floorConn is the connection of a client.
 type floorConn struct {
-	stream
+	frameReader
 	fd       int
 	upgraded bool // the HTTP upgrade is done
 }
@@ -72,10 +72,10 @@ func (f *floor) addToEpoll(fd int) {
 	check(unix.EpollCtl(f.epoll, unix.EPOLL_CTL_ADD, fd, &unix.EpollEvent{Events: unix.EPOLLIN, Fd: int32(fd)}))
 }
 
-// poll handles what clients have sent. It waits for at most d.
-func (f *floor) poll(d time.Duration) {
+// poll handles what clients have sent. If nothing has arrived, it waits until the timeout.
+func (f *floor) poll(timeout time.Duration) {
 	var events [128]unix.EpollEvent
-	n, err := unix.EpollWait(f.epoll, events[:], int(d.Milliseconds()))
+	n, err := unix.EpollWait(f.epoll, events[:], int(timeout.Milliseconds()))
 	if !errors.Is(err, unix.EINTR) {
 		check(err)
 	}
@@ -172,8 +172,8 @@ func (f *floor) appendDue(frames []byte, load *load, i int, begin int64) ([]byte
 	return frames, i
 }
 
-// sleepUntil waits until monotonic returns the given time, and handles what clients send. Epoll waits for whole
-// milliseconds, so sleepUntil sleeps during the last millisecond.
+// sleepUntil waits until monotonic returns the given time, and handles what clients send. Epoll can wait only for
+// whole milliseconds, so the last fraction of a millisecond is spent in time.Sleep.
 func (f *floor) sleepUntil(at int64) {
 	for left := time.Duration(at - monotonic()); left > 0; left = time.Duration(at - monotonic()) {
 		if left < time.Millisecond {
@@ -194,7 +194,7 @@ func (f *floor) write(fd int, b []byte) {
 			b = b[n:]
 		case errors.Is(err, unix.EINTR):
 		case errors.Is(err, unix.EAGAIN):
-			_, _ = unix.Poll([]unix.PollFd{{Fd: int32(fd), Events: unix.POLLOUT}}, 1000)
+			_, _ = unix.Poll([]unix.PollFd{{Fd: int32(fd), Events: unix.POLLOUT}}, 1000 /* ms */)
 		default:
 			fail("write: %w", err)
 		}

@@ -11,14 +11,14 @@ import (
 	"github.com/gobwas/ws"
 )
 
-// stream splits the bytes of a connection into websocket frames.
-type stream struct {
+// frameReader splits the bytes of a connection into websocket frames.
+type frameReader struct {
 	rest []byte // start of a frame that has not arrived completely
 }
 
-// readHead returns the HTTP head that begins the stream, and the bytes after it. b are the bytes that have just
-// arrived. head is nil until the head is complete.
-func (s *stream) readHead(b []byte) (head, after []byte) {
+// readHead returns the HTTP head (first line and headers) that precedes the frames, and the bytes after it. b holds
+// the bytes that have just arrived. The results are nil until the head is complete.
+func (s *frameReader) readHead(b []byte) (head, after []byte) {
 	b = s.withRest(b)
 	i := bytes.Index(b, []byte("\r\n\r\n"))
 	if i < 0 {
@@ -28,8 +28,8 @@ func (s *stream) readHead(b []byte) (head, after []byte) {
 	return b[:i+4], b[i+4:]
 }
 
-// eachFrame calls fn for each complete frame and keeps an incomplete one. b are the bytes that have just arrived.
-func (s *stream) eachFrame(b []byte, fn func(op ws.OpCode, payload []byte)) {
+// eachFrame calls fn for each complete frame and keeps an incomplete one. b holds the newly arrived bytes.
+func (s *frameReader) eachFrame(b []byte, fn func(op ws.OpCode, payload []byte)) {
 	b = s.withRest(b)
 	for {
 		op, p, n := parseFrame(b)
@@ -42,8 +42,8 @@ func (s *stream) eachFrame(b []byte, fn func(op ws.OpCode, payload []byte)) {
 	s.keep(b)
 }
 
-// withRest returns the kept bytes together with b.
-func (s *stream) withRest(b []byte) []byte {
+// withRest returns s.rest followed by b, and clears s.rest.
+func (s *frameReader) withRest(b []byte) []byte {
 	if len(s.rest) == 0 {
 		return b
 	}
@@ -53,13 +53,14 @@ func (s *stream) withRest(b []byte) []byte {
 }
 
 // keep stores the bytes of an incomplete frame for the next call.
-func (s *stream) keep(b []byte) {
+func (s *frameReader) keep(b []byte) {
 	if len(b) > 0 {
 		s.rest = bytes.Clone(b)
 	}
 }
 
-// parseFrame parses a frame at the start of b. Its length n is 0 while the frame is incomplete.
+// parseFrame parses a frame at the start of b. n is the length of the whole frame, or 0 if it is incomplete.
+// RFC 6455, section 5.2, defines the layout.
 func parseFrame(b []byte) (op ws.OpCode, payload []byte, n int) {
 	if len(b) < 2 {
 		return 0, nil, 0
@@ -67,17 +68,17 @@ func parseFrame(b []byte) (op ws.OpCode, payload []byte, n int) {
 	masked, length := b[1]&0x80 != 0, int(b[1]&0x7f)
 	n = 2
 	switch length {
-	case 126:
+	case 126: // the real length follows in 2 bytes
 		if n += 2; len(b) >= n {
 			length = int(binary.BigEndian.Uint16(b[2:]))
 		}
-	case 127:
+	case 127: // the real length follows in 8 bytes
 		if n += 8; len(b) >= n {
 			length = int(binary.BigEndian.Uint64(b[2:]))
 		}
 	}
 	if masked {
-		n += 4
+		n += 4 // the masking key
 	}
 	if len(b) < n+length {
 		return 0, nil, 0
@@ -91,7 +92,7 @@ func parseFrame(b []byte) (op ws.OpCode, payload []byte, n int) {
 
 // clientFrame returns a masked frame, as clients must send it.
 func clientFrame(op ws.OpCode, payload string) []byte {
-	return ws.MustCompileFrame(ws.MaskFrameInPlaceWith(ws.NewFrame(op, true, []byte(payload)), [4]byte{1, 2, 3, 4}))
+	return ws.MustCompileFrame(ws.MaskFrameInPlaceWith(ws.NewFrame(op, true /* final */, []byte(payload)), [4]byte{1, 2, 3, 4}))
 }
 
 // serverFrame returns an unmasked text frame, as servers must send it.

@@ -19,7 +19,7 @@ const (
 	pageSize       = 50                            // messages
 	historySeconds = 4                             // duration of each measurement
 	newestMessages = 1000                          // more than the server keeps in memory
-	pagedMessages  = completeRows - newestMessages // messages with mentions and so on that are below each place
+	pagedMessages  = completeRows - newestMessages // how many messages before a position the requests cover
 )
 
 // history measures how fast the server returns pages of a channel with a million messages.
@@ -30,27 +30,28 @@ func history(ctx context.Context, s *setup) {
 	s.insertHistory(ctx)
 	check(server.waitUntilIdle(ctx))
 	health := s.measureRequests(ctx, server, "healthz", func(int) string { return "/healthz" })
-	places := []struct {
+	positions := []struct {
 		name string
 		top  int // seq that the page ends before; 0: the newest page
 	}{
 		{"newest page", 0}, {"first page below memory", historySize - newestMessages},
 		{"page in the middle", middleSeq}, {"page at the far end", oldestSeq},
 	}
-	var uncached []requests // by place; the newest page always comes from memory
-	for _, p := range places {
-		s.checkPage(ctx, server, s.pagePaths(p.top, pageSize)(0))
+	var uncached []requests // by index in positions; empty for the newest page, which always comes from memory
+	for _, p := range positions {
+		pathOfRequest := s.pagePaths(p.top, pageSize)
+		s.checkPage(ctx, server, pathOfRequest(0))
 		if p.top == 0 {
 			uncached = append(uncached, requests{})
 			continue
 		}
 		got := s.measureRequests(ctx, server, fmt.Sprint("uncached-", p.top), s.uncachedPagePaths(p.top, pageSize))
 		uncached = append(uncached, got)
-		s.results.add(s.pageResult(p.name+", each read from Postgres", got, health, 0 /* no target */))
+		s.results.add(s.pageResult(p.name+", each read from Postgres", got, health, 0 /* no goal */))
 	}
-	for _, p := range places {
+	for _, p := range positions {
 		got := s.measureRequests(ctx, server, fmt.Sprint("page-", p.top), s.pagePaths(p.top, pageSize))
-		s.results.add(s.pageResult(p.name, got, health, 0.3))
+		s.results.add(s.pageResult(p.name, got, health, 0.3 /* minRatio */))
 	}
 	first, deep, end := uncached[1], uncached[2], uncached[3]
 	s.results.add(result{
@@ -105,7 +106,8 @@ func (s *setup) pagePaths(top, size int) func(int) string {
 		if top == 0 {
 			return fmt.Sprintf("/api/messages/channel/%s?limit=%d", s.historyChannel, size)
 		}
-		return pagePath(s.historyChannel, top-i*size%pagedMessages, size) // further below top, messages are not complete
+		offset := (i * size) % pagedMessages // wraps around, because older messages lack mentions, reactions and attachments
+		return pagePath(s.historyChannel, top-offset, size)
 	}
 }
 
@@ -132,8 +134,8 @@ func (s *setup) uncachedPagePaths(top, size int) func(int) string {
 
 // requests is the result of one kind of request.
 type requests struct {
-	done     int
-	total    int // done, and the requests before them that only warm the server up
+	done     int // number of measured requests
+	total    int // done plus the warm-up requests
 	seconds  float64
 	bytes    int      // size of the last response
 	p50, p99 float64  // latency in ms

@@ -12,8 +12,8 @@ import (
 // historySize is the number of messages in the history channel.
 const historySize = 1_000_000
 
-// History pages are read at three places: at the newest message, at middleSeq and at oldestSeq. The
-// completeRows messages before each place, and one page more, have mentions, reactions and attachments.
+// History pages are read at three positions: at the newest message, at middleSeq and at oldestSeq. Only the last
+// completeRows + largestPage messages before each position have mentions, reactions and attachments.
 const (
 	completeRows = 8000
 	largestPage  = 100 // messages
@@ -21,16 +21,18 @@ const (
 	oldestSeq    = completeRows + largestPage
 )
 
-// The id of a message consists of its seq n, so that the statements below need not read ids.
+// The id of a message is computed from its seq n (historyID), so that the statements below need not read ids. The last
+// two parameters of each statement are the first and the last seq.
 const (
 	historyID = `('00000000-0000-7000-8000-' || lpad(to_hex(n), 12, '0'))::uuid`
 
-	// The column search_text stays empty, because indexing a million texts takes minutes. Reading a page does not use
-	// the column.
+	// $1 is the channel and $2 the author. The column search_text stays empty, because indexing a million texts takes
+	// minutes. Reading a page does not use the column.
 	insertHistoryMessages = `
 		INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments)
 		SELECT ` + historyID + `, $1, n, $2, now() - make_interval(secs => $4 - n), 0 FROM generate_series($3::bigint, $4::bigint) n`
 
+	// insertSpans gives each message a text and a mention of the user $1.
 	insertSpans = `
 		UPDATE message SET spans = (
 			SELECT ('[' || string_agg('{"id":"' || gen_random_uuid() || '","messageId":"' || message.id || '","position":' || p || ',"type":"'
@@ -44,6 +46,7 @@ const (
 		INSERT INTO message_mention (message_id, user_id)
 		SELECT ` + historyID + `, $1 FROM generate_series($2::bigint, $3::bigint) n`
 
+	// insertReactions adds two reactions from each of the users $1.
 	insertReactions = `
 		INSERT INTO message_reaction (id, message_id, emoji, user_id)
 		SELECT gen_random_uuid(), ` + historyID + `, e, u

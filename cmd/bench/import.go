@@ -19,8 +19,8 @@ import (
 	client "github.com/rookery-chat/rookery/cmd/load"
 )
 
-// The export has as many channels and authors as a large community. Ids of Discord begin with the time of their
-// creation.
+// The export has as many channels and authors as a large community. A Discord id contains its creation time, in
+// milliseconds, above its lowest 22 bits.
 const (
 	exportChannels = 50
 	exportAuthors  = 1000
@@ -33,8 +33,8 @@ const (
 	discordEpoch   = 1_420_070_400_000 // time of the id 0, in milliseconds since 1970
 )
 
-// importing measures how long it takes to import the history of a large community into a new server while it runs, and
-// the memory for that.
+// importing imports the history of a large community into a new, running server. It measures the speed and the memory
+// of the import.
 func importing(ctx context.Context, s *setup) {
 	target := &setup{binary: s.binary, dataDir: filepath.Join(s.dataDir, "import")}
 	check(os.Mkdir(target.dataDir, 0o711))
@@ -63,8 +63,8 @@ func importing(ctx context.Context, s *setup) {
 	})
 }
 
-// memoryInterval is the pause between two looks at the highest memory of a process, which /proc shows only until its
-// end.
+// memoryInterval is how often runImport reads the peak memory of the import. It must poll, because /proc no longer has
+// the value once the process has ended.
 const memoryInterval = 50 * time.Millisecond
 
 // runImport runs the server's binary with the arguments of an import. It returns the highest resident memory in bytes,
@@ -105,7 +105,8 @@ func writeExport(path string, messages int) {
 	check(errors.Join(packed.Close(), file.Close()))
 }
 
-// writeChannel writes the messages of a channel. Flush of w returns the errors.
+// writeChannel writes one channel's share of all messages: message n is in channel n % exportChannels. It ignores write
+// errors, because the caller gets them when it flushes w.
 func writeChannel(w io.Writer, channel, messages int) {
 	fmt.Fprintf(w, `{
   "guild": {"id": "%d", "name": "Bench", "iconUrl": ""},

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// load describes the events that a sender sends in one round.
+// load describes the events that a target sends in one round.
 type load struct {
 	Conns      int     `json:"conns"` // clients that receive the events
 	Rate       float64 `json:"rate"`  // events per second; each client receives all of them
@@ -56,19 +56,19 @@ func cpuSeconds() float64 {
 }
 
 // The text of each message contains a marker: ~number:time~. So clients find the number of the
-// message and the time of sending in the event that the server makes of it.
+// message and the time of sending in the event that delivers the message.
 const (
 	markerEdge = '~'
 	maxMarker  = 48 // bytes, with room to spare
 )
 
-// message returns a text of the given size that contains a marker. n is the number of the message, and sent the time
-// when the message was due. So the measured latency includes the delay of a sender that falls behind.
-func message(n, size int, sent int64) []byte {
+// messageText returns a text of the given size that contains a marker. n is the number of the message. dueAt is
+// when the message should be sent, so the measured latency includes the delay of a sender that falls behind.
+func messageText(n, size int, dueAt int64) []byte {
 	b := append(make([]byte, 0, size+maxMarker), markerEdge)
 	b = strconv.AppendInt(b, int64(n), 10)
 	b = append(b, ':')
-	b = strconv.AppendInt(b, sent, 10)
+	b = strconv.AppendInt(b, dueAt, 10)
 	b = append(b, markerEdge)
 	for len(b) < size {
 		b = append(b, 'x')
@@ -76,8 +76,8 @@ func message(n, size int, sent int64) []byte {
 	return b
 }
 
-// marker returns the number and the time from the marker in an event. ok is false if there is no marker.
-func marker(b []byte) (n int, sent int64, ok bool) {
+// parseMarker returns the number and the time from the marker in an event. ok is false if there is no marker.
+func parseMarker(b []byte) (n int, sent int64, ok bool) {
 	_, b, ok = bytes.Cut(b, []byte{markerEdge})
 	if !ok {
 		return 0, 0, false
@@ -110,7 +110,7 @@ func payload(n, size, paddedSize int, sent int64) []byte {
 	b := append(make([]byte, 0, max(size+96 /* for the other fields */, paddedSize)), `{"message":{"id":"`...)
 	b = strconv.AppendInt(b, int64(n), 10)
 	b = append(b, `","spans":[{"type":"PLAINTEXT","text":"`...)
-	b = append(b, message(n, size, sent)...)
+	b = append(b, messageText(n, size, sent)...)
 	for len(b) < paddedSize-len(payloadSuffix) {
 		b = append(b, 'y')
 	}
@@ -119,27 +119,28 @@ func payload(n, size, paddedSize int, sent int64) []byte {
 
 const payloadSuffix = `"}]}}`
 
-// sendReport is the result of a sender after a round.
+// sendReport is what a target reports after a round.
 type sendReport struct {
 	Event      string  `json:"event"` // "sent"
 	Events     int     `json:"events"`
-	Deliveries int     `json:"deliveries"` // events times clients
+	Deliveries int     `json:"deliveries"` // events × clients
 	Writes     uint64  `json:"writes"`     // write system calls
 	Seconds    float64 `json:"seconds"`
-	CPU        float64 `json:"cpuSeconds"` // processor time of the sender
+	CPU        float64 `json:"cpuSeconds"` // processor time of the target
 	Postgres   float64 `json:"-"`          // processor time of Postgres in seconds
 }
 
 // perMillion returns the processor time for a million deliveries.
 func (r sendReport) perMillion() float64 { return r.CPU / float64(max(r.Deliveries, 1)) * 1e6 }
 
-// listeningLine is the first line of a sender: clients can connect now.
+// listeningLine is the first line that the floor and the transport write: clients can connect now.
 type listeningLine struct {
 	Event string `json:"event"`
 	Addr  string `json:"addr"`
 }
 
-// eventLine is a line that contains only the name of its event, which all other lines have, too.
+// eventLine has the one field that all output lines of child processes share. Event is the kind of the line, such as
+// "ready", and has nothing to do with chat events.
 type eventLine struct {
 	Event string `json:"event"`
 }

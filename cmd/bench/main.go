@@ -27,7 +27,7 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"memory":         measure("memory", memory),     // of idle connections
 	"storm":          measure("storm", storm),       // many clients connect at once
 	"failover":       measure("failover", failover), // one of three nodes is killed
-	"drain":          measure("drain", drain),       // one of three nodes stops in order
+	"drain":          measure("drain", drain),       // one of three nodes shuts down gracefully
 	"sends":          measure("sends", sends),       // messages stored per second
 	"history":        measure("history", history),   // pages of a long channel
 	"search":         measure("search", searches),

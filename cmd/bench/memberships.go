@@ -20,11 +20,12 @@ const (
 
 // SQL statements that fill communities. $1 are the ids of the communities.
 const (
+	// insertRooms adds $2 text channels, here called rooms, to each community.
 	insertRooms = `
 		INSERT INTO channel (id, name, community_id)
 		SELECT gen_random_uuid(), 'room' || n, community FROM unnest($1::uuid[]) community, generate_series(1, $2) n`
 
-	// joinCommunities lets the user $2 join a day ago, so that all messages count as unread.
+	// joinCommunities makes the user $2 a member since yesterday, so that all messages count as unread.
 	joinCommunities = `
 		INSERT INTO membership (id, user_id, community_id, joined_at)
 		SELECT gen_random_uuid(), $2, community, now() - interval '1 day' FROM unnest($1::uuid[]) community
@@ -35,13 +36,14 @@ const (
 		SELECT gen_random_uuid(), $2, community_id, id FROM role WHERE community_id = ANY ($1) AND name = 'Member'
 		ON CONFLICT DO NOTHING`
 
+	// insertUnread adds $3 messages by the author $2 to each room.
 	insertUnread = `
 		INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments)
 		SELECT gen_random_uuid(), c.id, n, $2, now(), 0 FROM channel c, generate_series(1, $3) n
 		WHERE c.community_id = ANY ($1) AND c.name LIKE 'room%'`
 )
 
-// joinedUser is a user with the communities in which he is a member.
+// joinedUser is a user with the communities that they have joined.
 type joinedUser struct {
 	user
 	communities []joinedCommunity
@@ -50,10 +52,11 @@ type joinedUser struct {
 	socket      *client.Socket
 }
 
+// joinedCommunity has the ids of a community and of its general channel.
 type joinedCommunity struct{ id, general string }
 
-// memberships compares a user in few communities with one in sizeFactor times as many. The time may grow no faster than
-// the number of communities; a fifth more is noise.
+// memberships compares a user in few communities with a user in sizeFactor times as many. The goal is that durations
+// grow no faster than the number of communities, with 20 % allowed for noise.
 func memberships(ctx context.Context, s *setup) {
 	const many = fewCommunities * sizeFactor
 	progress("sizes: a user in %d communities, and one in %d", fewCommunities, many)
@@ -111,10 +114,10 @@ func (s *setup) createCommunities(ctx context.Context, n int) []joinedCommunity 
 	return list
 }
 
-// fillCommunities stores the memberships of the users, and unread messages. all is a member of every community.
+// fillCommunities stores the memberships of the users, and unread messages in the communities of the user "all".
 func (s *setup) fillCommunities(ctx context.Context, few, all *joinedUser) {
 	server := s.startServer(ctx) // for its Postgres
-	defer server.stop()          // it must load the communities again
+	defer server.stop()          // the server sees the new rows only after a restart
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))
 	must(db.Exec(ctx, insertRooms, all.communityIDs(), roomsPerCommunity))
@@ -138,7 +141,7 @@ func (u *joinedUser) join(ctx context.Context, db *pgx.Conn) {
 	must(db.Exec(ctx, assignMemberRoles, u.communityIDs(), u.id))
 }
 
-// connect returns how long it takes until a further socket of the user is in all rooms.
+// connect returns how long it takes until a new socket of the user is subscribed to all their channels.
 func (u *joinedUser) connect(ctx context.Context) time.Duration {
 	start := time.Now()
 	socket := must(client.Dial(ctx, u.addr, client.Options{Token: u.token}))

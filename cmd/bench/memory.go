@@ -10,7 +10,7 @@ import (
 
 const (
 	idleClients = 10_000
-	// memoryRest is how long the server has to free what it needed only for the logins, before bench reads its memory.
+	// memoryRest is how long bench waits before it reads the server's memory, so that the server can free its garbage.
 	memoryRest = 25 * time.Second
 )
 
@@ -23,12 +23,12 @@ func memory(ctx context.Context, s *setup) {
 	defer server.stop()
 	target := &serverTarget{setup: s, server: server}
 	// Connect a few clients first, so that memory which the server needs for any number of connections does not count.
-	openSession(ctx, target, 10, 10).close()
+	openSession(ctx, target, 10 /* clients */, 10 /* at a time */).close()
 	check(server.waitUntilIdle(ctx))
 	check(pause(ctx, memoryRest))
 	empty := server.processSize(ctx)
 	others := watchOtherLoad()
-	session := openSession(ctx, target, idleClients, 64)
+	session := openSession(ctx, target, idleClients, defaultHandshakes)
 	defer session.close()
 	early := server.processSize(ctx)
 	check(pause(ctx, memoryRest))
@@ -57,7 +57,7 @@ func memory(ctx context.Context, s *setup) {
 func measureBareMemory(ctx context.Context) float64 {
 	bare := childTarget{command: "floor"}.start(ctx)
 	empty, _ := rss(bare.pid())
-	session := connectClients(ctx, bare, idleClients, 64)
+	session := connectClients(ctx, bare, idleClients, defaultHandshakes)
 	defer session.close()
 	full, _ := rss(bare.pid())
 	return kibPerClient(full - empty)
@@ -67,7 +67,7 @@ func kibPerClient(bytes int) float64 { return float64(bytes) / idleClients / 102
 
 // processSize is the memory and the number of goroutines of the server.
 type processSize struct {
-	rss, fileRSS int // bytes; see the function rss
+	rss, fileRSS int // bytes of resident memory, and the part of it that is mapped from files
 	goroutines   int
 }
 

@@ -17,12 +17,19 @@ import (
 )
 
 const (
-	longChannels = 5 // have all messages in equal parts; each step uses another one in each round
-	sentences    = 1000
+	longChannels = 5    // number of channels over which the messages are spread evenly
+	sentences    = 1000 // number of different texts
 )
 
-// insertMessages stores the messages from $3 to $4. Message n is in the channel n % longChannels, and its text ends with
-// a word that no other message has. Each channel already has $7 messages that clients have sent.
+// insertMessages stores a range of messages. Message n is in channel n % longChannels, and its text ends with a word
+// that no other message has, such as "number42". The parameters are:
+//
+//	$1      the ids of the channels
+//	$2      the author
+//	$3, $4  the first and the last n
+//	$5      the final number of messages; message n was sent $5 - n seconds ago
+//	$6      the texts, which are used in turn
+//	$7      how many seqs of each channel are taken by messages that clients have sent
 const insertMessages = `
 	INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments, search_text, spans)
 	SELECT id, ($1::uuid[])[1 + n % cardinality($1)], 1 + n / cardinality($1) + $7, $2, now() - make_interval(secs => $5 - n), 0, text,
@@ -43,10 +50,10 @@ type storedMessages struct {
 }
 
 // messageCounts compares how long requests take with few messages in the database and with sizeFactor times as many. The
-// time may grow no faster than the number; a fifth more is noise.
+// goal is that durations grow no faster than the number of messages, with 20 % allowed for noise.
 func messageCounts(ctx context.Context, s *setup) {
 	m := &storedMessages{setup: s}
-	base := s.messages / sizeFactor / longChannels * longChannels // the same number in each channel
+	base := s.messages / sizeFactor / longChannels * longChannels // rounded down to a multiple of longChannels
 	few := m.timeSteps(ctx, base)
 	baseName := fmt.Sprintf("with %d messages", m.count)
 	many := m.timeSteps(ctx, base*sizeFactor)
@@ -56,7 +63,7 @@ func messageCounts(ctx context.Context, s *setup) {
 	m.measurePartitioning(ctx)
 }
 
-// messageSteps are the requests to measure. Each round uses another channel.
+// messageSteps are the requests to measure. Each step runs once per channel: round is the index of the channel.
 var messageSteps = []struct {
 	name string
 	run  func(m *storedMessages, ctx context.Context, round int)
@@ -94,7 +101,8 @@ func (m *storedMessages) connectReader(ctx context.Context, server *server) {
 	m.socket = must(client.Dial(ctx, server.addr, client.Options{Token: m.users[1].token}))
 }
 
-// timeSteps stores messages until there are count, and measures all steps with a new server.
+// timeSteps stores messages until the database has the given count, and restarts the server. It returns the
+// durations by step and round.
 func (m *storedMessages) timeSteps(ctx context.Context, count int) [][]time.Duration {
 	m.store(ctx, count)
 	server := m.startServer(ctx)
@@ -109,11 +117,11 @@ func (m *storedMessages) timeSteps(ctx context.Context, count int) [][]time.Dura
 			times[i] = append(times[i], time.Since(start))
 		}
 	}
-	m.sent++
+	m.sent++ // the last step has sent one message to each channel
 	return times
 }
 
-// store adds messages until there are count, and indexes them for the search.
+// store adds messages until the database has the given count, and indexes them for the search.
 func (m *storedMessages) store(ctx context.Context, count int) {
 	server := m.startServer(ctx) // for its Postgres
 	defer server.stop()
@@ -148,7 +156,7 @@ func (m *storedMessages) store(ctx context.Context, count int) {
 	})
 }
 
-// insert stores a part of the messages.
+// insert stores the messages whose numbers are in the range [from, to].
 func (m *storedMessages) insert(ctx context.Context, from, to int) {
 	db := must(pgx.Connect(ctx, m.databaseURL(ctx)))
 	defer db.Close(context.WithoutCancel(ctx))

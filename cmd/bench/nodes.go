@@ -26,12 +26,12 @@ import (
 //	number of nodes × cost of a connected node + events per second in the whole cluster × cost of an event
 //
 // The command nodes measures both costs in clusters of different sizes. All nodes run in this process, and have neither
-// clients nor a database. On a busy machine, some wait for a processor so long that the others declare them dead.
+// clients nor a database. On a busy machine, a node can wait so long for a processor that it is declared dead.
 const (
 	maxNodes        = 100                   // with more, the process has too many connections for its limit of open files
-	keepBusy        = 4                     // events per second from each node, so that no connection rests
+	steadyRate      = 4                     // events per second from each node, so that no connection becomes idle
 	burst           = 50                    // events that a node sends at once
-	burstPause      = 50 * time.Millisecond // for gossip, which shares the processors
+	burstPause      = 50 * time.Millisecond // between bursts; leaves processor time for gossip
 	measureNodesFor = 5 * time.Second
 	clusterTimeout  = 30 * time.Second // for all nodes to know each other, and for events to arrive
 )
@@ -65,7 +65,7 @@ type simulatedCluster struct {
 	received atomic.Int64 // events that the nodes have received, together
 }
 
-// grow starts nodes until there are size, and waits until each of them knows all others.
+// grow starts nodes until the cluster has the given size, and waits until each of them knows all others.
 func (c *simulatedCluster) grow(ctx context.Context, size int) {
 	began := time.Now()
 	for len(c.nodes) < size {
@@ -116,7 +116,8 @@ func (c *simulatedCluster) stop() {
 	together(len(c.nodes), func(i int) { _ = c.nodes[i].Stop(ctx) }) // the process ends anyway
 }
 
-// measure adds the costs of a node in a cluster of the present size. Each of three measurements takes the duration d.
+// measure adds three results for the cluster's current size: the cost of a node without events, with a steady rate of
+// events, and per event in bursts. Each measurement takes the duration d.
 func (c *simulatedCluster) measure(ctx context.Context, results *resultTable, d time.Duration) {
 	nodes := float64(len(c.nodes))
 	rest := c.spend(func() { check(pause(ctx, d)) })
@@ -126,9 +127,9 @@ func (c *simulatedCluster) measure(ctx context.Context, results *resultTable, d 
 		note: fmt.Sprintf("%.1f KB per second from other nodes, %.1f MiB of memory", rest.bytes/nodes/rest.seconds/1e3,
 			float64(memoryInUse())/nodes/(1<<20)),
 	})
-	some := c.publishFor(ctx, d, 1, time.Second/keepBusy)
+	some := c.publishFor(ctx, d, 1 /* event per node */, time.Second/steadyRate)
 	results.add(result{
-		name:  fmt.Sprintf("%.0f nodes: a node, each sends %d events per second to all: CPU ms per second", nodes, keepBusy),
+		name:  fmt.Sprintf("%.0f nodes: a node, each sends %d events per second to all: CPU ms per second", nodes, steadyRate),
 		value: some.cpu / nodes / some.seconds * 1e3, otherCPUs: some.others,
 		note: fmt.Sprintf("%.1f KB per second from other nodes", some.bytes/nodes/some.seconds/1e3),
 	})
@@ -141,7 +142,7 @@ func (c *simulatedCluster) measure(ctx context.Context, results *resultTable, d 
 	})
 }
 
-// publishFor publishes events again and again for the duration d, with pauses.
+// publishFor publishes events again and again for the duration d. rest is the pause after each repetition.
 func (c *simulatedCluster) publishFor(ctx context.Context, d time.Duration, eventsPerNode int, rest time.Duration) spending {
 	rounds := 0
 	spent := c.spend(func() {
@@ -161,10 +162,10 @@ func (c *simulatedCluster) publish(ctx context.Context, eventsPerNode int) {
 	for i, n := range c.nodes {
 		ids[i] = n.ID()
 	}
-	message := load{Rate: 1, Size: messageSize, EventSize: 2 * messageSize}
+	sample := load{Rate: 1, Size: messageSize, EventSize: 2 * messageSize}
 	event := &protocol.Fanout{Event: protocol.Event{
 		Name: "newMessage", Topics: []protocol.Topic{{Kind: protocol.TopicKindChannel, ID: protocol.AnyID{1}}}, Seq: 1,
-		Payload: message.event(0, 0), Message: protocol.MessageID{1},
+		Payload: sample.event(0, 0), Message: protocol.MessageID{1},
 	}}
 	expected := c.received.Load() + int64(eventsPerNode*len(ids)*len(ids))
 	for _, n := range c.nodes {
@@ -188,7 +189,7 @@ type spending struct {
 	others       float64 // processors that unrelated programs used
 }
 
-// spend measures what f uses.
+// spend calls f, and returns the resources that were used meanwhile.
 func (c *simulatedCluster) spend(f func()) spending {
 	others, began, cpu, received := watchOtherLoad(), time.Now(), cpuSeconds(), loopbackBytes()
 	f()

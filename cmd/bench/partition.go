@@ -92,7 +92,7 @@ func (m *storedMessages) measurePartitioning(ctx context.Context) {
 	stopSending()
 	check(sender.Wait())
 	for _, step := range messageSteps {
-		step.run(m, ctx, 0)
+		step.run(m, ctx, 0 /* first round */)
 	}
 	m.results.add(result{
 		name: fmt.Sprintf("the table with %d messages is divided while the server runs: s", m.count), value: seconds,
@@ -103,8 +103,8 @@ func (m *storedMessages) measurePartitioning(ctx context.Context) {
 // partitionMessages makes the table of messages the first partition of a new table.
 func partitionMessages(ctx context.Context, db *pgx.Conn) {
 	tomorrow := time.Now().Add(24 * time.Hour).UnixMilli() // the ids of messages begin with their time
-	boundary := fmt.Sprintf("%012x%020d", tomorrow, 0)
-	must(db.Exec(ctx, "SET lock_timeout = '500ms'")) // while a statement waits for a lock, the server waits behind it
+	boundary := fmt.Sprintf("%012x%020d", tomorrow, 0)     // the smallest UUID with that time, as 32 hexadecimal digits
+	must(db.Exec(ctx, "SET lock_timeout = '500ms'"))       // while a statement waits for a lock, the server waits behind it
 	execWithLocks(ctx, db, fmt.Sprintf(addBoundary, boundary))
 	execWithLocks(ctx, db, validateBoundary)
 	execWithLocks(ctx, db, fmt.Sprintf(swapTables, boundary))
@@ -119,7 +119,8 @@ func execWithLocks(ctx context.Context, db *pgx.Conn, sql string) {
 	for attempt := 1; ; attempt++ {
 		_, err := db.Exec(ctx, sql)
 		refusal, isRefused := errors.AsType[*pgconn.PgError](err)
-		if !isRefused || refusal.Code != lockNotAvailable && refusal.Code != deadlockDetected || attempt == lockAttempts {
+		isLockError := isRefused && (refusal.Code == lockNotAvailable || refusal.Code == deadlockDetected)
+		if !isLockError || attempt == lockAttempts {
 			check(err)
 			return
 		}

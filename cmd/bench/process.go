@@ -34,19 +34,20 @@ func spawn(ctx context.Context, args ...string) *process {
 // writeOrder sends an order to the process.
 func (p *process) writeOrder(order any) { check(json.NewEncoder(p.stdin).Encode(order)) }
 
-// readResult reads lines until the one with the given event, and decodes it into result unless that is nil.
-func (p *process) readResult(event string, result any) {
+// readResult skips output lines until it finds a line of the given kind, such as "ready". If result is not nil, it
+// decodes that line into result.
+func (p *process) readResult(kind string, result any) {
 	for p.stdout.Scan() {
-		var n eventLine
-		check(json.Unmarshal(p.stdout.Bytes(), &n))
-		if n.Event == event {
+		var line eventLine
+		check(json.Unmarshal(p.stdout.Bytes(), &line))
+		if line.Event == kind {
 			if result != nil {
 				check(json.Unmarshal(p.stdout.Bytes(), result))
 			}
 			return
 		}
 	}
-	fail("the process ended before it sent %q: %w", event, errors.Join(p.stdout.Err(), io.ErrUnexpectedEOF))
+	fail("the process ended before it sent %q: %w", kind, errors.Join(p.stdout.Err(), io.ErrUnexpectedEOF))
 }
 
 // stop ends the process.

@@ -97,7 +97,7 @@ func machineCPU() float64 {
 	sum := 0.0
 	for i, f := range strings.Fields(line) {
 		switch i { // cpu user nice system idle iowait irq softirq steal guest
-		case 1, 2, 3, 6, 7, 8:
+		case 1, 2, 3, 6, 7, 8: // all but idle and iowait; user already includes guest
 			n, _ := strconv.ParseFloat(f, 64)
 			sum += n / clockTicks
 		}

@@ -40,8 +40,8 @@ var parameterSets = []byte{
 	0, 0, 0, 1, 0x68, 0xcb, 0x83, 0xcb, 0x20,
 }
 
-// recording measures how much processor time the server needs to record a screen. That of the media
-// server is not included.
+// recording measures how much processor time the server needs to record a screen. The processor time of
+// the media server is not included.
 func recording(ctx context.Context, s *setup) {
 	progress("recording: %d screens", screenCount)
 	lksdk.SetLogger(protologger.GetDiscardLogger())
@@ -60,7 +60,7 @@ func recording(ctx context.Context, s *setup) {
 		defer shared.room.Disconnect()
 		all = append(all, shared)
 	}
-	_ = server.waitUntilIdle(ctx) // if it is busy, its processor time without recordings is subtracted below
+	_ = server.waitUntilIdle(ctx) // go on after a timeout: the load without recordings is subtracted below
 	idle := server.cpuShare(ctx, measuredTime)
 	for _, shared := range all {
 		shared.startRecording(ctx, room)
@@ -115,7 +115,7 @@ func shareScreen(ctx context.Context, sending *sync.WaitGroup, api client.API, c
 	return shared
 }
 
-// sendSamples sends a sample at each interval until ctx ends.
+// sendSamples writes a sample (a video frame or an audio packet) to a track at each interval, until ctx ends.
 func sendSamples(ctx context.Context, to *lksdk.LocalTrack, interval time.Duration, sample func(n int) []byte) {
 	tick := time.NewTicker(interval)
 	defer tick.Stop()

@@ -17,7 +17,7 @@ import (
 // sessions there.
 type returningClients struct {
 	*subscribers
-	stream   string          // whose messages the clients count: "channel:<id>"
+	stream   string          // the channel whose messages the clients count, as "channel:<id>"
 	sessions []nativeSession // by the index of the client
 	retries  []retry
 	broken   int // clients that have lost their connection so far
@@ -29,9 +29,9 @@ type returningClients struct {
 type nativeSession struct {
 	token    string
 	lastSeen int    // number of the last event
-	place    string // epoch and seq of the last message
+	position string // "epoch,seq" of the last message, from which the server resumes the channel
 	message  int    // number in the marker of the last message; 0: none yet
-	attempts int    // to connect since the connection broke; 0: messages arrive
+	attempts int    // reconnection attempts since the connection broke; 0: the client receives messages
 }
 
 // retry is an attempt to connect again.
@@ -42,7 +42,7 @@ type retry struct {
 
 // returnOrder announces that a server will fail.
 type returnOrder struct {
-	Clients int     `json:"clients"` // that use this server
+	Clients int     `json:"clients"` // number of clients that are connected to that server
 	Timeout float64 `json:"timeout"` // seconds until all of them must receive messages again
 }
 
@@ -51,7 +51,7 @@ type returnReport struct {
 	Event    string  `json:"event"`   // "returned"
 	Seconds  float64 `json:"seconds"` // from the order until the last client has received a message again
 	Resumed  int     `json:"resumed"` // sessions that continued
-	New      int     `json:"new"`     // sessions that did not
+	New      int     `json:"new"`     // sessions that had to start anew
 	Lost     int     `json:"lost"`    // messages that a client with a continued session has not received
 	Repeated int     `json:"repeated"`
 }
@@ -113,7 +113,7 @@ func (r *returningClients) forget(c *subscriber) {
 	}
 }
 
-// planRetry plans the next attempt of the client with an index.
+// planRetry schedules a client's next attempt. The delay doubles from 250 ms up to 5 s, and varies randomly by ±50 %.
 func (r *returningClients) planRetry(client int) {
 	session := &r.sessions[client]
 	delay := min(5*time.Second, 250*time.Millisecond<<min(session.attempts, 5))
@@ -141,13 +141,14 @@ func (r *returningClients) retryDue() {
 // resumeField returns the field of the hello that continues the client's session.
 func (r *returningClients) resumeField(c *subscriber) string {
 	s := &r.sessions[c.index]
-	if s.place == "" { // it has received no message that it could continue after
+	if s.position == "" { // the client has received no message yet, so there is nothing to resume
 		return ""
 	}
-	return fmt.Sprintf(`,"resume":{"session":%q,"n":%d,"at":{%q:[%s]}}`, s.token, s.lastSeen, r.stream, s.place)
+	return fmt.Sprintf(`,"resume":{"session":%q,"n":%d,"at":{%q:[%s]}}`, s.token, s.lastSeen, r.stream, s.position)
 }
 
-// remember updates the session of a client. The server writes the fields of an event in a fixed order:
+// remember is the onFrame hook: it updates a client's session from the frame p. It returns false for frames that are
+// not numbered events, so that subscribers handles them. The server writes the fields of an event in a fixed order:
 //
 //	{"n":7,"ev":"newMessage","ch":"channel:<id>","ep":3,"seq":42,"rev":17,"d":{"message":{}}}
 func (r *returningClients) remember(c *subscriber, p []byte, _ int64) bool {
@@ -160,7 +161,7 @@ func (r *returningClients) remember(c *subscriber, p []byte, _ int64) bool {
 			r.report.Resumed++
 		case s.attempts > 0:
 			r.report.New++
-			s.message = 0 // the client loads the messages that it has missed
+			s.message = 0 // missed messages do not count as lost, because a real client would load them
 		}
 		return false
 	}
@@ -169,11 +170,11 @@ func (r *returningClients) remember(c *subscriber, p []byte, _ int64) bool {
 		return false
 	}
 	_, _ = fmt.Sscan(number, &s.lastSeen)
-	n, _, isMessage := marker(p)
+	n, _, isMessage := parseMarker(p)
 	if !isMessage || field(p, `"ch":"`, '"') != r.stream {
 		return true
 	}
-	s.place = field(p, `"ep":`, ',') + "," + field(p, `"seq":`, ',')
+	s.position = field(p, `"ep":`, ',') + "," + field(p, `"seq":`, ',')
 	switch {
 	case s.message == 0: // the first one
 	case n <= s.message:
@@ -189,9 +190,9 @@ func (r *returningClients) remember(c *subscriber, p []byte, _ int64) bool {
 	return true
 }
 
-// field returns the bytes between the first name and the next end, or "" if there is no name.
-func field(p []byte, name string, end byte) string {
-	_, after, _ := bytes.Cut(p, []byte(name))
-	value, _, _ := bytes.Cut(after, []byte{end})
+// field returns the text in p between the first occurrence of prefix and the next terminator, or "" if p lacks prefix.
+func field(p []byte, prefix string, terminator byte) string {
+	_, after, _ := bytes.Cut(p, []byte(prefix))
+	value, _, _ := bytes.Cut(after, []byte{terminator})
 	return string(value)
 }

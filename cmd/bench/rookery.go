@@ -67,7 +67,7 @@ func (s *server) waitUntilReady(ctx context.Context) {
 		select {
 		case <-tick.C:
 		case err := <-s.exited:
-			s.exited <- err // for stop
+			s.exited <- err // put it back, because stop also receives from the channel
 			fail("the server exited: %w", err)
 		case <-ctx.Done():
 			fail("the server did not become ready in time: %w", ctx.Err())

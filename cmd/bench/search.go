@@ -30,7 +30,7 @@ const (
 	// Each kind of query runs maxQueries times, but no longer than maxQuerySeconds.
 	maxQueries       = 200
 	maxQuerySeconds  = 6
-	maxSearchLatency = 500 // target for the p99 latency in ms
+	maxSearchLatency = 500 // goal for the p99 latency in ms
 )
 
 // searches measures the latency of searches.
@@ -45,7 +45,7 @@ func searches(ctx context.Context, s *setup) {
 	defer conn.close()
 	outsider, insider := s.users[1], s.users[0]
 	frequent := sameQuery(word(0))
-	oldestTenth := sentAt(searchMessages / 10).UTC().Format(time.RFC3339) // the time until which it was sent
+	endOfOldestTenth := sentAt(searchMessages / 10).UTC().Format(time.RFC3339)
 	community := "/api/messages/search/community/" + s.community
 	for _, k := range []struct {
 		name, path string
@@ -66,8 +66,8 @@ func searches(ctx context.Context, s *setup) {
 		{"the most frequent word, by an author with three messages", community + "?authorId=" + s.users[rareAuthor].id,
 			outsider, frequent},
 		{"the most frequent word, with a file, which no message has", community + "?hasAttachment=true", outsider, frequent},
-		{"the most frequent word, in the oldest tenth", community + "?before=" + url.QueryEscape(oldestTenth), outsider,
-			frequent},
+		{"the most frequent word, in the oldest tenth", community + "?before=" + url.QueryEscape(endOfOldestTenth),
+			outsider, frequent},
 		{"the most frequent word, in a private channel", "/api/messages/search/channel/" + private, insider, frequent},
 		{"a word of the private channel, in the community, with access", community, insider, sameQuery("confidential")},
 		{"a word of the private channel, in the community, without access", community, outsider, sameQuery("confidential")},
@@ -106,12 +106,14 @@ func (s *setup) measureSearch(ctx context.Context, conn *httpConn, name, path st
 	check(ctx.Err())
 }
 
-// word returns the word with a rank, the same in every run. Rank 0 is the most frequent word.
+// word returns the made-up word with the given frequency rank; rank 0 is the most frequent word. It writes a number in
+// base 20, with a syllable for each digit.
 func word(rank int) string {
 	const syllables = "ta re ni so ka lu me do pa vi tor len an est mir gol un sha bri eck"
 	list := strings.Fields(syllables)
 	var b strings.Builder
-	for n := rank + 3; ; n /= len(list) { // another offset than 3 would also work, but give other words
+	const firstNumber = 3 // arbitrary, but changing it changes all texts, so results would not compare with earlier ones
+	for n := firstNumber + rank; ; n /= len(list) {
 		b.WriteString(list[n%len(list)])
 		if n < len(list) {
 			return b.String()
@@ -126,7 +128,7 @@ func sentAt(n int) time.Time { return time.Now().Add(time.Duration(n-searchMessa
 // words are frequent and many are rare, as in real texts (Zipf's law).
 func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
 	server := s.startServer(ctx) // for its Postgres
-	defer server.stop()          // it has loaded the community without the new channels
+	defer server.stop()          // the server sees the new channels only after a restart
 	began := time.Now()
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))
@@ -150,7 +152,7 @@ func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
 				author = s.users[rareAuthor]
 			}
 			text := sentence(random) + suffix
-			id := protocol.NewID[inserted]()
+			id := protocol.NewID[anyRow]()
 			spans := protocol.AppendSpans(nil, []protocol.Span{{
 				ID: protocol.AnyID(id), MessageID: protocol.MessageID(id), Type: protocol.SpanPlaintext, Text: &text,
 			}})
@@ -191,9 +193,10 @@ func (s *setup) waitForIndex(ctx context.Context) {
 		if indexed > 0 && start.IsZero() {
 			start, indexedAtStart = time.Now(), indexed
 		}
-		// The server indexes the new messages of a channel only when there are 64, so that some may remain in each
-		// channel. The 10 stand for the few channels that bench has not created.
-		if remaining < 64*(searchChannels+senders+10) {
+		// The server indexes a channel only once it has indexBatch new messages, so fewer than that can remain in each.
+		const indexBatch = 64
+		const channels = searchChannels + senders + 10 // one private channel per sender, and a few others such as general
+		if remaining < indexBatch*channels {
 			if took := time.Since(start).Seconds(); took > 1 {
 				s.results.add(result{
 					name: "messages indexed a second, when there are many", value: float64(indexed-indexedAtStart) / took,

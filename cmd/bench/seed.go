@@ -14,8 +14,8 @@ import (
 	client "github.com/rookery-chat/rookery/cmd/load"
 )
 
-// insertUsers stores users, their memberships of the community and private channels. The server has
-// loaded the community without them, so it must be restarted afterwards.
+// insertUsers stores the users as members of the community, and creates the private channels. Restart the server
+// afterwards, because it keeps the community in memory and does not see the new rows.
 func (s *setup) insertUsers(ctx context.Context) {
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))
@@ -66,7 +66,7 @@ func (s *setup) queryNumber(ctx context.Context, sql string, args ...any) (n int
 	return n
 }
 
-// databaseURL returns the address of the Postgres that the server has started. The server's binary knows it.
+// databaseURL returns the address of the Postgres that the server has started. It asks the server's binary.
 func (s *setup) databaseURL(ctx context.Context) string {
 	url := must(exec.CommandContext(ctx, s.binary, "postgres-url", "--data", s.dataDir).Output())
 	return strings.TrimSpace(string(url))
@@ -113,7 +113,7 @@ func (s *setup) eventSize(ctx context.Context, server *server, size int) int {
 	}
 	socket := must(client.Dial(ctx, server.addr, client.Options{Token: s.users[len(s.users)-1].token, OnEvent: onEvent}))
 	defer socket.Close()
-	must(socket.SendMessage(ctx, s.generalChannel, string(message(0, size, monotonic()))))
+	must(socket.SendMessage(ctx, s.generalChannel, string(messageText(0, size, monotonic()))))
 	select {
 	case length := <-lengths:
 		return length

@@ -70,7 +70,7 @@ func runSenders(ctx context.Context, args []string) {
 // readLines returns the lines of a file without blanks around them.
 func readLines(name string) []string { return strings.Fields(string(must(os.ReadFile(name)))) }
 
-// sendMessages carries out an order. Messages that are acknowledged after its time do not count.
+// sendMessages carries out an order. Messages that are acknowledged after o.Seconds do not count.
 func (s *senderClients) sendMessages(ctx context.Context, o sendOrder) {
 	s.report = ackReport{Event: "acked", Seconds: o.Seconds}
 	cpu := cpuSeconds()
@@ -98,9 +98,9 @@ func (s *senderClients) sendNext(c *subscriber) {
 	c.events++ // the number of the message is also the id of its ack
 	s.unacknowledged++
 	s.sentAt[c.index] = monotonic()
-	text := message(c.events, s.size, 0) // without the time of sending, which sentAt has
+	text := messageText(c.events, s.size, 0) // without the time of sending, which sentAt has
 	body := must(json.Marshal([]any{"sendMessage", client.MessageBody(s.channels[c.index], string(text))}))
-	s.send(c, ws.OpText, "42"+strconv.Itoa(c.events)+string(body))
+	s.send(c, ws.OpText, "42"+strconv.Itoa(c.events)+string(body)) // 42: an event in Socket.IO
 }
 
 // handleReply handles the acknowledgement of a message, or the exception that the server sends

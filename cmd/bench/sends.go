@@ -53,13 +53,13 @@ func (s *setup) measureSends(ctx context.Context, server *server) (report ackRep
 	check(server.waitUntilIdle(ctx))
 	p.writeOrder(sendOrder{Seconds: 1}) // warm up
 	p.readResult("acked", &report)
-	stored := s.countStored(ctx)
+	storedBefore := s.countStored(ctx)
 	waitForProfile := server.startCPUProfile(ctx, "sends", sendSeconds)
 	before := server.cpuUsage()
 	p.writeOrder(sendOrder{Seconds: sendSeconds})
 	p.readResult("acked", &report)
 	spent = server.cpuUsage().since(before)
-	if stored = s.countStored(ctx) - stored; stored < report.Acked {
+	if stored := s.countStored(ctx) - storedBefore; stored < report.Acked {
 		fail("the server acknowledged %d messages but stored %d", report.Acked, stored)
 	}
 	waitForProfile()
@@ -76,8 +76,8 @@ const insertMessage = `
 	INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments, search_text, spans)
 	VALUES ($1, $2, $3, $4, now(), 0, $5, $6)`
 
-// inserted is the type parameter of protocol.NewID for the rows that bench inserts.
-type inserted struct{}
+// anyRow is the type parameter of protocol.NewID for the rows that bench inserts.
+type anyRow struct{}
 
 // insertCost is the processor time for one INSERT in seconds.
 type insertCost struct{ postgres, bench float64 }
@@ -93,7 +93,7 @@ func (s *setup) measureInserts(ctx context.Context, server *server) (perSecond f
 		defer conns[i].Close(context.WithoutCancel(ctx))
 		lastSeq[i] = s.queryNumber(ctx, "SELECT coalesce(max(seq), 0) FROM message WHERE channel_id = $1", s.emptyChannels[i])
 	}
-	text := string(message(0, messageSize, 0)) // no subscriber reads the number and the time in it
+	text := string(messageText(0, messageSize, 0)) // no subscriber reads the number and the time in it
 	spans := protocol.AppendSpans(nil, []protocol.Span{{
 		ID: protocol.AnyID{1}, MessageID: protocol.MessageID{1}, Type: protocol.SpanPlaintext, Text: &text,
 	}})
@@ -104,7 +104,7 @@ func (s *setup) measureInserts(ctx context.Context, server *server) (perSecond f
 			for time.Now().Before(end) {
 				lastSeq[i]++
 				must(conns[i].Exec(ctx, insertMessage,
-					protocol.NewID[inserted](), s.emptyChannels[i], lastSeq[i], s.users[i].id, text, spans))
+					protocol.NewID[anyRow](), s.emptyChannels[i], lastSeq[i], s.users[i].id, text, spans))
 				done.Add(1)
 			}
 		})

@@ -53,10 +53,13 @@ type session struct {
 	runningTarget
 	subscribers    *process // the process with the clients
 	conns          int      // number of clients
-	connectSeconds float64  // that connecting took
+	connectSeconds float64  // how long it took to connect all clients
 	nextEvent      int      // number of the next event
 	idleSeconds    float64  // a round ends when no event has arrived for this time
 }
+
+// defaultHandshakes is the usual value for maxHandshakes.
+const defaultHandshakes = 64
 
 // openSession starts a target and connects clients to it. maxHandshakes is the number of clients
 // that connect at the same time.

@@ -15,18 +15,18 @@ import (
 )
 
 const (
-	sizeFactor    = 10 // the large community has so many times more members and channels
+	sizeFactor    = 10 // the large community has this many times the members and channels of the small one
 	smallMembers  = 10_000
 	smallChannels = 100
-	sizeRounds    = 5 // of each step
+	sizeRounds    = 5 // how often each step is measured
 )
 
-// smallCommunity describes what the first of two times was measured with.
-var smallCommunity = fmt.Sprintf("with %d members", smallMembers)
+// smallLabel names the small community in the table of results, where it is the base.
+var smallLabel = fmt.Sprintf("with %d members", smallMembers)
 
 // sizedCommunity is one of the two communities that sizes compares.
 type sizedCommunity struct {
-	id, general string
+	id, general string     // ids of the community and of its general channel
 	memberRole  string     // id of the role that every member has
 	actions     []string   // of memberRole
 	api         client.API // as the owner
@@ -34,17 +34,17 @@ type sizedCommunity struct {
 	ownerSocket *client.Socket
 	db          *pgx.Conn
 	members     []user
-	outsider    user
+	outsider    user // not a member
 }
 
-// sizes compares what takes how long in a community and in one that is ten times as large. The time may grow no faster
-// than the community; a fifth more is noise.
+// sizes measures the same requests in a small community and in one that is ten times as large. The goal is that
+// durations grow no faster than the community, with 20 % allowed for noise.
 func sizes(ctx context.Context, s *setup) {
 	progress("sizes: %d members and %d channels, and %d times as many", smallMembers, smallChannels, sizeFactor)
 	s.addUsers(ctx, smallMembers*sizeFactor+1) // the last one is the outsider
 	small := s.createSized(ctx, "small", smallMembers, smallChannels)
 	large := s.createSized(ctx, "large", smallMembers*sizeFactor, smallChannels*sizeFactor)
-	s.compareSizes(ctx, "the first request after a start", smallCommunity, s.timeLoading(ctx, small), s.timeLoading(ctx, large))
+	s.compareSizes(ctx, "the first request after a start", smallLabel, s.timeLoading(ctx, small), s.timeLoading(ctx, large))
 
 	server := s.startServer(ctx)
 	defer server.stop()
@@ -69,17 +69,17 @@ func sizes(ctx context.Context, s *setup) {
 				times[c] = append(times[c], step.run(c, ctx, round))
 			}
 		}
-		s.compareSizes(ctx, step.name, smallCommunity, times[small], times[large])
+		s.compareSizes(ctx, step.name, smallLabel, times[small], times[large])
 	}
 }
 
-// compareSizes adds the times of a step with sizeFactor times as much data as for the times base. baseName describes the
-// data of base.
-func (s *setup) compareSizes(ctx context.Context, name, baseName string, base, value []time.Duration) {
-	baseMs, valueMs := medianMs(base), medianMs(value)
+// compareSizes adds a result that compares the median durations of one step on two data sets. The large data set is
+// sizeFactor times the size of the small one. baseName describes the small data set in the table.
+func (s *setup) compareSizes(ctx context.Context, name, baseName string, onSmall, onLarge []time.Duration) {
+	baseMs, valueMs := medianMs(onSmall), medianMs(onLarge)
 	s.results.add(result{
 		name: "sizes: " + name + ": ms", value: valueMs, base: baseMs, baseName: baseName,
-		goal: ratioAtMost(1.2 * sizeFactor), note: fmt.Sprintf("slowest %.1f ms", float64(slices.Max(value))/1e6),
+		goal: ratioAtMost(1.2 * sizeFactor), note: fmt.Sprintf("slowest %.1f ms", float64(slices.Max(onLarge))/1e6),
 	})
 	check(ctx.Err())
 }
@@ -113,7 +113,7 @@ func (s *setup) createSized(ctx context.Context, name string, members, channels 
 	return c
 }
 
-// logIn logs the owner in, and lets the first member use the server.
+// logIn sets c.api and c.member to clients of the given server.
 func (c *sizedCommunity) logIn(ctx context.Context, server *server) {
 	c.api = client.API{Base: "http://" + server.addr}
 	c.member = c.api.WithToken(c.members[0].token)
@@ -162,7 +162,7 @@ func (c *sizedCommunity) join(ctx context.Context, _ int) time.Duration {
 
 func (c *sizedCommunity) changeRole(ctx context.Context, round int) time.Duration {
 	actions := c.actions
-	if round%2 == 0 {
+	if round%2 == 0 { // remove and restore a permission in turn, so that every round changes the role
 		actions = slices.DeleteFunc(slices.Clone(actions), func(a string) bool { return strings.HasPrefix(a, "CREATE_REACTION") })
 	}
 	return c.call(ctx, c.api, "PUT", "/api/roles/community/"+c.id+"/"+c.memberRole, map[string]any{"actions": actions})

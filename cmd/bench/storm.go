@@ -58,9 +58,9 @@ func (s *setup) measureStorm(ctx context.Context, mode string) stormCost {
 	defer server.stop()
 	target := &serverTarget{setup: s, server: server, mode: mode}
 	// Connect a few clients first, so that the server has loaded the community.
-	openSession(ctx, target, 10, 10).close()
+	openSession(ctx, target, 10 /* clients */, 10 /* at a time */).close()
 	check(server.waitUntilIdle(ctx)) // work after the start, such as indexing the names of the new users, does not count
-	waitForProfile := server.startCPUProfile(ctx, "storm-"+mode, 5)
+	waitForProfile := server.startCPUProfile(ctx, "storm-"+mode, 5 /* seconds */)
 	startUsage := server.cpuUsage()
 	startStats := server.stats(ctx)
 	session := openSession(ctx, target, stormClients, stormHandshakes)

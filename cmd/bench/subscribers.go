@@ -55,7 +55,7 @@ type roundOrder struct {
 
 // subscriber is one client.
 type subscriber struct {
-	stream
+	frameReader
 	fd       int
 	token    string
 	index    int      // 0 for the client that connected first, 1 for the next
@@ -97,12 +97,12 @@ func newSubscribers() *subscribers {
 	return &subscribers{byFD: map[int]*subscriber{}, buf: make([]byte, 1<<20)}
 }
 
-// prepare sets the servers, and reads the tokens from a file. If its name is empty, all clients have the same wrong
-// token, which the floor and the transport accept.
-func (s *subscribers) prepare(tokens string) {
+// prepare sets s.servers and s.tokens. If tokenFile is empty, all clients use a dummy token, which only the floor and
+// the transport accept.
+func (s *subscribers) prepare(tokenFile string) {
 	s.servers, s.tokens = strings.Split(s.addr, ","), []string{"none"}
-	if tokens != "" {
-		s.tokens = readLines(tokens)
+	if tokenFile != "" {
+		s.tokens = readLines(tokenFile)
 	}
 }
 
@@ -112,8 +112,8 @@ type readyLine struct {
 	Seconds float64 `json:"seconds"`
 }
 
-// serveOrders calls handle for each order from standard input, until that ends. In between it handles what the server
-// sends.
+// serveOrders calls handle for each order from standard input, until the input ends. Between orders it handles what
+// the server sends.
 func serveOrders[Order any](ctx context.Context, s *subscribers, handle func(context.Context, Order)) {
 	for orders := decodeLines[Order](os.Stdin); ; {
 		select {
@@ -181,7 +181,7 @@ func (s *subscribers) dial(i int, addr string) error {
 	if err != nil {
 		return err
 	}
-	host := i/connsPerAddr + 2 // last three bytes of 127.x.x.x, the first is 127.0.0.2
+	host := i/connsPerAddr + 2 // the last three bytes of 127.x.x.x; the addresses begin at 127.0.0.2
 	source := &unix.SockaddrInet4{Addr: [4]byte{127, byte(host >> 16), byte(host >> 8), byte(host)}}
 	_ = unix.SetsockoptInt(fd, unix.SOL_IP, unix.IP_BIND_ADDRESS_NO_PORT, 1) // Connect chooses the port
 	_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_NODELAY, 1)
@@ -301,7 +301,7 @@ func (s *subscribers) markReady(c *subscriber) {
 // countEvent counts an event, and returns false if it has no marker. Events of earlier rounds do not
 // count, because those rounds have counted them as lost.
 func (s *subscribers) countEvent(c *subscriber, p []byte, now int64) bool {
-	n, sent, ok := marker(p)
+	n, sent, ok := parseMarker(p)
 	if !ok {
 		return false
 	}

@@ -98,10 +98,11 @@ func (t *transport) broadcast(ctx context.Context, sockets []*socket.Socket, loa
 	before := t.poller.Stats().Writes
 	begin, monotonicBegin, cpu := time.Now(), monotonic(), cpuSeconds()
 	var sender socket.Sender
-	framesWait := false
+	framesWait := false // some frames are queued until the next tick
 	nextTick := begin.Add(t.tick)
 	for i := 0; i < report.Events || framesWait; {
 		check(ctx.Err())
+		// Sleep until the next event is due, or until the next tick if that comes first and frames are waiting for it.
 		wakeAt := nextTick
 		if at := begin.Add(load.due(i)); i < report.Events && (!framesWait || at.Before(nextTick)) {
 			wakeAt = at
@@ -114,7 +115,7 @@ func (t *transport) broadcast(ctx context.Context, sockets []*socket.Socket, loa
 			for _, s := range sockets {
 				sender.Push(s, f, int64(i), at)
 			}
-			framesWait = sender.WriteQuiet()
+			framesWait = sender.WriteQuiet() // writes at once to quiet sockets; busy ones wait for WriteRest
 		}
 		if now = time.Now(); !now.Before(nextTick) {
 			sender.WriteRest()
