@@ -13,8 +13,8 @@ var (
 	selectLoginByName = query(`SELECT ` + loginColumns + ` FROM app_user WHERE username = $1`)
 	selectLoginByID   = query(`SELECT ` + loginColumns + ` FROM app_user WHERE id = $1`)
 
-	// selectAccountStates reads, for each pair of a user in $1 and a time in $2, the account and the revoked tokens that
-	// have not expired then. Both arrays are in subqueries, so that Postgres need not plan again for each number of users.
+	// selectAccountStates reads, for each pair of a user in $1 and a time in $2, the account and its revoked tokens
+	// that expire after that time. The arrays (usersArg is $1) are in subqueries, so that Postgres reuses one plan.
 	selectAccountStates = query(`
 		SELECT k.user_id, k.now, u.username, u.role, u.banned, ` + instanceActions("u.id") + `,
 			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now)
@@ -24,7 +24,7 @@ var (
 	// change how much storage the user uses run it before they lock files: another order could cause a deadlock.
 	lockAccount = query(`SELECT role FROM app_user WHERE id = $1 FOR NO KEY UPDATE`)
 
-	// setBan bans an account. If $2 is false, it ends the ban, unless the account is being deleted and must stay closed.
+	// setBan bans the account $1 at the time $3, by the user $4. If $2 is false, it unbans, unless the account is being deleted.
 	setBan = query(`
 		UPDATE app_user u SET banned = $2 OR leaving_at IS NOT NULL OR erasing_at IS NOT NULL,
 			banned_at = CASE WHEN $2 THEN $3::timestamptz END, banned_by = CASE WHEN $2 THEN $4::uuid END
@@ -67,11 +67,11 @@ type AccountState struct {
 	Username string
 	Role     string // as in LoginRow
 	Banned   bool
-	Actions  protocol.ActionSet // that the user's instance roles allow, which are independent of Role
+	Actions  protocol.ActionSet // what the user's instance roles allow; these roles are unrelated to the field Role
 	Revoked  []protocol.AnyID   // access tokens (jti) and sessions (sid) that were ended and have not expired yet
 }
 
-// accountAt is the key of DB.accounts: a user and the time at which revoked tokens must not have expired yet.
+// accountAt is the key of DB.accounts: a user and the current time, which decides which revoked tokens have expired.
 type accountAt struct {
 	user protocol.UserID
 	now  protocol.Instant
@@ -146,10 +146,10 @@ const adminUserColumns = publicUserColumns + `, u.email, u.verified, u.created_a
 var (
 	selectAdminUser = query(`SELECT ` + adminUserColumns + ` FROM app_user u WHERE u.id = $1`)
 
-	// selectAdminUsers returns the accounts after the account $5. It filters by ban ($6), role ($7) and a text in the
-	// names or the address. nameArgs returns $1 to $3 for the text: a pattern for folded names ('%%': there is no text),
-	// the pieces of the text, and a pattern for the address. An index finds the pieces in name_parts. Accounts from
-	// earlier releases may have neither name_parts nor folded_name.
+	// selectAdminUsers returns up to $4 accounts after the account $5, filtered by ban ($6), role ($7) and a search text.
+	// nameArgs turns the text into $1, a pattern for folded names ('%%' if the text is empty), $2, the keys to look up in
+	// the index on name_parts, and $3, a pattern for the e-mail address. Accounts from earlier releases may have neither
+	// name_parts nor folded_name.
 	selectAdminUsers = query(`
 		SELECT ` + adminUserColumns + ` FROM app_user u
 		WHERE ($5::uuid IS NULL OR (u.created_at, u.id) < (SELECT created_at, id FROM app_user WHERE id = $5))
@@ -188,8 +188,8 @@ func (db *DB) AdminUsers(ctx context.Context, f AccountFilter, limit int) (proto
 	return p, err
 }
 
-// SetUserRole makes a user an owner of the instance, or makes an owner an ordinary user. caller, who sends the request,
-// must be an owner, unless nothing changes (a repeated request). An owner must remain who is not banned.
+// SetUserRole makes a user an owner of the instance, or makes an owner an ordinary user. The caller must be an instance
+// owner, unless the role stays the same (a repeated request). At least one instance owner who is not banned must remain.
 func (db *DB) SetUserRole(ctx context.Context, owner Owner, caller, id protocol.UserID, role string) (protocol.AdminUser, error) {
 	var u protocol.AdminUser
 	err := db.fencedTx(ctx, owner, "set role of user", func(tx pgx.Tx) error {
@@ -201,7 +201,7 @@ func (db *DB) SetUserRole(ctx context.Context, owner Owner, caller, id protocol.
 	return u, err
 }
 
-// checkRoleChange locks the accounts and returns an error if caller may not give the user id this role.
+// checkRoleChange locks the accounts and returns an error unless the caller is allowed to set this role.
 func checkRoleChange(ctx context.Context, tx pgx.Tx, caller, id protocol.UserID, role string) error {
 	oldRole, otherOwners, err := lockWithInstanceOwners(ctx, tx, id)
 	wasOwner := oldRole == protocol.RoleOwner

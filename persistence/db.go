@@ -28,8 +28,8 @@ const (
 	pingTimeout    = 5 * time.Second // for the ping of an idle connection before its next use
 )
 
-// prepareSession makes Postgres end the session within a minute if this machine is lost or a transaction is idle,
-// because its locks would stay. The first column is the ID of the server process, which a pooler may hide from pgx.
+// prepareSession makes Postgres end the session, and so release its locks, within a minute if this machine is lost or a
+// transaction stays idle. The first column is the ID of the Postgres process, which a pooler such as PgBouncer may hide.
 var prepareSession = query(`
 	SELECT pg_backend_pid(), set_config('tcp_keepalives_idle', '20', false),
 		set_config('tcp_keepalives_interval', '5', false), set_config('tcp_keepalives_count', '4', false),
@@ -41,7 +41,7 @@ var selectIsWritable = query(`SELECT current_setting('transaction_read_only') = 
 // Config describes the database to open. Only URL is required.
 type Config struct {
 	URL      string          // a Postgres connection URL or keyword/value string
-	MaxConns int             // size of the pool; 0: pool_max_conns in URL (default 20) limits all connections
+	MaxConns int             // size of the pool; 0: derived from pool_max_conns in URL (default 20)
 	Log      *slog.Logger    // receives messages for the operator; nil: nothing is logged
 	Tracer   pgx.QueryTracer // is called for every statement of the pool; may be nil
 }
@@ -49,11 +49,11 @@ type Config struct {
 // DB is an open database. It is safe for concurrent use.
 type DB struct {
 	pool     *pgxpool.Pool
-	failover failover
+	failover failover // leads new connections to the Postgres server that accepts writes
 	log      *slog.Logger
-	pages    pageCache  // of messages, for CachedPages
-	seen     seenUsers  // whose last_seen is not stored yet
-	space    spaceCheck // of the disk
+	pages    pageCache  // recently read pages of messages
+	seen     seenUsers  // users whose last_seen is not stored yet
+	space    spaceCheck // whether the database had free disk space
 
 	// Every client needs these values when it connects. A joinedRead reads a value for many callers with one statement.
 	accounts          joinedRead[accountAt, AccountState]
@@ -123,7 +123,7 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 	pc.ConnConfig.RuntimeParams["timezone"] = "UTC"
 	pc.ConnConfig.RuntimeParams["client_encoding"] = "UTF8" // pgx requires it for the simple protocol, see AfterConnect
 	pc.ConnConfig.Tracer = cfg.Tracer
-	// EndServerSession finds a lost session by its name, and an operator finds it in pg_stat_activity.
+	// Each session gets a unique name, by which EndServerSession and operators find it in pg_stat_activity.
 	pc.BeforeConnect = func(_ context.Context, cc *pgx.ConnConfig) error {
 		cc.RuntimeParams["application_name"] = sessionName(cc.RuntimeParams["application_name"])
 		return nil
@@ -227,7 +227,7 @@ func OneLine(err error) error {
 	return &lineError{text: text, err: err}
 }
 
-// randomHex returns random bytes as twice as many hexadecimal digits.
+// randomHex returns the given number of random bytes, encoded as hexadecimal digits.
 func randomHex(bytes int) string {
 	b := make([]byte, bytes)
 	_, _ = rand.Read(b)

@@ -12,18 +12,18 @@ import (
 )
 
 const (
-	// joinedReadPause follows a statement for several calls, so that more calls share the next one.
+	// joinedReadPause is the pause after a statement that served several calls. It lets more calls join the next statement.
 	joinedReadPause   = 20 * time.Millisecond
 	maxJoinedKeys     = 500 // of one statement
 	joinedReadTimeout = 10 * time.Second
-	// maxJoinedWait is how long later calls wait for a slow statement, as on a lost connection, before another one starts.
+	// maxJoinedWait is how long a slow statement, for example on a lost connection, can delay the next statement.
 	maxJoinedWait = 2 * time.Second
 )
 
-// joinedRead reads a value for each of many callers with few statements: calls that come while a statement runs share
-// the next one. When all clients of a node connect at once, this saves Postgres most of the work.
+// joinedRead batches concurrent reads: all calls that arrive while a statement runs are served together by the next
+// statement. When all clients of a node connect at once, this saves Postgres most of the work.
 type joinedRead[K comparable, V any] struct {
-	// read returns the values of different keys. Keys without a value are missing in the map.
+	// read returns the values of distinct keys. Keys without a value are missing in the map.
 	read func(ctx context.Context, keys []K) (map[K]V, error)
 
 	mu      sync.Mutex
@@ -42,8 +42,8 @@ type joinedCall[K comparable, V any] struct {
 	err   error
 }
 
-// get returns the value of a key, or found == false if it has none. The value is never older than the call. Calls with
-// the same key may get the same value, so callers must not change it.
+// get returns the value of a key, or found == false if it has none. The value is read after the call has begun.
+// Calls with the same key can share one value, so callers must not change it.
 func (j *joinedRead[K, V]) get(ctx context.Context, key K) (value V, found bool, err error) {
 	call := &joinedCall[K, V]{ctx: ctx, key: key, done: make(chan struct{})}
 	j.mu.Lock()
@@ -61,7 +61,7 @@ func (j *joinedRead[K, V]) get(ctx context.Context, key K) (value V, found bool,
 	}
 }
 
-// answerWaiting runs statements until no call waits. If one is slow, a second goroutine replaces it for later calls.
+// answerWaiting runs statements until no call waits. If a statement is slow, a new goroutine takes over the loop.
 func (j *joinedRead[K, V]) answerWaiting() {
 	for {
 		j.mu.Lock()
@@ -86,7 +86,7 @@ func (j *joinedRead[K, V]) answerWaiting() {
 	}
 }
 
-// answer runs one statement for some calls. A caller that gives up does not end it, because other callers still wait.
+// answer runs one statement for the given calls. If one caller gives up, the statement continues for the others.
 func (j *joinedRead[K, V]) answer(calls []*joinedCall[K, V]) {
 	// The context of the first call is used so that its trace shows the statement.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(calls[0].ctx), joinedReadTimeout)
@@ -107,8 +107,8 @@ func (j *joinedRead[K, V]) answer(calls []*joinedCall[K, V]) {
 	}
 }
 
-// usersArg is the argument $1, the users of a joined read. Because of the subquery, Postgres does not know the number
-// of users when it plans, and so need not plan again for each call, which would take longer than the query.
+// usersArg is the argument $1, the user IDs of a joined read. The subquery hides the number of users from the planner,
+// so Postgres reuses one plan. Planning each call would take longer than running the query.
 const usersArg = `(SELECT $1::uuid[])::uuid[]` // without the second cast, = ANY would expect a set of rows
 
 // forEachUser turns a query about the user $1 into one about the users in the array $1, with their IDs as first column.
@@ -121,12 +121,12 @@ func forEachUser(sql string) string {
 // plan the first five executions, too, and after a restart that would take longer than the executions themselves.
 var useGenericPlan = query(`SELECT set_config('plan_cache_mode', 'force_generic_plan', true)`)
 
-// forEachJoinedRow runs the statement of a joined read. It reads each row into the variables in columns, and calls use.
-func (db *DB) forEachJoinedRow(ctx context.Context, sql string, args, columns []any, use func()) error {
+// forEachJoinedRow runs the statement of a joined read. It scans each row into the pointers in columns, and calls onRow.
+func (db *DB) forEachJoinedRow(ctx context.Context, sql string, args, columns []any, onRow func()) error {
 	b := &pgx.Batch{} // Postgres runs a batch as one transaction
 	b.Queue(useGenericPlan)
 	b.Queue(sql, args...).Query(func(rows pgx.Rows) error {
-		_, err := pgx.ForEachRow(rows, columns, func() error { use(); return nil })
+		_, err := pgx.ForEachRow(rows, columns, func() error { onRow(); return nil })
 		return err
 	})
 	return db.pool.SendBatch(ctx, b).Close()

@@ -19,12 +19,12 @@ type Owner struct {
 	Kind, ID string // of the actor
 	Epoch    int64  // from DB.TakeLease
 
-	// Change is the number of a change that other nodes must acknowledge; 0: they need not. DB.Fenced stores the number
-	// together with the change. A row of AcknowledgedRows deletes it after the nodes have acknowledged the change.
+	// Change is the number of a change that other nodes must acknowledge, or 0 if no acknowledgement is needed. DB.Fenced
+	// stores the number together with the change. AcknowledgedRows deletes the number after the acknowledgement.
 	Change int64
 
 	// Command is the number of the client's command that causes the change. DB.Fenced stores it together with the change,
-	// and returns ErrAlreadyDone if an earlier activation has stored it. 0: the change may be stored twice.
+	// and returns ErrAlreadyDone if an earlier activation has stored it. 0: repeats are not detected.
 	Command int64
 }
 
@@ -34,7 +34,7 @@ func (o Owner) String() string { return fmt.Sprintf("%s %s epoch %d", o.Kind, o.
 // stop. Its callers may send the request again, to the new activation.
 var ErrFenced = errors.New("the lease was taken over by another activation")
 
-// ErrCommitUnknown means that the connection broke during COMMIT, so that the transaction may be committed or not. The
+// ErrCommitUnknown means that the connection broke during COMMIT, so the outcome of the transaction is unknown. The
 // activation that receives the error must stop. The next activation waits in DB.TakeLease for the transaction's end.
 var ErrCommitUnknown = errors.New("the connection broke during the commit: the change may be stored or not")
 
@@ -123,8 +123,8 @@ func isCommitRefused(err error) bool {
 	return fromServer && !isTransientCode(pe)
 }
 
-// ErrAlreadyDone refuses a command (a client's request to an actor) that the client repeats because an earlier
-// activation of the actor has stored its effect, but crashed before it could answer.
+// ErrAlreadyDone refuses a repeated command (a client's request to an actor). An earlier activation of the actor has
+// stored the effect of the command but crashed before it could reply, so the client has sent the command again.
 var ErrAlreadyDone = errors.New("the effect of this command is stored already")
 
 // commandRetention is how long numbers of commands are kept. A client repeats a command for one minute at most.
@@ -153,8 +153,8 @@ func storeCommand(ctx context.Context, tx pgx.Tx, owner Owner) error {
 	return refuseIf(ctx, tx, ErrAlreadyDone, insertDoneCommand, owner.Kind, owner.ID, owner.Command, owner.Epoch)
 }
 
-// CommandDone reports whether an earlier activation has stored the effect of the owner's command. Then the repeated
-// command has succeeded, even if it returns an error, such as NotFound for a channel that it has deleted before.
+// CommandDone reports whether an earlier activation has stored the effect of the owner's command. If so, the command has
+// succeeded even if its repetition fails. For example, repeating the deletion of a channel fails with NotFound.
 func (db *DB) CommandDone(ctx context.Context, owner Owner) (bool, error) {
 	return readValue[bool](ctx, db, "look up command of "+owner.String(),
 		selectDoneCommand, owner.Kind, owner.ID, owner.Command, owner.Epoch)
@@ -191,7 +191,7 @@ func (db *DB) TakeLease(ctx context.Context, kind, id, node string) (epoch int64
 }
 
 const (
-	// leaseRetention is the smallest age of a lease that SweepLeases deletes. An actor takes its lease before it
+	// leaseRetention is how old a lease must be before SweepLeases deletes it. An actor takes its lease before it
 	// creates its user, community or channel, so a young lease may belong to something that is being created.
 	leaseRetention = 24 * time.Hour
 
@@ -209,8 +209,8 @@ var sweepLeases = query(`
 			ELSE false END
 		LIMIT $2 FOR UPDATE SKIP LOCKED)`)
 
-// SweepLeases deletes leases of users, communities, channels and groups that were deleted. more reports whether
-// there may be other leases to delete. If an actor still runs under a deleted lease, its next write is refused.
+// SweepLeases deletes leases of users, communities, channels and groups that were deleted. The result "more" is true
+// if there may be further leases to delete. If an actor still runs under a deleted lease, its next write is refused.
 func (db *DB) SweepLeases(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	tag, err := db.pool.Exec(ctx, sweepLeases, protocol.InstantOf(now.Time().Add(-leaseRetention)), sweepBatch)
 	return tag.RowsAffected() == sweepBatch, translateError(err, "sweep leases")
@@ -222,9 +222,9 @@ func (db *DB) SweepLeases(ctx context.Context, now protocol.Instant) (more bool,
 var (
 	insertUnacknowledged = query(`INSERT INTO untold_change (kind, id, change) VALUES ($1, $2, $3)`)
 
-	// insertUnacknowledgedGroups is for groups of direct messages with new members, whose actors may not have started yet.
-	// So the changes have the number 0, which an actor never uses, and the statement also inserts the leases to which the
-	// rows refer.
+	// insertUnacknowledgedGroups records a change for each of the groups $1, which have new members. The actor of such a
+	// group might never have run. So the change gets the number 0, which actors never use, and the statement also inserts
+	// the lease to which the row refers.
 	insertUnacknowledgedGroups = query(`
 		WITH lease AS (INSERT INTO actor_lease (kind, id, epoch, node) SELECT 'dm', id, 1, '' FROM unnest($1::uuid[]) AS id ON CONFLICT DO NOTHING)
 		INSERT INTO untold_change (kind, id, change) SELECT 'dm', id, 0 FROM unnest($1::uuid[]) AS id ON CONFLICT DO NOTHING`)

@@ -11,8 +11,8 @@ type MessageRow struct {
 const selectNewMessages = `SELECT n.id, n.channel_id, n.group_id, n.seq, (SELECT u.id FROM app_user u WHERE u.id = n.author_id),
 			n.sent_at, n.deleted_at, nullif(n.nonce, ''), n.pending, n.search_text`
 
-// insertMessages stores messages that mention nobody and have no Extra (embeds and stickers). Nearly all messages are
-// such messages, and it stores them faster than insertRichMessages.
+// insertMessages stores messages that mention nobody and have no Extra (embeds and stickers). That is the common case,
+// and this statement is faster than insertRichMessages.
 var insertMessages = newStatement(Statement{
 	Name:  "insert messages",
 	Stage: 1, // before replies, reactions and attachments, which refer to messages
@@ -34,9 +34,9 @@ var (
 	insertReplies = newStatement(Statement{Name: "insert replies", Stage: 2, SQL: insertAnyMessages, Args: anyMessageArgs})
 )
 
-// insertAnyMessages stores messages of all kinds, and adds replies to the reply count of their thread ("counted"). If
-// it runs again, it counts no reply twice, and inserts no mention again that an edit may have removed. The database
-// function message_spans_known removes the IDs of deleted users and alias groups.
+// insertAnyMessages stores messages of all kinds, and adds replies to the reply count of their thread ("counted").
+// A second run skips the messages that exist, so it neither counts a reply twice nor restores a mention that an edit has
+// removed. The database function message_spans_known removes the IDs of deleted users and alias groups.
 var insertAnyMessages = `
 	WITH added AS (
 		INSERT INTO message (id, channel_id, direct_message_group_id, seq, author_id, sent_at, deleted_at, nonce, pending_attachments, search_text,
@@ -151,8 +151,8 @@ func (r *EditRow) Size() int { return messageSize(r.Spans, r.SearchText) }
 // Key implements Keyed.
 func (r *EditRow) Key() any { return r.ID }
 
-// DeleteMessageRow deletes a message with its replies, reactions and notifications, and marks its files as deleted. If
-// the message is a reply, the reply count of its thread decreases, unless it did so when a moderator removed the reply.
+// DeleteMessageRow deletes a message with its replies, reactions and notifications, and marks its files as deleted. For
+// a reply it decreases the reply count of the thread, unless a moderator's removal of the reply has already done that.
 // A message with many replies or notifications is only marked as deleted. PurgeDeleted deletes it later.
 type DeleteMessageRow struct {
 	ID protocol.MessageID
@@ -161,9 +161,9 @@ type DeleteMessageRow struct {
 
 // deleteMessages deletes most messages of $1 at once ("deleted"). It only marks a message as deleted ("marked") if the
 // message has more than 500 replies or 1000 notifications, because other writes of the same conversation would have to
-// wait for their deletion. Then PurgeDeleted deletes the message ("to_purge"), and ReviewNotifications withdraws the
-// notifications if there are more than 1000. But replies are deleted at once, with any number of notifications:
-// PurgeDeleted uses this statement for the replies in a thread, and would otherwise find them again and again.
+// wait for their deletion. Later PurgeDeleted deletes the message ("to_purge"), and ReviewNotifications withdraws the
+// notifications if there are more than 1000. A reply is always deleted at once, however many notifications it has:
+// PurgeDeleted deletes replies with this statement, and would find a reply again and again if it were only marked.
 //
 // Files must lose their reference to the message first. Otherwise the foreign key would delete their rows, and no job
 // would find the bytes to delete. A file stays if another message shows it, because two conversations may attach the

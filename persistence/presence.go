@@ -23,8 +23,8 @@ const acquaintances = `
 	UNION SELECT $1`
 
 var (
-	// selectPresenceAudience returns topics for each user. They begin with the protocol.TopicKind: 1 user, 4 group of
-	// direct messages.
+	// selectPresenceAudience returns, for each user, the topics of their groups and of up to $2 friends. The numbers are
+	// protocol.TopicKinds: 4 is a group of direct messages, 1 is a user.
 	selectPresenceAudience = query(forEachUser(`
 		SELECT 4, group_id FROM direct_message_group_member WHERE user_id = $1
 		UNION ALL (SELECT 1, friend FROM ` + friendships + ` LIMIT $2)`))
@@ -66,7 +66,7 @@ func (db *DB) readPresenceAudiences(ctx context.Context, users []protocol.UserID
 // VisibleUser is a user whose presence another user may see.
 type VisibleUser struct {
 	User protocol.UserID
-	// Both users are members of Community, so its actor knows whether User is online. Zero: they share none.
+	// Both users are members of Community, so its actor knows whether User is online. Zero: no common community.
 	Community protocol.CommunityID
 }
 
@@ -104,15 +104,15 @@ const (
 	seenBatch   = 1000                   // users in one statement
 )
 
-// seenUsers has what RecordSeen has recorded and FlushSeen has not stored yet.
+// seenUsers holds the last-seen times that are waiting for FlushSeen to store them.
 type seenUsers struct {
 	mu    sync.Mutex
 	times map[protocol.UserID]protocol.Instant // nil: no timer is running that calls FlushSeen
 	flush sync.Mutex                           // held during FlushSeen, so that only one call writes at a time
 }
 
-// RecordSeen records that a user was online at a time. It does not block: FlushSeen stores the times of many users
-// later. The time is lost if the database is not reachable.
+// RecordSeen records that a user was online at a time. It does not block: FlushSeen later stores the times of many
+// users together. The time is lost if the database is not reachable.
 func (db *DB) RecordSeen(id protocol.UserID, at protocol.Instant) {
 	s := &db.seen
 	s.mu.Lock()

@@ -46,11 +46,11 @@ func SizeOf(r Row) int {
 type Statement struct {
 	Name string // for errors and logs
 	SQL  string
-	// Args returns the arguments of one execution. rows is never empty. newStatement replaces nil by Columns.
+	// Args returns the arguments of one execution. rows is never empty. If Args is nil, newStatement uses Columns.
 	Args func(rows []Row) []any
-	// Stage allows the writer to sort inserts of one owner by stage, so that they need fewer executions: message,
-	// reaction, message, reaction becomes two messages (stage 1) and then two reactions (stage 3). Rows of stage 0 keep
-	// their position among all rows of their owner.
+	// Stage lets the writer sort the inserts of one owner, so that they need fewer executions. For example, the sequence
+	// "message, reaction, message, reaction" is stored as two messages (stage 1) and then two reactions (stage 3). Rows of
+	// stage 0 keep their position among all rows of their owner.
 	Stage int
 }
 
@@ -97,7 +97,7 @@ func Columns[R any](rows []R) []any {
 	return args
 }
 
-// appendFields appends the fields of the struct v to list, also those of structs in it, or v if it is no struct.
+// appendFields appends the fields of v to list, and flattens nested structs. If v is not a struct, it appends v itself.
 func appendFields(list []reflect.Value, v reflect.Value) []reflect.Value {
 	if v.Kind() != reflect.Struct {
 		return append(list, v)
@@ -127,7 +127,7 @@ func query(sql string) string {
 // byPlace has two versions of a query (or of several): for channels, and for groups of direct messages.
 type byPlace[Q any] struct{ channel, group Q }
 
-// forChannelsAndGroups calls newQuery for both versions. column has the ID of the place, in message and other tables.
+// forChannelsAndGroups calls newQuery for each version, with the name of the column that holds the ID of the place.
 func forChannelsAndGroups[Q any](newQuery func(column string) Q) byPlace[Q] {
 	return byPlace[Q]{channel: newQuery("channel_id"), group: newQuery("direct_message_group_id")}
 }

@@ -6,11 +6,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// isOwnerOfInstance is an SQL condition about the user of the membership m.
+// isOwnerOfInstance is an SQL condition: the user of the membership m is an instance owner.
 const isOwnerOfInstance = `m.user_id IN (SELECT id FROM app_user WHERE role = 'OWNER')`
 
 // selectTopics returns topicRows for the users $1. The numbers are protocol.TopicKinds: 2 community, 3 channel, 4 group
-// of direct messages, 5 alias group. Many users share the public channels of a community, so these come only once.
+// of direct messages, 5 alias group. Public channels are returned once per community, not once per user.
 var selectTopics = query(`
 	WITH joined AS MATERIALIZED (
 		SELECT m.user_id, m.community_id, ` + memberMayRead(isOwnerOfInstance) + ` AS may_read

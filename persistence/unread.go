@@ -18,28 +18,28 @@ const (
 	isInstanceOwner    = `EXISTS (SELECT FROM app_user u WHERE u.id = $1 AND u.role = 'OWNER')`
 )
 
-// readableCommunities returns a query: the communities in which the user $1 may read messages. owner is
+// readableCommunities returns a query: the communities in which the user $1 may read messages. isOwnerSQL is
 // isInstanceOwnerArg or isInstanceOwner.
-func readableCommunities(owner string) string {
+func readableCommunities(isOwnerSQL string) string {
 	return `
 	SELECT m.community_id AS id FROM membership m JOIN community co ON co.id = m.community_id
-	WHERE m.user_id = $1 AND co.deleted_at IS NULL AND ` + memberMayRead(owner)
+	WHERE m.user_id = $1 AND co.deleted_at IS NULL AND ` + memberMayRead(isOwnerSQL)
 }
 
-// memberMayRead returns an SQL condition: the user of the membership m may read messages in its community. owner is an
-// SQL condition, too: this user is an instance owner.
-func memberMayRead(owner string) string {
-	return `(` + owner + ` OR EXISTS (
+// memberMayRead returns an SQL condition: the user of the membership m may read messages in its community.
+// isOwnerSQL is an SQL condition that is true if this user is an instance owner.
+func memberMayRead(isOwnerSQL string) string {
+	return `(` + isOwnerSQL + ` OR EXISTS (
 		SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id
 		WHERE a.user_id = m.user_id AND a.community_id = m.community_id AND 'READ_MESSAGE' = ANY (r.actions)))`
 }
 
-// readableChannels returns a query: the channels that the user $1 may read. owner is as for readableCommunities. The
-// query looks for the private channels of the user, and not for the user in each private channel, because a community
-// may have hundreds of them.
-func readableChannels(owner string) string {
+// readableChannels returns a query: the channels that the user $1 may read. isOwnerSQL is as for readableCommunities.
+// The query starts from the user's channel memberships instead of checking each private channel, because a community
+// can have hundreds of private channels.
+func readableChannels(isOwnerSQL string) string {
 	return `
-	SELECT c.id FROM (` + readableCommunities(owner) + `) AS readable CROSS JOIN LATERAL (
+	SELECT c.id FROM (` + readableCommunities(isOwnerSQL) + `) AS readable CROSS JOIN LATERAL (
 		SELECT id FROM channel WHERE community_id = readable.id AND deleted_at IS NULL AND NOT is_private
 		UNION ALL
 		SELECT p.id FROM channel_membership cm JOIN channel p ON p.id = cm.channel_id
@@ -47,9 +47,9 @@ func readableChannels(owner string) string {
 }
 
 // lastReadMessage returns an SQL expression: the ID that clients get for the last message that a user has read in a
-// place. All arguments are SQL expressions. message and seq are the ID and the seq in the read receipt. If this message
-// was deleted, or its ID is null, the result is the newest earlier message that is neither deleted nor a reply, or null
-// if there is none among limit messages. column is the column of table message that has the ID of the place.
+// place. All arguments are SQL. "message" and "seq" come from the read receipt. If that message was deleted or its ID is
+// null, the result is the newest message up to seq that is neither deleted nor a reply. The search gives up with null
+// after "limit" messages. "column" is the column of the table message that has the ID of the place.
 func lastReadMessage(message, seq, column, place, limit string) string {
 	return `CASE WHEN ` + message + ` IS NOT NULL AND NOT EXISTS (SELECT FROM message d WHERE d.id = ` + message + ` AND d.deleted_at IS NOT NULL)
 		THEN ` + message + ` ELSE (
@@ -73,8 +73,8 @@ func channelsSince(from string) string {
 	LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id`
 }
 
-// Queries for countUnreadIn. For the founder of a group since is null: all messages count. The first message may have
-// an earlier time than the group, because clocks differ. countedGroups has $2 only because every argument must occur.
+// Queries for countUnreadIn. For a group's founder the column "since" is null, so that all messages count: clocks differ,
+// so the first message can seem older than the group. countedGroups mentions $2 only because every argument must be used.
 var (
 	countedChannels = channelsSince(`(` + readableChannels(isInstanceOwnerArg) + `) AS readable JOIN channel c ON c.id = readable.id`)
 	countedGroups   = `SELECT g.id, CASE WHEN own.joined_at > g.created_at THEN own.joined_at END AS since
@@ -86,11 +86,11 @@ var (
 // the user can read them. The result has the columns of protocol.Unread. unreadArgs returns the arguments. The parts of
 // the statement are:
 //
-//	marked     whether the user has marked the messages after r.unread_behind as unread again (see MarkUnread), and
-//	           unstored is no later receipt; then the result is at least 1, even if none of these messages counts
-//	last_read  the newer one of the read receipts r (stored) and unstored: messages after last_read.seq are unread
+//	marked     whether the user has an unread mark (see MarkUnread) that no newer unstored receipt has ended; if so, the
+//	           unread count is at least 1, even if none of the marked messages counts
+//	last_read  the unread mark, or else the newer of the stored and the unstored receipt; messages after its seq are unread
 //	earlier    the newest message from before the user could read there; only later messages count. There is no such row
-//	           if the user has read the place since then
+//	           if the user has read the place after getting access
 //	messages   the number of unread messages, without replies, own messages and messages of blocked users
 //	mentions   the number of unread notifications of mentions and of direct messages, which count as mentions, too
 //
@@ -155,9 +155,9 @@ type UnstoredReceipt struct {
 	protocol.ReadPosition
 }
 
-// unreadArgs returns the arguments $1 to $8 of countUnreadIn. user is a protocol.UserID or, for a query that
-// forEachUser has made, a list of them. userIsOwner says whether the user is an instance owner. Each place counts at
-// most maxCount messages.
+// unreadArgs returns the arguments of countUnreadIn. $1 is a protocol.UserID, or a list of them for a forEachUser query.
+// $2 says whether the user is an instance owner. $3 to $6 are the unstored receipts. For each place, Postgres scans at
+// most $7 messages and counts at most $8.
 func unreadArgs(user any, userIsOwner bool, unstored []UnstoredReceipt, maxCount int) []any {
 	places, seqs := make([]protocol.AnyID, len(unstored)), make([]int64, len(unstored))
 	messages, at := make([]protocol.MessageID, len(unstored)), make([]protocol.Instant, len(unstored))
@@ -202,8 +202,8 @@ var selectUnstored = query(`
 		EXISTS (SELECT FROM (` + readableChannels(isInstanceOwner) + `) AS r WHERE r.id = n.channel_id)
 		OR EXISTS (SELECT FROM direct_message_group_member g WHERE g.user_id = $1 AND g.group_id = n.group_id))`)
 
-// PlacesWithUnstoredMessage returns the places that the user may read and whose message is not in the database yet, so
-// that unread counts lack it. messages[i] is in places[i].
+// PlacesWithUnstoredMessage gets one message per place: messages[i] is in places[i]. It returns the places that the user
+// may read and whose message is not in the database yet, and so is missing from the unread counts.
 func (db *DB) PlacesWithUnstoredMessage(
 	ctx context.Context, user protocol.UserID, places []protocol.Place, messages []protocol.MessageID,
 ) ([]protocol.Place, error) {
@@ -232,8 +232,8 @@ var markUnread = forChannelsAndGroups(func(column string) string {
 })
 
 // MarkUnread marks the messages from a seq on as unread for a user, and returns the new unread counts of the place.
-// unstored is the user's newest read receipt if it may not be in the database yet. MarkUnread stores it first, because
-// it would end the mark if it were stored later.
+// unstored is the user's newest read receipt if it may not be in the database yet. MarkUnread stores that receipt
+// first, because storing it later would end the mark.
 func (db *DB) MarkUnread(
 	ctx context.Context, user protocol.UserID, in protocol.Place, seq int64, unstored protocol.ReadPosition,
 ) (protocol.Unread, error) {
@@ -270,8 +270,8 @@ var (
 )
 
 // Overview lists the communities of a user. If ask.Unread is true, it also counts unread messages, at most
-// protocol.MaxOverviewUnread in each channel and group, and lists the groups that have some or that the user has ever
-// read. ask.Owner says whether the user is an owner of the instance. Callers must not change the lists.
+// protocol.MaxOverviewUnread in each channel and group, and lists the groups with unread messages or a read
+// receipt. ask.Owner says whether the user is an instance owner. Callers must not change the lists.
 func (db *DB) Overview(
 	ctx context.Context, user protocol.UserID, ask *protocol.AskOverview, unstored []UnstoredReceipt,
 ) (*protocol.Overview, error) {

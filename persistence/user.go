@@ -13,7 +13,7 @@ import (
 const publicUserColumns = `u.id, u.username, u.role, u.avatar_file_id, u.banner_file_id, u.last_seen, u.display_name, u.bio,
 	u.status, u.placeholder`
 
-// userColumns returns publicUserColumns for a table with another name than u.
+// userColumns returns publicUserColumns with the given table alias in place of u.
 func userColumns(table string) string { return strings.ReplaceAll(publicUserColumns, "u.", table+".") }
 
 var (
@@ -34,8 +34,8 @@ var (
 	// becomes the first.
 	lockInstance = query(`SELECT registration_mode, default_storage_quota_bytes FROM instance_settings FOR NO KEY UPDATE`)
 
-	// selectRegistered returns the user whom an earlier call has stored for the registration with the NewUser.ID $1. If
-	// the person has claimed a placeholder, the user has another ID, but the link has the hash $2 of $1 (see useClaim).
+	// selectRegistered finds the user that an earlier attempt of a registration has stored. $1 is NewUser.ID. A claimed
+	// placeholder keeps its own ID, so it is found by $2, the hash of NewUser.ID, which useClaim stores in the claim.
 	selectRegistered = query(`SELECT id FROM app_user WHERE id = $1 UNION ALL SELECT user_id FROM placeholder_claim WHERE token_hash = $2`)
 
 	// insertUser stores a new user. The first one becomes an owner of the instance.
@@ -45,8 +45,8 @@ var (
 		FROM (SELECT NOT EXISTS (SELECT FROM app_user WHERE NOT placeholder) AS first) AS f
 		RETURNING ` + publicUserColumns)
 
-	// joinInvitedCommunities makes a new user a member of the communities of an invite. It leaves out communities to
-	// which the creator of the invite may not invite others any more, for example after a ban.
+	// joinInvitedCommunities adds the new user $2 to the communities of the invite $1, at the time $3. It skips communities
+	// in which the creator of the invite has lost the right to invite, for example after a ban.
 	joinInvitedCommunities = query(`
 		INSERT INTO membership (id, joined_at, user_id, community_id)
 		SELECT gen_random_uuid(), $3, $2, c.id
@@ -54,8 +54,8 @@ var (
 		JOIN instance_invite_default_community d ON d.invite_id = i.id JOIN community c ON c.id = d.community_id
 		WHERE i.id = $1 AND c.deleted_at IS NULL AND ` + mayInviteInto)
 
-	// restoreInvitedRoles inserts the role for members, with the name $2, into communities of the new user $1 that have
-	// lost it.
+	// restoreInvitedRoles creates the default role for members (name $2, actions $3, time $4) in those communities of the
+	// new user $1 that have no role with this name.
 	restoreInvitedRoles = query(`
 		INSERT INTO role (id, name, community_id, is_default, actions, created_at)
 		SELECT gen_random_uuid(), $2, m.community_id, true, $3, $4 FROM membership m WHERE m.user_id = $1
@@ -119,7 +119,7 @@ type NewUser struct {
 	PasswordHash string
 	InviteCode   string // of an invite, or the token of a claim link; may be empty if registration is open
 	At           protocol.Instant
-	MemberRole   protocol.Role // the user gets it in the communities of the invite, which create it if they have no role with this name
+	MemberRole   protocol.Role // the user's role in the communities of the invite; created where no role has its name
 	ChannelName  string        // the user becomes a member of the public channels with this name in these communities
 }
 
@@ -164,7 +164,7 @@ func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Regis
 // storage quota of new users.
 func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int64, r *Registered) error {
 	var invite protocol.InviteID
-	isOpen := mode == RegistrationOpen // then invites are only for joining communities, and their creators need fewer rights
+	isOpen := mode == RegistrationOpen // if so, an invite only adds the user to communities, and its creator needs fewer rights
 	if n.InviteCode != "" || !isOpen {
 		if err := tx.QueryRow(ctx, redeemInvite, n.InviteCode, n.At, isOpen).Scan(&invite); err != nil {
 			return ifNoRows(err, errNoSuchInvite)
