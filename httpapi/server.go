@@ -29,23 +29,24 @@ type Server struct {
 	now          func() time.Time
 	origins      map[string]bool // Config.CORSOrigins
 	router       router
-	routesByName map[string]*route // by name of the operation, for calls over sockets
+	routesByName map[string]*route // by name of the operation, for calls that arrive over sockets
 	limiter      limiter           // nil: no rate limits
-	responses    responseCounts
-	refusals     atomic.Uint64 // how often the limiter refused something
+	responses    responseCounts    // for statistics
+	refusals     atomic.Uint64     // how often the limiter refused something
 	sockets      *socketCounts
 	health       cached[report]       // result of checkHealth
 	cachedInfo   cached[InstanceInfo] // result of Config.Instance
-	docs         func() *apiDocs      // nil: not served
+	docs         func() *apiDocs      // returns the API documentation; nil: it is not served
 
+	// Each transferSlots limits how many transfers run at the same time, on the node and per user.
 	exports   *transferSlots
 	uploads   *transferSlots
 	downloads *transferSlots
 	pictures  *pictureScaler
 
-	uploadTimePer128KiB time.Duration // the constant timePer128KiB, or less in tests
+	uploadTimePer128KiB time.Duration // how long a client may take to upload 128 KiB; shorter in tests
 
-	warnUntrustedProxy sync.Once
+	warnUntrustedProxy sync.Once // so that the warning is logged only once
 
 	http     *http.Server
 	draining atomic.Bool  // Drain was called, because the node is about to stop
@@ -72,7 +73,7 @@ func New(cfg Config) *Server {
 		s.origins[o] = true
 	}
 	switch {
-	case cfg.NoRateLimits:
+	case cfg.NoRateLimits: // s.limiter stays nil
 	case cfg.Redis != nil:
 		s.limiter = newRedisLimiter(cfg.Redis, s.log)
 	default:
@@ -82,7 +83,7 @@ func New(cfg Config) *Server {
 	if cfg.APIDocs {
 		s.docs = sync.OnceValue(func() *apiDocs { return newAPIDocs(s.cfg) })
 	}
-	s.exports = newTransferSlots(maxExports, maxExports, errManyExports)
+	s.exports = newTransferSlots(maxExports, maxExports /* one user can take all slots */, errManyExports)
 	s.uploads = newTransferSlots(nodeUploads, userUploads, errManyUploads)
 	s.uploadTimePer128KiB = timePer128KiB
 	s.downloads = newTransferSlots(nodeDownloads, userDownloads, errManyDownloads)
@@ -90,7 +91,7 @@ func New(cfg Config) *Server {
 	s.addRoutes()
 	s.pending.requestTimeout, s.pending.accepted = firstRequestTimeout, map[net.Conn]time.Time{}
 	s.http = &http.Server{
-		Handler: s, ConnContext: withConn, ConnState: s.pending.noteState, MaxHeaderBytes: maxHeader,
+		Handler: s, ConnContext: withConn, ConnState: s.pending.recordState, MaxHeaderBytes: maxHeader,
 		ReadHeaderTimeout: headerTimeout, ReadTimeout: readTimeout, WriteTimeout: writeTimeout, IdleTimeout: idleTimeout,
 		ErrorLog: slog.NewLogLogger(s.log.Handler(), slog.LevelDebug), // clients cause most of these errors
 	}
@@ -105,13 +106,15 @@ func (s *Server) addRoutes() {
 		}
 		r := &route{
 			name: op.Name, limits: limitsOf[op.Rate], perNetwork: op.Rate == protocol.RateCapture,
-			public:       op.Public || op.Name == protocol.SessionLogout.Name, // loginHandler accepts expired tokens for it
+			public:       op.Public || op.Name == protocol.SessionLogout.Name, // logout also works with an expired token
 			acceptsLinks: slices.Contains(linkedOperations, op.Name),
 			rawBody:      op.Multipart != "" || op.Receives != "", // the request contains a file
 		}
 		if r.login = s.findLoginOperation(op); r.login != nil {
 			r.handler = s.loginHandler(op, r.login)
-		} else if r.handler = s.specialHandler(op); r.handler == nil {
+		} else if special := s.specialHandler(op); special != nil {
+			r.handler = special
+		} else {
 			r.handler = s.operationHandler(op)
 		}
 		s.router.add(op.Method, op.Path, r)
@@ -123,7 +126,7 @@ func (s *Server) addRoutes() {
 	addPage := func(path string, limits []Limit, h handler) {
 		s.router.add("GET", path, &route{name: path, handler: h, limits: limits, public: true})
 	}
-	// Load balancers request some of these pages every few seconds, so these have no limits: nil.
+	// Load balancers request some of these pages every few seconds, so those pages have no rate limits (nil).
 	addPage("/", nil, s.serveFront)
 	addPage("/reset", limitsOf[protocol.RateDefault], s.serveResetPage)
 	addPage("/healthz", nil, s.serveAlive)
@@ -178,7 +181,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.serveSocketIO(x)
 	case r.URL.Path == "/ws" || r.URL.Path == "/ws/":
 		s.serveNativeWS(x)
-	case s.cfg.Signal != nil && isSignal(r.URL.Path):
+	case s.cfg.Signal != nil && isSignal(r.URL.Path): // voice signaling, with which clients set up calls
 		s.upgrade(x, s.cfg.Signal)
 	default:
 		s.serveRoute(x)

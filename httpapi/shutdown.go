@@ -9,15 +9,15 @@ import (
 )
 
 const (
-	// firstRequestTimeout is how long FinishRequests waits for the first request of a new connection. Browsers open some
-	// in advance, and send nothing. On a busy machine a request can take more than a second to arrive.
+	// firstRequestTimeout is how long FinishRequests waits for the first request of a new connection. The wait is limited,
+	// because browsers open spare connections that stay unused. But on a busy machine a request can take over a second.
 	firstRequestTimeout = 4 * time.Second
 	// pendingPoll is how often FinishRequests checks whether connections are pending.
 	pendingPoll = 5 * time.Millisecond
 )
 
-// pendingConns has the pending connections: those with a request whose response has not begun, and new ones, which may
-// be about to send a request.
+// pendingConns tracks the connections that a shutdown must wait for. A connection is pending if it has a request whose
+// response has not begun, or if it is new and so might be about to send a request.
 type pendingConns struct {
 	requestTimeout time.Duration // the constant firstRequestTimeout, or more in tests
 	mu             sync.Mutex
@@ -32,8 +32,8 @@ func withConn(ctx context.Context, c net.Conn) context.Context {
 	return context.WithValue(ctx, connKey{}, c)
 }
 
-// noteState is the ConnState hook of the HTTP server.
-func (p *pendingConns) noteState(c net.Conn, state http.ConnState) {
+// recordState is the ConnState hook of the HTTP server.
+func (p *pendingConns) recordState(c net.Conn, state http.ConnState) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch state {
@@ -46,8 +46,8 @@ func (p *pendingConns) noteState(c net.Conn, state http.ConnState) {
 	}
 }
 
-// noteResponse records that the response to a request begins, so its connection is no longer pending.
-func (p *pendingConns) noteResponse(r *http.Request) {
+// recordResponse records that the response to a request begins, so its connection is no longer pending.
+func (p *pendingConns) recordResponse(r *http.Request) {
 	if c, ok := r.Context().Value(connKey{}).(net.Conn); ok {
 		p.mu.Lock()
 		delete(p.accepted, c)
@@ -91,13 +91,13 @@ func (s *Server) beginResponse(w http.ResponseWriter, r *http.Request) {
 	if s.draining.Load() {
 		w.Header().Set("Connection", "close")
 	}
-	s.pending.noteResponse(r)
+	s.pending.recordResponse(r)
 }
 
 // FinishRequests stops accepting connections, and waits until the response to each request has begun.
 //
-// It must run before http.Server.Shutdown, which drops each request that arrives after its call, also on connections
-// that were accepted before.
+// It must run before http.Server.Shutdown, because Shutdown drops every request that arrives later, even on a connection
+// that was already accepted.
 func (s *Server) FinishRequests(ctx context.Context) error {
 	s.Drain()
 	s.mu.Lock()
@@ -118,7 +118,7 @@ func (s *Server) FinishRequests(ctx context.Context) error {
 	return nil
 }
 
-// Shutdown stops accepting connections and waits for running requests. If ctx ends before them, it closes their
+// Shutdown stops accepting connections and waits for running requests. If ctx ends first, it closes their
 // connections and returns an error. The main package closes the sockets.
 func (s *Server) Shutdown(ctx context.Context) error {
 	err := s.FinishRequests(ctx)

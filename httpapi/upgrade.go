@@ -22,8 +22,8 @@ const (
 	fullRetryAfter = 10 * time.Second
 )
 
-// upgradeLimits are for the upgrade requests of one network. They refuse the upgrade and do not close the socket
-// after it, because Socket.IO clients retry only after a refused upgrade.
+// upgradeLimits are the rate limits for the upgrade requests of one network. The server refuses an excess upgrade
+// instead of accepting it and then closing the socket, because Socket.IO clients retry only after a refused upgrade.
 var upgradeLimits = []Limit{{"short", 200, time.Second}, {"medium", 600, 10 * time.Second}, {"long", 1200, time.Minute}}
 
 // socketCounts counts the open sockets of this node by network.
@@ -71,8 +71,8 @@ func (c *socketCounts) isFull(network string) bool {
 }
 
 // serveSocketIO upgrades a request to a Socket.IO connection. It answers all other requests with the error codes of
-// the original Socket.IO server. Clients may put protocol.SignalPath before the path for voice signaling, because some
-// proxies forward websockets only below /socket.io.
+// the original Socket.IO server. It also serves voice signaling whose path has the prefix protocol.SignalPath, because
+// some proxies forward websockets only for paths below /socket.io.
 func (s *Server) serveSocketIO(x *exchange) {
 	q := x.r.URL.Query()
 	switch {
@@ -93,7 +93,7 @@ func (s *Server) serveSocketIO(x *exchange) {
 	}
 }
 
-// isSignal reports whether a path belongs to voice signaling.
+// isSignal reports whether a path belongs to voice signaling, the messages with which clients set up calls.
 func isSignal(path string) bool { return path == "/rtc" || strings.HasPrefix(path, "/rtc/") }
 
 func refuseSocketIO(x *exchange, reason socketio.Refusal) {
@@ -102,8 +102,8 @@ func refuseSocketIO(x *exchange, reason socketio.Refusal) {
 	_, _ = x.w.Write([]byte(reason.Body())) // if it fails, the client has disconnected
 }
 
-// serveNativeWS upgrades a request to a websocket with the native protocol. Only here is the origin checked: the pages
-// of the existing desktop client, which uses Socket.IO, have another origin than the server.
+// serveNativeWS upgrades a request to a websocket with the native protocol. Unlike serveSocketIO, it checks the origin.
+// Socket.IO cannot have this check, because the origin of the existing desktop client differs from the server's.
 func (s *Server) serveNativeWS(x *exchange) {
 	switch {
 	case s.cfg.NativeWS == nil:
@@ -135,8 +135,8 @@ func isUpgrade(r *http.Request) bool {
 	return r.Method == http.MethodGet && websocket.IsWebSocketUpgrade(r)
 }
 
-// upgrade checks the limits of a new socket and passes the request on to accept, which upgrades it to a websocket and
-// counts the socket with Peer.CountSocket.
+// upgrade checks the limits of a new socket and then calls the handler "accept". That handler upgrades the request to a
+// websocket and counts the socket with Peer.CountSocket.
 func (s *Server) upgrade(x *exchange, accept http.HandlerFunc) {
 	network := protocol.NetworkOf(x.address)
 	if hit := s.countHit(x.r.Context(), "upgrade|"+network, upgradeLimits); hit.refusedBy != notRefused {

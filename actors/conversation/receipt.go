@@ -11,15 +11,15 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A user who sends a message has read everything up to it, so he gets a receipt. One write stores the receipts of all
+// A user who sends a message has read everything up to it, and gets a receipt. One write stores the receipts of all
 // senders, because a write per message would cost Postgres half as much as the message itself.
 const receiptDelay = 2 * time.Second // from the first pending receipt to the write
 
 // receiptTimer is the message that makes storeReceipts run.
 type receiptTimer struct{}
 
-// addReceipt adds the receipt of a message's author to State.pendingReceipts, and shows the conversation as read on his
-// other devices.
+// addReceipt adds the receipt of a message's author to State.pendingReceipts, and shows the conversation as read on the
+// author's other devices.
 func (s *State) addReceipt(m *protocol.Message, out *turn.Outcome) {
 	if len(s.pendingReceipts) == 0 {
 		out.Timers = []turn.Timer{{After: receiptDelay, Msg: &receiptTimer{}}}
@@ -40,19 +40,19 @@ func (s *State) storeReceipts(t turn.Turn, _ *receiptTimer) (turn.Outcome, error
 	rows := make([]persistence.Row, 0, len(pending))
 	for user, last := range pending {
 		rows = append(rows, &persistence.ReceiptRow{
-			ID: newRowID(), User: user, In: s.place, Message: last.Message, Seq: last.Seq, SentAt: last.At, At: last.At, // he read the message when he sent it
+			ID: newRowID(), User: user, In: s.place, Message: last.Message, Seq: last.Seq, SentAt: last.At, At: last.At,
 		})
 	}
 	return turn.Outcome{
 		Rows: rows, // if they are refused, these users see some messages as unread
-		// A message, because markNotificationsRead needs a turn of its own.
+		// The actor sends this message to itself, because markNotificationsRead needs a turn of its own.
 		MessagesWhenStored: []turn.Message{{Kind: t.Self.Kind, ID: t.Self.ID, Msg: &protocol.SendersHaveRead{
 			Users: slices.Collect(maps.Keys(pending)),
 		}}},
 	}, nil
 }
 
-// markNotificationsRead marks the notifications of users as read that are about messages up to their receipts.
+// markNotificationsRead marks each user's notifications as read, up to the message in that user's receipt.
 func (s *State) markNotificationsRead(_ turn.Turn, m *protocol.SendersHaveRead) (turn.Outcome, error) {
 	if s.isDeleted() {
 		return turn.Outcome{}, nil
@@ -99,8 +99,8 @@ func (s *State) checkedReadGrant(t turn.Turn, channel *protocol.ChannelID, group
 	return s.readGrant(t, message), nil
 }
 
-// readGrant replies with a grant for the receipts in Postgres, after all queued messages are stored. It contains the
-// seq and time of the message, if that is in memory, and the caller's own receipt, if that is still pending.
+// readGrant replies with a grant for the receipts in Postgres, after all queued messages are stored. The grant has the
+// seq and time of the given message if the message is in memory. It also has the caller's pending receipt, if any.
 func (s *State) readGrant(t turn.Turn, message protocol.MessageID) turn.Outcome {
 	g := &protocol.ReadGrant{In: s.place, UnstoredPosition: s.pendingReceipts[t.Caller.UserID]}
 	if e := s.byID[message]; e != nil {

@@ -9,11 +9,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Every new message takes the same way:
+// Every new message takes the same path:
 //
 //	sendMessage, sendReply   turn the request into a draft
 //	send                     waits for earlier messages of the author, and loads the files and the parent
-//	acceptDraft              checks the draft; replies to a repeated one with the first message
+//	acceptDraft              checks the draft; a repeated request gets the message that was already sent
 //	addMessage               gives the message the next seq, publishes it and queues its rows
 //	withdrawMessage          removes the message again if Postgres refuses the rows
 //
@@ -50,11 +50,11 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 	})
 }
 
-// send accepts a draft as soon as its files and those of all earlier drafts of the author are loaded. So his messages
-// keep their order, in the conversation and in each thread.
+// send accepts a draft as soon as its files and those of all earlier drafts of the author are loaded. So an author's
+// messages keep their order, in the conversation and in each thread.
 func (s *State) send(t turn.Turn, draft *draft) (turn.Outcome, error) {
 	author := t.Caller.UserID
-	if len(draft.files) == 0 && s.queues[queueKey{author: author}] == nil {
+	if earlierDraftWaits := s.queues[queueKey{author: author}] != nil; len(draft.files) == 0 && !earlierDraftWaits {
 		return s.acceptWithParent(t, draft, nil /* no files */)
 	}
 	var files loadedFiles
@@ -135,13 +135,13 @@ func (d *draft) newSpans() ([]protocol.Span, error) {
 	return spans, rules.CheckNotEmpty(spans, len(d.files)+d.pendingUploads)
 }
 
-// replyToRepeat answers a repeated request with the message of the first one. It stores the row again. So the reply
-// waits until the message is stored, and the request fails if another activation owns the conversation now.
+// replyToRepeat answers a repeated request with the message that the first request created. It queues the row again, so
+// that the reply waits until the message is stored, and fails if another activation owns the conversation now.
 func (s *State) replyToRepeat(id protocol.MessageID) turn.Outcome {
 	if e := s.byID[id]; e != nil {
 		return turn.Outcome{Reply: e.msg, Rows: []persistence.Row{&persistence.MessageRow{Message: e.msg}}}
 	}
-	return s.messageGrant(id)
+	return s.messageGrant(id) // the message is not in memory, so the caller's node reads it from Postgres
 }
 
 // addMessage gives a new message the next seq, publishes it and stores it.
@@ -197,7 +197,7 @@ func valueOrZero[T any](pointer *T) (value T) {
 // CheckSend returns an error if the caller may not send a message or post a clip now, for example because of slow mode.
 func (s *State) CheckSend(t turn.Turn) error {
 	user := t.Caller.UserID
-	last, _ := s.lastSent.Peek(user) // 0 if he has sent no message
+	last, _ := s.lastSent.Peek(user) // when the user last sent a message; 0: unknown
 	if last > t.Now {
 		// The clock was ahead when the last message was sent, so the real time is unknown. The user waits from now on.
 		last = t.Now

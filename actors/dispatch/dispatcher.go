@@ -17,12 +17,12 @@ import (
 // cacheSize is the highest number of entries in most caches. An entry takes about 100 bytes.
 const cacheSize = 1 << 16
 
-// Asker sends a message to an actor and waits for the answer. *cluster.Node is one.
+// Asker sends a message to an actor and waits for the answer. *cluster.Node implements it.
 type Asker interface {
 	Ask(ctx context.Context, kind, id string, msg any) (any, error)
 }
 
-// Pusher sends web push messages. *push.Sender is one.
+// Pusher sends web push messages. *push.Sender implements it.
 type Pusher interface {
 	PublicKey() string
 	// Check refuses a subscription with an invalid endpoint or keys that are too long.
@@ -67,11 +67,11 @@ type Dispatcher struct {
 	messages *lru.Cache[protocol.MessageID, protocol.Place]
 	channels *lru.Cache[protocol.ChannelID, protocol.CommunityID]
 
-	// Ids that exist: the key and the value of each entry are the same.
+	// These caches are sets of ids that are known to exist. The value of an entry repeats its key.
 	communities *lru.Cache[protocol.CommunityID, protocol.CommunityID]
 	groups      *lru.Cache[protocol.GroupID, protocol.GroupID]
 
-	recent *lru.Cache[protocol.Place, protocol.MessageID] // the last message of each place that this node has received
+	recent *lru.Cache[protocol.Place, protocol.MessageID] // for each place, the last message that this node received
 
 	storeTimeout time.Duration // how long requests wait for an unstored message, see retryWhileUnstored
 }
@@ -100,8 +100,8 @@ func newCache[K comparable, V any](size int) *lru.Cache[K, V] {
 	return cache
 }
 
-// RememberMessage caches the place of a message. The relay, which receives all messages for the clients of this node,
-// calls it for each of them, even before the message is stored. The topic to which it was published names the place.
+// RememberMessage caches the place of a message. The relay calls it for every message that it delivers to clients of
+// this node, even before the message is stored. topic is the channel or group to which the message was published.
 func (d *Dispatcher) RememberMessage(id protocol.MessageID, topic protocol.Topic) {
 	var place protocol.Place
 	switch topic.Kind {
@@ -150,7 +150,7 @@ func (d *Dispatcher) publicError(ctx context.Context, op *protocol.Operation, ca
 	return protocol.ErrInternal
 }
 
-// run is Do, but may return internal errors, and lastSeen of users whose presence the caller may not see.
+// run carries out an operation. Its results are not yet safe for the caller: Do hides internal errors and lastSeen.
 func (d *Dispatcher) run(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error) {
 	p := d.plans[op.Name]
 	switch {
@@ -176,7 +176,7 @@ func (d *Dispatcher) run(ctx context.Context, op *protocol.Operation, caller pro
 		return nil, err
 	}
 	cmd := req.command.Interface()
-	if err := d.hashPasswords(ctx, cmd); err != nil {
+	if err := d.hashPasswords(ctx, cmd); err != nil { // here, because hashing is too slow for an actor
 		return nil, err
 	}
 	if parent := trace.ParentOf(ctx); parent != "" { // the request is traced, see package trace

@@ -52,7 +52,7 @@ func (d *Dispatcher) locate(ctx context.Context, p *plan, caller protocol.Caller
 		var community protocol.CommunityID
 		community, err = d.cfg.DB.CommunityOfAlias(ctx, protocol.AliasGroupID(id))
 		actor = community.String()
-	// Otherwise id is that of the actor. Check that the place or community exists, because a client has sent the id.
+	// In the remaining cases, id names the actor itself. A client has sent the id, so check that the place or community exists.
 	case kind == protocol.KindChannel:
 		_, err = cachedOrLoad(ctx, d.channels, protocol.ChannelID(id), d.cfg.DB.CommunityOfChannel)
 	case kind == protocol.KindDM:
@@ -61,7 +61,7 @@ func (d *Dispatcher) locate(ctx context.Context, p *plan, caller protocol.Caller
 		_, err = cachedOrLoad(ctx, d.communities, protocol.CommunityID(id), d.cfg.DB.ExistingCommunity)
 	}
 	if errors.Is(err, protocol.NotFound("")) {
-		if req.fault != nil { // comes before NotFound, as in the replies of actors
+		if req.fault != nil { // a fault takes precedence over NotFound, as in the replies of actors
 			err = req.fault
 		}
 		err = hideUnless(revealsUnknownIDs[p.op.Name] || permitted(p.op, caller), err)
@@ -76,12 +76,12 @@ var revealsUnknownIDs = map[string]bool{
 	protocol.NotificationOverrideDelete.Name: true,
 }
 
-// badIDError returns the error for a request whose key field is missing or malformed. fault is that of the request.
+// badIDError returns the error for a request whose key field is missing or malformed. fault may be nil.
 func (p *plan) badIDError(caller protocol.Caller, fault *protocol.Error) error {
 	if isReceipt := p.op.Locate == protocol.LocatePlace && p.op.Name != protocol.MessageSend.Name; isReceipt {
 		return cmp.Or(fault, protocol.ErrOneContext) // the request must name either a channel or a group
 	}
-	if fault == nil { // the rules allow that the field is missing, because the request may name a group instead
+	if fault == nil { // the rules accept a missing key field, because the request may name a group instead
 		name := p.fields[p.keyField].name
 		fault = protocol.Invalid([]protocol.FieldError{{Field: name, Rule: "isUuid", Message: name + " must be a UUID"}})
 	}
@@ -108,7 +108,7 @@ func (d *Dispatcher) placeOfMessage(ctx context.Context, id protocol.MessageID) 
 }
 
 const (
-	maxStoreDelay       = 5 * time.Second        // older messages are stored, or do not exist
+	maxStoreDelay       = 5 * time.Second        // a message older than this is either stored or does not exist
 	firstDelay          = 10 * time.Millisecond  // before the second lookup; each further delay is twice as long
 	defaultStoreTimeout = 300 * time.Millisecond // for Dispatcher.storeTimeout
 )
@@ -131,7 +131,7 @@ func (d *Dispatcher) retryWhileUnstored(ctx context.Context, lookup func() (done
 func mayBeUnstored(id protocol.MessageID) bool { return time.Since(id.Time()).Abs() <= maxStoreDelay }
 
 // cachedOrLoad returns the value of a key from the cache, or loads it. load returns NotFound for a key that does not
-// exist. This is not cached, because the key may be created a moment later.
+// exist. NotFound is not cached, because the key may be created a moment later.
 func cachedOrLoad[K comparable, V any](ctx context.Context, cache *lru.Cache[K, V], key K, load func(context.Context, K) (V, error)) (V, error) {
 	if v, ok := cache.Get(key); ok {
 		return v, nil

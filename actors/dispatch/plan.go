@@ -16,7 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
-// Deadlines of operations. Writes to channels and groups have the long one: they wait while Postgres is not available.
+// Deadlines of operations. Writes to channels and groups have longDeadline, because they wait out outages of Postgres.
 const (
 	longDeadline    = 60 * time.Second
 	defaultDeadline = 10 * time.Second
@@ -42,8 +42,8 @@ type plan struct {
 	byName map[string]int // from the JSON name of a field to its index in fields
 
 	// Indexes in fields; -1 when the operation has no such field.
-	keyField   int // from which locate finds the actor
-	groupField int // with the id of a group, whose actor gets the command if the request lacks the key field
+	keyField   int // the field with the id from which locate finds the actor
+	groupField int // the field with a group's id; that group gets the command if the request lacks the key field
 
 	newIDField int // index in the request type of the id that decode generates for a new row; -1: none
 }
@@ -118,14 +118,14 @@ func fieldIndex(t reflect.Type, name string) int {
 // decoded is a request after plan.decode.
 type decoded struct {
 	command    reflect.Value   // pointer to a protocol.Command
-	key, group string          // plan.keyField and plan.groupField as the client sent them; empty: missing or no strings
+	key, group string          // what the client sent for plan.keyField and plan.groupField; empty: missing or not a string
 	fault      *protocol.Error // nil: the request is valid
 	newID      protocol.AnyID  // generated for what the operation creates; zero: it creates nothing
 }
 
 // faults collects the errors of a request.
 type faults struct {
-	parameter *protocol.Error       // of the path or the query; the client gets only this error
+	parameter *protocol.Error       // a bad path or query parameter, or a NUL character; if set, the client gets only this error
 	fields    []protocol.FieldError // of fields that break rules
 }
 
@@ -150,7 +150,7 @@ func (p *plan) decode(caller protocol.Caller, in protocol.Input) decoded {
 		}
 		field.decode(v, req.Field(field.index), &all)
 	}
-	if hasNUL(in.Body) { // convert finds no NUL inside arrays and objects
+	if hasNUL(in.Body) { // field.convert checks only top-level strings, not those inside arrays and objects
 		all.parameter = errNUL
 	}
 	result.fault = cmp.Or(all.parameter, protocol.Invalid(all.fields))
@@ -162,7 +162,7 @@ func (p *plan) decode(caller protocol.Caller, in protocol.Input) decoded {
 	return result
 }
 
-// decode checks the value of a field and stores it in dst, the field of the request. It adds the errors of v to all.
+// decode checks the value of a field and stores it in dst, the field of the request. It records errors in *all.
 func (f *field) decode(v value, dst reflect.Value, all *faults) {
 	v, ok := f.convert(v, all)
 	if !ok {
@@ -209,7 +209,7 @@ func (f *field) valueIn(in protocol.Input, inBody value) value {
 }
 
 // convert prepares a value for the rules: it cleans text, checks ids, and reads numbers and dates from text. ok is false
-// when the field must stay empty. If that is an error, convert adds it to all.
+// when the field must stay empty. If the reason is an error, convert records it in *all.
 func (f *field) convert(v value, all *faults) (converted value, ok bool) {
 	if f.rules.trim {
 		v.Str = strings.TrimSpace(v.Str)
@@ -227,7 +227,7 @@ func (f *field) convert(v value, all *faults) (converted value, ok bool) {
 	case f.rules.pathUUID && !isID(v):
 		all.parameter = protocol.ErrBadPathUUID
 		return v, false
-	case f.rules.pathID && !isID(v), f.rules.queryUUID && isBlank(v):
+	case f.rules.pathID && !isID(v), f.rules.queryUUID && isBlank(v): // not an error: the field keeps the zero id
 		return v, false
 	case f.rules.queryUUID && !isID(v):
 		all.parameter = protocol.ErrBadUUIDInQuery

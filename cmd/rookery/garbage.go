@@ -7,13 +7,14 @@ import (
 	"time"
 )
 
-// Settings of the garbage governor. GOGC is the garbage, in percent of the live heap, at which the collector runs.
+// Settings of the governor, which tunes Go's garbage collector. The collector runs when the heap has grown by GOGC
+// percent of the live heap.
 const (
 	lowGOGC           = 40  // saves memory
 	highGOGC          = 200 // saves processor time
 	governPeriod      = 3 * time.Second
-	busyCollections   = 5  // in one period; with so many, the server is busy
-	stormSockets      = 60 // new connections in one period; with so many, a connection storm is in progress
+	busyCollections   = 5  // the server counts as busy from this many garbage collections per period
+	stormSockets      = 60 // this many new connections per period count as a connection storm
 	calmGrowthPercent = 15 // by how much the memory of a calm server may grow before the governor releases it
 )
 
@@ -21,7 +22,7 @@ const (
 // runs until ctx ends. sockets returns the number of open connections. Do not run it if the operator has set GOGC.
 //
 // A connection storm does not count as being busy. With highGOGC, the data of the new connections would be scattered
-// among so much garbage that each would occupy half as much memory again, for as long as it is open.
+// among so much garbage that each connection would occupy 50 % more memory for as long as it is open.
 func governGarbage(ctx context.Context, sockets func() int) {
 	defer debug.SetGCPercent(debug.SetGCPercent(lowGOGC)) // sets it now, and restores the former value at the end
 	ticker := time.NewTicker(governPeriod)
@@ -57,7 +58,8 @@ func readHeapState(sockets int) heapState {
 		{Name: "/gc/cycles/total:gc-cycles"}, {Name: "/memory/classes/total:bytes"}, {Name: "/memory/classes/heap/released:bytes"},
 	}
 	metrics.Read(samples)
-	return heapState{samples[0].Value.Uint64(), samples[1].Value.Uint64() - samples[2].Value.Uint64(), sockets}
+	collections, total, released := samples[0].Value.Uint64(), samples[1].Value.Uint64(), samples[2].Value.Uint64()
+	return heapState{collections: collections, bytes: total - released, sockets: sockets}
 }
 
 // governor decides at the end of each period. The server is calm if the collector has not run in the period. An example:
@@ -83,11 +85,11 @@ const (
 	releaseMemory // and lower GOGC
 )
 
-// decide ends a period.
+// decide returns what to do at the end of a period, and starts the next period.
 func (g *governor) decide(now heapState) decision {
 	collections, newSockets := now.collections-g.previous.collections, now.sockets-g.previous.sockets
 	g.previous = now
-	collectedSinceRelease := now.collections != g.released.collections // this may have freed memory
+	collectedSinceRelease := now.collections != g.released.collections // if so, there may be free memory to return
 	hasGrown := now.bytes > g.released.bytes*(100+calmGrowthPercent)/100
 	switch {
 	case collections >= busyCollections && newSockets < stormSockets:
@@ -99,5 +101,5 @@ func (g *governor) decide(now heapState) decision {
 	}
 }
 
-// recordRelease records the state after a release, so that its collection does not count as a sign of load.
+// recordRelease records the state after a release. A release runs the collector, which must not count as load.
 func (g *governor) recordRelease(now heapState) { g.previous, g.released = now, now }

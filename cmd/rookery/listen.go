@@ -11,8 +11,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// acceptTimeout is for the clients that wait in the queue of a listener when it closes. The server accepts them at
-// once, unless it has failed.
+// acceptTimeout limits how long listener.Close waits for the server to accept the queued clients. A working server
+// accepts them at once.
 const acceptTimeout = 5 * time.Second
 
 // listener is a TCP listener that can close without breaking connections. The system connects clients and queues them
@@ -40,7 +40,7 @@ func (l *listener) hasQueued() bool {
 	return err == nil && ready > 0
 }
 
-// listen opens the port of a flag. Errors have one line that names the remedy.
+// listen opens the TCP address addr. flag is the command-line flag that sets the address; errors name it in their remedy.
 func listen(ctx context.Context, flag, addr string) (net.Listener, error) {
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", addr)
 	switch {
