@@ -1,6 +1,7 @@
 // Package persistence stores the server's data in Postgres, and the bytes of files in a directory or a bucket. It owns
 // the schema (see migrations/README.md), the SQL of every feature, the leases and the search index. It checks
-// permissions only where the check must be in the same transaction as the change.
+// permissions only where the check must be in the same transaction as the change. The search index is our own, because a
+// GIN index of Postgres would add about a hundred entries with every message.
 //
 // # Terms
 //
@@ -55,6 +56,7 @@
 //
 // A change that other nodes must acknowledge, such as a lost right, has a number (Owner.Change). The number stays in the
 // database until they all have acknowledged it, so that the next owner can publish the change again after a crash.
+// Such outboxes stay tables instead of jobs while nodes of the previous release write them: jobs would be a second path.
 //
 // # Concurrency
 //
