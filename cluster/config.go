@@ -66,17 +66,16 @@ const (
 	previousOwnerTimeout = 1500 * time.Millisecond
 	handedOverTTL        = time.Second
 
-	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to confirm what they received
+	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to confirm that they got all messages of this node
 
 	maxQueuedMessages = 16384    // messages that wait to be written to one other node
 	maxQueuedBytes    = 32 << 20 // total size of those messages
 	maxMessage        = 16 << 20 // bytes of one encoded message
-	maxGRPCMessage    = 80 << 20 // bytes; must hold a whole queue, which urgent messages can fill to 2*maxQueuedBytes
+	maxGRPCMessage    = 80 << 20 // bytes; must hold a whole queue, which answers and signals can fill to 2*maxQueuedBytes
 	maxUnansweredAsks = 1 << 16  // to one actor
-	maxBacklog        = 1 << 16  // messages that wait for one actor to start; asks are not refused by this limit
+	maxBacklog        = 1 << 16  // messages that wait for one actor to start; for asks, only maxUnansweredAsks applies
 )
 
-// withDefaults returns the Config with its defaults, or an error if a value is invalid.
 func (c Config) withDefaults() (Config, error) {
 	if c.Log == nil {
 		c.Log = slog.Default()

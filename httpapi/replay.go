@@ -100,7 +100,7 @@ func (s *Server) serveSegment(x *exchange) error {
 	h := x.w.Header()
 	h["Content-Type"], h["Cache-Control"] = []string{protocol.ReplaySegment.Serves}, []string{segmentCacheControl}
 	r := x.r.Clone(x.r.Context())       // because normalizeRange changes its headers
-	_ = normalizeRange(r, segment.size) // the returned offset is not needed, because segment can read at any offset
+	_ = normalizeRange(r, segment.size) // removes a Range header that must be ignored
 	http.ServeContent(newFileWriter(x, segment.size), r, "", time.Time{}, segment.content())
 	if err := segment.failure(); err != nil && x.r.Context().Err() == nil {
 		x.log(slog.LevelWarn, "a recorder failed and the client received only a part of a segment", err)

@@ -84,7 +84,6 @@ func OpenBlobs(ctx context.Context, cfg BlobConfig) (*Blobs, error) {
 	return &Blobs{newType: storageType, buckets: buckets, dir: dir}, nil
 }
 
-// openDir opens a directory as a bucket, and creates it if it does not exist.
 func openDir(dir string) (*blob.Bucket, error) {
 	b, err := fileblob.OpenBucket(dir, &fileblob.Options{
 		CreateDir: true, DirFileMode: 0o700, Metadata: fileblob.MetadataDontWrite,

@@ -147,7 +147,7 @@ func (db *DB) DeleteFile(ctx context.Context, id protocol.FileID, user protocol.
 	at protocol.Instant) (protocol.File, error) {
 	var f protocol.File
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, lockAccount, user); err != nil {
+		if _, err := tx.Exec(ctx, lockAccount, user); err != nil { // before the file, to avoid a deadlock
 			return err
 		}
 		var uploader protocol.UserID // zero: the account was deleted

@@ -10,14 +10,15 @@ import (
 )
 
 // Users may edit a message on the other server after it was imported. The next import then replaces the text, unless
-// the message was deleted or edited here. It counts as edited here if its edited_at is later than the start of the run
-// that stored the text. But that run may itself have copied such a late edit. To tell the two cases apart, the time of a
-// copied edit is recorded in import_row: in the column foreign_id of a row whose kind is importedText.
+// the message was deleted or edited here. An edited_at after the start of the run that stored the text normally means an
+// edit here. But a run that starts at 10:00 can also copy an edit made on the other server at 10:05. So a run that replaces
+// a text adds an import_row of the kind importedText, with the copied time in foreign_id. That time is not an edit here.
 const importedText = "text of a message"
 
 var (
 	// selectTextState returns an ImportOutcome for each message $2, which was edited on the other server at the time
 	// $3: ImportAdded (1): replace the text; ImportCounted (2): the run $1 has replaced it; ImportKnown (3): keep it.
+	// r is the import_row of the message, t that of its last replaced text, and s the run that stored the present text.
 	selectTextState = query(`
 		SELECT CASE WHEN t.run_id = $1 THEN 2 WHEN EXISTS (
 			SELECT FROM message m JOIN import_run s ON s.id = coalesce(t.run_id, r.run_id)

@@ -1,10 +1,10 @@
 package persistence
 
-// searchStatements read messages to compare them with the query. $1 to $5 are for searchFilters, $6 has conversations.
+// searchStatements read the messages that a search must examine. $1 to $5 are for searchFilters; $6 lists conversation IDs.
 type searchStatements struct {
 	unindexed  string // messages that are not in the index yet: the newest $7 of each conversation, at most $8 in total
 	changed    string // at most $7 messages that have changed since they were indexed
-	candidates string // the messages whose seqs are in the list $7, which is parallel to $6
+	candidates string // specific messages: for each i, the one with the seq $7[i] in the conversation $6[i]
 }
 
 // searchedColumns are the columns of a message m for search.addHits. The ID of the conversation precedes them.
@@ -41,6 +41,7 @@ var (
 	setSearchTimeout = query(`SELECT set_config('statement_timeout', $1, true)`)
 
 	// selectSearchSegments returns the segments of the conversations $1 that may have messages from between $2 and $3.
+	// A segment indexes a range of messages of one conversation (context_id). Its terms are divided into rows called shards.
 	selectSearchSegments = query(`
 		SELECT context_id, first_seq, shards, newest_at, version FROM search_segment
 		WHERE context_id = ANY ($1::uuid[]) AND ($2::timestamptz IS NULL OR newest_at > $2) AND ($3::timestamptz IS NULL OR oldest_at < $3)

@@ -69,7 +69,6 @@ func (s *State) refuseNonMember(user protocol.UserID, errNonMember error) (turn.
 	return refuseDependingOn(exists, errNonMember, errNoUser)
 }
 
-// refuseDependingOn refuses a request with errIfTrue or errIfFalse, depending on the result of a query.
 func refuseDependingOn(query func(context.Context) (bool, error), errIfTrue, errIfFalse error) (turn.Outcome, error) {
 	return turn.CommitThen(func(ctx context.Context) error {
 		isTrue, err := query(ctx)
@@ -145,18 +144,18 @@ func (s *State) endChannelMembership(t turn.Turn, user protocol.UserID, c protoc
 	})
 }
 
-// channelMemberRemoved sends channelDeleted to the user's sockets. Then the caller gets err, or success if it is nil.
+// channelMemberRemoved asks the user's actor to send channelDeleted to the user's sockets, and then answers the caller.
+// err is errUnacknowledged if the channel has not confirmed that it dropped the user's rights. The caller gets that error.
 func (s *State) channelMemberRemoved(id protocol.ChannelID, user protocol.UserID, err error) (turn.Outcome, error) {
 	if c, exists := s.channelByID(id); exists && s.roster.has(user) && s.canAccess(c, user) { // the user was added again
 		return turn.Outcome{}, err
 	}
-	return askUserThenReply(user, &protocol.ChannelClosed{Community: s.id, Channel: id}, nil /* success */, err), nil
+	return askUserThenReply(user, &protocol.ChannelClosed{Community: s.id, Channel: id}, nil /* empty reply */, err), nil
 }
 
 // maxObservers bounds the result of observerTopics. Further observers see a change when they reload their channels.
 const maxObservers = 1024
 
-// channelEvent returns an event that contains a channel. eventAboutChannel says who gets it.
 func (s *State) channelEvent(name string, c protocol.Channel) protocol.Event {
 	return s.eventAboutChannel(c, name, protocol.ChannelChanged{CommunityID: s.id, Channel: c})
 }

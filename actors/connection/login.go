@@ -89,8 +89,7 @@ func (l *loginAttempt) run(ctx context.Context) (err error) {
 	return err
 }
 
-// authenticate checks the token and sets caller and accountRevision. It runs twice. If the second call finds no change,
-// caller stays the same pointer, so that the relay and the connection share one value.
+// authenticate checks the token and sets caller and accountRevision. run calls it before and after register.
 func (l *loginAttempt) authenticate(ctx context.Context) error {
 	if l.token == "" {
 		return protocol.ErrUnauthorized
@@ -106,13 +105,12 @@ func (l *loginAttempt) authenticate(ctx context.Context) error {
 		return protocol.ErrUnauthorized
 	}
 	caller.Conn, caller.Address, caller.Agent = l.caller.Conn, l.caller.Address, l.caller.Agent
-	if caller != *l.caller {
+	if caller != *l.caller { // otherwise keep the pointer, which register has shared with the relay
 		l.caller = &caller
 	}
 	return nil
 }
 
-// register registers the connection with the user actor and subscribes to the user's rooms.
 func (l *loginAttempt) register(ctx context.Context) error {
 	nodeID := l.server.cfg.Node.ID()
 	var err error
@@ -149,7 +147,7 @@ func (c *conn) onLoginDone(l *loginAttempt) {
 	case l.err == nil && l.resumed != nil && c.socketClosed && !c.sessionEnded:
 		// The socket broke while the session was moving to this connection, so the session is parked here.
 		c.startSession(l)
-		c.onGreetingSent()    // now, because a parked connection would drop the requests that came early
+		c.onGreetingSent()    // starts the requests that arrived during the login; after parking it would drop them
 		c.onSocketClosed(nil) // nil: the client did not leave on purpose
 	case c.state != stateLoggingIn: // the connection is closing; conn.stop will unregister it
 	case l.err != nil:
@@ -159,7 +157,6 @@ func (c *conn) onLoginDone(l *loginAttempt) {
 	}
 }
 
-// onLoginFailed logs or counts the failure, and informs the client.
 func (c *conn) onLoginFailed(l *loginAttempt) {
 	c.unregister()
 	c.state = stateAwaitingLogin
@@ -181,7 +178,7 @@ func (c *conn) startSession(l *loginAttempt) {
 	c.stopLoginTimer()
 	c.roomsVersion = l.connected.Version
 	c.refreshedAt = socket.Now()
-	c.refreshCount = l.caller.Conn[0] // a random byte, to spread the full checks (see fullCheckEvery) over time
+	c.refreshCount = l.caller.Conn[0] // random, so that connections do not all reload their accounts at the same time
 	if c.server.keepsSessions() && c.codec.canResume() {
 		c.session = &session{
 			key: l.sessionKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(),

@@ -45,7 +45,7 @@ func (r *request) actorKind() protocol.Kind {
 // requests are the unanswered requests in the order of the client. Only the actor uses them, except for hasWaiting.
 type requests struct {
 	list []*request
-	// hasWaiting is true if a request may be waiting for an earlier one. Only then are deliveries reported to the actor.
+	// hasWaiting is true if a request may be waiting for an earlier one. Only then must a delivery wake the actor.
 	hasWaiting atomic.Bool
 }
 
@@ -98,7 +98,6 @@ func (q *requests) dropWaiting() (dropped []*request) {
 	return dropped
 }
 
-// isRunning reports whether a request for the operation is running.
 func (q *requests) isRunning(op *protocol.Operation) bool {
 	return slices.ContainsFunc(q.list, func(r *request) bool { return r.op == op && r.running })
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Bounds of parked sessions.
 const (
 	maxParkedPerUser = 16
 	maxParked        = 20_000 // of a node
@@ -32,7 +31,7 @@ type session struct {
 	caller   *protocol.Caller // as it was at the time of the login
 	socket   *socket.Socket   // the relay keeps the events under this socket
 	conn     *conn            // the client's current or last connection
-	takenBy  []protocol.AnyID // ids of the last requests that moved the session, to refuse late copies of them
+	takenBy  []protocol.AnyID // ids of the latest requests that took over the session; a repeated one is refused
 }
 
 // sessions holds the sessions of this node.
@@ -145,7 +144,7 @@ func (s *Server) Sessions() SessionStats {
 	return stats
 }
 
-// sessionToken returns the token for resuming a session: the key, and a node tag for nodes of the previous release.
+// sessionToken returns the token for resuming a session: "<key>.<node tag>". Only the previous release reads the tag.
 func (s *Server) sessionToken(key protocol.SessionKey) string {
 	return base64.RawURLEncoding.EncodeToString(key[:]) + "." + protocol.NodeTag(s.cfg.Node.ID())
 }
@@ -165,7 +164,6 @@ func newSessionKey() (key protocol.SessionKey) {
 	return key
 }
 
-// keepsSessions reports whether sessions outlive their sockets on this node.
 func (s *Server) keepsSessions() bool { return s.cfg.Limits.ResumeWindow > 0 }
 
 // park keeps the session of a closed socket for Limits.ResumeWindow. It reports false if that is impossible.

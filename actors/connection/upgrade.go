@@ -78,7 +78,6 @@ type upgradeOptions struct {
 	loginTimeout time.Duration
 }
 
-// upgrade turns the request into a websocket and starts its connection.
 func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgradeOptions) {
 	tcp, buffered, _, err := ws.HTTPUpgrader{Protocol: options.subprotocol}.Upgrade(r, w)
 	if err != nil { // Upgrade has answered the request
@@ -100,9 +99,9 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 			authorization: strings.Clone(r.Header.Get("Authorization")),
 		},
 	}
-	c.pid = s.root.Spawn(s.props) // before conns.add, because heartbeats need the pid
-	s.root.Send(c.pid, &started{c})
-	if !s.conns.add(c) { // the node has begun to drain
+	c.pid = s.root.Spawn(s.props)   // before conns.add, because heartbeats need the pid
+	s.root.Send(c.pid, &started{c}) // gives the new actor its conn
+	if !s.conns.add(c) {            // the node has begun to drain
 		c.releaseAddress()
 		s.root.Stop(c.pid)
 		_ = tcp.Close()

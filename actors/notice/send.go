@@ -22,7 +22,6 @@ const (
 	arrivalTimeout = time.Second
 )
 
-// startSender starts the sender, and the actor that confirms to other nodes that their events have arrived.
 func (s *Service) startSender() {
 	confirm := actor.PropsFromFunc(func(ctx actor.Context) {
 		if m, ok := ctx.Message().(*protocol.ConfirmNotices); ok {
@@ -87,14 +86,14 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 
 // receiptEvent returns the event that tells a user's devices that the user has read messages and their notifications.
 //
-// Relays drop duplicates by their Serial, so every node must compute the same one. It comes from the first 8 bytes of
-// the first notification's id. The last 8 bytes already identify the events newNotification and notificationRead.
+// After a crash, another node may send the event again. The copy must have the same Serial, so that it is recognized as a
+// duplicate. So the Serial is the first half of a notification's id. The relay uses the second half for its own events.
 func receiptEvent(e *persistence.NotificationEvent) *protocol.Fanout {
 	first := &e.NoLongerUnread[0]
 	topics := []protocol.Topic{protocol.UserTopic(first.User)}
 	return &protocol.Fanout{
 		Event: protocol.Event{Name: "readReceiptUpdated", Topics: topics, Payload: e.Receipt},
-		// This N marks events about notifications. Actors number their own events from 1, so they never reach it.
+		// N normally counts the events of an actor. MaxUint64 tells the relay that this event is about a notification.
 		Serial: protocol.Serial{From: binary.LittleEndian.Uint64(first.ID[:8]), N: math.MaxUint64},
 	}
 }

@@ -17,17 +17,15 @@ func (r *Relay) WatchMembers(s *socket.Socket, caller *protocol.Caller, topics [
 type watched struct {
 	topic      protocol.Topic
 	notifiedAt int64 // socket.Now() of the last notification
-	due        bool  // a change waits for sendUpdates
+	due        bool  // a notification is postponed until the shard's timer calls sendUpdates
 }
 
-// changesMemberList contains the events that change a member list.
 var changesMemberList = map[string]bool{
 	"userOnline": true, "userOffline": true, "userProfileUpdated": true, "memberAddedToCommunity": true,
 	"userBanned": true, "userKicked": true, "userTimedOut": true, "timeoutRemoved": true,
 	"roleUpdated": true, "roleDeleted": true, "roleAssigned": true, "roleUnassigned": true,
 }
 
-// watch implements Relay.WatchMembers.
 func (s *shard) watch(sock *socket.Socket, topics []protocol.Topic) {
 	sub := s.rooms.subscribers[sock]
 	if sub == nil {
@@ -45,7 +43,7 @@ func (s *subscriber) watches(community protocol.Topic) bool {
 }
 
 // notifyWatcher notifies the connection of a subscriber if it watches one of the changed communities. A second change
-// within a second waits for sendUpdates.
+// within a second is reported later, by notifyDueMemberLists.
 func (s *shard) notifyWatcher(sub *subscriber, changed []protocol.Topic, now int64) {
 	for i := range sub.watch {
 		w := &sub.watch[i]

@@ -93,9 +93,8 @@ func CheckInstanceActions(actions, before []string) error {
 // CheckRoleAssignment returns an error if the caller may not assign or remove an instance role. The caller needs
 // every action of that role. callerRoles are the caller's own instance roles.
 //
-// There is one exception, so that Instance Admins can assign all default roles. For example, User Manager comes with
-// UNBAN_USER and Instance Admin does not, so that action is waived. An action is not waived if somebody has later added it
-// to the assigned role, or removed it from Instance Admin.
+// One exception lets Instance Admins assign all default roles: they do not need the actions that DefaultInstanceRoles gives
+// to that role but not to Instance Admin, such as UNBAN_USER of User Manager. Later edits of roles do not widen the exception.
 func CheckRoleAssignment(isInstanceOwner bool, callerRoles []protocol.Role, role protocol.Role) error {
 	actions := actionsOf(callerRoles...)
 	isInstanceAdmin := func(r protocol.Role) bool { return r.IsDefault && r.Name == RoleInstanceAdmin }

@@ -19,7 +19,7 @@ type Sender struct {
 func (w *Sender) Push(s *Socket, f *Frame, number, now int64) {
 	s.mu.Lock()
 	isQuiet := s.queue == nil && now-s.lastWrite >= int64(s.poller.cfg.Tick)
-	mustFlush := s.queueEvent(f, number, now, flushPromised)
+	mustFlush := s.queueEvent(f, number, now, flushPromised) // the flag records that this Sender will flush
 	s.mu.Unlock()
 	switch {
 	case !mustFlush: // the socket is closing, blocked, or already waiting for a flush

@@ -84,7 +84,8 @@ func (s *setup) compareSizes(ctx context.Context, name, baseName string, onSmall
 	check(ctx.Err())
 }
 
-// createSized creates a community with the first users as its members. The server must be started again afterwards.
+// createSized creates a community with the first users as its members. It writes members and channels directly to Postgres,
+// so only a server that starts afterwards knows them.
 func (s *setup) createSized(ctx context.Context, name string, members, channels int) *sizedCommunity {
 	server := s.startServer(ctx)
 	defer server.stop()
@@ -173,7 +174,7 @@ func (c *sizedCommunity) searchMembers(ctx context.Context, round int) time.Dura
 }
 
 func (c *sizedCommunity) ban(ctx context.Context, round int) time.Duration {
-	path := "/api/moderation/ban/" + c.id + "/" + c.members[100+round].id
+	path := "/api/moderation/ban/" + c.id + "/" + c.members[100+round].id // a new one each round; c.member is members[0]
 	return c.call(ctx, c.api, "POST", path, map[string]string{"reason": "spam"})
 }
 

@@ -37,7 +37,7 @@ type subscribers struct {
 	// onFrame gets each frame first. It returns false for frames that it does not handle. It may be nil.
 	onFrame func(c *subscriber, payload []byte, now int64) bool
 	onClose func(c *subscriber)        // handles a broken connection; nil: it only counts as closed
-	resume  func(c *subscriber) string // returns the field "resume" of a native hello; nil: all sessions are new
+	resume  func(c *subscriber) string // returns `,"resume":{...}` or "" for a native hello; nil: all sessions are new
 
 	order       roundOrder // of the current round
 	finished    int        // number of clients that have received all events of the round

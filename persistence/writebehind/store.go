@@ -119,7 +119,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 			timeout = min(2*timeout, maxAttemptTimeout) // perhaps the transaction is so large that it needs more time
 		}
 		l.writer.counters.retries.Add(1)
-		l.failure.Store(&laneFailure{since: start, err: err})
+		l.failure.Store(&laneFailure{since: start, err: err}) // lets the Writer report a lasting outage
 		if l.writer.checkFullDisk(err) {
 			l.refuseQueued()                    // only the queued writes that can be undone
 			maybeStored := len(l.conn.lost) > 0 // a session whose connection broke may have committed the batch

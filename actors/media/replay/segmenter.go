@@ -77,7 +77,6 @@ func newSegmenter(target time.Duration, emit func(pendingSegment)) *segmenter {
 	}
 }
 
-// addFrame adds a frame that arrived at now.
 func (s *segmenter) addFrame(frame *fmp4.Frame, now time.Time) {
 	params := s.updateParameters(frame)
 	if params == nil || len(frame.Data) == 0 || len(frame.Data) > maxFrameSize {
@@ -127,7 +126,6 @@ func (s *segmenter) updateParameters(frame *fmp4.Frame) *fmp4.Parameters {
 	return s.params
 }
 
-// isSegmentDue reports whether a frame at a position must start a new segment.
 func (s *segmenter) isSegmentDue(isKey bool, params *fmp4.Parameters, position int64) bool {
 	length := position - s.segmentStart
 	isLongEnough := isKey && length >= s.target-cutTolerance
@@ -137,7 +135,6 @@ func (s *segmenter) isSegmentDue(isKey bool, params *fmp4.Parameters, position i
 	return parametersChanged || isLongEnough || isTooLong || isFull
 }
 
-// startSegment starts a segment with the frame that has this timestamp.
 func (s *segmenter) startSegment(timestamp int64, params *fmp4.Parameters, now time.Time) {
 	if s.end == 0 || s.afterPause { // the first segment, or the first after a pause: map this timestamp to position s.end
 		s.startTimestamp = timestamp - s.end

@@ -23,7 +23,6 @@ const (
 	maxPendingSegments    = 4 // if more segments wait for the disk, the recording fails with ErrSlow
 )
 
-// Errors of a recording.
 var (
 	ErrNoTrack      = errors.New("the participant has no such track")
 	ErrNoScreen     = errors.New("the track is not a screen share")

@@ -127,7 +127,7 @@ func (e *Export) readHeader(entry archive.File) (*file, error) {
 	f := &file{path: entry.Name, size: entry.Size, guild: &guild{}}
 	hasGuild, hasChannel, hasMessages := false, false, false
 	readField := func(name string, value []byte) (keepReading bool) {
-		switch name { // wrong types leave fields empty
+		switch name { // Unmarshal reports a field of a wrong type but fills the others, so an id is enough
 		case "guild":
 			hasGuild = json.Unmarshal(value, f.guild) == nil || f.guild.ID != ""
 		case "channel":
@@ -156,7 +156,7 @@ func (e *Export) readHeader(entry archive.File) (*file, error) {
 		*text = strings.Clone(shorten(*text, maxText)) // a copy, so that the rest of the text does not stay in memory
 	}
 	if !isID(f.guild.ID) {
-		f.guild.ID = "" // direct messages have 0
+		f.guild.ID = "" // exports of direct messages have the guild id "0", which isID refuses
 	}
 	if !isID(f.channel.CategoryID) {
 		f.channel.CategoryID = ""

@@ -147,7 +147,8 @@ func (s *splitter) messages(onMessage func(raw []byte, problem error) error) err
 			s.skip(start + 1)
 			return nil
 		case '{':
-			if s.messagePrefix == nil && s.lineStart && start > 0 {
+			isIndented := s.lineStart && start > 0
+			if s.messagePrefix == nil && isIndented { // the first indented message shows how all of them begin
 				s.messagePrefix = bytes.Clone(s.rest[:start+1])
 			}
 			s.skip(start)
