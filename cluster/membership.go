@@ -90,7 +90,6 @@ func (g *membership) start(ctx context.Context) error {
 	return g.finishJoining(ctx)
 }
 
-// openGossip starts memberlist under the current id.
 func (g *membership) openGossip() error {
 	c := memberlist.DefaultLANConfig()
 	c.Name = g.id
@@ -169,7 +168,6 @@ func (g *membership) shutdown(graceful bool) error {
 	return nil
 }
 
-// run is the goroutine of the membership.
 func (g *membership) run(ctx context.Context) {
 	defer close(g.loopDone)
 	contact := time.NewTicker(contactInterval)

@@ -49,7 +49,6 @@ func encode(v any) (*wirepb.Envelope, error) {
 	return &wirepb.Envelope{Type: prefix + name, Body: body}, nil
 }
 
-// decode returns the value that encode encoded.
 func decode(e *wirepb.Envelope) (any, error) {
 	if e.GetType() == "" {
 		return nil, nil

@@ -42,7 +42,8 @@ type Server struct {
 	exports   *transferSlots
 	uploads   *transferSlots
 	downloads *transferSlots
-	pictures  *pictureScaler
+
+	pictures *pictureScaler // makes smaller versions of stored pictures
 
 	uploadTimePer128KiB time.Duration // how long a client may take to upload 128 KiB; shorter in tests
 
@@ -105,7 +106,8 @@ func (s *Server) addRoutes() {
 			continue
 		}
 		r := &route{
-			name: op.Name, limits: limitsOf[op.Rate], perNetwork: op.Rate == protocol.RateCapture,
+			name: op.Name, limits: limitsOf[op.Rate],
+			perNetwork:   op.Rate == protocol.RateCapture,                     // users of one network share the limit
 			public:       op.Public || op.Name == protocol.SessionLogout.Name, // logout also works with an expired token
 			acceptsLinks: slices.Contains(linkedOperations, op.Name),
 			rawBody:      op.Multipart != "" || op.Receives != "", // the request contains a file

@@ -17,8 +17,8 @@ const (
 	// connsOutsidePool counts the connections besides the pool: those of the job queue and of LockMigrations.
 	connsOutsidePool = 2
 
-	// minConns is the smallest allowed pool_max_conns. The writebehind.Writer keeps one connection of the pool. With two
-	// more, a request can read while an actor waits for its lease.
+	// minConns is the smallest allowed pool_max_conns. The writebehind.Writer keeps one connection of the pool. A second
+	// one may be blocked by an actor that waits for its lease. The third lets requests read in the meantime.
 	minConns = connsOutsidePool + 3
 )
 

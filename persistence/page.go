@@ -24,7 +24,6 @@ type StoredPage struct {
 
 func (p *StoredPage) covers(seq int64) bool { return p.LowestSeq <= seq && seq <= p.HighestSeq }
 
-// includeSeq extends the range from LowestSeq to HighestSeq so that it covers seq.
 func (p *StoredPage) includeSeq(seq int64) {
 	if p.HighestSeq == 0 {
 		p.LowestSeq = seq
@@ -151,7 +150,6 @@ func (r *messageScan) message() (MessageWithReactions, error) {
 	return m, nil
 }
 
-// scanMessage is a pgx.RowToFunc for rows with messageColumns.
 func scanMessage(row pgx.CollectableRow) (MessageWithReactions, error) {
 	var r messageScan
 	if err := row.Scan(r.targets()...); err != nil {

@@ -108,7 +108,7 @@ var insertModeration = newStatement(Statement{
 // Statement implements Row.
 func (*ModerationRow) Statement() *Statement { return insertModeration }
 
-// selectPins returns the pins of the channel $1 that follow the message $2. It returns none if $2 has been unpinned.
+// selectPins returns the messages of the channel $1 that were pinned after the message $2, or none if $2 has been unpinned.
 var selectPins = query(`SELECT ` + messageColumns + `, u.id, u.username, u.display_name, u.avatar_file_id` + messageTable + `
 	LEFT JOIN app_user u ON u.id = m.author_id
 	WHERE m.channel_id = $1 AND m.pinned AND m.deleted_at IS NULL AND ` + threadVisible + `

@@ -35,7 +35,6 @@ var (
 			$2::uuid IS NOT NULL AND ` + knownElsewhere("$2") + `
 		FROM app_user p WHERE p.id = $1`)
 
-	// storeClaim replaces an older link, because a placeholder has only one.
 	storeClaim = query(`
 		INSERT INTO placeholder_claim (token_hash, user_id, created_by, community_id, expires_at) VALUES ($1, $2, $3, $4, $5)
 		ON CONFLICT (user_id) DO UPDATE SET token_hash = excluded.token_hash, created_by = excluded.created_by,
@@ -60,8 +59,8 @@ var (
 
 	selectRegistrationMode = query(`SELECT registration_mode FROM instance_settings`)
 
-	// useClaim makes a link unusable by overwriting its token hash $1 with $2, the hash of NewUser.ID. The row stays until
-	// sweepClaims deletes it, so that a retried registration finds the account that it has created (selectRegistered).
+	// useClaim makes a link unusable by overwriting its token hash $1 with $2, the hash of NewUser.ID. A retried
+	// registration has the same NewUser.ID, so selectRegistered finds its account by this hash until sweepClaims deletes the row.
 	useClaim = query(`UPDATE placeholder_claim SET token_hash = $2 WHERE token_hash = $1`)
 
 	sweepClaims = query(`DELETE FROM placeholder_claim WHERE expires_at < $1`)
@@ -79,7 +78,7 @@ var (
 			AND NOT EXISTS (SELECT FROM channel_membership own WHERE own.user_id = $2 AND own.channel_id = c.id)
 			AND NOT EXISTS (SELECT FROM app_user o WHERE o.id = $2 AND o.role = 'OWNER')`)
 
-	// These statements are for Import.CommunityClaims. The run ID 0 marks rows that belong to no import.
+	// The list that Import.CommunityClaims returns is kept in import_row. No import writes these rows, so their run_id is 0.
 	recordCommunityClaim = query(`
 		INSERT INTO import_row (kind, id, run_id) VALUES ('placeholder claimed in community', $1, 0) ON CONFLICT DO NOTHING`)
 	selectCommunityClaims = query(`SELECT id FROM import_row WHERE kind = 'placeholder claimed in community'`)

@@ -163,14 +163,14 @@ func (s *search) searchUnindexed(ctx context.Context) error {
 	return s.tx.SendBatch(ctx, b).Close()
 }
 
-// addHits compares the messages in rows with the query and keeps the best matches in s.hits. For messages found through the
-// index, sources has the candidate set that each came from. A set is read newest first, so its unread candidates cannot be
-// newer than the message just read. addHits records this bound in candidates.newest.
+// addHits compares the messages in rows with the query and keeps the best matches in s.hits. sources maps each message
+// that the index has found to the set of candidates that it came from.
 func (s *search) addHits(rows pgx.Rows, sources map[messageKey]*candidates) error {
 	var h hit
 	var text string
 	_, err := pgx.ForEachRow(rows, []any{&h.conversation, &h.seq, &h.id, &h.sentAt, &text}, func() error {
 		if source := sources[h.messageKey]; source != nil {
+			// Candidates are read newest first, so those that remain in the set were sent no later than this one.
 			source.newest = min(source.newest, h.sentAt)
 		}
 		if _, known := s.isHit[h.messageKey]; known { // a changed message may also be a candidate
@@ -207,7 +207,6 @@ func (s *search) canImprove(match fulltext.Match, sentBy protocol.Instant) bool 
 	return len(hits) < s.wanted || hits[s.wanted-1].sentAt <= sentBy
 }
 
-// limitReached reports whether the search must end with what it has found.
 func (s *search) limitReached() bool {
 	return s.rowsRead >= maxCandidateRows || time.Since(s.started) > searchSoftTimeout
 }

@@ -83,12 +83,14 @@ type SessionTaken struct {
 	// Seqs is set if the missed events were fetched with AskMissed. For each stream it has the last message that the
 	// answer covered. The new node skips messages up to that one.
 	Seqs map[string]SeqMark `json:"w"`
-	// Newest has the newest message that the session has received in each stream. Earlier messages may still be in
-	// transit. After a failover, the new node uses Newest to find out which messages the client lacks.
+	// Newest has the newest message that the session has received in each stream. Unlike Seqs, it does not imply that the
+	// session has all earlier messages. If a stream's owner fails, the new node uses Newest to find out which messages
+	// the client lacks.
 	Newest map[string]SeqMark `json:"b"`
 	// Revs is like Seqs, but for changes of messages.
 	Revs map[string]RevMark `json:"v"`
 	// RequestIDs has the TakeSession.RequestID of the latest requests that took the session, including this request.
+	// If a late copy of one of them arrives, the new node refuses it.
 	RequestIDs []AnyID `json:"t"`
 	// Unshown has the counts for the channels that are outside the client's Focus.
 	Unshown []OutOfFocusCount `json:"h"`

@@ -135,7 +135,6 @@ func (p *Passwords) acquire(ctx context.Context) (release func(), err error) {
 	}
 }
 
-// phcBase64 is the encoding of salt and key in a PHC string.
 var phcBase64 = base64.RawStdEncoding
 
 // hashArgon2 returns the PHC string of a password with a random salt.

@@ -18,8 +18,8 @@ type State struct {
 	call         conversation.Call // the voice calls of the channel
 }
 
-// New describes the actors of channels for package turn, with the handler of each operation and message. With
-// turn.WritesRows, requests are refused while too many rows wait to be stored.
+// New describes the actors of channels for package turn, with the handler of each operation and message. Package turn refuses
+// requests for a handler marked turn.WritesRows while the queue of rows for Postgres is full.
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:      protocol.KindChannel,

@@ -38,16 +38,16 @@ func (s *Server) Drain(ctx context.Context) error {
 	}
 }
 
-// awaitSessionsTaken waits until other nodes have taken the sessions. It gives up if no session is taken for
-// lingerTimeout, or if there is no other node.
+// awaitSessionsTaken waits until other nodes have taken the sessions, and this node has sent them the missed events.
+// It gives up if no session is taken for lingerTimeout, or if there is no other node.
 func (s *Server) awaitSessionsTaken(ctx context.Context, sessions []*session) error {
 	poll := time.NewTicker(drainInterval)
 	defer poll.Stop()
 	timeout := time.NewTimer(lingerTimeout)
 	defer timeout.Stop()
 	for len(s.cfg.Node.View().Members) > 1 {
-		held, isSending := s.sessions.stillHeld(sessions)
-		if len(held) == 0 && !isSending {
+		held, isSendingMissedEvents := s.sessions.stillHeld(sessions)
+		if len(held) == 0 && !isSendingMissedEvents {
 			return nil
 		}
 		if len(held) < len(sessions) { // some were taken or have ended

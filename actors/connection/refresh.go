@@ -52,7 +52,7 @@ type refreshTask struct {
 	caller          *protocol.Caller
 	accountRevision uint32
 	roomsVersion    int64 // of the rooms that are joined
-	idle            bool
+	idle            bool  // the user is away from the keyboard
 	parked          bool
 	fullCheck       bool // see fullCheckEvery
 
@@ -139,7 +139,6 @@ func (c *conn) onHeartbeatDue() {
 // maxRoomSyncs limits the rounds of joinRooms, in case the rooms keep changing.
 const maxRoomSyncs = 20
 
-// connectMessage returns the message that registers a connection with the user actor.
 func (s *Server) connectMessage(caller *protocol.Caller, idle bool) *protocol.Connect {
 	return &protocol.Connect{Conn: caller.Conn, Node: s.cfg.Node.ID(), Session: caller.Session, Idle: idle}
 }
@@ -172,6 +171,7 @@ func (s *Server) joinRooms(
 		if err := s.subscribe(ctx, sock, conn, caller, rooms.Topics); err != nil {
 			return nil, err
 		}
+		// IsCurrent is false if the user actor runs the previous release, which does not notice changes during its read.
 		if rooms.IsCurrent && s.cfg.Relay.Moves() == movesBefore {
 			return rooms, nil
 		}

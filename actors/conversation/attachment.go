@@ -28,7 +28,6 @@ func (s *State) addAttachment(t turn.Turn, req protocol.AddAttachment) (turn.Out
 	})
 }
 
-// attach does the work of addAttachment after the message and the file are loaded.
 func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files loadedFiles) (turn.Outcome, error) {
 	if err := s.checkOwnMessage(t, e); err != nil {
 		return turn.Outcome{}, err
@@ -65,7 +64,7 @@ func (s *State) attachmentsChanged(t turn.Turn, e *entry, m *protocol.Message, r
 	}
 }
 
-// maxLastUploads limits the size of State.lastUpload. For a message without an entry, expireUploads uses its SentAt.
+// maxLastUploads limits the size of State.lastUpload. If a message is not in that map, expireUploads uses its SentAt.
 const maxLastUploads = 1024
 
 // setPendingUploads sets how many uploads a message still waits for, and returns the row that stores the number.
@@ -117,8 +116,8 @@ func replaceAttachments(t turn.Turn, message *protocol.Message, wanted []protoco
 		}
 		rows = append(rows, &persistence.DetachedRow{Message: message.ID, File: a.ID, At: t.Now})
 	}
-	for i, a := range added {
-		rows = append(rows, &persistence.AttachedRow{ID: newRowID(), Message: message.ID, File: a.ID, Position: i}) // i counts only the added files
+	for i, a := range added { // Postgres places the added files after the existing ones, in the order of Position
+		rows = append(rows, &persistence.AttachedRow{ID: newRowID(), Message: message.ID, File: a.ID, Position: i})
 	}
 	attachments = append(attachments, added...)
 	message.Attachments = attachments
@@ -129,7 +128,6 @@ func hasFile(m *protocol.Message, id protocol.FileID) bool {
 	return slices.ContainsFunc(m.Attachments, func(a protocol.Attachment) bool { return a.ID == id })
 }
 
-// newFiles returns the wanted files that a message does not have yet.
 func newFiles(m *protocol.Message, wanted []protocol.FileID) []protocol.FileID {
 	return slices.DeleteFunc(slices.Clone(wanted), func(id protocol.FileID) bool { return hasFile(m, id) })
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // A user who sends a message has read everything up to it, and gets a receipt. One write stores the receipts of all
-// senders, because a write per message would cost Postgres half as much as the message itself.
+// senders, because a separate write for each message would increase Postgres's work per message by half.
 const receiptDelay = 2 * time.Second // from the first pending receipt to the write
 
 // receiptTimer is the message that makes storeReceipts run.

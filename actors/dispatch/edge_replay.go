@@ -184,7 +184,6 @@ func (d *Dispatcher) deleteClip(c command[protocol.DeleteClip]) (protocol.Succes
 	return protocol.Success{Success: true}, err
 }
 
-// shareClip sends a message with one of the caller's clips.
 func (d *Dispatcher) shareClip(c command[protocol.ShareClip]) (shared protocol.ClipShared, err error) {
 	place, err := protocol.ClipPlace(c.Req.Destination, c.Req.ChannelID, c.Req.GroupID)
 	if err != nil {

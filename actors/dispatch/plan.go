@@ -48,7 +48,6 @@ type plan struct {
 	newIDField int // index in the request type of the id that decode generates for a new row; -1: none
 }
 
-// field describes one field of a request type.
 type field struct {
 	name      string // in JSON
 	path      string // name of the path parameter; empty: not in the path
@@ -80,7 +79,6 @@ func newPlan(op *protocol.Operation) *plan {
 	return p
 }
 
-// compile fills the plan from the fields of a request type and their tags.
 func (p *plan) compile(request reflect.Type) {
 	for i := range request.NumField() {
 		f := request.Field(i)
@@ -106,7 +104,6 @@ func (p *plan) compile(request reflect.Type) {
 	}
 }
 
-// fieldIndex returns the index of a field in a struct type. It panics if there is no such field.
 func fieldIndex(t reflect.Type, name string) int {
 	f, ok := t.FieldByName(name)
 	if !ok {
@@ -123,7 +120,6 @@ type decoded struct {
 	newID      protocol.AnyID  // generated for what the operation creates; zero: it creates nothing
 }
 
-// faults collects the errors of a request.
 type faults struct {
 	parameter *protocol.Error       // a bad path or query parameter, or a NUL character; if set, the client gets only this error
 	fields    []protocol.FieldError // of fields that break rules
@@ -172,7 +168,8 @@ func (f *field) decode(v value, dst reflect.Value, all *faults) {
 		all.fields = append(all.fields, failed...)
 		return
 	}
-	hasValue := v.Type != gjson.Null || v.Exists() && f.patch // null in a Patch deletes the stored value
+	// gjson gives a missing field the type Null, too. Only an explicit null in a Patch counts: it deletes the stored value.
+	hasValue := v.Type != gjson.Null || (v.Exists() && f.patch)
 	if hasValue && !f.set(dst, v) {
 		all.fields = append(all.fields, protocol.FieldError{Field: f.name, Rule: "isValid", Message: f.name + " is not valid"})
 	}

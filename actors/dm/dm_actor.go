@@ -54,7 +54,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.DirectLeave, (*State).leaveGroup, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).joinOpenedGroup, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).removeDeletedAccount, turn.Structural)
-	turn.OnMessage(k, (*State).updateBlock, turn.Structural) // Structural, so that an old read cannot overwrite a newer one
+	turn.OnMessage(k, (*State).updateBlock, turn.Structural) // so that its reads of the block cannot finish out of order
 	registerVoice(k)
 	turn.OnMessage(k, (*State).checkClipTarget)
 	turn.OnMessage(k, (*State).postClip, turn.WritesRows)
@@ -64,7 +64,6 @@ func New() *turn.Kind[State] {
 	return k
 }
 
-// load reads the group and its newest messages.
 func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
 	id, err := protocol.ParseID[struct{}](t.Self.ID)
 	if err != nil {

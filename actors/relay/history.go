@@ -23,7 +23,6 @@ const deliveryOverhead = 400
 // encodedTime is how long an event keeps the bytes that sockets send. Sessions that resume later encode it again.
 const encodedTime = time.Second
 
-// size is roughly what an event needs in memory, in bytes.
 func (d *delivery) size() int { return deliveryOverhead + len(d.frame.Event().Payload) }
 
 // addToHistory adds an event to the history, unless resumption is turned off.
@@ -85,7 +84,7 @@ func (r *room) expire(d *delivery) {
 	if len(r.recent) > 0 && r.recent[0] == d {
 		r.recent = withoutFirst(r.recent)
 		r.expiredUpTo = d.position
-		r.newest = newerMessage(r.newest, d.frame.Event())
+		r.newest = newerMessage(r.newest, d.frame.Event()) // newestMessage needs it once r.recent has no message
 	}
 }
 
@@ -132,8 +131,8 @@ func (s *shard) sweep() {
 	for _, sub := range s.rooms.subscribers {
 		sub.dropStays(oldest) // a stay records a period that the subscriber spent in a room
 		if r := sub.resumption; r != nil && r.at < now-int64(s.relay.cfg.ResumeWindow) {
-			s.dropMissed(r)
-			r.marks, r.seqs, r.revs, r.newest = nil, nil, nil, nil
+			s.dropMissed(r)                                        // the events that the client got when it resumed
+			r.marks, r.seqs, r.revs, r.newest = nil, nil, nil, nil // what it had received before, kept to skip duplicates
 		}
 	}
 	s.startSweepTimer()

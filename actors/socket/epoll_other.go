@@ -39,7 +39,7 @@ func (s *Socket) setEpollEvents() {}
 
 func (s *Socket) writeQueue(int64) {}
 
-// shutWrite only sets a flag, because a shutdown may block on the network here. closeWrite does it later.
+// shutWrite only sets a flag, because closing the write side may block on this system. fallback.closeWrite closes it later.
 func (s *Socket) shutWrite() {
 	if !s.isAny(writeShut) {
 		s.flags |= writeShut

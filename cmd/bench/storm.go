@@ -63,7 +63,7 @@ func (s *setup) measureStorm(ctx context.Context, mode string) stormCost {
 	waitForProfile := server.startCPUProfile(ctx, "storm-"+mode, 5 /* seconds */)
 	startUsage := server.cpuUsage()
 	startStats := server.stats(ctx)
-	session := openSession(ctx, target, stormClients, stormHandshakes)
+	session := openSession(ctx, target, stormClients, stormHandshakes) // returns when the server is idle again
 	defer session.close()
 	spent := server.cpuUsage().since(startUsage)
 	statements := server.stats(ctx).Database.Uses - startStats.Database.Uses

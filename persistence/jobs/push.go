@@ -65,7 +65,7 @@ func (r *Runner) EnqueuePushes(ctx context.Context, tx pgx.Tx, list []persistenc
 	return nil
 }
 
-// sweepPushes deletes the jobs of completed pushes. River would keep them for three days, which only chores need.
+// sweepPushes deletes the jobs of completed pushes. River would keep them for three days, as it must for chores.
 func sweepPushes(db *persistence.DB) stepFunc {
 	const jobsPerStep = 5000
 	return func(ctx context.Context, _ protocol.Instant) (bool, error) {

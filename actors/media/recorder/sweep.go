@@ -66,7 +66,6 @@ func (r *Recorder) Recover(ctx context.Context) error {
 	return nil
 }
 
-// recordingsOnDisk returns the ids of the recordings that have a directory.
 func (r *Recorder) recordingsOnDisk() (ids []protocol.AnyID, err error) {
 	entries, err := os.ReadDir(r.root)
 	if errors.Is(err, os.ErrNotExist) {
@@ -114,7 +113,8 @@ func (r *Recorder) sweep() error {
 	return nil
 }
 
-// activeRecordings returns the ids whose recordings have not ended. It also stops importing those that other nodes took over.
+// activeRecordings returns the ids whose recordings have not ended. If another node has taken over a recording of LiveKit
+// Egress, this node stops importing the segments that Egress writes for it.
 func (r *Recorder) activeRecordings(ctx context.Context, ids []protocol.AnyID) (active []protocol.AnyID, err error) {
 	if r.cfg.Egress == nil {
 		return r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // also stores this node's id in their rows, in case it has changed
@@ -144,7 +144,6 @@ func (r *Recorder) Expire(ctx context.Context, now protocol.Instant) (more bool,
 	})
 }
 
-// forEachActive calls f with the row of each recording that has not ended.
 func (r *Recorder) forEachActive(ctx context.Context, f func(*persistence.Replay)) error {
 	var after protocol.AnyID
 	for {

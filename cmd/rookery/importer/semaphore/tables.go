@@ -103,7 +103,9 @@ var people = []table{
 			{"bio", textUpTo(maxText)}, {"status", textUpTo(maxText)}, {"statusUpdatedAt", pastTimeOrNull},
 			{"storageQuotaBytes", intInRange(0, maxBytes, defaultQuota)}, {"banned", boolOrDefault(false)},
 			{"bannedAt", pastTimeOrNull},
-			{"(false)", boolOrDefault(false)}, // the column placeholder: these users need not claim their accounts
+			// "(false)" is an SQL expression, not a column of the source. It fills app_user.placeholder, which marks
+			// imported users who cannot log in yet. Users of Semaphore can, because they keep their passwords.
+			{"(false)", boolOrDefault(false)},
 		}},
 	{name: "UserAppearanceSettings", kind: kindAppearance, into: persistence.ImportAppearance, columns: []column{
 		{"userId", foreignKey}, {"themeMode", nameOrDefault(maxName, "dark")},
