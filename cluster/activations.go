@@ -41,7 +41,7 @@ type activations struct {
 type activationsShard struct {
 	mu     sync.Mutex
 	actors map[actorKey]*hostedActor
-	// handedOver has the actors that this node has released for another one in the last handedOverTTL. This node must not
+	// handedOver has the actors that this node has handed over to another node in the last handedOverTTL. It must not
 	// start them again, even if its view does not have the new owner yet.
 	handedOver map[actorKey]bool
 }
@@ -152,7 +152,6 @@ func (a *activations) remove(h *hostedActor) {
 	}
 }
 
-// matching returns the activations for which match returns true.
 func (a *activations) matching(match func(*hostedActor) bool) []*hostedActor {
 	var list []*hostedActor
 	for i := range a.shards {
@@ -168,14 +167,12 @@ func (a *activations) matching(match func(*hostedActor) bool) []*hostedActor {
 	return list
 }
 
-// sendToAll sends a message to all activations of a kind on this node.
 func (a *activations) sendToAll(kind string, msg any) {
 	for _, h := range a.matching(func(h *hostedActor) bool { return h.kind.Name == kind }) {
 		h.enqueue(msg) // an activation that is stopping refuses the message and does not need it
 	}
 }
 
-// releaseNotOwned releases the activations that this node does not own in the new topology.
 func (a *activations) releaseNotOwned(topo *topology) {
 	for i := range a.shards {
 		s := &a.shards[i]

@@ -113,7 +113,7 @@ func (h *hostedActor) accept(message any) (mailbox *actor.PID, result status) {
 	return h.pid, statusDone
 }
 
-// send uses a new envelope for each message, because receiveMiddleware replaces the message in it.
+// send gives each message its own envelope, because receiveMiddleware overwrites envelope.Message, for example to decode it.
 func (h *hostedActor) send(mailbox *actor.PID, message any) {
 	h.node.system.Root.Send(mailbox, &actor.MessageEnvelope{Message: message})
 }
@@ -171,7 +171,6 @@ func (h *hostedActor) removeAndAnswerAsks(result askResult) (mailbox *actor.PID)
 	return mailbox
 }
 
-// removeAnswered removes an ask from the unanswered ones.
 func (h *hostedActor) removeAnswered(ask *receivedAsk) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -191,7 +190,7 @@ var hostedActorExtension = ctxext.NextContextExtensionID()
 func (h *hostedActor) ExtensionID() ctxext.ContextExtensionID { return hostedActorExtension }
 
 // Identity returns the id of the virtual actor, or the name of the named actor, that handles the current message. It is
-// empty in the actor's producer, and for actors that were started without this package.
+// empty in the function that creates the actor (its producer), and for actors that were started without this package.
 func Identity(ctx actor.Context) string {
 	if h := hostedActorOf(ctx); h != nil {
 		return h.id

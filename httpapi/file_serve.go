@@ -89,8 +89,8 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 		return err
 	}
 	defer release()
-	// start is the offset of the first requested range. It can be wrong if f.size is unknown, which does no harm,
-	// because http.ServeContent seeks to the right offset itself.
+	// normalizeRange removes a Range header that must be ignored, and returns the offset of the first requested range.
+	// The offset can be wrong if f.size is unknown. That does no harm: http.ServeContent seeks to the right one itself.
 	start := normalizeRange(r, f.size)
 	content, err := s.openFile(x, &f, start)
 	if err != nil {

@@ -6,8 +6,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// KeepSeqRow reserves a seq by storing an empty message that is marked as deleted, unless a message with this seq exists. It
-// is needed when the newest message of a conversation is deleted: otherwise the next message could reuse its seq.
+// KeepSeqRow reserves a seq by storing an empty message that is marked as deleted, unless a message with this seq exists.
+// Deleting the newest message can remove its row. Without a KeepSeqRow, the next owner of the conversation would reuse its seq.
 type KeepSeqRow struct {
 	ID  protocol.MessageID
 	In  protocol.Place
@@ -29,7 +29,7 @@ var keepSeqs = newStatement(Statement{
 // Statement implements Row.
 func (*KeepSeqRow) Statement() *Statement { return keepSeqs }
 
-// Key implements Keyed: if two rows with the same place and seq were in one execution, both would be inserted.
+// Key implements Keyed. It keeps rows with the same place and seq apart, because one run of keepSeqs would insert both.
 func (r *KeepSeqRow) Key() any { return protocol.Cursor{In: r.In, Seq: r.Seq} }
 
 // SubscribedRow stores that a user wants notifications for the replies to a message.

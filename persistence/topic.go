@@ -33,7 +33,6 @@ var selectTopics = query(`
 	JOIN membership m ON m.user_id = a.user_id AND m.community_id = g.community_id JOIN community c ON c.id = m.community_id
 	WHERE a.user_id = ANY (` + usersArg + `) AND c.deleted_at IS NULL`)
 
-// topicRow is a row of selectTopics.
 type topicRow struct {
 	Of      protocol.AnyID // the user whose topic it is; for a public channel: its community
 	Topic   protocol.Topic
@@ -47,7 +46,7 @@ func (db *DB) Topics(ctx context.Context, id protocol.UserID) ([]protocol.Topic,
 	return topics, translateError(err, "list topics of user "+id.String())
 }
 
-// readTopics reads the topics for several calls of Topics.
+// readTopics reads the topics of several users with one query. db.topics uses it to combine concurrent calls of Topics.
 func (db *DB) readTopics(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]protocol.Topic, error) {
 	rowsOf := make(map[protocol.AnyID][]topicRow, len(users))
 	var row topicRow

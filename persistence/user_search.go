@@ -18,9 +18,10 @@ const searchWindow = `10000`
 // byUsername is an SQL expression by which lists of users are sorted. An index has the same order.
 const byUsername = `u.username COLLATE "C"`
 
-// nameContains is an SQL condition: the username or the display name of the user u contains a text. Names are compared
-// folded, that is, without case and accents. nameArgs makes the arguments: $1 is a LIKE pattern with the folded text ('%%' if
-// it is empty), $2 has the text's pieces for the index on name_parts, and $3 is the pattern for users without folded names.
+// nameContains is an SQL condition: the username or the display name of the user u contains a text. nameArgs makes $1 to $3:
+//   - $1 is a LIKE pattern with the text folded, that is, without case and accents. It is '%%' if the text is empty.
+//   - $2 has hashes of short substrings of the text. With them, the index on name_parts finds candidates for the LIKE.
+//   - $3 is a LIKE pattern in lower case, for users whose folded names are not stored yet.
 const nameContains = `(u.name_parts @> $2::integer[] AND u.folded_name LIKE $1
 	OR u.folded_name IS NULL AND lower(u.username || E'\n' || coalesce(u.display_name, '')) LIKE $3)`
 
@@ -113,7 +114,8 @@ type userNames struct {
 	Email       *string
 }
 
-// folded returns the values of the columns folded_name and name_parts. Only name_parts covers the e-mail address.
+// folded returns the values of the columns folded_name and name_parts. name_parts also covers the e-mail address, which
+// only selectAdminUsers searches.
 func (n *userNames) folded() (text string, parts []int32) {
 	username, display := fulltext.FoldName(n.Username), ""
 	if n.DisplayName != nil {

@@ -16,10 +16,10 @@ import (
 // ActorName names the actor that receives invalidations. Nodes of the previous release send to this name, too.
 const ActorName = "gate"
 
-// acknowledgeTimeout bounds the wait for the acknowledgements of other nodes.
 const acknowledgeTimeout = 2 * time.Second
 
-// InvalidateAccount is InvalidateAccounts for one user. It drops the account from this node's cache in any case.
+// InvalidateAccount is InvalidateAccounts for one user. It first drops the account from this node's cache directly,
+// so that does not depend on the delivery of a message.
 func (a *Authenticator) InvalidateAccount(ctx context.Context, user protocol.UserID) {
 	a.accounts.invalidate(user)
 	InvalidateAccounts(ctx, a.cfg.Node, a.cfg.Log, user)

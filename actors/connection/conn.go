@@ -25,14 +25,13 @@ const (
 	stateParked                         // the socket is closed, and the session waits for its client
 )
 
-// conn is one connection.
 type conn struct {
 	// Set before the actor starts, or safe for concurrent use.
 	server         *Server
 	codec          codec
 	pid            *actor.PID
 	releaseAddress func()       // stops counting this connection for the client's IP address
-	backlog        atomic.Int32 // sum of weightOf the frames and requests that are not done
+	backlog        atomic.Int32 // unfinished frames and requests; large ones count as several, see weightOf
 
 	heartbeatGroup uint8 // see Server.runHeartbeats; connSet.add sets it
 
@@ -147,7 +146,6 @@ func (c *conn) attachSocket(s *socket.Socket) {
 	}
 }
 
-// stop releases everything that the connection holds, and stops its actor.
 func (c *conn) stop(ctx actor.Context) {
 	c.endSession()
 	c.unregister()
@@ -180,7 +178,7 @@ func (c *conn) onSocketClosed(err error) {
 
 // onGreetingSent runs the requests that came before the greeting was sent.
 func (c *conn) onGreetingSent() {
-	if c.handshake == nil { // already called by onLoginDone, because the socket had closed
+	if c.handshake == nil { // second call: onLoginDone has made the first, because the socket closed during the login
 		return
 	}
 	early := c.handshake.earlyRequests

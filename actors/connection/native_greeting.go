@@ -63,7 +63,6 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 	return rookeryws.AppendUnnumbered(nil, "ready", payload), nil
 }
 
-// overview asks the user actor for the user's communities and unread messages.
 func (l *loginAttempt) overview(ctx context.Context) (*protocol.Overview, error) {
 	m := &protocol.AskOverview{Owner: l.caller.Owner, Unread: !l.withoutUnread} // Owner: the user owns the instance
 	id := l.caller.UserID.String()

@@ -54,7 +54,8 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 // messages keep their order, in the conversation and in each thread.
 func (s *State) send(t turn.Turn, draft *draft) (turn.Outcome, error) {
 	author := t.Caller.UserID
-	if earlierDraftWaits := s.queues[queueKey{author: author}] != nil; len(draft.files) == 0 && !earlierDraftWaits {
+	earlierDraftWaits := s.queues[queueKey{author: author}] != nil
+	if len(draft.files) == 0 && !earlierDraftWaits {
 		return s.acceptWithParent(t, draft, nil /* no files */)
 	}
 	var files loadedFiles
@@ -69,7 +70,6 @@ func (s *State) send(t turn.Turn, draft *draft) (turn.Outcome, error) {
 	}), nil
 }
 
-// acceptWithParent accepts a draft. If it is a thread reply, it loads the parent first.
 func (s *State) acceptWithParent(t turn.Turn, draft *draft, files loadedFiles) (turn.Outcome, error) {
 	if draft.parent.IsZero() {
 		return s.acceptDraft(t, draft, nil /* no parent */, files)
@@ -123,10 +123,10 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 	return out, nil
 }
 
-// newSpans checks the content of a draft and returns the spans for its message.
 func (d *draft) newSpans() ([]protocol.Span, error) {
 	spans := []protocol.Span{}
-	if isReply := !d.parent.IsZero(); len(d.spans) > 0 || !isReply { // only replies may have no spans, as existing clients expect
+	isReplyWithoutSpans := !d.parent.IsZero() && len(d.spans) == 0
+	if !isReplyWithoutSpans { // NewSpans refuses an empty list, but existing clients expect it to be allowed in replies
 		var err error
 		if spans, err = rules.NewSpans(d.id, d.spans); err != nil {
 			return nil, err
@@ -144,7 +144,6 @@ func (s *State) replyToRepeat(id protocol.MessageID) turn.Outcome {
 	return s.messageGrant(id) // the message is not in memory, so the caller's node reads it from Postgres
 }
 
-// addMessage gives a new message the next seq, publishes it and stores it.
 func (s *State) addMessage(t turn.Turn, message *protocol.Message, parent *entry) turn.Outcome {
 	s.lastSeq++
 	message.Seq = s.lastSeq

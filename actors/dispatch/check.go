@@ -116,7 +116,6 @@ func spanFailures(v value) (failed []protocol.FieldError) {
 	return failed
 }
 
-// spanError returns a list with one error.
 func spanError(rule, format string, args ...any) []protocol.FieldError {
 	return []protocol.FieldError{{Field: "spans", Rule: rule, Message: fmt.Sprintf(format, args...)}}
 }
@@ -137,7 +136,6 @@ var (
 	}
 )
 
-// parseTime parses text in the first of the layouts that fits it. It returns false when none does.
 func parseTime(s string, layouts []string) (time.Time, bool) {
 	s = strings.TrimSpace(s)
 	for _, layout := range layouts {

@@ -57,7 +57,6 @@ func setterOf(t reflect.Type) setter {
 	}
 }
 
-// isPatch reports whether t is a protocol.Patch.
 func isPatch(t reflect.Type) bool { return protocol.IsPatch(reflect.Zero(t).Interface()) }
 
 // patchValueType returns the type of the field Value in a protocol.Patch[T], which is *T.

@@ -20,10 +20,10 @@ import (
 type barrier struct {
 	round       uint64          // number of the round
 	unconfirmed map[string]bool // true for the ids of nodes that have not confirmed; nil when no round is running
-	thisRound   []*takeSession  // requests that wait for the confirmations of this round, and then for failovers
+	thisRound   []*takeSession  // requests that wait for this round, or after it for a failover (forwardSessionRequests)
 	nextRound   []*takeSession  // requests that wait for the next round
 
-	sockets map[*socket.Socket]bool // sockets of the requests in both rounds; the front must not unsubscribe them
+	sockets map[*socket.Socket]bool // of all waiting requests; they stay subscribed until their session is taken
 }
 
 // barrierLimit is how long a round waits for confirmations. A node that takes longer counts as failed or disconnected.
@@ -50,7 +50,8 @@ func (f *front) takeSession(m *takeSession) {
 func (f *front) startBarrierRound() {
 	b := &f.barrier
 	b.round++
-	b.thisRound, b.nextRound, b.unconfirmed = append(b.thisRound, b.nextRound...), nil, map[string]bool{}
+	b.thisRound = append(b.thisRound, b.nextRound...) // thisRound may still have requests that wait for a failover
+	b.nextRound, b.unconfirmed = nil, map[string]bool{}
 	self := f.relay.node.ID()
 	for _, m := range f.relay.node.View().Members {
 		if m.ID != self {
@@ -63,7 +64,6 @@ func (f *front) startBarrierRound() {
 	f.endBarrierRoundIfConfirmed() // there may be no other node
 }
 
-// recordConfirmation records that a node has confirmed. The last confirmation ends the round.
 func (f *front) recordConfirmation(m *protocol.Flushed) {
 	if m.Round == f.barrier.round {
 		delete(f.barrier.unconfirmed, m.Node)
@@ -71,7 +71,6 @@ func (f *front) recordConfirmation(m *protocol.Flushed) {
 	}
 }
 
-// barrierTimedOut ends the round without the missing confirmations.
 func (f *front) barrierTimedOut(m *barrierTimeout) {
 	if m.round == f.barrier.round {
 		clear(f.barrier.unconfirmed)
@@ -79,7 +78,6 @@ func (f *front) barrierTimedOut(m *barrierTimeout) {
 	}
 }
 
-// endBarrierRoundIfConfirmed ends the round if no confirmation is missing, and starts the next round if necessary.
 func (f *front) endBarrierRoundIfConfirmed() {
 	b := &f.barrier
 	if len(b.unconfirmed) > 0 {
@@ -92,7 +90,8 @@ func (f *front) endBarrierRoundIfConfirmed() {
 	}
 }
 
-// forwardSessionRequests forwards the requests of a finished round to their shards, unless a failover has queued events.
+// forwardSessionRequests forwards the requests of a finished round to their shards. It does nothing while a failover
+// holds events back: those have not reached the shards yet, so the sessions would move without them.
 func (f *front) forwardSessionRequests() {
 	if f.barrier.unconfirmed != nil || f.queuedForFailovers > 0 { // endFailover or the end of the round will retry
 		return

@@ -14,7 +14,7 @@ var (
 	errNotPending = protocol.Conflict("Friend request is not pending")
 )
 
-// Values for the parameter deleted: whether a change has stored or deleted a friendship or a friend request.
+// Values for the parameter deleted of publishFriendship and friendshipEvents.
 const isStored, isDeleted = false, true
 
 // requestFriend sends a friend request, or accepts one that the other user has sent. req.ID identifies a retry.
@@ -118,8 +118,8 @@ func (s *State) unblockUser(_ turn.Turn, req protocol.UnblockUser) (turn.Outcome
 	})
 }
 
-// changeBlock calls write to store a block or its removal. Then it notifies the groups of the two users, and this
-// user's devices. If the block ended a friendship, write returns it, and the devices of both users are notified.
+// changeBlock calls write to store a block or its removal. Then it notifies this user's devices, and the groups that
+// consist of just the two users. If the block ended a friendship, write returns it, and the devices of both are notified.
 func (s *State) changeBlock(
 	other protocol.UserID, blocked bool, write func(context.Context) (*protocol.Friendship, error),
 ) (turn.Outcome, error) {

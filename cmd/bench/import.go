@@ -116,7 +116,9 @@ func writeChannel(w io.Writer, channel, messages int) {
   "messages": [`, guildID, firstChannelID+channel, categoryID, channel, time.Now().Format(time.RFC3339Nano))
 	separator := ""
 	for n := channel; n < messages; n += exportChannels {
-		id, author := firstMessageID+n*secondInIDs, n/exportChannels%exportAuthors
+		id := firstMessageID + n*secondInIDs
+		indexInChannel := n / exportChannels
+		author := indexInChannel % exportAuthors // the authors take turns
 		fmt.Fprintf(w, `%s
     {
       "id": "%d", "type": "Default", "timestamp": %q, "timestampEdited": null, "callEndedTimestamp": null, "isPinned": false,

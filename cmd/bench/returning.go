@@ -69,7 +69,7 @@ func runReturning(ctx context.Context, args []string) {
 	r.prepare(*tokens)
 	r.sessions = make([]nativeSession, r.clients)
 	r.onFrame, r.resume = r.remember, r.resumeField
-	r.onClose = func(c *subscriber) { // a busy server may refuse a login
+	r.onClose = func(c *subscriber) { // until all clients are connected, redial at once: a busy server may refuse a login
 		r.forget(c)
 		check(r.dial(c.index, r.servers[c.index%len(r.servers)]))
 	}

@@ -103,12 +103,12 @@ func (r *Reader) jpegAppSegment(marker byte, size int) error {
 			r.out = append([]byte{0xff, marker, 0, byte(len(exif) + 2)}, exif...)
 		}
 	case marker == markerAPP2 && bytes.HasPrefix(body, iccHeader):
-		r.out, r.unchanged = []byte{0xff, marker}, int64(size)
+		r.out, r.unchanged = []byte{0xff, marker}, int64(size) // a color profile stays as it is
 		return nil
 	case marker == markerAPP14 && size >= adobeSize && bytes.HasPrefix(body, adobeHeader):
 		r.out = append([]byte{0xff, marker, 0, adobeSize}, body[:adobeSize-2]...)
 	}
-	return r.remove(int64(size))
+	return r.remove(int64(size)) // drop the original segment; r.out has its replacement, if there is one
 }
 
 // jpegScan keeps coded data, up to the next marker that is not part of them. If the buffer contains no such marker,

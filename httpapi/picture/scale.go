@@ -61,17 +61,19 @@ func shrink(full image.Image, size image.Point) *image.RGBA {
 func averageBlocks(full image.Image, block int) *image.RGBA {
 	bounds := full.Bounds()
 	out := image.NewRGBA(image.Rect(0, 0, max(1, bounds.Dx()/block), max(1, bounds.Dy()/block)))
-	lines := image.NewRGBA(image.Rect(0, 0, bounds.Dx(), min(block, bounds.Dy())))
-	pixelsPerBlock := uint32(lines.Rect.Dy() * min(block, bounds.Dx())) // #nosec G115 -- of a picture that was decoded
-	sums := make([]uint32, 4*out.Rect.Dx())                             // red, green, blue and alpha of each block
+	// A very narrow or flat picture may be smaller than one square.
+	blockWidth, blockHeight := min(block, bounds.Dx()), min(block, bounds.Dy())
+	lines := image.NewRGBA(image.Rect(0, 0, bounds.Dx(), blockHeight)) // the current row of squares
+	pixelsPerBlock := uint32(blockWidth * blockHeight)                 // #nosec G115 -- of a picture that was decoded
+	sums := make([]uint32, 4*out.Rect.Dx())                            // red, green, blue and alpha of each block
 	for y := range out.Rect.Dy() {
 		draw.Draw(lines, lines.Rect, full, image.Pt(bounds.Min.X, bounds.Min.Y+y*block), draw.Src)
 		clear(sums)
-		for line := range lines.Rect.Dy() {
+		for line := range blockHeight {
 			row := lines.Pix[line*lines.Stride:]
 			for x := range out.Rect.Dx() {
 				sum, pixels := sums[4*x:4*x+4], row[4*x*block:]
-				for i := 0; i < 4*min(block, bounds.Dx()); i += 4 {
+				for i := 0; i < 4*blockWidth; i += 4 {
 					sum[0] += uint32(pixels[i])
 					sum[1] += uint32(pixels[i+1])
 					sum[2] += uint32(pixels[i+2])

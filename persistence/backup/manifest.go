@@ -55,7 +55,6 @@ func (m *Manifest) Rows(table string) int64 {
 	return 0
 }
 
-// readManifest reads the first entry of an archive.
 func readManifest(archive io.Reader) (m Manifest, err error) {
 	plain, err := decompress(archive)
 	if err != nil {

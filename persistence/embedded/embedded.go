@@ -85,7 +85,7 @@ func Start(ctx context.Context, cfg Config) (*Postgres, error) {
 		e.releaseDir()
 		return nil, persistence.OneLine(err)
 	}
-	e.cluster.portFixed = true
+	e.cluster.portFixed = true // callers get the port with URL, so restarts must keep it
 	e.ctx, e.stop = context.WithCancel(context.Background())
 	go e.supervise()
 	return e, nil

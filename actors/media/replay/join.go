@@ -45,7 +45,6 @@ func (s *Session) join(ctx context.Context, cfg Config) error {
 	return s.awaitVideo(ctx, func(track *lksdk.RemoteTrackPublication) error { return track.SetSubscribed(true) })
 }
 
-// recorderGrant allows a recorder to join a room without being seen, and to receive but not to send.
 func recorderGrant(room string) *auth.VideoGrant {
 	g := &auth.VideoGrant{Room: room, RoomJoin: true, Hidden: true, Recorder: true}
 	g.SetCanPublish(false)
@@ -119,7 +118,6 @@ func (s *Session) awaitTrack(
 	}
 }
 
-// publishedTrack returns the track with this id, or nil if the sharing participant has not published it.
 func (s *Session) publishedTrack(id string) *lksdk.RemoteTrackPublication {
 	participant := s.room.GetParticipantByIdentity(s.source.Identity)
 	if participant == nil {

@@ -27,7 +27,7 @@ func build(client string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	chunks, err := fewChunks(client)
+	chunks, err := fewChunks(client) // a plugin that puts all scripts of the first page into one file
 	if err != nil {
 		return nil, err
 	}
@@ -118,8 +118,8 @@ func allStyles(client string) api.Plugin {
 	}}
 }
 
-// stylePosition returns 0 for the styles of shared components and 1 for those of views. Views may override the styles
-// of shared components, so their rules must come later.
+// stylePosition returns 0 for the styles of shared components (client/parts) and 1 for those of views. Views may
+// override the styles of shared components, so their rules must come later.
 func stylePosition(style string) int {
 	if filepath.Base(filepath.Dir(style)) == "parts" {
 		return 0

@@ -65,6 +65,7 @@ func (s *source) selectTable(t table, extraColumns ...string) string {
 // copyTable returns the step that copies a table.
 func (s *source) copyTable(t table) func(context.Context, *importer.Store) error {
 	return func(ctx context.Context, to *importer.Store) (err error) {
+		// Checks of columns read hasOtherOwners: if this instance has its own owners, imported owners become ordinary users.
 		if s.hasOtherOwners, err = to.Import.HasOtherOwners(ctx); err != nil {
 			return err
 		}
