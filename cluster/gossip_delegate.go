@@ -93,7 +93,7 @@ func (d *gossipDelegate) confirmDeath(id string, lostAt time.Time, remotingAddr 
 }
 
 // processExists reports whether a process listens at an address. The operating system accepts connections for a process
-// even while it gets no processor time. A proxy may accept them, too, but closes them if the process has ended.
+// even while it gets no processor time. A proxy in front of an ended process accepts them too, but closes them: hence the Read.
 func processExists(ctx context.Context, address string) bool {
 	conn, err := (&net.Dialer{Timeout: 500 * time.Millisecond}).DialContext(ctx, "tcp", address)
 	if err != nil {

@@ -46,7 +46,6 @@ var (
 	sweepUnused  = newFileSweep(isUnused)
 	sweepExpired = newFileSweep(isExpired)
 
-	// selectFilePeriods returns whether there is any retention period for files.
 	selectFilePeriods = query(`
 		SELECT EXISTS (SELECT FROM instance_settings WHERE file_retention_days IS NOT NULL)
 			OR EXISTS (SELECT FROM community WHERE file_retention_days IS NOT NULL)
@@ -63,6 +62,7 @@ type fileSweep struct {
 }
 
 func newFileSweep(condition string) fileSweep {
+	// recordUnpublishedDeletion records that the readers of the messages that show the file still have to be told.
 	return fileSweep{
 		selectNext: query(`
 			SELECT f.id, f.uploaded_by, ` + condition + `

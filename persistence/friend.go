@@ -34,7 +34,6 @@ var (
 	selectFriendship = query(`SELECT ` + friendshipColumns + ` FROM friendship f WHERE ` + isBetweenUsers)
 	lockFriendship   = query(selectFriendship + ` FOR UPDATE`)
 
-	// endFriendship deletes the friendship or the friend request between two users and returns it.
 	endFriendship = query(`DELETE FROM friendship f WHERE ` + isBetweenUsers + ` RETURNING ` + friendshipColumns)
 
 	// lockUsers makes transactions that store a friendship or a block of the same users wait for each other. They must
@@ -82,7 +81,6 @@ func (db *DB) FriendshipBetween(ctx context.Context, a, b protocol.UserID) (*pro
 	return findRow(ctx, db, "read friendship", scanStruct[protocol.Friendship], selectFriendship, a, b)
 }
 
-// lockTwoUsers locks two users. It returns errMissing if one of them does not exist.
 func lockTwoUsers(ctx context.Context, tx pgx.Tx, a, b protocol.UserID, errMissing error) error {
 	tag, err := tx.Exec(ctx, lockUsers, []protocol.UserID{a, b})
 	if err == nil && tag.RowsAffected() < 2 {

@@ -129,7 +129,6 @@ func (b *messageBatch) setParent(m *ImportMessage, place protocol.AnyID) {
 	}
 }
 
-// clearUnknown sets *id to nil if it refers to no existing row of the given kind, and records the change in m.
 func clearUnknown[T any](b *messageBatch, m *ImportMessage, kind string, id **protocol.ID[T], change string) {
 	if *id != nil && !b.existing[importReference{kind, protocol.AnyID(**id)}] {
 		*id = nil

@@ -42,7 +42,7 @@ type logQueries struct {
 
 	around  string // the page around a message, for MessagesAround
 	lastSeq string // the largest seq that was ever used
-	sends   string // the newest messages as RecentSends, to recognise repeated sends
+	sends   string // RecentSends: those of the newest $2 messages that were sent since the time $3
 	removed string // whether the message $2 is marked as deleted
 }
 
@@ -60,7 +60,7 @@ var messageQueries = forChannelsAndGroups(func(column string) *logQueries {
 		after:  query(history + ` AND m.seq > ` + seqOfMessage + ` ORDER BY m.seq LIMIT $2`),
 
 		// Here $2 is a message and $3 a count. The anchor is that message or, for a reply, the first message of its thread.
-		// The rows are the anchor, $3+1 older messages (together $3+2), and $3+1 newer ones. Each +1 detects a further page.
+		// The rows are the anchor and $3+1 messages on each side. The extra message shows whether there is a further page.
 		around: query(`WITH anchor AS (SELECT t.seq FROM message t
 				WHERE t.id = coalesce((SELECT r.parent_message_id FROM message r WHERE r.id = $2 AND r.deleted_at IS NULL), $2)
 					AND t.` + column + ` = $1 AND t.parent_message_id IS NULL AND t.deleted_at IS NULL)

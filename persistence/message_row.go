@@ -53,7 +53,6 @@ var insertAnyMessages = `
 		WHERE p.id = c.parent_message_id
 	)` + insertMentions(`$14::uuid[], $15::uuid[], $16::uuid[], $17::text[]`, `added`)
 
-// anyMessageArgs returns the arguments of insertAnyMessages.
 func anyMessageArgs(rows []Row) []any {
 	args := append(messageArgs(rows), Column(rows, func(r *MessageRow) *protocol.MessageID { return r.Message.ParentMessageID }),
 		Column(rows, (*MessageRow).extra))
@@ -90,12 +89,10 @@ func (r *MessageRow) Statement() *Statement {
 	return insertMessages
 }
 
-// spans returns the ID and the spans of the message, for mentionArgs.
 func (r *MessageRow) spans() (protocol.MessageID, []protocol.Span) {
 	return r.Message.ID, r.Message.Spans
 }
 
-// extra returns the Extra of the message as JSON; nil: none.
 func (r *MessageRow) extra() []byte {
 	if r.Message.Extra == nil {
 		return nil
@@ -116,8 +113,8 @@ type EditRow struct {
 	Spans      []protocol.Span
 }
 
-// updateMessages replaces the text and the mentions of messages. The DELETE does not see the mentions that the same
-// statement inserts. ReviewNotifications then deletes the notifications of users who are not mentioned any more.
+// updateMessages replaces the text and the mentions of messages. Its DELETE removes only the old mentions, although
+// the same statement inserts the new ones. Later ReviewNotifications deletes the notifications of users no longer mentioned.
 var updateMessages = newStatement(Statement{
 	Name: "edit messages",
 	SQL: `
@@ -211,8 +208,8 @@ var deleteMessages = newStatement(Statement{
 func (*DeleteMessageRow) Statement() *Statement { return deleteMessages }
 
 // filesOf returns a query for the files that become useless when messages are deleted: files that were uploaded for
-// these messages, and files that no other message shows. messageIDs is a query for the messages. With OR instead of
-// UNION Postgres would use no index, and read all files.
+// these messages, and files that no other message shows. messageIDs is a query for the messages. The query uses UNION,
+// because with OR Postgres would use no index and read all files.
 func filesOf(messageIDs string) string {
 	return `SELECT f.id FROM file f WHERE f.message_id IN (` + messageIDs + `)
 		UNION SELECT a.file_id FROM message_attachment a

@@ -59,7 +59,7 @@ type PasswordChange struct {
 	NewHash     string             // of the new password
 	KeptSession protocol.SessionID // the session that stays logged in; zero: none
 	At          protocol.Instant
-	Network     string // only for ResetPassword: where the request came from, to be remembered (known_network.go)
+	Network     string // only for ResetPassword: the client's network, which becomes a known one (known_network.go)
 }
 
 // ChangePassword stores a new password and ends all sessions except c.KeptSession. It returns false and changes nothing

@@ -23,8 +23,8 @@ const acquaintances = `
 	UNION SELECT $1`
 
 var (
-	// selectPresenceAudience returns, for each user, the topics of their groups and of up to $2 friends. The numbers are
-	// protocol.TopicKinds: 4 is a group of direct messages, 1 is a user.
+	// selectPresenceAudience returns the topics of a user's groups and of up to $2 friends. forEachUser repeats the query
+	// for each user in an array. The numbers are protocol.TopicKinds: 4 is a group of direct messages, 1 is a user.
 	selectPresenceAudience = query(forEachUser(`
 		SELECT 4, group_id FROM direct_message_group_member WHERE user_id = $1
 		UNION ALL (SELECT 1, friend FROM ` + friendships + ` LIMIT $2)`))
@@ -52,7 +52,7 @@ func (db *DB) PresenceAudience(ctx context.Context, user protocol.UserID) ([]pro
 	return slices.Clone(audience), translateError(err, "list friends and groups of "+user.String())
 }
 
-// readPresenceAudiences reads the topics for several calls of PresenceAudience.
+// readPresenceAudiences reads the topics for concurrent calls of PresenceAudience, which db.presenceAudiences has batched.
 func (db *DB) readPresenceAudiences(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]protocol.Topic, error) {
 	audiences := map[protocol.UserID][]protocol.Topic{}
 	var user protocol.UserID

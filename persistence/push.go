@@ -30,14 +30,12 @@ var (
 			updated_at = excluded.updated_at, session_id = excluded.session_id
 		RETURNING id`)
 
-	// trimSubscriptions keeps the newest $2 subscriptions of a user.
 	trimSubscriptions = query(`
 		DELETE FROM push_subscription WHERE id IN (
 			SELECT id FROM push_subscription WHERE user_id = $1 ORDER BY updated_at DESC, id DESC OFFSET $2)`)
 
 	deleteSubscription = query(`DELETE FROM push_subscription WHERE endpoint = $1 AND user_id = $2`)
 
-	// endSubscriptions deletes the subscriptions of the sessions $2. endOtherSubscriptions deletes all but those of $2.
 	endSubscriptions      = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id = ANY ($2::uuid[])`)
 	endOtherSubscriptions = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id IS DISTINCT FROM $2`)
 

@@ -109,7 +109,7 @@ func appendFields(list []reflect.Value, v reflect.Value) []reflect.Value {
 }
 
 type declaredQuery struct {
-	stack [16]uintptr // program counters, from the call of query to the package variable that has the query
+	stack [16]uintptr // the callers of query, so that the test can name the file and line of the declaration
 	sql   string
 }
 

@@ -20,7 +20,7 @@ const (
 	loadTimeout = 5 * time.Second
 	// verifiedLifetime is how long the cache of verified tokens keeps a token that nobody uses.
 	verifiedLifetime = 10 * time.Second
-	// maxVerifiedTokens bounds each of that cache's two generations. A token takes about 250 bytes.
+	// maxVerifiedTokens limits each of the two maps of that cache (see type recent). A token takes about 250 bytes.
 	maxVerifiedTokens = 8192
 )
 
@@ -65,7 +65,7 @@ func New(cfg Config) (*Authenticator, error) {
 	a.accounts = newAccounts(cfg.Now, a.loadAccount)
 	a.verified.lifetime, a.verified.maxSize = verifiedLifetime, maxVerifiedTokens
 	cfg.Node.OnLoss(a.accounts.invalidateAll)         // lost messages may have been invalidations
-	cfg.Node.OnView(whenMemberDies(a.handleDeadNode)) // also closes the sockets of ended logins
+	cfg.Node.OnView(whenMemberDies(a.handleDeadNode)) // a dead node may have changed accounts without telling others
 	if _, err := cfg.Node.Spawn(ActorName, a.actorProps()); err != nil {
 		return nil, fmt.Errorf("start actor %q: %w", ActorName, err)
 	}

@@ -43,7 +43,6 @@ func (s *State) createChannel(t turn.Turn, req protocol.CreateChannel) (turn.Out
 	}, func(turn.Turn) (turn.Outcome, error) { return s.channelCreated(c, t.Caller.UserID), nil })
 }
 
-// nextPosition returns the position after all channels of a type.
 func (s *State) nextPosition(channelType string) int {
 	next := 0
 	for _, c := range s.channels {
@@ -73,7 +72,8 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	return out
 }
 
-// joinPrivateChannel asks the user's actor to add the sockets to the room and send them channelCreated, then replies.
+// joinPrivateChannel asks the user's actor to add the user's sockets to the channel's room and to send them the event
+// channelCreated. When that actor has answered, the caller gets reply.
 func (s *State) joinPrivateChannel(user protocol.UserID, c protocol.Channel, reply any) turn.Outcome {
 	m := &protocol.ChannelOpened{Community: s.id, Channel: c, Announce: true}
 	return askUserThenReply(user, m, reply, nil /* no error */)
@@ -146,6 +146,7 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	updated.FileRetentionDays = req.FileRetentionDays.Or(old.FileRetentionDays)
 	oldRetention := []*int{old.MessageRetentionDays, old.FileRetentionDays}
 	newRetention := []*int{updated.MessageRetentionDays, updated.FileRetentionDays}
+	// A short retention period deletes nearly all messages, so changing it takes the right to delete the channel.
 	if !s.mayChangeRetention(t.Caller, oldRetention, newRetention, protocol.ActionDeleteChannel) {
 		return turn.Outcome{}, errChannelRetention
 	}
@@ -180,12 +181,13 @@ func (s *State) channelUpdated(
 	case old.IsPrivate && !updated.IsPrivate:
 		return s.channelMadePublic(t, updated)
 	}
-	out, e := turn.Outcome{Reply: &updated}, s.channelEvent("channelUpdated", updated)
-	if updated.SlowmodeSeconds != old.SlowmodeSeconds { // the channel's actor caches the slow mode along with the rights
-		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, replyIfAcknowledged(out), e)
+	success, event := turn.Outcome{Reply: &updated}, s.channelEvent("channelUpdated", updated)
+	if updated.SlowmodeSeconds != old.SlowmodeSeconds {
+		// The channel's actor caches the slow mode. An invalidation sends it the new settings, and the reply waits for that.
+		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, replyIfAcknowledged(success), event)
 	}
-	out.Events = []protocol.Event{e}
-	return out, nil
+	success.Events = []protocol.Event{event}
+	return success, nil
 }
 
 func (s *State) replaceChannels(changed ...protocol.Channel) {

@@ -32,8 +32,8 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 		return turn.Outcome{}, err
 	}
 	var stored storedMessages
-	// The job waits only in the queue of the first message. A concurrent request may load one of the other messages,
-	// but cannot bring it back into memory after its deletion: s.deletedDuringLoad prevents that.
+	// Requests for the same message run in order, in a queue. This request joins only the queue of its first message, so
+	// others may load the remaining messages meanwhile. s.deletedDuringLoad keeps those loads from restoring a deleted one.
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
@@ -49,7 +49,7 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 // receive the new reply count only if the parent is in memory.
 func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, stored storedMessages) turn.Outcome {
 	out := turn.Outcome{
-		OnStored:  s.storage.wakeNotice, // notifications about the messages are withdrawn
+		OnStored:  s.storage.wakeNotice, // makes package notice withdraw the notifications about the messages
 		OnRefused: stopActivation,
 	}
 	startsInterval := s.erasures.published == 0
@@ -69,6 +69,7 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, stored storedMes
 		}
 		out.Rows = append(out.Rows, &persistence.DeleteNoticesRow{Message: id}, &persistence.DeleteMessageRow{ID: id, At: t.Now})
 	}
+	// keepSeqRow keeps the seq of the newest message from being reused if that message was deleted.
 	out.Rows = append(out.Rows, s.keepSeqRow(t))
 	s.storage.pageCache.Clear() // any cached page may show a reply count that has changed
 	if startsInterval && s.erasures.published > 0 {

@@ -5,7 +5,6 @@ import (
 	"slices"
 )
 
-// maxRecent limits the messages in recentMessages.
 const maxRecent = 128
 
 // recentMessages has all messages of a conversation with a seq above evictedSeq, except thread replies.

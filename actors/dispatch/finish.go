@@ -167,7 +167,6 @@ func (d *Dispatcher) messagePage(ctx context.Context, place protocol.Place, gran
 	return page.Text, nil // JSON
 }
 
-// threadReplies returns a page of the replies in a thread, as JSON.
 func (d *Dispatcher) threadReplies(c command[protocol.ListReplies], grant *protocol.ThreadGrant) (json.RawMessage, error) {
 	if grant.Empty { // the continuation token is invalid
 		return json.RawMessage(`{"replies":[]}`), nil
@@ -179,7 +178,6 @@ func (d *Dispatcher) threadReplies(c command[protocol.ListReplies], grant *proto
 	return page.Text, nil
 }
 
-// threadMetadata describes the thread below a message, and adds whether the caller is subscribed to it.
 func (d *Dispatcher) threadMetadata(c command[protocol.GetThread], grant *protocol.ThreadGrant) (protocol.ThreadMetadata, error) {
 	subscribed, err := d.cfg.DB.IsSubscribedToThread(c, c.Caller.UserID, grant.Parent)
 	return protocol.ThreadMetadata{
@@ -255,7 +253,6 @@ func (d *Dispatcher) searchCommunity(c command[protocol.SearchCommunity], grant 
 	return found, nil
 }
 
-// withFilters adds optional filters to a search, and limits its page size and offset.
 func withFilters(q persistence.MessageSearch, author *protocol.UserID, hasAttachment string) persistence.MessageSearch {
 	q.Author = valueOr(author, protocol.UserID{})
 	if hasAttachment != "" {

@@ -32,7 +32,7 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 		}
 		out := turn.AskThen(asks, turn.Outcome{Reply: &protocol.Success{Success: true}})
 		out.Timers = []turn.Timer{{Msg: &continueMerge{begun.Merge}}}
-		for _, g := range begun.Groups { // makes each group reload its members, which now include the caller
+		for _, g := range begun.Groups { // with MergedInto, AuthorDeleted makes a group reload its members
 			out.Messages = append(out.Messages, turn.Message{
 				Kind: protocol.KindDM, ID: g.String(), Msg: &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into},
 			})
@@ -42,8 +42,9 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 }
 
 func (s *State) continueMerge(t turn.Turn, m *continueMerge) (turn.Outcome, error) {
-	s.progressAt[m.Placeholder] = t.Now
+	s.progressAt[m.Placeholder] = t.Now // so that findDeletions does not take the merge for abandoned and start it again
 	return turn.QueryThen(func(ctx context.Context) (more bool, err error) {
+		// MoveTraces gives the placeholder's messages, reactions, files and so on to the account, for a limited time.
 		if more, err = s.db.MoveTraces(ctx, m.Merge, s.stepDuration); more || err != nil {
 			return more, err
 		}

@@ -64,7 +64,6 @@ func (f *front) queueForFailover(msg any, topics []protocol.Topic) bool {
 	return false
 }
 
-// startFailover asks the shards with subscribers of the conversation for a report.
 func (f *front) startFailover(m *protocol.Fanout) {
 	request := &failoverRequest{event: m, failover: &failover{}}
 	for _, s := range f.shards {
@@ -82,14 +81,15 @@ func (f *front) startFailover(m *protocol.Fanout) {
 func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 	report := &failoverReport{shard: s.ref, request: m}
 	if room := s.rooms.byTopic[m.event.Stream]; room != nil {
-		if room.newest.Seq <= m.event.Seq { // otherwise it was not stored
+		lastStoredSeq, nextOwnerEpoch := m.event.Seq, m.event.Epoch
+		if room.newest.Seq <= lastStoredSeq { // room.newest is the last message before those in room.recent
 			report.newest = room.newest
 		}
 		for _, d := range room.recent {
 			ev := d.frame.Event()
 			switch {
-			case ev.Epoch >= m.event.Epoch: // the next owner has published it
-			case ev.Seq <= m.event.Seq: // stored, or not a message
+			case ev.Epoch >= nextOwnerEpoch: // the next owner has published it
+			case ev.Seq <= lastStoredSeq: // stored, or not a message
 				report.newest = newerMessage(report.newest, ev)
 			case d.position > room.repairedUpTo: // not stored, and not withdrawn by an earlier failover
 				report.unstored = append(report.unstored, d)
@@ -178,7 +178,6 @@ func (f *front) fetchMissed(stream protocol.Topic, running *failover) {
 	}()
 }
 
-// deliverMissed sends each shard the stored messages that it lacks, and ends the failover.
 func (f *front) deliverMissed(m *missedMessages) {
 	if f.failovers[m.stream] != m.failover { // front.reset has replaced the shards, and with them all failovers
 		return
@@ -205,11 +204,11 @@ func (f *front) sendMissed(report *failoverReport, stream protocol.Topic, events
 // sendRepair sends a shard an event that repairs what its sockets have received from the failed owner.
 func (f *front) sendRepair(report *failoverReport, e protocol.Event) {
 	d := f.newDelivery(&protocol.Fanout{Event: e})
-	d.repairEpoch = report.request.event.Epoch
+	d.repairEpoch = report.request.event.Epoch // lets the shard skip sessions that have already caught up with the next owner
 	f.ctx.Send(report.shard.pid, d)
 }
 
-// endFailover delivers the events of the queue, and forwards requests for sessions that waited for the failover.
+// endFailover delivers the events of the queue, and then the requests to resume a session that had to wait for them.
 func (f *front) endFailover(stream protocol.Topic, ended *failover) {
 	delete(f.failovers, stream)
 	f.queuedForFailovers -= len(ended.queue)

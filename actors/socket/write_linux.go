@@ -23,7 +23,7 @@ func (s *Socket) shutWrite() {
 		return
 	}
 	s.flags |= writeShut
-	if s.fd >= 0 { // for a fallback socket, closeWrite does this
+	if s.fd >= 0 { // a fallback socket has no descriptor here; fallback.closeWrite shuts it down later
 		_ = unix.Shutdown(int(s.fd), unix.SHUT_WR)
 	}
 	s.makeReaderCheckFlags() // the reading goroutine closes the descriptor if the peer has closed, too

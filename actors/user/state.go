@@ -30,7 +30,7 @@ type State struct {
 	online             bool             // a client is connected, or the grace period runs
 	publishedOnline    bool             // the value of online that was last published
 	publishingPresence bool             // a publication is in progress
-	reportedAt         protocol.Instant // when the communities last got a report
+	reportedAt         protocol.Instant // when the user's presence was last reported to the communities
 	gracePeriodEnd     protocol.Instant // 0: there is no grace period
 	brokenAt           protocol.Instant // when a client last lost its connection; 0: none did, or a client has connected since
 	offlineWhenSettled bool             // settleTimer will publish that the user is offline; a new client clears this
@@ -62,7 +62,6 @@ func load(ctx context.Context, db *persistence.DB, id protocol.UserID, now proto
 	return s, nil
 }
 
-// findSocket returns a registered connection, or nil.
 func (s *State) findSocket(id protocol.ConnID) *socket {
 	for i := range s.sockets {
 		if s.sockets[i].Conn == id {

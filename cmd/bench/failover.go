@@ -64,7 +64,8 @@ func (s *setup) measureLossOfNode(ctx context.Context, effect string, signal sys
 	var report returnReport
 	before := nodes[0].cpuUsage()
 	during := s.sendDuring(ctx, nodes[0], func() {
-		clients.writeOrder(returnOrder{Clients: failoverClients / failoverNodes, Timeout: returnTimeout.Seconds()})
+		const clientsOfLostNode = failoverClients / failoverNodes
+		clients.writeOrder(returnOrder{Clients: clientsOfLostNode, Timeout: returnTimeout.Seconds()})
 		clients.readResult("listening", nil)
 		check(nodes[failoverNodes-1].cmd.Process.Signal(signal))
 		clients.readResult("returned", &report)
@@ -115,7 +116,7 @@ func (s *setup) sendDuring(ctx context.Context, node *server, action func()) *cl
 	const senderInterval, generalInterval = 3 * time.Second, time.Second
 	sending, cancel := context.WithCancel(ctx)
 	defer cancel()
-	latencies := make([]client.Histogram, senders+1)
+	latencies := make([]client.Histogram, senders+1) // the last one is for the user in the general channel
 	var all errgroup.Group
 	start := time.Now()
 	for i := range latencies {

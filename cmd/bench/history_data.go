@@ -15,8 +15,8 @@ const historySize = 1_000_000
 // History pages are read at three positions: at the newest message, at middleSeq and at oldestSeq. Only the last
 // completeRows + largestPage messages before each position have mentions, reactions and attachments.
 const (
-	completeRows = 8000
-	largestPage  = 100 // messages
+	completeRows = 8000 // messages before each position among which the measured pages begin
+	largestPage  = 100  // messages
 	middleSeq    = historySize / 2
 	oldestSeq    = completeRows + largestPage
 )

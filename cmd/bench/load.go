@@ -56,7 +56,7 @@ func cpuSeconds() float64 {
 }
 
 // The text of each message contains a marker: ~number:time~. So clients find the number of the
-// message and the time of sending in the event that delivers the message.
+// message and the time when it was due in the event that delivers the message.
 const (
 	markerEdge = '~'
 	maxMarker  = 48 // bytes, with room to spare

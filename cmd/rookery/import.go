@@ -168,7 +168,7 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 		return target, nil, err
 	}
 	opened = append(opened, target.DB.Close)
-	if server == nil { // no server runs here, but one might run on another machine, and it would not notice the import
+	if server == nil { // a server with another data directory might use this database, and would not notice the import
 		if err := refuseSecondServer(ctx, cfg, target.DB); err != nil {
 			return target, nil, err
 		}

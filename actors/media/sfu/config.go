@@ -104,7 +104,6 @@ func (c *Config) checkPorts() error {
 	return nil
 }
 
-// mediaBindIP returns the address on which LiveKit listens for media: MediaAddress if it is loopback, or else all addresses.
 func (c *Config) mediaBindIP() net.IP {
 	if c.MediaAddress.IsLoopback() {
 		return c.MediaAddress
@@ -122,7 +121,6 @@ func probeUDPPort(ip net.IP, port int) (int, error) {
 	return port, l.Close()
 }
 
-// probeTCPPort is like probeUDPPort, for TCP.
 func probeTCPPort(ip net.IP, port int) (int, error) {
 	l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: ip, Port: port})
 	if err != nil {

@@ -26,7 +26,6 @@ func init() {
 	websocket.DefaultDialer.Proxy = proxyFor
 }
 
-// proxyFor returns the proxy that the environment configures for a request, or nil if its host is in internalHosts.
 func proxyFor(r *http.Request) (*url.URL, error) {
 	if _, internal := internalHosts.Load(r.URL.Hostname()); internal {
 		return nil, nil
@@ -34,7 +33,6 @@ func proxyFor(r *http.Request) (*url.URL, error) {
 	return http.ProxyFromEnvironment(r)
 }
 
-// bypassProxy adds the host of a URL to internalHosts.
 func bypassProxy(api string) {
 	if u, err := url.Parse(api); err == nil && u.Hostname() != "" {
 		internalHosts.Store(u.Hostname(), struct{}{})

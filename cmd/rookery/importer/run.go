@@ -178,7 +178,7 @@ func runSteps(ctx context.Context, target Target, run *persistence.Import, job J
 
 // runStep runs a step, or continues it, and stores that it is done.
 func (s *Store) runStep(ctx context.Context, step Step) error {
-	if !step.DeletesInput { // the step reads, and reports, everything again
+	if !step.DeletesInput { // a continued step rereads all records and counts them again, except those that it has added
 		s.report = s.report.restarted()
 	}
 	s.Progress(0) // shows the name of the step

@@ -31,7 +31,8 @@ func (r *placeReader) holdThreadNotice(location string, about *reference, m impo
 		return false
 	}
 	thread := r.places[about.ChannelID]
-	if thread == nil || thread.parent != string(r.place.destination()) || r.place.parent != "" /* a thread itself */ {
+	isReadingThread := r.place.parent != "" // parent is the id of the channel into which a thread is imported
+	if isReadingThread || thread == nil || thread.parent != string(r.place.destination()) {
 		return false
 	}
 	m.Key = importer.Key(about.ChannelID)
