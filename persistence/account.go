@@ -14,7 +14,7 @@ var (
 	selectLoginByID   = query(`SELECT ` + loginColumns + ` FROM app_user WHERE id = $1`)
 
 	// selectAccountStates reads, for each pair of a user in $1 and a time in $2, the account and its revoked tokens
-	// that expire after that time. The arrays (usersArg is $1) are in subqueries, so that Postgres reuses one plan.
+	// that expire after that time. usersArg is $1. Subqueries hide the array sizes, so that Postgres reuses one plan.
 	selectAccountStates = query(`
 		SELECT k.user_id, k.now, u.username, u.role, u.banned, ` + instanceActions("u.id") + `,
 			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now)
@@ -71,7 +71,7 @@ type AccountState struct {
 	Revoked  []protocol.AnyID   // access tokens (jti) and sessions (sid) that were ended and have not expired yet
 }
 
-// accountAt is the key of DB.accounts: a user and the current time, which decides which revoked tokens have expired.
+// accountAt is a request to DB.accounts, which batches concurrent reads. now decides which revoked tokens have expired.
 type accountAt struct {
 	user protocol.UserID
 	now  protocol.Instant
@@ -147,9 +147,8 @@ var (
 	selectAdminUser = query(`SELECT ` + adminUserColumns + ` FROM app_user u WHERE u.id = $1`)
 
 	// selectAdminUsers returns up to $4 accounts after the account $5, filtered by ban ($6), role ($7) and a search text.
-	// nameArgs turns the text into $1, a pattern for folded names ('%%' if the text is empty), $2, the keys to look up in
-	// the index on name_parts, and $3, a pattern for the e-mail address. Accounts from earlier releases may have neither
-	// name_parts nor folded_name.
+	// The text is in $1 to $3, as for nameContains, and may also match the e-mail address. The index on name_parts covers that
+	// address too, but accounts from earlier releases may have neither name_parts nor folded_name.
 	selectAdminUsers = query(`
 		SELECT ` + adminUserColumns + ` FROM app_user u
 		WHERE ($5::uuid IS NULL OR (u.created_at, u.id) < (SELECT created_at, id FROM app_user WHERE id = $5))

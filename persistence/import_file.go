@@ -54,7 +54,8 @@ func (i *Import) addContents(ctx context.Context, tx pgx.Tx, rows []*ImportRow) 
 		return fmt.Errorf("add contents of files: %w", err)
 	}
 	for _, r := range rows {
-		if r.Outcome == ImportKnown && slices.Contains(changed, *r.Values[0] /* ID */) { // ImportCounted rows are in the report already
+		isFromEarlierImport := r.Outcome == ImportKnown // the report already counts the files that this run has stored
+		if isFromEarlierImport && slices.Contains(changed, *r.Values[0] /* ID */) {
 			r.Outcome = ImportAdded
 			r.recordChange("only its name was here: its content is added")
 		}

@@ -30,7 +30,7 @@ type PushSubscription struct {
 	UpdatedAt Instant          `json:"updatedAt"`
 }
 
-// DebugSubscriptions is the answer to NotificationSubscriptions, with which instance owners test a client.
+// DebugSubscriptions is the answer to the operation NotificationSubscriptions, with which instance owners test a client.
 type DebugSubscriptions struct {
 	Subscriptions []PushSubscription `json:"subscriptions"`
 	Count         int                `json:"count"`

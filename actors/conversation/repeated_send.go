@@ -10,7 +10,6 @@ const (
 	maxSends     = 2048                             // how many sends are remembered
 )
 
-// sentMessage is the record of an accepted message.
 type sentMessage struct {
 	id     protocol.MessageID
 	author protocol.UserID
@@ -25,7 +24,6 @@ type sendKey struct {
 	nonce   string
 }
 
-// recentSends holds the messages that were accepted in the last minutes.
 type recentSends struct {
 	list  []sentMessage // oldest first
 	byKey map[sendKey]protocol.MessageID

@@ -70,7 +70,6 @@ func (d *Dispatcher) listAccounts(c command[protocol.ListAccounts]) (protocol.Ac
 	return d.cfg.DB.AdminUsers(c, filter, valueOr(c.Req.Limit, defaultAccountLimit))
 }
 
-// valueOr returns the value of an optional field, or byDefault if the field is missing.
 func valueOr[T any](field *T, byDefault T) T {
 	if field == nil {
 		return byDefault

@@ -52,7 +52,7 @@ func (d *Dispatcher) preparePasswordChange(ctx context.Context, cmd *protocol.Co
 	if cmd.Req.VerifiedHash, err = d.verifyOwnPassword(ctx, cmd.Caller, &cmd.Req.CurrentPassword, cmd.Invalid); err != nil {
 		return err
 	}
-	cmd.Req.EndOwnLogin = true // the HTTP server then creates a new login for the caller
+	cmd.Req.EndOwnLogin = true // the caller's login ends too, because the HTTP server creates a new one
 	return d.hashInto(ctx, &cmd.Req.NewPassword, &cmd.Req.Hash, cmd.Invalid)
 }
 

@@ -14,7 +14,7 @@ type resumption struct {
 	missed      []protocol.MissedEvent // sent with the greeting; kept in case the client has to resume again
 	bytes       int                    // size of missed
 	lastNumber  int64                  // number of the last missed event
-	tooLarge    uint64                 // 0, or the shard's last position when missed was dropped for its size
+	tooLarge    uint64                 // if missed was too large to keep: the shard's last position at that time; otherwise 0
 
 	// What the session had received before. The shard skips these events. All are nil after Config.ResumeWindow.
 	marks map[markKey]uint64          // Serial.N by publishing actor
@@ -38,7 +38,7 @@ func (r *resumption) received(d *delivery) bool {
 		return false
 	}
 	switch ev := d.frame.Event(); {
-	case d.repairEpoch != 0: // the event repairs what clients have received from a failed owner
+	case d.repairEpoch != 0: // a failover sends a message that clients may lack, or withdraws one that was not stored
 		stream := d.topics[0].String()
 		needsNoRepair := r.seqs[stream].Epoch >= d.repairEpoch // the session got its missed events from the next owner
 		hasMessage := ev.Seq != 0 && ev.Seq <= r.newest[stream].Seq
@@ -86,7 +86,6 @@ func (s *shard) park(sock *socket.Socket) {
 	}
 }
 
-// remove removes a subscriber.
 func (s *shard) remove(sub *subscriber) {
 	s.removeFromStats(sub)
 	s.rooms.remove(sub)
@@ -154,7 +153,6 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSession) *p
 // lifetimes limits how long certain events are useful. After a late reconnect, a client must not ring for an old call.
 var lifetimes = map[string]time.Duration{"dmVoiceCallStarted": 30 * time.Second, "userTyping": 8 * time.Second}
 
-// isOutdated reports whether the lifetime of an event has ended.
 func (d *delivery) isOutdated(now int64) bool {
 	lifetime, isLimited := lifetimes[d.name]
 	return isLimited && now-d.at > int64(lifetime)
@@ -176,23 +174,22 @@ func (s *subscriber) missedAfterOffset(offset, node string, now int64) (list []p
 	return list, true
 }
 
-// findOffset finds the last event that a Socket.IO client has received. The client has missed the events in ofGreeting,
-// which were sent with the greeting, and all events with positions greater than start. The offset can be that of:
-//   - an event of the greeting;
-//   - an event that this shard delivered later: its position is greater than startPosition;
-//   - an event of an earlier session, whose offset the client has kept because it got no event from this subscriber.
+// findOffset works out what a Socket.IO client has missed after the event with an offset. That is ofGreeting, the rest of
+// the events that were sent with the greeting, followed by all events with positions greater than start.
 func (s *subscriber) findOffset(offset, node string) (ofGreeting []protocol.MissedEvent, start uint64, isKnown bool) {
 	position, tag, isValid := protocol.SplitOffset(offset)
-	isDelivered := isValid && tag == protocol.NodeTag(node) && position > s.startPosition
+	isAfterSubscribe := isValid && tag == protocol.NodeTag(node) && position > s.startPosition
 	if r := s.resumption; r != nil {
-		if ofGreeting, found := r.after(offset); found { // takes precedence: isDelivered can be true as well
+		if ofGreeting, found := r.after(offset); found { // checked first, because isAfterSubscribe can be true as well
 			return ofGreeting, s.startPosition, true
 		}
-		return nil, position, isDelivered && position > r.tooLarge
+		mayBeInDroppedGreeting := position <= r.tooLarge // then the client may lack the rest of the greeting
+		return nil, position, isAfterSubscribe && !mayBeInDroppedGreeting
 	}
-	if isDelivered {
+	if isAfterSubscribe {
 		return nil, position, true
 	}
+	// The client has received no event in this session. So it sends no offset, or one from an earlier session.
 	return nil, s.startPosition, isValid || offset == ""
 }
 

@@ -150,7 +150,6 @@ func (s *shard) push(sub *subscriber, f *socket.Frame, now int64) {
 	}
 }
 
-// assignNumber gives an event the next number of the subscriber's session. In focused mode it also keeps the event.
 func (s *shard) assignNumber(sub *subscriber, f *socket.Frame) {
 	sub.lastNumber++
 	if sub.focus != nil {
@@ -172,7 +171,6 @@ func (s *shard) pushWithAnswer(sub *subscriber, f *socket.Frame, now int64) {
 	}
 }
 
-// flushUnanswered writes the events that still wait for an answer.
 func (s *shard) flushUnanswered() {
 	s.awaitingAnswer = socket.FlushAll(s.awaitingAnswer, socket.Now())
 }
@@ -187,7 +185,7 @@ func (s *shard) holdBack(sub *subscriber, d *delivery) {
 }
 
 // writePushed writes the frames that were pushed to quiet sockets. The other sockets have to wait for flushInterval.
-// The timer for them starts again only after they were written, so a busy shard combines more frames in each write.
+// Only one timer runs for them at a time. A busy shard handles that timer late, and so combines more frames in each write.
 func (s *shard) writePushed() {
 	if othersWait := s.sender.WriteQuiet(); othersWait {
 		s.startTimer(&s.flushTimerRuns, flushInterval, func(s *shard) { s.sender.WriteRest() })

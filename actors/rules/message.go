@@ -10,7 +10,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
-// invalid returns the error for a field of a request that breaks a rule.
 func invalid(field, rule, text string) *protocol.Error {
 	return protocol.Invalid([]protocol.FieldError{{Field: field, Rule: rule, Message: text}})
 }

@@ -35,7 +35,7 @@ type Poller struct {
 func NewPoller(cfg Config) (*Poller, error) {
 	p := &Poller{cfg: cfg.withDefaults(), sockets: map[*Socket]struct{}{}, quit: make(chan struct{})}
 	if p.cfg.Tick > 0 && p.cfg.ImmediateWrites > 0 { // otherwise all writes are immediate
-		p.budget.cost = int64(time.Second) / int64(p.cfg.ImmediateWrites)
+		p.budget.cost = int64(time.Second) / int64(p.cfg.ImmediateWrites) // nanoseconds per immediate write
 	}
 	if err := p.startLoops(); err != nil {
 		return nil, fmt.Errorf("start epoll loops: %w", err)
@@ -103,7 +103,6 @@ func (p *Poller) Stats() Stats {
 	return Stats{Open: len(p.sockets), SlowReaders: p.slowReaders.Load(), Writes: p.writes.Load(), BytesIn: p.bytesIn.Load()}
 }
 
-// appendSockets appends all sockets to a list.
 func (p *Poller) appendSockets(list []*Socket) []*Socket {
 	p.mu.Lock()
 	defer p.mu.Unlock()

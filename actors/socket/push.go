@@ -33,13 +33,14 @@ func (s *Socket) PushLater(f *Frame, number, now int64) (mustFlush bool) {
 	return s.queueEvent(f, number, now, lateFlushPromised)
 }
 
-// queueEvent adds an event to the queue. If nothing else will write the event in time, it returns true: the caller must
-// flush the socket. It then sets promise, which is flushPromised or lateFlushPromised. The caller holds the mutex.
+// queueEvent queues an event. If nothing else will write it in time, the caller must flush the socket, and the flag promise
+// records that: flushPromised (within a tick) or lateFlushPromised (see PushLater). The caller holds the mutex.
 func (s *Socket) queueEvent(f *Frame, number, now int64, promise flag) (mustFlush bool) {
 	if s.isAny(closing) {
 		return false
 	}
-	if isOpen := s.enqueue(s.entryFor(f, number), now); !isOpen || s.isAny(blocked|flushPromised|promise) {
+	isOpen := s.enqueue(s.entryFor(f, number), now)
+	if !isOpen || s.isAny(blocked|flushPromised|promise) { // a promise to flush as soon, or sooner, covers this event too
 		return false
 	}
 	s.flags |= promise
@@ -83,7 +84,6 @@ func (s *Socket) send(op ws.OpCode, payload []byte, replyBytes int) {
 	}
 }
 
-// countReply raises the limit of a queue by the size of a reply. Beyond MaxQueueBytes of replies, reading pauses.
 func (s *Socket) countReply(replyBytes int) {
 	if s.queue == nil {
 		return

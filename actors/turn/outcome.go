@@ -29,7 +29,7 @@ type Outcome struct {
 	Events        []protocol.Event
 	RemoveSockets []protocol.RemoveSockets // removes all sockets from rooms, except those of some users
 	CloseSockets  []protocol.CloseSockets
-	// True sends the four lists above to the relays of all nodes, whatever Kind.EventNodes returns.
+	// True sends the four lists above to the relays of all nodes, not only of those that Kind.EventNodes selects.
 	ToAllNodes bool
 
 	// Users whose role, ban or sessions changed. Every node drops them from its cache before the reply.
@@ -52,14 +52,12 @@ type Outcome struct {
 	// except Timers. Commits of Structural handlers run one after the other, all others at the same time.
 	Commit func(ctx context.Context) (Continuation, error)
 
-	// Requests to other actors.
 	Asks []Ask
 	// Runs as a turn when all Asks are answered or have failed. The outcome of that turn has the reply and all other
 	// effects. If Asks is set, this package ignores all other fields except Timers, Messages, InvalidatePages and the
 	// messages to the relays.
 	OnAnswers func(t Turn, answers []Answer) (Outcome, error)
 
-	// Messages to other actors.
 	Messages []Message
 	// Like Messages, but sent when the rows are committed, just before the reply.
 	MessagesWhenStored []Message

@@ -21,8 +21,8 @@ func (s *server) openPush(ctx context.Context) error {
 			return err
 		}
 	}
-	// The subject is a URL at which push services can contact the operator. If none of the three candidates is valid,
-	// FirstValidSubject returns the web page of the Rookery project.
+	// The subject is a URL at which push services can contact the operator. The candidates are the setting, the public
+	// URL, and the subject that was stored with the keys. If none is valid, the web page of the Rookery project is used.
 	given := s.cfg.vapidSubject
 	keys.Subject = push.FirstValidSubject(given, s.cfg.publicURL, keys.Subject)
 	if given != "" && keys.Subject != given {

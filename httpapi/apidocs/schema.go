@@ -197,7 +197,8 @@ func applyRules(p jsonschema.InterceptPropParams, isNullable bool) {
 	if isRequired {
 		p.ParentSchema.Required = append(p.ParentSchema.Required, p.Name)
 	}
-	isParameter := p.Field.Tag.Get("parameter") != "" // document.parameter has set it; parameters cannot be null
+	// Parameters of the path or the query cannot be null. The method document.parameter marks them with this tag.
+	isParameter := p.Field.Tag.Get("parameter") != ""
 	if isNullable && !isRequired && !isParameter {
 		allowNull(p.PropertySchema)
 	}

@@ -21,7 +21,7 @@ import (
 )
 
 // The server takes a port from this range. It is below the ports that operating systems use for outgoing connections,
-// so that the port is still free at the next start, and below those of package freeport.
+// so that the port is still free at the next start, and below those that package freeport gives to tests.
 const lowestPort, highestPort = 15433, 21999
 
 // defaultSettings are passed on the command line at every start. So a new version of this program can change them

@@ -170,7 +170,6 @@ func (c *cluster) cleanUpUpgrade(ctx context.Context, next *cluster) {
 	}
 }
 
-// deleteUpgradeLeftovers deletes the data of the old version after an upgrade, and incomplete copies.
 func (c *cluster) deleteUpgradeLeftovers() {
 	for _, name := range []string{oldDataFolder, newDataFolder} {
 		if err := os.RemoveAll(filepath.Join(c.dir, name)); err != nil {

@@ -57,7 +57,6 @@ func (p *Proxy) CloseConnections() {
 	p.conns = nil
 }
 
-// accept connects each client to the server, until the listener is closed.
 func (p *Proxy) accept() {
 	for {
 		client, err := p.listener.Accept()
@@ -77,7 +76,6 @@ func (p *Proxy) accept() {
 	}
 }
 
-// forward copies data until one of the connections ends.
 func (p *Proxy) forward(to, from net.Conn, fromServer bool) {
 	defer func() { _ = to.Close() }()
 	buffer := make([]byte, 32<<10)

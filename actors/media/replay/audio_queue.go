@@ -68,7 +68,7 @@ func (q *audioQueue) restart(position int64, now time.Time) {
 }
 
 // align sets startTimestamp: by the sender reports if both tracks have one, and otherwise by the arrival times.
-// videoStart is the video timestamp of position 0. Positions do not count pauses, so each pause makes it later.
+// videoStart is the video timestamp of position 0. It grows with each pause, because positions do not count pauses.
 func (q *audioQueue) align(videoStart int64, video *rtpClock) {
 	if video.reported && q.clock.reported {
 		startTime := video.senderTime(videoStart) // the sender's wall-clock time at position 0

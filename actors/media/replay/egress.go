@@ -26,7 +26,7 @@ const (
 
 // Egress is a recording that LiveKit Egress makes. This process imports the segments into the Buffer.
 type Egress struct {
-	recording        // the Buffer, the events and the end
+	recording        // holds the Buffer, sends the events, and has finish, which ends the recording
 	ID        string // LiveKit's id of the recording
 
 	cfg Config
@@ -103,7 +103,7 @@ func StopEgress(cfg *Config, id string) error {
 	return fmt.Errorf("stop LiveKit Egress: %w", err)
 }
 
-// Release stops the import, but not the recording, so that another process can resume it. It sends no event.
+// Release stops the import, so that another process can resume it, and sends no event. ended is false: the recording goes on.
 func (e *Egress) Release() (ended bool) {
 	e.finish(errDetached)
 	<-e.finished
@@ -210,7 +210,6 @@ func findScreenShare(ctx context.Context, cfg *Config, src Source) (*livekit.Tra
 	}
 }
 
-// findTrack returns the track with an id. It returns nil if there is none, or if id is empty.
 func findTrack(p *livekit.ParticipantInfo, id string) *livekit.TrackInfo {
 	if i := slices.IndexFunc(p.GetTracks(), func(t *livekit.TrackInfo) bool { return t.Sid == id && id != "" }); i >= 0 {
 		return p.Tracks[i]
@@ -234,7 +233,7 @@ func egressRequest(cfg *Config, src Source, video *livekit.TrackInfo) *livekit.T
 		}},
 		SegmentOutputs: []*livekit.SegmentedFileOutput{{
 			Protocol: livekit.SegmentedFileProtocol_HLS_PROTOCOL,
-			// The names of the lists have no directory: they are written next to the segments.
+			// The playlist names need no directory: LiveKit Egress writes the playlists next to the segments.
 			FilenamePrefix: path.Join(cfg.EgressDir, "{time}-segment"), PlaylistName: listName, LivePlaylistName: liveListName,
 			SegmentDuration: uint32(cmp.Or(cfg.SegmentLength, DefaultSegment) / time.Second), DisableManifest: true,
 		}},

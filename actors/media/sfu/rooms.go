@@ -17,7 +17,6 @@ import (
 // The room of a call may be on the media server of another node. So the methods of this file have a
 // parameter api: the URL of the API of the server that has the room. All servers have the same key and secret.
 
-// roomService returns a client for the server at api.
 func (s *Server) roomService(api string) *lksdk.RoomServiceClient {
 	if s.ExternalURL() == "" { // a server of the cluster
 		bypassProxy(api)
@@ -61,7 +60,7 @@ func (s *Server) SetMuted(ctx context.Context, api, room, identity string, muted
 	// The update replaces all permissions of the participant.
 	permission := &livekit.ParticipantPermission{CanPublish: true, CanSubscribe: true, CanPublishData: true, CanUpdateMetadata: true}
 	if muted {
-		permission.CanPublishSources = sourcesOfMuted
+		permission.CanPublishSources = sourcesOfMuted // does not include the microphone
 	}
 	_, err := s.roomService(api).UpdateParticipant(ctx, &livekit.UpdateParticipantRequest{Room: room, Identity: identity, Permission: permission})
 	if err != nil {

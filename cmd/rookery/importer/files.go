@@ -213,8 +213,8 @@ func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage
 	}
 	for i, f := range all {
 		isPicture := i >= len(m.Files)
-		// The limit applies only to pictures, because clients can show a link in place of a picture. An uploaded file has
-		// no link, and would be lost.
+		// Uploaded files may exceed the limit on attachments, because they would be lost otherwise. Pictures come last, and
+		// are left out beyond the limit: clients can show their links instead.
 		if isPicture && i >= protocol.MaxAttachments {
 			return nil
 		}

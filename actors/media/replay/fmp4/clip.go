@@ -18,9 +18,9 @@ const (
 	startTolerance   = VideoRate / 200     // 5 ms: players round times, so a frame this close to a boundary counts as on it
 	maxEarlyStart    = VideoRate / 10      // a clip starts up to this much early, so that its first frame is shown in full
 	audioPreroll     = AudioRate * 8 / 100 // Opus decoders must decode this much before their output is right (RFC 7845, 4.6)
-	maxChunkDuration = VideoRate
-	maxDuration      = math.MaxUint32 / 2 // 6.6 hours: times have 32 bits in the file
-	maxClipSize      = 3 << 30            // bytes, because offsets have 32 bits, too; recordings are smaller
+	maxChunkDuration = VideoRate           // 1 s
+	maxDuration      = math.MaxUint32 / 2  // 6.6 hours: times have 32 bits in the file
+	maxClipSize      = 3 << 30             // bytes, because offsets have 32 bits, too; recordings are smaller
 )
 
 // ErrRange means that there is no frame in the range of a clip.
@@ -115,8 +115,7 @@ func appendSamples(list []clipSample, source int, index *TrackIndex) []clipSampl
 }
 
 // trimVideo returns the frames that are needed to show a range, beginning with a key frame, or nil if nothing can be shown.
-// start and end are the range that is really shown. It is limited to the available video. And if its first frame begins
-// close to the requested start, the whole range is shifted to begin exactly with that frame. video must not be empty.
+// start and end are the range that is really shown, which is limited to the available video. video must not be empty.
 func trimVideo(video []clipSample, from, to int64) (part []clipSample, start, end int64) {
 	videoEnd := video[len(video)-1].end()
 	start, end = max(from, video[0].start), min(to, videoEnd)
@@ -130,8 +129,9 @@ func trimVideo(video []clipSample, from, to int64) (part []clipSample, start, en
 	for keyFrame > 0 && !video[keyFrame].isKey {
 		keyFrame--
 	}
-	if shift := video[first].start - start; shift > -maxEarlyStart { // at most startTolerance, and usually negative
-		start, end = start+shift, min(end+shift, videoEnd)
+	// If the first frame begins close to start, move the whole range so that it begins exactly with that frame.
+	if early := start - video[first].start; early < maxEarlyStart { // negative if the frame begins just after start
+		start, end = video[first].start, min(end-early, videoEnd)
 	}
 	next := first // the frame after the last one that is shown
 	for next < len(video) && video[next].start < end-startTolerance {

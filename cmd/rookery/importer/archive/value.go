@@ -52,7 +52,7 @@ func (n *Number) UnmarshalJSON(data []byte) error {
 	text := strings.Trim(string(data), `"`)
 	if whole, err := strconv.ParseInt(text, 10, 64); err == nil {
 		*n = Number(whole)
-	} else if f, err := strconv.ParseFloat(text, 64); err == nil && math.Abs(f) < 1<<62 {
+	} else if f, err := strconv.ParseFloat(text, 64); err == nil && math.Abs(f) < 1<<62 { // fits into an int64
 		*n = Number(f)
 	}
 	return nil

@@ -79,7 +79,7 @@ func (s *source) copyFiles(ctx context.Context, to *importer.Store) error {
 	return s.readBatches(ctx, s.selectTable(files, "deletedAt"), batchFiles, func(rows [][]*string) error {
 		batch := importer.Rows{Table: files.into}
 		for _, values := range rows {
-			if deletedAt := values[len(values)-1]; deletedAt != nil {
+			if deletedAt := values[len(values)-1]; deletedAt != nil { // selectTable puts the extra column last
 				to.LeaveOut(locationOf("File", values[0]), importer.KindFile, "it was deleted")
 				continue
 			}

@@ -78,7 +78,7 @@ func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTas
 // openExport opens an uploaded export, and counts what it has.
 func (t *task) openExport(ctx context.Context, file string) (job importer.Job, closeSource func(), err error) {
 	onProgress := t.showPhase(phaseChecking)
-	source, err := t.Open(ctx, t.Source, t.ImportClaim, file)
+	source, err := t.Open(ctx, t.Source, t.ImportClaim, file) // t.Source is the name of the chat program, such as "slack"
 	if err != nil {
 		return job, nil, t.explainSource(ctx, file, err)
 	}
