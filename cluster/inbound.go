@@ -47,7 +47,8 @@ func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
 		return // only a receipt; the real answer follows
 	}
 	result := askResult{encodedReply: env}
-	// statusSignals is indexed by status. Index 0 is no signal: it is the empty type, which a nil reply has.
+	// A failed ask is answered with a signal such as "!full", whose index in statusSignals is the status. Index 0 is not a
+	// failure: that entry is "", which is also the Type of a nil reply.
 	if i := slices.Index(statusSignals, env.Type); i > 0 {
 		result = askResult{status: status(i)}
 	}
@@ -69,7 +70,7 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 		n.activations.sendToAll(env.Kind, env)
 		return
 	}
-	if env.Tally != 0 { // for a named actor; both nodes count such messages under the key Tally, to detect losses
+	if env.Tally != 0 { // both nodes count messages to named actors, to detect losses; Tally identifies the pair of nodes
 		n.lossDetector.received.counter(env.Tally).Add(1)
 	}
 	target := actorKey{env.Kind, env.Id}
@@ -87,7 +88,6 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 	}
 }
 
-// handleSignal handles a signal that is a request, and answers it.
 func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) {
 	n := e.node
 	switch env.Type {
@@ -108,7 +108,6 @@ func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) 
 	}
 }
 
-// requestSignal sends a signal to another node and waits for the answer.
 func (n *Node) requestSignal(ctx context.Context, m *Member, env *wirepb.Envelope) askResult {
 	env.Node = m.idHash // a later node at the same address refuses the signal
 	pending := n.pendingAsks.add(m)

@@ -59,7 +59,6 @@ func freePort(ctx context.Context, host string, port int) (int, error) {
 	return l.Addr().(*net.TCPAddr).Port, nil
 }
 
-// startOnPort starts remoting. It returns an error if the port is in use.
 func (n *Node) startOnPort(port int) (err error) {
 	defer func() {
 		if r := recover(); r != nil {

@@ -53,7 +53,7 @@ func (n *Node) sendToMember(m *Member, key actorKey, outgoing *outgoingMessage) 
 	}
 	isToNamedActor := key.kind == ""
 	if isToNamedActor {
-		env.Tally = m.sent.pair // the key under which both nodes count these messages, to detect losses
+		env.Tally = m.sent.pair // identifies this pair of nodes; both count these messages, to detect losses
 	}
 	_ = n.enqueue(m.endpoint, env, nil /* no answer is expected */, false /* not urgent */)
 	if isToNamedActor {
@@ -80,7 +80,6 @@ type outgoingMessage struct {
 	encoded *wirepb.Envelope // without a receiver; nil until the first envelopeFor
 }
 
-// envelopeFor returns the encoded message, addressed to an actor of a member.
 func (o *outgoingMessage) envelopeFor(n *Node, key actorKey, m *Member) (*wirepb.Envelope, error) {
 	if o.encoded == nil {
 		env, err := encode(o.value)
@@ -93,7 +92,6 @@ func (o *outgoingMessage) envelopeFor(n *Node, key actorKey, m *Member) (*wirepb
 	return &wirepb.Envelope{Type: o.encoded.Type, Body: o.encoded.Body, Kind: key.kind, Id: key.id, Node: m.idHash}, nil
 }
 
-// logUnencodable counts a message as dropped and logs why it cannot be encoded.
 func (n *Node) logUnencodable(err error) {
 	n.counters.dropped.Add(1)
 	n.log.Error("a message cannot be encoded for another node and was dropped; this is a defect of the program",

@@ -133,7 +133,7 @@ func isDeclaredTypeBetter(declared, detected string, head []byte) bool {
 	switch {
 	case declared == "":
 		return false
-	case declared == protocol.TypeUnknown: // game.sav: even if it contains text, users want to save it, not to read it
+	case declared == protocol.TypeUnknown: // game.sav: it stays unknown even if it looks like text, so that browsers save it
 		return strings.HasPrefix(detected, "text/")
 	case detectedTypes[declared] != nil: // report.docx: the content may look like any ZIP archive
 		return matchesContent(declared, head)

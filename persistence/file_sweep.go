@@ -20,7 +20,7 @@ var (
 		SELECT id, storage_type, storage_path, coalesce(thumbnail_path, ''), file_type = 'IMAGE' FROM file
 		WHERE deleted_at IS NOT NULL AND id > $1 AND ` + noBackupRuns + ` ORDER BY id LIMIT $2`)
 
-	// deleteFileRows keeps rows whose deletion is still being published (untold_after), but for one day at most.
+	// deleteFileRows keeps a row, for one day at most, until clients have been told of the deletion (untold_after is NULL).
 	deleteFileRows = query(`
 		DELETE FROM file
 		WHERE id = ANY ($1) AND deleted_at IS NOT NULL AND (untold_after IS NULL OR deleted_at < now() - interval '1 day')`)

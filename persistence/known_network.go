@@ -17,7 +17,6 @@ var (
 		INSERT INTO login_place (user_id, network, used_at) VALUES ($1, $2, $3)
 		ON CONFLICT (user_id, network) DO UPDATE SET used_at = greatest(login_place.used_at, excluded.used_at)`)
 
-	// trimNetworks keeps only the $2 networks that a user has used last.
 	trimNetworks = query(`
 		DELETE FROM login_place WHERE user_id = $1 AND network IN (
 			SELECT network FROM login_place WHERE user_id = $1 ORDER BY used_at DESC, network OFFSET $2)`)

@@ -39,11 +39,11 @@ var (
 	lockAccountShared = query(`SELECT id FROM app_user WHERE id = $1 AND NOT banned FOR SHARE`)
 	lockIfNotBanned   = query(`SELECT id FROM app_user WHERE id = $1 AND NOT banned FOR NO KEY UPDATE`)
 
-	// replaceSession deletes the refresh tokens of the session $2, which the new session $3 replaces in the same browser. It
-	// also keeps at most $5 sessions of the user: first the newest of each device and address ("rank" 1), then the second
-	// newest, and so on. So a script that logs in every minute pushes out only its own sessions.
+	// replaceSession makes room for the new session $3 at the time $4. It deletes the refresh tokens of $2, the browser's
+	// previous session, and of the user's sessions beyond the limit $5. It prefers to keep the newest session of each device
+	// and address, then the second newest, and so on. So a script that logs in every minute pushes out only its own sessions.
 	//
-	// $3 becomes the successor of the deleted sessions, and of the sessions that those had replaced. $4 is the current time.
+	// $3 becomes the successor of the deleted sessions. If A was replaced by B and B is now deleted, A also points to $3.
 	replaceSession = query(`
 		WITH live AS (
 			SELECT family_id, max(last_used_at) AS used_at, max(device_name) AS device, max(ip_address) AS address FROM refresh_token
@@ -65,13 +65,12 @@ var (
 	// browser does not subscribe again after a login.
 	inheritSubscriptions = query(`UPDATE push_subscription SET session_id = $3 WHERE user_id = $1 AND session_id = $2`)
 
-	// trimReplaced keeps the newest $2 replaced sessions of a user.
 	trimReplaced = query(`
 		DELETE FROM replaced_session WHERE user_id = $1 AND session_id IN (
 			SELECT session_id FROM replaced_session WHERE user_id = $1 ORDER BY replaced_at DESC, session_id OFFSET $2)`)
 
 	// takeReplaced deletes and returns the replaced sessions whose successor is the session $2, except those in the list $3.
-	// It includes sessions whose successor has already ended, because the user has no other way to select them.
+	// It also takes those whose successor has ended: no entry in the user's list of sessions leads to them any more.
 	takeReplaced = query(`
 		DELETE FROM replaced_session r WHERE r.user_id = $1 AND r.session_id <> ALL ($3::uuid[]) AND (r.successor_id = $2
 			OR NOT EXISTS (SELECT FROM refresh_token t WHERE t.user_id = $1 AND t.family_id = r.successor_id))
@@ -255,7 +254,7 @@ func (db *DB) SessionByToken(ctx context.Context, user protocol.UserID, token pr
 }
 
 // SweepSessions deletes expired refresh tokens, revocations, replaced sessions, reset links, known networks and tickets for
-// calls. Consumed refresh tokens and known networks have IP addresses, so they are not kept longer than logs are.
+// calls. Consumed refresh tokens and known networks have IP addresses, so the retention period for logs limits them too.
 func (db *DB) SweepSessions(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	for _, sweep := range []string{sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks} {

@@ -25,7 +25,8 @@ var (
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, m.joined_at
 		FROM voice_member m JOIN app_user u ON u.id = m.user_id WHERE m.room_id = $1 ORDER BY m.joined_at, u.id`)
 
-	// selectVoiceUsers checks the users $2 and their tickets $3 (parallel lists) for the call $1. Owners have no timeout.
+	// selectVoiceUsers checks the users $2 and their tickets $3 (parallel lists) for the call $1. The last column is the end
+	// of the user's timeout in the channel's community. Timeouts do not apply to instance owners.
 	selectVoiceUsers = query(`
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, u.role = 'OWNER', CASE WHEN u.role <> 'OWNER' THEN (
 			SELECT o.expires_at FROM channel c JOIN community_timeout o ON o.community_id = c.community_id AND o.user_id = u.id WHERE c.id = $1) END
@@ -179,7 +180,6 @@ var (
 			DO UPDATE SET expires_at = greatest(voice_ticket.expires_at, excluded.expires_at) WHERE voice_ticket.ended_at IS NULL
 		RETURNING id`)
 
-	// trimVoiceTickets keeps the newest $2 tickets of a user.
 	trimVoiceTickets = query(`
 		DELETE FROM voice_ticket WHERE id IN (
 			SELECT id FROM voice_ticket WHERE user_id = $1 ORDER BY expires_at DESC, id OFFSET $2)`)

@@ -62,7 +62,8 @@ type (
 		ID AnyID `json:"i"`
 	}
 	// MakeClip asks the recorder to store a part of a recording as a clip. The answer is *MadeClip. A repeated request
-	// with the same id creates no second clip: it gets the same answer, or fails if the clip is complete already.
+	// with the same ID never creates a second clip. While the first request is running, a retry gets the same answer.
+	// Once the clip is stored, a retry fails.
 	MakeClip struct {
 		ID      AnyID       `json:"i"` // of the clip
 		Session AnyID       `json:"s"` // of the recording

@@ -41,9 +41,9 @@ func (c *conn) onLoginRevoked(reason string, hasNewLogin bool) {
 	}
 	c.endSession()
 	switch {
-	case c.state == stateClosing && c.closeAfterRequests == nil: // the socket is closing already
+	case c.state == stateClosing && c.closeAfterRequests == nil: // already closing, and not waiting for any request
 	case c.requests.isRunning(&protocol.AccountPassword.Operation):
-		// This client is changing the password. It needs the reply, which has the tokens with which it then reconnects.
+		// This client is changing the password, and needs the new tokens in the reply. So close only after the reply.
 		c.state, c.closeAfterRequests = stateClosing, &closeFrame{rookeryws.CloseBadToken, reason}
 	default:
 		c.closeAfterRequests = nil // closeRevoked does not wait for requests

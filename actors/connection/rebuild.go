@@ -21,7 +21,7 @@ const (
 const maxParallelQueries = 16
 
 // ownerAnswer contains the events of one stream after the client's position. A position consists of the number of the
-// last message (seq), the number of the last change (rev), and the epoch of the owner that assigned them.
+// last message (seq), the number of the last change (rev), and their epochs. The epoch grows with each new owner.
 type ownerAnswer struct {
 	stream string
 	missed *protocol.Missed
@@ -115,7 +115,6 @@ func (l *loginAttempt) askMissed(ctx context.Context, kind protocol.Kind, topic 
 	return missed
 }
 
-// conversationKind returns the kind of actor that owns the messages of a topic, if it has messages.
 func conversationKind(t protocol.Topic) (kind protocol.Kind, isConversation bool) {
 	switch t.Kind {
 	case protocol.TopicKindChannel:

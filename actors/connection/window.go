@@ -27,7 +27,7 @@ type memberWindow struct {
 	groups json.RawMessage // headings of a roster
 	online int             // members of the community that are online; -1: not sent yet
 
-	presencePoll // see window_presence.go
+	presencePoll // in a quiet community: the state for polling who is online
 }
 
 var errWindow = protocol.BadRequest("A window names a community and up to 100 members")
@@ -47,7 +47,6 @@ func (o *windowOptions) valid() bool {
 	return !o.CommunityID.IsZero() && o.Count >= 0 && o.Count <= rookeryws.MaxWindow && hasValidOffset
 }
 
-// rowsOperation returns the operation that reads the rows, and its body.
 func (o *windowOptions) rowsOperation() (op *protocol.Operation, body json.RawMessage) {
 	fields := map[string]any{"communityId": o.CommunityID, "limit": o.Count}
 	if o.Offset == nil {
@@ -59,7 +58,7 @@ func (o *windowOptions) rowsOperation() (op *protocol.Operation, body json.RawMe
 	return op, body
 }
 
-// setWindow opens, moves or closes a window. It returns the request that reads the rows and answers the client.
+// setWindow opens, moves or closes a window. It returns the request that reads the rows, or nil if it has already replied.
 func (c *conn) setWindow(r *rookeryws.Request) *request {
 	var options windowOptions
 	switch err := json.Unmarshal(r.D, &options); {
@@ -154,7 +153,6 @@ func (c *conn) onWindowRead(window *memberWindow, result any, err error) {
 	}
 }
 
-// parseResult returns the rows, and the groups of a roster.
 func (w *memberWindow) parseResult(result any) (rows []json.RawMessage, groups json.RawMessage, err error) {
 	text, err := encodeResult(result)
 	if err != nil {

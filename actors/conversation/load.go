@@ -35,7 +35,7 @@ type queueKey struct {
 
 // loadThenRun appends a job to its queue. The returned outcome runs the job after all earlier jobs of the queue.
 func (s *State) loadThenRun(j loadJob) turn.Outcome {
-	previousDone := s.queues[j.queue]
+	previousDone := s.queues[j.queue] // the done channel of the queue's last job; nil if the queue is empty
 	j.done = make(chan struct{})
 	s.queues[j.queue] = j.done
 	if previousDone == nil {
@@ -56,7 +56,6 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 	}}
 }
 
-// loadData returns the outcome that loads the data of a job and then runs the job.
 func (s *State) loadData(j loadJob) turn.Outcome {
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) { // Commit runs on another goroutine
 		err := j.load(ctx) // not returned, because runJob must run in any case: later jobs wait for it

@@ -196,7 +196,6 @@ func (d *Dispatcher) run(ctx context.Context, op *protocol.Operation, caller pro
 	return reply, nil
 }
 
-// askPlace sends a message to the actor of a place and returns its reply.
 func askPlace(ctx context.Context, actors Asker, place protocol.Place, msg any) (any, error) {
 	return actors.Ask(ctx, string(place.Kind()), place.ID().String(), msg)
 }

@@ -40,8 +40,8 @@ func (d *Dispatcher) createResetLink(c command[protocol.MakeResetLink]) (link pr
 // newLinkToken returns a text with 256 random bits.
 func newLinkToken() string { return rand.Text() + rand.Text() }
 
-// createClaimLink creates a link with which a person can claim a placeholder. requester is an administrator of the
-// community, or of the instance if community is zero.
+// createClaimLink creates a link with which a person can claim a placeholder. It does not check the permission:
+// requester must be an administrator of the community, or of the instance if community is zero.
 func (d *Dispatcher) createClaimLink(ctx context.Context, requester, placeholder protocol.UserID, community protocol.CommunityID) (protocol.ClaimLink, error) {
 	link := protocol.ClaimLink{Token: newLinkToken(), ExpiresAt: now() + protocol.Instant(claimLinkLifetime.Milliseconds())}
 	link.URL = "/claim?token=" + link.Token // the web client adds the address of the server

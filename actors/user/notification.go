@@ -34,7 +34,6 @@ func (s *State) deleteNotification(_ turn.Turn, req protocol.DeleteNotification)
 	return turn.CommitThen(func(ctx context.Context) error { return s.db.DeleteNotification(ctx, s.id, req.ID) }, turn.ReplyWith(&protocol.None{}))
 }
 
-// markAllNotificationsRead marks all notifications as read, and replies with how many it marked.
 func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotifications) (turn.Outcome, error) {
 	return turn.QueryAndReply(func(ctx context.Context) (protocol.Count, error) {
 		n, err := s.db.ReadNotifications(ctx, s.id)
@@ -94,7 +93,6 @@ func (s *State) testNotification(t turn.Turn, req protocol.SendTestNotification)
 	})
 }
 
-// clearNotifications deletes all notifications of the caller, who must be an instance owner.
 func (s *State) clearNotifications(t turn.Turn, _ protocol.ClearNotifications) (turn.Outcome, error) {
 	if !t.Caller.Owner {
 		return turn.Outcome{}, protocol.ErrDebugOwners

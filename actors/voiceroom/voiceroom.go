@@ -62,10 +62,10 @@ func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, bui
 	})
 }
 
-// handleHint schedules a reconciliation, unless the user is already shown. A user who leaves is shown as left at once.
-// A user who says that they are in the call gets a claim.
+// handleHint reacts to a hint with a reconciliation. It starts one at once if the user has left, or if permissions have
+// changed (AskAtOnce). Otherwise it schedules one, unless clients already see the user in the call.
 func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome, error) {
-	conn, connected := s.connections[hint.User]
+	sid, connected := s.connections[hint.User]
 	if hint.HasLeft {
 		if _, claimed := s.claims[hint.User]; !connected && !claimed {
 			return turn.Outcome{}, nil
@@ -73,14 +73,14 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 		s.markLeaving(t, hint.User)
 		return s.reconcile(t), nil
 	}
-	if hint.HasJoined && s.isUnconfirmed(hint.User) {
+	if hint.HasJoined && s.isUnconfirmed(hint.User) { // the client says it has joined, but the media server does not
 		s.addClaim(t, hint.User, "" /* metadata */)
 	}
 	isShown := connected && !s.isLeaving(hint.User)
 	if isShown && !hint.AskAtOnce {
 		return turn.Outcome{}, nil
 	}
-	delete(s.leaving, conn) // a hint from the user's client shows that the user stays; a no-op if the hint has no user
+	delete(s.leaving, sid) // undoes markLeaving, because the user is still there; does nothing if the hint names no user
 	if hint.AskAtOnce {
 		return s.reconcile(t), nil
 	}

@@ -36,7 +36,7 @@ func (r *Recorder) buffer(id protocol.AnyID) (*replay.Buffer, error) {
 	return b, nil
 }
 
-// describe returns a recording's length and state. With m.ForViewer, segments are kept longer while the user selects a part.
+// describe returns a recording's length and state. m.ForViewer: the user is about to select a part, so keep segments longer.
 func (r *Recorder) describe(m *protocol.AskRecording) (any, error) {
 	isRunning := r.findRunning(m.Session) != nil
 	b, err := r.buffer(m.Session)

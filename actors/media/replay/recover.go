@@ -100,7 +100,6 @@ func readIndex(path string) map[uint32]Segment {
 	return byNumber
 }
 
-// readSmallFile returns an error if a file is larger than limit.
 func readSmallFile(path string, limit int64) ([]byte, error) {
 	stat, err := os.Stat(path)
 	if err != nil {

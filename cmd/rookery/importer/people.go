@@ -148,9 +148,9 @@ func (w *recordWriter) addMember(location string, m Member) {
 }
 
 // mayJoin reports whether the import may give a user a new membership. If not, it reports the membership as left out.
-// The import may not if the user has claimed their placeholder with a link from an administrator of a community,
-// because the administrator may have sent the link to the wrong person. Such a user keeps the memberships from earlier
-// imports.
+//
+// It refuses users who have claimed their placeholder with a link from a community's administrator. That link may have
+// gone to the wrong person, so later imports must not give them more access. They keep their existing memberships.
 func (w *recordWriter) mayJoin(location string, kind Kind, user protocol.AnyID) bool {
 	if w.communityClaims[user] {
 		w.LeaveOut(location, kind, "an administrator of a community has made the link for this person: nothing new is added")
@@ -162,8 +162,9 @@ func (w *recordWriter) mayJoin(location string, kind Kind, user protocol.AnyID) 
 // addMembership makes a placeholder, or an owner of the instance, a member of a community with a default role.
 func (w *recordWriter) addMembership(location string, community Key, user protocol.AnyID, role string,
 	joinedAt time.Time) {
-	id, account := w.idOf("membership", community, Key(user.String())), new(w.currentAccount(user).String())
-	// optionalID would return nil for an empty key, and a role assignment without a community applies to the whole instance.
+	id := w.idOf("membership", community, Key(user.String()))
+	account := new(w.currentAccount(user).String()) // the user, or the account that has claimed this placeholder
+	// Do not use optionalID here. It returns nil for an empty key, and the role would then apply to the whole instance.
 	communityID := new(w.idOf("community", community).String())
 	if !w.addRowWithoutKey(persistence.ImportMembers, location, KindMember, id,
 		w.timeOrImportStart(joinedAt), account, communityID) {

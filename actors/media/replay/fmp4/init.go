@@ -55,7 +55,6 @@ func movie(tracks []*track, duration uint32, dataOffset int64, extraBoxes ...[]b
 // ParseInit decodes what Bytes has encoded.
 func ParseInit(b []byte) (Init, error) {
 	descriptions := mp4.BoxPath{mp4.BoxTypeMoov(), mp4.BoxTypeTrak(), mp4.BoxTypeMdia(), mp4.BoxTypeMinf(), mp4.BoxTypeStbl(), mp4.BoxTypeStsd()}
-	// inDescriptions returns the path of a box inside the sample descriptions.
 	inDescriptions := func(path ...mp4.BoxType) mp4.BoxPath { return slices.Concat(descriptions, path) }
 	boxes, err := mp4.ExtractBoxesWithPayload(bytes.NewReader(b), nil /* not inside a box */, []mp4.BoxPath{
 		inDescriptions(mp4.BoxTypeAvc1(), mp4.BoxTypeAvcC()), inDescriptions(mp4.BoxTypeOpus()), inDescriptions(mp4.BoxTypeMp4a()), inDescriptions(mp4.BoxTypeMp4a(), mp4.BoxTypeEsds()),

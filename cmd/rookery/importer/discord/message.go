@@ -100,13 +100,14 @@ func (r *placeReader) convertMessage(m *message, author importer.Key, c *content
 		converted.Channel = r.place.destination()
 	}
 	// On Discord, a thread has the same id as the message on which it was started.
-	isThreadReply := r.place.parent != "" && m.ID != r.place.channel.ID
+	isInThread := r.place.parent != ""
+	isThreadReply := isInThread && m.ID != r.place.channel.ID
 	if isThreadReply {
 		converted.Thread = importer.Key(r.place.channel.ID)
 	} else if startedThread := r.places[m.ID]; startedThread != nil {
 		startedThread.hasFirstMessage = true
 	}
-	if c.needsQuoteFromCore { // m replies to a message that is not among the recent ones, which this package quotes itself
+	if c.needsQuoteFromCore { // this package can quote only recent messages, and m replies to another one
 		converted.ReplyTo = importer.Key(m.Reference.MessageID)
 	}
 	return converted

@@ -125,7 +125,8 @@ func (s *source) sentAt(m *importer.MessageRow, text *string) protocol.Instant {
 		}
 	}
 	m.Changes = append(m.Changes, "its time is impossible: changed to the nearest possible one")
-	unreported := value{text: text, source: s, changes: new([]string), refused: new("")} // the change is noted above
+	// The check endTime finds the nearest possible time. Its own note for the report is discarded, in favour of the one above.
+	unreported := value{text: text, source: s, changes: new([]string), refused: new("")}
 	if nearest := endTime(unreported); nearest != nil {
 		return min(*parseCheckedTime(nearest), s.now)
 	}
