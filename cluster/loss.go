@@ -33,7 +33,7 @@ type sentMessages struct {
 
 // lossDetector counts the messages from other nodes to named actors of this one, and plans recoveries.
 type lossDetector struct {
-	received counterMap // numbers of messages by sentMessages.pair; few and small, so never deleted
+	received counterMap // message counts by sentMessages.pair; there are few counters, so they are never deleted
 
 	recoveryPlanned atomic.Bool
 	openRecoveries  atomic.Int32 // planned, or with OnLoss functions still running
@@ -43,7 +43,7 @@ type lossDetector struct {
 // ignoreLosses prevents recoveries for lost messages from a former member. Such a node may have been paused and still
 // send messages, because it does not know that others own its actors now.
 func (l *lossDetector) ignoreLosses(s *sentMessages) {
-	const moreThanSent = math.MaxInt64 / 2 // not MaxInt64, because later messages add to it
+	const moreThanSent = math.MaxInt64 / 2 // so no message ever seems missing; halved, because later messages add to it
 	l.received.counter(s.pair).Store(moreThanSent)
 }
 
@@ -66,7 +66,6 @@ func (n *Node) compareCounts(selected func(*Member) bool) {
 	all.Wait()
 }
 
-// compareCountWith sends the count to one member and waits for the confirmation.
 func (n *Node) compareCountWith(ctx context.Context, m *Member) {
 	count := m.sent.count.Load()
 	signal := &wirepb.Envelope{Type: signalSentCount, Body: binary.AppendVarint(nil, count), Tally: m.sent.pair}
@@ -85,7 +84,6 @@ func (n *Node) handleSentCount(env *wirepb.Envelope) {
 	}
 }
 
-// planRecovery plans a call of the OnLoss functions, unless one is planned already.
 func (n *Node) planRecovery() {
 	l := &n.lossDetector
 	if l.recoveryPlanned.Swap(true) {

@@ -32,7 +32,7 @@ type Node struct {
 
 	activations *activations
 	namedActors namedActors
-	spawning    sync.Map // process name -> *hostedActor, while the actor is starting; extendProps takes it from here
+	spawning    sync.Map // process name -> *hostedActor; a starting actor finds its own hostedActor here (extendProps)
 
 	pendingAsks    *pendingAsks   // asks of this node that wait for other nodes
 	askFilter      *askFilter     // drops repeated asks of other nodes
@@ -120,13 +120,13 @@ func (n *Node) start(ctx context.Context) error {
 
 // listen sets n.membership and starts remoting. Gossip does not know this node yet.
 func (n *Node) listen(ctx context.Context) error {
-	g, err := newMembership(n)
+	gossip, err := newMembership(n)
 	if err != nil {
 		return err
 	}
-	n.membership = g
-	if g.gossipBindPort != 0 { // test the port here, because memberlist's error would not wrap syscall.EADDRINUSE
-		if _, err := freePort(ctx, g.bindHost, g.gossipBindPort); err != nil {
+	n.membership = gossip
+	if gossip.gossipBindPort != 0 { // test the port here, because memberlist's error would not wrap syscall.EADDRINUSE
+		if _, err := freePort(ctx, gossip.bindHost, gossip.gossipBindPort); err != nil {
 			return fmt.Errorf("cluster: listen for gossip: %w", err)
 		}
 	}
@@ -137,14 +137,13 @@ func (n *Node) listen(ctx context.Context) error {
 		return err
 	}
 	n.system.EventStream.Subscribe(n.handleConnectionEnd)
-	selfMember := g.selfMember() // has the port that startRemoting has chosen
-	n.topology.Store(&topology{view: newView(g.id, []Member{selfMember})})
+	selfMember := gossip.selfMember() // has the port that startRemoting has chosen
+	n.topology.Store(&topology{view: newView(gossip.id, []Member{selfMember})})
 	go every(n.ctx, compareInterval, n.compareNewCounts) // detects lost messages
 	go every(n.ctx, answerMemory, n.askFilter.forgetOldAnswers)
 	return nil
 }
 
-// every calls f once in each interval, until ctx ends.
 func every(ctx context.Context, interval time.Duration, f func()) {
 	tick := time.NewTicker(interval)
 	defer tick.Stop()
@@ -230,7 +229,6 @@ func (n *Node) Stop(ctx context.Context) error {
 	return err
 }
 
-// close closes the connections and stops all goroutines.
 func (n *Node) close() {
 	n.cancel()
 	if n.remote != nil {

@@ -55,7 +55,7 @@ func (h *hostedActor) kill() {
 	if isLate {
 		h.node.log.Warn("an actor did not stop in time and was killed; its last changes may not be stored", "actor", h.name())
 	}
-	// If there is no mailbox yet, spawn is still running and will stop the actor itself.
+	// mailbox is nil if the actor has stopped already, or if it is still starting: then spawn stops it.
 	if mailbox := h.removeAndAnswerAsks(askResult{status: statusNotHere}); mailbox != nil {
 		h.node.system.Root.Stop(mailbox)
 	}
@@ -148,7 +148,6 @@ func (n *Node) flush() {
 	next()
 }
 
-// runFlushRound waits for the end of the previous round and runs the next one.
 func (n *Node) runFlushRound() {
 	r := &n.flushRounds
 	r.running.Lock()

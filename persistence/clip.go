@@ -18,7 +18,7 @@ var insertClip = query(`
 type NewClip struct {
 	ID       protocol.AnyID
 	User     protocol.UserID
-	Channel  protocol.ChannelID // voice channel in which it was recorded; may be deleted
+	Channel  protocol.ChannelID // voice channel in which it was recorded; it may no longer exist
 	Seconds  int
 	File     protocol.FileID
 	Filename string
@@ -115,7 +115,7 @@ func (db *DB) DeleteClip(ctx context.Context, clip protocol.AnyID, user protocol
 	at protocol.Instant) (protocol.FileID, error) {
 	var file protocol.FileID
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, lockAccount, user); err != nil {
+		if _, err := tx.Exec(ctx, lockAccount, user); err != nil { // lock the user before the file, to avoid a deadlock
 			return err
 		}
 		if err := tx.QueryRow(ctx, deleteClip, clip, user).Scan(&file); err != nil {

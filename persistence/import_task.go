@@ -98,7 +98,7 @@ func (db *DB) CreateImport(ctx context.Context, id protocol.AnyID, c protocol.Cr
 }
 
 // CreateSemaphoreImport stores a new import from the database of a Semaphore server. Clients show databaseName: the
-// address and the name of that database. If there is no file to upload, a worker begins to check the import.
+// address and the name of that database. If c announces no archive of files, the import skips UPLOADING and starts as CHECKING.
 func (db *DB) CreateSemaphoreImport(ctx context.Context, id protocol.AnyID, c protocol.CreateSemaphoreImport, databaseName string) (protocol.Import, error) {
 	return db.insertImport(ctx, id, protocol.CreateImport{
 		Source: protocol.ImportFromSemaphore, Name: databaseName, FileName: c.FileName, FileSize: c.FileSize, FileModifiedAt: c.FileModifiedAt,

@@ -72,7 +72,6 @@ var (
 
 var errNoNotification = protocol.NotFound("Notification not found")
 
-// scanShownNotification reads a row of selectShownNotifications.
 func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification, err error) {
 	var m protocol.NoticeMessage
 	var spans []byte

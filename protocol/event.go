@@ -100,16 +100,18 @@ type RemoveSockets struct {
 	PublicChannels []Topic `json:"i"`
 }
 
-// Prune asks an actor to send a node no more events, because the node has no socket in the actor's topic. Only nodes of
-// the previous release use Prune and Graft for this purpose. Actors of this release ignore Prune, so nodes also send an
-// empty Prune just to load an actor.
+// Prune has no effect on actors of this release, except that, like any message, it loads the actor. A periodic job sends
+// an empty Prune for that purpose.
+//
+// In the previous release, Prune asks an actor to send a node no more events, because the node has no socket in the
+// actor's topic.
 type Prune struct {
 	Node   string `json:"n"`
 	Serial Serial `json:"l"` // of the event that reached no socket
 }
 
-// Graft reverts Prune. The answer is *Done. The node waits for the answer before it confirms to a socket that the
-// socket has joined the topic, so that the socket misses no event.
+// Graft reverts Prune. Only nodes of the previous release send it. They wait for the answer, *Done, before they confirm
+// to a socket that it has joined the topic, so that the socket misses no event.
 type Graft struct {
 	Node string `json:"n"`
 }

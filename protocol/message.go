@@ -142,7 +142,7 @@ type PageGrant struct {
 	Limit    int             `json:"limit"`
 	Newer    bool            `json:"newer"`
 	Cursor   int64           `json:"cursor"` // the page has messages before this seq, or after it if Newer is set; 0: the first page
-	CursorID MessageID       `json:"after"`  // instead of Cursor, a message id that the client has sent as its token
+	CursorID MessageID       `json:"after"`  // if set, the page begins next to this message, and Cursor is ignored
 }
 
 // MessageNotInMemory is the owner's answer if it does not have the requested message in memory. The edge then reads the

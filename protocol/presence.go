@@ -19,8 +19,7 @@ type GetPresences struct {
 	UserIDs string `path:"userIds" json:"userIds"`
 }
 
-// MaxPresences is the largest number of users in one GetPresences. More ids do not fit into the 128 KiB that an HTTP
-// request line may have.
+// MaxPresences is the largest number of users in one GetPresences. The server ignores further ids.
 const MaxPresences = 4000
 
 // Presences says which users are online, by user id. For ListOnline it contains only the online users. For GetPresences

@@ -7,7 +7,7 @@ const (
 	MaxStartChannels = 2000
 	// MaxStartGroups limits the direct message groups. Start has those with the newest messages; dm.list returns all.
 	MaxStartGroups = 100
-	// MaxStartCalls is the largest number of calls.
+	// MaxStartCalls limits the running voice calls in Start.Calls.
 	MaxStartCalls = 50
 )
 

@@ -137,7 +137,7 @@ type Connected struct {
 	User     PublicUser `json:"u"`
 	Topics   []Topic    `json:"t"`
 	Version  int64      `json:"v"` // rises when the user actor learns that the topics may have changed
-	Checksum int64      `json:"r"` // differs for different topics
+	Checksum int64      `json:"r"` // a hash of Topics that does not depend on their order
 	// IsCurrent means that the actor has checked that Version did not rise while it read Topics. Actors of the previous
 	// release do not check this, so the connection must always send SyncTopics to them.
 	IsCurrent bool `json:"x,omitempty"`

@@ -46,7 +46,7 @@ func (a *Authenticator) IssueAccess(
 const operatorLifetime = 15 * time.Minute
 
 // IssueOperator returns an access token for commands that an administrator runs on this machine. The token acts as the
-// given instance owner, and may replace the owner's password. The session is a random id, because there is no login.
+// given instance owner. Unlike a normal token, it may reset that owner's password. It has no login, so its session id is random.
 func (a *Authenticator) IssueOperator(owner protocol.UserID, username string) (string, error) {
 	return sign(a.cfg.AccessSecret, accessClaims{
 		Username: username, Role: protocol.RoleOwner, Session: protocol.NewRandomID[struct{}]().String(), Operator: true,
@@ -72,7 +72,6 @@ func (a *Authenticator) newClaims(user protocol.UserID, lifetime time.Duration) 
 	}
 }
 
-// sign returns the token with the given claims.
 func sign(secret []byte, claims jwt.Claims) (string, error) {
 	token, err := jwt.NewWithClaims(jwt.SigningMethodHS256, claims).SignedString(secret)
 	if err != nil {
@@ -157,7 +156,6 @@ func (a *Authenticator) parse(token string, into jwt.Claims, secret []byte, expi
 	return nil
 }
 
-// parseIDs returns the id of the user and the id of the token.
 func parseIDs(c jwt.RegisteredClaims) (user protocol.UserID, id protocol.AnyID, err error) {
 	if err := user.UnmarshalText([]byte(c.Subject)); err != nil {
 		return user, id, errInvalidToken

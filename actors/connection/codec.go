@@ -19,7 +19,6 @@ type codec interface {
 	greeting(ctx context.Context, l *loginAttempt) ([]byte, error)
 	// loginFailed informs the client. It closes the connection if the client may not try again on the same socket.
 	loginFailed(c *conn, err error)
-	// loginTimedOut closes a connection that did not log in in time.
 	loginTimedOut(c *conn)
 	// sendResult and sendError answer a request, if the client wants an answer.
 	sendResult(c *conn, r *request)

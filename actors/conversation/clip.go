@@ -9,8 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// PostClip sends a message with a clip, a video cut from the caller's recording of a call. The permission must be checked
-// first. The message is automatic: it does not count as read by the caller, who may not be viewing the conversation.
+// PostClip sends a message with a clip, a video cut from the caller's recording of a call. The actor must first check that
+// t.Caller may write here. The message creates no notifications and no receipt: its author may be looking elsewhere.
 func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error) {
 	if err := s.rules.CheckExists(); err != nil {
 		return turn.Outcome{}, err
@@ -18,8 +18,8 @@ func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 	author := t.Caller.UserID
 	var clip *persistence.ClipToPost
 	return s.loadThenRun(loadJob{
-		queue:  queueKey{author: author}, // the author's messages keep their order
-		caller: t.Caller, needs: protocol.MessageSend.Permission,
+		queue:  queueKey{author: author},                         // the author's messages keep their order
+		caller: t.Caller, needs: protocol.MessageSend.Permission, // checked again after the load
 		load: func(ctx context.Context) (err error) {
 			clip, err = s.storage.db.ClipToPost(ctx, m.Clip, author)
 			return err

@@ -16,7 +16,6 @@ func (d *Dispatcher) listNotifications(c command[protocol.ListNotifications]) (p
 	return d.cfg.DB.Notifications(c, c.Caller.UserID, unreadOnly, valueOr(c.Req.Limit, defaultNotificationLimit), valueOr(c.Req.Offset, 0))
 }
 
-// debugSubscriptions returns the caller's push subscriptions. Only instance owners may use it.
 func (d *Dispatcher) debugSubscriptions(c command[protocol.None]) (protocol.DebugSubscriptions, error) {
 	if !c.Caller.Owner {
 		return protocol.DebugSubscriptions{}, protocol.ErrDebugOwners
@@ -98,7 +97,6 @@ func (d *Dispatcher) testPush(c command[protocol.None]) (protocol.PushTested, er
 	return protocol.PushTested{Success: sent > 0, Sent: sent, Failed: failed, Message: message}, err
 }
 
-// debugPush is testPush for instance owners who debug the server.
 func (d *Dispatcher) debugPush(c command[protocol.None]) (protocol.PushTested, error) {
 	if !c.Caller.Owner {
 		return protocol.PushTested{}, protocol.ErrDebugOwners

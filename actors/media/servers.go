@@ -91,7 +91,6 @@ func (s *Servers) Configured() bool {
 	return own != nil && own.Configured()
 }
 
-// isExternal reports whether all nodes use one external media server, which the operator runs.
 func (s *Servers) isExternal() bool {
 	own := s.OwnServer()
 	return own != nil && own.ExternalURL() != ""
@@ -198,8 +197,8 @@ func (s *Servers) SignalURL() string {
 	return cmp.Or(s.OwnServer().ExternalURL(), protocol.SignalURL(s.cfg.PublicURL))
 }
 
-// Token returns a signed token with which a user joins a room. grant comes from the room's actor. Its ticket is a random id
-// that becomes invalid when the user's login ends.
+// Token returns a signed token with which a user joins a room. grant is the permission from the room's actor. The token
+// includes grant.Ticket, a random id that becomes invalid when the user's login ends.
 func (s *Servers) Token(room, identity, name string, grant *protocol.VoiceGrant, expires time.Time) (string, error) {
 	return s.OwnServer().Sign(sfu.Token{
 		Identity: identity, Name: name, Room: room, Muted: grant.Muted, Ticket: grant.Ticket.String(), Expires: expires,

@@ -31,7 +31,6 @@ func (a *activation[S]) serveWhenLoaded(r request) {
 	}
 }
 
-// enqueue appends a request to a queue, or refuses it when the queue is full.
 func enqueue(queue []request, r request) []request {
 	if len(queue) >= maxWaiting {
 		r.reply(nil, errQueueFull)
@@ -50,13 +49,13 @@ func (a *activation[S]) serve(r request) {
 		return
 	}
 	t := a.newTurn()
-	if cmd, ok := r.msg.(protocol.AnyCommand); ok { // other actors need no permission
+	if cmd, ok := r.msg.(protocol.AnyCommand); ok { // only commands of clients need a permission, messages of actors do not
 		t.Caller = cmd.By()
 		if h.has(RunsOnce) || h.successReply() != nil { // successReply: a structural command that replies only "success"
 			t.Owner.Command = int64(cmd.CommandID()) // Postgres stores it with the change, so that a repetition is recognized
 		}
-		// A command can remove its own caller's permission. If the caller then repeats it, authorize refuses it, and
-		// successIfStored turns that refusal into success.
+		// A command can remove its own caller's permission. If the caller repeats it, authorize refuses it although it has
+		// succeeded. So successIfStored wraps the reply, and turns the refusal into success if the command is in Postgres.
 		if !a.authorize(t, h.op, request{r.msg, a.successIfStored(h, t.Owner, r.reply)}) {
 			return
 		}
@@ -80,7 +79,6 @@ func (a *activation[S]) serve(r request) {
 	}
 }
 
-// handleStructural calls a structural handler and performs its outcome.
 func (a *activation[S]) handleStructural(h *handler[S], t Turn, r request) {
 	if h.has(NeedsAcknowledgement) {
 		a.changeCount++
@@ -90,13 +88,13 @@ func (a *activation[S]) handleStructural(h *handler[S], t Turn, r request) {
 	span, reply := a.startSpan(r.msg, a.successIfStored(h, t.Owner, replyToAllRepeats))
 	out, err := h.run(a.state, t, r.msg)
 	out.span = span
-	if h.has(NeedsAcknowledgement) && out.Commit != nil {
+	if h.has(NeedsAcknowledgement) && out.Commit != nil { // after the reply, record the acknowledgement or plan a resend
 		out.Commit, reply = a.finishDeliveryAfterReply(t.Owner.Change, out.Commit, reply)
 	}
 	a.perform(out, err, structural, reply)
 }
 
-// startSpan begins the span of a request. The reply function that it returns ends the span.
+// startSpan begins the tracing span of a request. The reply function that it returns ends the span.
 func (a *activation[S]) startSpan(msg any, reply replyFunc) (trace.Span, replyFunc) {
 	cmd, ok := msg.(protocol.AnyCommand)
 	if !ok || cmd.TraceParent() == "" {

@@ -40,7 +40,7 @@ func admitMembers(id protocol.GroupID, members []protocol.UserID) turn.Outcome {
 		Asks: []turn.Ask{{Kind: protocol.KindDM, ID: id.String(), Msg: &protocol.GroupOpened{Users: members}}},
 		OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 			err := answers[0].Err
-			if errors.Is(err, protocol.NotFound("")) { // the last member has just left, so the client should repeat the request
+			if errors.Is(err, protocol.NotFound("")) { // the last member has just left the group; the client should retry
 				err = protocol.ErrUnavailable
 			}
 			return turn.Outcome{Reply: &protocol.DirectGrant{ID: id}}, err
@@ -48,7 +48,7 @@ func admitMembers(id protocol.GroupID, members []protocol.UserID) turn.Outcome {
 	}
 }
 
-// notifyGroups informs the groups that one member has blocked or unblocked the other. It replies after they answer.
+// notifyGroups tells two-person groups that one of their users has blocked or unblocked the other. It replies after they answer.
 func (s *State) notifyGroups(groups []protocol.GroupID, blocked bool) turn.Outcome {
 	success := turn.Outcome{Reply: &protocol.Success{Success: true}}
 	out := success // this reply is sent if there are no Asks

@@ -26,7 +26,7 @@ const (
 	searchChannels  = 100
 	privateMessages = 2000   // messages of the private channel
 	vocabularySize  = 30_000 // number of different words in the messages
-	rareAuthor      = 9      // index of the user who has sent three of the messages
+	rareAuthor      = 9      // index of the user who has sent only three of the public messages
 	// Each kind of query runs maxQueries times, but no longer than maxQuerySeconds.
 	maxQueries       = 200
 	maxQuerySeconds  = 6
@@ -171,11 +171,11 @@ func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
 	return private
 }
 
-// sentence returns a text of about a hundred characters.
+// sentence returns a text of about a hundred characters. It always begins with the most frequent word.
 func sentence(random *rand.Rand) string {
 	words := []string{word(0)}
 	for range 6 + random.IntN(22) {
-		// Approximately the quantile function of Zipf's law.
+		// The probability of a rank is roughly proportional to 1/rank (Zipf's law).
 		rank := int(math.Pow(vocabularySize, random.Float64())) - 1
 		words = append(words, word(rank))
 	}

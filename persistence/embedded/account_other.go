@@ -12,6 +12,6 @@ import (
 // stops the server: see stopOrphan.
 func dieWithParent(*syscall.SysProcAttr) {}
 
-// shareDir runs the program in dir. Only Linux has names for files in an inherited directory (/proc/self/fd/3/...).
-// Elsewhere the account must be able to pass through the parents of dir, and the program does not start if it cannot.
+// shareDir makes dir the program's working directory. Unlike on Linux, the user that the program runs as needs permission
+// to enter all parent directories of dir. Without it, the program does not start.
 func shareDir(cmd *exec.Cmd, dir *os.File) { cmd.Dir = dir.Name() }

@@ -18,7 +18,7 @@ var unityMatrix = [9]int32{0x10000, 0, 0, 0, 0x10000, 0, 0, 0, 0x40000000}
 func box(fields mp4.IImmutableBox, inside ...[]byte) []byte {
 	var b bytes.Buffer
 	if _, err := mp4.Marshal(&b, fields, mp4.Context{}); err != nil {
-		panic(err) // the library does not know this type, or a length differs from its slice
+		panic(err) // a bug: the library does not know this box type, or a count field does not match its slice
 	}
 	name := fields.GetType()
 	return rawBox(string(name[:]), append([][]byte{b.Bytes()}, inside...)...)
@@ -30,8 +30,8 @@ func rawBox(name string, parts ...[]byte) []byte {
 	return append(boxHeader(name, len(content)), content...)
 }
 
-// tableBox encodes a box whose content is flags, count and a long list of numbers, faster than the library would. count is the
-// number of table entries, each of which can span several numbers. The stsz box has a sample size there instead.
+// tableBox encodes a box that contains flags, count and numbers, in this order. For long lists it is faster than the library.
+// count is usually the number of table entries: 3 entries of 2 numbers each give a count of 3 and 6 numbers.
 func tableBox(name string, flags uint32, count int, numbers []uint32) []byte {
 	content := binary.BigEndian.AppendUint32(make([]byte, 0, 8+4*len(numbers)), flags)
 	content = binary.BigEndian.AppendUint32(content, uint32(count))

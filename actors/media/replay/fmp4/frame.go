@@ -99,7 +99,7 @@ func (d *Depacketizer) Push(timestamp uint32, payload []byte) (done *Frame, lost
 	}
 	var nals h264.AVCC
 	complete, err := d.packet.Unmarshal(payload)
-	if err == nil && len(complete) > 0 { // otherwise the next payload continues a NAL unit
+	if err == nil && len(complete) > 0 { // complete is empty while the rest of a fragmented NAL unit is still to come
 		err = nals.Unmarshal(complete)
 	}
 	if err != nil {
@@ -111,7 +111,7 @@ func (d *Depacketizer) Push(timestamp uint32, payload []byte) (done *Frame, lost
 	return done, lost
 }
 
-// PacketsLost must be called before Push if packets before the next one are missing.
+// PacketsLost reports a gap in the packets; call it before the next Push. The frames on both sides of the gap count as lost.
 func (d *Depacketizer) PacketsLost() {
 	d.packetsMissing = true
 	d.markDamaged()

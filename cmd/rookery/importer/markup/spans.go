@@ -38,7 +38,7 @@ func (w *SpanWriter) endText() {
 	}
 }
 
-// Plain returns the texts of spans, with the names of what they mention.
+// Plain joins the texts of spans. For a mention it uses Span.Text, the text to show if the mentioned record is unknown.
 func Plain(spans []importer.Span) string {
 	var b strings.Builder
 	for _, s := range spans {
