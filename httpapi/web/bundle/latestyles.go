@@ -47,7 +47,7 @@ func styleScript(path string) (string, error) {
 		return "", err
 	}
 	rules := strings.TrimSpace(string(result.OutputFiles[0].Contents))
-	rules = localClass.ReplaceAllString(rules, "."+filepath.Base(folder)+"$1") // .embed_title in the folder view becomes .viewembed_title
+	rules = localClass.ReplaceAllString(rules, "."+filepath.Base(folder)+"$1") // in view/, .embed_title becomes .viewembed_title
 	classes := map[string]string{}
 	for _, match := range localClass.FindAllStringSubmatch(rules, -1) {
 		fullName, sourceName := match[1], match[2]
