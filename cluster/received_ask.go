@@ -61,7 +61,7 @@ func (a *receivedAsk) answer(result askResult) {
 	} else {
 		n := a.actor.node
 		n.sendAnswer(a.remoteAsker, result)
-		n.askFilter.recordAnswered(a) // does not block a retry after an error, because a retry has a new id
+		n.askFilter.recordAnswered(a)
 	}
 	a.actor.removeAnswered(a)
 }
@@ -107,8 +107,9 @@ func Replier(ctx actor.Context) func(value any, err error) {
 // repetition while the answer is on its way.
 const answerMemory = 2 * time.Second
 
-// askFilter recognizes repeated asks of other nodes. The asking node repeats an ask until it gets the answer. The actor
-// receives only the first message. If the answer gets lost, the actor also receives a repetition after answerMemory.
+// askFilter recognizes repeated asks of other nodes. The asking node resends an ask, with the same id, until it gets the
+// answer. The actor receives only the first copy. If the answer gets lost, it receives another after answerMemory.
+// A new try after an answer such as statusNotHere has a new id, so the filter lets it pass.
 type askFilter struct {
 	mu         sync.Mutex
 	answeredAt map[askID]time.Time // zero: not answered yet

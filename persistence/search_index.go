@@ -64,7 +64,7 @@ var (
 			(SELECT array_agg(f.file_type) FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id)
 		FROM ` + messagesInRange)
 
-	// selectSegmentEnd returns the seq before the first message that is preceded by at least $4 bytes of text, or else $3.
+	// selectSegmentEnd adds up the text sizes from seq $2 on. It returns the seq at which they reach $4 bytes, or else $3.
 	selectSegmentEnd = query(`
 		SELECT coalesce(min(seq) - 1, $3) FROM (
 			SELECT seq, sum(octet_length(search_text)) OVER (ORDER BY seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS text_before

@@ -35,7 +35,7 @@ type segment struct {
 	firstSeq     int64
 	shards       int
 	newest       protocol.Instant // time of the newest message
-	terms        *searchTerms     // of the query, for the version of the segment
+	terms        *searchTerms     // the terms of the query, in the form in which this segment has them
 
 	whole candidates // have all terms
 	part  candidates // have all of terms.part, but not all of terms.whole
@@ -52,7 +52,7 @@ func (s *search) scanSegment(row pgx.CollectableRow) (seg segment, err error) {
 	err = row.Scan(&seg.conversation, &seg.firstSeq, &seg.shards, &seg.newest, &version)
 	seg.whole.newest, seg.part.newest = seg.newest, seg.newest
 	seg.terms = &s.terms
-	if version < fulltext.Version {
+	if version < fulltext.Version { // an earlier release built the segment, and indexed other terms for the same text
 		seg.terms = &s.termsVersion0
 	}
 	return seg, err
@@ -74,13 +74,11 @@ func (s *search) searchSegments(ctx context.Context) error {
 	return nil
 }
 
-// shardKey identifies a shard of the index.
 type shardKey struct {
 	segment messageKey // the first message of the segment
 	number  int
 }
 
-// shardOf returns the shard of the segment that has a term.
 func (seg *segment) shardOf(term fulltext.Term) shardKey {
 	return shardKey{messageKey{seg.conversation, seg.firstSeq}, fulltext.ShardOf(term, seg.shards)}
 }

@@ -99,7 +99,7 @@ func (s *State) listVoice(turn.Turn, protocol.ListVoice) (turn.Outcome, error) {
 
 // checkVoice answers the voice room, which asks which of the given users are allowed in the call.
 func (s *State) checkVoice(t turn.Turn, request *protocol.CheckVoice) (turn.Outcome, error) {
-	s.call.HasStarted = true // the voice room exists, so accessChanged must inform it from now on
+	s.call.HasStarted = true // the voice room exists, and must learn from now on when permissions change
 	isInstanceOwner := func(u protocol.UserID) bool { return slices.Contains(request.Owners, u) }
 	ordinaryUsers := slices.DeleteFunc(slices.Clone(request.Users), isInstanceOwner)
 	return s.withAccess(t, ordinaryUsers, func(turn.Turn) (turn.Outcome, error) {
@@ -149,7 +149,6 @@ func (s *State) checkClipTarget(t turn.Turn, m *protocol.CheckClipTarget) (turn.
 	})
 }
 
-// postClip sends a message that shows a clip. Its author is the user who owns the clip.
 func (s *State) postClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error) {
 	return s.runAsPoster(t, protocol.Caller{UserID: m.User, Owner: m.Owner}, func(t turn.Turn) (turn.Outcome, error) {
 		return s.conversation.PostClip(t, m)

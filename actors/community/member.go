@@ -98,7 +98,6 @@ func authorizeMemberRead[Req any](s *State, _ turn.Turn, _ Req) (turn.Outcome, e
 	return turn.Outcome{Reply: &protocol.MembersGrant{CommunityID: s.id}}, nil
 }
 
-// reloadRetryDelay is the pause after a failed read of a membership.
 const reloadRetryDelay = time.Second
 
 // reloadMember reads a membership that another actor has changed in Postgres. If the read fails, a timer retries it.
@@ -126,7 +125,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 		}
 		return s.memberRemoved(t, user, nil /* aliases */, nil /* success */, events...)
 	}
-	before, couldRead := s.roster.actions(user), s.canRead(user)
+	oldActions, couldRead := s.roster.actions(user), s.canRead(user)
 	for _, members := range s.privateMembers {
 		delete(members, user)
 	}
@@ -140,7 +139,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	for _, c := range rows.PrivateChannels {
 		s.recordPrivateMember(c, user)
 	}
-	if lost := before &^ s.roster.actions(user); lost != 0 {
+	if lost := oldActions &^ s.roster.actions(user); lost != 0 {
 		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{}))
 		out.MoveSockets = s.updateRooms(user, couldRead)
 		return out, err
@@ -251,12 +250,12 @@ func (s *State) endMembership(
 	})
 }
 
-// outranks reports whether the caller has a higher rank than a member. Transactions refuse to act on instance owners.
+// outranks reports whether the caller has a higher rank than a member, or is an instance owner. It does not check
+// whether the member is an instance owner: package persistence does that.
 func (s *State) outranks(caller protocol.Caller, member protocol.UserID) bool {
 	return caller.Owner || s.roster.rank(caller.UserID) > s.roster.rank(member)
 }
 
-// isLastAdmin reports whether a user is the only member with the role Community Admin.
 func (s *State) isLastAdmin(user protocol.UserID) bool {
 	admin, _ := s.roleNamed(rules.RoleCommunityAdmin) // zero if there is none; then nobody has it
 	return slices.Contains(s.roster.rolesOf(user), admin.ID) && s.roster.membersWithRole(admin.ID) == 1

@@ -33,7 +33,6 @@ type roleSet struct {
 // noRoles is the role set of users who are not members.
 var noRoles = &roleSet{rank: rules.RankNone}
 
-// roleRights are the actions and the rank that a role gives.
 type roleRights struct {
 	actions protocol.ActionSet
 	rank    int
@@ -77,7 +76,6 @@ func (r *roster) updateRights(roles []protocol.Role) {
 	}
 }
 
-// computeRights sets the actions and the rank to what the roles give together.
 func (s *roleSet) computeRights(rights map[protocol.RoleID]roleRights) {
 	s.actions, s.rank = 0, rules.RankNone
 	for _, id := range s.roles {
@@ -86,7 +84,6 @@ func (s *roleSet) computeRights(rights map[protocol.RoleID]roleRights) {
 	}
 }
 
-// setWithRoles returns the role set with these roles, and creates it if necessary.
 func (r *roster) setWithRoles(roles []protocol.RoleID) *roleSet {
 	roles = slices.Clone(roles)
 	slices.SortFunc(roles, func(a, b protocol.RoleID) int { return bytes.Compare(a[:], b[:]) })
@@ -133,14 +130,12 @@ func (r *roster) remove(user protocol.UserID) {
 	r.releaseSet(set)
 }
 
-// releaseSet decrements the number of members of a role set, and deletes the set when no member has it any more.
 func (r *roster) releaseSet(set *roleSet) {
 	if set.members--; set.members == 0 {
 		delete(r.sets, keyOf(set.roles))
 	}
 }
 
-// membersWithRole returns how many members have a role.
 func (r *roster) membersWithRole(role protocol.RoleID) int {
 	n := 0
 	for _, set := range r.sets {
@@ -175,8 +170,8 @@ const (
 	// nameOrderLifetime. Smaller communities read it for every request, which takes about a millisecond.
 	largeCommunitySize = 1000
 	nameOrderLifetime  = 2 * time.Minute
-	// listLifetime is how long a memberList is reused if so many members are online that clients get no presence events
-	// and poll the list instead.
+	// When very many members are online, clients get no presence events and poll the memberList instead. The community
+	// then reuses the list for listLifetime.
 	listLifetime = time.Second
 )
 
@@ -266,7 +261,7 @@ func (r *roster) groupsOfRoleSets(headings []protocol.Role, noRole int) map[*rol
 // rolesByRank returns the roles in the order of the headings: Community Admin, Moderator, custom roles by age, Member.
 func (s *State) rolesByRank() []protocol.Role {
 	sortKey := func(r protocol.Role) int {
-		if r.IsDefault && r.Name == rules.RoleMember { // last: the keys of all other roles are negative
+		if r.IsDefault && r.Name == rules.RoleMember { // after the custom roles, which have the same rank
 			return 1
 		}
 		return -rules.Rank(r) // the highest rank first

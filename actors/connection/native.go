@@ -16,7 +16,6 @@ import (
 // payload and N the number of an event.
 type native struct{}
 
-// Errors for clients.
 var (
 	errUnknownOp = &protocol.Error{Code: protocol.CodeMethodNotFound, Message: "Unknown operation"}
 	errRESTOnly  = &protocol.Error{
@@ -72,7 +71,6 @@ func (c *conn) closeWithStandardReason(code ws.StatusCode) {
 	c.close(code, rookeryws.CloseReason(code))
 }
 
-// closeForBadFrame closes the connection and says what is wrong with the client's frame.
 func (c *conn) closeForBadFrame(err error) {
 	reason := rookeryws.CloseReason(rookeryws.CloseBadFrame)
 	if e, ok := errors.AsType[*rookeryws.Error](err); ok {
@@ -81,7 +79,6 @@ func (c *conn) closeForBadFrame(err error) {
 	c.close(rookeryws.CloseBadFrame, reason)
 }
 
-// onHello sets the options of the session and starts the login.
 func (c *conn) onHello(r *rookeryws.Request) {
 	hello, err := rookeryws.DecodeHello(r.D)
 	if c.state != stateAwaitingLogin {
@@ -113,7 +110,7 @@ func nativeResumeRequest(h *rookeryws.Resume) *resumeRequest {
 	if h == nil {
 		return nil
 	}
-	r := &resumeRequest{lastEvent: h.N, positions: h.At}
+	r := &resumeRequest{lastEvent: h.N, positions: h.At} // positions are used only if the session is lost
 	if token, ok := strings.CutPrefix(h.Session, sessionPrefix); ok {
 		r.key, r.validKey = parseSessionToken(token)
 	}

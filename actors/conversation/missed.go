@@ -15,11 +15,13 @@ func (s *State) replyWithMissedEvents(t turn.Turn, request *protocol.AskMissed) 
 	}
 	answer.HasAllMessages = true
 	var changes []change
-	if request.LastChange.Epoch >= s.changes.mark.FirstRevEpoch { // otherwise the client's rev is from before a crash
+	// After a crash, revs start at 1 again in the epoch FirstRevEpoch. A rev from an earlier epoch is useless.
+	if request.LastChange.Epoch >= s.changes.mark.FirstRevEpoch {
 		changes, answer.HasAllChanges = s.changes.since(request.LastMessage.Seq, request.LastChange.Rev)
 	}
 	rev := max(request.LastChange.Rev, 0) // negative: the client does not know it
 	if !answer.HasAllChanges {
+		// Send at least the missed thread replies, which count as changes, and the changes after them.
 		changes, rev = s.changes.sinceReplyAfter(request.LastMessage.Seq)
 	}
 	answer.Events = s.missedEvents(t.Owner.Epoch, request.LastMessage.Seq, rev, changes)
@@ -34,13 +36,14 @@ func (s *State) hasAllSince(epoch int64, lastMessage protocol.SeqMark, lastChang
 	return isPlausible && isInMemory && s.changes.sawOnlyStored(lastMessage)
 }
 
-// missedEvents merges the changes with the messages after afterSeq, oldest first. rev is the rev just before the changes.
-func (s *State) missedEvents(epoch, afterSeq, rev int64, changes []change) (events []protocol.MissedEvent) {
+// missedEvents merges changes with the messages after clientSeq, in the order in which they happened. Each event
+// carries the rev that the client has reached with it. The parameter rev is the one just before the first change.
+func (s *State) missedEvents(epoch, clientSeq, rev int64, changes []change) (events []protocol.MissedEvent) {
 	stream := s.topic().String()
 	add := func(name string, payload []byte, seq int64) {
 		events = append(events, protocol.MissedEvent{Name: name, Payload: payload, Stream: stream, Epoch: epoch, Seq: seq, Rev: rev})
 	}
-	messages := s.recent.list[s.recent.indexAfter(afterSeq):]
+	messages := s.recent.list[s.recent.indexAfter(clientSeq):]
 	addMessagesUpTo := func(seq int64) {
 		for len(messages) > 0 && messages[0].msg.Seq <= seq {
 			add(s.newMessageEventName(), messages[0].payload(), messages[0].msg.Seq)
@@ -49,8 +52,8 @@ func (s *State) missedEvents(epoch, afterSeq, rev int64, changes []change) (even
 	}
 	for _, c := range changes {
 		addMessagesUpTo(c.afterSeq)
-		replySeq := c.replySeq()
-		if clientHasReply := replySeq != 0 && replySeq <= afterSeq; clientHasReply {
+		replySeq := c.replySeq() // 0 unless the change is a new thread reply
+		if clientHasReply := replySeq != 0 && replySeq <= clientSeq; clientHasReply {
 			continue
 		}
 		rev = c.rev

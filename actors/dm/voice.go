@@ -64,7 +64,6 @@ func (s *State) checkClipTarget(t turn.Turn, m *protocol.CheckClipTarget) (turn.
 	return turn.Outcome{}, s.conversation.CheckSend(t)
 }
 
-// postClip sends a message that shows a clip. Its author is the user who owns the clip.
 func (s *State) postClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error) {
 	t, err := s.asMember(t, m.User)
 	if err != nil {

@@ -165,7 +165,6 @@ func (l *loop) run() {
 	}
 }
 
-// handleEvents handles what epoll has reported for a descriptor.
 func (l *loop) handleEvents(fd int, events uint32) {
 	if fd == l.wakeFD {
 		l.checkPendingFlags()
@@ -186,12 +185,12 @@ func (l *loop) handleEvents(fd int, events uint32) {
 }
 
 // read reads the socket once and processes the data. A closing socket discards the data and waits for the end of the
-// connection. A paused socket is not read unless its connection is broken: read tells epoll to stop reporting its data.
+// connection. A paused socket is read only if its connection is broken.
 func (l *loop) read(s *Socket, isBroken bool) {
 	s.mu.Lock()
 	isClosing := s.isAny(closing)
 	if s.isAny(paused|tooManyReplies) && !isClosing && !isBroken {
-		s.flags |= readDisarmed
+		s.flags |= readDisarmed // epoll stops reporting the unread data, until checkFlags clears this flag
 		s.setEpollEvents()
 		s.mu.Unlock()
 		return
@@ -249,7 +248,7 @@ func (l *loop) checkFlags(s *Socket) {
 	if s.fd < 0 { // released
 		return
 	}
-	if s.reportClose() {
+	if mayRelease := s.reportClose(); mayRelease {
 		l.release(s)
 		return
 	}

@@ -57,7 +57,7 @@ type activation[S any] struct {
 	structuralRunning bool
 	recentCommands    *commandCache // nil when empty
 
-	changeCount    uint32  // changes of this activation that others must acknowledge
+	changeCount    uint32  // counter for numbering the changes that others must acknowledge
 	unacknowledged []int64 // numbers of stored changes that others have not acknowledged
 
 	pendingWork atomic.Int64 // number of writes, goroutines and so on that have not finished
@@ -75,7 +75,6 @@ type request struct {
 // replyFunc answers a request. It may run on any goroutine. Several methods wrap a replyFunc to add work around the reply.
 type replyFunc = func(value any, err error)
 
-// noReply is the reply function of turns that nobody requested.
 func noReply(any, error) {}
 
 // callback is a message that an activation sends to itself. It carries a function to run on the actor's goroutine.
@@ -103,7 +102,7 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 		if a.cancelLoad != nil {
 			a.cancelLoad()
 		}
-	case *protocol.Prune: // a periodic job sends it only to start the activation, so there is nothing more to do
+	case *protocol.Prune: // ignored; a periodic job sends this message just to start the activation
 	case *protocol.Graft: // obsolete, but during a rolling upgrade older nodes still send it and wait for a reply
 		cluster.Replier(ctx)(&protocol.Done{}, nil)
 	case actor.SystemMessage, actor.AutoReceiveMessage: // other messages of protoactor-go
@@ -113,7 +112,6 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 	a.stopIfDone()
 }
 
-// load reads the state on another goroutine. finishLoad gets the result.
 func (a *activation[S]) load() {
 	ctx, cancel := context.WithTimeout(context.Background(), loadTimeout)
 	a.cancelLoad = cancel
@@ -260,7 +258,6 @@ func (a *activation[S]) newTurn() Turn {
 	return Turn{Now: protocol.InstantOf(now()), Self: a.origin(), Owner: a.owner(), Node: a.env.Node.ID()}
 }
 
-// origin returns the kind and id of the actor.
 func (a *activation[S]) origin() protocol.Origin { return protocol.Origin{Kind: a.kind.Name, ID: a.id} }
 
 // owner identifies the activation to package persistence, which checks its lease with every write.
@@ -281,8 +278,8 @@ func (a *activation[S]) clientError(err error) error {
 	switch {
 	case errors.Is(err, persistence.ErrFenced): // a newer activation has the lease; package cluster retries there
 		return cluster.ErrMoving
-	case errors.Is(err, persistence.ErrAlreadyDone): // a repeated command; successIfStored turns this error into success
-		return protocol.ErrUnavailable
+	case errors.Is(err, persistence.ErrAlreadyDone): // a repeated command that is already stored
+		return protocol.ErrUnavailable // successIfStored replaces this with success if the operation's reply has no data
 	case persistence.IsUnreachable(err):
 		a.log().Warn("Postgres is unreachable, the request failed and the caller may repeat it", "error", err)
 		return protocol.ErrUnavailable

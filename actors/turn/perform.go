@@ -49,7 +49,6 @@ func (a *activation[S]) startTimer(t Timer) {
 	time.AfterFunc(t.After, func() { root.Send(self, msg) })
 }
 
-// postAfter is post after a delay.
 func (a *activation[S]) postAfter(delay time.Duration, run func(a *activation[S])) {
 	a.startTimer(Timer{After: delay, Msg: &callback[S]{run}})
 }

@@ -20,6 +20,7 @@ func (s *setup) insertUsers(ctx context.Context) {
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))
 	s.insertMembers(ctx, db, allUsers)
+	// Sender i is the only member of the channel own<i>. The channels plain<i> have no members: bench writes to them with SQL.
 	s.senderChannels = s.insertChannels(ctx, db, "own", senders, func(i int) []user { return s.users[i : i+1] })
 	s.emptyChannels = s.insertChannels(ctx, db, "plain", senders, func(int) []user { return nil })
 	s.historyChannel = s.insertChannels(ctx, db, "archive", 1, func(int) []user { return s.users[:readers] })[0]

@@ -122,7 +122,7 @@ func (l *loader) copyRows(ctx context.Context, e entry) error {
 	if slices.Contains(l.archive.UnknownTables, name) {
 		return nil
 	}
-	i := slices.IndexFunc(l.archive.Tables, func(t Table) bool { return t.Name == name }) // Check ensured i >= 0
+	i := slices.IndexFunc(l.archive.Tables, func(t Table) bool { return t.Name == name }) // Archive.Check ensured i >= 0
 	if _, err := l.tx.Conn().PgConn().CopyFrom(ctx, e.content, l.archive.Tables[i].copySQL("FROM STDIN")); err != nil {
 		return fmt.Errorf("restore table %s: %w", name, err)
 	}

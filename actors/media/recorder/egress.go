@@ -77,7 +77,7 @@ func (r *Recorder) stopImport(id protocol.AnyID) {
 	if rec == nil {
 		return
 	}
-	<-rec.started
+	<-rec.started // wait until the start has succeeded or failed
 	if rec.backend != nil {
 		rec.backend.Release()
 	}

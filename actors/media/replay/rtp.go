@@ -71,9 +71,9 @@ func (r *reorderBuffer) push(p *rtp.Packet, deliver func(p *rtp.Packet, lost boo
 	if !r.started {
 		r.started, r.next, r.held = true, p.SequenceNumber, map[uint16]*rtp.Packet{}
 	}
-	ahead := p.SequenceNumber - r.next
+	ahead := p.SequenceNumber - r.next // wraps around for an earlier packet
 	switch {
-	case ahead >= 1<<15: // negative as an int16, so late or a duplicate: LiveKit never restarts at a lower number
+	case ahead >= 1<<15: // late or a duplicate. It is not a restart, because LiveKit never restarts at a lower number
 		return
 	case ahead >= restartJump:
 		r.next, r.held = p.SequenceNumber+1, map[uint16]*rtp.Packet{}

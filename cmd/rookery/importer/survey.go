@@ -42,7 +42,8 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 	}
 	messages := found.counts[KindMessage]
 	// The unit of Size is the work of reading one record. Storing a message costs about 2 units, and indexing it about 0.1.
-	// Both steps repeat, because an interrupted import may be continued with a newer export, which has more messages.
+	// After an interruption both steps run again even if they were complete (Repeats), because the import may be
+	// continued with a newer export, which has more messages.
 	job.Steps = append(job.Steps,
 		Step{Name: "messages", Size: 2 * messages, Run: storeMessages(source), DeletesInput: true, Repeats: true},
 		Step{Name: "search index", Size: messages / 10, Run: UpdateSearch, Repeats: true})
@@ -56,7 +57,10 @@ func readPart(source Source, p Part, records int64) Step {
 		if err != nil {
 			return err
 		}
-		w.toRecords = func(done int64) int64 { return int64(float64(done) / float64(max(p.Size, 1)) * float64(records)) }
+		w.toRecords = func(done int64) int64 { // sources report progress in the unit of Part.Size, steps in records
+			fractionRead := float64(done) / float64(max(p.Size, 1))
+			return int64(fractionRead * float64(records))
+		}
 		if err := p.Read(ctx, w); err != nil {
 			return err
 		}

@@ -157,7 +157,7 @@ func (s *Source) convertUser(u *user) importer.User {
 	r := importer.User{
 		Key: importer.Key(u.ID), Username: string(u.Name), DisplayName: u.displayName(), About: string(u.Profile.Title),
 	}
-	if picture := s.firstFile(s.top+"__avatars/", string(u.ID), "/"); picture != "" {
+	if picture := s.firstFile(s.top+"__avatars/", string(u.ID), "/"); picture != "" { // in the folder __avatars/<id>/
 		r.Avatar = &importer.File{Name: picture, Path: picture}
 	}
 	return r
