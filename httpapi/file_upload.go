@@ -38,7 +38,7 @@ var errUnprocessable = &protocol.Error{Code: protocol.CodeUnprocessable}
 // uploadHandler returns the handler of an operation that receives a file. The function receive must store the file and
 // return the reply.
 func (s *Server) uploadHandler(op *protocol.Operation, receive func(*exchange) (any, error)) handler {
-	receiveInTurn := func(x *exchange) (any, error) {
+	waitAndReceive := func(x *exchange) (any, error) {
 		release, err := s.uploads.acquire(x.r.Context(), x.caller.UserID)
 		if err != nil {
 			return nil, err
@@ -47,7 +47,7 @@ func (s *Server) uploadHandler(op *protocol.Operation, receive func(*exchange) (
 		return receive(x)
 	}
 	return func(x *exchange) error {
-		reply, err := receiveInTurn(x)
+		reply, err := waitAndReceive(x)
 		// When the handler returns, net/http reads the rest of the body. The client might never send it, so set a
 		// deadline.
 		_ = http.NewResponseController(x.w).SetReadDeadline(time.Now().Add(s.uploadTimePer128KiB))
@@ -118,7 +118,7 @@ func (u *upload) check() (*protocol.File, error) {
 		return nil, err
 	}
 	switch {
-	case u.isDamaged && resourceType == protocol.FileAttachment:
+	case u.isDamaged && resourceType == protocol.FileAttachment: // isDamaged: a picture that cannot be parsed
 		return nil, protocol.ErrDamagedPicture
 	case u.isDamaged:
 		return nil, protocol.ErrWrongFileType(resourceType)

@@ -110,7 +110,7 @@ func (s *Server) startSession(
 	}
 	row.Session = protocol.SessionID(protocol.NewRandomID[struct{}]())
 	row.Network = c.caller.Network() // OpenSession records it as known, which relaxes the limits for later logins
-	if len(previous) > 0 {           // a browser can send two refresh cookies; the first is the newer one
+	if len(previous) > 0 {           // of two refresh cookies, the first may be newer (see cookieValues)
 		row.ReplacedSession = previous[0]
 	}
 	isStored, err := s.cfg.DB.OpenSession(ctx, row, account.Hash)
@@ -135,8 +135,8 @@ func (s *Server) renewPasswordHash(ctx context.Context, c *operationCall, accoun
 	}
 }
 
-// refresh exchanges a refresh token for new tokens. If a browser sends two, one of them may belong to another
-// instance on the same host name. So refresh tries the second one if this instance does not accept the first.
+// refresh exchanges a refresh token for new tokens. A browser may send two refresh cookies (see cookieNames), and the
+// first may belong to another instance on the same host name. So if the first is not accepted, refresh tries the second.
 func (s *Server) refresh(ctx context.Context, c *operationCall) (*loginReply, error) {
 	err := error(errNoRefreshToken)
 	for _, token := range c.refreshTokensToExchange() {

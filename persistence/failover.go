@@ -51,7 +51,7 @@ func (f *failover) configure(pc *pgxpool.Config) {
 	pc.ConnConfig.DialFunc = f.dial
 	// After a failover the address may lead to a server that has become a standby. Its connections would stay in
 	// the pool, and all writes over them would fail.
-	if pc.ConnConfig.ValidateConnect == nil { // the URL does not say which servers to use
+	if pc.ConnConfig.ValidateConnect == nil { // no target_session_attrs in the URL asks for a certain kind of server
 		pc.ConnConfig.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsPrimary
 	}
 	pc.ConnConfig.OnPgError = func(_ *pgconn.PgConn, err *pgconn.PgError) (keepConnection bool) {
@@ -84,7 +84,7 @@ func (f *failover) connected(c *pgconn.PgConn) {
 	f.mu.Unlock()
 }
 
-// limitSilence is a net.Dialer.Control that ends connections to lost machines.
+// limitSilence is a net.Dialer.Control that makes Linux close a connection whose peer is silent for silenceTimeout.
 func limitSilence(network, _ string, c syscall.RawConn) error {
 	const tcpUserTimeout = 18 // TCP_USER_TIMEOUT of Linux, which package syscall lacks
 	if runtime.GOOS != "linux" || !strings.HasPrefix(network, "tcp") {

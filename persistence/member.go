@@ -133,7 +133,7 @@ func (db *DB) AddMember(ctx context.Context, owner Owner, n NewMember) (isInstan
 		switch {
 		case err != nil:
 			return ifNoRows(err, protocol.NotFound("User or community not found"))
-		case placeholder: // if it were in two communities, neither could give out a link to claim it
+		case placeholder: // a community may make a claim link only for a placeholder that is in no other community
 			return errPlaceholder
 		case banned:
 			return protocol.Forbidden("You are banned from this community")
@@ -201,7 +201,7 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 }
 
 // selectMemberOrder returns one row with two lists: all members sorted by name, and those who were online after $2. The
-// second line of folded_name is the display name, without case and accents. Rows from earlier releases may lack it.
+// column folded_name holds "username\ndisplay name" as folded names. It may be NULL in rows from earlier releases.
 var selectMemberOrder = query(`
 	SELECT coalesce(array_agg(u.id ORDER BY coalesce(nullif(split_part(u.folded_name, E'\n', 2), ''),
 			lower(coalesce(nullif(u.display_name, ''), u.username))) COLLATE "C", u.id), '{}'),

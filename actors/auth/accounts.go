@@ -16,7 +16,7 @@ import (
 const (
 	// accountLifetime is how long a loaded account is used before it is loaded again.
 	accountLifetime = 10 * time.Second
-	// maxAccounts bounds each of the cache's two generations. An account takes about 300 bytes.
+	// maxAccounts bounds each of the two maps in the cache (see type recent). An account takes about 300 bytes.
 	maxAccounts = 1 << 16
 	// revisionCounters is the number of counters in accounts.revisions. Users share counters, so invalidating one user
 	// also invalidates 1/4096 of all other users. That is harmless: their accounts are just loaded again.
@@ -58,7 +58,6 @@ func newAccounts(now func() time.Time, load func(protocol.UserID) (*persistence.
 	return a
 }
 
-// revisionCounter returns the counter for a user's invalidations.
 func (a *accounts) revisionCounter(user protocol.UserID) *atomic.Uint32 {
 	randomBits := binary.BigEndian.Uint16(user[14:]) // the end of an id is random
 	return &a.revisions[randomBits%revisionCounters]

@@ -109,7 +109,6 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateRole) (turn.Outcome, 
 	})
 }
 
-// checkRoleName returns an error if a role name is taken or reserved for default roles.
 func (s *State) checkRoleName(name string) error {
 	if _, taken := s.roleNamed(name); taken {
 		return errRoleNameTaken(name)

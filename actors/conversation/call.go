@@ -11,7 +11,7 @@ type Call struct {
 	HasStarted bool           // a call may be running, so the voice room must be notified when permissions change
 }
 
-// RequestVoiceGrant returns the outcome that replies with a grant for the caller to join the call.
+// RequestVoiceGrant returns an outcome whose reply is a protocol.VoiceGrant, which allows the caller to join the call.
 func (c *Call) RequestVoiceGrant(t turn.Turn) turn.Outcome {
 	c.HasStarted = true // from now on the caller may start the call
 	prepare := &protocol.PrepareVoiceRoom{User: t.Caller.UserID, Session: t.Caller.Session}
@@ -34,7 +34,7 @@ func (c *Call) AskVoiceRoom(msg any, convert func(answer any) any) turn.Outcome 
 // WithPermissionCheck adds a message to out that makes the voice room recheck its participants' permissions at once.
 func (c *Call) WithPermissionCheck(out turn.Outcome) turn.Outcome {
 	if c.HasStarted {
-		check := &protocol.VoiceHint{AskAtOnce: true} // the voice room asks the media server who is in the call
+		check := &protocol.VoiceHint{AskAtOnce: true} // it asks the media server who is in the call, and checks each user
 		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindVoiceRoom, ID: c.VoiceRoom.String(), Msg: check})
 	}
 	return out

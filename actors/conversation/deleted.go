@@ -57,7 +57,6 @@ func replaceReactor(reactions []protocol.Reacted, user protocol.UserID, successo
 	return replaced
 }
 
-// removeDeletedAlias removes a deleted alias group from the mentions in memory.
 func (s *State) removeDeletedAlias(_ turn.Turn, m *protocol.AliasDeleted) (turn.Outcome, error) {
 	mentionsGroup := func(span protocol.Span) bool { return span.AliasID != nil && *span.AliasID == protocol.AnyID(m.Group) }
 	for _, e := range s.byID {

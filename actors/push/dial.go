@@ -35,7 +35,6 @@ func parsePrefixes(texts ...string) (list []netip.Prefix) {
 	return list
 }
 
-// isPublic reports whether an address belongs to the public internet.
 func isPublic(a netip.Addr) bool {
 	a = a.Unmap().WithZone("") // without "::ffff:" and "%eth0"
 	if !a.IsGlobalUnicast() || a.IsPrivate() {

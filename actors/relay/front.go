@@ -141,7 +141,6 @@ func (f *front) shardOf(u protocol.UserID) *shardRef {
 	return f.shards[binary.LittleEndian.Uint32(u[12:])%uint32(len(f.shards))]
 }
 
-// sendToShardOf sends a message to the shard that holds the sockets of a user.
 func (f *front) sendToShardOf(u protocol.UserID, msg any) { f.ctx.Send(f.shardOf(u).pid, msg) }
 
 // handlePublished handles an event or a change of rooms, or queues it during a failover of the conversation.
@@ -157,7 +156,7 @@ func (f *front) handlePublished(msg any) {
 		}
 	case *protocol.MoveSockets:
 		if !f.queueForFailover(m, []protocol.Topic{m.SocketsOf}) {
-			f.notifyOfLeaving(m)
+			f.notifyOfLeaving(m) // tells the connections that watch the member list of a community
 			f.moveSockets(m)
 		}
 	case *protocol.RemoveSockets: // is never queued, because the users may have lost access
@@ -197,8 +196,8 @@ func (f *front) moveSockets(m *protocol.MoveSockets) {
 	}
 }
 
-// notificationSerial is the Serial.N of every event about a notification. Normally Serial.From is the publishing actor
-// and Serial.N counts its events. For a notification, Serial.From is the id of the event, so there is nothing to count.
+// notificationSerial is a special value of Serial.N that marks an event as being about a notification. In such an event,
+// Serial.From is the id of the event. In all others, Serial.From names the publishing actor and Serial.N counts its events.
 const notificationSerial = math.MaxUint64
 
 // sendNotifications delivers new notifications, each to its user only.
@@ -221,8 +220,8 @@ func (f *front) sendNotificationsRead(m *protocol.NotificationsWithdrawn) {
 	}
 }
 
-// shortID returns the second half of a notification's id, which is random. The first half is not used here,
-// because package notice already identifies its readReceiptUpdated event with it.
+// shortID makes an event id from the second half of a notification's id, which is random. Package notice uses the first
+// half as the id of the event readReceiptUpdated, and the two events must have different ids.
 func shortID(id protocol.AnyID) uint64 { return binary.LittleEndian.Uint64(id[8:]) }
 
 // sendToUserOnce delivers an event about a notification to one user, unless it has delivered the event with this id

@@ -92,8 +92,8 @@ func (r *Relay) Stats() Stats {
 	return Stats{Deliveries: r.deliveries.Load(), Sockets: r.sockets.Load(), Parked: r.parked.Load()}
 }
 
-// OnNewMessage sets a callback for new messages. The relay calls f with the message and its conversation before it
-// delivers the message to the first socket of this node: a client may refer to a message before it is stored.
+// OnNewMessage sets a callback for new messages. The relay calls f with the message and its conversation before any socket
+// of this node gets the message. So the node can find the conversation of a message that is not in Postgres yet.
 func (r *Relay) OnNewMessage(f func(protocol.MessageID, protocol.Topic)) { r.onMessage.Store(&f) }
 
 // Subscribe makes the topics the only rooms of the socket. The first call for a socket subscribes it; the caller must

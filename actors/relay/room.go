@@ -16,8 +16,8 @@ type room struct {
 
 	recent       []*delivery      // latest events of the topic, oldest first, see history.go
 	expiredUpTo  uint64           // position of the last event that was removed from recent
-	newest       protocol.SeqMark // latest message before those in recent; zero when it is not known
-	repairedUpTo uint64           // position up to which failovers have withdrawn unstored messages
+	newest       protocol.SeqMark // epoch and seq of the last message before the events in recent; zero: not known
+	repairedUpTo uint64           // position at the last failover; later failovers withdraw only messages after it
 }
 
 // member is an entry in a room, and joinedRoom the matching entry in the subscriber. Each has the index of the other,
@@ -61,7 +61,6 @@ func (rs *rooms) clear() {
 	clear(rs.subscribers)
 }
 
-// hasSubscribers reports whether one of the topics has a subscriber.
 func (rs *rooms) hasSubscribers(topics []protocol.Topic) bool {
 	rs.mu.RLock()
 	defer rs.mu.RUnlock()
@@ -76,8 +75,9 @@ func (rs *rooms) join(s *subscriber, r *room) {
 
 // leave removes a subscriber from the room of s.joined[i]. The last room of s.joined moves to index i.
 func (rs *rooms) leave(s *subscriber, i uint32) {
-	s.endedStays = append(s.endedStays, stay{s.joined[i].room, s.joined[i].after, rs.lastPosition})
-	rs.removeMember(s.joined[i].room, s.joined[i].memberIndex)
+	left := s.joined[i]
+	s.endedStays = append(s.endedStays, stay{room: left.room, after: left.after, upTo: rs.lastPosition})
+	rs.removeMember(left.room, left.memberIndex)
 	last := uint32(len(s.joined) - 1)
 	if i != last {
 		moved := s.joined[last]
@@ -140,7 +140,6 @@ func (rs *rooms) setTopics(s *subscriber, topics []protocol.Topic) {
 	}
 }
 
-// remove removes a subscriber and takes it out of all its rooms.
 func (rs *rooms) remove(s *subscriber) {
 	for i := len(s.joined) - 1; i >= 0; i-- {
 		rs.leave(s, uint32(i))
@@ -148,7 +147,6 @@ func (rs *rooms) remove(s *subscriber) {
 	delete(rs.subscribers, s.socket)
 }
 
-// move lets the subscribers that m selects join and leave rooms.
 func (rs *rooms) move(m *protocol.MoveSockets) {
 	list := rs.selectMoving(m)
 	rs.joinAll(list, m.Join)
@@ -172,7 +170,6 @@ func (rs *rooms) selectMoving(m *protocol.MoveSockets) []*subscriber {
 	return list
 }
 
-// setOf returns a map that is true for the users.
 func setOf(users []protocol.UserID) map[protocol.UserID]bool {
 	set := make(map[protocol.UserID]bool, len(users))
 	for _, u := range users {
@@ -181,7 +178,6 @@ func setOf(users []protocol.UserID) map[protocol.UserID]bool {
 	return set
 }
 
-// joinAll adds every subscriber to the rooms of all topics.
 func (rs *rooms) joinAll(list []*subscriber, topics []protocol.Topic) {
 	if len(topics) == 0 {
 		return
@@ -200,7 +196,6 @@ func (rs *rooms) joinAll(list []*subscriber, topics []protocol.Topic) {
 	}
 }
 
-// leaveAll removes every subscriber from the rooms of all topics.
 func (rs *rooms) leaveAll(list []*subscriber, topics []protocol.Topic) {
 	if len(topics) == 0 {
 		return
@@ -220,7 +215,6 @@ func (rs *rooms) leaveAll(list []*subscriber, topics []protocol.Topic) {
 	}
 }
 
-// removeAllExcept removes all subscribers from the room of a topic, except those of the users to keep.
 func (rs *rooms) removeAllExcept(t protocol.Topic, keep []protocol.UserID) {
 	kept := setOf(keep)
 	rs.removeMembers(t, func(s *subscriber) bool { return !kept[s.caller.UserID] })
@@ -239,7 +233,6 @@ func (rs *rooms) removeOutsiders(topics []protocol.Topic, community protocol.Top
 	}
 }
 
-// removeMembers removes the subscribers for which mustLeave returns true from the room of a topic.
 func (rs *rooms) removeMembers(t protocol.Topic, mustLeave func(*subscriber) bool) {
 	r := rs.byTopic[t]
 	if r == nil {

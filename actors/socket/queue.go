@@ -37,7 +37,7 @@ type queue struct {
 	offset       int   // bytes of the first entry that are written
 	bytes        int   // unwritten bytes of all entries
 	lastProgress int64 // Now() when the kernel last took a byte, or when the queue was created
-	pongs        int   // pings that arrived while this queue existed; answerPing limits the pongs with it
+	pongs        int   // pongs that the peer has asked for while this queue existed; see maxQueuedPongs
 
 	// A socket whose queue exceeds MaxQueueBytes is closed, because its peer reads too slowly. What the peer has asked
 	// for raises this limit until all frames are written:
@@ -66,13 +66,11 @@ func (q *queue) release() {
 	queuePool.Put(q)
 }
 
-// push adds an entry at the end of the queue.
 func (q *queue) push(e entry, framing Framing) {
 	q.entries = append(q.entries, e)
 	q.bytes += e.size(framing)
 }
 
-// unwrittenOfFirst returns the bytes of the first entry that are not written.
 func (q *queue) unwrittenOfFirst(framing Framing) int {
 	return q.entries[0].size(framing) - q.offset
 }

@@ -42,7 +42,7 @@ func (s *State) startGracePeriodIfNoClient(t turn.Turn) []turn.Timer {
 		if s.offlineWhenSettled || s.isSettled(t.Now) {
 			return nil
 		}
-		// An earlier activation may have published that the user is online. State.settle will correct that.
+		// An earlier activation may have published the user as online. If no client connects, settle publishes userOffline.
 		s.offlineWhenSettled = true
 		sinceLoad := time.Duration(t.Now-s.loadedAt) * time.Millisecond
 		return []turn.Timer{{After: deadAfter - sinceLoad, Msg: &settleTimer{}}}
@@ -57,7 +57,7 @@ func (s *State) startGracePeriodIfNoClient(t turn.Turn) []turn.Timer {
 // goOfflineIfNoClient runs after clients have closed their connections on purpose. The user is offline at once, unless
 // another client is connected or may come back.
 func (s *State) goOfflineIfNoClient(t turn.Turn) []turn.Timer {
-	mayComeBack := s.brokenAt != 0 && t.Now-s.brokenAt < milliseconds(gracePeriod)
+	mayComeBack := s.brokenAt != 0 && t.Now-s.brokenAt < milliseconds(gracePeriod) // a connection broke a moment ago
 	if connected, _ := s.countClients(); connected == 0 && s.online && !mayComeBack && !s.mayHaveUnknownSockets(t) {
 		return s.goOffline(t)
 	}
@@ -124,8 +124,8 @@ func (s *State) presenceReported(online bool, communities []protocol.CommunityID
 	if !mayBeNew {
 		return s.endPublishing(turn.Outcome{})
 	}
-	// For a deleted account the event is published without the Commit below, because a Commit would make package turn
-	// ignore the CloseSockets that closeDeletedAccount adds. The instance actor notifies the user's groups.
+	// A deleted account must skip the Commit below: closeDeletedAccount adds CloseSockets to the outcome, and package turn
+	// ignores that field in an outcome with a Commit. The instance actor notifies the user's groups instead.
 	if s.noAccount {
 		return s.endPublishing(s.presenceEvent(online, topics))
 	}
@@ -146,7 +146,6 @@ func (s *State) endPublishing(out turn.Outcome) turn.Outcome {
 	return out
 }
 
-// presenceEvent returns an outcome that publishes userOnline or userOffline.
 func (s *State) presenceEvent(online bool, topics []protocol.Topic) turn.Outcome {
 	name := "userOffline"
 	if online {

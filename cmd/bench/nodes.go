@@ -142,13 +142,13 @@ func (c *simulatedCluster) measure(ctx context.Context, results *resultTable, d 
 	})
 }
 
-// publishFor publishes events again and again for the duration d. rest is the pause after each repetition.
-func (c *simulatedCluster) publishFor(ctx context.Context, d time.Duration, eventsPerNode int, rest time.Duration) spending {
+// publishFor publishes events again and again for the duration d. It pauses for the duration gap after each repetition.
+func (c *simulatedCluster) publishFor(ctx context.Context, d time.Duration, eventsPerNode int, gap time.Duration) spending {
 	rounds := 0
 	spent := c.spend(func() {
 		for began := time.Now(); time.Since(began) < d; rounds++ {
 			c.publish(ctx, eventsPerNode)
-			check(pause(ctx, rest))
+			check(pause(ctx, gap))
 		}
 	})
 	spent.events = float64(rounds * eventsPerNode * len(c.nodes))
@@ -162,7 +162,7 @@ func (c *simulatedCluster) publish(ctx context.Context, eventsPerNode int) {
 	for i, n := range c.nodes {
 		ids[i] = n.ID()
 	}
-	sample := load{Rate: 1, Size: messageSize, EventSize: 2 * messageSize}
+	sample := load{Rate: 1, Size: messageSize, EventSize: 2 * messageSize} // only to make a payload like that of a message
 	event := &protocol.Fanout{Event: protocol.Event{
 		Name: "newMessage", Topics: []protocol.Topic{{Kind: protocol.TopicKindChannel, ID: protocol.AnyID{1}}}, Seq: 1,
 		Payload: sample.event(0, 0), Message: protocol.MessageID{1},

@@ -70,7 +70,6 @@ type Recorder struct {
 	downloads   map[protocol.UserID]*download
 }
 
-// recording is a recording that runs or is starting.
 type recording struct {
 	user    protocol.UserID
 	started chan struct{} // closed when the fields below are set
@@ -279,8 +278,8 @@ func (r *Recorder) removeRunning(id protocol.AnyID) {
 	delete(r.running, id)
 }
 
-// Close ends the recordings that this process makes, and reports that to their users. Recordings of LiveKit Egress continue,
-// and another node imports them. Call Close before the cluster node stops.
+// Close ends the recordings that this process makes, and reports that to their users. LiveKit Egress keeps recording,
+// and another node takes over reading its segments. Call Close before the cluster node stops.
 func (r *Recorder) Close() {
 	r.mu.Lock()
 	r.closed = true
@@ -309,7 +308,7 @@ func (r *Recorder) stop(request *protocol.StopRecording) error {
 	delete(r.recovered, id)
 	r.mu.Unlock()
 	switch {
-	case rec == nil && r.cfg.Egress != nil: // LiveKit Egress may still record, although this node does not import it
+	case rec == nil && r.cfg.Egress != nil: // LiveKit Egress may still record, although this node does not read its segments
 		return r.stopEgress(request)
 	case rec == nil:
 		r.deleteDirectory(id)

@@ -24,8 +24,8 @@ type Source interface {
 // Part is a part of an export that is read in one go.
 type Part struct {
 	// Name is unique within the export. An import that continues after an interruption skips the parts that it has
-	// completed, and recognises them by name. It may be given a newer export, in which a part has grown and must be
-	// read again. So the name must contain the size: see SizedName.
+	// completed, and recognises them by name. The user may continue with a newer export, in which a part has grown and
+	// must be read again. So the name must contain the size: see SizedName.
 	Name string
 	Size int64 // how much work it is, in any unit, such as bytes: for the estimate of the remaining time
 	Read func(ctx context.Context, out Output) error

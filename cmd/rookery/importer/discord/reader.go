@@ -63,7 +63,7 @@ func (r *placeReader) addLastRecords() error {
 	if err := r.addPins(); err != nil {
 		return err
 	}
-	r.reportUnreadable()
+	r.reportUnreadable() // warns if nearly all messages were empty
 	if r.place.isDirect() {
 		return r.addConversation()
 	}
