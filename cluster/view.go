@@ -41,7 +41,6 @@ type View struct {
 	self string // id of this node
 }
 
-// newView sorts the members by ID and fills in their derived fields. self is the id of this node.
 func newView(self string, members []Member) *View {
 	slices.SortFunc(members, func(a, b Member) int { return strings.Compare(a.ID, b.ID) })
 	for i := range members {
@@ -236,7 +235,7 @@ func (n *Node) setView(v *View) {
 	}
 	for i := range v.Members {
 		m := &v.Members[i]
-		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // XOR: both nodes compute the same value
+		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // XOR gives both nodes the same pair hash
 		if before := old.view.find(m.ID); before != nil && old.view.self == v.self {
 			m.sent = before.sent // continue to count, because both nodes have the same ids as before
 		}

@@ -25,7 +25,7 @@ func (db *DB) MessagesAround(ctx context.Context, in protocol.Place, id protocol
 	var list []message
 	page := &StoredPage{}
 	_, err := pgx.ForEachRow(rows, row.targets(), func() error {
-		page.includeSeq(row.m.Seq) // a cached page becomes stale when a message in its range of seqs changes
+		page.includeSeq(row.m.Seq) // records the page's range of seqs: a change in that range makes a cached page stale
 		list = append(list, message{row.m.Seq, row.appendJSON(nil)})
 		return nil
 	})

@@ -21,7 +21,6 @@ var (
 	selectGroupMembers = query(`
 		SELECT user_id FROM direct_message_group_member WHERE group_id = $1 ORDER BY joined_at, id`)
 
-	// selectGroupOfPair returns the one-to-one conversation of two users.
 	selectGroupOfPair = query(`
 		SELECT id FROM direct_message_group
 		WHERE pair_low = least($1::uuid, $2::uuid) AND pair_high = greatest($1::uuid, $2::uuid) AND deleted_at IS NULL`)
@@ -129,7 +128,7 @@ type NewGroup struct {
 	Creator protocol.UserID
 	Members []protocol.UserID // including the creator
 	Name    *string
-	IsGroup bool // as the client has sent it; see pair
+	IsGroup bool // as the client has sent it; the method pair decides whether this is a one-to-one conversation
 	At      protocol.Instant
 }
 

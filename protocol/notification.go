@@ -330,9 +330,10 @@ type NotificationsRead struct {
 	IDs []AnyID `json:"n"`
 }
 
-// ConfirmNotices asks a node to confirm that it has received all AddedNotifications from the sender. The node answers
-// with the same message, which is proof enough because messages between two nodes keep their order. The sender waits
-// for the answer, so that later notifications from another node cannot overtake its own.
+// ConfirmNotices follows a batch of notification events, and asks a node to confirm that the batch has arrived. The node
+// sends the message back. That is proof enough, because messages between two nodes keep their order.
+//
+// The sender waits for the answers, because another node may send the next batch, which could otherwise arrive first.
 type ConfirmNotices struct{}
 
 // AskOnlineMembers asks a community which of its members are online. The answer is *OnlineMembers.

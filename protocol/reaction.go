@@ -55,8 +55,8 @@ func GroupReactions(reactions []Reacted) []Reaction {
 // NamedReactions is how many user ids CountReactions keeps for each emoji.
 const NamedReactions = 10
 
-// userListStart begins a list of users that is not empty. A user's text cannot contain it, because quotes inside a
-// JSON string are escaped.
+// userListStart begins the JSON list of the users who chose an emoji, unless that list is empty. The text of a message
+// cannot contain these bytes, because quotes inside a JSON string are escaped.
 var userListStart = []byte(`"userIds":["`)
 
 // bytesPerUser is the length of one entry in a list of users, with the comma that follows it.

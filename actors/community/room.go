@@ -99,7 +99,6 @@ func (s *State) addReadersToRooms() (list []protocol.MoveSockets) {
 	return append(list, s.addReadersToPublicRooms(public...)...)
 }
 
-// addReadersToPublicRooms adds the sockets of all members who may read to the rooms of the given public channels.
 func (s *State) addReadersToPublicRooms(channels ...protocol.ChannelID) []protocol.MoveSockets {
 	return []protocol.MoveSockets{{
 		SocketsOf: protocol.CommunityTopic(s.id), Except: s.nonReaders(), Join: channelTopics(channels),
@@ -122,7 +121,7 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	}, func(t turn.Turn, deleted []protocol.ChannelID) (turn.Outcome, error) {
 		channels := slices.Concat(deleted, s.channelIDs())
 		out, err := s.invalidateAccessIn(t, channels, allUsers, func(_ turn.Turn, err error) (turn.Outcome, error) {
-			// This must follow the removals below. Otherwise non-members still in the community's room would be added, too.
+			// Add readers last: until the removals below, former members may be in the community's room and would be added.
 			return turn.Outcome{MoveSockets: s.addReadersToRooms()}, err
 		})
 		out.RemoveSockets = append(s.removeOutsiders(deleted), out.RemoveSockets...)
@@ -146,7 +145,8 @@ func (s *State) removeOutsiders(deleted []protocol.ChannelID) []protocol.RemoveS
 			forMembers.PublicChannels = append(forMembers.PublicChannels, room)
 			continue
 		}
-		isOutsider := func(u protocol.UserID) bool { return !s.roster.has(u) } // not in the community, such as an instance owner
+		// A private channel may list instance owners who are not members of the community. Their sockets must leave, too.
+		isOutsider := func(u protocol.UserID) bool { return !s.roster.has(u) }
 		keep := slices.DeleteFunc(slices.Collect(maps.Keys(s.privateMembers[c.ID])), isOutsider)
 		list = append(list, protocol.RemoveSockets{Topics: []protocol.Topic{room}, Keep: keep})
 	}

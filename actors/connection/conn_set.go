@@ -5,7 +5,6 @@ import "sync"
 // heartbeatGroups is the number of groups of connections. Server.runHeartbeats refreshes one group at a time.
 const heartbeatGroups = 30
 
-// connSet contains the connections of a Server.
 type connSet struct {
 	mu        sync.Mutex
 	isParked  map[*conn]bool // has a key for every connection, open (false) or parked (true)
@@ -72,7 +71,6 @@ func (s *connSet) isClosed() bool {
 	return s.closed
 }
 
-// list returns the connections for which match returns true.
 func (s *connSet) list(match func(c *conn, parked bool) bool) (list []*conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -74,7 +74,6 @@ func (s *State) moderationOutcome(id protocol.MessageID, text string, rows []per
 	}
 }
 
-// moderationRow returns the row that adds an entry to the moderation log of the community.
 func (s *State) moderationRow(t turn.Turn, id protocol.MessageID, action string, reason *string, metadata json.RawMessage) *persistence.ModerationRow {
 	return &persistence.ModerationRow{
 		ID: newRowID(), Community: s.rules.Community(), Moderator: t.Caller.UserID, Message: id,
@@ -97,7 +96,7 @@ func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn
 			&persistence.HideMessageRow{ID: req.MessageID, At: t.Now, By: t.Caller.UserID, Reason: rules.TruncateReason(req.Reason)},
 			s.moderationRow(t, req.MessageID, protocol.LogDeleteMessage, req.Reason, metadata),
 		}, s.deletionEvents(t, e.msg))
-		out.OnStored = s.storage.wakeNotice // notifications about the message are withdrawn
+		out.OnStored = s.storage.wakeNotice // makes package notice withdraw the notifications about the message
 		out.OnRefused = stopActivation
 		return out, nil
 	})
@@ -116,7 +115,7 @@ func (s *State) replyNotFound(id protocol.MessageID) (turn.Outcome, error) {
 	})
 }
 
-// listPins replies with a grant to read the pins from Postgres. The grant's time is unused here; it is for lists of bans.
+// listPins replies with a grant to read the pins from Postgres. Nobody reads TimedGrant.Now for pins.
 func (s *State) listPins(t turn.Turn, _ protocol.ListPins) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}, ReplyWhenStored: true}, nil
 }

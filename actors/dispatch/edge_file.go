@@ -85,7 +85,7 @@ func (d *Dispatcher) readableFile(ctx context.Context, user protocol.UserID, id 
 			err = checkFileAccess(&access, user)
 		}
 		grant = access.FileGrant
-		return err != protocol.ErrFileDenied //nolint:errorlint // errors.Is compares only codes
+		return err != protocol.ErrFileDenied //nolint:errorlint // errors.Is would match every "forbidden" error
 	})
 	return grant, err
 }
@@ -106,7 +106,7 @@ func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error
 		if access.CommunityMember {
 			return nil
 		}
-		if access.HasCommunity { // otherwise the file belongs to no community
+		if access.HasCommunity { // a file without a community gets ErrFileDenied below
 			return errNotMember
 		}
 	case protocol.FileAttachment:

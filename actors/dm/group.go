@@ -166,7 +166,6 @@ func (s *State) belongToPair(users []protocol.UserID) bool {
 	return !s.group.Pair[0].IsZero() && !slices.ContainsFunc(users, isStranger) // the ids are zero unless this is a pair
 }
 
-// nonMembers returns the users who are not members, without duplicates.
 func (s *State) nonMembers(users []protocol.UserID) []protocol.UserID {
 	var list []protocol.UserID
 	for _, u := range users {
@@ -177,7 +176,6 @@ func (s *State) nonMembers(users []protocol.UserID) []protocol.UserID {
 	return list
 }
 
-// joinRoom returns the outcome that puts the sockets of users into the room of the group.
 func (s *State) joinRoom(users []protocol.UserID) turn.Outcome {
 	out := turn.Outcome{MoveSockets: make([]protocol.MoveSockets, len(users))}
 	for i, u := range users {
@@ -264,8 +262,8 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	return s.call.WithPermissionCheck(s.publishMembers(out)), nil
 }
 
-// removeDeletedAccount removes a deleted account from the group's messages and members. A broadcast (m.SentToAll)
-// changes only the messages, because the groups that the user was in get a second, direct request.
+// removeDeletedAccount removes a deleted account from the group. All conversations in memory get m with SentToAll, which
+// changes only their messages. The user's own groups also get m without SentToAll, which removes the member, too.
 func (s *State) removeDeletedAccount(t turn.Turn, m *protocol.AuthorDeleted) (turn.Outcome, error) {
 	out, err := s.conversation.RemoveDeletedAuthor(t, m)
 	switch {

@@ -169,7 +169,6 @@ func describeExtra(extra *protocol.MessageExtra) string {
 	return strings.Join(lines, "\n")
 }
 
-// withLink returns a text with its link in brackets. If one of them is empty, it returns the other.
 func withLink(text, link string) string {
 	if text == "" || link == "" {
 		return text + link
@@ -195,7 +194,6 @@ func KeepFallback(edited, old []protocol.Span, extra *protocol.MessageExtra) []p
 	return kept
 }
 
-// textOf returns the texts of spans as clients show them, one after the other.
 func textOf(spans []protocol.Span) string {
 	var text strings.Builder
 	for _, s := range spans {

@@ -16,8 +16,7 @@ type fallback struct {
 	wake chan struct{} // wakes the reading goroutine while the socket is paused
 }
 
-// fallbackReadBuffer is the size of the read buffer of a fallback socket in bytes.
-const fallbackReadBuffer = 4 << 10
+const fallbackReadBuffer = 4 << 10 // bytes
 
 // fallbackWriteSize is about how many bytes a fallback socket writes at once: a few TLS records.
 const fallbackWriteSize = 32 << 10
@@ -30,7 +29,6 @@ var writeBufferPool = sync.Pool{New: func() any {
 // alreadyPast is a deadline that ends a Read immediately.
 var alreadyPast = time.Unix(1, 0)
 
-// addFallback starts the reading goroutine of a socket that epoll cannot serve.
 func (p *Poller) addFallback(s *Socket, conn net.Conn, buffered []byte) {
 	s.fallback = &fallback{conn: conn, wake: make(chan struct{}, 1)}
 	buffered = append([]byte(nil), buffered...) // a copy, because the caller owns the slice
@@ -46,7 +44,7 @@ func (t *fallback) read(s *Socket, buffered []byte) {
 		n, err := t.conn.Read(buf)
 		s.poller.bytesIn.Add(uint64(n))
 		s.parse(buf[:n])
-		if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) { // the deadline passes only when the socket closes
+		if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) { // makeReaderCheckFlags ends a Read with a deadline
 			s.abort(err)
 		}
 	}

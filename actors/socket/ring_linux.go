@@ -100,7 +100,6 @@ func (r *ring) close() {
 	_ = unix.Close(r.fd)
 }
 
-// word returns the 32-bit word at a byte offset in r.queues.
 func (r *ring) word(offset uint32) *atomic.Uint32 {
 	return (*atomic.Uint32)(unsafe.Pointer(&r.queues[offset]))
 }

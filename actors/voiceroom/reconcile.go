@@ -97,8 +97,8 @@ func (r *reconciliation) run(ctx context.Context) error {
 			participants = append(participants, c.participant)
 		}
 	}
-	// Assign the room to this node if its previous node has left, or if it has participants but no node. The latter happens on
-	// an external media server, where users can join with a token from before the last call ended.
+	// A room is assigned to the node whose media server has the call. This node takes it if that node has left, or if the room
+	// has participants but no node: on an external media server, users can join with an old token after a call has ended.
 	unassigned := r.outage == nil && r.room.node == "" && len(participants) > 0
 	if nodeLeft || unassigned {
 		if err := r.room.db.SetVoiceRoomNode(ctx, r.room.id, r.thisNode); err != nil {
@@ -198,7 +198,6 @@ func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID
 	r.enforceErr = errors.Join(errs...)
 }
 
-// enforce removes a participant, or mutes or unmutes a participant who stays.
 func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stays bool) error {
 	ctx, cancel := context.WithTimeout(ctx, enforceTimeout)
 	defer cancel()
@@ -215,8 +214,8 @@ func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stay
 	return nil
 }
 
-// addUsers adds the allowed users to the result, except those who are leaving. It returns the users who have newly joined, and
-// so must leave any other call. A claim or an old connection does not count: the user might be in another call by now.
+// addUsers adds the allowed users to the result, and returns those who have newly joined and so must leave any other call.
+// Only a new connection counts as joining. A user with just a claim or an old connection might be in another call by now.
 func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.UserID]protocol.VoiceUser) (joined []protocol.UserID) {
 	r.connections, r.deafened = map[protocol.UserID]string{}, map[protocol.UserID]bool{}
 	for _, id := range users {
@@ -226,14 +225,14 @@ func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.
 		}
 		participant := r.listed[id]
 		r.connections[id], r.deafened[id] = participant.SID, parseDeafened(participant.Metadata)
-		leavingUntil, isLeaving := r.room.leaving[participant.SID]
-		if isLeaving && leavingUntil > r.startedAt {
+		hiddenUntil, isOldConnection := r.room.leaving[participant.SID] // the client has said that the user left
+		if isOldConnection && hiddenUntil > r.startedAt {
 			continue
 		}
 		u.JoinedAt = participant.JoinedAt
 		if i := indexOf(r.room.users, id); i >= 0 {
 			u.JoinedAt = r.room.users[i].JoinedAt
-		} else if !isLeaving && !r.noParticipants {
+		} else if onlyClaimed := r.noParticipants; !isOldConnection && !onlyClaimed {
 			joined = append(joined, id)
 		}
 		r.users = append(r.users, u)
@@ -267,7 +266,6 @@ func (r *reconciliation) isStillShown(missingSince protocol.Instant) bool {
 	return isReconnecting || elapsed(r.startedAt, missingSince) < missingTolerance
 }
 
-// store stores the users of the call, and sets otherCalls.
 func (r *reconciliation) store(ctx context.Context, joined []protocol.UserID) (err error) {
 	if len(r.users) == 0 && len(r.room.users) == 0 { // Postgres has none either
 		return nil
@@ -298,7 +296,6 @@ func (s *State) finishReconciliation(t turn.Turn, completed *reconciliation) tur
 	return out
 }
 
-// reconcileTimer is the timer message that starts a reconciliation.
 type reconcileTimer struct{ at protocol.Instant }
 
 func (s *State) handleTimer(t turn.Turn, m *reconcileTimer) (turn.Outcome, error) {
@@ -343,7 +340,7 @@ func (s *State) scheduleNext(t turn.Turn, completed *reconciliation) []turn.Time
 	if len(s.missingSince) > 0 {
 		after = min(after, missingTolerance)
 	}
-	// Reconcile when a leave period ends (another browser tab might still be connected) or a timeout ends (to unmute).
+	// Reconcile Config.LeaveTime after a user left (another tab might still be connected), and when a timeout ends (to unmute).
 	for _, until := range slices.Concat(slices.Collect(maps.Values(s.leaving)), slices.Collect(maps.Values(s.timeouts))) {
 		after = min(after, time.Duration(max(until-t.Now, 0))*time.Millisecond)
 	}

@@ -140,7 +140,6 @@ func (s *State) topics(before []protocol.VoiceUser) []protocol.Topic {
 	return topics
 }
 
-// joinedEvent returns the event that a user joined. startsCall means that the call was empty before.
 func (s *State) joinedEvent(u protocol.VoiceUser, startsCall bool) (name string, payload any) {
 	switch {
 	case s.place.Group.IsZero():
@@ -166,7 +165,6 @@ type Calls struct {
 	Users atomic.Int64 // in calls
 }
 
-// countChange updates the counters when the number of users in a room changes.
 func (c *Calls) countChange(before, after int) {
 	c.Users.Add(int64(after - before))
 	switch {

@@ -16,13 +16,17 @@ import (
 )
 
 const (
-	pageSize       = 50                            // messages
-	historySeconds = 4                             // duration of each measurement
-	newestMessages = 1000                          // more than the server keeps in memory
-	pagedMessages  = completeRows - newestMessages // how many messages before a position the requests cover
+	pageSize       = 50   // messages
+	historySeconds = 4    // duration of each measurement
+	newestMessages = 1000 // more than the server keeps in memory
+
+	// pagedMessages is how far the requests go back from the seq where a measurement starts. They must stay among the
+	// completeRows messages that have mentions, reactions and attachments, even after skipping newestMessages.
+	pagedMessages = completeRows - newestMessages
 )
 
-// history measures how fast the server returns pages of a channel with a million messages.
+// history measures how fast the server returns pages of a channel with a million messages. It reads at four positions
+// in the channel: first with requests that all need Postgres, then with requests that the server can cache.
 func history(ctx context.Context, s *setup) {
 	progress("history: storing messages")
 	server := s.startServer(ctx)
@@ -53,7 +57,7 @@ func history(ctx context.Context, s *setup) {
 		got := s.measureRequests(ctx, server, fmt.Sprint("page-", p.top), s.pagePaths(p.top, pageSize))
 		s.results.add(s.pageResult(p.name, got, health, 0.3 /* minRatio */))
 	}
-	first, deep, end := uncached[1], uncached[2], uncached[3]
+	first, deep, end := uncached[1], uncached[2], uncached[3] // just older than the messages in memory, middle, oldest
 	s.results.add(result{
 		name:  "deep page against first page, both from Postgres (keyset): CPU ms of server and Postgres",
 		value: deep.cpu(), base: first.cpu(), baseName: "first page", goal: ratioAtMost(1.3),

@@ -21,7 +21,9 @@ const (
 	addBoundary      = `ALTER TABLE message ADD CONSTRAINT message_boundary CHECK (id < '%[1]s') NOT VALID`
 	validateBoundary = `ALTER TABLE message VALIDATE CONSTRAINT message_boundary`
 
-	// swapTables changes only the catalog. Postgres runs all statements of this text as one transaction.
+	// swapTables renames the table to message_1, and creates a new table message with the partitions message_1 and
+	// message_2. Then it copies the old table's foreign keys to message_2, points the foreign keys that refer to messages
+	// at the new table, and moves the triggers there. It changes only the catalog, in one transaction.
 	swapTables = `
 		CREATE TEMPORARY TABLE old_key ON COMMIT DROP AS
 			SELECT conrelid::regclass::text AS of_table, conname, pg_get_constraintdef(oid) AS definition,
@@ -104,7 +106,7 @@ func (m *storedMessages) measurePartitioning(ctx context.Context) {
 func partitionMessages(ctx context.Context, db *pgx.Conn) {
 	tomorrow := time.Now().Add(24 * time.Hour).UnixMilli() // the ids of messages begin with their time
 	boundary := fmt.Sprintf("%012x%020d", tomorrow, 0)     // the smallest UUID with that time, as 32 hexadecimal digits
-	must(db.Exec(ctx, "SET lock_timeout = '500ms'"))       // while a statement waits for a lock, the server waits behind it
+	must(db.Exec(ctx, "SET lock_timeout = '500ms'"))       // short: the server's queries queue behind a waiting statement
 	execWithLocks(ctx, db, fmt.Sprintf(addBoundary, boundary))
 	execWithLocks(ctx, db, validateBoundary)
 	execWithLocks(ctx, db, fmt.Sprintf(swapTables, boundary))

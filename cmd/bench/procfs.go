@@ -21,7 +21,7 @@ const clockTicks = 100
 // clock (see clock_getcpuclockid), which is more precise than /proc.
 func cpuOf(pid int) float64 {
 	var ts unix.Timespec
-	clock := int32(^pid<<3 | 2) // as clock_getcpuclockid calculates it
+	clock := int32(^pid<<3 | 2) // the id of that clock, as clock_getcpuclockid calculates it
 	check(unix.ClockGettime(clock, &ts))
 	return float64(ts.Nano()) / 1e9
 }

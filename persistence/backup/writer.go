@@ -87,7 +87,6 @@ func (s *partWriter) Write(p []byte) (int, error) {
 	return len(p), s.flush()
 }
 
-// flush stores what has been written since the last part.
 func (s *partWriter) flush() error {
 	if s.buffer.Len() == 0 {
 		return nil

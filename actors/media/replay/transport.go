@@ -70,7 +70,8 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 	for _, frame := range content.video {
 		s.addFrame(frame, began)
 	}
-	// In MPEG-TS, video and audio share one clock. Fake a sender report for the same moment on both tracks, to align them.
+	// The segmenter aligns audio with video by sender reports, which pair a track's timestamp with a wall-clock time. In
+	// MPEG-TS both tracks share one clock, so report the first frame's timestamp for both, with the same arbitrary time.
 	s.videoClock.report(uint32(content.start), time.Time{})
 	s.audio.clock.report(uint32(content.start*fmp4.AudioRate/fmp4.VideoRate), time.Time{})
 	s.endWithLastFrame(s.frameDuration) // as if the last frame lasts as long as the one before

@@ -44,8 +44,8 @@ func (e *examination) checkFiles(context.Context) {
 }
 
 // findForeignFile returns the first file in the data directory that does not belong to serverUID, or "" if there is
-// none. It skips the subdirectories of e.Postgres, because the embedded Postgres may run as a different user. It also
-// skips lost+found, which the file system of a volume creates.
+// none. It skips the subdirectories of e.Postgres, the directory of the embedded Postgres, which may run as a different
+// user. It also skips lost+found, which the file system of a volume creates.
 func (e *examination) findForeignFile(serverUID int) (foreign string, err error) {
 	examined := 0
 	err = filepath.WalkDir(e.Data, func(path string, entry fs.DirEntry, err error) error {

@@ -120,7 +120,7 @@ func (t *track) sampleSizes() []byte {
 	for i := range t.samples {
 		list = append(list, uint32(len(t.samples[i].parameterSets))+t.samples[i].size)
 	}
-	return tableBox("stsz", noFlags, 0, list) // in stsz, a common sample size precedes the count; 0: the sizes differ
+	return tableBox("stsz", noFlags, 0, list) // stsz has: the size of all samples (0: they differ), the count, the sizes
 }
 
 func (t *track) chunkOffsets(dataOffset int64) []byte {

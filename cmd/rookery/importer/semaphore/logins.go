@@ -14,6 +14,9 @@ import (
 // logins is the table of refresh tokens. The old server stores only their bcrypt hashes. These hashes cannot tell the
 // tokens of one user apart, because bcrypt reads only the first 72 bytes of a token. So the hashes are not imported,
 // and this server recognises an imported token by its signature and its id.
+//
+// Each entry of columns is a column of the source, or an SQL expression in parentheses, with its check. The entries fill
+// the columns of persistence.ImportLogins in order: user_id, family_id, token_hash, and so on.
 var logins = table{name: "RefreshToken", kind: kindLogin, into: persistence.ImportLogins, columns: []column{
 	{"userId", foreignKey}, {`(coalesce(t."familyId", t.id))`, foreignKey}, {`(t.id)`, tokenHash},
 	{"createdAt", pastTime}, {"expiresAt", unexpiredEndTime}, {"lastUsedAt", pastTime},
