@@ -82,12 +82,12 @@ func (v *View) winsAgainst(notice deadNotice) bool {
 //  2. While rejoining is true, gossip restarts. The view stays, so that named actors can still reach the others.
 //  3. When all nodes are admitted, joining ends as for a new node, and this node owns actors again.
 //
-// Messages to this node were lost until step 3, and clients must notice that soon. So the OnLoss functions run after
-// step 2, and again after step 3.
+// The OnLoss functions run twice. After step 2 they cover the messages lost so far, so that clients need not wait for
+// step 3. After step 3 they cover the messages lost in between.
 func (g *membership) rejoin(ctx context.Context) {
 	n := g.node
 	n.counters.rejoins.Add(1)
-	n.activations.closed.Store(true) // before updateView, because deliver may still use the old view
+	n.activations.closed.Store(true) // refuse new activations first, because deliver may still use the old view
 	g.mu.Lock()
 	seeds := slices.Clone(n.cfg.Join)
 	for _, m := range g.delegate.aliveMembers() {
@@ -152,11 +152,11 @@ func (g *membership) restartGossip(ctx context.Context) bool {
 }
 
 // reportLossTo makes the members with these ids call their OnLoss functions. This node had declared them dead although
-// they were alive, so they did not receive what its actors sent in the meantime.
+// they were alive, so they missed what its actors sent. Members detect a loss by comparing message counts with the sender.
 func (n *Node) reportLossTo(ids map[string]bool) {
 	for _, m := range n.topology.Load().view.Members {
 		if ids[m.ID] {
-			m.sent.count.Add(1) // counts a message that was not sent, so the member notices that one is missing
+			m.sent.count.Add(1) // one more than was really sent, so the next comparison shows a loss
 		}
 	}
 }

@@ -37,7 +37,8 @@ func (s *Server) storeImportPart(x *exchange, grant *protocol.ImportPartGrant) e
 	if grant.Size > 0 && x.r.ContentLength >= 0 && x.r.ContentLength != grant.Size {
 		return wrongPartSize(grant)
 	}
-	// Once the budget is used up, every read fails with errBudget. The extra byte allows the read that returns io.EOF.
+	// After budget bytes, every read of body fails with errBudget. The budget is one byte more than the largest part, so
+	// that the read after such a part returns io.EOF instead.
 	const budget = protocol.ImportPartSize + 1
 	body, end := s.receiveBody(x, budget)
 	defer end()

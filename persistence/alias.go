@@ -40,9 +40,7 @@ var (
 		SELECT gen_random_uuid(), $1, n FROM unnest($2::uuid[]) AS n
 		ON CONFLICT (alias_group_id, user_id) DO NOTHING RETURNING user_id`)
 
-	deleteAliasMember = query(`DELETE FROM alias_group_member WHERE alias_group_id = $1 AND user_id = $2`)
-
-	// deleteOtherAliasMembers deletes and returns the members who are not in $2.
+	deleteAliasMember       = query(`DELETE FROM alias_group_member WHERE alias_group_id = $1 AND user_id = $2`)
 	deleteOtherAliasMembers = query(`
 		DELETE FROM alias_group_member WHERE alias_group_id = $1 AND user_id <> ALL ($2) RETURNING user_id`)
 )
@@ -81,7 +79,7 @@ func queueAlias(b *pgx.Batch, id protocol.AliasGroupID, g *protocol.AliasGroup) 
 	})
 }
 
-// checkAliasName returns a conflict if a group of the community other than the group id has this name.
+// checkAliasName returns a conflict if another group of the community has this name. id is the group that wants it.
 func checkAliasName(ctx context.Context, tx pgx.Tx, community protocol.CommunityID, name string,
 	id protocol.AliasGroupID) error {
 	errTaken := protocol.Conflict(`Alias group "` + name + `" already exists in this community`)
@@ -115,7 +113,6 @@ func (db *DB) CreateAlias(ctx context.Context, owner Owner, g protocol.AliasGrou
 	return stored, err
 }
 
-// checkNewAlias returns the first of these errors: the name is taken, errMembers, the community has too many groups.
 func checkNewAlias(ctx context.Context, tx pgx.Tx, g protocol.AliasGroup, errMembers error) error {
 	if err := checkAliasName(ctx, tx, g.CommunityID, g.Name, g.ID); err != nil {
 		return err

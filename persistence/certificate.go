@@ -33,7 +33,6 @@ var (
 	// deleteCertificate deletes $1 and, as in a directory, everything below it.
 	deleteCertificate = query(`DELETE FROM instance_secret WHERE name = $1 OR starts_with(name, $1 || '/')`)
 
-	// listCertificates returns the name, time and size of the entry $1 and of all entries below it.
 	listCertificates = query(`
 		SELECT name, created_at, length(decode(value, 'base64')) FROM instance_secret
 		WHERE name = $1 OR starts_with(name, $1 || '/') ORDER BY name COLLATE "C"`)

@@ -35,8 +35,8 @@ var (
 		SELECT CASE WHEN r.run_id = $1 THEN 2 WHEN r.run_id IS NOT NULL OR EXISTS (SELECT FROM message m WHERE m.id = u.id) THEN 3 ELSE 0 END
 		FROM unnest($2::uuid[]) WITH ORDINALITY AS u (id, n) LEFT JOIN import_row r ON r.kind = 'message' AND r.id = u.id ORDER BY u.n`)
 
-	// selectQuoted returns the author and the text of the message $1 in the channel or group $2. Clients show the name
-	// in extra, if there is one, in place of the author's name.
+	// selectQuoted returns the author and the text of the message $1 in the channel or group $2. If the column
+	// extra has a name, clients show it in place of the author's name.
 	selectQuoted = query(`
 		SELECT coalesce(m.extra->>'name', u.display_name, u.username, ''),
 			coalesce((SELECT string_agg(s->>'text', '' ORDER BY n) FROM json_array_elements(m.spans) WITH ORDINALITY AS e (s, n)), '')
@@ -64,8 +64,8 @@ func (i *Import) TextToQuote(ctx context.Context, message protocol.MessageID, pl
 // InsertMessages stores messages, which must come in the order of their times within each place. If an earlier import
 // has stored a message, it only replaces the text, and only if the message was edited on the other server and not here.
 // It clears references to users and groups that do not exist. A reply to a message that does not exist in the same
-// place becomes an ordinary message. Call it only once in a transaction: a second call would take leases again, and wait
-// for the transaction that has locked them. If it returns ErrFenced, call it again in a new transaction.
+// place becomes an ordinary message. Call it only once in a transaction: a second call would take the leases again
+// outside of tx, and wait for tx, which has locked them. If it returns ErrFenced, call it again in a new transaction.
 func (i *Import) InsertMessages(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) error {
 	for _, m := range messages {
 		m.Outcome, m.Reason = ImportPending, "" // an earlier call may have set them
@@ -96,12 +96,12 @@ func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Impo
 	if err := i.updateEdited(ctx, tx, messages, leases); err != nil {
 		return err
 	}
-	batch, err := readReferences(ctx, tx, fresh)
+	references, err := readReferences(ctx, tx, fresh)
 	if err != nil {
 		return err
 	}
 	for _, m := range fresh {
-		batch.check(m)
+		references.check(m) // sets m.Outcome to ImportAdded or ImportRefused
 	}
 	added := slices.DeleteFunc(fresh, func(m *ImportMessage) bool { return m.Outcome != ImportAdded })
 	if len(added) == 0 {
@@ -205,7 +205,7 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Import
 		{"import_row", []string{"kind", "id", "run_id"}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
 			return []any{"message", messages[n].ID, i.run}, nil
 		})},
-		// The times of edits that were made on the other server since the start of this run: see importedText.
+		// Record edits made on the other server since this run began, so that a later import does not take them for edits here.
 		{"import_row", []string{"kind", "id", "run_id", "foreign_id"}, pgx.CopyFromSlice(len(editedInRun), func(n int) ([]any, error) {
 			return []any{importedText, editedInRun[n].ID, i.run, editedInRun[n].EditedAt.String()}, nil
 		})},

@@ -106,12 +106,11 @@ var (
 		JOIN instance_invite_default_community d ON d.invite_id = i.id JOIN community c ON c.id = d.community_id
 		WHERE i.id = $1 AND c.deleted_at IS NULL AND ` + mayInviteInto + ` ORDER BY d.id`)
 
-	// countInvitedCommunities returns how many of the communities $1 exist, and how many of them have the member $2.
 	countInvitedCommunities = query(`
 		SELECT count(*), count(*) FILTER (WHERE ` + isMember("$2") + `)
 		FROM community c WHERE c.id = ANY ($1) AND c.deleted_at IS NULL`)
 
-	// selectAllowsRegistration returns whether RegisterUser accepts the invite $1, if the invite is not disabled.
+	// selectAllowsRegistration returns whether new users may register with the invite $1, assuming that it is valid.
 	selectAllowsRegistration = query(`
 		SELECT s.registration_mode = 'OPEN' OR s.registration_mode <> 'CLOSED' AND ` + mayCreateInvites("i.created_by") + `
 		FROM instance_invite i, instance_settings s WHERE i.code = $1`)
@@ -188,8 +187,6 @@ func (db *DB) CreateInvite(ctx context.Context, owner Owner, i protocol.Invite,
 	return i, err
 }
 
-// checkInvitedCommunities checks i.DefaultCommunities, the communities into which an invite leads. It returns an error
-// if one does not exist, or if the creator is neither a member there nor an instance owner.
 func checkInvitedCommunities(ctx context.Context, tx pgx.Tx, i protocol.Invite, byInstanceOwner bool) error {
 	if len(i.DefaultCommunities) == 0 {
 		return nil
@@ -262,7 +259,6 @@ func (db *DB) DeleteInvite(ctx context.Context, owner Owner, code string, user p
 	return hasInvites, err
 }
 
-// deleteInviteFor deletes an invite at the request of user. It returns the errors of DeleteInvite.
 func deleteInviteFor(ctx context.Context, tx pgx.Tx, code string, user protocol.UserID, isInstanceOwner bool) error {
 	var creator protocol.UserID // zero: the account was deleted
 	if err := tx.QueryRow(ctx, lockInvite, code).Scan(&creator); err != nil {

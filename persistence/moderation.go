@@ -86,7 +86,6 @@ func (db *DB) RemoveTimeout(ctx context.Context, owner Owner, act ModerationAct)
 	return db.endRestriction(ctx, owner, act, deleteTimeout)
 }
 
-// endRestriction ends a ban or timeout by running sql. It returns act.ErrIfAbsent if that changes no row.
 func (db *DB) endRestriction(ctx context.Context, owner Owner, act ModerationAct, sql string) error {
 	b := &pgx.Batch{}
 	b.Queue(sql, act.Community, act.Target).Exec(func(done pgconn.CommandTag) error {
@@ -110,7 +109,7 @@ func (db *DB) IsInstanceOwner(ctx context.Context, user protocol.UserID) (bool, 
 	return readValue[bool](ctx, db, "read role of "+user.String(), selectIsInstanceOwner, user)
 }
 
-// Each row of these lists has two users, who may be null: the banned or timed out user u, and the moderator o.
+// Each row of these lists has two users, who may be null: u is the target of the act, and o is the moderator.
 var (
 	selectBanList       = selectRestrictions("community_ban", `b.active AND (b.expires_at IS NULL OR b.expires_at > $2)`)
 	selectTimeoutList   = selectRestrictions("community_timeout", `b.expires_at > $2`)

@@ -41,7 +41,6 @@ func scanPrefix[T any](row pgx.CollectableRow) (v T, err error) {
 	return v, err
 }
 
-// collect runs a query and scans all its rows.
 func collect[T any](ctx context.Context, q querier, scan pgx.RowToFunc[T], sql string, args ...any) ([]T, error) {
 	rows, _ := q.Query(ctx, sql, args...) // CollectRows returns the error
 	return pgx.CollectRows(rows, scan)
@@ -53,7 +52,6 @@ func listRows[T any](ctx context.Context, db *DB, operation string, scan pgx.Row
 	return list, translateError(err, operation)
 }
 
-// listByIndex is listRows with disableTableScans.
 func listByIndex[T any](ctx context.Context, db *DB, operation string, scan pgx.RowToFunc[T], sql string, args ...any) ([]T, error) {
 	var list []T
 	b := &pgx.Batch{}
@@ -69,7 +67,6 @@ func readRow[T any](ctx context.Context, db *DB, operation string, errNone error
 	return row, translateError(ifNoRows(err, errNone), operation)
 }
 
-// readRowOrZero reads the first row of a query. It returns the zero value if there is none.
 func readRowOrZero[T any](ctx context.Context, db *DB, operation string, scan pgx.RowToFunc[T], sql string, args ...any) (T, error) {
 	return readRow(ctx, db, operation, nil, scan, sql, args...)
 }
@@ -160,7 +157,6 @@ func queueRow(b *pgx.Batch, v any, sql string, args ...any) {
 	b.Queue(sql, args...).QueryRow(func(row pgx.Row) error { return ifNoRows(row.Scan(fieldsOf(v)...), nil) })
 }
 
-// ifNoRows returns replacement, which may be nil, if err says that a query has found no row. Otherwise it returns err.
 func ifNoRows(err, replacement error) error {
 	if errors.Is(err, pgx.ErrNoRows) {
 		return replacement

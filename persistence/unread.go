@@ -155,7 +155,7 @@ type UnstoredReceipt struct {
 	protocol.ReadPosition
 }
 
-// unreadArgs returns the arguments of countUnreadIn. $1 is a protocol.UserID, or a list of them for a forEachUser query.
+// unreadArgs returns the arguments of countUnreadIn. $1 is a protocol.UserID, or a list of them if forEachUser wraps the query.
 // $2 says whether the user is an instance owner. $3 to $6 are the unstored receipts. For each place, Postgres scans at
 // most $7 messages and counts at most $8.
 func unreadArgs(user any, userIsOwner bool, unstored []UnstoredReceipt, maxCount int) []any {
@@ -194,8 +194,7 @@ func (db *DB) UnreadIn(ctx context.Context, user protocol.UserID, in protocol.Pl
 	return u, err
 }
 
-// selectUnstored gets three parallel lists: channels ($2), groups ($3), and a message in each channel or group ($4). It
-// returns the channels and groups that the user $1 may read and whose message is not in the database.
+// selectUnstored gets the user ($1) and three parallel lists: channels ($2), groups ($3), and a message in each place ($4).
 var selectUnstored = query(`
 	SELECT n.channel_id, n.group_id FROM unnest($2::uuid[], $3::uuid[], $4::uuid[]) AS n (channel_id, group_id, message_id)
 	WHERE NOT EXISTS (SELECT FROM message m WHERE m.id = n.message_id) AND (
@@ -271,7 +270,7 @@ var (
 
 // Overview lists the communities of a user. If ask.Unread is true, it also counts unread messages, at most
 // protocol.MaxOverviewUnread in each channel and group, and lists the groups with unread messages or a read
-// receipt. ask.Owner says whether the user is an instance owner. Callers must not change the lists.
+// receipt. ask.Owner says whether the user is an instance owner. Callers may share the lists and must not change them.
 func (db *DB) Overview(
 	ctx context.Context, user protocol.UserID, ask *protocol.AskOverview, unstored []UnstoredReceipt,
 ) (*protocol.Overview, error) {
@@ -281,7 +280,7 @@ func (db *DB) Overview(
 	case !ask.Unread:
 		o.Communities, err = collect(ctx, db.pool, scanPrefix[protocol.CommunityOverview], selectOverview, user)
 	case !ask.Owner && len(unstored) == 0: // nearly all clients that connect after a restart
-		o, _, err = db.overviews.get(ctx, user)
+		o, _, err = db.overviews.get(ctx, user) // combines concurrent calls into one call of readOverviews
 	default:
 		var overviews map[protocol.UserID]protocol.Overview
 		overviews, err = db.countOverviews(ctx, []protocol.UserID{user}, ask.Owner, unstored)
@@ -290,7 +289,7 @@ func (db *DB) Overview(
 	return &o, translateError(err, "read overview of "+user.String())
 }
 
-// ofUser is a row of a query that forEachUser has made.
+// ofUser is a row of a query that forEachUser runs for many users at once.
 type ofUser[T any] struct {
 	User protocol.UserID
 	Row  T

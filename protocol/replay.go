@@ -49,7 +49,7 @@ type (
 	ReplayLocation struct {
 		Session AnyID         `json:"s"`           // of the recording
 		Node    string        `json:"n"`           // the node whose recorder has the recording
-		Last    time.Duration `json:"l,omitempty"` // for StreamReplay: how much of the end of the recording the caller gets
+		Last    time.Duration `json:"l,omitempty"` // for StreamReplay, a download of the recording's end: the length of that part
 	}
 )
 
@@ -124,7 +124,7 @@ type (
 	AskRecording struct {
 		Session AnyID `json:"s"`
 		// ForViewer means that the answer is shown to the user, who may then select a part for a clip. So the recorder
-		// deletes no segments for some minutes.
+		// keeps the present segments 50% longer than usual.
 		ForViewer bool `json:"h"`
 	}
 	// Recording answers AskRecording.

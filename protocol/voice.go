@@ -89,12 +89,12 @@ type (
 		Token     string  `json:"token"`
 		Identity  UserID  `json:"identity"`
 		RoomID    AnyID   `json:"roomId"`        // id of the channel or group
-		URL       string  `json:"url,omitempty"` // of the media server; absent: it is at SignalPath of this server
+		URL       string  `json:"url,omitempty"` // of the media server; absent: clients connect to this server, at SignalPath
 		ExpiresAt Instant `json:"expiresAt"`
 	}
 	// VoiceInfo contains the address of the media server.
 	VoiceInfo struct {
-		URL string `json:"url,omitempty"` // absent: it is at SignalPath of this server
+		URL string `json:"url,omitempty"` // absent: clients connect to this server, at SignalPath
 	}
 	// VoiceHealth says whether calls work.
 	VoiceHealth struct {

@@ -20,7 +20,8 @@ type Relay interface {
 	// Subscribe makes topics the only rooms of a socket. Unless onJoined gets an error, the socket misses no event from
 	// then on. The relay sends *protocol.CloseSockets and *protocol.MemberListChanged to the actor conn.
 	Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error))
-	// Moves returns how many commands to move sockets into or out of rooms the relay has received so far.
+	// Moves counts the commands that the relay has received to move sockets into or out of rooms. If the count rises
+	// while a socket is joining its rooms, the socket may have missed such a command.
 	Moves() uint64
 	// Unsubscribe removes the socket from all rooms.
 	Unsubscribe(s *socket.Socket, caller *protocol.Caller)

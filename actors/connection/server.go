@@ -14,7 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const sweepInterval = 2 * time.Second // between two searches for rate limits that are no longer needed
+const sweepInterval = 2 * time.Second // how often the server frees the rate limit counters of inactive users and addresses
 
 // Server accepts websockets and runs a connection for each. It is safe for concurrent use.
 type Server struct {
@@ -78,7 +78,7 @@ func (s *Server) Close() {
 }
 
 // runHeartbeats calls onHeartbeatDue for each connection once per Limits.Heartbeat. The connections are in groups, and
-// each tick serves the next group. runHeartbeats also frees the rate limits that are no longer needed.
+// each tick serves the next group. runHeartbeats also frees unused rate limit counters.
 func (s *Server) runHeartbeats() {
 	heartbeat := time.NewTicker(max(s.cfg.Limits.Heartbeat/heartbeatGroups, time.Millisecond))
 	defer heartbeat.Stop()

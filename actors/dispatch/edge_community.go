@@ -9,7 +9,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// listInvites returns the invites of the caller. Instance owners get the invites of all users.
 func (d *Dispatcher) listInvites(c command[protocol.None]) ([]protocol.Invite, error) {
 	if c.Caller.Owner {
 		return d.cfg.DB.Invites(c, protocol.UserID{}) // zero: of all users

@@ -18,7 +18,6 @@ type command[Req any] struct {
 // handler carries out an edge operation (reply is nil) or completes an actor's reply. cmd is a *protocol.Command[Req].
 type handler func(ctx context.Context, cmd, reply any) (any, error)
 
-// addEdgeOperation adds the function that carries out an edge operation.
 func addEdgeOperation[Req, Rep any](d *Dispatcher, op *protocol.Op[Req, Rep], f func(command[Req]) (Rep, error)) {
 	d.handlers[op.Name] = func(ctx context.Context, cmd, _ any) (any, error) {
 		return toReply(f(command[Req]{ctx, cmd.(*protocol.Command[Req])}))

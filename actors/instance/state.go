@@ -76,8 +76,8 @@ func (s *State) updateStorageSettings(t turn.Turn, req protocol.UpdateStorageSet
 	return s.changeSettings(t, change, func() any { return &protocol.Success{Success: true} })
 }
 
-// changeSettings stores a change, applies it to the state, and replies with reply(). It does not read the settings
-// back, because a failed read would leave the old values in memory.
+// changeSettings stores a change, applies it to the state, and replies with reply(). It copies the change into the
+// state instead of reloading the settings: if a reload failed, the state would keep the old values.
 func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettings, reply func() any) (turn.Outcome, error) {
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.UpdateInstance(ctx, t.Owner, change, t.Now)

@@ -37,8 +37,7 @@ type word struct {
 // Parse parses a query. Text between quotation marks is a phrase.
 func Parse(text string) Query { return parseFolded(Fold(text)) }
 
-// ParseVersion0 parses a query as version 0 of the index did. Use only the Terms of the result, for segments of that
-// version.
+// ParseVersion0 parses a query for index segments of version 0. Use only the Terms of the result.
 func ParseVersion0(text string) Query { return parseFolded(FoldVersion0(text)) }
 
 func parseFolded(folded string) Query {
@@ -104,15 +103,16 @@ func (w word) terms() (inner, edges []Term) {
 		inner, edges = append(inner, innerOfPart...), append(edges, edgesOfPart...)
 	}
 	if s := w.stem.text; s != "" {
-		// Other forms of the word match too, but they share only the terms of the stem. These come first in inner, because the
-		// word begins with its stem. A stem has at least three letters, all of them ASCII.
-		termsOfStem := len(s) - 2 // n letters have n-2 trigrams
+		// "walking" also matches "walked", so only the terms of the stem are certain: wal and alk. They come first in inner,
+		// because a word begins with its stem. The others (lki, kin, ing) move to edges.
+		termsOfStem := len(s) - 2 // n letters have n-2 trigrams; a stem has at least three letters, all ASCII
 		edges = append(edges, inner[termsOfStem:]...)
 		inner = inner[:termsOfStem]
 	}
 	return inner, edges
 }
 
+// denseTerms returns a term for each pair of neighbours, or one for a lone character. single and pair pad terms to length 3.
 func denseTerms(r []rune) (terms []Term) {
 	if len(r) == 1 {
 		return []Term{termOf(r[0], single, single)}
@@ -178,7 +178,6 @@ func (q Query) Match(folded string) Match {
 	return worst
 }
 
-// match compares the word and its other forms with a folded text.
 func (w word) match(text string) Match {
 	match := w.find(text)
 	if match == NoMatch && w.stem.isIn(text) {

@@ -77,7 +77,6 @@ func (c *laneConn) send(ctx context.Context, t transaction) error {
 	return cmp.Or(err, pipeline.Close()) // Close waits for the commit
 }
 
-// boundStatement is a prepared statement with its encoded arguments.
 type boundStatement struct {
 	description *pgconn.StatementDescription
 	values      [][]byte
@@ -142,7 +141,7 @@ func (c *laneConn) close() {
 	c.conn = nil
 }
 
-// isSessionUnusable reports whether err would repeat in the same session: a pooler has lost a prepared statement.
+// isSessionUnusable reports whether err would repeat in the same session: a connection pooler has lost a prepared statement.
 func isSessionUnusable(err error) bool {
 	pe, ok := errors.AsType[*pgconn.PgError](err)
 	return ok && pe.Code == "26000" // invalid_sql_statement_name

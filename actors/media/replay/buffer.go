@@ -81,8 +81,8 @@ type Info struct {
 	Ended    time.Time     // when the last segment ended; zero: unknown
 }
 
-// Info returns a summary. Set forViewer if the summary is shown to the viewer: the times of a later Range then count from what
-// is now the first segment, even if that segment expires in between.
+// Info returns a summary. Set forViewer if the viewer will see it. The Buffer then remembers where the recording starts now.
+// If the viewer later selects "0:10 to 0:30" for a clip, these times count from that start, even if it has expired since.
 func (b *Buffer) Info(forViewer bool) Info {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -152,7 +152,8 @@ func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 			fieldType, isNullable = value.Type, true
 		}
 		definition := w.reference(fieldType, isRequest)
-		if fieldType == rawJSONType && name == "spans" { // inReply even in a request: a Span has no validation rules
+		if fieldType == rawJSONType && name == "spans" {
+			// Use inReply even in a request. A Span has no validation rules, so inRequest would make all its fields optional.
 			definition = w.reference(reflect.TypeFor[[]protocol.Span](), inReply)
 		}
 		if fieldType == rawJSONType && (name == "message" || name == "reply") { // a Message that was encoded earlier

@@ -10,9 +10,8 @@ import (
 	"github.com/bluenviron/mediacommon/v2/pkg/codecs/h264"
 )
 
-// Limits of parameter sets.
 const (
-	maxParameterSets    = 8     // of each kind
+	maxParameterSets    = 8     // of SPS, and again of PPS
 	maxParameterSetSize = 1024  // bytes
 	maxFrameSide        = 16384 // pixels of width or height
 )

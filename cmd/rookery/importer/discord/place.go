@@ -108,7 +108,8 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 		if _, known := paths[c.Key]; known { // p is a thread of a channel that was added
 			continue
 		}
-		// The parent of this thread has no export, as with a forum. The thread has the name of its parent in Category.
+		// Threads come last, so if p has a parent here, that parent has no export, as with a forum. Then c stands in for
+		// the parent. The export of a thread has the parent's name in the field Category.
 		if p.parent != "" {
 			c.Name, c.Topic, c.Category = p.channel.Category, "", ""
 		}
