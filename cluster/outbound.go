@@ -15,7 +15,6 @@ import (
 // endpointName is the process name of the inboundEndpoint of every node.
 const endpointName = "rookery"
 
-// endpointOf returns the inboundEndpoint of the node at an address.
 func endpointOf(address string) *actor.PID { return actor.NewPID(address, endpointName) }
 
 // Signals are messages from this package to the same package on another node. Envelope.Type has their name, which is
@@ -87,13 +86,12 @@ func (n *Node) encodeResult(result askResult) *wirepb.Envelope {
 	return env
 }
 
-// encodeError encodes a *protocol.Error.
+// encodeError requires err to be a *protocol.Error.
 func encodeError(err error) *wirepb.Envelope {
 	body, _ := encoder.Marshal(err) // cannot fail: a protocol.Error has only strings and numbers
 	return &wirepb.Envelope{Type: signalError, Body: body}
 }
 
-// queuedEnvelope is an envelope in the queue to another node.
 type queuedEnvelope struct {
 	envelope *wirepb.Envelope
 	queue    *peerQueue
@@ -126,7 +124,6 @@ type peerQueue struct {
 	messages, bytes atomic.Int64
 }
 
-// queue returns the peerQueue of the node at an address.
 func (p *peerQueues) queue(address string) *peerQueue {
 	q, ok := p.byAddress.Load(address)
 	if !ok {
@@ -140,8 +137,7 @@ func (p *peerQueues) queue(address string) *peerQueue {
 func (p *peerQueues) forget(address string) { p.byAddress.Delete(address) }
 
 // reserve counts a message that is about to be queued. It returns false if the queue is full. An empty queue accepts a
-// message of any size. Urgent messages have higher limits, so that a node can answer although its queue is full of
-// asks.
+// message of any size. Urgent messages have higher limits, so that a node can answer although its queue is full of asks.
 func (q *peerQueue) reserve(size int64, urgent bool) bool {
 	maxMessages, maxBytes := q.queues.maxMessages, q.queues.maxBytes
 	if urgent {

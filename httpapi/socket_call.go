@@ -15,7 +15,8 @@ import (
 // by using a socket. It returns false for RESTOnly operations, because Config.Do refuses them for sockets.
 func (s *Server) HandlesSocketCall(op *protocol.Operation) bool {
 	route := s.routesByName[op.Name]
-	return route != nil && !op.RESTOnly && (route.login != nil || !appliesOnlyToREST(op.Rate))
+	hasStrictLimits := !appliesOnlyToREST(op.Rate)
+	return route != nil && !op.RESTOnly && (route.login != nil || hasStrictLimits)
 }
 
 // Call performs an operation for which HandlesSocketCall is true. It returns the reply as JSON, or nil if the reply is

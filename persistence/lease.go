@@ -134,7 +134,8 @@ var (
 	// insertDoneCommand stores the number of a command for the activation with the epoch $4, and returns true if an
 	// earlier activation has stored it. One activation may store a command in several transactions, so only a row with a
 	// lower epoch counts. Actors without a lease, such as those of users, have epoch 0 and one transaction per command,
-	// so a row of any earlier transaction counts. The update changes nothing, but makes the statement return the row.
+	// so a row of any earlier transaction counts (done_at < now(): now() is the start of this transaction). The update
+	// changes nothing, but makes the statement return the row.
 	insertDoneCommand = query(`
 		INSERT INTO done_command AS c (kind, id, command, epoch) VALUES ($1, $2, $3, $4)
 		ON CONFLICT (kind, id, command) DO UPDATE SET done_at = c.done_at RETURNING epoch < $4 OR $4 = 0 AND done_at < now()`)
@@ -165,7 +166,6 @@ func (db *DB) fencedTx(ctx context.Context, owner Owner, operation string, f fun
 	return translateError(db.Fenced(ctx, owner, f), operation)
 }
 
-// fencedBatch runs the statements of a batch in a Fenced transaction.
 func (db *DB) fencedBatch(ctx context.Context, owner Owner, operation string, b *pgx.Batch) error {
 	return db.fencedTx(ctx, owner, operation, func(tx pgx.Tx) error { return tx.SendBatch(ctx, b).Close() })
 }
@@ -240,7 +240,6 @@ var (
 	})
 )
 
-// acknowledgedRow deletes the number of a change from untold_change.
 type acknowledgedRow struct {
 	Kind, ID string // of the actor
 	Change   int64

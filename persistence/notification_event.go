@@ -65,8 +65,8 @@ var (
 // a FROM clause that yields their columns id and user_id, such as "changed WHERE counted".
 func storeNoLongerUnread(from string) string { return storeNoLongerUnreadWith(`NULL::json`, from) }
 
-// storeNoLongerUnreadWith also stores a NotificationEvent.Receipt, given as an SQL expression. The column users really counts
-// notifications, not distinct users. That is close enough, because it only serves the limit eventUsers.
+// storeNoLongerUnreadWith also stores a NotificationEvent.Receipt, given as an SQL expression. It sets the column "users"
+// to the number of notifications, not of distinct users. That is close enough for its only use, the limit eventUsers.
 func storeNoLongerUnreadWith(receipt, from string) string {
 	return `INSERT INTO notification_event (read_ids, user_ids, users, receipt)
 		SELECT array_agg(id), array_agg(user_id), count(*), ` + receipt + ` FROM ` + from + ` HAVING count(*) > 0`
@@ -197,7 +197,7 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 
 // A review deletes the notifications that users must not see any more. The table notification_review lists the users,
 // channels and messages whose notifications must be reviewed. Triggers add a row when somebody loses the right to read
-// a conversation, and updateMessages adds one when an edit may have removed a mention.
+// a conversation, and the statement updateMessages adds one when an edit may have removed a mention.
 var (
 	// conversationReadable is an SQL condition: the user of the notification n may read its conversation. It is true for test
 	// notifications, which have no conversation. rowExists is an EXISTS that is faster for many notifications.

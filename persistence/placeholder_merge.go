@@ -169,12 +169,12 @@ func (db *DB) BeginMerge(
 		if _, err := tx.Exec(ctx, lockUsers, []protocol.UserID{c.Placeholder, account}); err != nil {
 			return err
 		}
-		// lockFutureMembers finds no row if the account is being deleted.
+		// Refuse an account that is being deleted: lockFutureMembers finds no row for it.
 		if err := execOr(ctx, tx, errNoUser, lockFutureMembers, []protocol.UserID{account}); err != nil {
 			return err
 		}
 		b := &pgx.Batch{}
-		prepareClaim(b, c, memberRole)
+		prepareClaim(b, c, memberRole) // drops the roles and private channels that the link must not pass on
 		queueList(b, &begun.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, c.Placeholder)
 		queueList(b, &begun.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, c.Placeholder)
 		b.Queue(moveMemberships, c.Placeholder, account, now, memberRole)

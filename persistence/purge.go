@@ -162,7 +162,9 @@ func (db *DB) purgeDeletedThread(ctx context.Context, limit int) (found bool, er
 		if err != nil {
 			return err
 		}
-		if len(messages) == 0 { // notifications go first: deleteMessages only marks a message that has many of them
+		if len(messages) == 0 {
+			// Only the parent is left. Delete its notifications first: while it has more than 1000, deleteMessages would
+			// just mark it as deleted again.
 			withdrawn, err := tx.Exec(ctx, purgeThreadNotifications, parent, limit)
 			if err != nil || withdrawn.RowsAffected() > 0 {
 				return err

@@ -14,9 +14,9 @@ type Caller struct {
 	Address string    // of the client; behind a trusted proxy, the address that the proxy reports
 	Agent   string    // User-Agent
 
-	// Operator means that the request comes from a command that an operator runs on the server's machine. The operator
-	// acts as an instance owner, and may replace that owner's password without knowing it. Only the edge uses this
-	// field.
+	// Operator means that the request comes from a command that an operator runs on the server's machine. The command
+	// uses the account of an instance owner, and may reset that account's password without knowing it. Only the edge
+	// uses this field.
 	Operator bool `cbor:"-"`
 }
 

@@ -11,13 +11,11 @@ const (
 	refusalExpiryMillis = 10_000 // until the community is asked again about a user without any permission
 )
 
-// cachedAccess is the answer of the community about a user.
 type cachedAccess struct {
 	protocol.Access
 	receivedAt protocol.Instant
 }
 
-// accessCache holds what users may do in this channel.
 type accessCache struct {
 	users      map[protocol.UserID]*cachedAccess
 	minVersion int64 // answers with a lower version are out of date
@@ -137,7 +135,6 @@ func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outc
 	return s.call.WithPermissionCheck(turn.Outcome{Reply: &protocol.Done{}}), nil
 }
 
-// markDeleted drops the messages and permissions after the channel was deleted.
 func (s *State) markDeleted() {
 	s.settings.Missing = true
 	clear(s.access.users)

@@ -10,7 +10,6 @@ const (
 	bytesPerWeight = 16 << 10
 )
 
-// weightOf returns the weight of a frame in the backlog.
 func weightOf(data []byte) int32 { return 1 + int32(len(data)/bytesPerWeight) }
 
 // OnMessage implements socket.Handler. It runs on the epoll loop and must not block.
@@ -18,14 +17,14 @@ func (c *conn) OnMessage(s *socket.Socket, data []byte) {
 	backlog := c.backlog.Add(weightOf(data))
 	copied := append([]byte(nil), data...) // data is valid during this call only
 	c.post(func(c *conn) {
-		c.attachSocket(s) // the first frame may arrive before upgrade has posted the socket
+		c.attachSocket(s) // the first frame may arrive before the HTTP upgrade has given the socket to the actor
 		c.onFrame(copied)
 	})
 	if backlog <= pauseBacklog {
 		return
 	}
 	s.Pause()
-	if c.backlog.Load() <= resumeBacklog { // the actor shrank the backlog before Pause, so its Resume came too early
+	if c.backlog.Load() <= resumeBacklog { // reduceBacklog may have called Resume just before Pause, and will not repeat it
 		s.Resume()
 	}
 }

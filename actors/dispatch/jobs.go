@@ -20,7 +20,7 @@ type Jobs struct {
 
 	// The progress of ExpireMessages.
 	mu       sync.Mutex
-	finished protocol.Place // all places up to this one have no more expired messages
+	finished protocol.Place // this run is done with all places up to this one, in the order of ExpiringPlaces
 	current  protocol.Place // the place whose messages are being deleted
 	seq      int64          // the last seq that was checked in the current place
 }
@@ -44,7 +44,7 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 		j.finished, j.current = protocol.Place{}, protocol.Place{} // the next run starts with the first place again
 		return false, nil
 	}
-	hasExpired := func(p persistence.ExpiringPlace) bool { return p.Before != nil } // messages older than Before have expired
+	hasExpired := func(p persistence.ExpiringPlace) bool { return p.Before != nil } // Before: the cutoff time, if any
 	next := slices.IndexFunc(list, hasExpired)
 	if next < 0 {
 		j.finished = list[len(list)-1].Place
@@ -94,7 +94,7 @@ func (j *Jobs) eraseSome(ctx context.Context, account persistence.ErasingAccount
 		return false, err
 	}
 	if len(messages) == 0 {
-		finished, err := j.DB.FinishErasure(ctx, account, now) // false while the account may have unstored messages
+		finished, err := j.DB.FinishErasure(ctx, account, now) // false in the first seconds: messages may still be unstored
 		if finished && err == nil {
 			j.Node.Send(string(protocol.KindInstance), protocol.InstanceKey, &protocol.MessagesErased{User: account.User})
 		}

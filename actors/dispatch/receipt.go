@@ -28,7 +28,7 @@ func (d *Dispatcher) markUnread(c command[protocol.MarkUnread], g *protocol.Read
 
 // messagePosition returns the seq and the send time of a message, from the grant or else from Postgres.
 func (d *Dispatcher) messagePosition(ctx context.Context, id protocol.MessageID, g *protocol.ReadGrant) (seq int64, sentAt protocol.Instant, err error) {
-	if g.Seq != 0 { // the actor had the message in memory
+	if g.Seq != 0 { // the place's actor had this message in memory, and put its position into the grant
 		return g.Seq, g.SentAt, nil
 	}
 	return d.cfg.DB.PositionOfMessage(ctx, id, g.In)

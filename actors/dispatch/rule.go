@@ -125,7 +125,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	eachElement := func(passes func(value) bool) func(value) bool {
 		return func(v value) bool {
 			if !v.IsArray() {
-				return afterArray // pass if the rule "array" already reports this value
+				return afterArray // not an array: fail, unless the rule "array" has already reported that
 			}
 			allPass := true
 			v.ForEach(func(_, element value) bool { allPass = passes(element); return allPass })
@@ -244,7 +244,6 @@ func kindOf(t reflect.Type) reflect.Kind {
 	return t.Kind()
 }
 
-// atoi parses the argument of a rule. It panics if the argument is not a number.
 func atoi(field, s string) int {
 	n, err := strconv.Atoi(s)
 	if err != nil {

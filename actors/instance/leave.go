@@ -62,7 +62,6 @@ func (s *State) leaveInstance(t turn.Turn, _ protocol.DeleteAccount) (turn.Outco
 	return s.deleteUser(t, t.Caller.UserID)
 }
 
-// deleteUser closes an account and starts its deletion.
 func (s *State) deleteUser(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
 	return s.closeAccount(t, user, s.db.BeginAccountDeletion, func(t turn.Turn) (turn.Outcome, error) {
 		return s.deleteClosedAccount(t, user, &protocol.Success{Success: true}), nil
@@ -85,7 +84,7 @@ func (s *State) closeAccount(
 
 // deleteClosedAccount closes the sockets of a closed account, and starts to remove its traces.
 func (s *State) deleteClosedAccount(t turn.Turn, user protocol.UserID, reply any) turn.Outcome {
-	s.progressAt[user] = t.Now
+	s.progressAt[user] = t.Now // so that findDeletions does not start this deletion a second time
 	return turn.Outcome{
 		Asks: []turn.Ask{{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.AccountDeleted{Reason: reasonDeleted}}},
 		OnAnswers: func(t turn.Turn, _ []turn.Answer) (turn.Outcome, error) { // even if the actor has not answered
@@ -110,7 +109,8 @@ func (s *State) eraseOwnAccount(t turn.Turn, _ protocol.EraseAccount) (turn.Outc
 	return s.eraseAccount(t, t.Caller.UserID)
 }
 
-// eraseAccount closes an account and its sockets, and stores that a job must delete its messages.
+// eraseAccount closes an account and its sockets, and stores that a job must delete its messages. A timer closes the
+// sockets again (closeReconnectedLater), because a client can reconnect while an auth cache still has the account.
 func (s *State) eraseAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
 	return s.closeAccount(t, user, s.db.BeginAccountErasure, func(turn.Turn) (turn.Outcome, error) {
 		request, reply := &protocol.AccountDeleted{Reason: reasonDeleted}, &protocol.Success{Success: true}

@@ -64,7 +64,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 	})
 }
 
-// deleteRole deletes a role. DeleteInstanceRole refuses one that users have, so no account in the auth caches changes.
+// deleteRole need not update the auth caches, because DeleteInstanceRole refuses to delete a role that any user has.
 func (s *State) deleteRole(t turn.Turn, req protocol.DeleteInstanceRole) (turn.Outcome, error) {
 	check := func(r protocol.Role) error {
 		if r.IsDefault && r.Name == rules.RoleInstanceAdmin {

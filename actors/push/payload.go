@@ -9,7 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Limits in characters. They keep a payload within one encrypted record, even if JSON escapes every character as six bytes.
+// Limits in characters. With them a payload fits into one push message, even if JSON escapes every character as six bytes.
 const (
 	maxText = 100 // the text of a message
 	maxName = 50  // the name of a user or channel
@@ -53,7 +53,7 @@ func payloadOf(delivery *persistence.Delivery) payload {
 		notification.Title = "#" + shorten(*delivery.ChannelName, maxName)
 	}
 	switch action := actions[delivery.Type]; {
-	case action == "": // a special mention, such as @here, which names no user
+	case action == "": // the type is not in actions: a special mention, such as @here
 		notification.Body = "You have a new notification"
 	case text == "":
 		notification.Body = author + " " + action
@@ -82,7 +82,6 @@ func textOf(spans []byte) string {
 	return shorten(strings.TrimSpace(strings.Join(texts, " ")), maxText)
 }
 
-// shorten cuts a text that is longer than limit characters, and appends "..." to it.
 func shorten(text string, limit int) string {
 	if characters := []rune(text); len(characters) > limit {
 		return string(characters[:limit]) + "..."

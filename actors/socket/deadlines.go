@@ -5,7 +5,6 @@ import (
 	"time"
 )
 
-// watchDeadlines checks the deadlines of all sockets at regular intervals, until Close.
 func (p *Poller) watchDeadlines() {
 	t := time.NewTicker(p.cfg.deadlineInterval())
 	defer t.Stop()
@@ -31,7 +30,7 @@ func (s *Socket) checkDeadlines(now int64) {
 	defer s.mu.Unlock()
 	if s.isAny(closing) {
 		if now >= s.lingerUntil && !s.isAny(abandoned|released) {
-			s.abandon(nil) // the socket keeps its first error
+			s.abandon(nil) // no new error: the socket already has its reason for closing
 		}
 		return
 	}
@@ -76,7 +75,6 @@ func (s *Socket) ping(now int64) {
 	}
 }
 
-// recordPong records that the peer has answered the last ping.
 func (s *Socket) recordPong() {
 	s.mu.Lock()
 	s.pongDeadline = 0

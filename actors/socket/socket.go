@@ -30,13 +30,12 @@ type Socket struct {
 	maxMessage int32 // size limit of an inbound message, in bytes
 }
 
-// flag is a part of the state of a socket.
 type flag uint16
 
 const (
 	blocked           flag = 1 << iota // new frames wait: the send buffer is full, or the writing goroutine runs
 	flushPromised                      // a Sender will flush the socket within a tick
-	lateFlushPromised                  // a caller of PushLater will flush the socket, in case no Send comes before
+	lateFlushPromised                  // PushLater queued an event; its caller will soon flush the socket
 	paused                             // Pause was called
 	tooManyReplies                     // the socket reads no requests until its replies are written
 	readDisarmed                       // epoll does not report readable data
@@ -56,7 +55,7 @@ func (s *Socket) isAny(flags flag) bool { return s.flags&flags != 0 }
 // longAgo is the lastWrite of a new socket, which makes it quiet. The time since then must not overflow an int64.
 const longAgo = math.MinInt64 / 2
 
-// UseReactionCounts shortens reactions in later events to the number of users and the ids of the first ten.
+// UseReactionCounts shortens later events: a reaction has the number of users who reacted, and only the first ten ids.
 func (s *Socket) UseReactionCounts() {
 	s.mu.Lock()
 	s.flags |= reactionCounts

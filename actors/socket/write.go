@@ -8,8 +8,8 @@ import "github.com/gobwas/ws"
 // wait, the socket gets a queue with a copy of the payload.
 func (s *Socket) writePrivate(op ws.OpCode, payload []byte, now int64) {
 	var buf [ws.MaxHeaderSize]byte
-	written, full := s.writeParts(appendHeader(buf[:0], op, len(payload)), payload)
-	if !full {
+	written, mustQueueRest := s.writeParts(appendHeader(buf[:0], op, len(payload)), payload)
+	if !mustQueueRest {
 		return
 	}
 	s.queue = newQueue(now)
@@ -47,13 +47,12 @@ func (s *Socket) flush(now int64) {
 	switch {
 	case s.queue == nil:
 	case s.fallback != nil:
-		s.block()
+		s.block() // starts the writing goroutine, which writes the queue
 	default:
 		s.writeQueue(now)
 	}
 }
 
-// onQueueWritten runs after the last byte of the queue was written.
 func (s *Socket) onQueueWritten() {
 	s.queue.release()
 	s.queue = nil

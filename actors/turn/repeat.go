@@ -25,8 +25,7 @@ type recentCommand struct {
 	repeats  []replyFunc // of repeated requests that wait for the answer
 }
 
-// commandCache holds recent commands by their id.
-type commandCache = simplelru.LRU[uint64, *recentCommand]
+type commandCache = simplelru.LRU[uint64, *recentCommand] // by command id
 
 // rememberCommand records that a structural command starts. The returned function answers the command and its repetitions.
 func (a *activation[S]) rememberCommand(r request) replyFunc {
@@ -114,7 +113,7 @@ func (a *activation[S]) successIfStored(h *handler[S], owner persistence.Owner, 
 		return reply
 	}
 	return func(value any, err error) {
-		if _, isRefused := errors.AsType[*protocol.Error](err); !isRefused { // success, or ErrMoving, which is retried
+		if _, isRefused := errors.AsType[*protocol.Error](err); !isRefused { // success, or cluster.ErrMoving (the caller retries)
 			reply(value, err)
 			return
 		}

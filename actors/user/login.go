@@ -16,7 +16,7 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 		return turn.Outcome{}, errNoUser
 	}
 	change := persistence.PasswordChange{User: s.id, OldHash: req.VerifiedHash, NewHash: req.Hash, At: t.Now}
-	if !req.EndOwnLogin { // the caller's node runs the previous release and issues no new tokens
+	if !req.EndOwnLogin { // a node of the previous release sent this. It issues no new tokens, so keep the caller's login
 		change.KeptSession = t.Caller.Session
 	}
 	return turn.QueryThen(func(ctx context.Context) (bool, error) {
@@ -37,7 +37,7 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 // endSessions makes all nodes close the sockets of logins that have ended. Clients show the reason. The user leaves the
 // calls that were joined with these logins.
 func (s *State) endSessions(t turn.Turn, m *protocol.EndSessions) (turn.Outcome, error) {
-	if m.HasNewLogin { // the client connects again with a new login, so there is a grace period
+	if m.HasNewLogin { // the client will reconnect: treat this as a broken connection, so the user stays online for now
 		s.brokenAt = t.Now
 	}
 	s.markClosing(m.Logins)
@@ -45,8 +45,8 @@ func (s *State) endSessions(t turn.Turn, m *protocol.EndSessions) (turn.Outcome,
 		CloseSockets: []protocol.CloseSockets{{User: s.id, Logins: m.Logins, Reason: m.Reason, HasNewLogin: m.HasNewLogin}},
 		ToAllNodes:   true, Timers: s.goOfflineIfNoClient(t),
 	}
-	allLogins := len(m.Logins.Only) == 0 && m.Logins.Except.IsZero()
-	return thenLeaveCalls(t, out, !allLogins), nil
+	onlySomeLogins := len(m.Logins.Only) > 0 || !m.Logins.Except.IsZero()
+	return thenLeaveCalls(t, out, onlySomeLogins), nil
 }
 
 // markClosing marks the sockets of logins. They no longer count as connected and cannot register again.

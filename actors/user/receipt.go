@@ -11,11 +11,10 @@ import (
 
 // A read position is the last message in a place that the user has read. The seq of a message is its number there.
 
-// maxPositions is the highest number of read positions in State.unstoredPositions.
-const maxPositions = 64
+const maxPositions = 64 // in State.unstoredPositions
 
 // addPosition records a read position that the actor of the place will store later. If there are too many positions, it
-// drops the oldest one, which is stored by now.
+// drops the oldest one, assuming that Postgres has it by now.
 func (s *State) addPosition(place protocol.Place, read protocol.ReadPosition) {
 	i := slices.IndexFunc(s.unstoredPositions, func(p persistence.UnstoredReceipt) bool { return p.In == place })
 	switch {
@@ -67,8 +66,8 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 	})
 }
 
-// markUnread marks a message and all later ones as unread, and notifies the user's devices. m.UnstoredPosition comes
-// from the actor of the place, which alone knows exactly what is not stored yet.
+// markUnread marks a message and all later ones as unread, and notifies the user's devices. It uses m.UnstoredPosition
+// instead of s.unstoredPositions, because only the actor of the place knows exactly what Postgres does not have yet.
 func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser

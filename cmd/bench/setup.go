@@ -47,8 +47,8 @@ type setup struct {
 	emptyChannels   []string     // ids of channels without members, which only bench writes to
 	historyChannel  string       // id of the channel with the long history
 	hasHistory      bool         // the long history is stored
-	generalMessages int          // number of messages that sendDuring has sent to generalChannel
-	messages        int          // the flag --messages: how many messages importing and messageCounts store
+	generalMessages int          // number of messages that the method sendDuring has sent to generalChannel
+	messages        int          // the flag --messages: how many the measurements "import" and "messages" store
 	results         *resultTable // of the build that is being measured
 }
 

@@ -45,7 +45,7 @@ func gifBlock(r *Reader) error {
 		return err
 	}
 	switch {
-	case b[0] == 0: // a superfluous end of a block
+	case b[0] == 0: // a stray zero byte, which normally ends a block
 		return r.remove(1)
 	case b[0] == gifImage:
 		header, err := r.in.Peek(gifImageHeaderSize)
@@ -63,7 +63,9 @@ func gifBlock(r *Reader) error {
 	return nil
 }
 
+// gifExtensionBlock keeps control blocks and the blocks of gifKeptApps. It removes all other extensions, such as comments.
 func (r *Reader) gifExtensionBlock(label byte) error {
+	const headerSize = 2 // gifExtension and the label
 	keep := label == gifControl
 	if label == gifApp {
 		b, err := r.in.Peek(gifAppHeaderSize)
@@ -73,11 +75,11 @@ func (r *Reader) gifExtensionBlock(label byte) error {
 		keep = gifKeptApps[string(b[3:])]
 	}
 	if keep {
-		r.unchanged, r.next = 2, gifKeepData
+		r.unchanged, r.next = headerSize, gifKeepData
 		return nil
 	}
 	r.next = gifRemoveData
-	return r.remove(2)
+	return r.remove(headerSize)
 }
 
 // gifKeepData keeps one sub-block of data. An empty one ends the block.

@@ -37,7 +37,7 @@ func NewPair(t testing.TB) *Pair {
 	settings := maps.Clone(fastSettings)
 	settings["hba_file"] = hbaFile
 	standbySettings := maps.Clone(settings)
-	// Commits wait for a standby. The setup does not block on it: package embedded creates the database without settings.
+	// Commits wait for a standby. The primary still starts alone: package embedded creates the database without this setting.
 	settings["synchronous_standby_names"] = "*"
 
 	p := &Pair{t: t}

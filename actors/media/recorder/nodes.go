@@ -7,7 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The methods of this file send requests to the recorders of all nodes. They can be used after Join.
+// The methods of this file send requests to the recorders of all nodes. Call Recorder.Join before using them.
 
 // RecordingNode returns the node that records a call: mediaServerNode, or this node if that one has left the cluster.
 func (r *Recorder) RecordingNode(mediaServerNode string) string {
@@ -17,7 +17,7 @@ func (r *Recorder) RecordingNode(mediaServerNode string) string {
 	return r.node.ID()
 }
 
-// Start starts a recording on a node.
+// Start asks the recorder of the given node to start a recording.
 func (r *Recorder) Start(ctx context.Context, node string, m *protocol.StartRecording) (*protocol.StartedRecording, error) {
 	return cluster.ReplyAs[protocol.StartedRecording](r.node.AskNode(ctx, node, actorName, m))
 }
@@ -51,7 +51,7 @@ func (r *Recorder) Ask(ctx context.Context, node string, msg any) (any, error) {
 	}
 	timeout := readTimeout
 	switch msg.(type) {
-	case *protocol.OpenReplay, *protocol.MakeClip: // MakeClip copies media, and so does OpenReplay in the previous release
+	case *protocol.OpenReplay, *protocol.MakeClip: // these copy media (OpenReplay only on nodes of the previous release)
 		timeout = cutTimeout
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)

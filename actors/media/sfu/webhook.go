@@ -75,8 +75,8 @@ func parseReport(body []byte) (r Report, isRelevant bool) {
 	return r, r.Room != ""
 }
 
-// voiceReport converts a LiveKit event to a message for the actor of the call. It ignores recorders. A participant does not
-// count as having left if a newer connection of the same user has replaced it.
+// voiceReport converts a LiveKit event to a message for the actor of the call. It ignores hidden and non-standard
+// participants, such as recorders. A participant has not left if a newer connection of the same user has replaced it.
 func voiceReport(event string, p *livekit.ParticipantInfo) (r protocol.VoiceReport) {
 	r.IsRoomEmpty = event == "room_finished"
 	if p.GetIdentity() == "" || p.Kind != livekit.ParticipantInfo_STANDARD || p.Permission.GetHidden() {

@@ -25,7 +25,7 @@ const (
 	maxIdleConns = 100 // idle connections that stay open for the next requests
 	// minMeasureTime is the shortest measurement of a round.
 	minMeasureTime = 10 * time.Second
-	// settleTime is the pause between addCtx users and measuring.
+	// settleTime is the pause between adding users and measuring.
 	settleTime = 3 * time.Second
 )
 
@@ -89,7 +89,7 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	if err != nil {
 		return err
 	}
-	t.fixture, err = newFixture(ctx, owner, cfg.MaxUsers)
+	t.fixture, err = newFixture(ctx, owner, cfg.MaxUsers) // not nil even after an error, so that it can be cleared
 	defer func() {
 		t.print("Deleting the %d users of the test ...", len(t.fixture.users))
 		if clearErr := t.fixture.clear(ctx); clearErr != nil {

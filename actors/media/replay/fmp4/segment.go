@@ -55,7 +55,7 @@ const (
 	noFlags           = 0
 	flagKey           = 0x02000000 // the sample depends on no other sample
 	flagDelta         = 0x01010000 // the sample depends on others, and is not a key frame
-	flagNotKey        = 0x00010000 // the part of flagDelta that flagKey does not have
+	flagNotKey        = 0x00010000 // the bit in flagDelta that means "not a key frame"; parse tests only this bit
 	flagOffsetsInMoof = 0x020000   // data offsets count from the start of moof
 	flagsOfRun        = 0x000701   // a trun box has a data offset, and the duration, size and flags of each sample
 )
@@ -65,18 +65,18 @@ func (r *TrackRun) box(track uint32, dataOffset int) []byte {
 	if len(r.Samples) == 0 {
 		return nil
 	}
-	samples := []uint32{uint32(dataOffset)}
+	numbers := []uint32{uint32(dataOffset)} // the trun box has the data offset, then three numbers per sample
 	for _, s := range r.Samples {
 		flags := uint32(flagDelta)
 		if s.IsKey {
 			flags = flagKey
 		}
-		samples = append(samples, s.Duration, uint32(len(s.Data)), flags)
+		numbers = append(numbers, s.Duration, uint32(len(s.Data)), flags)
 	}
 	return box(&mp4.Traf{},
 		box(&mp4.Tfhd{FullBox: withFlags(flagOffsetsInMoof), TrackID: track}),
 		box(&mp4.Tfdt{FullBox: mp4.FullBox{Version: 1}, BaseMediaDecodeTimeV1: r.Start}),
-		tableBox("trun", flagsOfRun, len(r.Samples), samples),
+		tableBox("trun", flagsOfRun, len(r.Samples), numbers),
 	)
 }
 

@@ -123,7 +123,7 @@ func measure(file io.ReaderAt, content packedFile) (packed, unpacked int64, isBo
 		n, err := io.CopyN(io.Discard, unpack, minBomb+1) // +1, so that the first round can already detect a bomb
 		unpacked += n
 		switch {
-		case unpacked > minBomb && unpacked/maxRatio > from.count:
+		case unpacked > minBomb && unpacked/maxRatio > from.count: // large, and over maxRatio times its packed size
 			return content.size, unpacked, true
 		case errors.Is(err, io.EOF):
 			return from.count, unpacked, false

@@ -21,7 +21,7 @@ type Export struct {
 	skipped      []archive.Skipped
 	mediaFolders []string          // with the files that the exporter has downloaded
 	places       map[string]*place // by their ids
-	channelNames map[string]string // ids of channels by their names; empty: several have the name
+	channelNames map[string]string // channel name -> id, or "" if several channels have that name
 
 	// byHash holds the paths of downloaded files that contain non-ASCII characters. The key is the hash and extension
 	// at the end of the file name. Zip programs may garble such characters, and then only the hash still matches the
@@ -71,6 +71,8 @@ func (e *Export) Parts(context.Context) ([]importer.Part, error) {
 		total += size
 		parts = append(parts, importer.Part{Name: importer.SizedName(p.path, size), Size: size, Read: p.reader(e)})
 	}
-	parts[0].Name = importer.SizedName("list of channels", total) // any new export may change the list
+	// A resumed import skips the parts that it has completed, and recognises them by name. Any new export may change the
+	// list of channels, so the name of the list contains the size of all exports.
+	parts[0].Name = importer.SizedName("list of channels", total)
 	return parts, nil
 }
