@@ -51,7 +51,6 @@ func newSupervisorStrategies(log *slog.Logger) (stopVirtual, restartNamed actor.
 		&loggingStrategy{log, actor.NewOneForOneStrategy(10, 10*time.Second, restart)}
 }
 
-// loggingStrategy logs a panic with its stack before the next strategy handles it.
 type loggingStrategy struct {
 	log  *slog.Logger
 	next actor.SupervisorStrategy
@@ -116,7 +115,7 @@ func receiveMiddleware(next actor.ReceiverFunc) actor.ReceiverFunc {
 		case *actor.Stopped:
 			h.handleStop(next, rc, env)
 			if h.startHandled {
-				h.removeAndAnswerAsks(askResult{status: statusNotHere})
+				h.removeAndAnswerAsks(askResult{status: statusNotHere}) // the senders try again
 			} else { // the actor panicked while it started, and would do so again
 				h.removeAndAnswerAsks(askResult{err: protocol.ErrInternal})
 			}

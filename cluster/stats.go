@@ -10,7 +10,6 @@ import (
 // counterMap has a counter for each key. It is safe for concurrent use.
 type counterMap struct{ counters sync.Map }
 
-// counter returns the counter of a key, which begins at 0.
 func (m *counterMap) counter(key any) *atomic.Int64 {
 	c, ok := m.counters.Load(key)
 	if !ok {

@@ -15,9 +15,11 @@ const (
 	redisPrefix  = "rookery:limit:"
 )
 
-// hitScript does in Redis what hitBuckets does in memory, with the clock of Redis. The state of a key is a
-// hash with the fields h (hits), e (end of the window) and b (blocked until) for each limit. The field names end with
-// the index of the limit, as in h0. The hash expires when its last window or block ends.
+// hitScript counts a hit in Redis, as hitBuckets does in memory, but with the clock of Redis. A limit allows Max hits in
+// a window of the length Per. One more hit starts a block: all hits are refused for the time Per.
+//
+// The state of a key is a hash with the fields h (hits), e (end of the window) and b (blocked until) for each limit. The
+// field names end with the index of the limit, as in h0. The hash expires when its last window or block ends.
 //
 // KEYS[1] is the key. ARGV has two numbers for each limit: Max, and Per in milliseconds.
 //

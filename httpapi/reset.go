@@ -24,8 +24,8 @@ type resetView struct {
 	Done    bool   // the password was changed
 }
 
-// serveResetPage serves the page to which a reset link leads. The built-in web client shows this page in the
-// language of the user. The client's page also includes the form of reset.html, for browsers without scripts.
+// serveResetPage serves the page to which a reset link leads. With the built-in web client it serves the client, which
+// shows a translated form, and adds the form of reset.html for browsers without scripts. Otherwise it serves reset.html.
 func (s *Server) serveResetPage(x *exchange) error {
 	view := resetView{Token: x.r.URL.Query().Get("token")}
 	if s.cfg.Web == nil || !s.cfg.Web.IsBuiltIn() {

@@ -13,7 +13,6 @@ import (
 const publicUserColumns = `u.id, u.username, u.role, u.avatar_file_id, u.banner_file_id, u.last_seen, u.display_name, u.bio,
 	u.status, u.placeholder`
 
-// userColumns returns publicUserColumns with the given table alias in place of u.
 func userColumns(table string) string { return strings.ReplaceAll(publicUserColumns, "u.", table+".") }
 
 var (
@@ -95,8 +94,8 @@ type UserRows struct {
 
 // User reads a user with the IDs of the user's communities.
 func (db *DB) User(ctx context.Context, id protocol.UserID) (UserRows, error) {
-	r, _, err := db.users.get(ctx, id)
-	r.Communities = slices.Clone(r.Communities)
+	r, _, err := db.users.get(ctx, id)          // one call of readUsers serves many concurrent callers
+	r.Communities = slices.Clone(r.Communities) // other callers may have got the same slice
 	return r, translateError(err, "read user "+id.String())
 }
 
@@ -164,7 +163,8 @@ func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Regis
 // storage quota of new users.
 func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int64, r *Registered) error {
 	var invite protocol.InviteID
-	isOpen := mode == RegistrationOpen // if so, an invite only adds the user to communities, and its creator needs fewer rights
+	// With open registration an invite is optional, and its creator only needs the right to invite into a community.
+	isOpen := mode == RegistrationOpen
 	if n.InviteCode != "" || !isOpen {
 		if err := tx.QueryRow(ctx, redeemInvite, n.InviteCode, n.At, isOpen).Scan(&invite); err != nil {
 			return ifNoRows(err, errNoSuchInvite)

@@ -108,9 +108,9 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 	})
 }
 
-// deleteCommunity marks the community as deleted, for a member or an instance admin. Its content is deleted later.
+// deleteCommunity handles CommunityDelete and CommunityDeleteByAdmin. It marks the community; its content is deleted later.
 func deleteCommunity[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error) {
-	if s.missing { // authorize does not check the requests of instance admins
+	if s.missing { // CommunityDeleteByAdmin needs a right on the instance, so it skips authorize, which checks this
 		return turn.Outcome{}, errNoCommunity
 	}
 	row := s.row
@@ -131,7 +131,6 @@ func (s *State) communityDeleted(t turn.Turn, aliases []protocol.AliasGroupID) (
 	return out, err
 }
 
-// eventForMembers returns an event for the sockets of all members.
 func (s *State) eventForMembers(name string, payload any) protocol.Event {
 	return turn.NewEvent(name, payload, protocol.CommunityTopic(s.id))
 }

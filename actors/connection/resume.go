@@ -51,7 +51,7 @@ func (l *loginAttempt) resumeSession(ctx context.Context) {
 	}
 }
 
-// takeSession asks all nodes for the session. It returns nil if no node has it or knows why it ended.
+// takeSession asks all nodes for the session. It returns the session or the reason why it ended, or nil if no node knows it.
 func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 	requested := l.toResume
 	if !requested.validKey {

@@ -101,7 +101,8 @@ func (k socketIO) greeting(_ context.Context, l *loginAttempt) ([]byte, error) {
 // socketID returns the id of a Socket.IO socket, which has 20 characters.
 func socketID(id protocol.ConnID) string { return base64.RawURLEncoding.EncodeToString(id[:15]) }
 
-// loginFailed sends AUTH_FAILED only for a wrong token, because clients then log out. After abort they reconnect.
+// loginFailed aborts the connection after a temporary error, so that the client reconnects. It sends AUTH_FAILED only for a
+// wrong token, because clients then log out.
 func (socketIO) loginFailed(c *conn, err error) {
 	if retryable(err) {
 		c.abort()
@@ -205,7 +206,6 @@ func (c *conn) refuseEvent(op *protocol.Operation, packet *socketio.Packet, e *p
 	}
 }
 
-// sendException sends the event "exception", which informs the client of an error.
 func (c *conn) sendException(e *protocol.Error, event string, payload json.RawMessage) {
 	c.socket.Send(socketio.AppendEvent(nil, "exception", e.Exception(event, payload)))
 }
@@ -234,7 +234,6 @@ func (socketIO) sendError(c *conn, r *request, e *protocol.Error) {
 	}
 }
 
-// sendAckError acknowledges a request with {"error": "text"}.
 func (c *conn) sendAckError(id int64, e *protocol.Error) {
 	value, _ := json.Marshal(map[string]string{"error": e.Message}) // cannot fail
 	c.socket.Send(socketio.AppendAck(nil, id, value))

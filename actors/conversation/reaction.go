@@ -70,7 +70,6 @@ func (s *State) removeReaction(t turn.Turn, req protocol.RemoveReaction) (turn.O
 	})
 }
 
-// checkReact returns an error if the message does not exist or the caller may not change anything now.
 func (s *State) checkReact(t turn.Turn, e *entry, id protocol.MessageID) error {
 	if e == nil {
 		return hideNotFound(t.Caller, protocol.NotFound("Message "+id.String()+" not found"))

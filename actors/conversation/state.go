@@ -68,7 +68,6 @@ func (e *entry) payload() []byte {
 	return e.cachedPayload
 }
 
-// encoded returns the message as JSON.
 func (e *entry) encoded() []byte {
 	payload := e.payload()
 	return payload[len(payloadStart) : len(payload)-1]
@@ -103,7 +102,8 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 	if stored.HasOlderMessages && len(stored.Messages) > 0 {
 		s.recent.evictedSeq = stored.Messages[0].Seq - 1 // everything older counts as evicted
 	}
-	// Find the highest seq missing from stored.Messages, which has no thread replies. Assume that it belongs to a reply.
+	// Thread replies are not loaded, so any seq that is missing from stored.Messages may be a reply. Find the highest such
+	// seq: a client that reconnects with an older seq may lack that reply, and must fetch everything again.
 	s.changes.evictedReplySeq = s.lastSeq
 	for i := len(stored.Messages) - 1; i >= 0 && stored.Messages[i].Seq == s.changes.evictedReplySeq; i-- {
 		s.changes.evictedReplySeq--
@@ -132,7 +132,6 @@ func (s *State) addEntry(e *entry) {
 	s.firstPage = nil
 }
 
-// addNotRecent adds an entry that is not recent, and evicts the oldest such entry when there are too many.
 func (s *State) addNotRecent(e *entry) {
 	s.byID[e.msg.ID] = e
 	if s.notRecent = append(s.notRecent, e); len(s.notRecent) > maxNotRecent {
@@ -141,7 +140,6 @@ func (s *State) addNotRecent(e *entry) {
 	}
 }
 
-// replaceMessage gives an entry a new version of its message.
 func (s *State) replaceMessage(e *entry, m *protocol.Message, reactions []protocol.Reacted) {
 	if e.isRecent {
 		s.firstPage = nil
@@ -167,7 +165,7 @@ func (s *State) removeEntry(id protocol.MessageID) {
 	s.notRecent = slices.DeleteFunc(s.notRecent, func(other *entry) bool { return other == e })
 }
 
-// topic identifies the sockets that receive the events. As Event.Stream, it names the sequence that Seq and Rev count in.
+// topic identifies the sockets that receive the events. It is also Event.Stream: the conversation of an event's Seq and Rev.
 func (s *State) topic() protocol.Topic { return s.place.Topic() }
 
 // recordEvent creates an event and adds it to the change log, from which reconnecting clients get what they missed.

@@ -10,7 +10,7 @@ func (d *Dispatcher) addImportOperations() {
 		return db.CreateImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req)
 	})
 	addEdgeOperation(d, protocol.ImportSemaphore, func(c command[protocol.CreateSemaphoreImport]) (i protocol.Import, err error) {
-		addressAndName, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL) // connects to the database to test the URL
+		addressAndName, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL) // connects to test the URL; the result has no password
 		if err != nil {
 			return i, err
 		}

@@ -6,7 +6,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// membershipsOf lists the communities of a user, who must be the caller.
 func (d *Dispatcher) membershipsOf(c command[protocol.ListMemberships]) ([]protocol.Membership, error) {
 	if c.Req.UserID != c.Caller.UserID {
 		return nil, protocol.Forbidden("Cannot view other users memberships")
@@ -55,7 +54,6 @@ func (d *Dispatcher) ownCommunityRoles(c command[protocol.MyCommunityRoles]) (pr
 	return rolesOf(c.Caller.UserID, (*protocol.AnyID)(&c.Req.CommunityID), protocol.RolesOfCommunity, roles), err
 }
 
-// ownChannelRoles returns the roles of the caller in the community of a channel.
 func (d *Dispatcher) ownChannelRoles(c command[protocol.MyChannelRoles]) (protocol.UserRoles, error) {
 	roles, err := d.cfg.DB.RolesInChannel(c, c.Caller.UserID, c.Req.ChannelID)
 	return rolesOf(c.Caller.UserID, (*protocol.AnyID)(&c.Req.ChannelID), protocol.RolesOfChannel, roles), err

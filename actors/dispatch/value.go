@@ -17,10 +17,8 @@ type value = gjson.Result
 // textValue returns the value of a path or query parameter.
 func textValue(s string) value { return value{Type: gjson.String, Str: s} }
 
-// isBlank reports whether a field is missing, null or an empty string.
 func isBlank(v value) bool { return v.Type == gjson.Null || v.Type == gjson.String && v.Str == "" }
 
-// isInteger reports whether v is an integer between -largest and largest.
 func isInteger(v value, largest float64) bool {
 	return v.Type == gjson.Number && v.Num == math.Trunc(v.Num) && math.Abs(v.Num) <= largest
 }

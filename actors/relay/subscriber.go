@@ -34,7 +34,6 @@ type subscriber struct {
 	droppedStays  uint64       // position of the last event of the stays that dropStays has removed
 }
 
-// isIn reports whether the subscriber is in the room of a topic.
 func (s *subscriber) isIn(t protocol.Topic) bool {
 	return slices.ContainsFunc(s.joined, func(j joinedRoom) bool { return j.room.topic == t })
 }
@@ -56,10 +55,11 @@ func (s *subscriber) dropStays(oldest uint64) {
 	})
 }
 
-// lastReceived returns the position of the last event during the stay, or 0. It can be too high if events expired.
+// lastReceived returns the position of the room's last event during the stay, or 0 if there was none. If that event has
+// expired (left room.recent), its position may be unknown, and the result is an upper bound.
 func (st stay) lastReceived() uint64 {
-	last := min(st.room.expiredUpTo, st.upTo)
-	for _, d := range st.room.recent { // a room that was deleted since still has its events
+	last := min(st.room.expiredUpTo, st.upTo) // expiredUpTo: the position of the room's last expired event
+	for _, d := range st.room.recent {        // a room that was deleted since still has its events
 		if d.position <= st.upTo {
 			last = d.position
 		}
@@ -121,10 +121,10 @@ func (s *subscriber) receivedAfter(position uint64) []*delivery {
 	return slices.Compact(list) // an event of several topics is in the list several times
 }
 
-// received reports whether an event in one of the subscriber's rooms reached it, by the same rules as shard.deliver.
+// received reports whether an event in one of the subscriber's rooms was sent to it, by the same rules as shard.deliver.
 func (s *subscriber) received(d *delivery) bool {
-	wasInExceptRoom := d.exceptRoom.Kind != 0 && s.wasIn(d.exceptRoom, d.position)
-	return s.connID != d.exceptConn && !wasInExceptRoom && !s.resumption.received(d)
+	isExcluded := s.connID == d.exceptConn || d.exceptRoom.Kind != 0 && s.wasIn(d.exceptRoom, d.position)
+	return !isExcluded && !s.resumption.received(d) // an event is not sent again if an earlier socket of the session got it
 }
 
 // newestMessages returns the newest message of each conversation that the client has. The node to which the session
@@ -147,9 +147,9 @@ func (s *subscriber) newestMessages() map[string]protocol.SeqMark {
 // topic. The node to which the session moves skips events up to there.
 func (s *subscriber) serialMarks() []protocol.SerialMark {
 	marks := map[markKey]uint64{}
-	if r := s.resumption; r != nil {
+	if r := s.resumption; r != nil { // keep the marks of the session's earlier sockets
 		for k, n := range r.marks {
-			if n != notificationSerial { // drops old notifications, which have one mark each and would pile up
+			if n != notificationSerial { // except those of notifications: each has its own mark, so they would pile up
 				marks[k] = n
 			}
 		}

@@ -75,7 +75,6 @@ func (f *Frame) SocketIO() []byte {
 	})
 }
 
-// withoutOffset returns the event without its offset.
 func (f *Frame) withoutOffset() *Frame {
 	return cached(&f.offsetRemoved, func() *Frame {
 		event := f.event
@@ -149,7 +148,6 @@ func appendHeader(dst []byte, op ws.OpCode, length int) []byte {
 	}
 }
 
-// encodeFrame copies a payload into a complete frame.
 func encodeFrame(op ws.OpCode, payload []byte) []byte {
 	return append(appendHeader(make([]byte, 0, ws.MaxHeaderSize+len(payload)), op, len(payload)), payload...)
 }

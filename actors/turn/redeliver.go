@@ -34,7 +34,7 @@ func (a *activation[S]) finishDeliveryAfterReply(
 // changes as unacknowledged. After an error it sends the changes again later.
 func (a *activation[S]) finishDelivery(changes []int64, err error) {
 	if err != nil {
-		isTimerRunning := len(a.unacknowledged) > 0 // the timer below empties the list when it fires
+		isTimerRunning := len(a.unacknowledged) > 0 // the timer calls redeliver, which empties the list
 		a.unacknowledged = append(a.unacknowledged, changes...)
 		if !isTimerRunning {
 			a.postAfter(redeliverAfter, func(a *activation[S]) { a.redeliver(a.finishDelivery) })
@@ -42,11 +42,11 @@ func (a *activation[S]) finishDelivery(changes []int64, err error) {
 		return
 	}
 	a.pendingWork.Add(1)
-	// An error of Postgres is harmless: the rows stay, and the next activation sends the changes once more.
+	// Done ignores an error of Postgres: the rows then stay, which only causes the changes to be sent once more.
 	write := writebehind.Write{
 		Owner: a.owner(), Rows: persistence.AcknowledgedRows(a.owner(), changes), Done: func(error) { a.finishWork() },
 	}
-	if a.env.Writer.Enqueue(write) != nil {
+	if a.env.Writer.Enqueue(write) != nil { // the deletion was not even queued
 		a.finishWork()
 		// Retry the deletion later. It cannot be left to the next activation: while the rows exist, a periodic job keeps
 		// sending messages to this actor, so this activation never becomes idle.

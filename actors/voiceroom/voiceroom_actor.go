@@ -68,7 +68,7 @@ type State struct {
 	users       []protocol.VoiceUser                 // in the call, as last published
 	connections map[protocol.UserID]string           // the media server's id (SID) of each user's connection; the user's id if unknown
 	leaving     map[string]protocol.Instant          // by SID: until when to ignore the connection of a user who left
-	deafened    map[protocol.UserID]deafening        // from SetDeafened messages
+	deafened    map[protocol.UserID]deafening        // whether each user has turned off the sound of the call
 	muted       map[protocol.UserID]bool             // users whom a moderator has muted
 	timeouts    map[protocol.UserID]protocol.Instant // when the timeouts of users in the call end
 

@@ -117,7 +117,6 @@ func installAdvice(version int, installed []int) string {
 // "postgres (PostgreSQL) 17beta1".
 var versionText = regexp.MustCompile(`\(PostgreSQL\) (\d+)(beta|rc|devel)?`)
 
-// readBinaries returns the installation in a directory. It fails if there is none.
 func readBinaries(ctx context.Context, dir string) (binaries, error) {
 	b := binaries{initdb: filepath.Join(dir, "initdb"), postgres: filepath.Join(dir, "postgres")}
 	for _, name := range []string{b.initdb, b.postgres} {

@@ -39,7 +39,8 @@ type recordWriter struct {
 	defaults persistence.ImportDefaults
 	claimed  map[protocol.AnyID]protocol.AnyID // accounts that have claimed placeholders, by the ids of the placeholders
 
-	// communityClaims has the placeholders that people have claimed with a link from an administrator: see mayJoin.
+	// communityClaims has the placeholders that were claimed with a link from a community's administrator. The import
+	// gives them no new memberships; mayJoin says why.
 	communityClaims map[protocol.AnyID]bool
 
 	// What the next flush stores.
@@ -53,7 +54,8 @@ type recordWriter struct {
 	seen             map[protocol.AnyID]bool // ids of rows that need not be stored again
 	avatarHasContent map[protocol.AnyID]bool // by file id: whether the picture of a MessageAvatar was found
 
-	toRecords func(done int64) int64 // converts the unit of Part.Size into that of Step.Size: a number of records
+	// toRecords converts the progress that a source reports, for example in bytes, into an estimated number of records.
+	toRecords func(done int64) int64
 }
 
 func newRecordWriter(ctx context.Context, s *Store, source Source) (*recordWriter, error) {
