@@ -25,7 +25,7 @@ func (n *Node) Spawn(name string, props *actor.Props) (*actor.PID, error) {
 		return nil, fmt.Errorf("cluster: actor name %q is reserved, empty or contains a slash", name)
 	}
 	h := &hostedActor{node: n, id: name}
-	h.running.Add(1)
+	h.running.Add(1) // a WaitGroup; done when the actor has stopped
 	n.namedActors.mu.Lock()
 	if n.namedActors.actors[name] != nil {
 		n.namedActors.mu.Unlock()
@@ -74,7 +74,7 @@ func (n *Node) stopNamed(ctx context.Context) {
 		h.mu.Lock()
 		pid := h.pid
 		h.mu.Unlock()
-		if pid != nil { // nil: Spawn has not returned, so awaitStopped waits until the timeout
+		if pid != nil { // nil: Spawn is still starting the actor. It is not stopped, so the wait below times out
 			n.system.Root.Stop(pid)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// A client must send or receive long bodies at a rate of at least paceUnit bytes in timePer128KiB, which is about 4
+// A client must send or receive long bodies at a rate of at least 128 KiB (paceUnit) in 30 seconds, which is about 4
 // KiB/s. A pacedReader or pacedWriter tracks how far the client lags behind this rate. Time spent waiting for the
 // client increases the lag, and transferred bytes reduce it, but not below zero. When the lag reaches timePer128KiB,
 // the client is too slow. Time that the server spends on its own work does not count.

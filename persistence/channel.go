@@ -45,7 +45,6 @@ var (
 	// public. Only nodes of the previous release read the version, to notice such a change while a client connects.
 	incrementTopicsVersion = query(`UPDATE community SET rooms_version = rooms_version + 1 WHERE id = $1`)
 
-	// ensureChannelMembership changes nothing if the user is a member already.
 	ensureChannelMembership = query(`
 		INSERT INTO channel_membership (id, joined_at, user_id, channel_id, added_by) VALUES ($1, $2, $3, $4, $5)
 		ON CONFLICT (user_id, channel_id) DO NOTHING`)

@@ -101,7 +101,8 @@ var (
 // Tables that refer to messages.
 var (
 	// ImportFiles needs files whose bytes are stored already. A trigger counts them for the quotas of their uploaders.
-	// A width of 0 and 5 tries (the limit) prevent the server from measuring an empty file and from making a thumbnail.
+	// An empty file is stored as 0 x 0 pixels, so that the server does not try to measure it. Its thumbnail_tries start
+	// at the limit of 5, so that the server does not try to make a thumbnail either.
 	ImportFiles = newImportTable("file", nil,
 		column("filename", "text"), column("mime_type", "text"), column("file_type", "text"), column("size", "bigint"), column("checksum", "text"),
 		reference("uploaded_by", "app_user", mayBeMissing), column("uploaded_at", "timestamptz"), column("resource_type", "text"),
@@ -182,9 +183,9 @@ func freeName(separator string) func(*ImportTable, *ImportRow, int) string {
 	}
 }
 
-// uniqueSuffix returns the suffix for attempt n: the number or, in the last two attempts, the end of the row's ID.
-func (r *ImportRow) uniqueSuffix(n, number int) string {
-	if id := *r.Values[0]; n >= maxVariants-1 {
+// uniqueSuffix returns number as text. In the last two attempts it returns the end of the row's ID instead.
+func (r *ImportRow) uniqueSuffix(attempt, number int) string {
+	if id := *r.Values[0]; attempt >= maxVariants-1 {
 		return id[strings.LastIndexByte(id, '-')+1:]
 	}
 	return strconv.Itoa(number)

@@ -31,7 +31,6 @@ type joinedRead[K comparable, V any] struct {
 	waiting []*joinedCall[K, V]
 }
 
-// joinedCall is a call of joinedRead.get.
 type joinedCall[K comparable, V any] struct {
 	ctx  context.Context
 	key  K

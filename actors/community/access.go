@@ -11,7 +11,7 @@ import (
 
 const (
 	// maxRefusedUsers bounds State.refusedUsers, the non-members for whom channels may have cached a refusal. When such
-	// a user joins, publishMember invalidates the refusal. An evicted user may be refused for ten seconds after joining.
+	// a user joins, publishMember invalidates the refusal. If the list has dropped the user, the refusal lasts up to ten seconds.
 	maxRefusedUsers = 4096
 	// invalidationTimeout is how long a channel may take to acknowledge. Another node may have to load it first.
 	invalidationTimeout = 15 * time.Second
@@ -32,7 +32,6 @@ func (s *State) answerAccess(t turn.Turn, m *protocol.AskAccess) (turn.Outcome, 
 	return turn.Outcome{Reply: &access}, nil
 }
 
-// access returns what m.User may do in m.Channel.
 func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Access {
 	access := protocol.Access{User: m.User, Version: s.accessVersion, Member: s.roster.has(m.User)}
 	if until := s.timeouts[m.User]; until > now {

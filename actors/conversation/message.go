@@ -53,7 +53,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 		if err != nil {
 			return turn.Outcome{}, err
 		}
-		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // keeps the text that describes embeds to older clients
+		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // older clients show this text instead of embeds
 		edited.Spans, edited.SearchText, edited.EditedAt = spans, rules.SearchText(spans), t.Now.Ptr()
 		rows = append(rows, &persistence.EditRow{ID: edited.ID, EditedAt: *edited.EditedAt, SearchText: edited.SearchText, Spans: edited.Spans})
 	}
@@ -131,7 +131,7 @@ func (s *State) removeWithReplies(e *entry) {
 	id := e.msg.ID
 	s.removeEntry(id)
 	if isLoading := len(s.queues) > 0; isLoading {
-		s.deletedDuringLoad[id] = struct{}{}
+		s.deletedDuringLoad[id] = struct{}{} // so that a running load from Postgres does not bring the message back
 	}
 	for _, other := range slices.Clone(s.notRecent) {
 		if parent := other.msg.ParentMessageID; parent != nil && *parent == id {
@@ -148,7 +148,6 @@ func (s *State) removeWithReplies(e *entry) {
 	}
 }
 
-// updateEvents returns the events about a changed message.
 func (s *State) updateEvents(t turn.Turn, e *entry) []protocol.Event {
 	events := []protocol.Event{s.recordEvent(t, "updateMessage", e.payload())}
 	if e.msg.ParentMessageID != nil { // for clients that show the thread

@@ -45,7 +45,7 @@ func (s *State) addReply(t turn.Turn, e, parent *entry, out *turn.Outcome) {
 	s.replaceMessage(parent, &p, parent.reactions)
 	out.Rows = append(out.Rows, subscriptionRows(parent.msg, e.msg, isFirst)...)
 	out.Events = []protocol.Event{
-		asNewMessage(t, e, s.recordEvent(t, "newThreadReply", replyPayload(e))),
+		asNewMessage(t, e, s.recordEvent(t, "newThreadReply", replyPayload(e))), // adds the reply's seq and id for the relays
 		s.replyCountEvent(t, parent.msg),
 	}
 }
@@ -79,7 +79,7 @@ func (s *State) withMessageAndParent(
 ) (turn.Outcome, error) {
 	return s.withMessage(t, id, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		if e == nil || e.msg.ParentMessageID == nil || s.availableEntry(*e.msg.ParentMessageID) != nil {
-			return run(t, e) // there is no parent to load
+			return run(t, e) // there is no parent, or it is in memory and no earlier request waits for it
 		}
 		return s.withMessage(t, *e.msg.ParentMessageID, needs, func(t turn.Turn, _ *entry) (turn.Outcome, error) {
 			if s.byID[id] == nil { // the reply was deleted or evicted while its parent was loading: start over

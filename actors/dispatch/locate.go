@@ -19,7 +19,8 @@ import (
 //	receipt.mark {"channelId": channel}  LocatePlace: the channel, or the group if the request names one instead
 //	channel.list {"communityId": ...}    LocateDirect: the actor with this id
 //
-// Its errors do not reveal to a caller without permission whether an id exists.
+// For an unknown id there is no actor to check the caller's permission. So the caller gets ErrForbidden, which hides
+// whether the id exists, unless permitted can tell without an actor that they may use the operation.
 func (d *Dispatcher) locate(ctx context.Context, p *plan, caller protocol.Caller, req decoded) (kind protocol.Kind, actor string, err error) {
 	kind = p.op.Home
 	switch p.op.Key {
@@ -85,7 +86,7 @@ func (p *plan) badIDError(caller protocol.Caller, fault *protocol.Error) error {
 		name := p.fields[p.keyField].name
 		fault = protocol.Invalid([]protocol.FieldError{{Field: name, Rule: "isUuid", Message: name + " must be a UUID"}})
 	}
-	// As existing clients expect, ReceiptPeers reports a malformed id to every caller, but not an unknown one.
+	// Existing clients expect ReceiptPeers to tell every caller that an id is malformed, although it hides unknown ids.
 	isVisible := revealsUnknownIDs[p.op.Name] || p.op.Name == protocol.ReceiptPeers.Name
 	return hideUnless(isVisible || permitted(p.op, caller), fault)
 }

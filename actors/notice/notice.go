@@ -120,13 +120,12 @@ func (s *Service) step() (more bool) {
 	return s.notifyUsers(ctx) || s.reviewNotifications(ctx)
 }
 
-// reviewNotifications handles some reviews. It reports whether there may be more.
-func (s *Service) reviewNotifications(ctx context.Context) bool {
+func (s *Service) reviewNotifications(ctx context.Context) (more bool) {
 	more, err := s.cfg.DB.ReviewNotifications(ctx)
 	if err != nil && s.stepContext.Err() == nil && !persistence.IsUnreachable(err) { // notifyUsers logs an outage
 		s.cfg.Log.Warn("cannot review notifications; users may see some that they may not read any more", "error", err)
 	}
-	if more {
+	if more { // some reviews were handled, so there may be events about withdrawn notifications
 		wakeUp(s.wakeSender)
 	}
 	return more

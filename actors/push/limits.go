@@ -20,7 +20,6 @@ const (
 	maxSlowEndpoints = 8192            // endpoints that are remembered as slow
 )
 
-// deliveryLimits limits the deliveries to each user.
 type deliveryLimits struct {
 	now func() time.Time
 

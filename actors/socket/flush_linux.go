@@ -87,9 +87,9 @@ func (r *ring) flushSome(list []*Socket, now int64) (rest []*Socket) {
 
 // prepare sets w up to write the waiting frames of s. The caller holds the socket's mutex.
 func (w *ringSend) prepare(s *Socket) {
-	parts, size := w.batch.fill(s.queue, s.framing)
-	w.socket, w.size, w.message.Iov = s, size, &w.batch.parts[0] // parts is the array of iovecs that fill has set
-	w.message.SetIovlen(parts)
+	partCount, size := w.batch.fill(s.queue, s.framing) // puts the frames into w.batch.parts, an array of iovecs
+	w.socket, w.size, w.message.Iov = s, size, &w.batch.parts[0]
+	w.message.SetIovlen(partCount)
 }
 
 // finish handles the result of the write and unlocks the socket. If the kernel did not perform the write, or if not all

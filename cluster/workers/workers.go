@@ -8,7 +8,6 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 )
 
-// shared is the pool of the process.
 var shared = pool{sweepInterval: time.Second}
 
 // Go runs f concurrently, like the go statement.

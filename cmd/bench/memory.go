@@ -58,7 +58,7 @@ func measureBareMemory(ctx context.Context) float64 {
 	bare := childTarget{command: "floor"}.start(ctx)
 	empty, _ := rss(bare.pid())
 	session := connectClients(ctx, bare, idleClients, defaultHandshakes)
-	defer session.close()
+	defer session.close() // also stops the bare loop
 	full, _ := rss(bare.pid())
 	return kibPerClient(full - empty)
 }

@@ -33,6 +33,7 @@ func pngStart(r *Reader) error {
 	return nil
 }
 
+// pngChunk keeps, replaces or removes the next chunk.
 func pngChunk(r *Reader) error {
 	b, err := r.in.Peek(pngChunkHeader)
 	if err != nil {
@@ -67,7 +68,7 @@ func makePNGChunk(kind string, content []byte) []byte {
 
 func isLetters(s string) bool {
 	for _, c := range []byte(s) {
-		if lower := c | 0x20; lower < 'a' || lower > 'z' {
+		if lower := c | 0x20; lower < 'a' || lower > 'z' { // in ASCII, the bit 0x20 makes a letter lower case
 			return false
 		}
 	}

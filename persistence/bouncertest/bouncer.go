@@ -78,7 +78,7 @@ default_pool_size = 50
 // URL returns the URL of the same database through the PgBouncer.
 func (b *Bouncer) URL() string { return b.url.String() }
 
-// Start starts the PgBouncer again after Kill, on the same port, and waits until it listens.
+// Start starts the PgBouncer and waits until it listens. A test calls it after Kill; the port stays the same.
 func (b *Bouncer) Start() {
 	b.t.Helper()
 	program, err := exec.LookPath("pgbouncer")

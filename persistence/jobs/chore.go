@@ -106,7 +106,6 @@ func walk[ID comparable](step func(ctx context.Context, now protocol.Instant, af
 	}
 }
 
-// singleStep returns a Chore.Do for work that needs only one step.
 func singleStep(do func(context.Context, protocol.Instant) error) stepFunc {
 	return func(ctx context.Context, now protocol.Instant) (bool, error) { return false, do(ctx, now) }
 }

@@ -54,7 +54,6 @@ func FindFFmpeg() string {
 	return path
 }
 
-// thumbnailJob is the stored form of a thumbnail to be made.
 type thumbnailJob struct {
 	File protocol.FileID `json:"file"`
 }
@@ -202,7 +201,6 @@ func (w *thumbnailWorker) runFFmpeg(ctx context.Context, dir string, args []stri
 	return nil
 }
 
-// store stores the thumbnail and calls OnReady for messages that show the video.
 func (w *thumbnailWorker) store(ctx context.Context, video *protocol.FileGrant, thumbnail []byte) error {
 	storageType, path := video.File.StorageType, persistence.ThumbnailPath(video.File.ID)
 	ctx, cancel := context.WithCancel(ctx)

@@ -35,8 +35,7 @@ var fastSettings = map[string]string{
 	"autovacuum_vacuum_cost_delay": "0",
 }
 
-// serversDir contains the directories of all servers of this test binary. The reaper deletes it after the binary has
-// ended.
+// serversDir contains the directories of all servers of this test binary. The script reaper deletes it after the binary ends.
 type serversDir struct {
 	path string
 
@@ -45,7 +44,6 @@ type serversDir struct {
 	reaperInput io.WriteCloser
 }
 
-// sharedDir creates the serversDir on the first call.
 var sharedDir = sync.OnceValues(func() (serversDir, error) {
 	path, err := os.MkdirTemp("", "rookery-pgtest-")
 	if err != nil {
@@ -101,8 +99,8 @@ var sharedServer = sync.OnceValues(func() (string, error) {
 	return server.URL(), nil
 })
 
-// Dir returns an empty directory for an embedded Postgres, which is deleted when the test ends. t.TempDir would not work
-// for root outside Linux: Postgres then runs as an unprivileged user, who has no access to its parents.
+// Dir returns an empty directory for an embedded Postgres, which is deleted when the test ends. If root runs the tests,
+// Postgres runs as another user. Outside Linux that user must pass through the parent directories, which t.TempDir forbids.
 func Dir(t testing.TB) string {
 	t.Helper()
 	parent, err := sharedDir()
@@ -124,8 +122,7 @@ func Dir(t testing.TB) string {
 	return dir
 }
 
-// Server is a Postgres server for one test, which can stop and kill it. Call its methods only on the goroutine of that
-// test.
+// Server is a Postgres server for one test, which can stop and kill it. Call its methods only on the goroutine of that test.
 type Server struct {
 	t        testing.TB
 	dir      string
@@ -193,8 +190,8 @@ func (s *Server) Stop() {
 	s.postgres = nil
 }
 
-// Kill ends the server process with SIGKILL. The server restarts and recovers by itself. New connections fail until it
-// has, but existing ones may still answer for a moment.
+// Kill ends the server process with SIGKILL. Package embedded then restarts it. New connections fail until it has
+// recovered, but existing ones may still answer for a moment.
 func (s *Server) Kill() {
 	s.t.Helper()
 	pid := 0

@@ -20,8 +20,8 @@ import (
 type Config struct {
 	// MaxRows limits the rows that are queued or being stored. Default: 100,000.
 	MaxRows int
-	// DiskFull reports whether the database's disk is full. The Writer calls it after a failed attempt, because Postgres
-	// stops answering when it cannot write its log. If nil, the Writer relies on the errors of Postgres alone.
+	// DiskFull reports whether the database's disk is full. The Writer calls it after a failed attempt, because a Postgres
+	// that cannot write its log stops answering and so cannot report the cause. If nil, only the errors of Postgres count.
 	DiskFull func() bool
 	// Log receives outages and refused rows. Nil: nothing is logged.
 	Log *slog.Logger
@@ -33,7 +33,6 @@ type Config struct {
 	FirstTimeout time.Duration // for a transaction's first attempt; doubles after each timeout. Default: 30 s
 }
 
-// withDefaults replaces values that are not set. poolSize is the size of the connection pool.
 func (c Config) withDefaults(poolSize int) Config {
 	c.Lanes = cmp.Or(c.Lanes, min(4, max(2, runtime.GOMAXPROCS(0)))) // not more, because fewer lanes make larger batches
 	c.Lanes = max(1, min(c.Lanes, poolSize/2))                       // the other half of the pool is for reads

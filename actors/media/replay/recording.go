@@ -67,7 +67,6 @@ func newRecording(b *Buffer, notify func(Event)) recording {
 	return recording{Buffer: b, notify: notify, finish: finish, ending: ending, finished: make(chan struct{})}
 }
 
-// addSegment adds a segment to the Buffer and reports it.
 func (r *recording) addSegment(p *pendingSegment) error {
 	segment, err := r.Buffer.add(p)
 	if err == nil {

@@ -104,7 +104,6 @@ func (s *Server) runChild(ctx context.Context) error {
 	return errors.Join(err, <-exited)
 }
 
-// awaitReachable waits until the server at url responds. It fails when ctx ends or startTimeout has passed.
 func awaitReachable(ctx context.Context, url string) error {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()

@@ -102,7 +102,6 @@ func restrictVP8() {
 // they forbid H.264 on the system "Linux", but Firefox may send the name of a distribution, such as "Ubuntu".
 var firefoxSystemsWithH264 = []string{"windows", "mac os x", "ios"}
 
-// mayPublishH264 matches clients that may publish H.264.
 type mayPublishH264 struct {
 	rules *clientconfiguration.StaticClientConfigurationManager // of LiveKit
 }
@@ -111,7 +110,7 @@ type mayPublishH264 struct {
 func (m mayPublishH264) Match(client *livekit.ClientInfo) (bool, error) {
 	isFirefox := strings.HasPrefix(strings.ToLower(client.Browser), "firefox")
 	if isFirefox && !slices.Contains(firefoxSystemsWithH264, strings.ToLower(client.Os)) {
-		return false, nil // keeps VP8 allowed, which this client chooses even if LiveKit's rules also allow H.264
+		return false, nil // this client needs VP8, even if LiveKit's rules allow H.264
 	}
 	disabled := m.rules.GetConfiguration(client).GetDisabledCodecs()
 	for _, codec := range slices.Concat(disabled.GetCodecs(), disabled.GetPublish()) {

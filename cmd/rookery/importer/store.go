@@ -115,7 +115,7 @@ func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutc
 			addReason(&c.Changes, change, 1, printable(location))
 			s.detail("repaired", kind, location, change)
 		}
-	case persistence.ImportKnown:
+	case persistence.ImportKnown: // the record existed before this import
 		c.Known++
 	case persistence.ImportRefused:
 		s.LeaveOut(location, kind, why)

@@ -83,7 +83,7 @@ func startBrowser(additional ...chromedp.ExecAllocatorOption) context.Context {
 	// Nothing cancels these contexts, because all tests share the browser.
 	allocator, _ := chromedp.NewExecAllocator(context.Background(), options...)
 	ctx, _ := chromedp.NewContext(allocator)
-	if err := chromedp.Do(ctx); err != nil {
+	if err := chromedp.Do(ctx); err != nil { // without steps, Do only starts the browser
 		panic(fmt.Sprint("start the browser: ", err))
 	}
 	return ctx
@@ -115,7 +115,7 @@ func (s *Server) newTab(parent context.Context, t testing.TB, w Window, options 
 			t.Errorf("the browser reported an error: %s", e)
 		}
 	})
-	if err := chromedp.Do(ctx); err != nil {
+	if err := chromedp.Do(ctx); err != nil { // without steps, Do only opens the tab
 		t.Fatal(err)
 	}
 	if err := chromedp.Listen(ctx, p.listen); err != nil {

@@ -131,7 +131,7 @@ func (t *text) addTag(content string) int {
 		}
 		t.addChannel(inner[1:])
 	case strings.HasPrefix(inner, "https://") || strings.HasPrefix(inner, "http://"):
-		if strings.ContainsAny(inner, blanks) {
+		if strings.ContainsAny(inner, blanks) { // a URL has no white space
 			return 0
 		}
 		t.AddText(inner) // on Discord, the brackets only suppress the link preview
