@@ -100,7 +100,7 @@ func (g *membership) finishJoining(ctx context.Context) error {
 	g.mu.Lock()
 	g.joining = false
 	g.mu.Unlock()
-	g.publishSelf()
+	g.publishSelf() // tells the other nodes
 	return nil
 }
 
@@ -118,7 +118,7 @@ func (g *membership) allAdmitted() bool {
 // actors that no other node can use.
 func (g *membership) admitAfterHello(m Member) {
 	n := g.node
-	m.idHash, m.endpoint = hashNode(m.ID), endpointOf(m.Address()) // newView does this only for admitted members
+	m.idHash, m.endpoint = hashNode(m.ID), endpointOf(m.Address()) // needed for sending; m is not in a view yet
 	for try := 0; n.ctx.Err() == nil; try++ {
 		ctx, cancel := context.WithTimeout(n.ctx, helloTimeout)
 		result := n.requestSignal(ctx, &m, &wirepb.Envelope{Type: signalHello})

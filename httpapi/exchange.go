@@ -126,7 +126,7 @@ const (
 // requestIDOf returns the id that a proxy gave the request, or a new one.
 func requestIDOf(r *http.Request) string {
 	id := r.Header.Get("X-Request-Id")
-	hasOtherCharacters := strings.Trim(id, requestIDCharacters) != ""
+	hasOtherCharacters := strings.Trim(id, requestIDCharacters) != "" // Trim stops at the first other character
 	if id == "" || len(id) > maxRequestID || hasOtherCharacters {
 		return newRequestID()
 	}

@@ -19,7 +19,7 @@ func addedByRun(table string) string {
 	return `EXISTS (SELECT FROM import_row i WHERE i.kind = '` + table + `' AND i.id = r.id AND i.run_id = $1)`
 }
 
-// linkPictures returns a statement that gives the rows $2 the avatars $3 and banners $4, if the run $1 has added these.
+// linkPictures returns a statement that sets missing avatars ($3) and banners ($4) of the rows $2 to files added by the run $1.
 func linkPictures(table string) string {
 	ifAdded := func(id string) string {
 		return `(SELECT r.id FROM file r WHERE r.id = ` + id + ` AND r.deleted_at IS NULL AND ` + addedByRun("file") + `)`
@@ -38,13 +38,11 @@ var (
 	linkUserPictures      = linkPictures("app_user")
 	linkCommunityPictures = linkPictures("community")
 
-	// linkBans stores who has banned users.
 	linkBans = query(`
 		UPDATE app_user r SET banned_by = (SELECT b.id FROM app_user b WHERE b.id = l.banned_by)
 		FROM unnest($2::uuid[], $3::uuid[]) AS l (id, banned_by)
 		WHERE r.id = l.id AND r.banned AND ` + addedByRun("app_user"))
 
-	// replaceInstance changes the settings of an instance that has no users yet.
 	replaceInstance = query(`
 		UPDATE instance_settings SET id = $1, name = $2, description = $3, registration_mode = $4, created_at = $5, updated_at = $6,
 			default_storage_quota_bytes = $7, max_file_size_bytes = $8, vapid_public_key = coalesce($9, vapid_public_key),
@@ -63,13 +61,12 @@ var (
 			SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
 			WHERE i.kind = 'app_user' AND i.id = u.id AND r.origin = (SELECT origin FROM import_run WHERE id = $1)))`)
 
-	// deleteUnusedRoles deletes roles with the names $1 that nobody has, unless their replacement in $2 was imported before.
+	// deleteUnusedRoles is for FreeRoleNames. It keeps the role $1[i] if the role $2[i] has already been imported.
 	deleteUnusedRoles = query(`
 		DELETE FROM role r USING unnest($1::text[], $2::uuid[]) AS n (name, id)
 		WHERE r.community_id IS NULL AND r.name = n.name AND r.id <> n.id AND NOT EXISTS (SELECT FROM role_assignment a WHERE a.role_id = r.id)
 			AND NOT EXISTS (SELECT FROM import_row i WHERE i.kind = 'role' AND i.id = n.id)`)
 
-	// pinImported pins messages that the run $1 has added.
 	pinImported = query(`
 		UPDATE message r SET pinned = true, pinned_at = coalesce(p.at, r.sent_at), pinned_by = (SELECT u.id FROM app_user u WHERE u.id = p.by)
 		FROM unnest($2::uuid[], $3::timestamptz[], $4::uuid[]) AS p (id, at, by)
@@ -162,8 +159,8 @@ func (i *Import) HasOtherOwners(ctx context.Context) (found bool, err error) {
 	return found, translateError(err, "look for owners of the instance")
 }
 
-// FreeRoleNames deletes roles of the instance that nobody has, so that imported roles can have their names. Each server
-// creates such default roles when it starts. ids[i] is the ID of the imported role names[i].
+// FreeRoleNames deletes the instance's roles with these names if nobody has them, so that imported roles can take the names.
+// Names collide because each server creates default roles when it starts. ids[i] is the ID of the imported role names[i].
 func (i *Import) FreeRoleNames(ctx context.Context, tx pgx.Tx, names []string, ids []protocol.RoleID) error {
 	_, err := tx.Exec(ctx, deleteUnusedRoles, names, ids)
 	return translateError(err, "delete unused roles")
@@ -181,7 +178,7 @@ func (i *Import) Defaults(ctx context.Context) (d ImportDefaults, err error) {
 	return d, translateError(err, "read settings of the instance")
 }
 
-// claimedPlaceholder is a kind of import_row: the account foreign_id has claimed the placeholder id.
+// claimedPlaceholder is the kind of an import_row that records a claim: id is the placeholder, and foreign_id is the account.
 const claimedPlaceholder = "claimed placeholder"
 
 // Claimed returns the accounts that have claimed placeholders, by the ID of the placeholder.

@@ -15,7 +15,7 @@ import (
 
 var (
 	// expiredMessages returns the next $4 messages of the conversation $1 after the seq $2, as oldMessage. Messages sent
-	// before $3 are too old. rowExists is an EXISTS that keeps Postgres from reading the replies of all conversations.
+	// before $3 are too old. With a plain EXISTS instead of rowExists, Postgres would read the replies of all conversations.
 	expiredMessages = forChannelsAndGroups(func(column string) string {
 		return query(`
 			SELECT m.id, m.seq, m.sent_at < $3, m.pinned OR ` + rowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `

@@ -47,7 +47,7 @@ func (s *State) refuseModeration(user protocol.UserID, errRank error) (turn.Outc
 	return refuseDependingOn(isOwner, errRank, errNotMember)
 }
 
-// banMember removes a member, who cannot join again until the ban ends. Only Postgres has the bans.
+// banMember removes a member, who cannot join again until the ban ends. Bans are stored in Postgres, not in State.
 func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, error) {
 	if err := rules.CheckExpiry("expiresAt", req.ExpiresAt, t.Now); err != nil {
 		return turn.Outcome{}, err
@@ -55,7 +55,7 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 	if !s.outranks(t.Caller, req.UserID) {
 		return turn.Outcome{}, errBanRank
 	}
-	if !s.roster.has(req.UserID) { // perhaps because the user is banned already
+	if !s.roster.has(req.UserID) { // a user who is already banned is not a member either
 		return s.refuseModeration(req.UserID, errBanRank)
 	}
 	entry := s.logEntry(t, req.UserID, protocol.LogBan, req.Reason)

@@ -27,7 +27,7 @@ type State struct {
 	// These fields mirror what Postgres stores.
 	missing        bool // not created yet, or deleted
 	row            protocol.Community
-	channels       []protocol.Channel // in listOrder
+	channels       []protocol.Channel // sorted by listOrder, as clients show them
 	roles          []protocol.Role    // oldest first
 	roster         roster
 	privateMembers map[protocol.ChannelID]map[protocol.UserID]bool // may include instance owners outside the community
@@ -37,15 +37,15 @@ type State struct {
 	// Channels cache what users may do; see invalidateAccess. Each change of rights increments accessVersion. Answers
 	// to channels carry the version, so that a channel can ignore an answer from before the change.
 	accessVersion   int64
-	cachingChannels map[protocol.ChannelID]int64              // channels that may cache rights; version when each last asked
-	refusedUsers    *simplelru.LRU[protocol.UserID, struct{}] // non-members about whom a channel has asked
+	cachingChannels map[protocol.ChannelID]int64              // the accessVersion at which each channel last asked for rights
+	refusedUsers    *simplelru.LRU[protocol.UserID, struct{}] // non-members for whom a channel may have cached a refusal
 
-	// Presence is in memory only. Members who were online shortly before the load count as reported at loadedAt.
+	// User actors report who is online. load starts with the members who were recently online, and gives them the time loadedAt.
 	online   map[protocol.UserID]protocol.Instant // when each online member was last reported
 	loadedAt protocol.Instant
 
 	memberList  memberList       // cached from the last request; memberListPage may reuse it
-	namesReadAt protocol.Instant // when the order of roster.byName was read
+	namesReadAt protocol.Instant // when roster.byName, the members sorted by name, was read from Postgres
 }
 
 // load reads a community from Postgres. If it is missing, the first request may create it.
@@ -106,7 +106,7 @@ func (s *State) recordPrivateMember(channel protocol.ChannelID, user protocol.Us
 	s.privateMembers[channel][user] = true
 }
 
-// actions returns what a user may do in the community and the channels that the user may access.
+// actions returns a user's rights. They apply in the community and in every channel that the user may access.
 func (s *State) actions(user protocol.UserID, isInstanceOwner bool) protocol.ActionSet {
 	if isInstanceOwner {
 		return allActions
@@ -139,7 +139,6 @@ func (s *State) channelNamed(name string) (protocol.Channel, bool) {
 	return find(s.channels, func(c protocol.Channel) bool { return c.Name == name })
 }
 
-// canAccess reports whether a channel is public, or the user is one of its members.
 func (s *State) canAccess(c protocol.Channel, user protocol.UserID) bool {
 	return !c.IsPrivate || s.privateMembers[c.ID][user]
 }

@@ -136,7 +136,6 @@ func (f *loginFailures) exceeded(address string, now int64) (retryAfter time.Dur
 	return time.Duration(nextTokenAt - now), nextTokenAt > now
 }
 
-// sweep removes the addresses whose buckets are full.
 func (f *loginFailures) sweep(now int64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -84,7 +84,7 @@ func (c *conn) onPresenceCounted(counted *presenceCounted) {
 	if counted.askedFor != nil {
 		c.sendPresenceChanges(window, counted)
 	}
-	if counted.quiet || window.knownOnline != nil { // if the request failed, knownOnline shows that the community was quiet
+	if counted.quiet || window.knownOnline != nil { // knownOnline keeps the polls going after a failed request
 		c.schedulePresencePoll(window)
 	}
 }
@@ -120,7 +120,6 @@ func (c *conn) sendPresenceChanges(window *memberWindow, counted *presenceCounte
 	}
 }
 
-// schedulePresencePoll calls onPresencePollDue after presencePollInterval, unless a call is already scheduled.
 func (c *conn) schedulePresencePoll(window *memberWindow) {
 	if !window.pollScheduled {
 		window.pollScheduled = true

@@ -95,7 +95,6 @@ func onMessage[S, M any](k *turn.Kind[S], stateOf func(*S) *State, handle func(*
 	turn.OnMessage(k, func(s *S, t turn.Turn, m *M) (turn.Outcome, error) { return handle(stateOf(s), t, m) }, opts...)
 }
 
-// ifExists returns a handler that calls handle if the conversation exists, and otherwise refuses the request.
 func ifExists[Req any](handle func(*State, turn.Turn, Req) (turn.Outcome, error)) func(*State, turn.Turn, Req) (turn.Outcome, error) {
 	return func(s *State, t turn.Turn, req Req) (turn.Outcome, error) {
 		if err := s.rules.CheckExists(); err != nil {
@@ -105,7 +104,7 @@ func ifExists[Req any](handle func(*State, turn.Turn, Req) (turn.Outcome, error)
 	}
 }
 
-// LoadScope says how much to read from Postgres for New. The recent sends are needed to recognize repeated requests.
+// LoadScope says how much to read from Postgres for New. Recent sends let the actor recognize a message sent twice.
 func LoadScope(now protocol.Instant) persistence.LogScope {
 	return persistence.LogScope{
 		MaxMessages: maxRecent, MaxRecentSends: maxSends, RecentSendsSince: now - sendsKeptFor, Now: now,
@@ -118,15 +117,15 @@ func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *
 		db: env.DB, writer: env.Writer, owner: t.Owner, place: place,
 		pageCache: env.DB.NewCachedPages(), log: env.Log.With("in", place.String()), wakeNotice: env.WakeNotice,
 	})
-	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // the last owner that stopped cleanly has stored Mark
+	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev of the last owner that stopped cleanly
 	return s
 }
 
 // Start is the first turn of an activation. If the previous owner crashed, Start sends the last stored seq to the
 // relays. They then withdraw the messages that the crashed owner published but did not store.
 func (s *State) Start(t turn.Turn) turn.Outcome {
-	// Revs start at 1 only in the first epoch and after a crash. FirstRevEpoch is the epoch in which they last did so.
-	isAfterCrash := t.Owner.Epoch > 1 && s.changes.mark.FirstRevEpoch == t.Owner.Epoch
+	countsRevsFromOne := s.changes.mark.FirstRevEpoch == t.Owner.Epoch // true for the first owner, and after a crash
+	isAfterCrash := countsRevsFromOne && t.Owner.Epoch > 1
 	if s.isDeleted() || !isAfterCrash {
 		return turn.Outcome{}
 	}

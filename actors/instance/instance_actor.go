@@ -13,7 +13,7 @@ func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{Name: protocol.KindInstance, Leased: true}
 	k.Load = func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) { return load(ctx, env.DB, t) }
 	k.FirstTurn = func(*State, turn.Turn) turn.Outcome {
-		// The actor's previous node may have failed. findDeletions and closeEndedSessions (for NodeLost) finish its work.
+		// The previous node may have failed. So resume its deletions, and close the sockets of the logins that it ended.
 		return turn.Outcome{Timers: []turn.Timer{{Msg: &findDeletions{}}, {Msg: &protocol.NodeLost{}}}}
 	}
 
@@ -38,7 +38,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.AccountReset, (*State).resetPassword, turn.Structural)
 	turn.On(k, protocol.SessionRevokeAll, (*State).revokeSessions, turn.Structural)
 	turn.OnMessage(k, (*State).closeReconnectedSockets) // a timer, after a ban or a deletion
-	turn.OnMessage(k, (*State).closeEndedSessions)
+	turn.OnMessage(k, (*State).closeEndedSessions)      // handles NodeLost
 	turn.OnMessage(k, (*State).findDeletions)
 	turn.OnMessage(k, (*State).notifyOfDeletionAgain)
 	turn.OnMessage(k, (*State).continueDeletion)

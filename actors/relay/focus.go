@@ -24,8 +24,8 @@ const (
 // which are those that the client shows. Of every other channel it receives the event "unread" at most once a second,
 // with the number of messages and mentions since the channel was last in focus.
 //
-// So sessions in one room receive different events, and the recent events of the room do not say which. The state
-// therefore keeps the events of the session until the client acknowledges them.
+// Sessions in one room therefore receive different events, and a session cannot resume from the room's history. Instead,
+// focusState keeps the session's own events until the client acknowledges them.
 type focusState struct {
 	channels  map[protocol.Topic]bool // true for channels in focus
 	community protocol.Topic          // the community in focus
@@ -61,7 +61,6 @@ func (fs *focusState) recordSent(f *socket.Frame) {
 // maxIdleSent is the largest capacity that focusState.sent keeps when it is empty.
 const maxIdleSent = 64
 
-// dropOldest removes the n oldest events in fs.sent.
 func (fs *focusState) dropOldest(n int) {
 	for _, f := range fs.sent[:n] {
 		fs.sentBytes -= len(f.Event().Payload)
@@ -191,14 +190,13 @@ func (fs *focusState) clearRead(user protocol.UserID, d *delivery) {
 	}
 }
 
-// sendUnread sends the "unread" event of a channel.
 func (s *shard) sendUnread(sub *subscriber, channel protocol.Topic, u *unread, now int64) {
 	u.sentAt, u.due = now, false
 	payload, err := json.Marshal(u)
 	if err != nil {
 		panic(err) // plain numbers always encode
 	}
-	event := socket.Event{Name: "unread", Payload: payload, Stream: channel.String(), Seq: -1} // -1 omits seq; 0 would be sent
+	event := socket.Event{Name: "unread", Payload: payload, Stream: channel.String(), Seq: -1} // -1: the event has no seq
 	s.push(sub, socket.NewFrame(event), now)
 }
 
@@ -218,7 +216,6 @@ func (s *shard) sendUpdates() {
 	clear(s.updatesDue)
 }
 
-// sendDueUnread sends the "unread" events of a subscriber that are due.
 func (s *shard) sendDueUnread(sub *subscriber, now int64) {
 	if sub.focus == nil {
 		return

@@ -27,7 +27,7 @@ func (s *State) begin(t turn.Turn, request *protocol.BeginReplay) (turn.Outcome,
 	recording := persistence.Replay{
 		ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), User: s.user, Channel: request.Channel, StartedAt: t.Now,
 	}
-	recording.EgressID = "EG_" + recording.ID.String() // a placeholder; startRecorder replaces it if LiveKit Egress records
+	recording.EgressID = "EG_" + recording.ID.String() // if LiveKit Egress records, startRecorder sets the real id
 	return turn.CommitThen(func(ctx context.Context) error {
 		if err := s.checkAndChooseNode(ctx, &recording); err != nil {
 			return err
@@ -141,7 +141,6 @@ func (s *State) undoStart(ctx context.Context, now protocol.Instant, recording *
 	return protocol.ErrReplayStart
 }
 
-// endOptions are the arguments of endRecording.
 type endOptions struct {
 	matches     func(*persistence.Replay) bool // the user's active recording is ended only if this returns true
 	onlyRunning bool                           // end the recording only if its recorder is still running

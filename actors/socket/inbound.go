@@ -94,7 +94,6 @@ func (s *Socket) updateIncomplete() {
 	}
 }
 
-// ensureInbound returns s.inbound and creates it if necessary.
 func (s *Socket) ensureInbound() *inbound {
 	if s.inbound == nil {
 		s.inbound = inboundPool.Get().(*inbound)
@@ -202,11 +201,11 @@ func parseHeader(data []byte) (header ws.Header, n int, err error) {
 	header.Masked = data[1]&0x80 != 0
 	n = 2
 	switch length := data[1] & 0x7f; length {
-	case 126:
+	case 126: // the next 2 bytes hold the length
 		if n += 2; len(data) >= n {
 			header.Length = int64(binary.BigEndian.Uint16(data[2:]))
 		}
-	case 127:
+	case 127: // the next 8 bytes hold the length
 		if n += 8; len(data) >= n {
 			header.Length = int64(binary.BigEndian.Uint64(data[2:]))
 		}
@@ -246,7 +245,6 @@ func (s *Socket) checkHeader(header ws.Header) error {
 	return nil
 }
 
-// handleControl handles a ping, pong or close frame.
 func (s *Socket) handleControl(op ws.OpCode, payload []byte) error {
 	switch op {
 	case ws.OpPing:
@@ -262,7 +260,6 @@ func (s *Socket) handleControl(op ws.OpCode, payload []byte) error {
 	return nil
 }
 
-// maxQueuedPongs bounds the pongs that wait for one socket.
 const maxQueuedPongs = 8
 
 // answerPing sends a pong, unless too many pongs are queued, which means that the peer pings faster than it reads.

@@ -10,7 +10,7 @@ import (
 // relayName names the actor on every node that delivers events to the sockets there; see package relay.
 const relayName = "relay"
 
-// publish sends the messages of an outcome to the relays and to other actors, except for MessagesWhenStored.
+// publish sends what an outcome has for the relays and for other actors. Outcome.MessagesWhenStored are sent later.
 func (a *activation[S]) publish(out Outcome) {
 	if out.InvalidatePages {
 		a.env.Node.SendToNodes(a.env.Node.View().IDs(), auth.ActorName, &protocol.DropCachedPages{})
@@ -23,7 +23,7 @@ func (a *activation[S]) publish(out Outcome) {
 
 // sendToRelays sends the messages of an outcome that are for relays, in the order that Outcome promises.
 func (a *activation[S]) sendToRelays(out Outcome) {
-	parent := out.span.AsParent()
+	traceParent := out.span.AsParent()
 	var nodes []string
 	if a.kind.EventNodes != nil && !out.ToAllNodes {
 		nodes = a.kind.EventNodes(a.state, a.newTurn().Now)
@@ -36,7 +36,7 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 	for _, e := range out.Events {
 		a.eventCount++
 		serial := protocol.Serial{From: a.eventSource, N: a.eventCount}
-		a.env.Node.SendToNodes(nodes, relayName, &protocol.Fanout{Event: e, Serial: serial, Trace: parent})
+		a.env.Node.SendToNodes(nodes, relayName, &protocol.Fanout{Event: e, Serial: serial, Trace: traceParent})
 		if isNewMessage := !e.Message.IsZero(); isNewMessage && a.env.Observer != nil {
 			a.env.Observer.MessagePublished(a.origin())
 		}

@@ -167,7 +167,7 @@ func (c *cluster) stopOrphan(ctx context.Context) error {
 		return fmt.Errorf("look for a running Postgres: %w", err)
 	}
 	idLine, otherLines, _ := bytes.Cut(b, []byte("\n"))
-	number, _ := strconv.ParseInt(string(bytes.TrimSpace(idLine)), 10, 32) // an error yields an id that no process has
+	number, _ := strconv.ParseInt(string(bytes.TrimSpace(idLine)), 10, 32) // text that is not a number yields 0
 	pid := int(number)
 	if pid <= 1 || errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) { // signal 0 only looks for the process
 		return nil // Postgres removes the file of a dead server itself

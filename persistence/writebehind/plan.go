@@ -40,7 +40,6 @@ func plan(batch []queuedWrite) []execution {
 	return slices.Concat(levels...)
 }
 
-// addRow adds a row to the execution of its statement within a level.
 func addRow(level []execution, row persistence.Row) []execution {
 	s := row.Statement()
 	for i := range level {
@@ -58,7 +57,7 @@ type ownerLevels struct {
 	highest       int // highest level so far; -1: none
 
 	statement *persistence.Statement // of the previous row, if it has stage 0; otherwise nil
-	keys      map[any]struct{}       // of the owner's rows that share the execution of this statement
+	keys      map[any]struct{}       // the keys that this owner already has in that row's execution
 }
 
 // next returns the level of the owner's next row. A row of stage 0 gets a new level after all earlier rows. As an exception,

@@ -101,7 +101,7 @@ func (e *examination) checkConnections(perNode int, d *persistence.Diagnosis) {
 	switch {
 	case needed > d.MaxConnections:
 		e.problem(subject, remedy, "Postgres allows %d, but %s may open %d", d.MaxConnections, pluralize(nodes, "node"), needed)
-	case e.server == nil && d.Connections+perNode > d.MaxConnections: // Connections already includes a running server
+	case e.server == nil && d.Connections+perNode > d.MaxConnections: // the server is stopped: would its connections fit?
 		e.problem(subject, remedy, "Postgres allows %d, and others have opened %d, but this node may open %d",
 			d.MaxConnections, d.Connections, perNode)
 	default:

@@ -6,7 +6,8 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// buildTests bundles each test of the client into a file that Node runs without a browser.
+// buildTests bundles each test of the client into a file that Node runs without a browser. client is the directory of
+// the client's sources. The result has the content of each file by its name.
 func buildTests(client string) (map[string][]byte, error) {
 	client, err := filepath.Abs(client)
 	if err != nil {

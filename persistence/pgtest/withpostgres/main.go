@@ -2,7 +2,7 @@
 //
 //	go run ./persistence/pgtest/withpostgres go test ./...
 //
-// Without it, each test binary starts a Postgres and makes the newest schema, which costs a second and a half of
+// Without it, each test binary starts a Postgres and creates the schema, which costs a second and a half of
 // processor time.
 package main
 
@@ -18,7 +18,7 @@ import (
 
 func main() {
 	err := run(os.Args[1:])
-	if failed, ok := errors.AsType[*exec.ExitError](err); ok { // the command has said why
+	if failed, ok := errors.AsType[*exec.ExitError](err); ok { // the command has printed its own error
 		os.Exit(failed.ExitCode())
 	}
 	if err != nil {

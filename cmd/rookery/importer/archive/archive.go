@@ -21,8 +21,8 @@ import (
 type Archive struct {
 	// Skipped are the files that Open has refused. The source reports them.
 	Skipped []Skipped
-	// Top is the folder inside the archive that holds the whole export, with a slash at its end. A source may set it,
-	// so that ReadList removes this prefix from the paths in reports. RemoveTop does not use it.
+	// Top is the folder inside the archive that holds the whole export, such as "export/". The caller may set it to
+	// shorten the paths in the error reports of ReadList. It has nothing to do with RemoveTop.
 	Top string
 	// Incomplete is true for a zip file whose end is missing.
 	Incomplete bool
