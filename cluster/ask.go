@@ -238,7 +238,6 @@ func newPendingAsks() *pendingAsks {
 	return &pendingAsks{lastRequest: rand.Uint32(), byRequest: map[uint32]*pendingAsk{}}
 }
 
-// add registers an ask to a member under a new request id.
 func (a *pendingAsks) add(m *Member) *pendingAsk {
 	p := newPendingAsk()
 	a.mu.Lock()
@@ -255,7 +254,6 @@ func (a *pendingAsks) remove(p *pendingAsk) {
 	delete(a.byRequest, p.request)
 }
 
-// find returns the ask with this request id, or nil.
 func (a *pendingAsks) find(request uint32) *pendingAsk {
 	a.mu.Lock()
 	defer a.mu.Unlock()

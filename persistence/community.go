@@ -45,7 +45,6 @@ var (
 		SELECT id FROM file WHERE id = $1 AND uploaded_by = $2 AND deleted_at IS NULL
 			AND ($3 = '' OR resource_type = $3 AND (community_id IS NULL OR community_id = $4)) FOR SHARE`)
 
-	// markUnusedPicturesDeleted marks files as deleted that no community or group shows any more.
 	markUnusedPicturesDeleted = query(`
 		UPDATE file f SET deleted_at = $2 WHERE f.id = ANY ($1) AND f.deleted_at IS NULL AND NOT ` + isPicture)
 

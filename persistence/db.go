@@ -41,7 +41,7 @@ var selectIsWritable = query(`SELECT current_setting('transaction_read_only') = 
 // Config describes the database to open. Only URL is required.
 type Config struct {
 	URL      string          // a Postgres connection URL or keyword/value string
-	MaxConns int             // size of the pool; 0: derived from pool_max_conns in URL (default 20)
+	MaxConns int             // size of the pool; 0: pool_max_conns in URL (default 20) minus connsOutsidePool
 	Log      *slog.Logger    // receives messages for the operator; nil: nothing is logged
 	Tracer   pgx.QueryTracer // is called for every statement of the pool; may be nil
 }
@@ -60,7 +60,7 @@ type DB struct {
 	users             joinedRead[protocol.UserID, UserRows]
 	topics            joinedRead[protocol.UserID, []protocol.Topic]
 	presenceAudiences joinedRead[protocol.UserID, []protocol.Topic]
-	overviews         joinedRead[protocol.UserID, protocol.Overview] // of ordinary users without unstored receipts
+	overviews         joinedRead[protocol.UserID, protocol.Overview] // not for instance owners or users with unstored receipts
 
 	searchSlots chan struct{} // has an element for each running search
 
@@ -121,7 +121,7 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 		pc.ConnConfig.ConnectTimeout = connectTimeout
 	}
 	pc.ConnConfig.RuntimeParams["timezone"] = "UTC"
-	pc.ConnConfig.RuntimeParams["client_encoding"] = "UTF8" // pgx requires it for the simple protocol, see AfterConnect
+	pc.ConnConfig.RuntimeParams["client_encoding"] = "UTF8" // pgx requires it for the simple protocol, used below
 	pc.ConnConfig.Tracer = cfg.Tracer
 	// Each session gets a unique name, by which EndServerSession and operators find it in pg_stat_activity.
 	pc.BeforeConnect = func(_ context.Context, cc *pgx.ConnConfig) error {
@@ -148,7 +148,6 @@ func sessionName(application string) string {
 	return application[:min(len(application), maxLength)] + "/" + randomHex(4)
 }
 
-// checkServer returns an error if the pool cannot connect, or if the server is not suitable (checkCompatible).
 func checkServer(ctx context.Context, pool *pgxpool.Pool) error {
 	var version int
 	var versionText, encoding string
@@ -161,7 +160,6 @@ func checkServer(ctx context.Context, pool *pgxpool.Pool) error {
 	return checkCompatible(version, versionText, encoding)
 }
 
-// checkCompatible returns an error if the server is too old or the database cannot store all characters.
 func checkCompatible(version int, versionText, encoding string) error {
 	if version < MinServerVersion {
 		return fmt.Errorf("connect to database: Postgres %s is too old, %d or newer is needed",
@@ -207,7 +205,6 @@ func (db *DB) InTx(ctx context.Context, f func(pgx.Tx) error) error {
 	return pgx.BeginFunc(ctx, db.pool, f)
 }
 
-// lineError replaces the text of an error by a single line.
 type lineError struct {
 	text string
 	err  error
@@ -222,12 +219,11 @@ func OneLine(err error) error {
 	if err == nil || !strings.Contains(err.Error(), "\n") {
 		return err
 	}
-	lines := strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' || r == '\t' }) // lines may be indented
-	text := strings.ReplaceAll(strings.Join(slices.Compact(lines), "; "), ":; ", ": ")            // or end with a colon
+	lines := strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' || r == '\t' }) // \t drops indentation
+	text := strings.ReplaceAll(strings.Join(slices.Compact(lines), "; "), ":; ", ": ")            // no ";" after a colon
 	return &lineError{text: text, err: err}
 }
 
-// randomHex returns the given number of random bytes, encoded as hexadecimal digits.
 func randomHex(bytes int) string {
 	b := make([]byte, bytes)
 	_, _ = rand.Read(b)

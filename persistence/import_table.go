@@ -31,22 +31,20 @@ type importColumn struct {
 	value      string // SQL expression that computes the value; empty: ImportRow.Values has the value
 }
 
-// referenceKind says what happens to a row if the row to which it refers does not exist.
+// referenceKind says what a column requires of the row to which it refers. If that is not met, the imported row is refused.
 type referenceKind int
 
 const (
-	mayBeMissing   referenceKind = iota // the column becomes null
-	mustExist                           // the row is refused, also if the column is null
-	mustExistIfSet                      // the row is refused, but the column may be null
-	mustBeImported                      // the row is refused, also if it refers to a row that no import has stored
-	mustBeNew                           // the row is refused, also if it refers to a row that this run has not stored
-	mustBeUnused                        // the row is refused, also if the user was not imported or already uses this server
+	mayBeMissing   referenceKind = iota // nothing: if the row does not exist, the column becomes null
+	mustExist                           // the row exists, so the column must not be null
+	mustExistIfSet                      // the row exists, or the column is null
+	mustBeImported                      // the row exists and comes from an import (isImported)
+	mustBeNew                           // the row exists, and this run has stored it
+	mustBeUnused                        // the row is an imported user who has not been online here yet
 )
 
-// column returns a column with values of the type cast.
 func column(name, cast string) importColumn { return importColumn{name: name, cast: cast} }
 
-// reference returns a column with the ID of a row in the table parent.
 func reference(name, parent string, kind referenceKind) importColumn {
 	return importColumn{name: name, cast: "uuid", parent: parent, reference: kind}
 }
@@ -97,6 +95,10 @@ func (t *ImportTable) index(column string) int { return slices.Index(t.Columns()
 // insertSQL returns the statement that stores rows. $1 is the run, $2 has the foreign IDs, and each further argument has
 // the values of one column. For each row, the statement selects the ImportOutcome (1 added, 2 counted, 3 known,
 // 4 refused) and the names of the columns that refer to missing rows.
+//
+// "given" turns the arguments into typed rows. "i" adds to each row which run has already imported it, whether its ID is in
+// the table, and its missing references. "added" inserts the new rows that lack no required reference (&& means that two
+// arrays overlap), and "recorded" lists them in import_row.
 func (t *ImportTable) insertSQL() string {
 	var arrays, inputs, casts, missing, required, names, values []string
 	for i, c := range t.columns {
@@ -201,7 +203,7 @@ func (i *Import) Insert(ctx context.Context, tx pgx.Tx, t *ImportTable, rows []*
 const reasonConflict = "there is already one like it"
 
 // maxVariants limits the attempts to store a row that conflicts with others, for instance by its name. The last two
-// attempts put a part of the row's ID into the name, to make it unique. A user needs two: with and without e-mail address.
+// attempts make the name unique with a part of the row's ID. For a user, one keeps the e-mail address and the other drops it.
 const maxVariants = 201
 
 // insertVariants stores a row in a different form if it conflicts with another row and the table has variants.
@@ -297,7 +299,6 @@ func (i *Import) insertOnce(ctx context.Context, tx pgx.Tx, t *ImportTable, rows
 	return nil
 }
 
-// valuesOf returns the value that each row has in a column.
 func valuesOf(rows []*ImportRow, column int) []*string {
 	values := make([]*string, len(rows))
 	for n, r := range rows {
@@ -327,7 +328,6 @@ func (t *ImportTable) setOutcome(r *ImportRow, outcome ImportOutcome, missing []
 	}
 }
 
-// describeColumn returns the name of a column as a text for people.
 func describeColumn(name string) string {
 	return strings.ReplaceAll(strings.TrimSuffix(name, "_id"), "_", " ")
 }

@@ -49,7 +49,7 @@ func (n *Notice) NotifiesOnlyLevelAll() bool {
 
 var (
 	// claimNotice returns the oldest notice that was not postponed, and locks it: other nodes skip it until the transaction
-	// ends. The millisecond is necessary because queued_at is rounded.
+	// ends. It adds a millisecond to now(), because Postgres may have rounded the queued_at of a new notice up.
 	//
 	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel or as their default.
 	// That level is ignored for replies, and in public channels of communities with more than $1 members.
@@ -90,8 +90,8 @@ var (
 	postponeNotice = query(`UPDATE notice SET queued_at = $2::timestamptz + interval '1 minute' WHERE message_id = (
 		SELECT message_id FROM notice WHERE message_id = $1 FOR UPDATE SKIP LOCKED)`)
 
-	// sweepNotices deletes notices that still fail after a day: only a failure moves queued_at into the future
-	// (postponeNotice). Old notices that were never tried stay, because all nodes may have been down for days.
+	// sweepNotices deletes notices that still fail after a day. A queued_at in the future shows that a notice has just
+	// failed (postponeNotice). Old notices that were never tried stay, because all nodes may have been down for days.
 	sweepNotices = query(`
 		DELETE FROM notice WHERE message_id IN (
 			SELECT n.message_id FROM notice n JOIN message m ON m.id = n.message_id

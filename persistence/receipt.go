@@ -50,9 +50,9 @@ func (r *ReceiptRow) Statement() *Statement { return advanceReceipts.of(r.In) }
 
 // upsertReceipt moves the read receipt of a user forward. If the message was deleted, the receipt has only its seq.
 //
-// Reading also clears an unread mark, with which the user has marked messages as unread again (MarkUnread). A mark is valid
-// only while unread_while equals last_read_seq, so moving the receipt clears it. If the user rereads only the marked
-// messages, the receipt does not move, so "read_again" clears the mark.
+// Reading also ends an unread mark (MarkUnread). The column unread_while has the receipt's seq from when the mark was made,
+// and the mark counts only while the receipt still has that seq. So moving the receipt ends the mark. If the user reads
+// no newer message, the receipt does not move, so "read_again" clears the mark.
 var upsertReceipt = forChannelsAndGroups(func(column string) string {
 	return query(`
 	WITH read_again AS (
@@ -74,8 +74,8 @@ var selectReceipt = forChannelsAndGroups(func(column string) string {
 // updateNotificationsRead marks the notifications of the users $1 in the place $2 as read, up to each user's read receipt.
 // Receipts do not cover replies in threads. Still, all notifications of mentions in replies become read, because they count
 // as unread mentions of the place. THREAD_REPLY notifications stay unread. Imported notifications without a message become
-// read. The statement also stores an event for the users' devices, with the receipt $3. It locks rows in the order of their
-// IDs, so that two such statements cannot deadlock.
+// read. The statement also stores an event for the users' devices, which includes $3: the new receipt as JSON, or null. It
+// locks rows in the order of their IDs, so that two such statements cannot deadlock.
 var updateNotificationsRead = forChannelsAndGroups(func(column string) string {
 	return query(`
 	WITH marked AS (UPDATE notification SET read = true WHERE id = ANY (ARRAY (

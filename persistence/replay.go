@@ -35,8 +35,7 @@ var (
 	moveReplay           = query(`UPDATE egress_session SET node = $3 WHERE id = $1 AND node = $2 AND status = 'active'`)
 	selectNodesOfReplays = query(`SELECT id, node FROM egress_session WHERE id = ANY ($1) AND status = 'active'`)
 
-	// claimReplays records that the files of the recordings $2 are on the disk of the node $1. If the node was renamed
-	// after the recordings began, their rows still have its old name.
+	// claimReplays sets the node, because the rows have its old name if it was renamed after the recordings began.
 	claimReplays = query(`UPDATE egress_session SET node = $1 WHERE id = ANY ($2) AND status = 'active' RETURNING id`)
 )
 

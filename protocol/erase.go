@@ -10,8 +10,8 @@ type EraseMessages struct {
 // MaxErased is the largest number of messages in one EraseMessages.
 const MaxErased = 200
 
-// MessagesErased notifies the instance that all messages of an account are erased, so the account itself can now be
-// deleted. If this notification gets lost, the instance notices it later on its own.
+// MessagesErased notifies the actor of the instance that all messages of an account are erased, so the account itself can
+// now be deleted. If this notification gets lost, the actor notices it later on its own.
 type MessagesErased struct {
 	User UserID `json:"u"`
 }

@@ -37,7 +37,7 @@ type Import struct {
 	ReceivedParts  int             `json:"receivedParts"` // also the number of the next part, because parts count from 0
 	State          string          `json:"state" enum:"UPLOADING,CHECKING,READY,IMPORTING,DONE,FAILED"`
 	Found          []ImportCount   `json:"found"`    // what the export has; null until the server has checked it
-	Progress       *ImportProgress `json:"progress"` // only in the states CHECKING and IMPORTING; null while the import waits
+	Progress       *ImportProgress `json:"progress"` // only in the states CHECKING and IMPORTING; null until a node works on it
 	Result         *ImportResult   `json:"result"`   // only in the state DONE
 	Error          *string         `json:"error"`    // only in the state FAILED
 	CreatedAt      Instant         `json:"createdAt"`
@@ -49,7 +49,8 @@ type ImportCount struct {
 	Count int64  `json:"count"`
 }
 
-// ImportProgress says how far a running import has got. Share starts at 0 in each phase.
+// ImportProgress says how far a running import has got. Share starts at 0 in each phase. In the phase COPYING, the
+// server joins the uploaded parts into one temporary file.
 type ImportProgress struct {
 	Phase       string  `json:"phase" enum:"COPYING,CHECKING,IMPORTING"`
 	Share       float64 `json:"share"`       // from 0 to 1

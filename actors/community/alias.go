@@ -16,7 +16,6 @@ var errNotInCommunity = protocol.BadRequest("User is not a member of this commun
 // Only Postgres stores alias groups. If a request has several faults, clients expect "unknown group" or "name taken"
 // rather than "not a member". So handlers pass the latter error to the transaction, which returns it if the rest is valid.
 
-// nonMembersError returns an error that names the users who are not members of the community, or nil.
 func (s *State) nonMembersError(users []protocol.UserID) error {
 	var ids []string
 	for _, u := range users {

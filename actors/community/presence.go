@@ -30,16 +30,17 @@ func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (tu
 		return out, nil
 	}
 	reportedAt, wasOnline := s.online[report.User]
-	// load filled s.online from Postgres, which may lack the latest changes. So a member's first report after loadedAt
-	// always counts as a change. An offline report may be such a first report until presenceStaleAfter has passed.
+	// When the actor loads, it only estimates s.online from Postgres, and clients may show something else. So the first
+	// report of each member counts as a change, even if it agrees with s.online.
 	var changed bool
 	if report.Online {
 		s.online[report.User] = t.Now
-		isFirstReport := reportedAt <= s.loadedAt
+		isFirstReport := reportedAt <= s.loadedAt // the estimated entries have the time loadedAt
 		changed = !wasOnline || isFirstReport
 	} else {
 		delete(s.online, report.User)
-		changed = wasOnline || t.Now-s.loadedAt < milliseconds(presenceStaleAfter)
+		mayBeFirstReport := t.Now-s.loadedAt < milliseconds(presenceStaleAfter) // offline members have no entry to check
+		changed = wasOnline || mayBeFirstReport
 	}
 	answer := s.countOnline()
 	answer.Changed = changed
@@ -68,7 +69,7 @@ func (s *State) answerOnlineMembers(_ turn.Turn, m *protocol.AskOnlineMembers) (
 // has found no such user may be skipping the notifications for messages without a mention, and must stop doing so.
 func (s *State) forwardToChannels(_ turn.Turn, m *protocol.AllMessagesMayNotify) (turn.Outcome, error) {
 	var out turn.Outcome
-	for id := range s.cachingChannels { // a channel in use has asked for rights
+	for id := range s.cachingChannels { // a channel counts as in use if it may have cached rights
 		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindChannel, ID: id.String(), Msg: m})
 	}
 	return out, nil

@@ -5,7 +5,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Limits of the changes that a conversation keeps.
 const (
 	maxChanges     = 128
 	maxChangeBytes = 64 << 10
@@ -67,7 +66,7 @@ type changeLog struct {
 	//   - Rev: the rev of the newest change
 	//   - FirstRevEpoch: the epoch in which the revs started at 1
 	//   - SeqAtStart: the newest stored seq when that epoch started
-	//   - ConfirmedEpoch: messages up to SeqAtStart are known to be stored if they were published in this epoch or later
+	//   - ConfirmedEpoch: since this epoch, only the owner just before FirstRevEpoch has crashed
 	mark persistence.ChangeMark
 
 	// The newest change that was evicted from the list.
@@ -80,13 +79,13 @@ type changeLog struct {
 
 // start initializes the log. last is the mark of the last owner that stopped cleanly; last.Epoch is 0 if no owner has.
 func (c *changeLog) start(epoch int64, last persistence.ChangeMark, lastSeq int64) {
-	c.mark = persistence.ChangeMark{FirstRevEpoch: epoch, SeqAtStart: lastSeq, ConfirmedEpoch: epoch - 1}
+	c.mark = persistence.ChangeMark{FirstRevEpoch: epoch, SeqAtStart: lastSeq, ConfirmedEpoch: epoch - 1} // as after a crash
 	switch last.Epoch {
 	case 0: // no mark is stored. This case keeps the cases below from matching when epoch is 1 or 2
 	case epoch - 1: // the previous owner stopped cleanly
 		c.mark = last
 		c.evictedRev, c.evictedAfterSeq = last.Rev, lastSeq // the changes of the previous owner are not in the list
-	case epoch - 2: // only the previous owner crashed
+	case epoch - 2: // the previous owner crashed, but the one before it stopped cleanly
 		c.mark.ConfirmedEpoch = last.FirstRevEpoch // no other owner has crashed since that epoch
 	}
 	c.mark.Epoch = epoch
@@ -97,10 +96,10 @@ func (c *changeLog) sawOnlyStored(seen protocol.SeqMark) bool {
 	if seen.Seq == 0 || seen.Epoch >= c.mark.FirstRevEpoch { // no message, or only from after the last crash
 		return true
 	}
-	return seen.Epoch >= c.mark.ConfirmedEpoch && seen.Seq <= c.mark.SeqAtStart // the crashed owner stored these messages
+	// The last crash lost no message up to SeqAtStart. A message from before ConfirmedEpoch may be lost in an earlier crash.
+	return seen.Epoch >= c.mark.ConfirmedEpoch && seen.Seq <= c.mark.SeqAtStart
 }
 
-// add numbers a change, appends it, and evicts old changes beyond the limits.
 func (c *changeLog) add(added change) {
 	c.mark.Rev++
 	added.rev = c.mark.Rev

@@ -51,7 +51,6 @@ func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outc
 	return turn.Outcome{Reply: &grant}, nil
 }
 
-// storedPage replies with a page from the cache, or reads it from Postgres.
 func (s *State) storedPage(t turn.Turn, grant protocol.PageGrant) turn.Outcome {
 	if grant.Page = s.storage.pageCache.Get(grant); grant.Page != nil {
 		return turn.Outcome{Reply: &grant}
@@ -64,7 +63,6 @@ func (s *State) storedPage(t turn.Turn, grant protocol.PageGrant) turn.Outcome {
 	})
 }
 
-// pageRead describes how readPage gets a page.
 type pageRead struct {
 	read    func(ctx context.Context) (*persistence.StoredPage, error) // returns nil if there is no such page
 	cacheAs *protocol.PageGrant                                        // the cache key for the page; nil: do not cache it

@@ -7,7 +7,7 @@ import (
 
 const (
 	typingRepeatAfter = protocol.Instant(500) // ms; an unchanged state is not published again sooner
-	maxTyping         = 1024                  // users in State.typing
+	maxTyping         = 1024                  // entries in State.typing; clearing it only lets some repeated events through
 )
 
 // typingState is what was last published about whether a user is typing.

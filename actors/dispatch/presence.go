@@ -13,8 +13,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The functions of this file ask the actors of users and of communities which users are online.
-
 const (
 	maxUsersAsked     = 200 // user actors that one client request may ask; the reply shows further users as offline
 	maxConcurrentAsks = 16  // actors that one client request asks at the same time

@@ -64,14 +64,12 @@ type Kind[S any] struct {
 	handlers map[reflect.Type]*handler[S] // by type of the request
 }
 
-// handler is a function for one type of request, with its options.
 type handler[S any] struct {
 	op      *protocol.Operation // nil for messages between actors
 	options Option
 	run     func(s *S, t Turn, msg any) (Outcome, error)
 }
 
-// has reports whether the handler has an option.
 func (h *handler[S]) has(o Option) bool { return h.options&o != 0 }
 
 // Option is a property of a handler.
@@ -85,9 +83,9 @@ const (
 	// the handler can change anything.
 	WritesRows
 	// NeedsAcknowledgement marks structural handlers whose change other actors or nodes must acknowledge, such as the
-	// removal of a member. The Continuation that Commit returns sends them the change, and returns an error unless all
-	// acknowledge it. Its Outcome must have neither Rows nor InvalidateAccounts. Those would move the reply to another
-	// goroutine, but the reply function updates the activation's list of unacknowledged changes.
+	// removal of a member. The turn after Commit sends them the change, and the reply must be an error unless all of them
+	// acknowledge it. That turn must not set Outcome.Rows or Outcome.InvalidateAccounts: with these, another goroutine
+	// sends the reply. Replying updates the list of unacknowledged changes, which only the actor's goroutine may touch.
 	NeedsAcknowledgement
 	// RunsOnce marks structural handlers whose change must not happen twice, such as moving a channel up by one place,
 	// and whose reply contains more than success. If a previous activation has already stored the command, the
@@ -109,7 +107,6 @@ func OnMessage[S, M any](k *Kind[S], handle func(s *S, t Turn, m *M) (Outcome, e
 	})
 }
 
-// add registers a handler for a type of request. It panics if there is one already.
 func (k *Kind[S]) add(msgType reflect.Type, op *protocol.Operation, opts []Option, run func(*S, Turn, any) (Outcome, error)) {
 	if k.handlers == nil {
 		k.handlers = map[reflect.Type]*handler[S]{}

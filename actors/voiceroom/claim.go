@@ -39,7 +39,7 @@ func (s *State) handleReport(t turn.Turn, report *protocol.VoiceReport) (turn.Ou
 	return s.reconcile(t), nil
 }
 
-// addClaim adds or renews a claim. metadata is that of the participant; empty: unknown.
+// addClaim adds or renews a claim. If metadata is empty, the claim keeps the participant's previous metadata.
 func (s *State) addClaim(t turn.Turn, user protocol.UserID, metadata string) {
 	c, exists := s.claims[user]
 	if !exists {
@@ -69,8 +69,8 @@ func (s *State) markLeaving(t turn.Turn, user protocol.UserID) {
 
 // isUnconfirmed reports whether the media server does not currently confirm that a user is in the call.
 func (s *State) isUnconfirmed(user protocol.UserID) bool {
-	_, connected := s.connections[user]
+	_, connected := s.connections[user] // not enough: connections also has users who are only claimed or missing
 	_, claimed := s.claims[user]
-	_, missing := s.missingSince[user]
+	_, missing := s.missingSince[user] // still shown, but the media server has stopped listing the user
 	return !connected || claimed || missing || s.outageSince != 0
 }

@@ -55,8 +55,8 @@ type joinedUser struct {
 // joinedCommunity has the ids of a community and of its general channel.
 type joinedCommunity struct{ id, general string }
 
-// memberships compares a user in few communities with a user in sizeFactor times as many. The goal is that durations
-// grow no faster than the number of communities, with 20 % allowed for noise.
+// memberships compares a user in few communities with a user in sizeFactor (10) times as many. The goal is that
+// durations grow no faster than the number of communities, with 20 % allowed for noise.
 func memberships(ctx context.Context, s *setup) {
 	const many = fewCommunities * sizeFactor
 	progress("sizes: a user in %d communities, and one in %d", fewCommunities, many)

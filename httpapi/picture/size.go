@@ -57,10 +57,10 @@ func readHeader(in io.Reader) (header, error) {
 	h := header{width: c.Width, height: c.Height}
 	switch format {
 	case "jpeg":
-		_, tiff, _ := bytes.Cut(start, exifHeader)
+		_, tiff, _ := bytes.Cut(start, exifHeader) // EXIF data have the format TIFF
 		h.orientation = readOrientation(tiff)
 	case "png":
-		beforePixels, _, _ := bytes.Cut(start, []byte("IDAT"))
+		beforePixels, _, _ := bytes.Cut(start, []byte("IDAT")) // the chunk IDAT has the pixels, and acTL marks an animation
 		_, tiff, _ := bytes.Cut(beforePixels, []byte("eXIf"))
 		h.orientation, h.isAnimated = readOrientation(tiff), bytes.Contains(beforePixels, []byte("acTL"))
 	case "gif":

@@ -59,7 +59,7 @@ func readBoxHeader(in io.ReadSeeker) (kind string, size, end int64, err error) {
 		}
 		total, header = int64(binary.BigEndian.Uint64(b[boxHeader:])&(1<<62-1)), longBoxHeader // #nosec G115 -- below 1<<62
 	}
-	if total < header || start > 1<<62-total {
+	if total < header || start > 1<<62-total { // the limit 1<<62 keeps start + total from overflowing
 		return "", 0, 0, ErrFormat
 	}
 	return string(b[4:boxHeader]), total - header, start + total, nil

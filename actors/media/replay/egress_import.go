@@ -23,7 +23,7 @@ const (
 // Limits on consecutive failed attempts to import a segment that is listed, but missing or unusable.
 const (
 	skipAfter = 5  // a segment is skipped after this many attempts
-	failAfter = 15 // the recording fails instead of skipping the third segment in a row
+	failAfter = 15 // 3 * skipAfter: the recording fails instead of skipping a third segment in a row
 )
 
 // resume prepares to continue after the segments that an earlier process has imported into the Buffer.

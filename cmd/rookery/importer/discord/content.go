@@ -54,7 +54,7 @@ func (c *content) addAll(m *message) bool {
 func (c *content) addHeading(m *message) {
 	p := c.reader.place
 	beginsThread := p.parent != "" && m.ID == p.channel.ID // a thread has the id of its first message
-	if beginsThread && c.reader.places[p.parent] == nil {  // the parent has no export, so it is taken for a forum
+	if beginsThread && c.reader.places[p.parent] == nil {  // a parent without an export of its own counts as a forum
 		c.text.AddText(threadTitle(p) + "\n")
 	}
 	if i := m.Interaction; i != nil && i.Name != "" { // a bot answers the command of a user

@@ -29,7 +29,7 @@ func (s *Source) addChannel(location string, c *channel, out importer.Output) er
 }
 
 // addUser passes on a user. Unless the user is deleted, it also passes on their memberships in teams and in private
-// channels.
+// channels. For a guest, it passes on only the memberships in private channels.
 func (s *Source) addUser(location string, u *user, out importer.Output) error {
 	key := importer.Key(u.Username)
 	err := out.Add(location, importer.User{

@@ -65,7 +65,7 @@ func (s *source) replaceInstance(ctx context.Context, to *importer.Store, r *imp
 	}
 	return to.Do(ctx, func(tx pgx.Tx) error {
 		outcome, err := to.Import.ReplaceInstance(ctx, tx, settings)
-		r.Outcome, r.Reason = outcome, "this instance has users and keeps its own" // the reason for a refusal
+		r.Outcome, r.Reason = outcome, "this instance has users and keeps its own" // Reason counts only if r was refused
 		return err
 	}, importer.Rows{Rows: []*importer.Row{r}})
 }
