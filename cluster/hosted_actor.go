@@ -135,7 +135,7 @@ func (h *hostedActor) spawn(props *actor.Props, processName string) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.pid = pid
-	if h.state == stateStopped { // meanwhile the actor was killed, or it panicked in actor.Started
+	if h.state == stateStopped { // the actor was killed during its start, or it panicked in actor.Started
 		h.node.system.Root.Stop(pid)
 		return nil
 	}

@@ -108,7 +108,7 @@ func (db *DB) wakeNotificationWorkers() {
 //  2. The user reads the message. MarkNotificationsRead does not see the notification, which is not committed yet.
 //  3. The first transaction commits. SendNotificationEvents finds its event, and marks the notification as read.
 //
-// In step 3, the notification is deleted if the user has meanwhile lost the right to read the message.
+// In step 3, the notification is deleted if the user has since lost the right to read the message.
 func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Context, []NotificationEvent)) (more bool, err error) {
 	if err := db.pool.QueryRow(ctx, selectAnyEvent).Scan(&more); err != nil || !more {
 		return false, translateError(err, "look for notification events")
@@ -265,7 +265,7 @@ var (
 
 	reviewChannel = reviewBatch(reviewKind{scope: "channel_id", sortColumn: "id", keep: conversationReadable, ready: "true"})
 
-	// reviewMessage waits until NotifyStep has finished the message (its row in notice is gone), because NotifyStep may still
+	// reviewMessage waits until NotifyStep has finished the message (and deleted its row in notice), because NotifyStep may still
 	// use the mentions from before the edit.
 	reviewMessage = reviewBatch(reviewKind{
 		scope: "message_id", sortColumn: "user_id", keep: stillMentioned,

@@ -33,7 +33,7 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 	}
 	var stored storedMessages
 	// Requests for the same message run in order, in a queue. This request joins only the queue of its first message, so
-	// others may load the remaining messages meanwhile. s.deletedDuringLoad keeps those loads from restoring a deleted one.
+	// others may load the remaining messages in between. s.deletedDuringLoad keeps those loads from restoring a deleted one.
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {

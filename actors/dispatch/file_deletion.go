@@ -22,7 +22,7 @@ const fileDeletionTimeout = time.Minute
 const maxFilesPerCall = 20
 
 // publishFileDeletion notifies the actors of all places that show a deleted file, even if the client disconnects
-// meanwhile. After an error, ContinueFileDeletions notifies the remaining actors.
+// in the meantime. After an error, ContinueFileDeletions notifies the remaining actors.
 func (d *Dispatcher) publishFileDeletion(ctx context.Context, file protocol.FileID) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), fileDeletionTimeout)
 	defer cancel()

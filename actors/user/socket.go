@@ -21,7 +21,7 @@ func (s *State) connect(_ turn.Turn, m *protocol.Connect) (turn.Outcome, error) 
 }
 
 // loadRooms reads the user's rooms from Postgres and then calls next. It returns the outcome of next, with the rooms as
-// the reply. If the rooms change meanwhile, it reads them again: a socket that is not registered yet could miss the change.
+// the reply. If the rooms change during the read, it reads them again: a socket that is not registered yet could miss the change.
 func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
 	version := s.roomsVersion
 	return turn.QueryThen(func(ctx context.Context) ([]protocol.Topic, error) {

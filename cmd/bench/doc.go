@@ -24,7 +24,7 @@
 //   - The setup, s in the code, is the data that all measurements share: one community with allUsers members. All can
 //     read its general channel. The constant senders is the number of users who also have a private channel each.
 //   - A result is a row of the table. Its value is measured with the server, and its base with whatever the server is
-//     compared to. otherCPUs is how many processors unrelated programs used meanwhile (watchOtherLoad).
+//     compared to. otherCPUs is how many processors unrelated programs used during the measurement.
 //   - The marker in the text of a message holds the message's number and the time when it was due (messageText).
 //   - Times of type int64 are nanoseconds from monotonic, a clock that all processes share.
 //   - Clients speak Socket.IO or Rookery's own, native protocol. Package client is cmd/load.

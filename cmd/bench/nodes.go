@@ -189,7 +189,7 @@ type spending struct {
 	others       float64 // processors that unrelated programs used
 }
 
-// spend calls f, and returns the resources that were used meanwhile.
+// spend calls f, and returns the resources that were used during the call.
 func (c *simulatedCluster) spend(f func()) spending {
 	others, began, cpu, received := watchOtherLoad(), time.Now(), cpuSeconds(), loopbackBytes()
 	f()

@@ -41,7 +41,7 @@ func (l *lane) store(batch []queuedWrite) {
 			batch = batch[len(batch)/2:]
 		case persistence.IsForeignKeyViolation(err) && referenceRetries < maxReferenceRetries:
 			// A row refers to something, such as a user, that may have been deleted while the statement ran. On a retry the
-			// statement skips that row. Several retries may be needed, because another user can be deleted meanwhile.
+			// statement skips that row. Several retries may be needed, because another user can be deleted in between.
 			referenceRetries++
 		default:
 			l.completeAll(batch, err)

@@ -77,7 +77,9 @@ func encode(op *protocol.Operation, req any) (path string, body []byte, err erro
 		return "", nil, fmt.Errorf("encode %s: %w", op.Name, err)
 	}
 	var fields map[string]any
-	if err := json.Unmarshal(raw, &fields); err != nil {
+	decoder := json.NewDecoder(bytes.NewReader(raw))
+	decoder.UseNumber() // as a float64, a million would be printed as 1e+06
+	if err := decoder.Decode(&fields); err != nil {
 		return "", nil, fmt.Errorf("encode %s: %w", op.Name, err)
 	}
 	path, query := op.Path, url.Values{}

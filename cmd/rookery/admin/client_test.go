@@ -22,6 +22,7 @@ func TestEncode(t *testing.T) {
 		{&protocol.UserRole.Operation, protocol.SetUserRole{ID: id, Role: "OWNER"}, "/api/users/admin/" + id.String() + "/role", `{"role":"OWNER"}`},
 		{&protocol.UserByName.Operation, protocol.GetUserByName{Name: "a/b?c"}, "/api/users/username/a%2Fb%3Fc?", ""},
 		{&protocol.UserAdminList.Operation, protocol.ListAccounts{Limit: new(5), Search: "a b"}, "/api/users/admin/list?limit=5&search=a+b", ""},
+		{&protocol.UserAdminList.Operation, protocol.ListAccounts{Limit: new(1_000_000)}, "/api/users/admin/list?limit=1000000", ""},
 		{&protocol.InviteCreate.Operation, protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{}}, "/api/invite", `{"communityIds":[]}`},
 	} {
 		path, body, err := encode(c.op, c.req)

@@ -27,10 +27,10 @@ func userCommands(configure func(cli.Command, Action) *cli.Command) []*cli.Comma
 		}}, listUsers),
 		withUser("make-owner", "make a user an owner of the instance, who may do everything", setRole,
 			&cli.BoolFlag{Name: "undo", Usage: "make an owner an ordinary user again"}, jsonFlag()),
-		withUser("ban", "ban a user and end his logins", ban, yesFlag(), jsonFlag()),
+		withUser("ban", "ban a user and end their logins", ban, yesFlag(), jsonFlag()),
 		withUser("unban", "end the ban of a user", unban, jsonFlag()),
-		withUser("delete", "delete a user; his messages stay, without his name", deleteUser, yesFlag()),
-		withUser("reset-password", "print a link with which a user sets a new password, and end his logins", resetPassword,
+		withUser("delete", "delete a user; their messages stay, without their name", deleteUser, yesFlag()),
+		withUser("reset-password", "print a link with which a user sets a new password, and end their logins", resetPassword,
 			&cli.BoolFlag{Name: "set", Usage: "ask for the new password on this terminal instead"}, jsonFlag()),
 		withUser("sessions", "list the logins of a user", sessions,
 			&cli.BoolFlag{Name: "end", Usage: "end all of them"}, yesFlag(), jsonFlag()),
@@ -161,11 +161,11 @@ func confirmUnlessOwner(command *cli.Command, u *protocol.AdminUser, question st
 }
 
 func ban(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
-	if err := confirmUnlessOwner(command, &u, "Ban "+u.Username+" and end all his logins?"); err != nil {
+	if err := confirmUnlessOwner(command, &u, "Ban "+u.Username+" and end all their logins?"); err != nil {
 		return err
 	}
 	request := protocol.SetUserBan{ID: u.ID, Banned: true}
-	return setBan(ctx, c, command, request, u.Username+" is banned, and his logins have ended.")
+	return setBan(ctx, c, command, request, u.Username+" is banned, and their logins have ended.")
 }
 
 func unban(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {

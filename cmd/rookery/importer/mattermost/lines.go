@@ -1,13 +1,13 @@
 package mattermost
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
@@ -156,7 +156,7 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 		case err != nil:
 			out.LeaveOut(location, archive.KindExport, "the file is damaged from there on")
 			return nil
-		case len(strings.TrimSpace(string(data[:min(len(data), 100)]))) == 0: // blank; only the first 100 bytes are checked
+		case len(bytes.TrimSpace(data)) == 0:
 			continue
 		}
 		l := &line{}

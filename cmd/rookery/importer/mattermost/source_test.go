@@ -131,6 +131,7 @@ func TestVariants(t *testing.T) {
 		"only the file":   filepath.Join(folder, "import.jsonl"),
 		"top folder":      archivetest.Files{"top/import.JSONL": lines, "top/data/20231114/leaf.png": "x", "__MACOSX/top/._import.jsonl": "x"}.Zip(t, "x.ZIP"),
 		"byte order mark": archivetest.Files{"import.jsonl": "\ufeff" + strings.ReplaceAll(lines, "\n", "\r\n")}.Zip(t, "x.zip"),
+		"indented":        archivetest.Files{"import.jsonl": strings.ReplaceAll(lines, "\n", "\n"+strings.Repeat(" ", 120))}.Zip(t, "x.zip"),
 		"converted":       archivetest.Files{"mattermost_import.jsonl": strings.TrimSpace(lines), "bulk-export-attachments/20231114/leaf.png": "x"}.Zip(t, "x.zip"),
 	} {
 		s, got := read(t, path)
