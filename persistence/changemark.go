@@ -6,18 +6,17 @@ import "github.com/rookery-chat/rookery/protocol"
 // an edit, gets a number, its rev. A client that reconnects asks for the changes after the last rev that it received.
 // An owner stores a mark when it shuts down. An owner that crashes stores none, so the next owner restarts at rev 1.
 //
-// A crashed owner may also have published messages that it never stored, and the next owner reuses their seqs. A client
-// that may have received such a message must reload the conversation. No reload is needed if its last message was published
-//   - in FirstRevEpoch or later, which is after the last crash, or
-//   - in ConfirmedEpoch or later, with a seq of at most SeqAtStart: the owner that started after the crash found it stored.
-//
-// For a message from before ConfirmedEpoch the seq proves nothing, because it may have been reused after an earlier crash.
+// A crashed owner may also have published messages that it never stored, and the next owner reuses their seqs. So a client
+// may have to reload the conversation. That depends on the epoch of the owner that published the last message it received:
+//   - FirstRevEpoch or later: no reload, because no owner has crashed since.
+//   - From ConfirmedEpoch until the last crash: reload only if the seq is above SeqAtStart. All other messages were stored.
+//   - Before ConfirmedEpoch: always reload, because the seq may have been reused after an earlier crash.
 type ChangeMark struct {
 	Epoch          int64 // of the owner that stored the mark
 	Rev            int64 // number of the last change
 	FirstRevEpoch  int64 // the epoch that began with rev 1: the first one, or the one after the last crash
 	SeqAtStart     int64 // seq of the newest stored message when the owner with FirstRevEpoch started
-	ConfirmedEpoch int64 // from this epoch on, the only crash was the one just before FirstRevEpoch
+	ConfirmedEpoch int64 // no owner from this epoch on has crashed, except the one just before FirstRevEpoch
 }
 
 // ChangeMarkRow stores the mark of a conversation.

@@ -9,7 +9,7 @@ type Community struct {
 	Banner      *FileID     `json:"banner"`
 	Description *string     `json:"description"`
 
-	// Retention periods in days. The instance and each channel can have periods, too; the shortest one applies.
+	// Retention periods in days. The instance and each channel can also set retention periods; the shortest one applies.
 	MessageRetentionDays *int `json:"messageRetentionDays"` // for messages with their files; null: no limit
 	FileRetentionDays    *int `json:"fileRetentionDays"`    // for the files of messages; null: as long as their messages
 	LogRetentionDays     *int `json:"logRetentionDays"`     // for the moderation log; null: no limit
@@ -142,5 +142,5 @@ type CommunityDeleted struct {
 }
 
 // ReloadCommunity is no longer sent or handled. In earlier releases, a community's actor sent it to itself to read its
-// rows again.
+// rows again. The type remains because wireTypes lists it, and the names there never change.
 type ReloadCommunity struct{}

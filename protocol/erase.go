@@ -4,7 +4,7 @@ package protocol
 // author erases them. It answers with *Done when they are deleted in Postgres.
 type EraseMessages struct {
 	Messages []MessageID `json:"m"` // at most MaxErased
-	Expired  bool        `json:"e"` // the retention period has ended: keep messages that are pinned or have replies
+	Expired  bool        `json:"e"` // true if retention is the reason; then pinned messages and those with replies stay
 }
 
 // MaxErased is the largest number of messages in one EraseMessages.

@@ -17,7 +17,7 @@ const (
 // Limits of moderation.
 const (
 	MaxReason    = 512  // code points of a moderator's reason; the rest is cut off
-	MaxModerated = 1000 // bans, timeouts or pins per page; the id of the last one is the token for the next page
+	MaxModerated = 1000 // bans, timeouts or pins per page. The id of a page's last entry is the continuation token
 )
 
 // Moderated is the answer to an action of a moderator.
@@ -33,7 +33,7 @@ type (
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
 		Reason      *string     `json:"reason" rule:"optional,string"`
-		ExpiresAt   *Instant    `json:"expiresAt" rule:"optional,isoDate,endOfDay"` // absent: never
+		ExpiresAt   *Instant    `json:"expiresAt" rule:"optional,isoDate,endOfDay"` // absent: never; date only: end of that day
 	}
 	// UnbanMember ends a ban.
 	UnbanMember struct {
@@ -88,7 +88,7 @@ type Ban struct {
 	ID          AnyID       `json:"id"`
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
-	ModeratorID *UserID     `json:"moderatorId"`
+	ModeratorID *UserID     `json:"moderatorId"` // null if the moderator's account was deleted
 	Reason      *string     `json:"reason"`
 	CreatedAt   Instant     `json:"createdAt"`
 	ExpiresAt   *Instant    `json:"expiresAt"` // null: never

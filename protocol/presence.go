@@ -31,11 +31,11 @@ type Presences struct {
 // AskOnline asks a user actor whether its user is online. The answer is *IsOnline.
 type AskOnline struct{}
 
-// AskOnlineCount asks a community how many of its members are online. The answer is *PresenceAnswer.
+// AskOnlineCount asks a community how many of its members are online. The answer is *PresenceAnswer, in its field Online.
 type AskOnlineCount struct{}
 
 // MemberListChanged notifies a connection of a change in the member list that its client shows. It is only sent
-// within a node.
+// within a node. Topic.ID is the id of the community.
 type MemberListChanged struct{ Topic Topic }
 
 // IsOnline answers AskOnline.

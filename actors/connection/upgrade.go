@@ -17,7 +17,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/socketio"
 )
 
-// Heartbeat of Engine.IO, as announced to Socket.IO clients. The values are the defaults of socket.Config.
+// The heartbeat that the server announces to Socket.IO clients. Package socket sends the pings, with the same defaults.
 const (
 	pingInterval = 25 * time.Second
 	pingTimeout  = 60 * time.Second
@@ -54,7 +54,8 @@ func (s *Server) mayConnect(w http.ResponseWriter, r *http.Request) bool {
 		// This closes the TCP connection without an answer. A proxy then tries the next node.
 		panic(http.ErrAbortHandler)
 	}
-	if retryAfter, exceeded := s.loginFailures.exceeded(protocol.PeerOf(r.Context()).Address, socket.Now()); exceeded {
+	clientAddress := protocol.PeerOf(r.Context()).Address
+	if retryAfter, exceeded := s.loginFailures.exceeded(clientAddress, socket.Now()); exceeded {
 		w.Header().Set("Retry-After", strconv.Itoa(int(retryAfter/time.Second)+1))
 		http.Error(w, "Too many failed logins", http.StatusTooManyRequests)
 		return false
@@ -91,7 +92,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 	userAgent := r.UserAgent()[:min(len(r.UserAgent()), maxUserAgentBytes)]
 	c := &conn{
 		server: s, codec: options.codec,
-		releaseAddress: peer.CountSocket(), // the edge limits the sockets of an address
+		releaseAddress: peer.CountSocket(), // the socket counts toward its address's limit until releaseAddress is called
 		// Copies, so that the request does not stay in memory. Equal User-Agents share one copy.
 		handshake: &handshake{
 			address:       peer.Address,
@@ -99,7 +100,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 			authorization: strings.Clone(r.Header.Get("Authorization")),
 		},
 	}
-	c.pid = s.root.Spawn(s.props)   // before conns.add, because heartbeats need the pid
+	c.pid = s.root.Spawn(s.props)   // starts the connection's actor; before conns.add, because heartbeats need the pid
 	s.root.Send(c.pid, &started{c}) // gives the new actor its conn
 	if !s.conns.add(c) {            // the node has begun to drain
 		c.releaseAddress()
@@ -125,8 +126,8 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 // recoveryParam is the query parameter by which a Socket.IO client can say whether it supports recovery: 1 or 0.
 const recoveryParam = "recovery"
 
-// supportsRecovery reports whether a Socket.IO client supports connection state recovery. Such a client gets each
-// event's offset as an additional argument. A client without support would pass that argument to its event handlers.
+// supportsRecovery reports whether a Socket.IO client can resume a session ("connection state recovery"). Such a client gets
+// each event's offset as an additional argument. A client without support would pass that argument to its event handlers.
 //
 // Clients without support usually do not say so, and are recognized by their request:
 //   - python-socketio and the Swift client put "transport" before "EIO" in the query, unlike the JavaScript client.

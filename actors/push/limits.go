@@ -10,7 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A node has few workers for deliveries. With these limits, a user with slow endpoints cannot block all of them.
+// A node has few workers for deliveries. With these limits, a user with slow endpoints cannot occupy every worker.
 const (
 	maxConcurrentPerUser = 3                // deliveries to one user at the same time
 	busyRetryDelay       = 10 * time.Second // how long a delivery above that limit must wait

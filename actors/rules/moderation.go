@@ -30,7 +30,7 @@ func CheckExpiry(field string, until *protocol.Instant, now protocol.Instant) er
 	return invalid(field, "minDate", field+" must be in the future")
 }
 
-// ExemptFromSlowmode reports whether slow mode does not apply to a user, which is so for moderators and instance owners.
+// ExemptFromSlowmode reports whether a user may ignore slow mode. actions are the permissions of that user.
 func ExemptFromSlowmode(isInstanceOwner bool, actions protocol.ActionSet) bool {
 	return isInstanceOwner || actions.Has(protocol.ActionDeleteAnyMessage) || actions.Has(protocol.ActionUpdateChannel)
 }

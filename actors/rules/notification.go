@@ -7,7 +7,7 @@ import "time"
 // are missing or equal, it is in effect all day.
 func DoNotDisturbActive(isOn bool, start, end *string, at time.Time) bool {
 	if !isOn || start == nil || end == nil || *start == *end {
-		return isOn
+		return isOn // either off, or on all day
 	}
 	now := at.Format("15:04") // times in this format compare correctly as strings
 	if includesMidnight := *start > *end; includesMidnight {

@@ -7,10 +7,10 @@ import (
 	"net"
 )
 
-// loop does not exist on this system: every socket is a fallback socket.
+// loop is a stub for the epoll loop, which only Linux has. On this system every socket is a fallback socket.
 type loop struct{}
 
-// ring does not exist on this system.
+// ring is a stub for io_uring, which only Linux has.
 type ring struct{}
 
 func (p *Poller) openRings() {}
@@ -27,10 +27,10 @@ func (p *Poller) loopFor(net.Conn) *loop { return nil }
 
 func (l *loop) add(*Socket, net.Conn, []byte) error { return errors.ErrUnsupported }
 
-// makeReaderCheckFlags makes the reading goroutine check the flags. The caller holds the mutex.
+// makeReaderCheckFlags makes the reading goroutine check s.flags, the state of the socket. The caller holds the mutex.
 func (s *Socket) makeReaderCheckFlags() { s.fallback.makeReaderCheckFlags(s) }
 
-// writeParts leaves everything to the writing goroutine.
+// writeParts writes nothing and reports a full send buffer, so the caller queues the frame for the writing goroutine.
 func (s *Socket) writeParts(_, _ []byte) (written int, full bool) { return 0, true }
 
 // Only sockets of an epoll loop need the following two methods, so they are never called here.

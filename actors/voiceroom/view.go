@@ -18,13 +18,14 @@ const (
 
 // listUsers replies with the users in the call, as last published.
 func (s *State) listUsers(turn.Turn, *protocol.AskVoice) (turn.Outcome, error) {
-	return turn.Outcome{Reply: &protocol.VoiceView{Users: slices.Clone(s.users), MediaServerSilent: s.outageSince != 0}}, nil
+	inOutage := s.outageSince != 0
+	return turn.Outcome{Reply: &protocol.VoiceView{Users: slices.Clone(s.users), MediaServerSilent: inOutage}}, nil
 }
 
 // deafening says whether a user has turned off the sound of the call.
 type deafening struct {
 	deafened bool
-	at       protocol.Instant
+	at       protocol.Instant // when the actor received this setting
 }
 
 // setDeafened records that a user turned the sound of the call off or on, and publishes it. If the message arrives before the
@@ -61,15 +62,15 @@ func indexOf(users []protocol.VoiceUser, id protocol.UserID) int {
 
 // applyResult copies the result of a reconciliation to the state, except for the users, which it returns for publishing.
 func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.VoiceUser {
-	if completed.assignedHere {
+	if completed.assignedHere { // the media server of this node has taken over the room
 		s.node, s.lastOutage = completed.thisNode, t.Now // counts as an outage: participants need time to reconnect
 	}
 	s.connections, s.missingSince, s.timeouts = completed.connections, completed.missingSince, completed.room.timeouts
-	if !completed.noParticipants { // the media server has listed the participants, so claims are obsolete
+	if !completed.noParticipants { // the media server lists at least one participant, so claims are obsolete
 		clear(s.claims)
 	}
 	// Compare with startedAt, not t.Now. If a timeout ended during the reconciliation, the media server still mutes the user.
-	// The remaining entry makes scheduleNext start another reconciliation, which unmutes the user.
+	// That timeout must stay in s.timeouts: it triggers another reconciliation, which unmutes the user.
 	maps.DeleteFunc(s.timeouts, func(_ protocol.UserID, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.leaving, func(_ string, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.deafened, func(u protocol.UserID, d deafening) bool {
@@ -88,6 +89,7 @@ func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.V
 	return users
 }
 
+// isLeaving reports whether a user has just left, so that their connection is ignored. s.leaving is keyed by SID.
 func (s *State) isLeaving(user protocol.UserID) bool {
 	_, leaving := s.leaving[s.connections[user]]
 	return leaving
@@ -126,7 +128,7 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 }
 
 // topics returns the receivers of events about the call. For a channel these include the users who
-// are in the call or were before, because they need not have the right to read the channel.
+// are in the call or were before, because they may lack the right to read the channel.
 func (s *State) topics(before []protocol.VoiceUser) []protocol.Topic {
 	topics := []protocol.Topic{s.place.Topic()}
 	if !s.place.Group.IsZero() {

@@ -34,8 +34,8 @@ func failover(ctx context.Context, s *setup) { s.measureLossOfNode(ctx, "is kill
 func drain(ctx context.Context, s *setup) { s.measureLossOfNode(ctx, "drains", syscall.SIGTERM) }
 
 // measureLossOfNode sends a signal to one of three nodes whose clients are all in one community. It measures how long
-// it takes until the last client receives messages again, and how long other users wait for their own messages until
-// then. effect describes the signal for the table.
+// it takes until the last client receives messages again. During that time, it also measures how long it takes to send a
+// message through a surviving node. effect describes the signal for the table, such as "is killed".
 func (s *setup) measureLossOfNode(ctx context.Context, effect string, signal syscall.Signal) {
 	progress("%d clients on %d nodes, of which one %s", failoverClients, failoverNodes, effect)
 	ctx, cancel := context.WithTimeout(ctx, failoverTimeout)
@@ -52,7 +52,7 @@ func (s *setup) measureLossOfNode(ctx context.Context, effect string, signal sys
 	for i, n := range nodes {
 		addrs[i] = n.addr
 	}
-	others := watchOtherLoad()
+	otherPrograms := watchOtherLoad()
 	clients := spawn(ctx, "returning", "--addr", strings.Join(addrs, ","), "--conns", strconv.Itoa(failoverClients),
 		"--tokens", s.tokenFile(), "--stream", "channel:"+s.generalChannel)
 	defer clients.stop()
@@ -65,6 +65,7 @@ func (s *setup) measureLossOfNode(ctx context.Context, effect string, signal sys
 	before := nodes[0].cpuUsage()
 	during := s.sendDuring(ctx, nodes[0], func() {
 		const clientsOfLostNode = failoverClients / failoverNodes
+		// Announce the failure to the child process, and wait until it is ready to measure.
 		clients.writeOrder(returnOrder{Clients: clientsOfLostNode, Timeout: returnTimeout.Seconds()})
 		clients.readResult("listening", nil)
 		check(nodes[failoverNodes-1].cmd.Process.Signal(signal))
@@ -73,7 +74,7 @@ func (s *setup) measureLossOfNode(ctx context.Context, effect string, signal sys
 	s.results.add(result{
 		name: fmt.Sprintf("one of %d nodes %s, %d clients: s until the last client receives messages again",
 			failoverNodes, effect, failoverClients),
-		value: report.Seconds, otherCPUs: others.cpus(),
+		value: report.Seconds, otherCPUs: otherPrograms.cpus(),
 		note: fmt.Sprintf("sends of others: p50 %.0f and p99 %.0f ms, before the failure %.0f and %.0f ms; "+
 			"%d sessions continued, %d began anew; %d messages lost, %d repeated; %.1f CPU s of Postgres",
 			during.Quantile(0.5), during.Quantile(0.99), calm.Quantile(0.5), calm.Quantile(0.99),
@@ -97,13 +98,13 @@ func (s *setup) addUsers(ctx context.Context, n int) {
 // startCluster starts nodes that share the Postgres of the first node. It appends each node to *nodes as soon as the
 // node runs, so that the caller can stop the running nodes if a later one fails to start.
 func (s *setup) startCluster(ctx context.Context, nodes *[]*server) {
-	seed := must(freeport.Addr())
-	first := s.startServer(ctx, "--cluster-listen", seed)
+	firstClusterAddr := must(freeport.Addr())
+	first := s.startServer(ctx, "--cluster-listen", firstClusterAddr)
 	*nodes = append(*nodes, first)
 	url := s.databaseURL(ctx)
 	for i := 1; i < failoverNodes; i++ {
 		*nodes = append(*nodes, startServer(ctx, s.binary, filepath.Join(s.dataDir, "node"+strconv.Itoa(i)),
-			"--database-url", url, "--cluster-listen", must(freeport.Addr()), "--join", seed))
+			"--database-url", url, "--cluster-listen", must(freeport.Addr()), "--join", firstClusterAddr))
 	}
 	for first.stats(ctx).Nodes < failoverNodes {
 		check(pause(ctx, 100*time.Millisecond))
@@ -120,10 +121,12 @@ func (s *setup) sendDuring(ctx context.Context, node *server, action func()) *cl
 	var all errgroup.Group
 	start := time.Now()
 	for i := range latencies {
-		schedule := sendSchedule{s.generalChannel, start, generalInterval, &s.generalMessages}
+		var schedule sendSchedule
 		if i < senders {
 			first := start.Add(senderInterval / senders * time.Duration(i)) // so that the senders take turns
-			schedule = sendSchedule{s.senderChannels[i], first, senderInterval, new(int)}
+			schedule = sendSchedule{channel: s.senderChannels[i], first: first, interval: senderInterval, count: new(int)}
+		} else {
+			schedule = sendSchedule{channel: s.generalChannel, first: start, interval: generalInterval, count: &s.generalMessages}
 		}
 		all.Go(func() error {
 			return catch(func() { s.sendOnSchedule(sending, node, s.users[i].token, schedule, &latencies[i]) })
@@ -153,10 +156,14 @@ func (s *setup) sendOnSchedule(ctx context.Context, node *server, token string, 
 	latency *client.Histogram) {
 	conn := dialHTTP(context.WithoutCancel(ctx), node.addr)
 	defer conn.close()
-	for due := schedule.first; pause(ctx, time.Until(due)) == nil; due = due.Add(schedule.interval) {
+	for due := schedule.first; ; due = due.Add(schedule.interval) {
+		if pause(ctx, time.Until(due)) != nil {
+			return // the measurement has ended
+		}
 		*schedule.count++
-		text, nonce := messageText(*schedule.count, messageSize, 0 /* no time */), newID()
-		for catch(func() { postMessage(conn, token, schedule.channel, nonce, text) }) != nil {
+		text, nonce := messageText(*schedule.count, messageSize, 0 /* no due time in the marker */), newID()
+		post := func() { postMessage(conn, token, schedule.channel, nonce, text) }
+		for catch(post) != nil { // retry until it succeeds
 			if pause(ctx, 100*time.Millisecond) != nil {
 				return // the measurement has ended
 			}

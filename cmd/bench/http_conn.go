@@ -46,8 +46,10 @@ func (c *httpConn) request(method, path, token string, body []byte) []byte {
 }
 
 const (
-	statusStart  = len("HTTP/1.1 ")
-	statusEnd    = len("HTTP/1.1 200")
+	// Where the status code is in the first line of a response.
+	statusStart = len("HTTP/1.1 ")
+	statusEnd   = len("HTTP/1.1 200")
+
 	lengthHeader = "Content-Length:"
 )
 
@@ -58,12 +60,12 @@ func (c *httpConn) do(request []byte) (status int, body []byte) {
 	for {
 		line := must(c.in.ReadSlice('\n'))
 		switch {
-		case status == 0:
+		case status == 0: // no status yet, so this is the first line
 			if len(line) < statusEnd {
 				fail("not an HTTP response: %q", line)
 			}
 			status = must(strconv.Atoi(string(line[statusStart:statusEnd])))
-		case len(line) == 2: // the blank line before the body
+		case len(line) == len("\r\n"): // the blank line before the body
 			c.buf = slices.Grow(c.buf[:0], length)[:length]
 			must(io.ReadFull(c.in, c.buf))
 			return status, c.buf

@@ -55,7 +55,7 @@ func (m *monitoringConfig) check() error {
 
 // monitoring holds the parts of the server that produce metrics and traces.
 type monitoring struct {
-	metrics    *http.Server       // nil: --metrics-listen is not set
+	metrics    *http.Server       // serves Prometheus at --metrics-listen; nil if that flag is not set
 	calls      voiceroom.Calls    // counts voice calls and their participants
 	activity   *activity.Recorder // counts what actors do
 	stopTraces func(context.Context) error
@@ -93,7 +93,8 @@ func (s *server) stats() metrics.Stats {
 		Processors: runtime.GOMAXPROCS(0), ProcessorSeconds: processorTime().Seconds(),
 		Sockets: s.socketPoller.Stats(), Relay: s.relay.Stats(), Sessions: s.sockets.Sessions(), HTTP: s.http.Stats(),
 		Cluster: s.node.Stats(), Activity: s.monitor.activity.Stats(),
-		Writer: s.writer.Stats(), Pages: s.db.PageStats(), Database: metrics.PoolOf(s.db.Pool()),
+		Writer: s.writer.Stats(), Database: metrics.PoolOf(s.db.Pool()),
+		Pages: s.db.PageStats(), // the cache for pages of messages
 		Voice: metrics.Voice{Rooms: s.monitor.calls.Rooms.Load(), Users: s.monitor.calls.Users.Load(),
 			Recordings: s.recorder.Running()},
 	}
@@ -175,15 +176,18 @@ const openFilesInterval = 10 * time.Second
 // files. At the limit no client can connect, and database connections and uploads fail too. Only the operator can help,
 // because the Go runtime has already raised the limit as far as the system allows. A limit of 0 means unknown.
 func watchOpenFiles(log *slog.Logger, limit uint64, sockets func() int) func(context.Context) {
+	warnAbove := limit / 10 * 8  // 80 %
+	resetBelow := limit / 10 * 7 // 70 %, so that a number that hovers around 80 % warns only once
+
 	warned := false // prevents repeated warnings
 	return func(context.Context) {
 		open := uint64(sockets())
 		switch {
-		case limit > 0 && open > limit/10*8 && !warned:
+		case limit > 0 && open > warnAbove && !warned:
 			log.Warn("almost no more clients can connect: raise the limit of open files, with systemd by LimitNOFILE=, "+
 				"in a shell by ulimit -Hn", "connections", open, "limit", limit)
 			warned = true
-		case open < limit/10*7: // reset only below 70 %, so that a number that hovers around 80 % warns once
+		case open < resetBelow:
 			warned = false
 		}
 	}

@@ -16,7 +16,7 @@ import (
 type storedDatabase struct {
 	*persistence.DB
 	url          string
-	stopPostgres func()
+	stopPostgres func() // does nothing unless this command has started the embedded Postgres
 }
 
 // hasDatabase reports whether --database-url is set or the data directory has an embedded Postgres. It does not check
@@ -40,12 +40,14 @@ func openOrCreateDatabase(ctx context.Context, cfg *config) (*storedDatabase, er
 		return &storedDatabase{DB: db, url: url, stopPostgres: stopPostgres}, nil
 	}
 	if cfg.databaseURL == "" {
-		if url, err := embedded.URL(filepath.Join(cfg.data, postgresDir)); err == nil {
+		// First try to connect, in case the embedded Postgres already runs. If that fails, openPostgres starts it below.
+		dir := filepath.Join(cfg.data, postgresDir)
+		if url, err := embedded.URL(dir); err == nil {
 			if db, err := open(url, func() {}); err == nil { // a running server has started Postgres, so do not stop it
 				return db, nil
 			}
 		}
-		if err := requireOwnDirectory(filepath.Join(cfg.data, postgresDir)); err != nil {
+		if err := requireOwnDirectory(dir); err != nil {
 			return nil, err
 		}
 	}

@@ -75,7 +75,7 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 		return cfg, nil
 	}
 	cfg.MediaAddress, cfg.UDPPort, cfg.TCPPort = s.cfg.mediaIP(), s.cfg.mediaUDP, s.cfg.mediaTCP
-	if host, _, err := net.SplitHostPort(s.node.GossipAddr()); err == nil {
+	if host, _, err := net.SplitHostPort(s.node.GossipAddr()); err == nil { // a single server has no gossip address
 		cfg.SignalAddress = net.ParseIP(host) // other nodes forward the signalling of their clients to this address
 	}
 	if s.cfg.voice != "on" { // cfg.Command stays empty, so this node has no media server
@@ -93,7 +93,7 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	if cfg.Key == "" || cfg.Secret == "" {
 		cfg.Key, cfg.Secret = mediaKey, keys.Voice
 	}
-	if cfg.MediaAddress.IsLoopback() && s.cfg.trustProxy != "" { // a reverse proxy suggests clients on other machines
+	if cfg.MediaAddress.IsLoopback() && s.cfg.trustProxy != "" { // --trust-proxy suggests clients on other machines
 		s.log.Warn("calls work only for browsers on this machine: set --media-address to its public address", "address",
 			cfg.MediaAddress.String())
 	}

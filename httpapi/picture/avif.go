@@ -10,7 +10,7 @@ import (
 // init makes image.DecodeConfig recognize AVIF. Decoding it is not supported.
 func init() {
 	decode := func(io.Reader) (image.Image, error) { return nil, image.ErrFormat }
-	const signature = "????ftypavi" // any size, and the beginning of the types avif and avis
+	const signature = "????ftypavi" // ???? matches any size of the box "ftyp"; avi matches the formats avif and avis
 	image.RegisterFormat("avif", signature, decode, avifConfig)
 }
 
@@ -22,18 +22,19 @@ func avifConfig(r io.Reader) (c image.Config, err error) {
 		return c, err
 	}
 	c.ColorModel = color.YCbCrModel
-	properties := fieldReader{b: findBox(findBox(index, "iprp"), "ipco")} // the list of item properties
-	isRotated := false                                                    // by 90 degrees
+	// The box "ipco" inside "iprp" has one box for each property of a picture, such as its size or rotation.
+	properties := fieldReader{b: findBox(findBox(index, "iprp"), "ipco")}
+	isSideways := false
 	for properties.hasMore() {
 		switch kind, content := properties.box(); {
 		case kind == "ispe" && len(content) >= 12: // size of a picture: version and flags, width, height
 			c.Width = max(c.Width, int(binary.BigEndian.Uint32(content[4:])))
 			c.Height = max(c.Height, int(binary.BigEndian.Uint32(content[8:])))
 		case kind == "irot" && len(content) > 0: // rotation: number of quarter turns
-			isRotated = content[0]&1 == 1
+			isSideways = content[0]%2 == 1
 		}
 	}
-	if isRotated {
+	if isSideways {
 		c.Width, c.Height = c.Height, c.Width
 	}
 	if c.Width == 0 || c.Height == 0 {
@@ -49,7 +50,9 @@ func readIndex(r io.Reader) ([]byte, error) {
 		if _, err := io.ReadFull(r, header); err != nil {
 			return nil, ErrFormat
 		}
-		size, kind := int64(binary.BigEndian.Uint32(header))-boxHeader, string(header[4:]) // size excludes the header
+		// The header has four bytes for the size of the whole box, then four for its type.
+		size := int64(binary.BigEndian.Uint32(header)) - boxHeader // of the content only
+		kind := string(header[4:])
 		switch {
 		case size < 0, kind == "meta" && size > maxHEIFIndex:
 			return nil, ErrFormat

@@ -15,6 +15,7 @@ const (
 	stepIndexes = "building indexes"
 )
 
+// counter adds up the finished work of one step, and reports each new sum.
 type counter struct {
 	ctx         context.Context // only for Write
 	report      Progress        // may be nil

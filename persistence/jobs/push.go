@@ -16,7 +16,7 @@ import (
 // Pushes have their own queue, so that chores need not wait for slow push services.
 const (
 	pushQueue    = "push"
-	pushWorkers  = 16               // package push lets a single user occupy only a fraction of them
+	pushWorkers  = 16               // per node; actors/push lets a single user occupy only a few of these workers
 	pushAttempts = 5                // with river's backoff, all attempts span about five minutes
 	maxPushAge   = 10 * time.Minute // a push that was delayed for longer is dropped
 )
@@ -45,7 +45,7 @@ func (w *pushWorker) Work(ctx context.Context, j *river.Job[pushJob]) error {
 	}
 	age := time.Since(j.CreatedAt)
 	if age > maxPushAge {
-		return nil
+		return nil // drops the push: river counts the job as completed
 	}
 	return river.JobSnooze(max(retryLater.After, age))
 }
@@ -65,10 +65,10 @@ func (r *Runner) EnqueuePushes(ctx context.Context, tx pgx.Tx, list []persistenc
 	return nil
 }
 
-// sweepPushes deletes the jobs of completed pushes. River would keep them for three days, as it must for chores.
+// sweepPushes deletes push jobs that ended over ten minutes ago. River would keep them for three days, as it must for chores.
 func sweepPushes(db *persistence.DB) stepFunc {
 	const jobsPerStep = 5000
-	return func(ctx context.Context, _ protocol.Instant) (bool, error) {
+	return func(ctx context.Context, _ protocol.Instant) (more bool, err error) {
 		tag, err := db.Pool().Exec(ctx, `
 			DELETE FROM `+schema+`.river_job WHERE id IN (
 				SELECT id FROM `+schema+`.river_job

@@ -15,9 +15,9 @@ type Source interface {
 	// Parts lists the parts of the export, in the order in which the core reads them. The list is the same each time.
 	Parts(ctx context.Context) ([]Part, error)
 
-	// OpenFile opens the bytes of a File by its Path. An error that wraps fs.ErrNotExist means that the export does not
-	// have them. The export may come from anybody: OpenFile must refuse paths that lead out of it, also by symbolic
-	// links (os.Root does).
+	// OpenFile opens an uploaded file in the export. path is the field Path of a File record. An error that wraps
+	// fs.ErrNotExist means that the export lacks the file. The export may come from anybody, so OpenFile must refuse paths
+	// that lead outside the export, including through symbolic links. os.Root makes this check.
 	OpenFile(ctx context.Context, path string) (io.ReadCloser, error)
 }
 
@@ -39,8 +39,9 @@ type Output interface {
 	// Add passes on a record. An error means that the import stops: Part.Read must return it.
 	Add(location string, r Record) error
 
-	// LeaveOut reports something that the source cannot pass on. reason completes the sentence "It was left out because
-	// ...". Reports with the same kind and reason are counted together, so a reason must not contain names or numbers.
+	// LeaveOut reports something that the source cannot pass on. kind says what it is, such as KindMessage. reason
+	// completes the sentence "It was left out because ...". Reports with the same kind and reason are counted together,
+	// so a reason must not contain names or numbers.
 	LeaveOut(location string, kind Kind, reason string)
 
 	// Repaired reports that the source passes on a record incompletely, or with a changed value. change says what was

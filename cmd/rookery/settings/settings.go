@@ -21,7 +21,7 @@ type setting struct {
 	variable    string // name of the environment variable
 	isSecret    bool
 	allowsEmpty bool   // an empty environment variable sets the value to ""; if false, it counts as not set
-	origin      string // the place that had the value; empty: the command line or the default
+	origin      string // where the value came from, such as "$ROOKERY_LISTEN"; empty: the command line or the default
 }
 
 // configVariable is the environment variable with the path of the configuration file.
@@ -46,8 +46,8 @@ func (s *Set) Text(value *string, name, variable, defaultValue, usage string, al
 	s.text(&setting{name: name, variable: variable, allowsEmpty: true}, value, defaultValue, usage, aliases)
 }
 
-// Secret defines a string setting that Print masks, such as a key or a URL with a password. The value can also come from a
-// file: for the variable JWT_SECRET, the path of that file is in JWT_SECRET_FILE.
+// Secret defines a string setting, such as a key or a URL with a password. Print, which lists all settings, masks its value.
+// The value can also come from a file: for the variable JWT_SECRET, the path of that file is in JWT_SECRET_FILE.
 func (s *Set) Secret(value *string, name, variable, usage string) {
 	s.text(&setting{name: name, variable: variable, isSecret: true}, value, "", usage, nil) // without default and aliases
 }
