@@ -52,7 +52,8 @@ func (s *Server) authenticateLink(x *exchange, signature, expires, userID string
 		return caller, errLinkMalformed
 	}
 	fileID := x.params["id"]
-	if s.now().Unix() > expiresAt || !s.cfg.Files.Verify(signature, fileID, userID, expires) {
+	signer := s.cfg.Files
+	if s.now().Unix() > expiresAt || !signer.Verify(signature, fileID, userID, expires) {
 		return caller, errLinkInvalid
 	}
 	user, err := protocol.ParseID[struct{}](userID)
@@ -62,10 +63,12 @@ func (s *Server) authenticateLink(x *exchange, signature, expires, userID string
 	caller.UserID = protocol.UserID(user)
 	account, err := s.cfg.DB.AccountState(x.r.Context(), caller.UserID, protocol.InstantOf(s.now()))
 	switch {
-	case isNotFound(err), err == nil && account.Banned:
+	case isNotFound(err):
 		return protocol.Caller{}, errLinkUser
 	case err != nil:
 		return protocol.Caller{}, err
+	case account.Banned:
+		return protocol.Caller{}, errLinkUser
 	}
 	return caller, nil
 }

@@ -52,8 +52,9 @@ func (u *upload) receive() (err error) {
 		return protocol.ErrFileRequired
 	}
 	// body.budget is how many more bytes the client may send. Reading beyond it fails with errBudget.
-	body, end := u.s.receiveBody(u.x, maxPartHeaders)
-	defer end()
+	// Reading also fails if the client is too slow.
+	body, resetDeadlines := u.s.receiveBody(u.x, maxPartHeaders)
+	defer resetDeadlines()
 	defer func() {
 		if err != nil { // the connection cannot be used again, because the body was not read to its end
 			u.x.w.Header()["Connection"] = []string{"close"}
@@ -117,7 +118,7 @@ func (w storageWriter) Write(p []byte) (int, error) {
 	return n, asStorageError(err)
 }
 
-// receivePart reads one part of the form: the file or another field.
+// receivePart reads one part of the form: the file or another field. body is the reader from which the part comes.
 func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 	if part.FileName() == "" { // not the file
 		body.budget = maxFieldSize + maxPartHeaders // package multipart reads beyond the end of the field
@@ -143,19 +144,20 @@ func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 // small: a form is read 4 KiB at a time, and a picture block by block, where a block can have only a few bytes.
 const writeSize = 64 << 10
 
-// receiveContent detects the type of the file and stores its content without metadata. A file that is damaged or too
-// large is still read to its end, because the error for the client depends on its size.
+// receiveContent detects the type of the file and stores its content without metadata. A file that is damaged or exceeds
+// u.allowance is still read to its end, because the error for the client depends on its size. But reading always stops at
+// protocol.MaxUpload.
 func (u *upload) receiveContent(part *multipart.Part) error {
 	u.received.r = part
-	head, err := io.ReadAll(io.LimitReader(&u.received, sniffLength))
+	head, err := io.ReadAll(io.LimitReader(&u.received, sniffLength)) // the first bytes, from which the type is detected
 	if err != nil {
 		return err
 	}
 	declared := declaredType(part.Header.Get("Content-Type"))
-	if err := checkRefused(u.s.cfg.RefusedTypes, declared, head); err != nil {
+	if err := checkRefused(u.s.cfg.RefusedTypes, declared, head); err != nil { // the operator may forbid some types
 		return err
 	}
-	u.mimeType = storedType(declared, head)
+	u.mimeType = storedType(declared, head) // chooses between the declared and the detected type
 	content := io.MultiReader(bytes.NewReader(head), &u.received)
 	if stripped := picture.Strip(detectedTypeName(head), content); stripped != nil { // package picture supports this type
 		content = stripped
@@ -187,7 +189,7 @@ func (c *countingReader) Read(p []byte) (int, error) {
 }
 
 // Write appends to the stored content. If the file exceeds the allowance, Write discards the content. From then on it
-// only counts the bytes.
+// only counts the bytes, and returns no error: upload.check refuses the file later.
 func (u *upload) Write(p []byte) (int, error) {
 	u.size += int64(len(p))
 	exceedsQuota := u.size > u.allowance.Remaining

@@ -77,10 +77,11 @@ func (t TrustProxy) Client(r *http.Request) netip.Addr {
 		return client
 	}
 	forwarded := strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")
+	slices.Reverse(forwarded) // the entry of the nearest proxy comes first
 	for hop := 0; hop < len(forwarded) && t.trusts(client, hop); hop++ {
 		// The address in client belongs to a trusted proxy. That proxy has appended the address that connected to it,
 		// which is the real client or another proxy.
-		previous := parseForwarded(strings.TrimSpace(forwarded[len(forwarded)-1-hop]))
+		previous := parseForwarded(strings.TrimSpace(forwarded[hop]))
 		if !previous.IsValid() {
 			break
 		}
@@ -180,7 +181,8 @@ func sameOriginPage(r *http.Request) string {
 // local proxy that is not trusted, because rate limits then treat all users as one client.
 func (s *Server) clientAddress(r *http.Request) netip.Addr {
 	a := s.cfg.TrustProxy.Client(r)
-	if s.cfg.TrustProxy.trustsNone() && r.Header["X-Forwarded-For"] != nil && (a.IsLoopback() || a.IsPrivate()) {
+	ignoresProxy := s.cfg.TrustProxy.trustsNone() && r.Header["X-Forwarded-For"] != nil
+	if ignoresProxy && (a.IsLoopback() || a.IsPrivate()) {
 		s.warnUntrustedProxy.Do(func() {
 			s.log.Warn("requests come through a proxy that is not trusted, so rate limits count all its clients as one address; "+
 				"set --trust-proxy", "proxy", a.String())

@@ -20,13 +20,13 @@ var (
 		SELECT id, storage_type, storage_path, coalesce(thumbnail_path, ''), file_type = 'IMAGE' FROM file
 		WHERE deleted_at IS NOT NULL AND id > $1 AND ` + noBackupRuns + ` ORDER BY id LIMIT $2`)
 
-	// deleteFileRows keeps a row, for one day at most, until clients have been told of the deletion (untold_after is NULL).
+	// deleteFileRows keeps a row, for one day at most, while events about the deletion are unpublished (untold_after is set).
 	deleteFileRows = query(`
 		DELETE FROM file
 		WHERE id = ANY ($1) AND deleted_at IS NOT NULL AND (untold_after IS NULL OR deleted_at < now() - interval '1 day')`)
 
-	// selectOrphanPaths returns which of the paths $1 belong to no file and no import. The paths from ScaledPath and
-	// ImportPartPath are in no column, but contain the ID of the file or import.
+	// selectOrphanPaths returns which of the paths $1 belong to no file and no import. The paths of scaled images and
+	// of uploaded parts of imports are in no column, but contain the ID of the file or import.
 	selectOrphanPaths = query(`
 		SELECT b.path FROM unnest($1::text[]) AS b (path)
 		WHERE ` + noBackupRuns + `
@@ -108,7 +108,7 @@ func (s *FileSweeper) deleteBytes(ctx context.Context, f deletedFile) error {
 	return err
 }
 
-// serverBlobPath matches the paths that this server creates, including those of half-written files after a crash (.tmp).
+// serverBlobPath matches the paths of this server's files, thumbnails, scaled images and imports, even if half-written (.tmp).
 // SweepOrphans must not delete anything else, because the operator may keep other files in the same place.
 var serverBlobPath = regexp.MustCompile(`^(?:[0-9a-f]{2}/[0-9a-f]{30}|thumbnails/[0-9a-f-]{36}(?:\.jpg|-[0-9]+)|` +
 	`imports/[0-9a-f-]{36}/[0-9]+)(?:\.[0-9a-f]+\.tmp)?$`)
@@ -165,7 +165,7 @@ func (s *FileSweeper) sweepFolder(ctx context.Context, storageType, prefix strin
 const backupLock = 0x6261636b
 
 // noBackupRuns is an SQL condition for statements that select bytes to delete. Files that are deleted while a backup
-// runs keep their bytes until it ends, because the database in the archive still has them.
+// runs keep their bytes until it ends, because the backup's copy of the database still has them.
 //
 // The backup takes its lock before it reads the database. So if a statement sees a deleted file and no lock, any later
 // backup also sees the file as deleted, and does not need its bytes.

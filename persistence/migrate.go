@@ -31,8 +31,8 @@ const (
 	// than lock_timeout in the migrations, so that other nodes can use the table most of the time.
 	migrationRetry = 5 * time.Second
 
-	// migrationConns is how many connections goose needs for a migration without a transaction. They are opened
-	// outside the pool. The pool is still nearly empty at that time, so the process stays within its limit.
+	// migrationConns is how many connections package goose needs to run a migration without a transaction. They are opened
+	// outside the pool. The pool is still nearly empty at that time, so the process stays within its limit of connections.
 	migrationConns = 2
 )
 
@@ -94,7 +94,8 @@ func (db *DB) migrate(ctx context.Context, version int64) error {
 		if err == nil {
 			return nil
 		}
-		if refused, ok := errors.AsType[*pgconn.PgError](err); !ok || refused.Code != codeLockTimeout {
+		pgErr, ok := errors.AsType[*pgconn.PgError](err)
+		if isLockTimeout := ok && pgErr.Code == codeLockTimeout; !isLockTimeout {
 			return OneLine(fmt.Errorf("migrate database: %w", err))
 		}
 		db.log.Warn("the migration waits until a long transaction ends, such as a backup")
@@ -134,8 +135,8 @@ const codeLockTimeout = "55P03"
 // versionTable has the numbers of the applied migrations, which package goose records.
 const versionTable = "schema_migration"
 
-// compatibilityComment is the format of the comment on versionTable. A migration that removes something sets this
-// comment. Servers whose newest migration has a lower number cannot use the schema. See migrations/README.md.
+// compatibilityComment is the format of the SQL COMMENT on versionTable, which a migration sets if it removes something.
+// A server cannot use the schema if its newest migration is below the number in the comment. See migrations/README.md.
 const compatibilityComment = "oldest compatible schema: %d"
 
 // selectTables lists the tables and views in the schema that the server uses, without those of extensions.
@@ -178,7 +179,7 @@ func (db *DB) checkVersion(ctx context.Context, provider *goose.Provider) error 
 		return OneLine(fmt.Errorf("read which servers can use the schema: %w", err))
 	}
 	var oldest int64
-	if _, err := fmt.Sscanf(comment, compatibilityComment, &oldest); err == nil && own < oldest {
+	if _, err := fmt.Sscanf(comment, compatibilityComment, &oldest); err == nil && own < oldest { // no comment: no minimum
 		return fmt.Errorf("a newer Rookery has upgraded the database, and this one is too old for it: "+
 			"start a newer one, or restore a backup from before the upgrade "+
 			"(the schema is %d and needs a server of schema %d, this one has %d)", schema, oldest, own)

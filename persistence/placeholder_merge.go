@@ -18,7 +18,7 @@ var (
 	markMerging = query(`UPDATE app_user SET merging_into = $2 WHERE id = $1`)
 
 	// recordClaim records that the account $2 has claimed the placeholder $1, which will be deleted. A later import
-	// then gives new messages of the placeholder to the account. The run ID 0 marks rows that belong to no import.
+	// then gives new messages of the placeholder to the account. run_id is 0, because the row belongs to no import.
 	recordClaim = query(`
 		INSERT INTO import_row (kind, id, run_id, foreign_id) VALUES ('` + claimedPlaceholder + `', $1, 0, $2::uuid::text) ON CONFLICT DO NOTHING`)
 
@@ -101,8 +101,8 @@ var (
 // affects no row once there is nothing to move. Rows that other transactions have locked are skipped until a later batch,
 // because waiting for them could cause a deadlock.
 var moveStatements = []string{
-	// The search index has the author of each message, so the messages must be indexed again (search_changed). DO UPDATE
-	// changes nothing, but locks the row, so that an indexing job that has read the old author cannot delete it.
+	// The search index has the author of each message, so search_changed lists the messages to be indexed again. DO UPDATE
+	// only locks an existing entry of that list. Otherwise an indexing job could read the old author and delete the entry.
 	query(`
 		WITH moved AS (
 			UPDATE message SET author_id = $3
@@ -152,7 +152,7 @@ type BegunMerge struct {
 	FormerMemberships
 }
 
-// BeginMerge lets an account claim the placeholder of the link with this token, and moves the memberships. It is safe to
+// BeginMerge lets an account claim a placeholder with the token of a claim link, and moves the memberships. It is safe to
 // retry. owner is the actor of the instance. memberRole is the name of the role that new members get.
 func (db *DB) BeginMerge(
 	ctx context.Context, owner Owner, token string, account protocol.UserID, memberRole string, now protocol.Instant,
@@ -162,7 +162,7 @@ func (db *DB) BeginMerge(
 		switch {
 		case err != nil:
 			return err
-		case c == nil, !c.MergingInto.IsZero() && c.MergingInto != account: // invalid, or claimed by somebody else
+		case c == nil, !c.MergingInto.IsZero() && c.MergingInto != account: // no valid link, or another account has used it
 			return errBadClaim
 		}
 		begun.Merge = Merge{Placeholder: c.Placeholder, Into: account}
@@ -174,7 +174,7 @@ func (db *DB) BeginMerge(
 			return err
 		}
 		b := &pgx.Batch{}
-		prepareClaim(b, c, memberRole) // drops the roles and private channels that the link must not pass on
+		prepareClaim(b, c, memberRole) // drops roles and private channels that the link's creator may have no right to give
 		queueList(b, &begun.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, c.Placeholder)
 		queueList(b, &begun.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, c.Placeholder)
 		b.Queue(moveMemberships, c.Placeholder, account, now, memberRole)

@@ -7,10 +7,10 @@ type searchStatements struct {
 	candidates string // specific messages: for each i, the one with the seq $7[i] in the conversation $6[i]
 }
 
-// searchedColumns are the columns of a message m for search.addHits. The ID of the conversation precedes them.
+// searchedColumns are the columns that a search reads of a message m. Each statement selects the conversation ID before them.
 const searchedColumns = `m.seq, m.id, m.sent_at, m.search_text`
 
-// searchFilters apply the filters of a MessageSearch to a message m: $1 author, $2 after, $3 before, $4 has
+// searchFilters apply the filters of a MessageSearch to a message m: $1 author, $2 sent after, $3 sent before, $4 has
 // attachment, $5 file type. NULL means any.
 const searchFilters = ` m.deleted_at IS NULL AND m.search_text IS NOT NULL
 	AND ` + threadVisible + `
@@ -41,7 +41,7 @@ var (
 	setSearchTimeout = query(`SELECT set_config('statement_timeout', $1, true)`)
 
 	// selectSearchSegments returns the segments of the conversations $1 that may have messages from between $2 and $3.
-	// A segment indexes a range of messages of one conversation (context_id). Its terms are divided into rows called shards.
+	// A segment indexes a range of messages of one conversation (context_id). It is stored in rows called shards.
 	selectSearchSegments = query(`
 		SELECT context_id, first_seq, shards, newest_at, version FROM search_segment
 		WHERE context_id = ANY ($1::uuid[]) AND ($2::timestamptz IS NULL OR newest_at > $2) AND ($3::timestamptz IS NULL OR oldest_at < $3)

@@ -23,7 +23,7 @@ type SearchUsers struct {
 	Query             string `query:"q" json:"q"`
 	CommunityID       string `query:"communityId" json:"communityId"` // leave out members of this community
 	Limit             int    `query:"limit" json:"limit" rule:"queryLimit"`
-	ContinuationToken string `query:"continuationToken" json:"continuationToken"` // for the next page: the id of the last user
+	ContinuationToken string `query:"continuationToken" json:"continuationToken"` // id of the last user of the previous page
 }
 
 // ListUsers returns a page of all users, ordered by name.
@@ -39,7 +39,7 @@ type UserPage struct {
 }
 
 // UpdateProfile changes the caller's profile. null or an empty text removes a value. The exception is DisplayName,
-// where an empty text is an error.
+// where an empty text is an error. Avatar and Banner are file ids.
 type UpdateProfile struct {
 	DisplayName Patch[string] `json:"displayName" rule:"optional,name,max=32,min=1,string"` // null: use the username
 	Avatar      Patch[string] `json:"avatar" rule:"optional,string"`
@@ -48,7 +48,8 @@ type UpdateProfile struct {
 	Status      Patch[string] `json:"status" rule:"optional,max=128,string"`
 }
 
-// Operations on profiles.
+// Operations on profiles. RatePerItem and RateBurst are the rate limits for requests that a client repeats often, for
+// example for each user that it shows.
 var (
 	UserProfile = Define[None, PublicUser](Operation{
 		Name: "user.profile", Method: "GET", Path: "/api/users/profile", Home: KindEdge,
@@ -74,7 +75,7 @@ var (
 	})
 )
 
-// ProfileUpdated is the payload of userProfileUpdated.
+// ProfileUpdated is the payload of the event userProfileUpdated.
 type ProfileUpdated struct {
 	UserID      UserID  `json:"userId"`
 	DisplayName *string `json:"displayName"`
@@ -85,5 +86,5 @@ type ProfileUpdated struct {
 }
 
 // ProfileChanged notifies a user actor that another actor has changed the user's profile in Postgres. The actor reads
-// it again. If this notification gets lost, the actor uses the old profile until it is loaded again.
+// the profile again. If this notification gets lost, the actor keeps the old profile until the actor restarts.
 type ProfileChanged struct{}

@@ -31,7 +31,7 @@ func (r Reacted) Same(o Reacted) bool { return r.User == o.User && SameEmoji(r.E
 func GroupReactions(reactions []Reacted) []Reaction {
 	groups := []Reaction{}
 	groupOf := map[string]int{}       // index in groups, by emoji as it was sent
-	hasSeveralForms := map[int]bool{} // groups in which a user could appear twice
+	hasSeveralForms := map[int]bool{} // by index in groups; a user may have sent two forms, but is listed once
 	for _, r := range reactions {
 		i, isKnown := groupOf[r.Emoji]
 		if !isKnown {
@@ -78,12 +78,13 @@ func CountReactions(text []byte, me UserID) []byte {
 		if !hasList || end < 0 {
 			return append(out, text...)
 		}
-		users := list[:end]       // for example ID","ID","ID"
-		const missing = len(`",`) // users lacks the first id's opening quote, and a comma after the last id
+		users := list[:end] // for example ID","ID","ID"
+		// Such a list is 2 bytes shorter than its full entries: it lacks the first quote and the last comma.
+		const missing = 2
 		count := (len(users) + missing) / bytesPerUser
-		kept := min(count, NamedReactions)
+		keptBytes := min(count, NamedReactions)*bytesPerUser - missing
 		out = append(append(out, before...), userListStart...)
-		out = append(out, users[:kept*bytesPerUser-missing]...)
+		out = append(out, users[:keptBytes]...)
 		out = strconv.AppendInt(append(out, `],"count":`...), int64(count), 10)
 		if !me.IsZero() && bytes.Contains(users, []byte(me.String())) {
 			out = append(out, `,"me":true`...)

@@ -64,8 +64,8 @@ func typesOf(values map[string]any) map[string]reflect.Type {
 	return types
 }
 
-// addWireType adds a type under a name, unless the type has a name already. So a reply type of several operations has
-// the name of the operation that is defined first. Two types with the same name cause a panic.
+// addWireType adds a type under a name, unless the type has a name already. For example, if several operations
+// have the same reply type, the first Define names that type. Two types with the same name cause a panic.
 func addWireType(name string, t reflect.Type) {
 	for knownName, known := range wireTypes {
 		if known == t {

@@ -31,7 +31,7 @@ type session struct {
 	caller   *protocol.Caller // as it was at the time of the login
 	socket   *socket.Socket   // the relay keeps the events under this socket
 	conn     *conn            // the client's current or last connection
-	takenBy  []protocol.AnyID // ids of the latest requests that took over the session; a repeated one is refused
+	takenBy  []protocol.AnyID // ids of the latest TakeSession requests that moved it; their late duplicates are refused
 }
 
 // sessions holds the sessions of this node.
@@ -144,7 +144,7 @@ func (s *Server) Sessions() SessionStats {
 	return stats
 }
 
-// sessionToken returns the token for resuming a session: "<key>.<node tag>". Only the previous release reads the tag.
+// sessionToken returns the token for resuming: "<key>.<hash of the node id>". Only the previous release reads the hash.
 func (s *Server) sessionToken(key protocol.SessionKey) string {
 	return base64.RawURLEncoding.EncodeToString(key[:]) + "." + protocol.NodeTag(s.cfg.Node.ID())
 }
@@ -181,13 +181,13 @@ func (c *conn) park() bool {
 	}
 	c.state = stateParked
 	c.dropWaitingRequests()
-	c.releaseQuota()
+	c.releaseQuota()                            // the quota is the user's counter for Limits.Events
 	c.server.cfg.Relay.Park(c.socket, c.caller) // the relay keeps the events
 	c.server.conns.park(c)                      // the connection does not count as open any more
 	c.releaseAddress()                          // the edge stops counting the closed socket
 	c.releaseAddress = func() {}                // because conn.stop calls it, too
 	c.parkTimer = time.AfterFunc(c.server.cfg.Limits.ResumeWindow, func() { c.post((*conn).onSessionExpired) })
-	c.refresh() // so that the user appears offline
+	c.refresh() // renews the presence, so that the user appears offline
 	return true
 }
 
@@ -215,7 +215,7 @@ func (c *conn) onSessionTaken() {
 		c.endParked()
 	case stateClosing: // the socket closes already
 	default:
-		c.codec.closeReplaced(c)
+		c.codec.closeReplaced(c) // closes the old socket
 	}
 }
 

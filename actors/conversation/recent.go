@@ -32,6 +32,6 @@ func (r *recentMessages) remove(e *entry) {
 
 // indexAfter returns the index of the first message after seq, or len(r.list) if there is none.
 func (r *recentMessages) indexAfter(seq int64) int {
-	i, _ := slices.BinarySearchFunc(r.list, seq+1, func(e *entry, seq int64) int { return cmp.Compare(e.msg.Seq, seq) })
+	i, _ := slices.BinarySearchFunc(r.list, seq+1, func(e *entry, next int64) int { return cmp.Compare(e.msg.Seq, next) })
 	return i
 }

@@ -16,8 +16,8 @@ type room struct {
 
 	recent       []*delivery      // latest events of the topic, oldest first, see history.go
 	expiredUpTo  uint64           // position of the last event that was removed from recent
-	newest       protocol.SeqMark // epoch and seq of the last message before the events in recent; zero: not known
-	repairedUpTo uint64           // position at the last failover; later failovers withdraw only messages after it
+	newest       protocol.SeqMark // epoch and seq of the newest message that is too old to be in recent; zero: not known
+	repairedUpTo uint64           // lastPosition at the last failover; later failovers withdraw no message up to this position
 }
 
 // member is an entry in a room, and joinedRoom the matching entry in the subscriber. Each has the index of the other,
@@ -74,6 +74,7 @@ func (rs *rooms) join(s *subscriber, r *room) {
 }
 
 // leave removes a subscriber from the room of s.joined[i]. The last room of s.joined moves to index i.
+// s.endedStays records from which position to which the subscriber was in the room.
 func (rs *rooms) leave(s *subscriber, i uint32) {
 	left := s.joined[i]
 	s.endedStays = append(s.endedStays, stay{room: left.room, after: left.after, upTo: rs.lastPosition})
@@ -128,7 +129,7 @@ func (rs *rooms) setTopics(s *subscriber, topics []protocol.Topic) {
 	}
 	for _, t := range topics {
 		r := rs.room(t)
-		if r.stamp != joinedBefore && r.stamp != wanted { // the list may name a topic twice
+		if r.stamp != joinedBefore && r.stamp != wanted { // a room is wanted already if topics names it twice
 			rs.join(s, r)
 		}
 		r.stamp = wanted
@@ -153,7 +154,7 @@ func (rs *rooms) move(m *protocol.MoveSockets) {
 	rs.leaveAll(list, m.Leave)
 }
 
-// selectMoving returns the subscribers of the topic m.SocketsOf that m.Only and m.Except allow to move.
+// selectMoving returns the subscribers of m.SocketsOf whose user is in m.Only (empty: any user) and not in m.Except.
 func (rs *rooms) selectMoving(m *protocol.MoveSockets) []*subscriber {
 	r := rs.byTopic[m.SocketsOf]
 	if r == nil {

@@ -39,7 +39,7 @@ func (a *activation[S]) perform(out Outcome, err error, isStructural bool, reply
 	a.publish(out) // before the reply, so that effects of the caller's next request come later
 	a.store(out, reply)
 	if out.Stop {
-		a.stopping.Store(true) // Kind.LastTurn does not run, because the state may be wrong
+		a.stopping.Store(true) // skips Kind.LastTurn, the handler that runs before a stop: the state may be wrong
 	}
 }
 
@@ -60,7 +60,7 @@ func (a *activation[S]) store(out Outcome, reply replyFunc) {
 	if value == nil {
 		value = &protocol.Done{}
 	}
-	awaitsEarlierRows := out.ReplyWhenStored && a.pendingWork.Load() > 0
+	awaitsEarlierRows := out.ReplyWhenStored && a.pendingWork.Load() > 0 // counts unfinished writes, Commits, etc.
 	if len(out.Rows) == 0 && !awaitsEarlierRows {
 		a.send(out.MessagesWhenStored)
 		reply(value, nil)
@@ -68,7 +68,7 @@ func (a *activation[S]) store(out Outcome, reply replyFunc) {
 	}
 	a.pendingWork.Add(1)
 	onRefused, onStored, messages := out.OnRefused, out.OnStored, out.MessagesWhenStored // so onDone does not retain out
-	span := trace.Continue(out.span.AsParent(), "commit")
+	span := trace.Continue(out.span.AsParent(), "commit")                                // for tracing: times the write
 	onDone := func(err error) {
 		span.End(err)
 		if err != nil {
@@ -106,7 +106,7 @@ func (a *activation[S]) handleRefusal(onRefused func(Turn, error) Outcome, err e
 	case errors.Is(err, persistence.ErrFenced):
 		a.log().Warn("actor stops because another node owns it now, its callers repeat their requests there", "epoch", a.epoch)
 		a.stopWithoutLastTurn()
-		a.refuseWaiting()
+		a.refuseWaiting() // package cluster sends the waiting requests to the next activation
 	case onRefused != nil:
 		a.perform(onRefused(a.newTurn(), err), nil /* no error */, hot, noReply)
 	}
@@ -134,9 +134,9 @@ func (a *activation[S]) finishCommit(continuation Continuation, err error, span 
 	}
 	a.pendingWork.Add(-1)
 	switch {
-	case errors.Is(err, persistence.ErrFenced):
+	case errors.Is(err, persistence.ErrFenced): // another activation has taken the lease
 		a.stopWithoutLastTurn()
-	case errors.Is(err, persistence.ErrCommitUnknown): // the state may be stale now; stop, so that it is loaded again
+	case errors.Is(err, persistence.ErrCommitUnknown): // the change may be stored or not; the next activation loads the state
 		a.stopAfterLastTurn()
 	}
 	if err != nil {

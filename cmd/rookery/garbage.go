@@ -15,7 +15,7 @@ const (
 	governPeriod      = 3 * time.Second
 	busyCollections   = 5  // the server counts as busy from this many garbage collections per period
 	stormSockets      = 60 // this many new connections per period count as a connection storm
-	calmGrowthPercent = 15 // by how much the memory of a calm server may grow before the governor releases it
+	calmGrowthPercent = 15 // on a calm server, this much growth since the last release of memory causes another one
 )
 
 // governGarbage lets the server spend memory while it is busy, and return the memory to the system when it is calm. It
@@ -24,7 +24,8 @@ const (
 // A connection storm does not count as being busy. With highGOGC, the data of the new connections would be scattered
 // among so much garbage that each connection would occupy 50 % more memory for as long as it is open.
 func governGarbage(ctx context.Context, sockets func() int) {
-	defer debug.SetGCPercent(debug.SetGCPercent(lowGOGC)) // sets it now, and restores the former value at the end
+	formerGOGC := debug.SetGCPercent(lowGOGC)
+	defer debug.SetGCPercent(formerGOGC)
 	ticker := time.NewTicker(governPeriod)
 	defer ticker.Stop()
 	var g governor

@@ -19,12 +19,12 @@ const maxStoreAttempts = 20
 
 // Store is where a step stores what it reads. It counts everything for the report, and is not safe for concurrent use.
 type Store struct {
-	Target
+	Target // the instance into which the import copies
 	Import *persistence.Import
 
 	step     string           // name
 	report   report           // of the step
-	details  io.Writer        // see Options
+	details  io.Writer        // gets a line for each record that was repaired or left out; may be nil
 	progress func(done int64) // shows how much of the step is done
 }
 
@@ -32,7 +32,7 @@ type Store struct {
 type Row struct {
 	persistence.ImportRow
 	Location string
-	Kind     Kind
+	Kind     Kind // what the report counts the row as, such as "users"
 }
 
 // Rows are rows of one table.
@@ -67,7 +67,7 @@ func (s *Store) Do(ctx context.Context, f func(tx pgx.Tx) error, rows ...Rows) e
 	return s.Import.Store(ctx, f, func() persistence.ImportStep {
 		for _, list := range rows {
 			for _, r := range list.Rows {
-				s.count(r.Location, r.Kind, r.Outcome, r.Reason, r.Changes)
+				s.count(r.Location, r.Kind, r.Outcome, r.Reason, r.Changes) // the insertion has set the last three
 			}
 		}
 		return s.state(false /* not done */)
@@ -112,7 +112,7 @@ func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutc
 			c.Changed++
 		}
 		for _, change := range changes {
-			addReason(&c.Changes, change, 1, printable(location))
+			addReason(&c.Changes, change, 1 /* record */, printable(location))
 			s.detail("repaired", kind, location, change)
 		}
 	case persistence.ImportKnown: // the record existed before this import
@@ -127,13 +127,13 @@ func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutc
 
 // LeaveOut reports a record that is not stored.
 func (s *Store) LeaveOut(location string, kind Kind, why string) {
-	addReason(&s.report.of(kind).LeftOut, why, 1, printable(location))
+	addReason(&s.report.of(kind).LeftOut, why, 1 /* record */, printable(location))
 	s.detail("left out", kind, location, why)
 }
 
 // Repaired reports a record that the source has changed.
 func (s *Store) Repaired(location string, kind Kind, change string) {
-	addReason(&s.report.of(kind).SourceChanges, change, 1, printable(location))
+	addReason(&s.report.of(kind).SourceChanges, change, 1 /* record */, printable(location))
 	s.detail("repaired", kind, location, change)
 }
 

@@ -18,7 +18,8 @@ func (u *user) shownName() string { return cmp.Or(strings.TrimSpace(u.Nickname),
 // isWebhook returns whether the author is a webhook: a bot that chooses a name and a picture for each message. Only
 // webhooks have the discriminator 0000.
 func (u *user) isWebhook() bool {
-	return u.IsBot && strings.Trim(u.Discriminator, "0") == "" && u.Discriminator != ""
+	isAllZeros := strings.Trim(u.Discriminator, "0") == "" && u.Discriminator != ""
+	return u.IsBot && isAllZeros
 }
 
 // key returns the key of a user; empty: there is none.
@@ -53,7 +54,7 @@ func (r *placeReader) addUser(location string, u *user, canRead bool) (importer.
 			}
 		}
 	}
-	if !canRead || r.participants[string(key)] {
+	if !canRead || r.participants[string(key)] { // participants are the users who are known to be able to read the place
 		return key, nil
 	}
 	if len(r.participants) >= maxRemembered {
@@ -66,15 +67,17 @@ func (r *placeReader) addUser(location string, u *user, canRead bool) (importer.
 	if r.options.Public && !r.place.isPrivateThread() {
 		return key, nil // a public channel needs no members: the whole community can read it
 	}
-	return key, r.out.Add(location, importer.ChannelMember{Channel: r.place.destination(), User: key})
+	channel := r.place.destination() // the channel that gets the messages of the place
+	return key, r.out.Add(location, importer.ChannelMember{Channel: channel, User: key})
 }
 
 // rememberRoles stores the names of a user's roles, for mentions of them.
 func (r *placeReader) rememberRoles(list json.RawMessage) {
 	ignoreInvalid := func() {} // a mention of a role without a known name becomes "@role"
+	const maxNameBytes = 200
 	eachOf(list, maxRoles, ignoreInvalid, func(found role) {
 		if isID(found.ID) && len(r.roles) < maxRemembered {
-			r.roles[found.ID] = shorten(found.Name, 200)
+			r.roles[found.ID] = shorten(found.Name, maxNameBytes)
 		}
 	})
 }
@@ -85,7 +88,8 @@ const maxDirectMembers = 100
 // addConversation passes on a direct conversation. Its members are the users who wrote or reacted, because the export
 // has no list.
 func (r *placeReader) addConversation() error {
-	c := importer.Conversation{Key: r.place.destination(), CreatedAt: timeOf(r.place.channel.ID)}
+	createdAt := timeOf(r.place.channel.ID) // a Discord id contains the time of its creation
+	c := importer.Conversation{Key: r.place.destination(), CreatedAt: createdAt}
 	location := shortPath(r.place.path)
 	for id := range r.participants {
 		if len(c.Members) < maxDirectMembers {

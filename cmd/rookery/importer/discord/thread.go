@@ -24,15 +24,17 @@ type threadNotice struct {
 	message  importer.Message
 }
 
-// holdThreadNotice keeps the notice m for addThreadStarts if it is about an exported thread of this channel. Otherwise
-// it returns false: the notice is an ordinary message.
+// holdThreadNotice keeps the notice m in r.threads, for addThreadStarts, if it is about an exported thread of this channel.
+// Otherwise it returns false: the notice is an ordinary message. about.ChannelID is the id of the thread. about is nil if
+// the notice refers to nothing.
 func (r *placeReader) holdThreadNotice(location string, about *reference, m importer.Message) bool {
 	if about == nil || len(r.threads) >= maxThreadStarts {
 		return false
 	}
 	thread := r.places[about.ChannelID]
 	isReadingThread := r.place.parent != "" // parent is the id of the channel into which a thread is imported
-	if isReadingThread || thread == nil || thread.parent != string(r.place.destination()) {
+	isThreadOfThisChannel := thread != nil && thread.parent == string(r.place.destination())
+	if isReadingThread || !isThreadOfThisChannel {
 		return false
 	}
 	m.Key = importer.Key(about.ChannelID)
@@ -54,9 +56,11 @@ func (r *placeReader) addThreadStarts() error {
 			return err
 		}
 	}
-	if r.place.parent == "" || r.place.hasFirstMessage || r.place.hasNotice {
+	isReadingThread := r.place.parent != ""
+	if !isReadingThread || r.place.hasFirstMessage || r.place.hasNotice {
 		return nil
 	}
+	// A Discord id contains the time of its creation. As a number, it also orders messages of the same millisecond.
 	id := r.place.channel.ID
 	return r.out.Add(shortPath(r.place.path), importer.Message{
 		Key: importer.Key(id), Channel: r.place.destination(), SentAt: timeOf(id), Order: int64(numberOf(id)),

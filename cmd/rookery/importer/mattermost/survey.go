@@ -33,7 +33,8 @@ func (s *Source) readSurvey(ctx context.Context) error {
 	s.known = survey{users: map[string]string{}, bots: map[string]bool{}, channels: map[importer.Key]*knownChannel{}}
 	var channels []*knownChannel
 	isExport := false
-	err := s.eachLine(ctx, archive.Discard{}, func(_ string, _ int, l *line) (keepReading bool, err error) {
+	noReports := archive.Discard{}
+	err := s.eachLine(ctx, noReports, func(_ string, _ int, l *line) (keepReading bool, err error) {
 		isExport = isExport || l.Team != nil || l.Post != nil || l.DirectChannel != nil || l.DirectPost != nil
 		switch {
 		case l.User != nil:
@@ -56,7 +57,7 @@ func (s *Source) readSurvey(ctx context.Context) error {
 	if err == nil && !isExport {
 		err = errNotExport
 	}
-	slices.SortStableFunc(channels, func(a, b *knownChannel) int { // within a rank, Mattermost shows them in this order
+	slices.SortStableFunc(channels, func(a, b *knownChannel) int { // by rank, and then by title as in Mattermost
 		return cmp.Or(a.rank-b.rank, strings.Compare(strings.ToLower(a.title), strings.ToLower(b.title)))
 	})
 	for i, c := range channels {

@@ -26,7 +26,11 @@ var errURL = errors.New("this is no URL of a Postgres database, such as postgres
 // sslmode and schema are ignored, such as those that Semaphore adds for its own connections.
 func ParseURL(text string) (*pgx.ConnConfig, error) {
 	u, err := url.Parse(text)
-	if err != nil || u.Scheme != "postgres" && u.Scheme != "postgresql" || u.Hostname() == "" || u.User.Username() == "" {
+	if err != nil {
+		return nil, errURL
+	}
+	isPostgres := u.Scheme == "postgres" || u.Scheme == "postgresql"
+	if !isPostgres || u.Hostname() == "" || u.User.Username() == "" {
 		return nil, errURL
 	}
 	database := strings.TrimPrefix(u.Path, "/")
@@ -42,7 +46,7 @@ func ParseURL(text string) (*pgx.ConnConfig, error) {
 	if err != nil {
 		return nil, errURL
 	}
-	cfg.Password, _ = u.User.Password()
+	cfg.Password, _ = u.User.Password() // ParseConfig may have taken one from PGPASSWORD or .pgpass
 	if schema := given.Get("schema"); schema != "" {
 		cfg.RuntimeParams["search_path"] = pgx.Identifier{schema}.Sanitize()
 	}
