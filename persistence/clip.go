@@ -58,7 +58,7 @@ type ClipToPost struct {
 
 // ClipToPost reads a clip of the user, or nil if there is none.
 func (db *DB) ClipToPost(ctx context.Context, clip protocol.AnyID, user protocol.UserID) (*ClipToPost, error) {
-	// Not scanStruct, which expects a column for each field of File: the query returns File as one JSON value.
+	// Not scanStruct, which expects a column for each field of File: attachmentText selects File as one JSON value.
 	return findRow(ctx, db, "read clip "+clip.String(), pgx.RowToStructByPos[ClipToPost], selectClipToPost, clip, user)
 }
 
@@ -81,7 +81,7 @@ var (
 
 	deleteClip = query(`DELETE FROM replay_clip WHERE id = $1 AND user_id = $2 RETURNING file_id`)
 
-	// markClipFileDeleted also records that the deletion must still be published to the messages that show the clip.
+	// markClipFileDeleted also records that the readers of messages with the clip must still get an event about the deletion.
 	// It changes nothing if the file is already marked as deleted. DeleteClip treats that as a missing clip.
 	markClipFileDeleted = query(`
 		UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = $1 AND f.deleted_at IS NULL`)
@@ -135,7 +135,7 @@ var selectMessagesWithClips = query(`
 // ShownClip is a clip and a message that shows it.
 type ShownClip struct {
 	File    protocol.FileID
-	Message PlacedMessage
+	Message PlacedMessage // the ID of the message, and its channel or group
 }
 
 // MessagesWithClips lists at most 1000 messages that show clips of a user, so that an event can remove the clips when

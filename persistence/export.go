@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	// claimExport claims the account $1 for the export $2 until the time $4, unless another claim is valid at the time $3.
+	// claimExport reserves account $1 for export $2. $3 is the current time, $4 the expiry. It replaces only an expired claim.
 	claimExport = query(`
 		INSERT INTO account_export (user_id, run, until) VALUES ($1, $2, $4)
 		ON CONFLICT (user_id) DO UPDATE SET run = excluded.run, until = excluded.until WHERE account_export.until < $3`)

@@ -41,7 +41,7 @@ type joinedCall[K comparable, V any] struct {
 	err   error
 }
 
-// get returns the value of a key, or found == false if it has none. The value is read after the call has begun.
+// get returns the value of a key, or found == false if it has none. A call never joins a statement that already runs.
 // Calls with the same key can share one value, so callers must not change it.
 func (j *joinedRead[K, V]) get(ctx context.Context, key K) (value V, found bool, err error) {
 	call := &joinedCall[K, V]{ctx: ctx, key: key, done: make(chan struct{})}
@@ -65,7 +65,8 @@ func (j *joinedRead[K, V]) answerWaiting() {
 	for {
 		j.mu.Lock()
 		calls := j.waiting[:min(len(j.waiting), maxJoinedKeys)]
-		if j.waiting = j.waiting[len(calls):]; len(j.waiting) == 0 {
+		j.waiting = j.waiting[len(calls):]
+		if len(j.waiting) == 0 {
 			j.waiting = nil // frees the array
 		}
 		if len(calls) == 0 {
@@ -74,7 +75,7 @@ func (j *joinedRead[K, V]) answerWaiting() {
 			return
 		}
 		j.mu.Unlock()
-		replacement := time.AfterFunc(maxJoinedWait, j.answerWaiting)
+		replacement := time.AfterFunc(maxJoinedWait, j.answerWaiting) // starts the new goroutine, unless we stop the timer
 		j.answer(calls)
 		if !replacement.Stop() { // the replacement has started, and answers the waiting calls
 			return

@@ -21,14 +21,14 @@ type Channel struct {
 	IsPrivate       bool        `json:"isPrivate"`
 
 	// The retention periods: messages, or only their files, are deleted after this many days. null means that the
-	// channel has no period of its own.
+	// channel has no period of its own. Those of its community and of the instance apply in any case.
 	MessageRetentionDays *int `json:"messageRetentionDays"`
 	FileRetentionDays    *int `json:"fileRetentionDays"`
 }
 
 // CreateChannel adds a channel to a community.
 type CreateChannel struct {
-	IsPrivate       bool        `json:"isPrivate" rule:"nonempty,bool"`
+	IsPrivate       bool        `json:"isPrivate" rule:"nonempty,bool"` // nonempty means required; false is allowed
 	Name            string      `json:"name" rule:"name,max=100,nonempty,string"`
 	CommunityID     CommunityID `json:"communityId" rule:"uuid,nonempty,string"`
 	Type            string      `json:"type" rule:"enum=TEXT;VOICE"`

@@ -24,7 +24,7 @@ type accessCache struct {
 // get returns the answer about a user, or nil when the community must be asked, for example because a refusal expired.
 func (c *accessCache) get(user protocol.UserID, now protocol.Instant) *cachedAccess {
 	a := c.users[user]
-	if a != nil && a.Actions == 0 && now-a.receivedAt >= refusalExpiryMillis {
+	if a != nil && a.Actions == 0 && now-a.receivedAt >= refusalExpiryMillis { // a refusal is an answer without permissions
 		return nil
 	}
 	return a
@@ -63,7 +63,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	switch {
 	case t.Caller.Owner:
 		return turn.Allow
-	case s.settings.Missing:
+	case s.settings.Missing: // the channel is deleted or never existed
 		return turn.Deny
 	}
 	if a := s.access.get(user, t.Now); a != nil {
@@ -73,7 +73,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	return turn.Verdict{
 		Key:         user, // requests of the same user wait for the same answer
 		Ask:         &ask,
-		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) }, // only on success
+		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) }, // if the community answers
 	}
 }
 
@@ -145,7 +145,7 @@ var errNoChannel = protocol.NotFound("Channel not found")
 
 // Package conversation calls the following methods, which implement conversation.Rules.
 
-// CheckExists returns an error if there is no such channel. Only instance owners get it: authorize refuses all others.
+// CheckExists returns an error if there is no such channel. Only instance owners see this error: authorize refuses all others.
 func (s *State) CheckExists() error {
 	if s.settings.Missing {
 		return errNoChannel
@@ -184,7 +184,7 @@ func (s *State) ActionsOf(c protocol.Caller) protocol.ActionSet {
 	return 0 // the answer about the caller was dropped in the meantime
 }
 
-// CheckChange returns an error while the caller is in a timeout, during which a moderator has forbidden them to write.
+// CheckChange refuses changes, such as edits and reactions, while the caller is in a timeout: a temporary ban on writing.
 func (s *State) CheckChange(t turn.Turn) error {
 	a := s.access.users[t.Caller.UserID]
 	if a == nil || t.Caller.Owner { // a may be nil for typing indicators, which skip authorize

@@ -15,7 +15,7 @@ type command[Req any] struct {
 	*protocol.Command[Req]
 }
 
-// handler carries out an edge operation (reply is nil) or completes an actor's reply. cmd is a *protocol.Command[Req].
+// handler is a finisher, which completes reply, or an edge operation, which ignores it. cmd is a *protocol.Command[Req].
 type handler func(ctx context.Context, cmd, reply any) (any, error)
 
 func addEdgeOperation[Req, Rep any](d *Dispatcher, op *protocol.Op[Req, Rep], f func(command[Req]) (Rep, error)) {
@@ -46,7 +46,7 @@ func toReply[T any](v T, err error) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	switch result := reflect.ValueOf(&v).Elem(); result.Kind() {
+	switch result := reflect.ValueOf(&v).Elem(); result.Kind() { // through a pointer, so that result.Set can change v
 	case reflect.Pointer, reflect.Interface:
 		if result.IsNil() {
 			return nil, nil // not v: an interface that holds a nil pointer does not equal nil

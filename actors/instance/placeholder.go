@@ -9,13 +9,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Ada has an account. She claims the placeholder for the author of 100,000 messages that she wrote on another server:
+// Ada wrote 100,000 messages on another server, and an import gave them to a placeholder. She claims it with her account:
 //
 //	claimPlaceholder  makes Ada a member of the placeholder's communities and groups; then Ada gets the reply
 //	continueMerge     makes Ada the author of as many messages as it can in 5 s, and repeats that until all are hers; then
 //	                  notifies all conversations in memory of the new author, and deletes the placeholder (leave.go)
 //
-// If the node dies before the end, findDeletions finds the merge and continues it.
+// If the node dies before the end, a periodic search for unfinished deletions and merges (findDeletions) continues the merge.
 
 // continueMerge is the message of a timer, for the handler of the same name.
 type continueMerge struct{ persistence.Merge }
@@ -26,12 +26,12 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 	}, func(_ turn.Turn, begun persistence.BegunMerge) (turn.Outcome, error) {
 		var asks []turn.Ask
 		for _, c := range begun.Communities { // a community that does not answer loads the memberships later
-			for _, u := range []protocol.UserID{begun.Into, begun.Placeholder} {
+			for _, u := range []protocol.UserID{begun.Into, begun.Placeholder} { // Into is the caller's account
 				asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.ReloadMember{User: u}})
 			}
 		}
 		out := turn.AskThen(asks, turn.Outcome{Reply: &protocol.Success{Success: true}})
-		out.Timers = []turn.Timer{{Msg: &continueMerge{begun.Merge}}}
+		out.Timers = []turn.Timer{{After: 0, Msg: &continueMerge{begun.Merge}}}
 		for _, g := range begun.Groups { // with MergedInto, AuthorDeleted makes a group reload its members
 			out.Messages = append(out.Messages, turn.Message{
 				Kind: protocol.KindDM, ID: g.String(), Msg: &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into},
@@ -53,10 +53,10 @@ func (s *State) continueMerge(t turn.Turn, m *continueMerge) (turn.Outcome, erro
 		if more {
 			return turn.Outcome{Timers: []turn.Timer{{Msg: m}}}, nil
 		}
-		out := s.deleteClosedAccount(t, m.Placeholder, noReply)
-		out.InvalidatePages = true // cached pages of messages show the placeholder as the author
-		// Without an ID, a message goes to all conversations in memory. If it gets lost, a conversation shows the messages
-		// without an author until it is loaded again.
+		out := s.deleteClosedAccount(t, m.Placeholder, noReply) // FinishMerge has closed this account
+		out.InvalidatePages = true                              // cached pages of messages show the placeholder as the author
+		// A turn.Message without an ID goes to all actors of its kind that are in memory. A conversation that misses it
+		// shows the placeholder's messages without an author until the conversation is loaded again.
 		merged := &protocol.AuthorDeleted{User: m.Placeholder, MergedInto: &m.Into, SentToAll: true}
 		out.Messages = []turn.Message{{Kind: protocol.KindChannel, Msg: merged}, {Kind: protocol.KindDM, Msg: merged}}
 		return out, nil

@@ -17,7 +17,7 @@ var reservedNames = []string{
 }
 
 // FirstValidSubject returns the contact of an instance for push services (RFC 8292, section 2.1): the first valid
-// candidate, or DefaultSubject. Apple refuses messages without an https or mailto URL that has a public host name.
+// candidate, or DefaultSubject. Apple accepts only a subject that is an https or mailto URL with a public host name.
 func FirstValidSubject(candidates ...string) string {
 	for _, s := range candidates {
 		if isValidSubject(s) {
@@ -27,7 +27,7 @@ func FirstValidSubject(candidates ...string) string {
 	return DefaultSubject
 }
 
-// isValidSubject reports whether push services accept a subject. Package webpush adds a missing "mailto:".
+// isValidSubject reports whether push services accept a subject. "mailto:" is optional, because package webpush adds it.
 func isValidSubject(subject string) bool {
 	if strings.HasPrefix(subject, "https:") {
 		u, err := url.Parse(subject)

@@ -18,8 +18,8 @@ import (
 type ring struct {
 	fd       int
 	layout   ringParams
-	queues   []byte // shared memory: head and tail of both queues, the completions, and the indexes into requests
-	requests []byte // shared memory: an array of the struct submission
+	queues   []byte // shared memory: head and tail of both queues, the completions, and the submission queue's slots
+	requests []byte // shared memory: an array of the struct submission; each slot holds an index into it
 
 	sends [maxSocketsPerCall]ringSend
 }
@@ -82,7 +82,7 @@ func newRing() (*ring, error) {
 	const access = unix.PROT_READ | unix.PROT_WRITE
 	var queuesErr, requestsErr error
 	indexesEnd := r.layout.submissions.indexes + 4*r.layout.submissionEntries // the last part of queues; 4 bytes per index
-	r.queues, queuesErr = unix.Mmap(r.fd, 0, int(indexesEnd), access, unix.MAP_SHARED)
+	r.queues, queuesErr = unix.Mmap(r.fd, 0 /* IORING_OFF_SQ_RING */, int(indexesEnd), access, unix.MAP_SHARED)
 	r.requests, requestsErr = unix.Mmap(r.fd, offsetOfRequests, maxSocketsPerCall*int(unsafe.Sizeof(submission{})), access, unix.MAP_SHARED)
 	if queuesErr != nil || requestsErr != nil || r.layout.features&featureNativeWork == 0 {
 		r.close()
@@ -100,6 +100,7 @@ func (r *ring) close() {
 	_ = unix.Close(r.fd)
 }
 
+// word returns the 32-bit number at a byte offset in r.queues. It is atomic, because the kernel uses it too.
 func (r *ring) word(offset uint32) *atomic.Uint32 {
 	return (*atomic.Uint32)(unsafe.Pointer(&r.queues[offset]))
 }
@@ -119,10 +120,12 @@ func (r *ring) sendAll(count int) (performed int) {
 	}
 	tail.Store(first + uint32(count))
 	r.enter(count, 0 /* wait for no completion */)
-	performed = int(head.Load() - first)
-	tail.Store(head.Load()) // removes the requests that the kernel has not taken
-	for missing := performed - r.takeResults(); missing > 0; missing -= r.takeResults() {
-		r.enter(0 /* submit nothing */, missing) // not expected; waits because the kernel may still read the frames
+	performed = int(head.Load() - first) // the kernel advances head for each request that it takes
+	tail.Store(head.Load())              // removes the requests that the kernel has not taken
+	completed := r.takeResults()
+	for completed < performed { // should never happen; if it does, we must wait, because the kernel may still read the frames
+		r.enter(0 /* submit nothing */, performed-completed)
+		completed += r.takeResults()
 	}
 	return performed
 }

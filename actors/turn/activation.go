@@ -102,7 +102,7 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 		if a.cancelLoad != nil {
 			a.cancelLoad()
 		}
-	case *protocol.Prune: // ignored; a periodic job sends this message just to start the activation
+	case *protocol.Prune: // ignored; a job sends it just to start the activation, which then resends unacknowledged changes
 	case *protocol.Graft: // obsolete, but during a rolling upgrade older nodes still send it and wait for a reply
 		cluster.Replier(ctx)(&protocol.Done{}, nil)
 	case actor.SystemMessage, actor.AutoReceiveMessage: // other messages of protoactor-go
@@ -166,7 +166,7 @@ func (a *activation[S]) finishLoad(data loadedData[S], err error) {
 	a.state, a.epoch, a.unacknowledged = data.state, data.epoch, data.unacknowledged
 	a.reportMove()
 	if a.kind.FirstTurn != nil {
-		a.perform(a.kind.FirstTurn(a.state, a.newTurn()), nil /* no error */, hot, noReply)
+		a.perform(a.kind.FirstTurn(a.state, a.newTurn()), nil /* no error */, hot, noReply) // carries out the Outcome
 	}
 	if len(a.unacknowledged) > 0 {
 		a.redeliverAfterLoad()
@@ -176,7 +176,7 @@ func (a *activation[S]) finishLoad(data loadedData[S], err error) {
 	}
 }
 
-// reportMove informs Env.Observer that this actor ran on another node before.
+// reportMove informs Env.Observer, which collects statistics for operators, if this actor ran on another node before.
 func (a *activation[S]) reportMove() {
 	isNew := a.epoch <= 1 // the first activation ever, or one of a kind without leases
 	if a.env.Observer == nil || isNew {
@@ -207,7 +207,7 @@ func (a *activation[S]) isBusy() bool {
 
 // stopAfterLastTurn stops the activation when pending work has finished and then Kind.LastTurn has run.
 func (a *activation[S]) stopAfterLastTurn() {
-	if !a.stopping.Load() { // otherwise the last turn may have run already
+	if !a.stopping.Load() { // a second call must not schedule the last turn again
 		a.lastTurnDue = a.kind.LastTurn != nil && a.state != nil
 		a.stopping.Store(true)
 	}
@@ -219,7 +219,7 @@ func (a *activation[S]) stopWithoutLastTurn() {
 	a.stopping.Store(true)
 }
 
-// refuseWaiting refuses all waiting requests. Package cluster sends them to the next activation.
+// refuseWaiting answers all waiting requests with ErrMoving, which makes package cluster retry them at the next activation.
 func (a *activation[S]) refuseWaiting() {
 	queues := [][]request{a.waitingForLoad, a.waitingForStructural}
 	for _, queue := range a.waitingForVerdict {

@@ -23,7 +23,7 @@ type load struct {
 	FirstEvent int     `json:"first"` // number of the first event; the next round continues the numbers
 }
 
-// flags defines a flag for each field that the command fanout can change.
+// flags defines a flag for each field that users of "bench fanout" can set.
 func (l *load) flags(flags *flag.FlagSet) {
 	flags.IntVar(&l.Conns, "conns", 1000, "subscribers")
 	flags.Float64Var(&l.Rate, "rate", 10, "events per second, each to every subscriber")
@@ -76,41 +76,44 @@ func messageText(n, size int, dueAt int64) []byte {
 	return b
 }
 
-// parseMarker returns the number and the time from the marker in an event. ok is false if there is no marker.
-func parseMarker(b []byte) (n int, sent int64, ok bool) {
-	_, b, ok = bytes.Cut(b, []byte{markerEdge})
+// parseMarker returns the message's number and due time from the marker in an event. ok is false if there is no marker.
+func parseMarker(event []byte) (n int, dueAt int64, ok bool) {
+	_, rest, ok := bytes.Cut(event, []byte{markerEdge})
 	if !ok {
 		return 0, 0, false
 	}
-	b, _, ok = bytes.Cut(b[:min(len(b), maxMarker)], []byte{markerEdge})
+	marker, _, ok := bytes.Cut(rest[:min(len(rest), maxMarker)], []byte{markerEdge})
 	if !ok {
 		return 0, 0, false
 	}
-	first, second, ok := bytes.Cut(b, []byte{':'})
+	numberText, timeText, ok := bytes.Cut(marker, []byte{':'})
 	if !ok {
 		return 0, 0, false
 	}
-	n, err1 := strconv.Atoi(string(first))
-	sent, err2 := strconv.ParseInt(string(second), 10, 64)
-	return n, sent, err1 == nil && err2 == nil
+	n, err1 := strconv.Atoi(string(numberText))
+	dueAt, err2 := strconv.ParseInt(string(timeText), 10, 64)
+	return n, dueAt, err1 == nil && err2 == nil
 }
 
 // event returns the payload of event i of the round, similar to that of a chat message. start is
 // the time when the round began.
 func (l *load) event(i int, start int64) []byte {
-	return payload(l.FirstEvent+i, l.Size, l.EventSize-eventOverhead, start+int64(l.due(i)))
+	paddedSize := l.EventSize - eventOverhead
+	dueAt := start + int64(l.due(i))
+	return payload(l.FirstEvent+i, l.Size, paddedSize, dueAt)
 }
 
 // eventOverhead is the number of bytes that Socket.IO adds to the payload, which stands between the two commas:
 // 42["newMessage",,"abcd.abcdefgh"]
 const eventOverhead = 33
 
-// payload returns the payload of an event. It is padded to paddedSize bytes.
-func payload(n, size, paddedSize int, sent int64) []byte {
-	b := append(make([]byte, 0, max(size+96 /* for the other fields */, paddedSize)), `{"message":{"id":"`...)
+// payload returns the payload of event n, with a text of textSize bytes. It lengthens the text if the whole payload would
+// otherwise be shorter than paddedSize.
+func payload(n, textSize, paddedSize int, dueAt int64) []byte {
+	b := append(make([]byte, 0, max(textSize+96 /* for the other fields */, paddedSize)), `{"message":{"id":"`...)
 	b = strconv.AppendInt(b, int64(n), 10)
 	b = append(b, `","spans":[{"type":"PLAINTEXT","text":"`...)
-	b = append(b, messageText(n, size, sent)...)
+	b = append(b, messageText(n, textSize, dueAt)...)
 	for len(b) < paddedSize-len(payloadSuffix) {
 		b = append(b, 'y')
 	}

@@ -47,7 +47,7 @@ type setup struct {
 	emptyChannels   []string     // ids of channels without members, which only bench writes to
 	historyChannel  string       // id of the channel with the long history
 	hasHistory      bool         // the long history is stored
-	generalMessages int          // number of messages that the method sendDuring has sent to generalChannel
+	generalMessages int          // counts and numbers the messages that failover.go sends to generalChannel
 	messages        int          // the flag --messages: how many the measurements "import" and "messages" store
 	results         *resultTable // of the build that is being measured
 }
@@ -61,7 +61,8 @@ type user struct {
 // measurement measures one subject, and adds its results to setup.results.
 type measurement = func(context.Context, *setup)
 
-// runMeasurements creates a setup, runs measurements on it and prints the results.
+// runMeasurements creates a setup, runs each of parts on it and prints the results. name and args are the name of the
+// command and its arguments.
 func runMeasurements(ctx context.Context, name string, args []string, parts ...measurement) {
 	flags := flag.NewFlagSet(name, flag.ExitOnError)
 	s := &setup{}
@@ -133,7 +134,7 @@ func (s *setup) create(ctx context.Context) {
 	check(os.Chmod(s.dataDir, 0o711))
 	server := s.startServer(ctx)
 	defer server.stop()
-	owner := must(client.API{Base: "http://" + server.addr}.Setup(ctx))
+	owner := must(client.API{Base: "http://" + server.addr}.Setup(ctx)) // creates the first user and a community
 	s.community, s.generalChannel = owner.Community, owner.General
 	s.insertUsers(ctx)
 	s.writeTokens()

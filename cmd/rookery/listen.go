@@ -21,7 +21,8 @@ type listener struct{ *net.TCPListener }
 
 // Close waits until the queue is empty, and closes the socket.
 func (l *listener) Close() error {
-	for begin := time.Now(); l.hasQueued() && time.Since(begin) < acceptTimeout; {
+	begin := time.Now()
+	for l.hasQueued() && time.Since(begin) < acceptTimeout {
 		time.Sleep(time.Millisecond)
 	}
 	return l.TCPListener.Close()
@@ -40,7 +41,7 @@ func (l *listener) hasQueued() bool {
 	return err == nil && ready > 0
 }
 
-// listen opens the TCP address addr. flag is the command-line flag that sets the address; errors name it in their remedy.
+// listen opens the TCP address addr. flag is the command-line flag that sets the address; errors suggest changing it.
 func listen(ctx context.Context, flag, addr string) (net.Listener, error) {
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", addr)
 	switch {

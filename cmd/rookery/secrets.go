@@ -14,14 +14,14 @@ import (
 	"path/filepath"
 )
 
-// secrets sign tokens and protect the cluster. Nodes that share a database have the same secrets. A secret that the
-// operator has not set is generated once.
+// secrets sign tokens and protect the cluster. Nodes that share a database have the same secrets. If the operator has
+// not set a secret, the first node generates it and stores it in the database.
 type secrets struct {
 	Access  string `json:"jwtSecret"`        // signs access tokens
 	Refresh string `json:"jwtRefreshSecret"` // signs refresh tokens
 	Cluster string `json:"clusterSecret"`    // encrypts gossip
 	Voice   string `json:"voiceSecret"`      // API secret of the media server that this server starts
-	// Cookies is not secret. It is appended to the names of cookies, so that instances on one host do not share them.
+	// Cookies is not secret. It is appended to the names of cookies, so that instances on one host do not share cookies.
 	Cookies string `json:"cookieSuffix"`
 
 	fileLinks string // signs links to files; empty: derived from Access

@@ -18,12 +18,11 @@ var stopWords = func() map[string]bool {
 	return set
 }()
 
-// endings are removed from an English word to find its stem. Only the first that fits is removed, so "ings" comes
-// before "s".
+// endings are removed from an English word to find its stem. Only the first that fits is removed, so "ings" comes before "s".
 var endings = []string{"ings", "ing", "edly", "ed", "es", "s", "ly", "e"}
 
-// Minimum lengths of a stem in letters. A stem before y, such as cit in city, can be shorter, because few other words
-// begin with "city" or "citie".
+// Minimum lengths of a stem in letters. The stem of a word in -y, such as "cit" of "city", can be shorter: it matches only
+// words that begin with "city" or "citie", and few unrelated words do.
 const (
 	minStem  = 4
 	minYStem = 3
@@ -61,13 +60,14 @@ func stemOf(word string) stem {
 		}
 		n := len(rest)
 		if endsDoubled := rest[n-1] == rest[n-2]; endsDoubled && n > minStem && ending != "s" && ending != "e" {
-			rest = rest[:n-1] // planned becomes plan, but skills becomes skill
+			rest = rest[:n-1] // "planned" loses its second n; "skills" keeps both l, because its ending is "s"
 		}
 		return stem{text: rest}
 	}
 	return stem{}
 }
 
+// isIn reports whether a word of text begins with the stem.
 func (s stem) isIn(text string) bool {
 	if s.text == "" {
 		return false

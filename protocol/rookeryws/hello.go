@@ -23,7 +23,7 @@ type Hello struct {
 	Mode         Mode         `json:"mode,omitempty"`
 	Client       Client       `json:"client"`
 	Reactions    ReactionForm `json:"reactions,omitempty"`
-	UnreadCounts *bool        `json:"figures,omitempty"` // false omits the unread counts from ready
+	UnreadCounts *bool        `json:"figures,omitempty"` // false omits the unread counts from the event ready; nil means true
 }
 
 // ReactionForm is the form of reactions in replies and events. The default lists all users.
@@ -40,8 +40,8 @@ type Resume struct {
 }
 
 // Position says how far a client has got in a stream: its last message and its last change, each with its epoch. In
-// JSON it is [Epoch, Seq, Rev, RevEpoch]. The client can leave out RevEpoch if it equals Epoch, and also Rev if it does
-// not know it.
+// JSON it is [Epoch, Seq, Rev, RevEpoch]. Two shorter forms are allowed: [Epoch, Seq, Rev] if RevEpoch equals Epoch,
+// and [Epoch, Seq] if the client does not know Rev.
 type Position struct {
 	Epoch, Seq int64
 	Rev        int64 // -1 if unknown
@@ -94,7 +94,7 @@ func DecodeHello(d json.RawMessage) (Hello, error) {
 	default:
 		return Hello{}, ErrMode
 	}
-	resume := cmp.Or(h.Resume, &Resume{})
+	resume := cmp.Or(h.Resume, &Resume{}) // h.Resume may be nil; an empty Resume passes the checks
 	switch {
 	case resume.N < 0:
 		return Hello{}, ErrContent

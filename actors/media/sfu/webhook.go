@@ -22,7 +22,7 @@ var (
 	errUnverifiedReport = protocol.BadRequest("Webhook verification failed")
 )
 
-// WebhookHandler returns the handler to which media servers send their reports. It calls onReport for each report, and the
+// WebhookHandler returns the handler to which media servers report events, such as a join. It calls onReport for each. The
 // media server retries if onReport fails. The response texts are fixed, because existing clients expect them.
 func (s *Server) WebhookHandler(onReport func(*http.Request, Report) error) http.HandlerFunc {
 	handle := func(r *http.Request) *protocol.Error {
@@ -61,7 +61,6 @@ func (s *Server) WebhookHandler(onReport func(*http.Request, Report) error) http
 type Report struct {
 	Event string
 	Room  string
-
 	Voice protocol.VoiceReport // the participant who joined or left, or the end of the room
 }
 
@@ -76,7 +75,7 @@ func parseReport(body []byte) (r Report, isRelevant bool) {
 }
 
 // voiceReport converts a LiveKit event to a message for the actor of the call. It ignores hidden and non-standard
-// participants, such as recorders. A participant has not left if a newer connection of the same user has replaced it.
+// participants, such as recorders. If a user's new connection replaces the old one, that does not count as leaving.
 func voiceReport(event string, p *livekit.ParticipantInfo) (r protocol.VoiceReport) {
 	r.IsRoomEmpty = event == "room_finished"
 	if p.GetIdentity() == "" || p.Kind != livekit.ParticipantInfo_STANDARD || p.Permission.GetHidden() {

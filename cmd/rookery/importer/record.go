@@ -114,18 +114,20 @@ type Message struct {
 	SentAt       time.Time
 	// Order decides between messages of the same millisecond: the lower one is first.
 	Order    int64
-	EditedAt time.Time // zero: never. If it has changed since an earlier import, the text is replaced
+	EditedAt time.Time // zero: never. If this time is later than the stored one, a repeated import may replace the text
 	Text     []Span
 	Thread   Key // the message that began the thread; empty: this message is no thread reply
 	// ReplyTo is the message to which this one replies outside of a thread; empty: none. The core puts a quote of that
-	// message in front of Text. The core reads the quoted text from the database, which does not have the last few
-	// hundred messages yet. So for a reply to a recent message, the source leaves ReplyTo empty and calls Quote itself.
+	// message in front of Text.
+	//
+	// The core reads the quoted text from the database, which lacks the last few hundred messages that the source has
+	// added. To quote one of those, the source leaves ReplyTo empty, and itself begins Text with the result of Quote.
 	ReplyTo   Key
 	Reactions []Reaction
 	Files     []File
 
-	// Extra may be nil. The core puts the file ids of Avatar and Pictures into it, and shortens its texts. For older
-	// clients, which cannot show an Extra, the core also appends a description of it to the text of the message.
+	// Extra may be nil. The core shortens the texts in Extra, and adds the file ids of Avatar and Pictures. Older
+	// clients cannot show an Extra, so the core also describes its content at the end of the message's text.
 	Extra    *protocol.MessageExtra
 	Avatar   *MessageAvatar
 	Pictures []Picture
@@ -133,8 +135,10 @@ type Message struct {
 
 // HasContent reports whether a message shows anything.
 func (m *Message) HasContent() bool {
-	return len(m.Text) > 0 || len(m.Files) > 0 || m.Extra != nil &&
-		(len(m.Extra.Embeds)+len(m.Extra.Stickers) > 0 || m.Extra.Forwarded != nil)
+	if len(m.Text) > 0 || len(m.Files) > 0 {
+		return true
+	}
+	return m.Extra != nil && (len(m.Extra.Embeds) > 0 || len(m.Extra.Stickers) > 0 || m.Extra.Forwarded != nil)
 }
 
 // MessageAvatar is the picture that an author has only in some messages, such as those of a webhook.

@@ -53,7 +53,7 @@ func build(client string) (map[string][]byte, error) {
 		MinifySyntax:      true,
 		LegalComments:     api.LegalCommentsLinked,
 		Metafile:          true,
-		Plugins:           []api.Plugin{allStyles(client), lateStyles, chunks},
+		Plugins:           []api.Plugin{allStyles(client), lateStyles /* turns late styles into scripts */, chunks},
 	})
 	if err != nil {
 		return nil, err
@@ -66,7 +66,8 @@ func build(client string) (map[string][]byte, error) {
 		}
 		files[filepath.ToSlash(name)] = f.Contents
 	}
-	placeholders, err := findPlaceholders(result.Metafile) // among others, the URL path of each bundled file
+	// placeholders maps names such as "main.tsx" and "main.css" to the URL paths of the bundled files.
+	placeholders, err := findPlaceholders(result.Metafile)
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +153,8 @@ func findPlaceholders(metafile string) (map[string]string, error) {
 		}
 		placeholders[output.EntryPoint] = "/" + name
 		if output.CSSBundle != "" {
-			placeholders[strings.TrimSuffix(output.EntryPoint, filepath.Ext(output.EntryPoint))+".css"] = "/" + output.CSSBundle
+			withoutExtension := strings.TrimSuffix(output.EntryPoint, filepath.Ext(output.EntryPoint))
+			placeholders[withoutExtension+".css"] = "/" + output.CSSBundle
 		}
 	}
 	var links []string

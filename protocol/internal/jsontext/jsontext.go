@@ -107,8 +107,8 @@ func Integer(literal []byte) (int64, bool) {
 	return n, n <= maxInteger
 }
 
-// AppendString appends s as a JSON string, as JavaScript would write it: it does not escape HTML
-// characters as encoding/json does. Invalid UTF-8 becomes U+FFFD.
+// AppendString appends s as a JSON string, as JavaScript would write it. Unlike encoding/json, it leaves
+// <, > and & unescaped. Invalid UTF-8 becomes U+FFFD.
 func AppendString(dst []byte, s string) []byte {
 	dst = append(dst, '"')
 	written := 0 // s[:written] is already in dst
@@ -116,7 +116,7 @@ func AppendString(dst []byte, s string) []byte {
 		c := s[i]
 		if c >= utf8.RuneSelf {
 			r, size := utf8.DecodeRuneInString(s[i:])
-			if r == utf8.RuneError && size == 1 {
+			if r == utf8.RuneError && size == 1 { // an invalid byte; a real U+FFFD has size 3
 				dst = append(dst, s[written:i]...)
 				dst = utf8.AppendRune(dst, utf8.RuneError)
 				written = i + 1

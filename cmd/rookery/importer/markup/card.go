@@ -15,7 +15,7 @@ import (
 // archive.Text is a string that also accepts a number in JSON.
 type Card struct {
 	Fallback   archive.Text      `json:"fallback"` // the whole card as plain text
-	Pretext    archive.Text      `json:"pretext"`
+	Pretext    archive.Text      `json:"pretext"`  // comes before Text
 	AuthorName archive.Text      `json:"author_name"`
 	AuthorLink archive.Text      `json:"author_link"`
 	Service    archive.Text      `json:"service_name"` // only in previews of links
@@ -39,7 +39,8 @@ type CardField struct {
 	Short bool         `json:"short"`
 }
 
-// Embed converts a card to an embed. The callback plain must remove the markup from a text.
+// Embed converts a card to an embed, which is this server's form of such a box.
+// The callback plain must remove the markup from a text.
 func (c Card) Embed(plain func(text string) string) protocol.Embed {
 	e := protocol.Embed{
 		Author: plain(string(cmp.Or(c.AuthorName, c.Service))), AuthorURL: string(c.AuthorLink),
