@@ -19,8 +19,9 @@ var rangesSyntax = regexp.MustCompile(`^(?i:bytes)=(` + oneRange + `(?:, *` + on
 // whole file: for malformed or too many ranges, for an empty file, and for methods other than GET (RFC 9110, 14.2
 // permits this). It returns the offset at which the first range starts, so that the caller can open the file there.
 func normalizeRange(r *http.Request, size int64) (start int64) {
-	// Several Range headers never match, because the syntax allows no ";".
-	match := rangesSyntax.FindStringSubmatch(strings.Join(r.Header.Values("Range"), ";"))
+	// Several Range headers count as malformed: they are joined with ";", which rangesSyntax does not allow.
+	header := strings.Join(r.Header.Values("Range"), ";")
+	match := rangesSyntax.FindStringSubmatch(header)
 	if match == nil || size == 0 || r.Method != http.MethodGet {
 		r.Header.Del("Range")
 		return 0

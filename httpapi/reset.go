@@ -24,8 +24,9 @@ type resetView struct {
 	Done    bool   // the password was changed
 }
 
-// serveResetPage serves the page to which a reset link leads. With the built-in web client it serves the client, which
-// shows a translated form, and adds the form of reset.html for browsers without scripts. Otherwise it serves reset.html.
+// serveResetPage serves the page to which a reset link leads. If the server uses its built-in web client, the page is that
+// client, which shows a translated form. Browsers without scripts show the form of reset.html in its place. If the server
+// has another web client or none, the page is reset.html.
 func (s *Server) serveResetPage(x *exchange) error {
 	view := resetView{Token: x.r.URL.Query().Get("token")}
 	if s.cfg.Web == nil || !s.cfg.Web.IsBuiltIn() {
@@ -35,13 +36,14 @@ func (s *Server) serveResetPage(x *exchange) error {
 	if err := resetPage.ExecuteTemplate(&form, "form", view); err != nil {
 		return err
 	}
-	s.cfg.Web.ServePage(x.w, x.r, form.Bytes(), s.cfg.WebConnects)
+	noScriptHTML, allowedAddresses := form.Bytes(), s.cfg.WebConnects // the client may connect to these other servers
+	s.cfg.Web.ServePage(x.w, x.r, noScriptHTML, allowedAddresses)
 	return nil
 }
 
 // submitResetPage sets the new password from the form of reset.html, and shows the page with the result.
 func (s *Server) submitResetPage(x *exchange) error {
-	_, err := s.performHTTP(x, &protocol.AccountReset.Operation)
+	_, err := s.performHTTP(x, &protocol.AccountReset.Operation) // runs the operation with the fields of the form
 	if err == nil {
 		return s.writeResetPage(x, http.StatusOK, resetView{Done: true})
 	}
@@ -61,6 +63,7 @@ func (s *Server) submitResetPage(x *exchange) error {
 }
 
 func (s *Server) writeResetPage(x *exchange, status int, view resetView) error {
+	// The page has the style of the front page, which is the page at "/" of a server without a web client.
 	view.CSS = template.CSS(frontCSS) // #nosec G203 -- embedded, not input
 	var page bytes.Buffer
 	if err := resetPage.Execute(&page, view); err != nil {

@@ -98,7 +98,7 @@ func (db *DB) NewCachedPages() *CachedPages {
 	return &CachedPages{cache: &db.pages, pages: map[pageKey]*list.Element{}}
 }
 
-// Get returns the cached page that g describes, or nil.
+// Get returns the cached page that g describes, or nil. A PageGrant is the actor's answer to a request for a page.
 func (p *CachedPages) Get(g protocol.PageGrant) json.RawMessage {
 	c := p.cache
 	c.mu.Lock()
@@ -137,12 +137,12 @@ func (p *CachedPages) Stale(page *StoredPage, since PageMark) bool {
 	return false
 }
 
-// Put caches a page that was read after the mark, unless the page is stale, empty or too large. The newest page is not
-// cached, because each new message would change it. Nor is a page without a seq as its cursor (it begins at an end of the
-// history or at a message ID), because pageKey cannot identify it.
+// Put caches a page that was read after the mark, unless the page is unsuitable for the cache or stale.
 func (p *CachedPages) Put(g protocol.PageGrant, page *StoredPage, since PageMark) {
-	isNewest := g.Newer && !page.More
-	if g.Cursor == 0 || isNewest || page.HighestSeq == 0 || len(page.Text) > maxPageBytes || p.Stale(page, since) {
+	hasNoKey := g.Cursor == 0         // it begins at an end of the history or at a message ID, which pageKey cannot express
+	isNewest := g.Newer && !page.More // no page follows, so each new message would change it
+	isEmpty := page.HighestSeq == 0
+	if hasNoKey || isNewest || isEmpty || len(page.Text) > maxPageBytes || p.Stale(page, since) {
 		return
 	}
 	p.highest = max(p.highest, page.HighestSeq)

@@ -18,7 +18,7 @@ const isPlaceholder = `p.placeholder AND p.leaving_at IS NULL AND p.erasing_at I
 
 // knownElsewhere returns an SQL condition: the placeholder p is a member of another community than the given one (an SQL
 // expression), has direct messages, or has written messages outside the given community. The administrator of a single
-// community must not give away such a placeholder. Messages count because they stay after their author has left a community.
+// community must not create a link for such a placeholder. Messages count because they stay after their author has left.
 func knownElsewhere(community string) string {
 	return `(EXISTS (SELECT FROM membership m WHERE m.user_id = p.id AND m.community_id <> ` + community + `)
 		OR EXISTS (SELECT FROM direct_message_group_member m WHERE m.user_id = p.id)
@@ -40,7 +40,7 @@ var (
 		ON CONFLICT (user_id) DO UPDATE SET token_hash = excluded.token_hash, created_by = excluded.created_by,
 			community_id = excluded.community_id, expires_at = excluded.expires_at`)
 
-	// selectClaim returns the link with the token hash $1, as a claim, if its creator would still be allowed to create it.
+	// selectClaim returns the link with the token hash $1, if it is valid at the time $2 and its creator could still create it.
 	selectClaim = query(`
 		SELECT c.user_id, c.created_by, c.community_id, p.merging_into, ` + mayCreateInvites("c.created_by") + `
 		FROM placeholder_claim c JOIN app_user p ON p.id = c.user_id JOIN app_user u ON u.id = c.created_by AND NOT u.banned
@@ -59,8 +59,8 @@ var (
 
 	selectRegistrationMode = query(`SELECT registration_mode FROM instance_settings`)
 
-	// useClaim makes a link unusable by overwriting its token hash $1 with $2, the hash of NewUser.ID. A retried
-	// registration has the same NewUser.ID, so selectRegistered finds its account by this hash until sweepClaims deletes the row.
+	// useClaim makes a link unusable: it overwrites the token hash $1 with $2, the hash of NewUser.ID. If the registration is
+	// retried, it has the same NewUser.ID and finds its account by that hash, until sweepClaims deletes the link.
 	useClaim = query(`UPDATE placeholder_claim SET token_hash = $2 WHERE token_hash = $1`)
 
 	sweepClaims = query(`DELETE FROM placeholder_claim WHERE expires_at < $1`)
@@ -191,8 +191,8 @@ func (i *Import) CommunityClaims(ctx context.Context) (map[protocol.AnyID]bool, 
 	return setOf(ids), translateError(err, "load claimed placeholders")
 }
 
-// If n.InviteCode is the token of a usable claim link, registerByClaim turns the placeholder into the new user's account,
-// sets *r and returns true. mode is the registration mode of the instance, and quota is a new user's storage quota in bytes.
+// registerByClaim turns a placeholder into the new user's account and fills *r. It returns false if n.InviteCode is not the
+// token of a usable link. mode is the registration mode of the instance, and quota is a new user's storage quota in bytes.
 func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int64, r *Registered) (claimed bool, err error) {
 	c, err := findClaim(ctx, tx, n.InviteCode, n.At)
 	if err != nil || c == nil || !c.allowsRegistration(mode) {

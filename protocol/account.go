@@ -83,10 +83,12 @@ type AccountDeleted struct {
 // messages in its memory: as author, and from mentions, pins and reactions. If this notification gets lost, the
 // conversation shows the old state until it is loaded again.
 //
-// All conversations in memory get it with SentToAll. The user's direct message groups get a second AuthorDeleted
-// without SentToAll, which also removes the user from the group's members.
+// The notification is sent in two ways. With SentToAll, it goes to all conversations in memory and changes only their
+// messages. Without SentToAll, it goes to the user's direct message groups, which also remove the user from their members.
 type AuthorDeleted struct {
-	User       UserID  `json:"u"`
-	SentToAll  bool    `json:"a"`           // only the messages change, not the members
-	MergedInto *UserID `json:"m,omitempty"` // the account that takes over everything that the user wrote; nil: none
+	User      UserID `json:"u"`
+	SentToAll bool   `json:"a"`
+	// MergedInto is set if User was a placeholder for an imported author, and an existing account has claimed it. That
+	// account takes over everything that User wrote.
+	MergedInto *UserID `json:"m,omitempty"`
 }

@@ -17,7 +17,9 @@ import (
 func NodeTag(nodeID string) string {
 	h := fnv.New64a()
 	_, _ = h.Write([]byte(nodeID)) // never fails
-	return strings.ToLower(base32.StdEncoding.EncodeToString(binary.BigEndian.AppendUint64(nil, h.Sum64()))[:8])
+	hash := binary.BigEndian.AppendUint64(nil, h.Sum64())
+	text := base32.StdEncoding.EncodeToString(hash)
+	return strings.ToLower(text[:8])
 }
 
 // JoinOffset builds the Socket.IO offset of an event, "<position in base 36>.<tag>". The position is the number that a
@@ -40,7 +42,7 @@ func SplitOffset(offset string) (position uint64, tag string, ok bool) {
 
 // Serial identifies an event of an actor. It is the same on all nodes. The zero Serial identifies nothing.
 type Serial struct {
-	From uint64 `json:"f"` // random number, which the actor chooses each time it is loaded
+	From uint64 `json:"f"` // identifies the actor: a random number that it chooses each time it is loaded
 	N    uint64 `json:"n"` // 1 for the first event, then without gaps
 }
 
@@ -92,7 +94,7 @@ type SessionTaken struct {
 	// RequestIDs has the TakeSession.RequestID of the latest requests that took the session, including this request.
 	// If a late copy of one of them arrives, the new node refuses it.
 	RequestIDs []AnyID `json:"t"`
-	// Unshown has the counts for the channels that are outside the client's Focus.
+	// Unshown has the message counts of the channels that the client does not show (see Focus).
 	Unshown []OutOfFocusCount `json:"h"`
 }
 
@@ -145,11 +147,13 @@ type Missed struct {
 	Rev            int64         `json:"v"`
 }
 
-// Focus says which channels a client shows. For other channels it receives only counts of unread messages.
+// Focus says which channels and which community a client shows.
 type Focus struct {
-	Only      bool        // false: the client receives the events of all channels
+	// Only means that the client wants the events of Channels only, and counts of unread messages for other channels. If
+	// a session begins without Only, it receives the events of all channels.
+	Only      bool
 	Channels  []Topic     // the channels that the client shows
-	Community CommunityID // the community that the client shows
+	Community CommunityID // the community that the client shows; with Only, it receives the presence events of this one
 }
 
 // SerialMark is the last event that a session has received from an actor, in one topic.

@@ -20,19 +20,19 @@ const (
 // maxParallelQueries is how many owners one login asks at the same time.
 const maxParallelQueries = 16
 
-// ownerAnswer contains the events of one stream after the client's position. A position consists of the number of the
-// last message (seq), the number of the last change (rev), and their epochs. The epoch grows with each new owner.
+// ownerAnswer contains the events of one stream that the client has missed.
 type ownerAnswer struct {
 	stream string
 	missed *protocol.Missed
 }
 
-// rebuildSession makes a session to replace one whose node has failed. The client has sent its position in each stream.
-// The owners of these conversations return the events after it.
+// rebuildSession makes a session to replace one whose node has failed. The client has sent its position in each stream: the
+// numbers of the last message (seq) and of the last change (rev) that it has received, each with an epoch, which grows with
+// each new owner of the conversation. The owners return the events after these positions.
 //
-// Example: the client has seen message 41 of channel A and message 7 of channel B, but has since lost access to B. The
-// session begins with a gap event that names B, followed by the messages of A from 42 on. The gap event always sets
-// OtherData, which warns the client that it may also have missed events outside the streams that it named.
+// The session begins with a gap event, which lists the streams that the client must load again. Example: the client has seen
+// message 41 of channel A, and has lost access to channel B. It gets a gap event that names B, then the messages of A from 42
+// on. The gap event always sets OtherData, which warns that the client may also have missed events outside its named streams.
 //
 // It returns nil if the client named no conversation that it may read.
 func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTaken {
@@ -40,8 +40,8 @@ func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTake
 	if asked == 0 {
 		return nil
 	}
-	// A gap lists the streams of which the client must load messages, and those of which it must load changes.
-	gap := protocol.Gap{Messages: slices.AppendSeq([]string{}, maps.Keys(notAsked)), Changes: []string{}, OtherData: true}
+	notAskedStreams := slices.AppendSeq([]string{}, maps.Keys(notAsked)) // not nil, which would be null in JSON
+	gap := protocol.Gap{Messages: notAskedStreams, Changes: []string{}, OtherData: true}
 	taken := &protocol.SessionTaken{
 		Fate: protocol.SessionResumed, Seqs: map[string]protocol.SeqMark{}, Revs: map[string]protocol.RevMark{},
 		Events: make([]protocol.MissedEvent, 1), // reserved for the gap event, which is set at the end
@@ -61,7 +61,7 @@ func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTake
 		}
 		totalBytes += bytes
 		taken.Events = append(taken.Events, missed.Events...)
-		taken.Seqs[stream] = protocol.SeqMark{Epoch: missed.Epoch, Seq: missed.Seq}
+		taken.Seqs[stream] = protocol.SeqMark{Epoch: missed.Epoch, Seq: missed.Seq} // the session has all messages up to here
 		if missed.HasAllChanges {
 			taken.Revs[stream] = protocol.RevMark{Epoch: missed.Epoch, Rev: missed.Rev}
 		} else {
@@ -83,7 +83,7 @@ func (l *loginAttempt) askOwners(
 	results := make(chan ownerAnswer, len(l.connected.Topics))
 	slots := make(chan struct{}, maxParallelQueries)
 	notAsked = maps.Clone(l.toResume.positions)
-	for _, topic := range l.connected.Topics {
+	for _, topic := range l.connected.Topics { // the user's rooms
 		kind, isConversation := conversationKind(topic)
 		if _, named := l.toResume.positions[topic.String()]; !named || !isConversation {
 			continue

@@ -23,7 +23,7 @@ type rule struct {
 	errors func(v value) []protocol.FieldError // for a rule with several error texts; returns nil for a valid value
 }
 
-// ruleSet is the compiled rule tag of a field.
+// ruleSet is the compiled rule tag of a field. The options that convert a value, such as trim, are applied in plan.go.
 type ruleSet struct {
 	rules         []rule
 	optional      bool // skip the rules for a missing field or null
@@ -92,13 +92,13 @@ func compileRules(field, tag string, t reflect.Type) *ruleSet {
 			set.pathID = true
 		case "queryUUID":
 			set.queryUUID = true
-		case "queryInt": // a page size; the argument is the default
+		case "queryInt": // a page size up to maxLimit; the argument is the default
 			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), min: 1, max: maxLimit}
-		case "queryLimit": // a page size that is required
+		case "queryLimit": // the same without a default; strict means that the client must send a number
 			set.queryInt = &intQuery{strict: true, min: 1, max: maxLimit}
 		case "queryOffset": // the argument is the default
 			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), max: math.MaxInt32}
-		case "queryWindow": // the argument is the default and the maximum
+		case "queryWindow": // a number from 1; the argument is both the default and the maximum
 			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), min: 1, max: float64(atoi(field, arg))}
 		default:
 			r := newRule(field, name, arg, t, afterArray)
@@ -125,7 +125,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	eachElement := func(passes func(value) bool) func(value) bool {
 		return func(v value) bool {
 			if !v.IsArray() {
-				return afterArray // not an array: fail, unless the rule "array" has already reported that
+				return afterArray // pass only if the rule "array" has already reported the wrong type
 			}
 			allPass := true
 			v.ForEach(func(_, element value) bool { allPass = passes(element); return allPass })
@@ -188,7 +188,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 		allowed := strings.Split(arg, ";")
 		return rule{name: "isEnum", message: field + " must be one of the following values: " + strings.Join(allowed, ", "),
 			passes: func(v value) bool { return isOneOf(v, allowed) }}
-	case "jsDate":
+	case "jsDate": // text or milliseconds since 1970, as for new Date(x) in JavaScript
 		return rule{name: "isDate", message: field + " must be a Date instance", passes: func(v value) bool { _, ok := jsDate(v); return ok }}
 	case "hourMinute":
 		return rule{name: "matches", message: field + " must be in HH:mm format (24-hour)", passes: matches(hourMinute)}
@@ -212,7 +212,7 @@ func newBound(field, name string, limit int, t reflect.Type) rule {
 	if isText {
 		expected, size = gjson.String, func(v value) float64 { return float64(protocol.CountCharacters(v.Str)) }
 	}
-	r := rule{name: "max", message: fmt.Sprintf("%s must not be greater than %d", field, limit)}
+	r := rule{name: "max", message: fmt.Sprintf("%s must not be greater than %d", field, limit)} // unless a case below applies
 	switch {
 	case isMin && isText:
 		r = rule{name: "minLength", message: fmt.Sprintf("%s must be longer than or equal to %d characters", field, limit)}
@@ -223,7 +223,7 @@ func newBound(field, name string, limit int, t reflect.Type) rule {
 	}
 	r.passes = func(v value) bool {
 		if v.Type != expected {
-			return name == "atMost"
+			return name == "atMost" // only "atMost" lets a value of the wrong type pass
 		}
 		if isMin {
 			return size(v) >= float64(limit)

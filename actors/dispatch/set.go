@@ -10,7 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// setter stores a checked value in its field, dst. It returns false if the value does not fit the Go type.
+// setter stores a checked value in its field, dst. It returns false if the value does not fit the Go type; dst is then invalid.
 type setter func(dst reflect.Value, v value) bool
 
 // setterOf returns the setter for fields of type t. A setter is never called for a missing field. It is called for null
@@ -29,7 +29,7 @@ func setterOf(t reflect.Type) setter {
 		return setInstant
 	case t == reflect.TypeFor[[]protocol.SpanInput]():
 		return setSpans
-	case reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]()): // such as ids
+	case reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]()): // such as ids, which parse their own text
 		return func(dst reflect.Value, v value) bool {
 			return v.Type == gjson.String && dst.Addr().Interface().(encoding.TextUnmarshaler).UnmarshalText([]byte(v.Str)) == nil
 		}
@@ -37,7 +37,7 @@ func setterOf(t reflect.Type) setter {
 	switch t.Kind() {
 	case reflect.String:
 		return func(dst reflect.Value, v value) bool {
-			dst.SetString(copyText(v))
+			dst.SetString(copyText(v)) // a copy, because v.Str would keep the whole request body in memory
 			return v.Type == gjson.String
 		}
 	case reflect.Int, reflect.Int64:
@@ -50,7 +50,7 @@ func setterOf(t reflect.Type) setter {
 			dst.SetFloat(v.Num)
 			return v.Type == gjson.Number
 		}
-	default: // decode the raw JSON; path and query parameters have none, so they are refused
+	default: // only for fields of the body: path and query parameters have no JSON in v.Raw, so they are refused
 		return func(dst reflect.Value, v value) bool {
 			return json.Unmarshal([]byte(v.Raw), dst.Addr().Interface()) == nil
 		}
@@ -75,8 +75,8 @@ func patchSetter(patch reflect.Type) setter {
 }
 
 func setInstant(dst reflect.Value, v value) bool {
-	at, ok := jsDate(v)
-	dst.SetInt(int64(at))
+	at, ok := jsDate(v)   // accepts text, or milliseconds since 1970
+	dst.SetInt(int64(at)) // an Instant is an integer
 	return ok
 }
 

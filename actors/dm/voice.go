@@ -11,10 +11,10 @@ func registerVoice(k *turn.Kind[State]) {
 		if err := s.CheckChange(t); err != nil { // a block prevents calls, as it prevents messages
 			return turn.Outcome{}, err
 		}
-		return s.call.RequestVoiceGrant(t), nil
+		return s.call.RequestVoiceGrant(t), nil // the reply allows the caller to join the call
 	})
 	turn.On(k, protocol.VoiceListGroup, func(s *State, _ turn.Turn, _ protocol.ListGroupVoice) (turn.Outcome, error) {
-		return s.call.AskVoiceRoom(&protocol.AskVoice{}, func(answer any) any {
+		return s.call.AskVoiceRoom(&protocol.AskVoice{}, func(answer any) any { // converts the room's answer to the reply
 			list := &protocol.GroupVoiceUsers{GroupID: s.id, Users: []protocol.VoiceUser{}}
 			if v, ok := answer.(*protocol.VoiceView); ok && len(v.Users) > 0 { // nil would be null in JSON
 				list.Users, list.Count = v.Users, len(v.Users)
@@ -44,7 +44,7 @@ func (s *State) declineCall(t turn.Turn, _ protocol.DeclineGroupCall) (turn.Outc
 
 // checkVoice answers the voice room, which asks which of m.Users are allowed in the call.
 func (s *State) checkVoice(_ turn.Turn, m *protocol.CheckVoice) (turn.Outcome, error) {
-	s.call.HasStarted = true // the voice room exists, and must learn from now on when members leave or block each other
+	s.call.HasStarted = true // the voice room exists, so notify it from now on when members leave or block each other
 	allowed := &protocol.VoiceAllowed{}
 	for _, u := range m.Users {
 		if s.isMember(u) && !s.isBlocked() {

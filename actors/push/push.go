@@ -35,8 +35,8 @@ const (
 	// recordSize is the size of each encrypted message. Firefox on Android accepts at most 2302 bytes.
 	recordSize = 2048
 
-	// While a user seems active, Deliver asks to be retried after activeRetryDelay, until the notification is older
-	// than activeWindow. That is longer than the 85 s after which the socket of a closed or frozen page times out.
+	// While a user seems active, Deliver asks to be retried after activeRetryDelay, until the notification is older than
+	// activeWindow. The window is longer than 85 s, because the socket of a closed or frozen page takes that long to time out.
 	activeRetryDelay = 30 * time.Second
 	activeWindow     = 2 * time.Minute
 )
@@ -74,7 +74,7 @@ func NewKeys() (persistence.VAPID, error) {
 // New checks the keys and creates a Sender.
 func New(cfg Config) (*Sender, error) {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
-	cfg.Keys.Subject = FirstValidSubject(cfg.Keys.Subject)
+	cfg.Keys.Subject = FirstValidSubject(cfg.Keys.Subject) // replaces an invalid subject by DefaultSubject
 	private, decodeErr := decodeBase64(cfg.Keys.PrivateKey)
 	key, keyErr := ecdh.P256().NewPrivateKey(private)
 	if err := cmp.Or(decodeErr, keyErr); err != nil {
@@ -117,7 +117,8 @@ func (s *Sender) Check(sub protocol.Subscribe) error {
 	if err != nil || u.Scheme != "https" || u.User != nil || len(sub.Endpoint) > protocol.MaxEndpoint {
 		return errEndpoint
 	}
-	if isAllowedHost := s.cfg.AllowPrivateAddresses || mayBePublic(u.Hostname()); u.Hostname() == "" || !isAllowedHost {
+	isAllowedHost := s.cfg.AllowPrivateAddresses || mayBePublic(u.Hostname())
+	if u.Hostname() == "" || !isAllowedHost {
 		return errEndpoint
 	}
 	if max(len(sub.Keys.P256DH), len(sub.Keys.Auth)) > protocol.MaxSubscriptionKey {
@@ -145,7 +146,7 @@ func webpushKeys(k protocol.SubscriptionKeys) (keys webpush.Keys, valid bool) {
 	}
 	auth, err := decodeBase64(k.Auth)
 	encode := base64.RawURLEncoding.EncodeToString
-	return webpush.Keys{Auth: encode(auth), P256dh: encode(point)}, err == nil && len(auth) == 16 // as RFC 8291 requires
+	return webpush.Keys{Auth: encode(auth), P256dh: encode(point)}, err == nil && len(auth) == 16 // RFC 8291: 16 bytes
 }
 
 // Deliver sends a notification, unless it was deleted or read, or the user is active or does not want to be disturbed.
@@ -163,7 +164,7 @@ func (s *Sender) Deliver(ctx context.Context, push persistence.Push) error {
 		}
 		return &persistence.RetryLaterError{After: activeRetryDelay}
 	}
-	end, err := s.limits.start(delivery.User, delivery.Subscription.ID)
+	end, err := s.limits.start(delivery.User, delivery.Subscription.ID) // fails for a slow endpoint or too many deliveries
 	if err != nil {
 		return err
 	}

@@ -13,20 +13,20 @@ func (s *Socket) writePrivate(op ws.OpCode, payload []byte, now int64) {
 		return
 	}
 	s.queue = newQueue(now)
-	s.queue.push(entry{frame: privateFrame(op, payload)}, s.framing)
+	s.queue.push(entry{frame: privateFrame(op, payload)}, s.framing) // the whole frame; the next line skips the written part
 	s.queue.removeWritten(written, s.framing)
 	s.block()
 }
 
-// enqueue adds a frame to the queue. If the queue exceeds its limits because the peer does not read, enqueue closes the
-// socket and returns false. If the frames only wait for a flush and fill half of the queue, enqueue writes them early.
+// enqueue adds a frame to the queue. If the socket is blocked and the queue exceeds its limits, enqueue closes the socket and
+// returns false. If the socket is not blocked and the queue is more than half full, enqueue flushes it before the next tick.
 func (s *Socket) enqueue(e entry, now int64) (open bool) {
 	if s.queue == nil {
 		s.queue = newQueue(now)
 	}
 	s.queue.push(e, s.framing)
 	switch {
-	case !s.isAny(blocked) && s.queue.bytes > s.poller.cfg.MaxQueueBytes/2:
+	case !s.isAny(blocked) && s.queue.bytes > s.poller.cfg.MaxQueueBytes/2: // isAny tests flags of the socket
 		s.flush(now)
 	case s.isAny(blocked) && s.queueExceedsLimits():
 		s.closeSlowReader()
@@ -35,7 +35,7 @@ func (s *Socket) enqueue(e entry, now int64) (open bool) {
 }
 
 // queueExceedsLimits reports whether too many bytes wait. The first frame does not count, so a frame can have any size.
-// A session's missed events and the replies to requests raise the limit: they come in bulk, however fast the peer reads.
+// Replies, and the missed events of a resumed session, raise the limit: they come in bulk, so they pile up even for a fast peer.
 func (s *Socket) queueExceedsLimits() bool {
 	cfg, q := &s.poller.cfg, s.queue
 	maxBytes := cfg.MaxQueueBytes + q.missedBytes + min(q.replyBytes, cfg.MaxReplyBytes)
@@ -56,9 +56,9 @@ func (s *Socket) flush(now int64) {
 func (s *Socket) onQueueWritten() {
 	s.queue.release()
 	s.queue = nil
-	s.endPause(tooManyReplies)
+	s.endPause(tooManyReplies) // reads requests again if unwritten replies had paused the socket
 	if s.isAny(closing) {
-		s.shutWrite()
+		s.shutWrite() // the peer receives an end of file
 	}
 }
 

@@ -22,7 +22,7 @@ const (
 // animated, not wider than width, too large to be decoded, or no picture.
 func Scale(in io.ReadSeeker, width int) ([]byte, error) {
 	h, err := readHeader(in)
-	shownWidth, _ := h.shownSize()
+	shownWidth, _ := h.shownSize() // the width after the picture is turned upright
 	if err != nil || h.isAnimated || h.width*h.height > maxDecodedPixels || shownWidth <= width {
 		return nil, nil //nolint:nilerr // the original is sent
 	}
@@ -33,8 +33,9 @@ func Scale(in io.ReadSeeker, width int) ([]byte, error) {
 	if err != nil {
 		return nil, nil //nolint:nilerr // the original is sent
 	}
-	size := image.Pt(width, max(1, h.height*width/h.width)) // before the rotation
-	if h.isSideways() {
+	// The picture is scaled first, in its proportions, and then turned upright. So size is the size before the rotation.
+	size := image.Pt(width, max(1, h.height*width/h.width))
+	if h.isSideways() { // the rotation will make the height the width
 		size = image.Pt(max(1, h.width*width/h.height), width)
 	}
 	scaled := rotateUpright(shrink(full, size), h.orientation)
@@ -64,7 +65,7 @@ func averageBlocks(full image.Image, block int) *image.RGBA {
 	// A very narrow or flat picture may be smaller than one square.
 	blockWidth, blockHeight := min(block, bounds.Dx()), min(block, bounds.Dy())
 	lines := image.NewRGBA(image.Rect(0, 0, bounds.Dx(), blockHeight)) // the current row of squares
-	pixelsPerBlock := uint32(blockWidth * blockHeight)                 // #nosec G115 -- of a picture that was decoded
+	pixelsPerBlock := uint32(blockWidth * blockHeight)                 // #nosec G115 -- at most maxDecodedPixels
 	sums := make([]uint32, 4*out.Rect.Dx())                            // red, green, blue and alpha of each block
 	for y := range out.Rect.Dy() {
 		draw.Draw(lines, lines.Rect, full, image.Pt(bounds.Min.X, bounds.Min.Y+y*block), draw.Src)
@@ -90,12 +91,12 @@ func averageBlocks(full image.Image, block int) *image.RGBA {
 
 // rotateUpright rotates and mirrors a picture according to its EXIF orientation.
 func rotateUpright(in *image.RGBA, orientation byte) *image.RGBA {
-	if orientation <= upright {
+	if orientation <= upright { // 1 is upright, and 0 means that the picture has no orientation
 		return in
 	}
 	w, h := in.Rect.Dx(), in.Rect.Dy()
 	size := image.Rect(0, 0, w, h)
-	if orientation >= firstSideways {
+	if orientation >= firstSideways { // 5 to 8 exchange width and height
 		size = image.Rect(0, 0, h, w)
 	}
 	out := image.NewRGBA(size)

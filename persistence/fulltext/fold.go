@@ -10,7 +10,7 @@ import (
 )
 
 // Fold normalises a text for searching. It removes differences that users do not type or do not see: case, accents,
-// strokes such as that of ł, width, vowel signs of Arabic and Hebrew, and invisible characters.
+// strokes such as that of ł, full-width forms such as Ａ, vowel signs of Arabic and Hebrew, and invisible characters.
 func Fold(s string) string {
 	if isASCII(s) {
 		return strings.ToLower(s)
@@ -32,7 +32,7 @@ func Fold(s string) string {
 	return norm.NFC.String(string(b))
 }
 
-// baseLetters replaces letters with strokes and ligatures, which Unicode does not decompose. The values are what users
+// baseLetters has replacements for letters that Unicode does not decompose, such as ł and æ. The values are what users
 // type if their keyboard lacks the letter.
 var baseLetters = map[rune]string{
 	'ß': "ss", 'ł': "l", 'ø': "o", 'đ': "d", 'ð': "d", 'ħ': "h", 'ŧ': "t", 'æ': "ae", 'œ': "oe", 'þ': "th",
@@ -68,11 +68,12 @@ func isASCII(s string) bool {
 	return true
 }
 
-// isIgnoredMark reports marks that Fold removes: accents, points of Hebrew, vowel signs of Arabic, and variation
-// selectors, in this order.
+// isIgnoredMark reports whether r is a mark that Fold removes.
 func isIgnoredMark(r rune) bool {
-	return r >= 0x300 && r <= 0x36f || r >= 0x591 && r <= 0x5c7 && unicode.Is(unicode.Mn, r) ||
-		r >= 0x64b && r <= 0x65f || r == 0x670 || r >= 0xfe00 && r <= 0xfe0f
+	return r >= 0x300 && r <= 0x36f || // accents
+		r >= 0x591 && r <= 0x5c7 && unicode.Is(unicode.Mn, r) || // points of Hebrew
+		r >= 0x64b && r <= 0x65f || r == 0x670 || // vowel signs of Arabic
+		r >= 0xfe00 && r <= 0xfe0f // variation selectors
 }
 
 type charKind uint8

@@ -35,9 +35,9 @@ func AppendOpen(dst []byte, o Open) []byte {
 	return append(dst, '}')
 }
 
-// AppendConnect appends the packet that accepts a CONNECT to the main namespace. sid is the id of
-// the Socket.IO socket, and pid is the secret id of the session. If pid is empty, the client does not use connection
-// state recovery.
+// AppendConnect appends the packet that accepts a CONNECT to the main namespace, which a client uses unless it names
+// another. sid is the id of the Socket.IO socket, and pid is the secret id of the session. If pid is empty, the client
+// does not use connection state recovery.
 func AppendConnect(dst []byte, sid, pid string) []byte {
 	dst = append(dst, `40{"sid":`...)
 	dst = jsontext.AppendString(dst, sid)
@@ -81,7 +81,8 @@ func AppendEventOffset(dst []byte, name string, payload json.RawMessage, offset 
 	return append(dst, ']')
 }
 
-// AppendAck appends the ACK packet for the event with this AckID. The value must be valid JSON; nil becomes null.
+// AppendAck appends the ACK packet that acknowledges a client's event. id is the id that the client has sent with the
+// event. The value must be valid JSON; nil becomes null.
 func AppendAck(dst []byte, id int64, value json.RawMessage) []byte {
 	dst = append(dst, "43"...)
 	dst = strconv.AppendInt(dst, id, 10)

@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	actorName = "recorder" // of the actor on each node that passes requests to its Recorder
+	actorName = "recorder" // each node has an actor of this name, which passes requests to the Recorder
 
 	startTimeout      = 20 * time.Second
 	readTimeout       = 10 * time.Second // for requests that do not cut a part out of a recording
@@ -75,7 +75,7 @@ type recording struct {
 	started chan struct{} // closed when the fields below are set
 
 	backend  backend        // nil if the start has failed
-	buffer   *replay.Buffer // of the backend
+	buffer   *replay.Buffer // the directory of segments that the backend fills
 	egressID string         // LiveKit's id of the recording, if LiveKit Egress records
 	err      error
 }
@@ -84,7 +84,7 @@ type recording struct {
 type backend interface {
 	// Stop ends the recording. If Stop returns an error, the recording continues.
 	Stop() error
-	// Release makes this process stop writing. It returns false if LiveKit Egress continues to record.
+	// Release makes this process stop writing, for a shutdown. It returns false if LiveKit Egress continues to record.
 	Release() (ended bool)
 }
 
@@ -182,7 +182,8 @@ func (r *Recorder) start(request *protocol.StartRecording) (any, error) {
 	rec = &recording{user: request.User, started: make(chan struct{})}
 	r.running[request.Session] = rec
 	r.mu.Unlock()
-	rec.err = r.clientStartError(request, r.startBackend(rec, cfg, request))
+	err := r.startBackend(rec, cfg, request)
+	rec.err = r.clientStartError(request, err)
 	close(rec.started)
 	if rec.err != nil {
 		r.removeRunning(request.Session)
@@ -243,7 +244,7 @@ func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 	report := &protocol.RecorderReport{Session: session}
 	switch e.Kind {
 	case replay.SegmentAdded:
-		if e.Segment.Number > 1 { // only the first segment is reported
+		if e.Segment.Number > 1 { // only the first segment, number 1, is reported
 			return
 		}
 		report.HasFirstSegment = true
@@ -265,7 +266,7 @@ func (r *Recorder) sendReport(report *protocol.RecorderReport) {
 	if _, err := r.node.Ask(ctx, string(protocol.KindReplay), rec.user.String(), report); err != nil {
 		r.cfg.Log.Warn("a user was not notified that a recording is ready or has ended", "session", report.Session.String(), "error", err)
 	}
-	if report.HasFirstSegment {
+	if report.HasFirstSegment { // the recording is ready and continues; every other report means that it has ended
 		return
 	}
 	r.removeRunning(report.Session)
@@ -288,7 +289,7 @@ func (r *Recorder) Close() {
 		all.Go(func() {
 			<-rec.started
 			if rec.backend != nil && rec.backend.Release() {
-				r.sendReport(&protocol.RecorderReport{Session: id}) // onEvent's report might not be sent before the exit
+				r.sendReport(&protocol.RecorderReport{Session: id}) // the process may exit before onEvent reports
 			}
 		})
 	}

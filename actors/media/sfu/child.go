@@ -35,7 +35,7 @@ func (s *Server) supervise(ctx context.Context) {
 	for {
 		began := time.Now()
 		err := s.runChild(ctx)
-		s.setChild("" /* api */, 0 /* pid */)
+		s.setChild("" /* URL */, 0 /* pid */) // no child is running
 		if ctx.Err() != nil {
 			return
 		}
@@ -54,7 +54,7 @@ func (s *Server) supervise(ctx context.Context) {
 
 // runChild starts a child, and returns the reason when it has exited. If ctx ends, it stops the child.
 func (s *Server) runChild(ctx context.Context) error {
-	signalPort, err := probeTCPPort(s.cfg.SignalAddress, anyPort)
+	signalPort, err := probeTCPPort(s.cfg.SignalAddress, anyPort) // lets the system choose a free port
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (s *Server) runChild(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	cmd.Cancel, cmd.WaitDelay = stdin.Close, killTimeout // the child exits when its input is closed
+	cmd.Cancel, cmd.WaitDelay = stdin.Close, killTimeout // to stop the child, close its input; kill it if it stays
 	output, err := cmd.StdoutPipe()
 	if err != nil {
 		return err
@@ -126,7 +126,7 @@ func (s *Server) logOutput(output io.Reader) (lastError error) {
 			return lastError
 		}
 		var entry struct{ Level, Msg, Error string }
-		if json.Unmarshal(line, &entry) != nil {
+		if json.Unmarshal(line, &entry) != nil { // plain text, such as a panic, counts as an error
 			entry.Level, entry.Msg = "error", string(line)
 		}
 		if entry.Error != "" {

@@ -27,7 +27,7 @@ func confirm(command *cli.Command, question string) error {
 		return nil
 	}
 	if !term.IsTerminal(int(os.Stdin.Fd())) {
-		return fmt.Errorf("nobody can confirm this without a terminal: add --yes, %w", ErrUsage)
+		return fmt.Errorf("nobody can confirm this without a terminal: add --yes, %w", ErrUsage) // ErrUsage reads "see --help"
 	}
 	fmt.Fprintf(os.Stderr, "%s [y/N] ", question)
 	answer, err := bufio.NewReader(os.Stdin).ReadString('\n')

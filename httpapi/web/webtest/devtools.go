@@ -31,6 +31,7 @@ func (p *Person) Memory() int {
 func (p *Person) Offline(off bool) {
 	p.t.Helper()
 	conditions := &network.Conditions{Offline: off, DownloadThroughput: -1, UploadThroughput: -1} // -1: no limit
+	// The first command makes requests fail. The second sets navigator.onLine, which scripts read.
 	callDevTools(p, network.EmulateNetworkConditionsByRule,
 		network.EmulateNetworkConditionsByRuleParams{MatchedNetworkConditions: []*network.Conditions{conditions}})
 	callDevTools(p, network.OverrideNetworkState,

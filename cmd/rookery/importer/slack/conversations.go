@@ -55,7 +55,7 @@ type conversation struct {
 	id, name              string
 	isDirect              bool
 	isGeneral, isArchived bool
-	hasPins               bool   // its listEntry has pins, which addChannel passes on; otherwise addMessage finds the pins
+	hasPins               bool   // true: the pins are taken from its listEntry; false: from its messages
 	position              int    // among the channels of the workspace
 	folder                string // contains the day files; no trailing slash; empty: there are no day files
 	size                  int64  // of all day files, in bytes
@@ -72,7 +72,10 @@ func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 				id: string(l.ID), name: string(l.Name), isDirect: list.isDirect, isGeneral: l.General, isArchived: l.Archived,
 				hasPins: len(l.Pins) > 0 && !list.isDirect,
 			}
-			if at := unixTime(l.Created); !at.IsZero() && (w.createdAt.IsZero() || at.Before(w.createdAt)) {
+			// The workspace counts as created when its oldest conversation was.
+			at := unixTime(l.Created)
+			isOldestSoFar := w.createdAt.IsZero() || at.Before(w.createdAt)
+			if !at.IsZero() && isOldestSoFar {
 				w.createdAt = at
 			}
 			if c.id != "" && !seen[c.id] {
@@ -113,7 +116,8 @@ var dayFileName = regexp.MustCompile(`(?i)^\d{4}-\d\d-\d\d.*\.json$`)
 
 // isDayFile reports whether f, a file below w.folder, is a day file in a direct subfolder of w.folder.
 func (w *workspace) isDayFile(f archive.File) bool {
-	return strings.Count(f.Name, "/") == strings.Count(w.folder, "/")+1 && dayFileName.MatchString(path.Base(f.Name))
+	depth := strings.Count(f.Name, "/") - strings.Count(w.folder, "/") // 1 for general/2024-01-31.json
+	return depth == 1 && dayFileName.MatchString(path.Base(f.Name))
 }
 
 // findFolder sets c.folder and c.size. The folder of a conversation is named after its name or its id. Several
@@ -123,7 +127,7 @@ func (s *Source) findFolder(w *workspace, c *conversation, taken map[string]bool
 		if name == "" || strings.Contains(name, "/") {
 			continue
 		}
-		for f := range s.files.WithPrefix(w.folder + name + "/") {
+		for f := range s.files.WithPrefix(w.folder + name + "/") { // ignores case, so it may find both General/ and general/
 			folder := path.Dir(f.Name)
 			belongsToAnother := taken[folder] && c.folder != folder
 			if !w.isDayFile(f) || belongsToAnother {
@@ -152,7 +156,7 @@ func (s *Source) readConversations(w *workspace) func(ctx context.Context, out i
 			}
 			err := archive.ReadList(ctx, s.files, w.folder+list.file, kind, out, func(location string, l *listEntry) error {
 				c := known[string(l.ID)]
-				if c == nil {
+				if c == nil { // listConversations has kept every entry that has an id
 					out.LeaveOut(location, kind, "it has no id")
 					return nil
 				}
@@ -190,7 +194,7 @@ func (s *Source) addChannel(location string, w *workspace, list conversationList
 			}
 		}
 		// A workspace within an organisation may have no users.json. In that case the members of its channels become
-		// the members of the community.
+		// the members of the community, except those in cannotJoin, such as guests and deleted users.
 		if !hasUsers && !s.people.cannotJoin[string(member)] {
 			if err := out.Add(location, importer.Member{Community: w.key, User: member}); err != nil {
 				return err
@@ -220,7 +224,8 @@ func (s *Source) reportUnlisted(w *workspace, out importer.Output) {
 		folder := path.Dir(f.Name)
 		if w.isDayFile(f) && !skip[folder] {
 			skip[folder] = true
-			out.LeaveOut(strings.TrimPrefix(folder, s.top), importer.KindChannel,
+			location := strings.TrimPrefix(folder, s.top) // relative to the top folder of the export
+			out.LeaveOut(location, importer.KindChannel,
 				"it is in no list of the export, so nobody knows who may read it")
 		}
 	}
