@@ -11,8 +11,8 @@ import (
 )
 
 // HandlesSocketCall reports whether socket clients must call an operation through Call. This is true for login
-// operations. It is also true for operations with strict rate limits, because clients could otherwise avoid the limits
-// by using a socket. It returns false for RESTOnly operations, because Config.Do refuses them for sockets.
+// operations. It is also true for operations with strict rate limits, such as registration: those limits apply to
+// sockets too, and Call enforces them. It is false for RESTOnly operations, which sockets cannot call at all.
 func (s *Server) HandlesSocketCall(op *protocol.Operation) bool {
 	route := s.routesByName[op.Name]
 	hasStrictLimits := !appliesOnlyToREST(op.Rate)
@@ -34,16 +34,18 @@ func (s *Server) Call(
 		tokensInBody: true, // sockets have no cookies
 	}
 	c.address, _ = netip.ParseAddr(caller.Address) // the zero value if unknown
-	limits, result := s.countCall(ctx, c)
-	if err := result.errorIfRefused(limits); err != nil {
+	rateLimits, hit := s.countCall(ctx, c)
+	if err := hit.errorIfRefused(rateLimits); err != nil {
 		return nil, err
 	}
 	reply, err := s.performForSocket(ctx, c, op)
 	switch {
 	case err != nil && persistence.IsUnreachable(err):
 		return nil, protocol.ErrUnavailable
-	case err != nil || reply == nil:
+	case err != nil:
 		return nil, err
+	case reply == nil:
+		return nil, nil
 	}
 	encoded, err := encodeReply(&bytes.Buffer{}, reply)
 	if err != nil || len(encoded) == 0 {

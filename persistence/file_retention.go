@@ -15,10 +15,10 @@ const (
 	filesPerStep = 2000 // files that one call of SweepUploads or ExpireFiles checks
 )
 
-// isUnused is an SQL condition: at the time $2 nothing shows the upload f, and f is too old to be attached. The 26 hours
-// exceed attachWindow, because the row that attaches a file may still be waiting in the write-behind queue. Emoji and
-// clips are never unused, because users keep them in a library; replay_clip is checked because an imported clip may have
-// any resource_type. Files of an unfinished import count as used, because the rows that show them are stored later.
+// isUnused is an SQL condition: at the time $2, the upload f is not an attachment or a picture, and is too old to be attached.
+//   - The 26 hours exceed attachWindow, because the row that attaches a file may still be in the write-behind queue.
+//   - Users keep emoji and clips in a library, so both count as used. An imported clip (replay_clip) may have any resource_type.
+//   - Files of an unfinished import count as used, because the rows that refer to them are stored later.
 const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - interval '26 hours'
 	AND f.resource_type IN (
 		'MESSAGE_ATTACHMENT', 'USER_AVATAR', 'USER_BANNER', 'COMMUNITY_AVATAR', 'COMMUNITY_BANNER', 'GROUP_AVATAR')
@@ -62,7 +62,7 @@ type fileSweep struct {
 }
 
 func newFileSweep(condition string) fileSweep {
-	// recordUnpublishedDeletion records that the readers of the messages that show the file still have to be told.
+	// recordUnpublishedDeletion notes in the row that an event must still be sent to those who can see the file in a message.
 	return fileSweep{
 		selectNext: query(`
 			SELECT f.id, f.uploaded_by, ` + condition + `
@@ -73,7 +73,7 @@ func newFileSweep(condition string) fileSweep {
 }
 
 // SweepUploads marks unused uploads as deleted, so that they do not count for the quota any more. One call checks up to
-// filesPerStep files with IDs greater than after. Pass last as after to the next call; it is zero when all are checked.
+// filesPerStep files with IDs greater than after. It returns the ID after which to continue, or zero when all are checked.
 func (db *DB) SweepUploads(ctx context.Context, now protocol.Instant,
 	after protocol.FileID) (last protocol.FileID, err error) {
 	last, err = db.sweepFiles(ctx, sweepUnused, now, after)
@@ -102,7 +102,7 @@ func (db *DB) sweepFiles(ctx context.Context, s fileSweep, now protocol.Instant,
 	checked, err := collect(ctx, db.pool, scanStruct[checkedFile], s.selectNext, zeroNotNull(protocol.AnyID(after)), now, filesPerStep)
 	var files []protocol.FileID     // to delete
 	var uploaders []protocol.UserID // of these files
-	for _, f := range checked {
+	for _, f := range checked {     // empty if collect has failed
 		if f.MayDelete {
 			files, uploaders = append(files, f.ID), append(uploaders, f.Uploader)
 		}

@@ -4,7 +4,7 @@ import "github.com/rookery-chat/rookery/protocol"
 
 // ReactionRow stores the reaction of a user to a message. It changes nothing if the message or the user was deleted.
 type ReactionRow struct {
-	ID      protocol.AnyID
+	ID      protocol.AnyID // of the reaction
 	Message protocol.MessageID
 	Emoji   string
 	User    protocol.UserID

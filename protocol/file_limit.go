@@ -32,8 +32,8 @@ func sizeLimit(mimeType string) int64 {
 	}
 }
 
-// CheckFileType refuses files that are too large for their media type, and unusual media types such as font/woff.
-// Attachments may have any media type. The resource type says what the file is for, such as FileUserAvatar. Call
+// CheckFileType refuses files that are too large for their media type. Unless the file is an attachment, it also refuses
+// unusual media types such as font/woff. The resource type says what the file is for, such as FileUserAvatar. Call
 // CheckResourceLimits, too, for the limits of the resource type.
 func CheckFileType(resourceType, mimeType string, size int64) error {
 	if limit := sizeLimit(mimeType); size > limit {

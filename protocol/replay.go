@@ -41,15 +41,16 @@ type (
 		HasActiveSession bool     `json:"hasActiveSession"`
 		SessionID        *AnyID   `json:"sessionId,omitempty"`
 		TotalSegments    *int     `json:"totalSegments,omitempty"`
-		TotalDuration    *float64 `json:"totalDurationSeconds,omitempty"` // whole seconds, because clients send the value back as the end of a range
+		TotalDuration    *float64 `json:"totalDurationSeconds,omitempty"` // whole seconds: clients reuse it as the end of a clip
 		BufferStart      *Instant `json:"bufferStartTime,omitempty"`
 		BufferEnd        *Instant `json:"bufferEndTime,omitempty"`
 	}
 	// ReplayLocation says where the edge can read the caller's recording.
 	ReplayLocation struct {
-		Session AnyID         `json:"s"`           // of the recording
-		Node    string        `json:"n"`           // the node whose recorder has the recording
-		Last    time.Duration `json:"l,omitempty"` // for StreamReplay, a download of the recording's end: the length of that part
+		Session AnyID  `json:"s"` // id of the recording
+		Node    string `json:"n"` // the node whose recorder has the recording
+		// Last is set only for StreamReplay, which downloads the end of the recording. It is the length of that part.
+		Last time.Duration `json:"l,omitempty"`
 	}
 )
 
@@ -82,7 +83,7 @@ type (
 	// RecorderReport notifies a replay actor that a recording has its first segment, or that it has ended.
 	RecorderReport struct {
 		Session         AnyID  `json:"s"`
-		HasFirstSegment bool   `json:"r"` // the first segment is complete; false: the recording has ended
+		HasFirstSegment bool   `json:"r"` // true reports the first complete segment; false reports the end
 		Error           string `json:"e"` // why the recording failed; empty: it was stopped
 	}
 	// UserLeftCall notifies a replay actor that its user has left the call of a channel.
@@ -123,8 +124,8 @@ type (
 	// AskRecording asks a recorder for the state of a recording. The answer is *Recording, or a NotFound.
 	AskRecording struct {
 		Session AnyID `json:"s"`
-		// ForViewer means that the answer is shown to the user, who may then select a part for a clip. So the recorder
-		// keeps the present segments 50% longer than usual.
+		// ForViewer means that the answer is shown to the user, who may then select a part for a clip. To allow time for
+		// that, the recorder keeps the segments that exist now 50% longer than usual before it deletes them.
 		ForViewer bool `json:"h"`
 	}
 	// Recording answers AskRecording.
@@ -157,7 +158,8 @@ type (
 	}
 )
 
-// Operations on recordings.
+// Operations on recordings. ReplayPlaylist and ReplaySegment answer with a file instead of JSON, so the type of what
+// clients get is None. Serves is the media type of that file.
 var (
 	ReplayStart = Define[StartReplay, ReplaySession](Operation{
 		Name: "replay.start", Method: "POST", Path: "/api/livekit/replay/start",
@@ -179,7 +181,7 @@ var (
 	})
 )
 
-// Errors of recordings. Clients see the texts, and existing clients expect them exactly, with or without a full stop.
+// Errors of recordings. Existing clients expect exactly these texts, so do not even add or remove a full stop.
 var (
 	ErrNoReplay       = NotFound("No active replay buffer session found")
 	ErrNoReplayToShow = NotFound("No active replay buffer session found.") // for the playlist and segments

@@ -1,6 +1,6 @@
 package protocol
 
-// Limits of Start. Few users reach them.
+// Limits of Start, the reply with the data for a client's first screen. Few users reach them.
 const (
 	// MaxStartChannels limits the channels of all communities together. If the user has more, Start omits the
 	// channels of some communities.
@@ -13,7 +13,8 @@ const (
 
 // GetStart returns everything that a client needs for its first screen.
 type GetStart struct {
-	CommunityID string `query:"communityId" json:"communityId"` // community that the client shows; Start always contains its channels
+	// CommunityID is the community that the client shows. Start never omits the channels of this community.
+	CommunityID string `query:"communityId" json:"communityId"`
 }
 
 // Start is the answer to GetStart.
@@ -38,7 +39,7 @@ type StartCommunity struct {
 // StartChannel is a channel that the user may read.
 type StartChannel struct {
 	Channel
-	Unread            int        `json:"unread"` // at most MaxOverviewUnread
+	Unread            int        `json:"unread"` // unread messages; counting stops at MaxOverviewUnread
 	Mentions          int        `json:"mentions"`
 	LastReadMessageID *MessageID `json:"lastReadMessageId"`
 	Level             *string    `json:"level" enum:"all,mentions,none"` // for notifications; null: the user's default
@@ -47,7 +48,7 @@ type StartChannel struct {
 // StartGroup is a direct message group of the user.
 type StartGroup struct {
 	DirectGroup
-	Unread            int        `json:"unread"` // at most MaxOverviewUnread
+	Unread            int        `json:"unread"` // unread messages; counting stops at MaxOverviewUnread
 	Mentions          int        `json:"mentions"`
 	LastReadMessageID *MessageID `json:"lastReadMessageId"`
 }

@@ -20,7 +20,7 @@ const (
 	loadTimeout = 5 * time.Second
 	// verifiedLifetime is how long the cache of verified tokens keeps a token that nobody uses.
 	verifiedLifetime = 10 * time.Second
-	// maxVerifiedTokens limits each of the two maps of that cache (see type recent). A token takes about 250 bytes.
+	// maxVerifiedTokens limits that cache, which keeps up to twice this number (see type recent). A token takes about 250 bytes.
 	maxVerifiedTokens = 8192
 )
 
@@ -48,7 +48,7 @@ type Authenticator struct {
 	accounts *accounts
 	verified recent[tokenHash, accessToken] // valid access tokens, for verifyAccess
 
-	importedKeys atomic.Pointer[[]string] // verify refresh tokens that were imported from another chat server
+	importedKeys atomic.Pointer[[]string] // the keys with which other chat servers signed imported refresh tokens
 }
 
 // New returns the Authenticator of a node and starts the actor that receives the invalidations of other nodes.
@@ -64,8 +64,8 @@ func New(cfg Config) (*Authenticator, error) {
 	a := &Authenticator{cfg: cfg, Passwords: newPasswords(passwordsAtOnce)}
 	a.accounts = newAccounts(cfg.Now, a.loadAccount)
 	a.verified.lifetime, a.verified.maxSize = verifiedLifetime, maxVerifiedTokens
-	cfg.Node.OnLoss(a.accounts.invalidateAll)         // lost messages may have been invalidations
-	cfg.Node.OnView(whenMemberDies(a.handleDeadNode)) // a dead node may have changed accounts without telling others
+	cfg.Node.OnLoss(a.accounts.invalidateAll)         // messages to this node were lost, perhaps invalidations
+	cfg.Node.OnView(whenMemberDies(a.handleDeadNode)) // a dead node may have changed accounts without informing others
 	if _, err := cfg.Node.Spawn(ActorName, a.actorProps()); err != nil {
 		return nil, fmt.Errorf("start actor %q: %w", ActorName, err)
 	}
@@ -82,7 +82,7 @@ func (a *Authenticator) Authenticate(ctx context.Context, token string) (protoco
 	return a.authorize(ctx, t.caller)
 }
 
-// authorize returns the caller with the present rights of the account, unless the account or the token is refused.
+// authorize returns the caller with the account's current rights (Owner, Actions), unless the account or token is refused.
 func (a *Authenticator) authorize(ctx context.Context, caller protocol.Caller) (protocol.Caller, error) {
 	account, err := a.accounts.get(ctx, caller.UserID)
 	if err != nil {

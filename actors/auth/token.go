@@ -45,8 +45,8 @@ func (a *Authenticator) IssueAccess(
 // operatorLifetime is the lifetime of the tokens of IssueOperator, longer than any command takes.
 const operatorLifetime = 15 * time.Minute
 
-// IssueOperator returns an access token for commands that an administrator runs on this machine. The token acts as the
-// given instance owner. Unlike a normal token, it may reset that owner's password. It has no login, so its session id is random.
+// IssueOperator returns an access token for commands that are run on this machine. The token acts as owner, an administrator
+// of the server. Unlike a normal token, it may reset the owner's password. Nobody logs in to get it, so its session id is random.
 func (a *Authenticator) IssueOperator(owner protocol.UserID, username string) (string, error) {
 	return sign(a.cfg.AccessSecret, accessClaims{
 		Username: username, Role: protocol.RoleOwner, Session: protocol.NewRandomID[struct{}]().String(), Operator: true,
@@ -58,7 +58,7 @@ func (a *Authenticator) IssueOperator(owner protocol.UserID, username string) (s
 func (a *Authenticator) IssueRefresh(user protocol.UserID) (token string, id protocol.AnyID, err error) {
 	claims := a.newClaims(user, protocol.RefreshLifetime)
 	if token, err = sign(a.cfg.RefreshSecret, claims); err == nil {
-		_, id, err = parseIDs(claims)
+		_, id, err = parseIDs(claims) // the id that newClaims chose
 	}
 	return token, id, err
 }
@@ -86,7 +86,7 @@ func (a *Authenticator) ReadRefresh(token string) (user protocol.UserID, id prot
 	var c jwt.RegisteredClaims
 	err = a.parse(token, &c, a.cfg.RefreshSecret, jwt.WithExpirationRequired())
 	if imported := a.importedKeys.Load(); imported != nil {
-		for i := 0; err != nil && i < len(*imported); i++ { // until a key fits
+		for i := 0; err != nil && i < len(*imported); i++ { // while the token is refused, try the next imported key
 			err = a.parse(token, &c, []byte((*imported)[i]), jwt.WithExpirationRequired())
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 // runAfterGreeting runs a request now, or after the greeting if that has not been sent yet.
 func (c *conn) runAfterGreeting(r *request) {
-	if c.handshake != nil {
+	if awaitsGreeting := c.handshake != nil; awaitsGreeting {
 		c.handshake.earlyRequests = append(c.handshake.earlyRequests, r)
 		return
 	}
@@ -28,7 +28,7 @@ func (c *conn) enqueueRequest(r *request) {
 
 func (c *conn) startRunnableRequests() {
 	c.requests.startRunnable(func(r *request) {
-		c.goroutines++
+		c.goroutines++ // the actor does not stop until this goroutine has posted its result
 		r.conn, r.caller, r.accountRevision = c, c.caller, c.accountRevision
 		workers.Go(func() { c.server.runRequest(r) })
 	})
@@ -41,7 +41,7 @@ func (s *Server) runRequest(r *request) {
 	defer cancel()
 	ctx = cluster.WithDelivered(ctx, func() { // runs when the request is in the mailbox of its actor
 		r.delivered.Store(true)
-		if r.conn.requests.hasWaiting.Load() {
+		if r.conn.requests.hasWaiting.Load() { // a later request may be waiting for this delivery
 			r.conn.post((*conn).startRunnableRequests)
 		}
 	})
@@ -50,7 +50,7 @@ func (s *Server) runRequest(r *request) {
 		r.err = err
 	} else {
 		if revision != r.accountRevision {
-			changed := caller // a copy, so that caller itself is not allocated for each request
+			changed := caller // a copy: &caller would cost an allocation for every request, not only in this rare case
 			r.caller, r.accountRevision, r.accountChanged = &changed, revision, true
 		}
 		r.result, r.err = s.runOperation(ctx, r, caller)
@@ -74,17 +74,17 @@ func (s *Server) runOperation(ctx context.Context, r *request, caller protocol.C
 	return s.cfg.Do(ctx, r.op, caller, body)
 }
 
-// onRequestDone answers the client and starts the requests that waited for this one.
+// onRequestDone applies the result of a request, answers the client, and starts the requests that waited for this one.
 func (c *conn) onRequestDone(r *request) {
 	c.goroutines--
 	if r.accountChanged {
 		c.caller, c.accountRevision = r.caller, r.accountRevision
 	}
-	if r.window != nil {
+	if r.window != nil { // the request has read the members in a window, so update that window
 		c.onWindowRead(r.window, r.result, r.err)
 	}
 	switch {
-	case c.socketClosed || r.internal: // no client waits for an answer
+	case c.socketClosed || r.internal: // the client has left, or the connection itself made the request
 	case r.err != nil:
 		c.codec.sendError(c, r, c.server.clientError(r))
 	default:
@@ -92,7 +92,7 @@ func (c *conn) onRequestDone(r *request) {
 	}
 	c.requests.remove(r)
 	c.startRunnableRequests()
-	c.reduceBacklog(r.weight)
+	c.reduceBacklog(r.weight) // what the request had added to the backlog
 }
 
 // setPresence records whether the user is idle: {"idle":true} means idle, and any other payload means active. Clients
@@ -102,7 +102,8 @@ func (c *conn) setPresence(payload json.RawMessage) {
 		Idle any `json:"idle"`
 	}
 	_ = json.Unmarshal(payload, &m) // after an error, m says active
-	if idle := m.Idle == true; idle != c.idle {
+	idle := m.Idle == true          // Idle can be any JSON value
+	if idle != c.idle {
 		c.idle = idle
 		c.refresh() // sends c.idle to the user actor
 	}

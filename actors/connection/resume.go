@@ -21,7 +21,7 @@ type resumeRequest struct {
 	validKey bool // false: the client's session token is malformed, so no node has the session
 
 	token  string // Socket.IO: session token, as the client sent it
-	offset string // Socket.IO: of the last event that the client received
+	offset string // Socket.IO: offset of the last event that the client received
 
 	lastEvent int64                         // native: number of the last event that the client received
 	positions map[string]rookeryws.Position // native: the client's position in each stream, see rebuildSession
@@ -32,13 +32,13 @@ type resumeRequest struct {
 // resumeSession takes the session that the client wants to resume from its node, or rebuilds it, and sets
 // l.resumed. If neither is possible, l.resumed stays nil and the client gets a new session.
 func (l *loginAttempt) resumeSession(ctx context.Context) {
-	l.sessionKey = newSessionKey()
-	if l.toResume == nil {
+	l.sessionKey = newSessionKey() // replaced below if a node hands over the session
+	if l.toResume == nil {         // the client asks for a new session
 		return
 	}
 	taken := l.takeSession(ctx)
 	if taken != nil && taken.Fate == protocol.SessionResumed {
-		// The session keeps its key. Socket.IO clients compare it, and a native client might never receive a new key.
+		// The session keeps its key. Socket.IO clients expect the same one, and a native client might miss a new one.
 		l.resumed, l.sessionKey = taken, l.toResume.key
 		return
 	}
@@ -51,7 +51,7 @@ func (l *loginAttempt) resumeSession(ctx context.Context) {
 	}
 }
 
-// takeSession asks all nodes for the session. It returns the session or the reason why it ended, or nil if no node knows it.
+// takeSession asks all nodes for the session, and returns nil if none knows it. If it has ended, Fate in the result says why.
 func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 	requested := l.toResume
 	if !requested.validKey {
@@ -105,7 +105,7 @@ func (a *sessionActor) Receive(ctx actor.Context) {
 	}
 	a.server.cfg.Relay.TakeSession(s.socket, s.caller, m, func(taken *protocol.SessionTaken) {
 		taken.SocketID = s.socketID
-		ids := append(slices.Clone(s.takenBy), m.RequestID)
+		ids := append(slices.Clone(s.takenBy), m.RequestID)       // the requests that have taken this session
 		taken.RequestIDs = ids[max(len(ids)-rememberedTakes, 0):] // only the newest
 		reply(taken, nil)
 		a.server.sessions.handovers.Add(-1) // undoes the Add in sessions.take; a drain waits until the count is 0

@@ -31,6 +31,7 @@ const (
 		SELECT gen_random_uuid(), $2, community, now() - interval '1 day' FROM unnest($1::uuid[]) community
 		ON CONFLICT DO NOTHING`
 
+	// assignMemberRoles gives the user $2 the role Member in each community.
 	assignMemberRoles = `
 		INSERT INTO role_assignment (id, user_id, community_id, role_id)
 		SELECT gen_random_uuid(), $2, community_id, id FROM role WHERE community_id = ANY ($1) AND name = 'Member'
@@ -83,7 +84,7 @@ func memberships(ctx context.Context, s *setup) {
 		{"sends a message to each community", (*joinedUser).sendToEach},
 	} {
 		times := map[*joinedUser][]time.Duration{}
-		for range sizeRounds {
+		for range sizeRounds { // repeat the step, because compareSizes reports the median times
 			for _, u := range []*joinedUser{few, all} {
 				times[u] = append(times[u], step.run(u, ctx))
 			}
@@ -117,11 +118,12 @@ func (s *setup) createCommunities(ctx context.Context, n int) []joinedCommunity 
 // fillCommunities stores the memberships of the users, and unread messages in the communities of the user "all".
 func (s *setup) fillCommunities(ctx context.Context, few, all *joinedUser) {
 	server := s.startServer(ctx) // for its Postgres
-	defer server.stop()          // the server sees the new rows only after a restart
+	defer server.stop()          // this server would not see the new rows, so the caller starts another
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))
 	must(db.Exec(ctx, insertRooms, all.communityIDs(), roomsPerCommunity))
-	must(db.Exec(ctx, insertUnread, all.communityIDs(), s.users[0].id, unreadPerRoom))
+	author := s.users[0] // neither of the two measured users
+	must(db.Exec(ctx, insertUnread, all.communityIDs(), author.id, unreadPerRoom))
 	for _, u := range []*joinedUser{few, all} {
 		u.join(ctx, db)
 	}

@@ -22,6 +22,7 @@ import (
 
 // newFileImport returns the subcommand that imports exports of a platform. The subcommand has the name of the platform,
 // and its only argument is the file or folder with the export. argsUsage describes that argument in the help.
+// flag is the one flag that only this platform has, such as --public for Discord.
 func newFileImport(platform, usage, argsUsage string, flag cli.Flag) *cli.Command {
 	command := newImport(platform, usage, openArgument, flag)
 	command.ArgsUsage = argsUsage
@@ -51,8 +52,12 @@ func openArgument(ctx context.Context, command *cli.Command) (job importer.Job, 
 	return job, func() { _ = source.Close() }, nil
 }
 
-// openExport opens the export of a platform at a path. The options are an ImportClaim, the database record of an import
-// that was started in the web client, because those imports call openExport too. Only Name and Public are read.
+// openExport opens the export of a platform at a path. It reads two fields of options:
+//
+//   - Name is the name of the new community for Slack, and the name of the old server for Mattermost.
+//   - Public lets every member read the channels from Discord.
+//
+// Imports that are started in the web client call openExport too. They pass their database record as options.
 func openExport(ctx context.Context, platform string, options *persistence.ImportClaim,
 	path string) (worker.Source, error) {
 	switch platform {
@@ -69,7 +74,7 @@ func openExport(ctx context.Context, platform string, options *persistence.Impor
 // startImports starts the worker for imports that instance owners start in the web client.
 func (s *server) startImports() {
 	s.imports = worker.Start(worker.Config{
-		// An import writes to Postgres without the actors, so all nodes must load its rows afterwards.
+		// An import writes directly to Postgres, which the actors do not notice. So Reload makes all nodes load their data again.
 		Target: importer.Target{DB: s.db, Blobs: s.blobs, Reload: s.nodeDirectory.Reload},
 		Dir:    filepath.Join(s.cfg.data, importsDir), Open: openExport, FreeSpace: freeSpace, Log: s.log,
 	})
@@ -79,7 +84,7 @@ func (s *server) startImports() {
 const semaphoreTimeout = 5 * time.Second
 
 // checkSemaphore checks whether the Semaphore Chat database at a URL can be imported. It returns "host:port/name" of the
-// database, which has no password and can be shown to the user.
+// database. Unlike the URL, this text contains no password, so it can be shown to the user.
 func checkSemaphore(ctx context.Context, url string) (displayName string, err error) {
 	database, err := semaphore.ParseURL(url)
 	if err != nil {

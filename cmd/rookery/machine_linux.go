@@ -27,9 +27,10 @@ func readMachine(m *protocol.Machine) {
 	}
 	var fs syscall.Statfs_t
 	if err := syscall.Statfs("/", &fs); err == nil {
-		size := uint64(fs.Bsize)
-		m.DiskTotalBytes, m.DiskFreeBytes = fs.Blocks*size, fs.Bavail*size
-		m.DiskUsedBytes = (fs.Blocks - fs.Bfree) * size
+		blockSize := uint64(fs.Bsize)
+		// Bfree counts all free blocks. Bavail leaves out those that are reserved for root.
+		m.DiskTotalBytes, m.DiskFreeBytes = fs.Blocks*blockSize, fs.Bavail*blockSize
+		m.DiskUsedBytes = (fs.Blocks - fs.Bfree) * blockSize
 	}
 }
 
@@ -42,8 +43,9 @@ func readValues(path string) map[string]string {
 		return values
 	}
 	for lines := bufio.NewScanner(bytes.NewReader(text)); lines.Scan(); {
-		name, value, ok := strings.Cut(lines.Text(), ":")
-		if name = strings.TrimSpace(name); ok && values[name] == "" {
+		name, value, hasColon := strings.Cut(lines.Text(), ":")
+		name = strings.TrimSpace(name)
+		if hasColon && values[name] == "" {
 			values[name] = strings.TrimSpace(value)
 		}
 	}

@@ -16,7 +16,7 @@ import (
 func (a *Archive) load(
 	ctx context.Context, db *persistence.DB, store func(entry) error, onStored func(pgx.Tx) error,
 ) error {
-	if err := db.MigrateTo(ctx, a.Schema); err != nil {
+	if err := db.MigrateTo(ctx, a.Schema); err != nil { // a.Schema is the version of the schema
 		return err
 	}
 	return inTx(ctx, db, func(tx pgx.Tx) error {
@@ -51,7 +51,7 @@ type loader struct {
 
 // selectSchemaChanges returns pairs of statements to run before and after the rows are copied. They remove and restore
 // foreign keys (which form cycles), indexes (which are faster to build at the end) and triggers (whose effects are already
-// in the rows). The last pairs only set the sequence of each identity column to its highest value plus one.
+// in the rows). The pairs for identity columns do nothing before; afterwards they set the sequence to the highest value plus one.
 const selectSchemaChanges = `
 	SELECT before, after FROM (
 		SELECT 1 AS place, format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) AS before,
@@ -73,13 +73,13 @@ const selectSchemaChanges = `
 		WHERE t.relnamespace = current_schema()::regnamespace AND attidentity <> '' AND NOT attisdropped
 	) AS change ORDER BY place`
 
-// prepare locks the empty tables, and changes the schema until completeSchema. A server that starts waits for the lock.
+// prepare locks the empty tables, so that a starting server waits. It then makes schema changes that completeSchema undoes.
 func (l *loader) prepare(ctx context.Context) error {
 	version, err := schemaVersion(ctx, l.tx)
 	if err != nil {
 		return err
 	}
-	if version != l.archive.Schema {
+	if version != l.archive.Schema { // it cannot be older, because load has just migrated it
 		return fmt.Errorf("the empty database has the schema of a newer release (%d, the archive has %d): create it again",
 			version, l.archive.Schema)
 	}

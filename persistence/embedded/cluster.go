@@ -20,8 +20,8 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// The server takes a port from this range. It is below the ports that operating systems use for outgoing connections,
-// so that the port is still free at the next start, and below those that package freeport gives to tests.
+// The server takes a port from this range. Operating systems use higher ports for outgoing connections, so the port is
+// still free at the next start. Our tests use higher ports too (package freeport).
 const lowestPort, highestPort = 15433, 21999
 
 // defaultSettings are passed on the command line at every start. So a new version of this program can change them
@@ -44,8 +44,8 @@ var defaultSettings = map[string]string{
 	"log_rotation_size":        "0",
 	"log_line_prefix":          "%m [%p] %a ",
 
-	// Shared memory must not be in /dev/shm. It is small in containers, and systemd deletes a user's files there when the
-	// user logs out (RemoveIPC). The first 16 MB are reserved at startup and need no file at all.
+	// Postgres must not use /dev/shm: that folder is small in containers, and systemd deletes a user's files there at logout
+	// (RemoveIPC). So it maps files of its own, except for 16 MB of shared memory that it reserves at startup.
 	"dynamic_shared_memory_type": "mmap",
 	"min_dynamic_shared_memory":  "16MB",
 }
@@ -67,8 +67,8 @@ type cluster struct {
 	log       *slog.Logger
 }
 
-// openCluster opens the cluster in a directory, or creates one. It does not start the server. The directory must stay
-// open as long as the cluster is used. settings replace or complement defaultSettings.
+// openCluster opens or creates the cluster in a directory, without starting the server. Keep openDir open while the cluster
+// is used, because the programs of Postgres may inherit it. settings replace or complement defaultSettings.
 func openCluster(
 	ctx context.Context, openDir *os.File, settings map[string]string, log *slog.Logger,
 ) (*cluster, error) {
@@ -100,10 +100,12 @@ func openCluster(
 	}
 	if hasData := version != 0; hasData {
 		c.password, err = readPassword(dir)
-	} else if err = c.create(ctx); err != nil {
-		err = fmt.Errorf("create database cluster in %s: %w", dir, err)
+		return c, err
 	}
-	return c, err
+	if err := c.create(ctx); err != nil {
+		return c, fmt.Errorf("create database cluster in %s: %w", dir, err)
+	}
+	return c, nil
 }
 
 func (c *cluster) url() string { return localURL(c.password, c.port) }
@@ -205,8 +207,8 @@ func readPassword(dir string) (string, error) {
 	return string(b), nil
 }
 
-// choosePort keeps the port of the last run if it is free, and chooses another free port otherwise. It fails if clients
-// are already using the server and another process has taken its port.
+// choosePort keeps the port of the last run if it is free, and chooses another free port otherwise. After a crash of the
+// server, clients still use the old port (portFixed). Then choosePort fails if another process has taken that port.
 func (c *cluster) choosePort(ctx context.Context) error {
 	for c.port == 0 || !isPortFree(ctx, c.port) {
 		if c.portFixed {

@@ -19,8 +19,8 @@ type Stats struct {
 	Executions   uint64 // statements in those transactions
 	Retries      uint64 // attempts that failed and were repeated
 	Fenced       uint64 // writes refused because their owner had lost its lease
-	Poisoned     uint64 // writes refused by the database
-	Refused      uint64 // writes refused by Enqueue and Flush, or because the disk was full
+	Poisoned     uint64 // writes with a row that Postgres refused
+	Refused      uint64 // writes that were not let into the queue, or that failed because the disk was full
 	Abandoned    uint64 // writes that Close could not store in time
 
 	CommitRows histogram.Snapshot // rows of each commit
@@ -69,7 +69,7 @@ type laneFailure struct {
 
 // CheckStoring returns an error if the database's disk is full, or a lane has retried for longer than failureTolerance.
 func (w *Writer) CheckStoring() error {
-	if w.diskFull.isRecent() {
+	if w.diskFull.isRecent() { // a write has found the disk full in the last few seconds
 		return errDiskFull
 	}
 	for _, l := range w.lanes {

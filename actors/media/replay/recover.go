@@ -24,7 +24,7 @@ func Recover(dir string) (*Buffer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("recover a recording: %w", err)
 	}
-	buffer := newBuffer(dir, DefaultWindow)
+	buffer := newBuffer(dir, DefaultWindow) // the window is the length of video that a Buffer keeps
 	var segmentNumbers []uint32
 	for _, e := range entries {
 		match := segmentFilePattern.FindStringSubmatch(e.Name())
@@ -55,14 +55,14 @@ func Recover(dir string) (*Buffer, error) {
 
 // recoverSegment describes a segment from its file and its entry in index.json, which may be empty. It returns false if
 // the segment cannot be used.
-func (b *Buffer) recoverSegment(number uint32, indexed Segment) (s Segment, ok bool) {
-	s = Segment{Number: number, Discontinuous: indexed.Discontinuous, Began: indexed.Began}
-	index, err := fmp4.ReadSegmentIndex(filepath.Join(b.dir, s.Name()))
+func (b *Buffer) recoverSegment(number uint32, entry Segment) (s Segment, ok bool) {
+	s = Segment{Number: number, Discontinuous: entry.Discontinuous, Began: entry.Began}
+	header, err := fmp4.ReadSegmentIndex(filepath.Join(b.dir, s.Name())) // lists the frames (samples) in the file
 	if err != nil {
 		return s, false
 	}
-	_ = index.File.Close()
-	if index.Sequence != number || len(index.Video.Samples) == 0 {
+	_ = header.File.Close()                                          // ReadSegmentIndex leaves the file open
+	if header.Sequence != number || len(header.Video.Samples) == 0 { // the file contains another segment, or no video
 		return s, false
 	}
 	for init := range b.inits { // find the highest initialisation segment number up to the segment's own
@@ -70,9 +70,9 @@ func (b *Buffer) recoverSegment(number uint32, indexed Segment) (s Segment, ok b
 			s.Init = max(s.Init, init)
 		}
 	}
-	s.Start, s.Duration = int64(index.Video.Start), int64(index.Video.Duration())
-	s.StartsWithKeyFrame, s.Size = index.Video.Samples[0].IsKey, index.Size
-	return s, b.inits[s.Init] != nil
+	s.Start, s.Duration = int64(header.Video.Start), int64(header.Video.Duration())
+	s.StartsWithKeyFrame, s.Size = header.Video.Samples[0].IsKey, header.Size
+	return s, b.inits[s.Init] != nil // false if its initialisation segment is missing or damaged
 }
 
 func readInit(path string) (*fmp4.Init, error) {

@@ -42,20 +42,22 @@ func (s variableSource) Key() string     { return s.item.variable }
 
 // sources returns the places to look up a setting that is not on the command line, in order of precedence.
 func (s *Set) sources(item *setting) cli.ValueSourceChain {
-	chain := cli.NewValueSourceChain(variableSource{source{item, "$" + item.variable, func() (string, bool) {
+	fromVariable := func() (string, bool) {
 		value, ok := os.LookupEnv(item.variable)
-		// For a Text setting, an empty variable is a value: it turns off --http-listen, for example. For other settings it
-		// counts as not set. That includes secrets, so that an empty JWT_SECRET does not hide JWT_SECRET_FILE.
+		// Only settings defined with Set.Text allow an empty value, which turns off --http-listen, for example. For the others,
+		// an empty variable counts as not set. So an empty JWT_SECRET does not hide JWT_SECRET_FILE.
 		return value, ok && (value != "" || item.allowsEmpty)
-	}}})
-	if item.isSecret {
-		chain.Append(cli.NewValueSourceChain(source{item, "$" + item.variable + fileSuffix,
-			func() (string, bool) { return s.secretFile(item) }}))
 	}
-	chain.Append(cli.NewValueSourceChain(source{item, "the configuration file", func() (string, bool) {
+	fromSecretFile := func() (string, bool) { return s.secretFile(item) }
+	fromConfigFile := func() (string, bool) {
 		value, ok := s.configFile().values[item.name]
 		return value, ok
-	}}))
+	}
+	chain := cli.NewValueSourceChain(variableSource{source{item, "$" + item.variable, fromVariable}})
+	if item.isSecret {
+		chain.Append(cli.NewValueSourceChain(source{item, "$" + item.variable + fileSuffix, fromSecretFile}))
+	}
+	chain.Append(cli.NewValueSourceChain(source{item, "the configuration file", fromConfigFile}))
 	return chain
 }
 
@@ -67,6 +69,7 @@ func (s *Set) secretFile(item *setting) (string, bool) {
 	}
 	content, err := os.ReadFile(path)
 	if err != nil {
+		// Check reports this error later, together with those of the configuration file.
 		s.configFile().errs = append(s.configFile().errs, fmt.Errorf("$%s%s: %w", item.variable, fileSuffix, err))
 		return "", false
 	}

@@ -33,8 +33,9 @@ func (p *Person) login(name string) {
 	Ask[any](p, "POST", "/api/auth/login", object{"username": name, "password": Password})
 }
 
-// SetUpInstance sets up the instance with a community and logs its owner in. It does not open the client, so the
-// server has not loaded the community yet, and a test may still change the database with ExecSQL.
+// SetUpInstance does the first setup of the server: it creates an administrator with the given name and a community, and
+// logs that user in. It does not open the client, so the server has not loaded the community yet, and a test may still
+// change the database with ExecSQL.
 func (p *Person) SetUpInstance(name, community string) {
 	p.t.Helper()
 	p.Open("/healthz")              // REST requests need an open page of the server, and this one is small
@@ -45,11 +46,13 @@ func (p *Person) SetUpInstance(name, community string) {
 	// On a busy machine the request can time out although the server completes the setup. So the script checks the status
 	// again before each retry.
 	Eval[bool](p, fmt.Sprintf(`(async () => {
-		for (let status; (status = await ask("GET", "/api/onboarding/status")).needsSetup; )
+		while (true) {
+			const status = await ask("GET", "/api/onboarding/status");
+			if (!status.needsSetup) return true;
 			await ask("POST", "/api/onboarding/setup", { ...%s, setupToken: status.setupToken }).catch((reason) => {
 				if (!reason.message.includes("please retry")) throw reason;
 			});
-		return true;
+		}
 	})()`, body))
 	p.login(name)
 }
@@ -68,7 +71,7 @@ func (p *Person) SetUp(name, community string) {
 	p.See("Welcome to " + community)
 }
 
-// Join registers a user with an invite, in a new browser window, and opens the client there.
+// Join registers a user with an invite, in a new browser window of the size w, and opens the client there.
 func (s *Server) Join(t testing.TB, w Window, name, inviteCode string) *Person {
 	t.Helper()
 	p := s.NewVisitor(t, w)
@@ -76,7 +79,7 @@ func (s *Server) Join(t testing.TB, w Window, name, inviteCode string) *Person {
 	p.Register(name, inviteCode)
 	p.login(name)
 	p.Open("/")
-	p.See("general")
+	p.See("general") // the first channel of a community
 	return p
 }
 

@@ -16,9 +16,9 @@ var possibleMention = regexp.MustCompile(`(?:^|[^\w@~/.=-])([@~][\w.-]{1,100})`)
 // spans converts a text, which is Markdown already. Only mentions become spans of their own.
 func (s *Source) spans(text string, team archive.Text) []importer.Span {
 	w := &markup.SpanWriter{}
-	text = text[:min(len(text), markup.MaxText)]
+	text = text[:min(len(text), markup.MaxText)] // MaxText is more than fits into a message anyway
 	for piece, isCode := range markup.Pieces(text) {
-		if isCode {
+		if isCode { // text in backticks has no mentions or emoji
 			w.AddText(piece)
 			continue
 		}
@@ -44,24 +44,26 @@ func (s *Source) spans(text string, team archive.Text) []importer.Span {
 // A name can end with ".", "_" or "-", but these can also be punctuation. So for "@mia." it tries "mia." first, and
 // then "mia".
 func (s *Source) parseMention(word string, team archive.Text) (importer.Span, int) {
+	sign := word[:1] // "@" or "~"
 	for name := word[1:]; name != ""; {
-		span, lower := importer.Span{Text: word[:1] + name}, strings.ToLower(name)
-		if word[0] == '~' {
+		span := importer.Span{Text: sign + name}
+		lower, length := strings.ToLower(name), len(sign)+len(name)
+		if sign == "~" {
 			if key := channelKey(team, archive.Text(lower)); s.known.channels[key] != nil {
 				span.Channel, span.Text = key, "#"+s.known.channels[key].title
-				return span, 1 + len(name)
+				return span, length
 			}
-		} else if _, known := s.known.users[lower]; known {
-			span.User, span.Text = importer.Key(lower), "@"+s.known.users[lower]
-			return span, 1 + len(name)
+		} else if displayName, known := s.known.users[lower]; known {
+			span.User, span.Text = importer.Key(lower), "@"+displayName
+			return span, length
 		}
 		switch {
-		case word[0] == '@' && lower == "here":
-			span.Here = true
-			return span, 1 + len(name)
-		case word[0] == '@' && (lower == "channel" || lower == "all"):
+		case sign == "@" && lower == "here":
+			span.Here = true // mentions everybody who is online
+			return span, length
+		case sign == "@" && (lower == "channel" || lower == "all"):
 			span.Everyone = true
-			return span, 1 + len(name)
+			return span, length
 		}
 		shorter := strings.TrimRight(name, "._-")
 		if shorter == name {
