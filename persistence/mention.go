@@ -25,7 +25,7 @@ func appendMentions(list []mention, message protocol.MessageID, spans []protocol
 	return list
 }
 
-// mentionArgs returns the four arrays of insertMentions. spansOf returns the ID and the spans of a row's message.
+// mentionArgs returns the arguments for insertMentions: one array for each field of mention. All rows must have the type R.
 func mentionArgs[R Row](rows []Row, spansOf func(R) (protocol.MessageID, []protocol.Span)) []any {
 	var list []mention
 	for _, r := range rows {
@@ -35,9 +35,9 @@ func mentionArgs[R Row](rows []Row, spansOf func(R) (protocol.MessageID, []proto
 	return Columns(list)
 }
 
-// insertMentions returns the last part of statements that store messages. It inserts the mentions without duplicates,
-// and leaves out users and alias groups that do not exist. arrays names the arguments from mentionArgs, such as
-// "$5::uuid[], ...". stored is the name of the WITH query that returns the IDs of the stored messages.
+// insertMentions returns the last part of statements that store messages. It inserts the mentions without duplicates.
+// Its WHERE leaves out mentions of users and alias groups that do not exist. arrays names the arguments from mentionArgs,
+// such as "$5::uuid[], ...". stored is the name of the WITH query that returns the IDs of the stored messages.
 func insertMentions(arrays, stored string) string {
 	return `
 	INSERT INTO message_mention (message_id, user_id, alias_id, special_kind)
@@ -50,9 +50,9 @@ func insertMentions(arrays, stored string) string {
 }
 
 // removeMentions returns a statement that removes the mentions of the user or alias group $1 from up to $2 messages,
-// and selects these messages. The ID of the user or alias group is stored twice: in the given column of
-// message_mention, and in the given JSON field of the message's spans. The statement skips messages that other
-// transactions have locked, because waiting for them could cause a deadlock.
+// and returns the IDs of these messages. It deletes the rows of message_mention that have $1 in the given column. In the
+// JSON of the messages' spans, it replaces $1 with null in the given field. It skips messages that other transactions
+// have locked, because waiting for them could cause a deadlock.
 func removeMentions(column, field string) string {
 	return query(`
 		WITH locked AS (

@@ -10,12 +10,12 @@ import (
 // period applies. For direct messages, only that of the instance applies. Pinned messages are kept, and so is a message that
 // still has replies. For files see file_retention.go.
 //
-// Jobs delete old messages in small steps. They store no progress: the next messages to delete are the oldest of each
-// conversation, which Postgres finds quickly by an index.
+// Jobs delete old messages in small steps. They store no progress in Postgres: the next messages to delete are the oldest
+// of each conversation, which Postgres finds quickly by an index.
 
 var (
 	// expiredMessages returns the next $4 messages of the conversation $1 after the seq $2, as oldMessage. Messages sent
-	// before $3 are too old. With a plain EXISTS instead of rowExists, Postgres would read the replies of all conversations.
+	// before $3 are too old. rowExists means EXISTS, but keeps Postgres from reading the replies of all conversations.
 	expiredMessages = forChannelsAndGroups(func(column string) string {
 		return query(`
 			SELECT m.id, m.seq, m.sent_at < $3, m.pinned OR ` + rowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `
@@ -43,9 +43,9 @@ var (
 			) AS l WHERE least(i.log_retention_days, co.log_retention_days) IS NOT NULL LIMIT $2)`)
 )
 
-// tooOldBefore returns an SQL expression for the cutoff of the conversation c: the current time $2 minus the retention
-// period. The cutoff is null if no message is that old. days is an SQL expression for the period (null: unlimited). column is
-// the column of the table message that has the ID of the conversation.
+// tooOldBefore returns an SQL expression for ExpiringPlace.Before: the current time $2 minus the retention period, or
+// null if no message is that old. days is an SQL expression for the period, and is null if the period is unlimited. The
+// conversation must have the table alias c. column is the column of the table message that refers to c.id.
 func tooOldBefore(days, column string) string {
 	return `(SELECT kept_since FROM (SELECT $2::timestamptz - make_interval(days => ` + days + `) AS kept_since) AS period
 		WHERE kept_since IS NOT NULL AND (SELECT m.sent_at FROM message m WHERE m.` + column + ` = c.id ORDER BY m.seq LIMIT 1) < kept_since)`
@@ -57,7 +57,7 @@ type ExpiringPlace struct {
 	Before *protocol.Instant // messages from before this time are too old; nil: there are none
 }
 
-// ExpiringPlaces lists at most limit conversations: first all channels, then all groups of direct messages.
+// ExpiringPlaces lists a page of all conversations, with or without old messages: first the channels, then the groups.
 func (db *DB) ExpiringPlaces(ctx context.Context, now protocol.Instant, after protocol.Place, limit int) ([]ExpiringPlace, error) {
 	if after.Group.IsZero() { // there may be more channels
 		list, err := listRows(ctx, db, "look for channels with old messages", scanStruct[ExpiringPlace], selectChannelPeriods,
@@ -77,7 +77,7 @@ type ExpiredBatch struct {
 	More     bool                 // the next message may be too old, too
 }
 
-// ExpiredMessages checks at most limit messages whose seq is above the given one. It returns those that were sent before the
+// ExpiredMessages checks the next limit messages whose seq is greater than after. It returns those that were sent before the
 // cutoff, except messages that are pinned or have replies.
 func (db *DB) ExpiredMessages(ctx context.Context, in protocol.Place, after int64, cutoff protocol.Instant, limit int) (ExpiredBatch, error) {
 	list, err := listByIndex(ctx, db, "look for old messages in "+in.String(), scanStruct[oldMessage], expiredMessages.of(in),

@@ -11,7 +11,7 @@ type DebugEnabled struct {
 	Enabled bool `json:"enabled"`
 }
 
-// EmitEvent sends an event with any name and payload to the sockets of one room, to test clients.
+// EmitEvent sends an event with any name and payload to the sockets of one room. It is for testing clients.
 type EmitEvent struct {
 	Event    string          `json:"event" rule:"string"`
 	RoomType string          `json:"roomType" rule:"enum=channel;dmGroup;user;community;raw"`
@@ -38,13 +38,14 @@ func (e *EmitEvent) Room() string {
 	}
 }
 
-// Topic returns the topic of the room. It returns false if the id is malformed, or if a raw name has an unknown prefix.
+// Topic returns the topic of the room. It returns false if the id is malformed. It also returns false for an unknown
+// prefix, such as "x:", which is possible with the RoomType "raw".
 func (e *EmitEvent) Topic() (Topic, bool) {
 	prefix, idText, ok := strings.Cut(e.Room(), ":")
 	if !ok { // the room of a channel, which has no prefix
 		prefix, idText = "channel", e.Room()
 	}
-	id, err := ParseID[anyTag](idText)                 // parses an AnyID
+	id, err := ParseID[anyTag](idText)                 // an AnyID is an ID[anyTag]
 	kind := slices.Index(topicPrefixes[:], prefix+":") // topicPrefixes is indexed by TopicKind
 	if err != nil || kind < 0 {
 		return Topic{}, false

@@ -52,7 +52,7 @@ type Event struct {
 	Topics  []Topic         `json:"t"` // the receivers; a socket in several topics gets one copy
 	Payload json.RawMessage `json:"p"`
 	Except  ConnID          `json:"x"` // a socket that does not get the event; zero: none
-	// AuthorSocket is the socket whose request caused the event. It receives the event together with the reply.
+	// AuthorSocket is the socket whose request caused the event. That socket gets the event together with the reply.
 	AuthorSocket ConnID    `json:"a"`
 	Without      Topic     `json:"w"`          // the sockets of this topic do not get the event; zero: none
 	Stream       Topic     `json:"s"`          // the conversation that the event belongs to; zero: none
@@ -65,7 +65,7 @@ type Event struct {
 // OwnerReplaced is the name of an event that a conversation's new owner sends to the relays after the previous owner
 // has failed. Clients never see it. Its Seq is that of the last stored message. The previous owner may have published
 // later messages without storing them. The relays withdraw those messages, because the new owner will reuse their seqs.
-const OwnerReplaced = "succeeded"
+const OwnerReplaced = "succeeded" // in the sense of "has a successor"
 
 // Origin identifies the actor that publishes an event.
 type Origin struct {
@@ -76,7 +76,7 @@ type Origin struct {
 // Fanout carries one event to the relay of a node.
 type Fanout struct {
 	Event
-	Origin Origin `json:"o"`           // the actor to which relays of the previous release send Prune; zero: send none
+	Origin Origin `json:"o"`           // relays of the previous release send Prune (see below) to this actor, unless it is zero
 	Serial Serial `json:"l"`           // identifies the event on all nodes
 	Trace  string `json:"r,omitempty"` // the parent of the relay's tracing span; empty: the request is not traced
 }
@@ -95,8 +95,8 @@ type MoveSockets struct {
 type RemoveSockets struct {
 	Topics []Topic  `json:"t"`
 	Keep   []UserID `json:"k"` // the sockets of these users stay
-	// PublicChannels is set only if Topics[0] is the topic of a community, and lists the community's public channels. A
-	// socket that is no longer in the community's topic leaves the topics of these channels, too.
+	// PublicChannels lists the public channels of a community. If it is set, Topics[0] must be the topic of that community.
+	// After the removal from Topics, every socket that is not in the community's topic leaves these channels' topics, too.
 	PublicChannels []Topic `json:"i"`
 }
 
@@ -121,7 +121,7 @@ type Done struct{}
 
 // CloseSockets asks the relays to close the sockets that a user has opened with certain logins.
 type CloseSockets struct {
-	Logins // selects the logins
+	Logins // which of the user's logins; zero: all
 
 	User        UserID `json:"u"`
 	Reason      string `json:"r"`           // shown to the clients

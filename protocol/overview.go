@@ -1,7 +1,7 @@
 package protocol
 
-// AskOverview asks a user actor for the communities and direct message groups in the event "ready", with which a
-// native websocket session begins. The answer is *Overview.
+// AskOverview asks a user actor for the user's communities and direct message groups. They are needed for "ready", the
+// first event of a native websocket session. The answer is *Overview.
 type AskOverview struct {
 	Owner  bool `json:"o"` // the user is an instance owner
 	Unread bool `json:"u"` // also count unread messages

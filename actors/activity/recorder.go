@@ -17,7 +17,7 @@ type Recorder struct {
 	now func() time.Time
 
 	mu      sync.Mutex // protects the fields below
-	stats   Stats      // stats.Busiest stays empty: Stats computes it from busiest
+	stats   Stats      // its field Busiest stays empty: the method Stats fills it in the copy that it returns
 	busiest channelCounter
 	members map[string]cluster.Member // of the cluster, by id
 }
@@ -90,7 +90,8 @@ func (r *Recorder) TookOver(moved protocol.Origin, from cluster.Member, loading 
 
 // dropOldest makes room for one more element in a list of limited length.
 func dropOldest[T any](list []T, limit int) []T {
-	return slices.Delete(list, 0, max(len(list)-limit+1, 0))
+	keep := min(len(list), limit-1)
+	return slices.Delete(list, 0, len(list)-keep)
 }
 
 // ViewChanged records the nodes that left the cluster. Call it when the members change. self is this node's id.
@@ -102,7 +103,7 @@ func (r *Recorder) ViewChanged(self string, v cluster.View) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	// If this node was cut off, it rejoins with a new id. Then v may lack members that have not left, so none is recorded.
+	// After being cut off, this node rejoins with a new id. Its first view may lack running nodes, so record no departures.
 	_, wasInPreviousView := r.members[self]
 	for id, m := range r.members {
 		if _, remains := members[id]; !remains && wasInPreviousView {
@@ -144,24 +145,23 @@ func (h *History) add(now time.Time) {
 	h.Counts[periods-1]++
 }
 
-// advance shifts Counts by the number of periods that have started since the last call. New periods start at zero.
+// advance drops the oldest count and adds a count of 0 for each period that has started since the last call.
 func (h *History) advance(now time.Time) {
 	if h.Counts == nil {
 		h.Counts = make([]int64, periods)
 	}
 	period := now.UnixNano() / int64(Period)
-	passed := min(max(period-h.Last, 0), periods) // a clock that is set back changes nothing
-	if passed == 0 {
+	shift := min(period-h.Last, periods)
+	if shift <= 0 { // still the same period, or the clock was set back
 		return
 	}
-	copy(h.Counts, h.Counts[passed:])
-	clear(h.Counts[periods-passed:])
+	copy(h.Counts, h.Counts[shift:])
+	clear(h.Counts[periods-shift:])
 	h.Last = period
 }
 
 const (
-	// maxCountedChannels bounds the channels counted in one minute. Later ones are ignored: a busy channel shows up early.
-	maxCountedChannels = 10_000
+	maxCountedChannels = 10_000 // per minute; further channels are ignored, as a busy one is likely to be among the first
 	maxListedChannels  = 128
 )
 

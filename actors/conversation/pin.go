@@ -54,7 +54,8 @@ func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outco
 	})
 }
 
-// pinEvents returns the given event. For a thread reply it adds updateThreadReply, because thread views ignore pin events.
+// pinEvents returns the given pin or unpin event. For a thread reply it adds the event "updateThreadReply", because clients
+// ignore pin events where they show a thread. recordEvent also keeps the event for clients that reconnect.
 func (s *State) pinEvents(t turn.Turn, e *entry, event protocol.Event) []protocol.Event {
 	if e.msg.ParentMessageID == nil {
 		return []protocol.Event{event}
@@ -96,7 +97,7 @@ func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn
 			&persistence.HideMessageRow{ID: req.MessageID, At: t.Now, By: t.Caller.UserID, Reason: rules.TruncateReason(req.Reason)},
 			s.moderationRow(t, req.MessageID, protocol.LogDeleteMessage, req.Reason, metadata),
 		}, s.deletionEvents(t, e.msg))
-		out.OnStored = s.storage.wakeNotice // makes package notice withdraw the notifications about the message
+		out.OnStored = s.storage.wakeNotice // wakes package notice, which withdraws the notifications about the message
 		out.OnRefused = stopActivation
 		return out, nil
 	})
@@ -115,7 +116,7 @@ func (s *State) replyNotFound(id protocol.MessageID) (turn.Outcome, error) {
 	})
 }
 
-// listPins replies with a grant to read the pins from Postgres. Nobody reads TimedGrant.Now for pins.
+// listPins replies with a grant to read the pins from Postgres. Its field Now matters only for bans and timeouts.
 func (s *State) listPins(t turn.Turn, _ protocol.ListPins) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}, ReplyWhenStored: true}, nil
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Jobs has the background jobs that work on many places or accounts. Package persistence/jobs runs the methods that return
-// "more" periodically, on one node of the cluster. In each run it calls the method again as long as more is true.
+// Jobs has the background jobs that work on many places or accounts. Each method with the result "more" is a job that
+// package persistence/jobs runs periodically, on one node of the cluster. A run calls the method until more is false.
 type Jobs struct {
 	DB   *persistence.DB
 	Node *cluster.Node
@@ -44,7 +44,7 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 		j.finished, j.current = protocol.Place{}, protocol.Place{} // the next run starts with the first place again
 		return false, nil
 	}
-	hasExpired := func(p persistence.ExpiringPlace) bool { return p.Before != nil } // Before: the cutoff time, if any
+	hasExpired := func(p persistence.ExpiringPlace) bool { return p.Before != nil } // nil: no message is too old
 	next := slices.IndexFunc(list, hasExpired)
 	if next < 0 {
 		j.finished = list[len(list)-1].Place
@@ -65,15 +65,15 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 			batch.More = false // so that the next call continues with another place
 		}
 	}
-	j.seq = batch.Through
+	j.seq = batch.Through // the next batch of this place starts after this seq
 	if !batch.More {
 		j.finished = p.Place
 	}
 	return true, nil
 }
 
-// EraseAccounts deletes the accounts that are marked for erasure, with their messages. Each call has a batch of one account's
-// messages deleted by the actors of their places. Once the account has no messages, the instance actor deletes it.
+// EraseAccounts deletes the accounts that are marked for erasure, with their messages. Each call asks the actors of places
+// to delete one batch of one account's messages. Once the account has no messages, the instance actor deletes the account.
 func (j *Jobs) EraseAccounts(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	for skip := 0; ; skip++ {
 		account, err := j.DB.NextErasing(ctx, skip)
@@ -94,7 +94,8 @@ func (j *Jobs) eraseSome(ctx context.Context, account persistence.ErasingAccount
 		return false, err
 	}
 	if len(messages) == 0 {
-		finished, err := j.DB.FinishErasure(ctx, account, now) // false in the first seconds: messages may still be unstored
+		// finished is false during the first seconds of an erasure, because the last messages may still be unstored.
+		finished, err := j.DB.FinishErasure(ctx, account, now)
 		if finished && err == nil {
 			j.Node.Send(string(protocol.KindInstance), protocol.InstanceKey, &protocol.MessagesErased{User: account.User})
 		}
@@ -128,9 +129,9 @@ func (j *Jobs) ExpireUploads(ctx context.Context, now protocol.Instant) (more bo
 	return false, err // any messages beyond maxExpiredUploads wait for the next run
 }
 
-// LoadUnacknowledged loads this node's actors that have stored a change which some node has not acknowledged, for
-// example after a node failure. An actor publishes such changes again when it is loaded. Every node calls this
-// periodically. Otherwise a user whose access was revoked could keep it until somebody happens to use the actor.
+// LoadUnacknowledged loads those actors of this node that have an unacknowledged change. Nodes must acknowledge a change
+// such as revoked access, but a node failure can prevent that. An actor publishes the change again when it is loaded.
+// Every node calls this method periodically. Otherwise the user could keep the access until somebody happens to use the actor.
 func (j *Jobs) LoadUnacknowledged(ctx context.Context) {
 	list, err := j.DB.ActorsWithUnacknowledged(ctx, maxLoadedActors)
 	if err != nil {

@@ -21,7 +21,8 @@ func (s *State) connect(_ turn.Turn, m *protocol.Connect) (turn.Outcome, error) 
 }
 
 // loadRooms reads the user's rooms from Postgres and then calls next. It returns the outcome of next, with the rooms as
-// the reply. If the rooms change during the read, it reads them again: a socket that is not registered yet could miss the change.
+// the reply. If the rooms change during the read, it reads them again. Otherwise a connecting socket could join outdated
+// rooms. IsCurrent in the reply confirms this check, which actors of the previous release do not make.
 func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
 	version := s.roomsVersion
 	return turn.QueryThen(func(ctx context.Context) ([]protocol.Topic, error) {
@@ -57,7 +58,7 @@ func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, 
 		s.sockets = append(s.sockets, socket{})
 		sock = &s.sockets[len(s.sockets)-1]
 		if !request.Parked { // a client has connected, perhaps the one whose connection broke
-			s.brokenAt = 0
+			s.brokenAt = 0 // forget when that connection broke
 		}
 	case sock.closing: // its login has ended
 		return turn.Outcome{}, protocol.ErrUnauthorized
@@ -79,8 +80,8 @@ func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, 
 	return out, nil
 }
 
-// heartbeat renews the registration of a socket, and replies with only the version of the rooms. A connection that has
-// joined another version then asks for the rooms (syncRooms).
+// heartbeat renews the registration of a socket, and replies with the version of the rooms instead of the rooms. If the
+// socket got its rooms at a different version, its node then asks for them again (syncRooms).
 func (s *State) heartbeat(t turn.Turn, m *protocol.Heartbeat) (turn.Outcome, error) {
 	out, err := s.register(t, &m.Connect)
 	if err != nil {
@@ -90,7 +91,7 @@ func (s *State) heartbeat(t turn.Turn, m *protocol.Heartbeat) (turn.Outcome, err
 	return out, nil
 }
 
-// syncRooms reads the rooms again and replies with them. The checksum shows the connection whether they changed.
+// syncRooms reads the rooms again and replies with them. The socket's node sees from the checksum whether they changed.
 func (s *State) syncRooms(turn.Turn, *protocol.SyncTopics) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -112,7 +113,7 @@ func (s *State) disconnect(t turn.Turn, m *protocol.Disconnect) (turn.Outcome, e
 	return turn.Outcome{Timers: s.startGracePeriodIfNoClient(t)}, nil
 }
 
-// settleTimer fires when the activation becomes settled. It is started only together with State.offlineWhenSettled.
+// settleTimer fires when the activation becomes settled. The actor starts it only when it sets offlineWhenSettled.
 type settleTimer struct{}
 
 // isSettled reports whether all sockets of the user have had time to register with this activation.
@@ -122,11 +123,11 @@ func (s *State) isSettled(now protocol.Instant) bool {
 
 // settle publishes that the user is offline, unless a client has connected since the timer was started.
 func (s *State) settle(turn.Turn, *settleTimer) (turn.Outcome, error) {
-	if !s.offlineWhenSettled {
+	if !s.offlineWhenSettled { // a connecting client has cleared it
 		return turn.Outcome{}, nil
 	}
 	s.offlineWhenSettled = false
-	return s.publishMissedOffline(), nil
+	return s.publishMissedOffline(), nil // an earlier activation may have left the user published as online
 }
 
 // sweepTimer fires at the interval sweepInterval while sockets are registered.
@@ -166,7 +167,7 @@ func (s *State) joinCommunity(_ turn.Turn, m *protocol.MemberJoined) (turn.Outco
 		Events:      []protocol.Event{s.event("memberAddedToCommunity", protocol.MemberAdded{CommunityID: m.Community, UserID: s.id})},
 	}
 	if s.online {
-		out.Messages = []turn.Message{s.onlineReport(m.Community)}
+		out.Messages = []turn.Message{s.onlineReport(m.Community)} // reports to the community that the user is online
 	}
 	return out, nil
 }
@@ -195,8 +196,8 @@ func (s *State) leaveChannel(_ turn.Turn, m *protocol.ChannelClosed) (turn.Outco
 	}, nil
 }
 
-// recheckMembership runs when a community has replied that the user is not a member. If s.communities lists it anyway,
-// one of the two actors is wrong, and Postgres decides. If the user is a member, the community is asked to reload them.
+// recheckMembership runs when a community has replied that the user is not a member. If s.communities says otherwise,
+// Postgres decides which actor is right. If the user is a member, this actor asks the community to reload that member.
 func (s *State) recheckMembership(_ turn.Turn, m *protocol.NotMember) (turn.Outcome, error) {
 	if !slices.Contains(s.communities, m.Community) {
 		return turn.Outcome{}, nil
@@ -224,7 +225,7 @@ func (s *State) moveSockets(m protocol.MoveSockets) []protocol.MoveSockets {
 	return []protocol.MoveSockets{m}
 }
 
-// raiseRoomsVersion runs when a community has changed the user's rooms. Connections then read their rooms again.
+// raiseRoomsVersion runs when a community has changed the user's rooms. Sockets notice it at their next heartbeat.
 func (s *State) raiseRoomsVersion(turn.Turn, *protocol.TopicsChanged) (turn.Outcome, error) {
 	s.roomsVersion++
 	return turn.Outcome{}, nil

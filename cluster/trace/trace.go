@@ -45,10 +45,10 @@ func Start(ctx context.Context, name string) (context.Context, Span) {
 	return ctx, Span{span}
 }
 
-// Continue begins a child of a span from another actor or node. parent is that span's AsParent, or empty if not traced.
+// Continue begins a child of a span from another actor or node. parent is the string that Span.AsParent returned there.
 func Continue(parent, name string) Span {
 	t := tracer.Load()
-	if parent == "" || t == nil { // this request, or this node, is not traced
+	if parent == "" || t == nil { // the request is not traced, or tracing is off on this node
 		return Span{}
 	}
 	ctx := propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{parentKey: parent})
@@ -131,8 +131,8 @@ func Setup(ctx context.Context, version string, log *slog.Logger) (stop func(con
 	if err != nil {
 		return nil, fmt.Errorf("send traces: %w", err)
 	}
-	names := resource.WithAttributes(semconv.ServiceName("rookery"), semconv.ServiceVersion(version))
-	serviceInfo, err := resource.New(ctx, names, resource.WithHost(), resource.WithFromEnv()) // OTEL variables win
+	defaults := resource.WithAttributes(semconv.ServiceName("rookery"), semconv.ServiceVersion(version))
+	serviceInfo, err := resource.New(ctx, defaults, resource.WithHost(), resource.WithFromEnv()) // later options win
 	if err != nil {
 		return nil, fmt.Errorf("$OTEL_RESOURCE_ATTRIBUTES: %w", err)
 	}

@@ -31,7 +31,7 @@ const (
 	maxNodes        = 100                   // with more, the process has too many connections for its limit of open files
 	steadyRate      = 4                     // events per second from each node, so that no connection becomes idle
 	burst           = 50                    // events that a node sends at once
-	burstPause      = 50 * time.Millisecond // between bursts; leaves processor time for gossip
+	burstPause      = 50 * time.Millisecond // between bursts; leaves processor time for gossip, by which nodes check each other
 	measureNodesFor = 5 * time.Second
 	clusterTimeout  = 30 * time.Second // for all nodes to know each other, and for events to arrive
 )
@@ -44,7 +44,8 @@ func runNodes(ctx context.Context, args []string) {
 	var sizes []int
 	for text := range strings.SplitSeq(*list, ",") {
 		size, err := strconv.Atoi(text)
-		if err != nil || size < 2 || size > maxNodes || len(sizes) > 0 && size <= sizes[len(sizes)-1] {
+		isAscending := len(sizes) == 0 || size > sizes[len(sizes)-1]
+		if err != nil || size < 2 || size > maxNodes || !isAscending {
 			fail("--sizes must be ascending numbers from 2 to %d, separated by commas", maxNodes)
 		}
 		sizes = append(sizes, size)
@@ -84,8 +85,8 @@ func (c *simulatedCluster) grow(ctx context.Context, size int) {
 		time.Since(began).Seconds())
 }
 
-// startNode starts a node with the kinds of actors and the relay's name that the server has, so that gossip and events
-// have their real size.
+// startNode starts a node. Its only actor, the relay, counts the events that arrive. The node uses the same names for the
+// relay and for the kinds of actors as the real server, so that the messages between nodes have their real size.
 func (c *simulatedCluster) startNode(ctx context.Context) *cluster.Node {
 	cfg := cluster.Config{
 		Log: slog.New(slog.DiscardHandler), Name: fmt.Sprintf("node%d.example.com", len(c.nodes)), Listen: "127.0.0.1:0",
@@ -120,25 +121,30 @@ func (c *simulatedCluster) stop() {
 // events, and per event in bursts. Each measurement takes the duration d.
 func (c *simulatedCluster) measure(ctx context.Context, results *resultTable, d time.Duration) {
 	nodes := float64(len(c.nodes))
-	rest := c.spend(func() { check(pause(ctx, d)) })
+	perNodeAndSecond := func(total, seconds float64) float64 { return total / nodes / seconds }
+
+	idle := c.spend(func() { check(pause(ctx, d)) }) // what the nodes use while no events are sent
 	results.add(result{
-		name: fmt.Sprintf("%.0f nodes: a node at rest: CPU ms per second", nodes), value: rest.cpu / nodes / rest.seconds * 1e3,
-		otherCPUs: rest.others,
-		note: fmt.Sprintf("%.1f KB per second from other nodes, %.1f MiB of memory", rest.bytes/nodes/rest.seconds/1e3,
-			float64(memoryInUse())/nodes/(1<<20)),
+		name:  fmt.Sprintf("%.0f nodes: a node at rest: CPU ms per second", nodes),
+		value: perNodeAndSecond(idle.cpu, idle.seconds) * 1e3, otherCPUs: idle.others,
+		note: fmt.Sprintf("%.1f KB per second from other nodes, %.1f MiB of memory",
+			perNodeAndSecond(idle.bytes, idle.seconds)/1e3, float64(memoryInUse())/nodes/(1<<20)),
 	})
-	some := c.publishFor(ctx, d, 1 /* event per node */, time.Second/steadyRate)
+
+	steady := c.publishFor(ctx, d, 1 /* event per node */, time.Second/steadyRate)
 	results.add(result{
 		name:  fmt.Sprintf("%.0f nodes: a node, each sends %d events per second to all: CPU ms per second", nodes, steadyRate),
-		value: some.cpu / nodes / some.seconds * 1e3, otherCPUs: some.others,
-		note: fmt.Sprintf("%.1f KB per second from other nodes", some.bytes/nodes/some.seconds/1e3),
+		value: perNodeAndSecond(steady.cpu, steady.seconds) * 1e3, otherCPUs: steady.others,
+		note: fmt.Sprintf("%.1f KB per second from other nodes", perNodeAndSecond(steady.bytes, steady.seconds)/1e3),
 	})
-	many := c.publishFor(ctx, d, burst, burstPause)
+
+	bursts := c.publishFor(ctx, d, burst, burstPause)
+	cpuPerEvent, bytesPerEvent := bursts.cpu/bursts.events, bursts.bytes/bursts.events
 	results.add(result{
-		name: fmt.Sprintf("%.0f nodes: an event to all: CPU µs per node", nodes), value: many.cpu / many.events / nodes * 1e6,
-		otherCPUs: many.others,
-		note: fmt.Sprintf("%.2f KB per node; %.0f events per second, each to all nodes", many.bytes/many.events/nodes/1e3,
-			many.events/many.seconds),
+		name:  fmt.Sprintf("%.0f nodes: an event to all: CPU µs per node", nodes),
+		value: cpuPerEvent / nodes * 1e6, otherCPUs: bursts.others,
+		note: fmt.Sprintf("%.2f KB per node; %.0f events per second, each to all nodes", bytesPerEvent/nodes/1e3,
+			bursts.events/bursts.seconds),
 	})
 }
 
@@ -162,12 +168,14 @@ func (c *simulatedCluster) publish(ctx context.Context, eventsPerNode int) {
 	for i, n := range c.nodes {
 		ids[i] = n.ID()
 	}
-	sample := load{Rate: 1, Size: messageSize, EventSize: 2 * messageSize} // only to make a payload like that of a message
+	sample := load{Rate: 1, Size: messageSize, EventSize: 2 * messageSize}
+	likeMessage := sample.event(0 /* number */, 0 /* start time */) // only its size matters
 	event := &protocol.Fanout{Event: protocol.Event{
 		Name: "newMessage", Topics: []protocol.Topic{{Kind: protocol.TopicKindChannel, ID: protocol.AnyID{1}}}, Seq: 1,
-		Payload: sample.event(0, 0), Message: protocol.MessageID{1},
+		Payload: likeMessage, Message: protocol.MessageID{1},
 	}}
-	expected := c.received.Load() + int64(eventsPerNode*len(ids)*len(ids))
+	published := eventsPerNode * len(ids)
+	expected := c.received.Load() + int64(published*len(ids)) // every node receives every event, also its own
 	for _, n := range c.nodes {
 		for range eventsPerNode {
 			n.SendToNodes(ids, "relay", event)
@@ -183,7 +191,7 @@ func (c *simulatedCluster) publish(ctx context.Context, eventsPerNode int) {
 
 // spending is what all nodes have used together.
 type spending struct {
-	cpu, seconds float64
+	cpu, seconds float64 // processor time and elapsed time, both in seconds
 	events       float64 // that were published
 	bytes        float64 // over the loopback interface
 	others       float64 // processors that unrelated programs used
@@ -191,10 +199,12 @@ type spending struct {
 
 // spend calls f, and returns the resources that were used during the call.
 func (c *simulatedCluster) spend(f func()) spending {
-	others, began, cpu, received := watchOtherLoad(), time.Now(), cpuSeconds(), loopbackBytes()
+	others := watchOtherLoad()
+	began, cpuBefore, bytesBefore := time.Now(), cpuSeconds(), loopbackBytes()
 	f()
 	return spending{
-		cpu: cpuSeconds() - cpu, seconds: time.Since(began).Seconds(), bytes: loopbackBytes() - received, others: others.cpus(),
+		cpu: cpuSeconds() - cpuBefore, seconds: time.Since(began).Seconds(), bytes: loopbackBytes() - bytesBefore,
+		others: others.cpus(),
 	}
 }
 
@@ -202,7 +212,7 @@ func (c *simulatedCluster) spend(f func()) spending {
 // namespace of its own (unshare --net) to count only the nodes.
 func loopbackBytes() float64 {
 	_, line, _ := bytes.Cut(must(os.ReadFile("/proc/net/dev")), []byte("lo:"))
-	received, _, _ := strings.Cut(strings.TrimSpace(string(line)), " ")
+	received, _, _ := strings.Cut(strings.TrimSpace(string(line)), " ") // the first column; on loopback, it equals the bytes sent
 	return must(strconv.ParseFloat(received, 64))
 }
 

@@ -28,10 +28,9 @@ func sends(ctx context.Context, s *setup) {
 	others := watchOtherLoad()
 	report, spent := s.measureSends(ctx, server)
 	rate := float64(report.Acked) / report.Seconds
+	msPerSend := func(seconds float64) float64 { return seconds / float64(report.Acked) * 1e3 }
 	note := fmt.Sprintf("p50 %.1f ms, p99 %.1f ms, refused %d; CPU ms per send: server %.3f, Postgres %.3f, clients %.3f",
-		report.P50, report.P99, report.Refused,
-		spent.server/float64(report.Acked)*1e3, spent.postgres/float64(report.Acked)*1e3,
-		report.CPU/float64(report.Acked)*1e3)
+		report.P50, report.P99, report.Refused, msPerSend(spent.server), msPerSend(spent.postgres), msPerSend(report.CPU))
 	othersWhileSending := others.cpus()
 	others = watchOtherLoad()
 	base, cost := s.measureInserts(ctx, server)
@@ -43,21 +42,21 @@ func sends(ctx context.Context, s *setup) {
 	})
 }
 
-// measureSends runs the senders, and checks that Postgres contains all acknowledged messages.
+// measureSends runs the child process "senders", and checks that Postgres contains all acknowledged messages.
 func (s *setup) measureSends(ctx context.Context, server *server) (report ackReport, spent cpuUsage) {
 	channels := filepath.Join(s.dataDir, "channels")
 	check(os.WriteFile(channels, []byte(strings.Join(s.senderChannels, "\n")), 0o600))
-	p := spawn(ctx, "senders", "--addr", server.addr, "--tokens", s.tokenFile(), "--channels", channels)
-	defer p.stop()
-	p.readResult("ready", nil)
+	child := spawn(ctx, "senders", "--addr", server.addr, "--tokens", s.tokenFile(), "--channels", channels)
+	defer child.stop()
+	child.readResult("ready", nil)
 	check(server.waitUntilIdle(ctx))
-	p.writeOrder(sendOrder{Seconds: 1}) // warm up
-	p.readResult("acked", &report)
+	child.writeOrder(sendOrder{Seconds: 1}) // warm up
+	child.readResult("acked", &report)
 	storedBefore := s.countStored(ctx)
 	waitForProfile := server.startCPUProfile(ctx, "sends", sendSeconds)
 	before := server.cpuUsage()
-	p.writeOrder(sendOrder{Seconds: sendSeconds})
-	p.readResult("acked", &report)
+	child.writeOrder(sendOrder{Seconds: sendSeconds})
+	child.readResult("acked", &report)
 	spent = server.cpuUsage().since(before)
 	if stored := s.countStored(ctx) - storedBefore; stored < report.Acked {
 		fail("the server acknowledged %d messages but stored %d", report.Acked, stored)
@@ -87,7 +86,7 @@ type insertCost struct{ postgres, bench float64 }
 func (s *setup) measureInserts(ctx context.Context, server *server) (perSecond float64, cost insertCost) {
 	url := s.databaseURL(ctx)
 	conns := make([]*pgx.Conn, senders)
-	lastSeq := make([]int, senders) // by connection
+	lastSeq := make([]int, senders) // connection i writes to s.emptyChannels[i], a channel without members
 	for i := range conns {
 		conns[i] = must(pgx.Connect(ctx, url))
 		defer conns[i].Close(context.WithoutCancel(ctx))
@@ -115,5 +114,7 @@ func (s *setup) measureInserts(ctx context.Context, server *server) (perSecond f
 	began, cpuBefore := time.Now(), cpuSeconds()
 	n := float64(insertFor(sendSeconds * time.Second))
 	perSecond = n / time.Since(began).Seconds()
-	return perSecond, insertCost{server.cpuUsage().since(before).postgres / n, (cpuSeconds() - cpuBefore) / n}
+	postgresCPU := server.cpuUsage().since(before).postgres
+	benchCPU := cpuSeconds() - cpuBefore
+	return perSecond, insertCost{postgres: postgresCPU / n, bench: benchCPU / n}
 }

@@ -53,7 +53,11 @@ type Order struct {
 // Check returns an error if the authority is certain to refuse the domain. directory is the URL of the authority's ACME
 // directory. Check knows only the rules of Let's Encrypt, and accepts every domain for other authorities.
 func Check(domain, directory string) error {
-	if directory == LetsEncrypt && (!strings.Contains(domain, ".") || !certmagic.SubjectQualifiesForPublicCert(domain)) {
+	if directory != LetsEncrypt {
+		return nil
+	}
+	isPublic := strings.Contains(domain, ".") && certmagic.SubjectQualifiesForPublicCert(domain)
+	if !isPublic {
 		return fmt.Errorf("%q is no public name, so Let's Encrypt gives no certificate for it", domain)
 	}
 	return nil
@@ -77,7 +81,8 @@ func NewOrder(cfg OrderConfig) *Order {
 	_, httpPort := splitAddress(cfg.HTTPAddress)
 	o.issuer = certmagic.NewACMEIssuer(o.magic, certmagic.ACMEIssuer{
 		CA: cfg.Directory, Agreed: true /* to the terms of the authority */, Logger: silent,
-		DisableHTTPChallenge: cfg.HTTPAddress == "", ListenHost: host, AltHTTPPort: httpPort, AltTLSALPNPort: httpsPort,
+		DisableHTTPChallenge: cfg.HTTPAddress == "", ListenHost: host,
+		AltHTTPPort: httpPort, AltTLSALPNPort: httpsPort, // the local ports for the challenges, instead of 80 and 443
 	})
 	o.magic.Issuers = []certmagic.Issuer{o.issuer}
 	return o
@@ -107,7 +112,8 @@ func (o *Order) Challenges(next http.Handler) http.Handler {
 func (o *Order) Start() error {
 	ctx, cancel := context.WithCancel(context.Background())
 	o.cancel = cancel
-	isStored := o.cfg.Storage.Exists(ctx, certmagic.StorageKeys.SiteCert(o.issuer.IssuerKey(), o.cfg.Domain))
+	nameInStorage := certmagic.StorageKeys.SiteCert(o.issuer.IssuerKey(), o.cfg.Domain) // of the certificate
+	isStored := o.cfg.Storage.Exists(ctx, nameInStorage)
 	if err := o.magic.ManageAsync(ctx, []string{o.cfg.Domain}); err != nil {
 		return fmt.Errorf("manage the certificate of %s: %w", o.cfg.Domain, err)
 	}
@@ -127,7 +133,7 @@ func (o *Order) Start() error {
 // Close stops ordering and renewing, so that another node can take over. Call it after Start and before closing the storage.
 func (o *Order) Close() {
 	o.cancel()
-	certmagic.CleanUpOwnLocks(context.Background(), zap.NewNop()) // otherwise another node would wait until they expire
+	certmagic.CleanUpOwnLocks(context.Background(), zap.NewNop()) // otherwise another node would wait until our locks expire
 	o.cache.Stop()
 }
 

@@ -35,18 +35,18 @@ func (r *Recorder) Recover(ctx context.Context) error {
 	if err := os.MkdirAll(r.cfg.Dir, 0o700); err != nil {
 		return fmt.Errorf("make the directory of recordings: %w", err)
 	}
-	temporary, _ := filepath.Glob(filepath.Join(r.cfg.Dir, "cut-*")) // left behind if the previous release crashed
-	for _, path := range temporary {
+	oldDownloads, _ := filepath.Glob(filepath.Join(r.cfg.Dir, "cut-*")) // temporary files; only the previous release made them
+	for _, path := range oldDownloads {
 		_ = os.Remove(path) // if this fails, the next start tries again
 	}
-	if r.cfg.Egress != nil { // all nodes share the directory, so TakeOverRecordings and Expire handle its recordings
+	if r.cfg.Egress != nil { // LiveKit Egress records, into a directory of all nodes: leave it to TakeOverRecordings and Expire
 		return nil
 	}
 	ids, err := r.recordingsOnDisk()
 	if err != nil || len(ids) == 0 {
 		return err
 	}
-	active, err := r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // also updates their rows: a restarted node has a new id
+	active, err := r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // also stores this node's new id in the active rows
 	if err != nil {
 		return err
 	}
@@ -67,7 +67,7 @@ func (r *Recorder) Recover(ctx context.Context) error {
 }
 
 func (r *Recorder) recordingsOnDisk() (ids []protocol.AnyID, err error) {
-	entries, err := os.ReadDir(r.root)
+	entries, err := os.ReadDir(r.root) // r.cfg.Dir, or the directory of LiveKit Egress if that records
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
 	}
@@ -104,9 +104,9 @@ func (r *Recorder) sweep() error {
 		if slices.Contains(active, id) {
 			continue
 		}
-		if r.cfg.Egress != nil && r.findRunning(id) == nil { // LiveKit Egress has ended it, so only files remain
+		if r.cfg.Egress != nil && r.findRunning(id) == nil { // not running here and ended by Egress: only files remain
 			r.deleteDirectory(id)
-		} else if err := r.stop(&protocol.StopRecording{Session: id}); err != nil {
+		} else if err := r.stop(&protocol.StopRecording{Session: id}); err != nil { // stop also deletes the directory
 			return err
 		}
 	}
@@ -119,7 +119,7 @@ func (r *Recorder) activeRecordings(ctx context.Context, ids []protocol.AnyID) (
 	if r.cfg.Egress == nil {
 		return r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // also stores this node's id in their rows, in case it has changed
 	}
-	nodes, err := r.cfg.DB.NodesOfReplays(ctx, ids)
+	nodes, err := r.cfg.DB.NodesOfReplays(ctx, ids) // leaves out recordings that have ended
 	for id, node := range nodes {
 		active = append(active, id)
 		if node != r.node.ID() {
@@ -174,7 +174,7 @@ func (r *Recorder) mustEnd(ctx context.Context, row *persistence.Replay, now pro
 		return true, ""
 	case age < minRecordingAge:
 		return false, ""
-	case !r.isMember(row.Node) && r.cfg.Egress != nil: // another node takes the recording over
+	case !r.isMember(row.Node) && r.cfg.Egress != nil: // its node has left the cluster, and another node will take over
 		return false, ""
 	case !r.isMember(row.Node):
 		// The node might return with the recording. It is unknown when it left, so count from the start of the recording.
@@ -188,7 +188,7 @@ func (r *Recorder) mustEnd(ctx context.Context, row *persistence.Replay, now pro
 		return false, ""
 	}
 	interruptedFor := age
-	if recording.Ended > 0 { // otherwise the end is unknown
+	if recording.Ended > 0 { // the time of its last segment; 0 if unknown
 		interruptedFor = time.Duration(now-recording.Ended) * time.Millisecond
 	}
 	return interruptedFor > keepInterrupted, reasonInterrupted

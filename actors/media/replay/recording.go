@@ -57,7 +57,7 @@ type recording struct {
 	*Buffer
 	notify func(Event)
 
-	finish   context.CancelCauseFunc // ends the recording; pass nil unless it has failed; only the first call counts
+	finish   context.CancelCauseFunc // ends the recording with an error, or normally with nil; later calls do nothing
 	ending   context.Context         // canceled by finish
 	finished chan struct{}           // closed when the last event is sent
 }
@@ -78,9 +78,9 @@ func (r *recording) addSegment(p *pendingSegment) error {
 // sendEnd sends the last event, unless another process continues the recording, and closes finished.
 func (r *recording) sendEnd() {
 	switch err := context.Cause(r.ending); {
-	case errors.Is(err, context.Canceled): // finish(nil)
+	case errors.Is(err, context.Canceled): // finish was called with nil
 		r.notify(Event{Kind: Stopped})
-	case !errors.Is(err, errDetached):
+	case !errors.Is(err, errDetached): // any other error is a failure
 		r.notify(Event{Kind: Failed, Err: err})
 	}
 	close(r.finished)

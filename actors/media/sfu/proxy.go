@@ -28,13 +28,13 @@ func init() {
 
 func proxyFor(r *http.Request) (*url.URL, error) {
 	if _, internal := internalHosts.Load(r.URL.Hostname()); internal {
-		return nil, nil
+		return nil, nil // no proxy
 	}
 	return http.ProxyFromEnvironment(r)
 }
 
-func bypassProxy(api string) {
-	if u, err := url.Parse(api); err == nil && u.Hostname() != "" {
+func bypassProxy(serverURL string) {
+	if u, err := url.Parse(serverURL); err == nil && u.Hostname() != "" {
 		internalHosts.Store(u.Hostname(), struct{}{})
 	}
 }
