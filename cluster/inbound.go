@@ -44,7 +44,7 @@ func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
 		return
 	}
 	if env.Type == signalAccepted {
-		return // only a receipt; the real answer follows
+		return // nodes of the previous release send this before the real answer
 	}
 	result := askResult{encodedReply: env}
 	// A failed ask is answered with a signal such as "!full", whose index in statusSignals is the status. Index 0 is not a
@@ -66,11 +66,11 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 		e.handleSignal(env, sender)
 		return
 	}
-	if env.Kind != "" && env.Id == "" { // from Broadcast
+	if env.Kind != "" && env.Id == "" { // a kind without an id addresses all activations of that kind
 		n.activations.sendToAll(env.Kind, env)
 		return
 	}
-	if env.Tally != 0 { // both nodes count messages to named actors, to detect losses; Tally identifies the pair of nodes
+	if env.Tally != 0 { // only messages to named actors have a Tally: the key under which both nodes count them, to detect losses
 		n.lossDetector.received.counter(env.Tally).Add(1)
 	}
 	target := actorKey{env.Kind, env.Id}
@@ -83,7 +83,7 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 		return // a duplicate; the answer to the original ask covers it
 	}
 	if result := n.deliver(target, ask); result != statusDone {
-		n.askFilter.recordAnswered(ask)
+		n.askFilter.recordAnswered(ask) // the actor did not get the ask, so this node answers in its place
 		n.sendAnswer(sender, askResult{status: result})
 	}
 }
@@ -91,23 +91,24 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) {
 	n := e.node
 	switch env.Type {
-	case signalHello:
+	case signalHello: // the sender tests the connection
 		n.sendAnswer(sender, askResult{status: statusDone})
-	case signalRelease:
-		h := n.activations.handOver(actorKey{env.Kind, env.Id})
+	case signalRelease: // the sender owns the actor now
+		released := n.activations.handOver(actorKey{env.Kind, env.Id}) // nil: the actor is not running here
 		go func() {
-			if h != nil {
-				h.running.Wait() // until the activation has stopped
+			if released != nil {
+				released.running.Wait() // until the activation has stopped
 			}
-			n.flush() // wait until the activation's last messages have arrived; it may have just stopped even if h is nil
+			n.flush() // wait until the actor's last messages have arrived; even an actor that had stopped may have some under way
 			n.sendAnswer(sender, askResult{status: statusDone})
 		}()
-	case signalSentCount:
+	case signalSentCount: // the sender reports how many messages it has sent to this node's named actors
 		n.handleSentCount(env)
 		n.sendAnswer(sender, askResult{status: statusDone})
 	}
 }
 
+// requestSignal sends the signal env to m and waits for the answer.
 func (n *Node) requestSignal(ctx context.Context, m *Member, env *wirepb.Envelope) askResult {
 	env.Node = m.idHash // a later node at the same address refuses the signal
 	pending := n.pendingAsks.add(m)

@@ -171,7 +171,7 @@ func (t *topology) owns(key actorKey) bool {
 
 func (t *topology) self() *Member { return t.view.find(t.view.self) }
 
-// previousOwners returns the other members that owned the actor within previousOwnerWindow, and may still run it.
+// previousOwners returns the other members that may still run the actor: those that owned it at most previousOwnerWindow ago.
 func (t *topology) previousOwners(key actorKey) []*Member {
 	var owners []*Member
 	add := func(previous *Member) {
@@ -197,8 +197,8 @@ func (t *topology) previousOwners(key actorKey) []*Member {
 	return owners
 }
 
-// lastOtherOwner returns the node from which the actor has moved to this one. It may have failed since. The result is
-// nil if this node has owned the actor for previousOwnerWindow, or does not know the previous owner.
+// lastOtherOwner returns the node from which the actor has moved to this one, even if that node is no longer a member. The
+// result is nil if this node has owned the actor for previousOwnerWindow, or does not know the previous owner.
 func (t *topology) lastOtherOwner(key actorKey) *Member {
 	now := time.Now()
 	for _, f := range slices.Backward(t.former) {
@@ -235,7 +235,7 @@ func (n *Node) setView(v *View) {
 	}
 	for i := range v.Members {
 		m := &v.Members[i]
-		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // XOR gives both nodes the same pair hash
+		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // identifies the two nodes; both get the same value
 		if before := old.view.find(m.ID); before != nil && old.view.self == v.self {
 			m.sent = before.sent // continue to count, because both nodes have the same ids as before
 		}

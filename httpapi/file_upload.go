@@ -48,8 +48,8 @@ func (s *Server) uploadHandler(op *protocol.Operation, receive func(*exchange) (
 	}
 	return func(x *exchange) error {
 		reply, err := waitAndReceive(x)
-		// When the handler returns, net/http reads the rest of the body. The client might never send it, so set a
-		// deadline.
+		// When the handler returns, net/http reads the rest of the body. The client might never send it, so allow only as
+		// much time as a client gets for uploading 128 KiB.
 		_ = http.NewResponseController(x.w).SetReadDeadline(time.Now().Add(s.uploadTimePer128KiB))
 		switch {
 		case err != nil && x.r.Context().Err() != nil: // the client has disconnected, which probably caused err
@@ -71,7 +71,7 @@ func (s *Server) uploadHandler(op *protocol.Operation, receive func(*exchange) (
 // If a step fails, discard deletes the content.
 func (s *Server) receiveFile(x *exchange) (any, error) {
 	ctx := x.r.Context()
-	allowance, err := s.cfg.DB.UploadAllowance(ctx, x.caller.UserID)
+	allowance, err := s.cfg.DB.UploadAllowance(ctx, x.caller.UserID) // the size limit for a file, and the user's free quota
 	if err != nil {
 		return nil, err
 	}
@@ -96,11 +96,12 @@ func (s *Server) receiveFile(x *exchange) (any, error) {
 }
 
 // check applies the limits to a received file and returns its row. Existing clients rely on the order of the errors.
+// u.received.n is the size of the file as it arrived, and u.size is its size without the removed metadata.
 func (u *upload) check() (*protocol.File, error) {
 	if !u.hasFile {
 		return nil, protocol.ErrFileRequired
 	}
-	resourceType := u.fields["resourceType"]
+	resourceType := u.fields["resourceType"] // what the file is for, such as an attachment of a message
 	if err := protocol.CheckFileType(resourceType, u.mimeType, u.received.n); err != nil {
 		return nil, err
 	}
@@ -148,9 +149,9 @@ func (u *upload) authorize() (*protocol.UploadGrant, error) {
 	return performAs[protocol.UploadGrant](u.x, &protocol.FileUpload.Operation)
 }
 
-// store completes the content and then adds the row, so that no client sees a file without content.
+// store finishes writing the content and then adds the row, so that no client sees a file without content.
 func (u *upload) store(f *protocol.File) error {
-	if u.content == nil { // the file is empty
+	if u.content == nil { // the file is empty, so nothing has opened a writer to the storage yet
 		if err := u.create(); err != nil {
 			return err
 		}
@@ -165,7 +166,7 @@ func (u *upload) store(f *protocol.File) error {
 	// Only a *protocol.Error proves that no row was added. After any other error, such as a lost connection, the row
 	// might exist, so the content must stay. If the row does not exist after all, a periodic job deletes the content.
 	_, isRefusal := errors.AsType[*protocol.Error](err)
-	u.mayHaveRow = !isRefusal
+	u.mayHaveRow = !isRefusal // if true, discard keeps the content
 	return err
 }
 

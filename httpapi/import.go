@@ -17,6 +17,7 @@ var errStorageFull = protocol.Unavailable("The server has no disk space for the 
 // returns the state of the import. The state names the part that the client should send next. So a reply that got lost,
 // or a part that was sent twice, does no harm.
 func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
+	// The operation ImportPart decides whether the caller may upload, and whether this is the part that comes next.
 	grant, err := performAs[protocol.ImportPartGrant](x, &protocol.ImportPart.Operation)
 	if err != nil {
 		return nil, err
@@ -24,24 +25,25 @@ func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
 	if err := s.storeImportPart(x, grant); err != nil {
 		return nil, err
 	}
-	if grant.Size == 0 { // the server did not need the part and has not stored it, so do not count it
+	if grant.Size == 0 { // not the next part, so it was discarded and the state is unchanged
 		return s.cfg.DB.FindImport(x.r.Context(), grant.ID)
 	}
-	return s.cfg.DB.CountImportPart(x.r.Context(), grant.ID, grant.Number)
+	return s.cfg.DB.CountImportPart(x.r.Context(), grant.ID, grant.Number) // records the part and returns the new state
 }
 
-// storeImportPart writes the body of a request to the storage. If the server does not need the part, grant.Size is 0,
-// and storeImportPart reads and discards the body, because a client might not notice a reply before it has sent
-// everything.
+// storeImportPart writes the body of a request to the storage. grant.Size is the size that the part must have, or 0 if
+// the server expects another part. In that case storeImportPart reads and discards the body, because a client might not
+// notice a reply before it has sent everything.
 func (s *Server) storeImportPart(x *exchange, grant *protocol.ImportPartGrant) error {
-	if grant.Size > 0 && x.r.ContentLength >= 0 && x.r.ContentLength != grant.Size {
+	isLengthKnown := x.r.ContentLength >= 0
+	if grant.Size > 0 && isLengthKnown && x.r.ContentLength != grant.Size {
 		return wrongPartSize(grant)
 	}
 	// After budget bytes, every read of body fails with errBudget. The budget is one byte more than the largest part, so
 	// that the read after such a part returns io.EOF instead.
 	const budget = protocol.ImportPartSize + 1
-	body, end := s.receiveBody(x, budget)
-	defer end()
+	body, resetDeadlines := s.receiveBody(x, budget)
+	defer resetDeadlines()
 	if grant.Size == 0 {
 		_, err := io.Copy(io.Discard, body)
 		return partError(err)
@@ -53,6 +55,7 @@ func (s *Server) storeImportPart(x *exchange, grant *protocol.ImportPartGrant) e
 	if err != nil {
 		return err
 	}
+	// storageWriter and asStorageError mark errors of the storage, so that partError does not blame the client for them.
 	size, err := io.Copy(storageWriter{stored}, body)
 	if err == nil && size != grant.Size {
 		err = wrongPartSize(grant)
@@ -77,7 +80,8 @@ func partError(err error) error {
 	case errors.Is(err, errBudget):
 		return protocol.ErrTooLarge
 	}
-	if err = receiveError(err); errors.Is(err, syscall.ENOSPC) {
+	err = receiveError(err) // unwraps an error of the storage, and turns a failed connection into errUploadAborted
+	if errors.Is(err, syscall.ENOSPC) {
 		return errStorageFull
 	}
 	return err

@@ -11,6 +11,7 @@ import (
 
 var (
 	// attemptLimits are for login attempts at one account from one network. A successful login resets their counters.
+	// Each Limit has a name, the number of attempts that it allows, and the period in which it allows them.
 	attemptLimits = []Limit{{"short", 10, time.Minute}, {"medium", 20, 10 * time.Minute}, {"long", 50, time.Hour}}
 	// newNetworkLimits are for login attempts at one account from all new networks together. A network is new if nobody
 	// has logged in to the account from it. These limits stop an attacker who has many networks, while the user can
@@ -35,7 +36,7 @@ func (s *Server) countLoginAttempt(
 	accountKey := "guess|" + hex.EncodeToString(sum[:16]) // the prefix separates it from the keys of other limits
 	network := c.caller.Network()
 	a := loginAttempt{newNetworksKey: accountKey, networkKey: accountKey + "|" + network}
-	if s.limiter == nil {
+	if s.limiter == nil { // rate limits are switched off
 		return a, nil
 	}
 	hit := s.countHit(ctx, a.networkKey, attemptLimits)
@@ -46,7 +47,8 @@ func (s *Server) countLoginAttempt(
 	if err != nil {
 		return a, err
 	}
-	// A refresh token, even one whose session has ended, proves that this browser has logged in before.
+	// A refresh token, even one whose session has ended, proves that this browser has logged in before. Such a
+	// browser is treated as if it came from a known network. It may send two tokens, because the cookie has two names.
 	for _, token := range c.tokenCookies.refresh {
 		owner, _, err := s.cfg.Auth.ReadRefresh(token)
 		if err == nil && owner == user {

@@ -26,8 +26,8 @@ var (
 		FROM membership m JOIN app_user u ON u.id = m.user_id
 		WHERE m.community_id = $1 AND (m.joined_at, m.id) > (coalesce($2, '-infinity'::timestamptz), $3::uuid) ORDER BY m.joined_at, m.id LIMIT $4`)
 
-	// searchMembersByName returns up to $5 members of the community $6 whose names match, after the user $4. $1 to $3
-	// describe the search text and come from nameArgs. For an empty text $1 is '%%', and the names are not compared.
+	// searchMembersByName returns up to $5 members of the community $6 whose names contain a text. The page begins after the
+	// user $4. nameArgs turns the text into $1 to $3. $1 is a LIKE pattern; '%%' means an empty text, which matches everybody.
 	searchMembersByName = query(`
 		SELECT m.id, m.user_id, m.community_id, m.joined_at, ` + publicUserColumns + `
 		FROM membership m JOIN app_user u ON u.id = m.user_id
@@ -100,8 +100,8 @@ func (db *DB) SearchMembers(ctx context.Context, community protocol.CommunityID,
 	return listRows(ctx, db, "search members", scanMember, searchMembersByName, append(nameArgs(text), after, limit, community)...)
 }
 
-// zeroNotNull returns an ID as an argument. The zero ID stays a UUID of zeros, and does not become NULL. Paged
-// queries of large tables need this: with "$1 IS NULL OR id > $1", Postgres would also read the rows of earlier pages.
+// zeroNotNull returns an ID as an argument. The zero ID becomes a UUID of zeros instead of NULL, so "id > $1" also finds the
+// first page. Large tables need this: with "$1 IS NULL OR id > $1", Postgres would also read the rows of earlier pages.
 func zeroNotNull(id protocol.AnyID) [16]byte { return id }
 
 // MembershipsOf lists the memberships of a user with their communities.
@@ -133,7 +133,7 @@ func (db *DB) AddMember(ctx context.Context, owner Owner, n NewMember) (isInstan
 		switch {
 		case err != nil:
 			return ifNoRows(err, protocol.NotFound("User or community not found"))
-		case placeholder: // a community may make a claim link only for a placeholder that is in no other community
+		case placeholder: // once a placeholder is in two communities, neither of them may make the link with which it is claimed
 			return errPlaceholder
 		case banned:
 			return protocol.Forbidden("You are banned from this community")
@@ -166,7 +166,7 @@ func queueRemoval(b *pgx.Batch, community protocol.CommunityID, user protocol.Us
 	b.Queue(deleteMembership, community, user)
 }
 
-// RemoveMember ends a membership. If the user is an instance owner and errIfOwner is not nil, it returns errIfOwner.
+// RemoveMember ends a membership. If the user is an instance owner, it refuses with errIfOwner, unless that is nil.
 func (db *DB) RemoveMember(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, errIfOwner error) (LostAccess, error) {
 	var lost LostAccess
 	b := &pgx.Batch{}
@@ -200,8 +200,8 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 	return r, translateError(err, "read member "+user.String()+" of "+community.String())
 }
 
-// selectMemberOrder returns one row with two lists: all members sorted by name, and those who were online after $2. The
-// column folded_name holds "username\ndisplay name" as folded names. It may be NULL in rows from earlier releases.
+// selectMemberOrder returns one row with two lists: all members by display name (or else username), and those online after $2.
+// The column folded_name holds "username\ndisplay name" as folded names. It may be NULL in rows from earlier releases.
 var selectMemberOrder = query(`
 	SELECT coalesce(array_agg(u.id ORDER BY coalesce(nullif(split_part(u.folded_name, E'\n', 2), ''),
 			lower(coalesce(nullif(u.display_name, ''), u.username))) COLLATE "C", u.id), '{}'),

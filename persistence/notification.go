@@ -12,7 +12,7 @@ const notificationColumns = `n.id, n.user_id, n.type, n.message_id, n.channel_id
 	n.read, n.dismissed, n.created_at`
 
 // updateNotification returns a statement that applies a SET clause to the notification $1 of the user $2. If the notification
-// was unread, the statement also stores a NotificationEvent, so that the user's devices decrease their counter.
+// was unread and not dismissed ("counted"), the statement also stores an event that lowers the unread count on the devices.
 func updateNotification(set string) string {
 	return `
 	WITH changed AS (
@@ -40,7 +40,7 @@ var (
 			ORDER BY created_at DESC, id DESC LIMIT $3 OFFSET $4
 		)` + selectShownNotifications)
 
-	// countNotifications returns the total for the list (which has only unread ones if $2 is true), and the unread count.
+	// countNotifications returns the total for selectNotifications, and the unread count. Both queries take unreadOnly as $2.
 	countNotifications = query(`
 		SELECT count(*) FILTER (WHERE NOT (read AND $2::boolean)), count(*) FILTER (WHERE NOT read)
 		FROM notification WHERE user_id = $1 AND NOT dismissed`)
@@ -55,7 +55,7 @@ var (
 		), event AS (` + storeNoLongerUnread(`changed`) + `)
 		SELECT count(*) FROM changed`)
 
-	// withdrawBatch and withdrawNotifications delete the selected notifications and store an event for the unread ones.
+	// withdrawBatch makes a statement that withdraws the selected rows. withdrawNotifications makes WITH clauses for this.
 	deleteNotification = withdrawBatch(`SELECT id FROM notification WHERE id = $1 AND user_id = $2`)
 
 	insertTestNotification = query(`
@@ -239,7 +239,7 @@ var (
 		SELECT id FROM checked ORDER BY id DESC LIMIT 1`)
 )
 
-// SweepOldNotifications deletes some notifications that are older than notificationRetention. more reports whether
+// SweepOldNotifications deletes up to sweepBatch notifications that are older than notificationRetention. more reports whether
 // there may be others. The call may read much of the table, so make it less often than SweepNotifications.
 func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	tag, err := db.pool.Exec(ctx, sweepOldNotifications, now-notificationRetention, sweepBatch)
@@ -247,7 +247,7 @@ func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (
 }
 
 // SweepNotifications deletes the oldest notifications of users who have more than protocol.MaxNotifications. Each call checks
-// one page of users. Pass the result as the argument after of the next call; it is zero when all users are done.
+// one page of users. The result is the last user of the page: pass it to the next call as "after". Zero: all users are done.
 func (db *DB) SweepNotifications(ctx context.Context, _ protocol.Instant, after protocol.UserID) (last protocol.UserID, err error) {
 	const checkedUsers = 500
 	return readValue[protocol.UserID](ctx, db, "sweep notifications", sweepManyNotifications, after, checkedUsers,

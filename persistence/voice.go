@@ -25,8 +25,8 @@ var (
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, m.joined_at
 		FROM voice_member m JOIN app_user u ON u.id = m.user_id WHERE m.room_id = $1 ORDER BY m.joined_at, u.id`)
 
-	// selectVoiceUsers checks the users $2 and their tickets $3 (parallel lists) for the call $1. The last column is the end
-	// of the user's timeout in the channel's community. Timeouts do not apply to instance owners.
+	// selectVoiceUsers returns the users $2 whose tickets $3 (a parallel list; NULL: no check) are valid for the call $1. The
+	// last column is the end of a timeout that a moderator gave the user in the community. Instance owners have no timeouts.
 	selectVoiceUsers = query(`
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, u.role = 'OWNER', CASE WHEN u.role <> 'OWNER' THEN (
 			SELECT o.expires_at FROM channel c JOIN community_timeout o ON o.community_id = c.community_id AND o.user_id = u.id WHERE c.id = $1) END
@@ -96,7 +96,7 @@ func (db *DB) VoiceUsers(ctx context.Context, room protocol.AnyID, users []proto
 	}, selectVoiceUsers, room, users, tickets)
 }
 
-// SetVoiceRoomNode stores that the media server of a node has a call.
+// SetVoiceRoomNode stores which node's media server hosts a call.
 func (db *DB) SetVoiceRoomNode(ctx context.Context, id protocol.AnyID, node string) error {
 	return db.exec(ctx, "place a call", upsertVoiceRoom, id, node)
 }
@@ -170,7 +170,7 @@ func (db *DB) DisplayNameOf(ctx context.Context, user protocol.UserID) (string, 
 
 var (
 	// insertVoiceTicket stores and returns a ticket, unless the session $4 has ended. If the session has a ticket for
-	// the call already, it returns that one. It must come after lockAccountShared in the same transaction: otherwise
+	// the call already, it returns that one. The transaction must lock the user's row first (lockAccountShared): otherwise
 	// the session could end at the same moment, and the ticket would stay valid.
 	insertVoiceTicket = query(`
 		INSERT INTO voice_ticket (id, user_id, room_id, session_id, expires_at)
@@ -208,7 +208,7 @@ func (db *DB) VoiceTicket(
 	b := &pgx.Batch{} // Postgres runs a batch as one transaction
 	b.Queue(lockAccountShared, user)
 	b.Queue(insertVoiceTicket, id, user, room, session, expires).QueryRow(func(row pgx.Row) error { return row.Scan(&id) })
-	b.Queue(trimVoiceTickets, user, maxTicketsPerUser)
+	b.Queue(trimVoiceTickets, user, maxTicketsPerUser) // above this number, deletes the tickets that expire first
 	err := db.pool.SendBatch(ctx, b).Close()
 	return id, translateError(ifNoRows(err, protocol.ErrUnauthorized), "make a ticket for a call")
 }

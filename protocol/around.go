@@ -1,6 +1,6 @@
 package protocol
 
-// AroundMessage returns the messages before and after a message of a channel, and the message itself.
+// AroundMessage asks for the messages before and after a message of a channel, and the message itself.
 type AroundMessage struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
@@ -36,8 +36,10 @@ var MessageAround = DefineGranted[AroundMessage, PageGrant, AroundPage](Operatio
 
 // Around builds the JSON text of an AroundPage from messages that are JSON already.
 type Around struct {
-	In           Place
-	Older, Newer int64 // seqs of the oldest and the newest message of the page; 0: no more messages in that direction
+	In Place
+	// Older is the seq of the page's oldest message, where the next older page continues. It is 0 if there are no older
+	// messages. Newer is the same for the newest message and the next newer page.
+	Older, Newer int64
 
 	text []byte
 }

@@ -1,6 +1,6 @@
 package protocol
 
-// Place is a channel or a direct message group. Exactly one of the fields is set. The zero Place means "none".
+// Place is a channel or a direct message group. Only one of the fields is set. If neither is, the Place means "none".
 type Place struct {
 	Channel ChannelID `json:"c"`
 	Group   GroupID   `json:"g"`

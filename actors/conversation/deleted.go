@@ -10,8 +10,8 @@ import (
 // Messages refer to users, and to alias groups: lists of users that can be mentioned together. When a user or such a
 // group is deleted, Postgres removes the references from its rows. The functions in this file do the same in memory.
 
-// RemoveDeletedAuthor removes a deleted account from the messages in memory. If the account was merged into another, it
-// substitutes that account and publishes the messages. A plain removal needs no event: clients show unknown authors as deleted.
+// RemoveDeletedAuthor removes a deleted account from the messages in memory. If the account was merged, the other account takes
+// its place, and clients get each changed message. A plain removal needs no event: clients show unknown authors as deleted.
 func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDeleted) (out turn.Outcome, err error) {
 	isDeletedUser := func(id *protocol.UserID) bool { return id != nil && *id == deletion.User }
 	replaced := func(id *protocol.UserID) *protocol.UserID {
@@ -20,7 +20,7 @@ func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDelete
 		}
 		return id
 	}
-	for _, e := range s.byID {
+	for _, e := range s.byID { // all messages in memory
 		hasReacted := slices.ContainsFunc(e.reactions, func(r protocol.Reacted) bool { return r.User == deletion.User })
 		isMentioned := slices.ContainsFunc(e.msg.Spans, func(span protocol.Span) bool { return isDeletedUser(span.UserID) })
 		if !isDeletedUser(e.msg.AuthorID) && !isDeletedUser(e.msg.PinnedBy) && !hasReacted && !isMentioned {
@@ -38,7 +38,7 @@ func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDelete
 			out.Events = append(out.Events, s.updateEvents(t, e)...)
 		}
 	}
-	s.storage.pageCache.Clear() // any page may show the user
+	s.storage.pageCache.Clear() // the cached pages of messages from Postgres may still show the user
 	return out, nil
 }
 
@@ -72,6 +72,6 @@ func (s *State) removeDeletedAlias(_ turn.Turn, m *protocol.AliasDeleted) (turn.
 		}
 		s.replaceMessage(e, &msg, e.reactions)
 	}
-	s.storage.pageCache.Clear() // any page may show the group
+	s.storage.pageCache.Clear() // the cached pages may still show the group
 	return turn.Outcome{}, nil
 }

@@ -17,7 +17,7 @@ import (
 const mentionCount = 5
 
 // notices measures a message that mentions everybody in a channel of ten thousand members: how long
-// the server takes to store all notifications, and what it needs for that.
+// the server takes to store all notifications, and how many transactions and how much processor time and memory it needs.
 func notices(ctx context.Context, s *setup) {
 	progress("notices: mentioning everybody")
 	server := s.startServer(ctx)
@@ -37,7 +37,7 @@ func notices(ctx context.Context, s *setup) {
 	statsBefore := server.stats(ctx)
 	acks, stored := s.mentionEverybody(ctx, db, socket)
 	transactions := s.countTransactions(ctx) - transactionsBefore
-	cpu := server.cpuUsage().since(cpuBefore)
+	cpu := server.cpuUsage().since(cpuBefore) // in seconds
 	s.results.add(result{
 		name:  "@channel to 10,000: ms until all notifications are stored, p50",
 		value: medianMs(stored), base: medianMs(plainAcks), baseName: "ack of a plain message",
@@ -58,7 +58,8 @@ func (s *setup) mentionEverybody(ctx context.Context, db *pgx.Conn,
 	for sent := 1; sent <= mentionCount; sent++ {
 		start := time.Now()
 		acks = append(acks, timeMessage(ctx, socket, body))
-		for want := sent * (len(s.users) - 1); ; { // everybody but the author is notified
+		want := sent * (len(s.users) - 1) // each message so far notifies everybody but the author
+		for {
 			var unprocessed, notifications int // messages whose users are not notified yet, and stored notifications
 			check(db.QueryRow(ctx, "SELECT (SELECT count(*) FROM notice), (SELECT count(*) FROM notification)").
 				Scan(&unprocessed, &notifications))

@@ -8,8 +8,8 @@ import (
 // maxVideoBoxes is how many boxes VideoSize reads. Each may cause a request to the bucket that stores the video.
 const maxVideoBoxes = 64
 
-// Sizes in bytes of the track header, the box tkhd (ISO 14496-12, 8.3.2): version and flags, times and id, layer and
-// volume, and then a transformation matrix, the width and the height.
+// Sizes in bytes of the track header, the box tkhd (ISO 14496-12, 8.3.2). It has version and flags (4 bytes), times and
+// id (20 or 32), and layer and volume (16). Its tail follows: a transformation matrix, the width and the height.
 const (
 	trackHeaderTail = 36 + 4 + 4 // matrix, width, height
 	trackHeader     = 4 + 20 + 16 + trackHeaderTail
@@ -42,7 +42,8 @@ func VideoSize(in io.ReadSeeker) (width, height int, err error) {
 	return 0, 0, ErrFormat
 }
 
-// readBoxHeader returns the type of the next box, the size of its content, and the offset at which it ends.
+// readBoxHeader returns the type of the next box, the size of its content, and the offset at which it ends. A header
+// has 4 bytes for the size of the whole box, and 4 for the type. A long header continues with a size of 8 bytes.
 func readBoxHeader(in io.ReadSeeker) (kind string, size, end int64, err error) {
 	start, err := in.Seek(0, io.SeekCurrent)
 	if err != nil {
@@ -57,6 +58,7 @@ func readBoxHeader(in io.ReadSeeker) (kind string, size, end int64, err error) {
 		if _, err := io.ReadFull(in, b[boxHeader:]); err != nil {
 			return "", 0, 0, eofToFormat(err)
 		}
+		// The mask clears the two highest bits, so that the size cannot become negative.
 		total, header = int64(binary.BigEndian.Uint64(b[boxHeader:])&(1<<62-1)), longBoxHeader // #nosec G115 -- below 1<<62
 	}
 	if total < header || start > 1<<62-total { // the limit 1<<62 keeps start + total from overflowing
@@ -66,12 +68,13 @@ func readBoxHeader(in io.ReadSeeker) (kind string, size, end int64, err error) {
 }
 
 // trackSize returns the width and height with which a track is shown. Phones store upright videos
-// lying on their side, with a matrix that rotates them.
+// lying on their side, with a matrix that rotates them. tail is the end of the track header: 11 numbers of 4 bytes each.
 func trackSize(tail []byte) (width, height int) {
-	number := func(offset int) int { return int(binary.BigEndian.Uint32(tail[offset:])) }
-	width, height = number(36)>>16, number(40)>>16 // the integer parts of 16.16 fixed-point numbers
+	// Numbers 0 to 8 are the matrix, row by row. Number 9 is the width, and number 10 the height.
+	number := func(index int) int { return int(binary.BigEndian.Uint32(tail[4*index:])) }
+	width, height = number(9)>>16, number(10)>>16 // the integer parts of 16.16 fixed-point numbers
 	// A rotation by 90 degrees has zeros as the first two numbers on the diagonal of the 3 x 3 matrix.
-	if isRotated := number(0) == 0 && number(16) == 0; isRotated {
+	if isRotated := number(0) == 0 && number(4) == 0; isRotated {
 		width, height = height, width
 	}
 	return width, height

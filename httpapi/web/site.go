@@ -122,7 +122,7 @@ func (s *Site) serveOther(w http.ResponseWriter, r *http.Request, name string) {
 	http.ServeContent(w, r, name, info.ModTime(), content)
 }
 
-// ServePage sends the page of the client. noScript is HTML that browsers without scripts show. The slice connect lists
+// ServePage sends the page of the client. noScript is HTML that browsers without scripts show. The parameter connect lists
 // the addresses, besides this server, to which the client may connect.
 func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, noScript []byte, connect []string) {
 	content, _ := fs.ReadFile(s.files, page) // empty if the file was deleted while the server runs
@@ -132,6 +132,7 @@ func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, noScript []byte
 		return
 	}
 	w.Header().Set("Content-Security-Policy", policy(connect))
+	// The built-in page has an empty <noscript> element. Fill it.
 	content = bytes.Replace(content, []byte("<noscript>"), append([]byte("<noscript>"), noScript...), 1)
 	send(w, r, page, newFile(content)) // not cached like other files, because noScript can change
 }

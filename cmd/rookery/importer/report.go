@@ -18,12 +18,12 @@ const maxLocations = 3
 // report counts what has happened to the records of an import, or of one of its steps.
 type report map[Kind]*counts
 
-// counts is about the records of one kind. Each record counts once: as Added, as Known or in LeftOut. The keys of the
-// maps are the texts of the reasons.
+// counts is about the records of one kind. Each record counts once: as Added, as Known or in LeftOut. A change is a
+// repair of a record. The keys of the maps are the texts of the reasons.
 type counts struct {
 	Added         int64             `json:"added"`
 	Known         int64             `json:"known,omitempty"`   // were stored before this import
-	Changed       int64             `json:"changed,omitempty"` // records of Added that the core has repaired
+	Changed       int64             `json:"changed,omitempty"` // how many of the added records the core has repaired
 	Changes       map[string]reason `json:"changes,omitempty"` // by the core; a record may have several
 	LeftOut       map[string]reason `json:"leftOut,omitempty"`
 	SourceChanges map[string]reason `json:"sourceChanges,omitempty"` // by the source: see Output.Repaired
@@ -43,7 +43,8 @@ func (r report) of(kind Kind) *counts {
 	return r[kind]
 }
 
-// addReason counts records with a reason, and keeps some of their locations.
+// addReason adds count records to the reason with this text, and keeps some of their locations. It creates the map if
+// the map is nil.
 func addReason(to *map[string]reason, text string, count int64, locations ...string) {
 	if *to == nil {
 		*to = map[string]reason{}
@@ -162,8 +163,9 @@ func appendReasons(to []protocol.ImportReason, kind Kind, leftOut bool,
 	reasons map[string]reason) []protocol.ImportReason {
 	for _, text := range slices.Sorted(maps.Keys(reasons)) {
 		why := reasons[text]
+		locations := append([]string{}, why.Locations...) // never nil, so that clients get [] instead of null
 		to = append(to, protocol.ImportReason{
-			Kind: string(kind), LeftOut: leftOut, Text: text, Count: why.Count, Places: append([]string{}, why.Locations...),
+			Kind: string(kind), LeftOut: leftOut, Text: text, Count: why.Count, Places: locations,
 		})
 	}
 	return to

@@ -15,12 +15,13 @@ const shell = "view/app.tsx"
 
 var dynamicImport = regexp.MustCompile(`\bimport\("(\.[^"]+)"\)`)
 
-// fewChunks returns a plugin that bundles all scripts of the first page into one file.
+// fewChunks returns a plugin that bundles all scripts of the first page into one file. esbuild calls such files chunks.
+// client is the directory with the sources of the web client.
 //
 // By default, esbuild puts two modules into the same file only if the same entry points import them. A module that is
 // imported dynamically counts as an entry point, so the first page would load dozens of files. The plugin makes every
-// dynamically imported module import the shell. All modules of the shell are then imported by the same entry points, so
-// esbuild puts them into one file. At run time the extra import has no effect, because the shell is already loaded.
+// dynamically imported module import the shell. Then the same entry points import the shell and everything that it imports,
+// so esbuild puts these modules into one file. At run time the extra import has no effect: the shell is already loaded.
 func fewChunks(client string) (api.Plugin, error) {
 	isDynamic, err := findDynamicImports(client)
 	if err != nil {

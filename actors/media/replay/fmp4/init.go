@@ -33,18 +33,19 @@ func (i *Init) Bytes() []byte {
 	if i.Channels > 0 {
 		tracks = append(tracks, &track{number: audioTrack, rate: AudioRate, channels: i.Channels, aac: i.AAC})
 	}
-	var defaults [][]byte
+	var defaults [][]byte // content of the mvex box, which announces media segments: default values for each track's samples
 	for _, t := range tracks {
 		defaults = append(defaults, box(&mp4.Trex{TrackID: t.number, DefaultSampleDescriptionIndex: 1}))
 	}
-	const duration, dataOffset = 0, 0 // an initialisation segment has no samples
-	return append(rawBox("ftyp", []byte("iso6\x00\x00\x00\x00iso6mp41dashhlsf")), movie(tracks, duration, dataOffset, box(&mp4.Mvex{}, defaults...))...)
+	moov := movie(tracks, 0 /* duration */, 0 /* dataOffset */, box(&mp4.Mvex{}, defaults...)) // this segment has no samples
+	return append(rawBox("ftyp", []byte("iso6\x00\x00\x00\x00iso6mp41dashhlsf")), moov...)     // iso6, mp41, ...: standards
 }
 
 // movie encodes a moov box with the tracks and extraBoxes. duration is in VideoRate. dataOffset is where the samples start.
 func movie(tracks []*track, duration uint32, dataOffset int64, extraBoxes ...[]byte) []byte {
 	boxes := [][]byte{box(&mp4.Mvhd{
-		Timescale: VideoRate, DurationV0: duration, Rate: 0x10000, Volume: 0x100, Matrix: unityMatrix, NextTrackID: audioTrack + 1, // normal speed and volume
+		Timescale: VideoRate, DurationV0: duration, NextTrackID: audioTrack + 1,
+		Rate: 0x10000, Volume: 0x100, Matrix: unityMatrix, // normal speed, full volume, no rotation or scaling
 	})}
 	for _, t := range tracks {
 		boxes = append(boxes, t.box(dataOffset))
@@ -57,7 +58,8 @@ func ParseInit(b []byte) (Init, error) {
 	descriptions := mp4.BoxPath{mp4.BoxTypeMoov(), mp4.BoxTypeTrak(), mp4.BoxTypeMdia(), mp4.BoxTypeMinf(), mp4.BoxTypeStbl(), mp4.BoxTypeStsd()}
 	inDescriptions := func(path ...mp4.BoxType) mp4.BoxPath { return slices.Concat(descriptions, path) }
 	boxes, err := mp4.ExtractBoxesWithPayload(bytes.NewReader(b), nil /* not inside a box */, []mp4.BoxPath{
-		inDescriptions(mp4.BoxTypeAvc1(), mp4.BoxTypeAvcC()), inDescriptions(mp4.BoxTypeOpus()), inDescriptions(mp4.BoxTypeMp4a()), inDescriptions(mp4.BoxTypeMp4a(), mp4.BoxTypeEsds()),
+		inDescriptions(mp4.BoxTypeAvc1(), mp4.BoxTypeAvcC()), inDescriptions(mp4.BoxTypeOpus()), // H.264 and Opus
+		inDescriptions(mp4.BoxTypeMp4a()), inDescriptions(mp4.BoxTypeMp4a(), mp4.BoxTypeEsds()), // AAC and its configuration
 	})
 	var init Init
 	for _, found := range boxes { // none after an error

@@ -23,7 +23,7 @@ var (
 	errCompressed = errors.New("it contains nearly nothing but repetitions")
 )
 
-// openZip lists the files of a zip file.
+// openZip opens a zip file, adds its files to the archive, and sets a.open and a.close.
 func (a *Archive) openZip(name string, size int64) error {
 	file, err := os.Open(name)
 	if err != nil {
@@ -35,7 +35,9 @@ func (a *Archive) openZip(name string, size int64) error {
 		err = a.listZip(r, size)
 	}
 	if errors.Is(err, zip.ErrFormat) || errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) {
-		if err = a.rescue(file, size); err == nil { // the list is missing or damaged, but rescue has found files without it
+		// The list at the end is missing or damaged. rescue finds the files by the header in front of each one instead, and
+		// sets a.open and a.close itself.
+		if err = a.rescue(file, size); err == nil {
 			return nil
 		}
 	}
@@ -47,7 +49,8 @@ func (a *Archive) openZip(name string, size int64) error {
 	a.close = file.Close
 	a.open = func(f File) (io.ReadCloser, error) {
 		from := r.File[f.index]
-		if from.UncompressedSize64 > minBomb && from.UncompressedSize64/maxRatio > from.CompressedSize64 {
+		unpacked, packed := from.UncompressedSize64, from.CompressedSize64
+		if isBomb := unpacked > minBomb && unpacked/maxRatio > packed; isBomb {
 			return nil, errCompressed
 		}
 		return from.Open() // it returns at most UncompressedSize64 bytes
@@ -55,7 +58,7 @@ func (a *Archive) openZip(name string, size int64) error {
 	return nil
 }
 
-// listZip adds the files in a zip file to the list. size is that of the whole zip file.
+// listZip adds the files in a zip file to the archive. size is that of the whole zip file.
 func (a *Archive) listZip(r *zip.Reader, size int64) error {
 	if len(r.File) > maxFiles {
 		return errTooManyFiles
@@ -74,7 +77,7 @@ func (a *Archive) listZip(r *zip.Reader, size int64) error {
 			a.skip(f.Name, NotRegular)
 		case f.Flags&isEncrypted != 0:
 			a.skip(f.Name, "it is encrypted")
-		case f.UncompressedSize64 > 1<<62:
+		case f.UncompressedSize64 > 1<<62: // the size must fit into an int64
 			a.skip(f.Name, "its size is impossible")
 		default:
 			a.add(File{Name: f.Name, Size: int64(f.UncompressedSize64), index: i})

@@ -50,8 +50,8 @@ func (r *placeReader) addMessage(m *message) error {
 		return err
 	}
 	c := r.newContent(m, mentions)
-	hasContent := c.addAll(m)
-	r.contents.add(m.Type, hasContent)
+	hasContent := c.addAll(m)          // collects the text, files and extra of m in c
+	r.contents.add(m.Type, hasContent) // counts empty messages for reportUnreadable
 	if !hasContent {
 		r.out.LeaveOut(location, importer.KindMessage, "the export has no content of it, as for polls and buttons")
 		return nil
@@ -60,7 +60,7 @@ func (r *placeReader) addMessage(m *message) error {
 	if converted.Reactions, err = r.reactions(location, m); err != nil {
 		return err
 	}
-	r.recentMessages.add(m.ID, m.Author.shownName(), c.summary)
+	r.recentMessages.add(m.ID, m.Author.shownName(), c.summary) // so that later replies can quote m
 	if m.IsPinned {
 		r.pins.addMessage(m.ID, location)
 	}
@@ -70,8 +70,9 @@ func (r *placeReader) addMessage(m *message) error {
 			r.pins.addNotice(importer.Pin{Message: importer.Key(m.Reference.MessageID), User: author, At: converted.SentAt})
 		}
 	case "ThreadCreated":
-		// Every thread needs a first message in its channel, and this notice can stand in for a missing one. So the notice
-		// is held back until the whole channel is read. Then addThreadStarts passes it on, but only if it is needed.
+		// On this server, a thread belongs to a message of the channel, its first message. If the export lacks that message,
+		// this notice takes its place. So the notice is held back until the whole channel is read, and addThreadStarts passes
+		// it on only if it is needed. If the thread was not exported, the notice is an ordinary message.
 		if isHeld := r.holdThreadNotice(location, m.Reference, converted); isHeld {
 			return nil
 		}
@@ -90,14 +91,14 @@ func (r *placeReader) convertMessage(m *message, author importer.Key, c *content
 		c.extra.Name, converted.Avatar = m.Author.shownName(), r.messageAvatar(&m.Author)
 	}
 	c.extra.Bot = m.Author.IsBot
-	trimmedExtra := rules.FitExtra(c.extra) // shortened to the size limits; nil if it has nothing to show
-	if trimmedExtra != nil || len(c.pictures) > 0 {
-		converted.Extra = &c.extra // not trimmed: the core trims it after it has added the pictures
+	hasExtra := rules.FitExtra(c.extra) != nil // FitExtra shortens a copy to the limits, and returns nil if nothing remains
+	if hasExtra || len(c.pictures) > 0 {
+		converted.Extra = &c.extra // at full length: the core adds the pictures first and shortens the extra afterwards
 	}
 	if r.place.isDirect() {
 		converted.Conversation = r.place.destination()
 	} else {
-		converted.Channel = r.place.destination()
+		converted.Channel = r.place.destination() // for a thread, the channel into which it is imported
 	}
 	// On Discord, a thread has the same id as the message on which it was started.
 	isInThread := r.place.parent != ""
@@ -107,7 +108,7 @@ func (r *placeReader) convertMessage(m *message, author importer.Key, c *content
 	} else if startedThread := r.places[m.ID]; startedThread != nil {
 		startedThread.hasFirstMessage = true
 	}
-	if c.needsQuoteFromCore { // this package can quote only recent messages, and m replies to another one
+	if c.needsQuoteFromCore { // m is a reply, and the original is not among the recent messages that this package can quote
 		converted.ReplyTo = importer.Key(m.Reference.MessageID)
 	}
 	return converted
@@ -124,7 +125,8 @@ func (r *placeReader) messageAvatar(author *user) *importer.MessageAvatar {
 	return &importer.MessageAvatar{File: *picture, Community: importer.Key(r.place.guild.ID)}
 }
 
-// sentAt returns the time of a message. If the timestamp is invalid, it uses the time encoded in the id.
+// sentAt returns the time of a message. If the timestamp is invalid, before Discord's earliest time (2015) or far in the
+// future, sentAt uses the time encoded in the id.
 func sentAt(m *message) time.Time {
 	if t := parseTime(m.Timestamp); t.UnixMilli() >= discordEpoch && t.Year() < 2200 {
 		return t
@@ -154,7 +156,7 @@ func (r *placeReader) reactions(location string, m *message) (list []importer.Re
 	onInvalid := r.invalidElementReporter(m.ID, "a reaction")
 	eachOf(m.Reactions, maxReactions, onInvalid, func(exported reaction) {
 		emoji := exported.Emoji.Name
-		if exported.Emoji.ID != "" {
+		if isCustomEmoji := exported.Emoji.ID != ""; isCustomEmoji {
 			emoji = ":" + emoji + ":"
 		}
 		usersFound := 0
@@ -163,7 +165,8 @@ func (r *placeReader) reactions(location string, m *message) (list []importer.Re
 				return
 			}
 			var key importer.Key
-			if key, err = r.addUser(location, &u, true /* can read the place */); key != "" {
+			key, err = r.addUser(location, &u, true /* can read the place */)
+			if key != "" { // empty if the export does not identify the user
 				usersFound++
 				list = append(list, importer.Reaction{Emoji: emoji, User: key})
 			}
@@ -232,7 +235,7 @@ func (p *pins) addNotice(pin importer.Pin) {
 // addPins passes on the pinned messages.
 func (r *placeReader) addPins() error {
 	for _, id := range slices.Sorted(maps.Keys(r.pins.pinned)) {
-		pin := r.pins.notices[id]
+		pin := r.pins.notices[id] // without a notice, the user and the time stay unknown
 		pin.Message = importer.Key(id)
 		if err := r.out.Add(r.pins.pinned[id], pin); err != nil {
 			return err

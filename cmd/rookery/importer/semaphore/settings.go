@@ -13,6 +13,8 @@ import (
 // copySettings is the step that copies the settings of the old server. It changes nothing if this instance already has
 // users.
 func (s *source) copySettings(ctx context.Context, to *importer.Store) error {
+	// These checks repair values. oneOfOrFirst replaces an unknown word by the first one, and pastTime replaces an impossible
+	// time by that of the import. The arguments of intInRange are the minimum, the maximum and the default.
 	columns := []column{
 		{"name", nameOrDefault(maxName, "Semaphore Chat")}, {"description", textUpTo(maxText)},
 		{"registrationMode", oneOfOrFirst("INVITE_ONLY", "OPEN", "CLOSED")}, {"createdAt", pastTime},
@@ -25,7 +27,7 @@ func (s *source) copySettings(ctx context.Context, to *importer.Store) error {
 	return s.readBatches(ctx, s.selectTable(t)+` ORDER BY t."createdAt", t.id`, batchRows, func(rows [][]*string) error {
 		for _, values := range rows {
 			r := s.checkRow(t, to, values)
-			if r == nil {
+			if r == nil { // a check has refused the row, and checkRow has reported that
 				continue
 			}
 			if !isFirst {
@@ -65,7 +67,8 @@ func (s *source) replaceInstance(ctx context.Context, to *importer.Store, r *imp
 	}
 	return to.Do(ctx, func(tx pgx.Tx) error {
 		outcome, err := to.Import.ReplaceInstance(ctx, tx, settings)
-		r.Outcome, r.Reason = outcome, "this instance has users and keeps its own" // Reason counts only if r was refused
+		// After this function, Do adds r to the report. The report shows Reason only if the settings were refused.
+		r.Outcome, r.Reason = outcome, "this instance has users and keeps its own"
 		return err
 	}, importer.Rows{Rows: []*importer.Row{r}})
 }
