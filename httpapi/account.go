@@ -12,7 +12,7 @@ func (s *Server) changePassword(ctx context.Context, c *operationCall) (*loginRe
 	if _, err := s.perform(ctx, c, &protocol.AccountPassword.Operation); err != nil {
 		return nil, err
 	}
-	// The operation has ended the user's other sessions, so only the sockets of this session still have to be closed.
+	// The operation has closed the sockets of the user's other sessions. end is the message that closes those of this session.
 	end := sessionEnd("Password has been changed", c.caller.Session)
 	reply, err := s.startSessionAfterChange(ctx, c)
 	if err != nil { // there is no new session, but the password has changed and the old session has ended
@@ -20,12 +20,12 @@ func (s *Server) changePassword(ctx context.Context, c *operationCall) (*loginRe
 		return nil, err
 	}
 	end.HasNewLogin = true // the client connects again at once, so the user stays online
-	reply.ended = &end
+	reply.ended = &end     // the sockets close after the reply, because the client needs the new tokens to reconnect
 	return reply, nil
 }
 
-// startSessionAfterChange starts a session for the caller after changePassword. It checks the new password in the
-// request against the stored hash, because another request may have changed the password again.
+// startSessionAfterChange starts a session for the caller after changePassword. Another request may have changed
+// the password again since then. So the caller gets a session only if the password that they have set is still valid.
 func (s *Server) startSessionAfterChange(ctx context.Context, c *operationCall) (*loginReply, error) {
 	user := c.caller.UserID
 	// The operation normally ends the caller's old session. But during an upgrade it might have run on a node of the

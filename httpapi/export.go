@@ -14,7 +14,7 @@ import (
 const (
 	// exportTimeout limits an export, because it holds a database connection for as long as the client downloads.
 	exportTimeout = 10 * time.Minute
-	// maxExports is how many exports a node runs at the same time. Others wait.
+	// maxExports is how many exports a node runs at the same time. Others wait, and get errManyExports after 30 s.
 	maxExports = 2
 )
 
@@ -26,12 +26,13 @@ var (
 // exportAccount sends all stored data of the caller as a ZIP archive. It streams the archive while it reads the data,
 // so after an error the client receives only a part of the archive.
 func (s *Server) exportAccount(x *exchange) error {
-	release, err := s.exports.acquire(x.r.Context(), x.caller.UserID)
+	release, err := s.exports.acquire(x.r.Context(), x.caller.UserID) // enforces maxExports
 	if err != nil {
 		return err
 	}
 	defer release()
 	user, exportID := x.caller.UserID, protocol.AnyID(protocol.NewRandomID[struct{}]())
+	// A claim in Postgres limits each user to one export at a time, across all nodes.
 	claimed, err := s.cfg.DB.ClaimExport(x.r.Context(), user, exportID, protocol.InstantOf(s.now()), exportTimeout)
 	switch {
 	case err != nil:
@@ -66,7 +67,8 @@ func abortResponse() { panic(http.ErrAbortHandler) }
 func (s *Server) writeExport(x *exchange, user protocol.UserID) error {
 	ctx, cancel := context.WithTimeout(x.r.Context(), exportTimeout)
 	defer cancel()
-	archive := zip.NewWriter(&pacedWriter{w: x.w, rc: http.NewResponseController(x.w)})
+	response := &pacedWriter{w: x.w, rc: http.NewResponseController(x.w)} // its writes fail if the client is too slow
+	archive := zip.NewWriter(response)
 	create := func(file string) (io.Writer, error) {
 		return archive.CreateHeader(&zip.FileHeader{Name: file, Method: zip.Deflate, Modified: s.now().UTC()})
 	}

@@ -22,7 +22,8 @@ type ListChannelMembers struct {
 	// After is "<joinedAt>,<id>" of the last membership on the previous page, which is what the pattern checks. It is
 	// empty for the first page.
 	After string `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"`
-	Limit int    `query:"limit" json:"limit" rule:"queryWindow=1000"`
+	// Limit is the size of the page. 1000 is both the default and the maximum.
+	Limit int `query:"limit" json:"limit" rule:"queryWindow=1000"`
 }
 
 // ListChannelMemberships returns the private channels of a user. UserID must be the caller's own id.

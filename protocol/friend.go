@@ -71,12 +71,13 @@ type (
 	RemoveFriend AcceptFriend
 )
 
-// FriendshipUpdated is the payload of friendshipUpdated: the new relation between the receiver and another user.
+// FriendshipUpdated is the payload of the event friendshipUpdated. It describes the new relation between the user who
+// gets the event and another user.
 type FriendshipUpdated struct {
 	UserID       UserID       `json:"userId"` // the other user
 	FriendshipID FriendshipID `json:"friendshipId"`
 	Status       *string      `json:"status" enum:"PENDING,ACCEPTED"` // null: the friendship or the request has ended
-	Direction    *string      `json:"direction" enum:"sent,received"` // of a request, seen from the receiver
+	Direction    *string      `json:"direction" enum:"sent,received"` // of a request, seen from the user who gets the event
 }
 
 // MaxFriends is the largest number of friends, requests or blocked users in one reply.

@@ -33,7 +33,7 @@ type InviteCommunity struct {
 	ID          AnyID       `json:"id"` // of this entry
 	InviteID    InviteID    `json:"inviteId"`
 	CommunityID CommunityID `json:"communityId"`
-	Community   *InvitedTo  `json:"community,omitempty" cbor:"-"` // only in the answer of InvitePublic, while the invite is open
+	Community   *InvitedTo  `json:"community,omitempty" cbor:"-"` // only in the answer of InvitePublic, for a usable invite
 }
 
 // InvitedTo is what the holder of an invite sees of a community before joining it.
@@ -61,7 +61,8 @@ type InviteUsage struct {
 	UsedAt   Instant  `json:"usedAt"`
 }
 
-// CreateInvite creates an invite.
+// CreateInvite creates an invite. ValidUntil is a date as text, or milliseconds since 1970. A date without a time means
+// the end of that day.
 type CreateInvite struct {
 	ID InviteID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 
@@ -97,12 +98,12 @@ type CreateCommunityInvite struct {
 	ValidUntil  *Instant    `json:"validUntil" rule:"optional,jsDate,endOfDay"`
 }
 
-// ListCommunityInvites returns the invites to a community that the caller has created.
+// ListCommunityInvites returns the caller's own invites to a community.
 type ListCommunityInvites struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
-// DeleteCommunityInvite deletes an invite to a community that the caller has created.
+// DeleteCommunityInvite deletes one of the caller's own invites to a community.
 type DeleteCommunityInvite struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Code        string      `path:"code" json:"code" rule:"trim"`

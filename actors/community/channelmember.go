@@ -24,7 +24,7 @@ var (
 )
 
 func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (turn.Outcome, error) {
-	c, err := s.accessibleChannel(t.Caller, req.ChannelID)
+	c, err := s.accessibleChannel(t.Caller, req.ChannelID) // fails unless the caller may access the channel
 	switch {
 	case err != nil:
 		return turn.Outcome{}, err
@@ -43,13 +43,13 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 		return s.db.AddChannelMember(ctx, t.Owner, m)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.recordPrivateMember(c.ID, m.UserID)
-		// next ignores errUnacknowledged: at worst, the channel refuses the new member for a few more seconds.
-		next := func(turn.Turn, error) (turn.Outcome, error) { return s.channelMemberAdded(m), nil }
-		return s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{m.UserID}, next)
+		// Go on even if the channel does not acknowledge. At worst, it refuses the new member for a few more seconds.
+		afterInvalidating := func(turn.Turn, error) (turn.Outcome, error) { return s.channelMemberAdded(m), nil }
+		return s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{m.UserID}, afterInvalidating)
 	})
 }
 
-// channelMemberAdded publishes a private channel to its new member, whose sockets join the room if they may read.
+// channelMemberAdded sends channelCreated to a new member. The member's sockets join the room only if the member may read.
 func (s *State) channelMemberAdded(m protocol.ChannelMembership) turn.Outcome {
 	c, exists := s.channelByID(m.ChannelID)
 	switch {
@@ -69,6 +69,7 @@ func (s *State) refuseNonMember(user protocol.UserID, errNonMember error) (turn.
 	return refuseDependingOn(exists, errNonMember, errNoUser)
 }
 
+// refuseDependingOn always refuses the request. The result of a query decides which error the caller gets.
 func refuseDependingOn(query func(context.Context) (bool, error), errIfTrue, errIfFalse error) (turn.Outcome, error) {
 	return turn.CommitThen(func(ctx context.Context) error {
 		isTrue, err := query(ctx)
@@ -117,8 +118,8 @@ func (s *State) leaveChannel(t turn.Turn, req protocol.LeaveChannel) (turn.Outco
 	if !exists {
 		return turn.Outcome{}, errNoChannel
 	}
-	if !s.privateMembers[c.ID][user] && !s.roster.has(user) {
-		return turn.Outcome{}, errNoChannelMember // other errors would tell outsiders whether the channel is private
+	if isOutsider := !s.privateMembers[c.ID][user] && !s.roster.has(user); isOutsider {
+		return turn.Outcome{}, errNoChannelMember // for public channels too, so outsiders cannot learn which are private
 	}
 	return s.endChannelMembership(t, user, c)
 }
@@ -153,7 +154,7 @@ func (s *State) channelMemberRemoved(id protocol.ChannelID, user protocol.UserID
 	return askUserThenReply(user, &protocol.ChannelClosed{Community: s.id, Channel: id}, nil /* empty reply */, err), nil
 }
 
-// maxObservers bounds the result of observerTopics. Further observers see a change when they reload their channels.
+// maxObservers limits how many users observerTopics selects. The others see a change when they reload their channels.
 const maxObservers = 1024
 
 func (s *State) channelEvent(name string, c protocol.Channel) protocol.Event {
@@ -178,18 +179,18 @@ func (s *State) observerTopics(c protocol.Channel) []protocol.Topic {
 			topics = append(topics, protocol.UserTopic(u))
 		}
 	}
-	for u, set := range s.roster.members {
-		if set.actions.Has(protocol.ActionUpdateChannel) && !s.canAccess(c, u) && len(topics) < maxObservers {
+	for u, roles := range s.roster.members {
+		if roles.actions.Has(protocol.ActionUpdateChannel) && !s.canAccess(c, u) && len(topics) < maxObservers {
 			topics = append(topics, protocol.UserTopic(u))
 		}
 	}
 	return topics
 }
 
-// channelMadePrivate updates the state after a public channel became private. Its non-members get channelDeleted.
+// channelMadePrivate records the members of a channel that has just become private. Everybody else gets channelDeleted.
 func (s *State) channelMadePrivate(t turn.Turn, c protocol.Channel, members []protocol.UserID) (turn.Outcome, error) {
 	room := protocol.ChannelTopic(c.ID)
-	var remaining []protocol.UserID
+	var remaining []protocol.UserID // whose sockets stay in the room
 	for _, u := range members {
 		s.recordPrivateMember(c.ID, u)
 		if s.roster.has(u) {
@@ -200,17 +201,17 @@ func (s *State) channelMadePrivate(t turn.Turn, c protocol.Channel, members []pr
 	deleted.Without = room // not for the sockets that remain in the room
 	// In this order, because the clients of observers get both events: they remove the channel and then add it again.
 	events := []protocol.Event{deleted, s.channelEvent("channelUpdated", c)}
-	success := turn.Outcome{Reply: &c}
-	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, replyIfAcknowledged(success), events...)
+	afterInvalidating := replyIfAcknowledged(turn.Outcome{Reply: &c}) // only the reply waits for the channel, not the events
+	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, afterInvalidating, events...)
 	out.MoveSockets = []protocol.MoveSockets{{ // sent before the events
 		SocketsOf: protocol.CommunityTopic(s.id), Leave: []protocol.Topic{room}, Except: remaining,
 	}}
 	return out, err
 }
 
-// channelMadePublic updates the state after a private channel became public, and adds all readers to its room. It
-// publishes the change when the channel's actor has dropped the cached rights, or else after invalidationTimeout. In
-// the second case, the actor may refuse the new users for a few more seconds.
+// channelMadePublic updates the state after a private channel became public. All members who may read join its room.
+// Before it publishes the change, it waits up to 15 s for the channel's actor to drop the cached rights. If that actor
+// does not answer in time, it may refuse the new users for a few more seconds.
 func (s *State) channelMadePublic(t turn.Turn, c protocol.Channel) (turn.Outcome, error) {
 	delete(s.privateMembers, c.ID)
 	publish := func(turn.Turn, error) (turn.Outcome, error) { return s.publishChannelMadePublic(c), nil }

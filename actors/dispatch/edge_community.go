@@ -11,16 +11,16 @@ import (
 
 func (d *Dispatcher) listInvites(c command[protocol.None]) ([]protocol.Invite, error) {
 	if c.Caller.Owner {
-		return d.cfg.DB.Invites(c, protocol.UserID{}) // zero: of all users
+		return d.cfg.DB.Invites(c, protocol.UserID{}) // the zero id selects the invites of all users
 	}
 	return d.cfg.DB.Invites(c, c.Caller.UserID)
 }
 
 // publicInvite returns an invite to anybody who has its code. A valid invite also describes the communities that it leads
-// to. Only members may read a community's avatar, so AvatarLink is signed with the permissions of the invite's creator.
+// to. Only members may read a community's avatar, so AvatarLink is a signed link in the name of the invite's creator.
 func (d *Dispatcher) publicInvite(c command[protocol.GetInvite]) (protocol.Invite, error) {
 	invite, err := d.cfg.DB.InvitePublic(c, c.Req.Code)
-	isValid := invite.IsOpen(now())
+	isValid := invite.IsOpen(now()) // after an error the invite is empty, so the loop does nothing
 	for i := range invite.DefaultCommunities {
 		community := invite.DefaultCommunities[i].Community
 		if !isValid {
@@ -44,12 +44,12 @@ func (d *Dispatcher) communityInvites(c command[protocol.ListCommunityInvites], 
 // that have banned the caller. Repeated requests count as one use of the invite.
 func (d *Dispatcher) acceptInvite(c command[protocol.AcceptInvite]) (protocol.AcceptedInvite, error) {
 	accepted := protocol.AcceptedInvite{CommunityIDs: []protocol.CommunityID{}}
-	communities, err := d.cfg.DB.AcceptInvite(c, c.Req.Code, c.Caller.UserID, now())
+	communities, err := d.cfg.DB.AcceptInvite(c, c.Req.Code, c.Caller.UserID, now()) // checks bans, and counts the use
 	if err != nil {
 		return accepted, err
 	}
 	for _, community := range communities {
-		if !community.IsMember {
+		if !community.IsMember { // the caller has not joined it yet
 			if err := d.admit(c, community.ID, c.Caller.UserID); err != nil {
 				return accepted, err
 			}

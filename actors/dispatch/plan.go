@@ -43,7 +43,7 @@ type plan struct {
 
 	// Indexes in fields; -1 when the operation has no such field.
 	keyField   int // the field with the id from which locate finds the actor
-	groupField int // the field with a group's id; that group gets the command if the request lacks the key field
+	groupField int // the field directMessageGroupId, which a request may send instead of the key field channelId
 
 	newIDField int // index in the request type of the id that decode generates for a new row; -1: none
 }
@@ -54,7 +54,7 @@ type field struct {
 	query     string // name of the query parameter; empty: not in the query
 	index     int    // in the request type
 	rules     *ruleSet
-	queryText bool // a string in the query: sockets may send a JSON boolean or number instead
+	queryText bool // a query parameter of type string; a socket sends it in the body, maybe as a boolean or number
 	patch     bool // a protocol.Patch, which distinguishes null from a missing field
 	set       setter
 }
@@ -65,14 +65,14 @@ func newPlan(op *protocol.Operation) *plan {
 		op: op, deadline: defaultDeadline, command: op.Command(),
 		byName: map[string]int{}, keyField: -1, groupField: -1, newIDField: -1,
 	}
-	writesToPlace := (op.Home == protocol.KindChannel || op.Home == protocol.KindDM) && op.Method != "GET"
+	writesToPlace := (op.Home == protocol.KindChannel || op.Home == protocol.KindDM) && op.Method != "GET" // Home: kind of actor
 	if writesToPlace || slowOperations[op.Name] {
 		p.deadline = longDeadline
 	}
 	p.idField, p.callerField = fieldIndex(p.command, "ID"), fieldIndex(p.command, "Caller")
 	p.reqField, p.invalidField = fieldIndex(p.command, "Req"), fieldIndex(p.command, "Invalid")
 	p.compile(op.Request())
-	keyIsField := !strings.HasPrefix(string(op.Key), "@") // otherwise it is a constant such as protocol.KeyCaller
+	keyIsField := !strings.HasPrefix(string(op.Key), "@") // Key names a request field, or is a constant such as "@caller"
 	if op.Home != protocol.KindEdge && keyIsField && p.keyField < 0 {
 		panic(fmt.Sprintf("dispatch: %s has no field %q", op.Name, op.Key))
 	}
@@ -153,7 +153,8 @@ func (p *plan) decode(caller protocol.Caller, in protocol.Input) decoded {
 	*cmd.Field(p.invalidField).Addr().Interface().(**protocol.Error) = result.fault
 	if p.newIDField >= 0 {
 		result.newID = protocol.AnyID(protocol.NewID[struct{}]())
-		req.Field(p.newIDField).Set(reflect.ValueOf([16]byte(result.newID)).Convert(req.Field(p.newIDField).Type()))
+		dst := req.Field(p.newIDField) // has a specific id type, such as protocol.InviteID
+		dst.Set(reflect.ValueOf([16]byte(result.newID)).Convert(dst.Type()))
 	}
 	return result
 }
@@ -168,7 +169,7 @@ func (f *field) decode(v value, dst reflect.Value, all *faults) {
 		all.fields = append(all.fields, failed...)
 		return
 	}
-	// gjson gives a missing field the type Null, too. Only an explicit null in a Patch counts: it deletes the stored value.
+	// Null and missing fields both have the type Null, and are skipped. But a null sent for a Patch deletes the stored value.
 	hasValue := v.Type != gjson.Null || (v.Exists() && f.patch)
 	if hasValue && !f.set(dst, v) {
 		all.fields = append(all.fields, protocol.FieldError{Field: f.name, Rule: "isValid", Message: f.name + " is not valid"})
@@ -221,7 +222,7 @@ func (f *field) convert(v value, all *faults) (converted value, ok bool) {
 	case strings.IndexByte(v.Str, 0) >= 0:
 		all.parameter = errNUL
 		return v, false
-	case f.rules.pathUUID && !isID(v):
+	case f.rules.pathUUID && !isID(v): // pathUUID refuses a malformed id in the path, whereas pathID tolerates it
 		all.parameter = protocol.ErrBadPathUUID
 		return v, false
 	case f.rules.pathID && !isID(v), f.rules.queryUUID && isBlank(v): // not an error: the field keeps the zero id
@@ -229,7 +230,7 @@ func (f *field) convert(v value, all *faults) (converted value, ok bool) {
 	case f.rules.queryUUID && !isID(v):
 		all.parameter = protocol.ErrBadUUIDInQuery
 		return v, false
-	case f.rules.queryInt != nil:
+	case f.rules.queryInt != nil: // the field is an integer in the query
 		n, isValid := f.rules.queryInt.read(v)
 		if !isValid {
 			all.parameter = protocol.ErrBadQueryInt
@@ -237,7 +238,7 @@ func (f *field) convert(v value, all *faults) (converted value, ok bool) {
 		return value{Type: gjson.Number, Num: n}, true
 	case f.rules.numeric:
 		return parseNumericText(v), true
-	case f.rules.endOfDay:
+	case f.rules.endOfDay: // a date without a time means the end of that day
 		return endOfDay(v), true
 	}
 	return v, true

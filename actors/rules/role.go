@@ -48,7 +48,7 @@ func newDefaultRole(at protocol.Instant, name, actions string) protocol.Role {
 }
 
 // DefaultCommunityRoles returns the roles of a new community. The first one is Community Admin, which the founder gets.
-// No default role of a community has BAN_USER: only an instance owner can first grant it.
+// No default role of a community has BAN_USER. So no member has it until an instance owner grants it.
 func DefaultCommunityRoles(at protocol.Instant) []protocol.Role {
 	return []protocol.Role{
 		newDefaultRole(at, RoleCommunityAdmin, "UPDATE_COMMUNITY DELETE_COMMUNITY READ_COMMUNITY "+adminAndCreatorActions),
@@ -93,8 +93,9 @@ func CheckInstanceActions(actions, before []string) error {
 // CheckRoleAssignment returns an error if the caller may not assign or remove an instance role. The caller needs
 // every action of that role. callerRoles are the caller's own instance roles.
 //
-// One exception lets Instance Admins assign all default roles: they do not need the actions that DefaultInstanceRoles gives
-// to that role but not to Instance Admin, such as UNBAN_USER of User Manager. Later edits of roles do not widen the exception.
+// There is one exception, so that Instance Admins can assign all default roles. For example, User Manager has UNBAN_USER,
+// which Instance Admin lacks, but an Instance Admin may still assign User Manager. The exception covers only the differences
+// between the roles as DefaultInstanceRoles defines them. Later edits of roles do not widen it.
 func CheckRoleAssignment(isInstanceOwner bool, callerRoles []protocol.Role, role protocol.Role) error {
 	actions := actionsOf(callerRoles...)
 	isInstanceAdmin := func(r protocol.Role) bool { return r.IsDefault && r.Name == RoleInstanceAdmin }
@@ -116,8 +117,8 @@ func CheckRoleAssignment(isInstanceOwner bool, callerRoles []protocol.Role, role
 func CheckAccountChange(isInstanceOwner bool, callerRoles, accountRoles []protocol.Role) error {
 	for _, r := range accountRoles {
 		if CheckRoleAssignment(isInstanceOwner, callerRoles, r) != nil {
-			return protocol.Forbidden("Cannot change a user who has permissions that you do not have: " +
-				strings.Join((actionsOf(accountRoles...)&^actionsOf(callerRoles...)).Names(), ", "))
+			missing := strings.Join((actionsOf(accountRoles...) &^ actionsOf(callerRoles...)).Names(), ", ")
+			return protocol.Forbidden("Cannot change a user who has permissions that you do not have: " + missing)
 		}
 	}
 	return nil

@@ -16,7 +16,7 @@ type Socket struct {
 	inbound         *inbound     // the incomplete message, or nil; only the reading goroutine uses it
 	incompleteSince atomic.Int64 // Now() when the incomplete message began; 0 for none
 
-	mu           sync.Mutex // guards the fields below, except the constant framing and maxMessage
+	mu           sync.Mutex // guards the fields below, except framing and maxMessage, which never change
 	closeErr     error      // why the socket closes
 	queue        *queue     // frames that wait; nil for none
 	lastWrite    int64      // Now() of the last write of events; replies and pings do not count
@@ -35,7 +35,7 @@ type flag uint16
 const (
 	blocked           flag = 1 << iota // new frames wait: the send buffer is full, or the writing goroutine runs
 	flushPromised                      // a Sender will flush the socket within a tick
-	lateFlushPromised                  // PushLater queued an event; its caller will soon flush the socket
+	lateFlushPromised                  // an event waits to be written with the next reply, or by a flush soon (PushLater)
 	paused                             // Pause was called
 	tooManyReplies                     // the socket reads no requests until its replies are written
 	readDisarmed                       // epoll does not report readable data
@@ -45,7 +45,7 @@ const (
 	writeShut                          // all frames are written and the write side is shut down
 	closeReported                      // OnClose was called
 	released                           // the descriptor is closed
-	withoutOffsets                     // see Options.NoOffsets
+	withoutOffsets                     // Socket.IO events omit their offset, which only clients that resume need
 	reactionCounts                     // see UseReactionCounts
 )
 
@@ -55,14 +55,14 @@ func (s *Socket) isAny(flags flag) bool { return s.flags&flags != 0 }
 // longAgo is the lastWrite of a new socket, which makes it quiet. The time since then must not overflow an int64.
 const longAgo = math.MinInt64 / 2
 
-// UseReactionCounts shortens later events: a reaction has the number of users who reacted, and only the first ten ids.
+// UseReactionCounts shortens the reactions in all further events: each names only its first ten users, and has their total.
 func (s *Socket) UseReactionCounts() {
 	s.mu.Lock()
 	s.flags |= reactionCounts
 	s.mu.Unlock()
 }
 
-// Pause stops OnMessage after the current message, until Resume. A fast sender then has to wait.
+// Pause stops the calls of OnMessage after the current message, until Resume. A peer that keeps sending then has to wait.
 func (s *Socket) Pause() {
 	s.mu.Lock()
 	s.flags |= paused
@@ -85,5 +85,5 @@ func (s *Socket) endPause(reason flag) {
 	if s.incompleteSince.Load() != 0 {
 		s.incompleteSince.Store(Now()) // restarts the message's timeout: the peer could not complete it during the pause
 	}
-	s.makeReaderCheckFlags()
+	s.makeReaderCheckFlags() // the reading goroutine continues, unless the other flag is still set
 }

@@ -59,10 +59,12 @@ func (r result) verdict() string {
 	if r.goal.forRatio {
 		measured = r.ratio()
 	}
+	isTooHigh := r.goal.isUpper && measured > r.goal.limit
+	isTooLow := !r.goal.isUpper && measured < r.goal.limit
 	switch {
 	case r.goal.limit == 0:
 		return "-"
-	case r.goal.isUpper && measured > r.goal.limit, !r.goal.isUpper && measured < r.goal.limit:
+	case isTooHigh, isTooLow:
 		return "short"
 	default:
 		return "PASS"
@@ -79,21 +81,21 @@ func (t *resultTable) add(row result) {
 
 // medians returns a table with one row for each name. If a name was measured several times, its row is the one with the
 // median value, and its note begins with the range of all values.
-func (t *resultTable) medians() (medians resultTable) {
-	for _, first := range *t {
-		if medians.find(first.name) != nil {
+func (t *resultTable) medians() (merged resultTable) {
+	for _, row := range *t {
+		if merged.find(row.name) != nil { // an earlier row had this name
 			continue
 		}
-		runs := slices.DeleteFunc(slices.Clone(*t), func(r result) bool { return r.name != first.name })
+		runs := slices.DeleteFunc(slices.Clone(*t), func(r result) bool { return r.name != row.name })
 		slices.SortFunc(runs, func(a, b result) int { return cmp.Compare(a.value, b.value) })
 		median := runs[len(runs)/2]
 		if len(runs) > 1 {
 			lowest, highest := formatNumber(runs[0].value), formatNumber(runs[len(runs)-1].value)
 			median.note = strings.TrimSuffix(fmt.Sprintf("%s to %s; %s", lowest, highest, median.note), "; ")
 		}
-		medians = append(medians, median)
+		merged = append(merged, median)
 	}
-	return medians
+	return merged
 }
 
 // find returns the first row with a name, or nil.
@@ -105,7 +107,7 @@ func (t *resultTable) find(name string) *result {
 }
 
 // replaceBases makes the results of another build of the server the base of each row. It removes the goals, because
-// some of them are ratios to the former base.
+// some of them are ratios to the former base. binary is the path of the other build.
 func (t *resultTable) replaceBases(other resultTable, binary string) {
 	for i := range *t {
 		row := &(*t)[i]
@@ -115,7 +117,7 @@ func (t *resultTable) replaceBases(other resultTable, binary string) {
 	}
 }
 
-// summary returns the numbers of the result for progress.
+// summary returns the numbers of the result, for the line that add prints while bench is still running.
 func (r result) summary() string {
 	if r.base == 0 {
 		return formatNumber(r.value)
@@ -142,7 +144,7 @@ func (t *resultTable) print(w io.Writer) {
 	if len(*t) == 0 {
 		return
 	}
-	load, _ := os.ReadFile("/proc/loadavg")
+	load, _ := os.ReadFile("/proc/loadavg") // its first 14 characters are three averages, such as "0.52 0.58 0.59"
 	fmt.Fprintf(w, "\nload average %.14s; others: processors that unrelated programs used\n\n", load)
 	fmt.Fprintf(w, "%-88s %9s %9s %7s %10s %6s %6s\n", "", "base", "Rookery", "ratio", "goal", "", "others")
 	for _, row := range *t {

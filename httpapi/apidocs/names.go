@@ -5,13 +5,15 @@ import "strings"
 // Generated clients take the names of functions and types from the document. The names in this file
 // are in use and must not change. All others are derived from the names of operations and Go types.
 
-// operationID returns the id of an operation in the document, for example "UserController_getProfile".
+// operationID returns the id of an operation in the document, for example "UserController_getProfile". "User" is the
+// tag, which names a group of operations. "getProfile" is the method: a function name, not an HTTP method.
 func operationID(operation string) string {
 	for tag, names := range methods {
 		if method := names[operation]; method != "" {
 			return tag + controller + method
 		}
 	}
+	// Without an entry in the table methods, "noun.verb" becomes "NounController_verb".
 	noun, verb, _ := strings.Cut(operation, ".")
 	return strings.ToUpper(noun[:1]) + noun[1:] + controller + verb
 }

@@ -19,7 +19,7 @@ type Chore struct {
 	// Name has the form noun.verb. It is stored with each job, as its kind.
 	Name string
 	// Schedule has the five fields of a crontab line, in the local time of the server. A chore must run at least once a
-	// day: the queue forgets completed jobs after three days, and would then repeat the last one.
+	// day. The queue forgets completed jobs after three days, so it could repeat the last job of a rarer chore.
 	Schedule string
 	// Do does one step of at most a few seconds. The same step may run twice, also on two nodes at the same time.
 	Do stepFunc
@@ -55,9 +55,9 @@ const purgeLimit = 2000
 func Chores(db *persistence.DB) []Chore {
 	return []Chore{
 		{"session.sweep", "0 6 * * *", singleStep(db.SweepSessions)},
-		{"secret.sweep", "10 * * * *", singleStep(db.SweepSecrets)},
-		{"lease.sweep", "30 4 * * *", db.SweepLeases},
-		{"notice.sweep", "15 * * * *", db.SweepNotices}, // messages whose notifications still fail after a day
+		{"secret.sweep", "10 * * * *", singleStep(db.SweepSecrets)}, // expired secrets, such as set-up tokens
+		{"lease.sweep", "30 4 * * *", db.SweepLeases},               // ownership records of deleted users, channels and so on
+		{"notice.sweep", "15 * * * *", db.SweepNotices},             // messages whose notifications still fail after a day
 		{"notification.expire", "35 * * * *", db.SweepOldNotifications},
 		{"notification.sweep", "45 * * * *", walk(db.SweepNotifications)}, // trims users who have too many
 		{"push.sweep", "*/10 * * * *", sweepPushes(db)},
@@ -71,7 +71,7 @@ func Chores(db *persistence.DB) []Chore {
 			return false, err
 		}},
 		{"community.purge", "* * * * *", func(ctx context.Context, _ protocol.Instant) (bool, error) {
-			return db.PurgeDeleted(ctx, purgeLimit)
+			return db.PurgeDeleted(ctx, purgeLimit) // the rows of deleted threads, channels, groups and communities
 		}},
 		{"search.index", "* * * * *", db.IndexMessages},
 		{"search.sweep", "20 3 * * *", func(ctx context.Context, _ protocol.Instant) (bool, error) {
@@ -94,15 +94,15 @@ func FileChores(db *persistence.DB, blobs *persistence.Blobs) []Chore {
 // last ID it saw, or the zero ID at the end. The position is only in memory, so another node starts from the top.
 func walk[ID comparable](step func(ctx context.Context, now protocol.Instant, after ID) (ID, error)) stepFunc {
 	var mu sync.Mutex
-	var last, none ID // none stays zero
+	var position, zeroID ID
 	return func(ctx context.Context, now protocol.Instant) (bool, error) {
 		mu.Lock()
 		defer mu.Unlock()
-		next, err := step(ctx, now, last)
+		next, err := step(ctx, now, position)
 		if err == nil {
-			last = next
+			position = next
 		}
-		return last != none, err
+		return position != zeroID, err
 	}
 }
 
@@ -126,11 +126,10 @@ func MeasureFiles(
 			width, height := 0, 0
 			content, err := blobs.Open(ctx, f.File.StorageType, f.Path, 0, f.File.Size) // 0: from the start
 			isUnreadable := errors.Is(err, persistence.ErrNoBlob) || errors.Is(err, protocol.ErrFileUnsupported)
-			switch {
-			case err == nil:
+			if err == nil {
 				width, height = measure(&f.File, content)
 				content.Close()
-			case !isUnreadable: // an unreadable file gets the size 0 x 0
+			} else if !isUnreadable { // any other error ends the step, whereas an unreadable file gets the size 0 x 0
 				return false, err
 			}
 			if ctx.Err() != nil { // measure may have read only a part of the file

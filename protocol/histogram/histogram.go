@@ -25,7 +25,7 @@ func New(bounds ...int64) *Histogram {
 	return &Histogram{bounds: bounds, counts: make([]atomic.Uint64, len(bounds)+1)}
 }
 
-// NewTimes returns a histogram of times in nanoseconds, from 100 µs to 10 s.
+// NewTimes returns a histogram of times in nanoseconds, with the bounds 100 µs, 250 µs, 500 µs, 1 ms and so on to 10 s.
 func NewTimes() *Histogram {
 	var bounds []int64
 	for unit := 100 * time.Microsecond; unit <= time.Second; unit *= 10 {

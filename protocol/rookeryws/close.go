@@ -15,7 +15,7 @@ const (
 	MaxFrame     = 64 << 10         // largest frame from a client, in bytes; a larger one closes the socket with CloseBadFrame
 	HelloTimeout = 10 * time.Second // without a hello in this time, the server closes the socket with CloseNoHello
 	MaxFocus     = 20               // channels in focus
-	MaxResumeAt  = 1000             // positions in Resume.At
+	MaxResumeAt  = 1000             // stream positions in the field "at" of a hello that resumes
 	MaxOp        = 64               // bytes of an operation name
 	MaxWindow    = 100              // members in a window
 )
@@ -49,8 +49,8 @@ var closeReasons = map[ws.StatusCode]string{
 // CloseReason returns the reason that the server sends with a close code, and "" for codes that it does not send.
 func CloseReason(code ws.StatusCode) string { return closeReasons[code] }
 
-// DrainReason returns the reason for CloseGoingAway, when a node drains before it stops. It
-// contains the time that the client should wait before it reconnects.
+// DrainReason returns the reason for CloseGoingAway, which a node sends to move its clients away before it stops. The
+// reason contains the time that the client should wait before it reconnects.
 func DrainReason(retryAfter time.Duration) string {
 	return `{"retryAfterMs":` + strconv.FormatInt(retryAfter.Milliseconds(), 10) + `}`
 }

@@ -30,7 +30,7 @@ const (
 func (e *Egress) resume() error {
 	if n := len(e.Buffer.segments); n > 0 {
 		e.converter = newTransportConverter(e.Buffer.segments[n-1].end())
-		e.converter.afterGap = true
+		e.converter.afterGap = true // the converter treats the time between the two processes as a gap
 	}
 	names, _, err := e.listedSegments()
 	if err != nil {
@@ -59,16 +59,16 @@ func (e *Egress) importSegments() error {
 			e.failedAttempts = 0
 		} else {
 			e.failedAttempts++
-			isRetryable := errors.Is(err, fs.ErrNotExist) || errors.Is(err, ErrTransport)
+			isRetryable := errors.Is(err, fs.ErrNotExist) || errors.Is(err, ErrTransport) // missing, or unusable MPEG-TS
 			if !isRetryable || e.failedAttempts == failAfter {
 				return err
 			}
-			if e.failedAttempts%skipAfter != 0 { // the count continues across skipped segments
+			if mustSkip := e.failedAttempts%skipAfter == 0; !mustSkip { // skipping does not reset the count: skip at 5 and 10
 				return nil // the next call tries the segment again
 			}
 			e.cfg.Log.Warn("a recording has a gap: a segment of LiveKit Egress is missing or unusable", "recording", e.dir, "segment", name, "error", err)
 		}
-		e.converter.afterGap = err != nil // the segment was skipped
+		e.converter.afterGap = err != nil // true if we skip this segment, which leaves a gap
 		e.imported[name] = true
 		_ = os.Remove(filepath.Join(e.dir, name)) // if this fails, the file is deleted with the recording
 	}
@@ -88,11 +88,11 @@ func (e *Egress) importSegment(name string, began time.Time) error {
 	if stat.Size() > maxSegmentSize {
 		return fmt.Errorf("%w: %d bytes", ErrTransport, stat.Size())
 	}
-	p, err := e.converter.convert(bufio.NewReaderSize(file, 64<<10), began)
+	segment, err := e.converter.convert(bufio.NewReaderSize(file, 64<<10), began)
 	if err != nil {
 		return err
 	}
-	return e.addSegment(p)
+	return e.addSegment(segment)
 }
 
 // listedSegments returns the names of all complete segments in order, and when they began.

@@ -58,7 +58,7 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the configuration: %w", err)
 	}
-	if err := conf.ValidateKeys(); err != nil {
+	if err := conf.ValidateKeys(); err != nil { // LiveKit's API keys
 		return nil, fmt.Errorf("read the keys: %w", err)
 	}
 	stunSocket, stunAddress, err := openSTUN(conf.RTC.NodeIP.PrimaryIP())
@@ -68,7 +68,7 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 	go serveSTUN(stunSocket)
 	conf.RTC.STUNServers = []string{stunAddress} // if the list is empty, LiveKit names servers of third parties
 	if slices.ContainsFunc(conf.Room.EnabledCodecs, func(c config.CodecSpec) bool { return strings.EqualFold(c.Mime, mimeH264) }) {
-		restrictVP8() // only if H.264 is enabled: some tests disable it, and then all clients need VP8
+		restrictVP8() // not in tests that disable H.264, because all their clients need VP8
 	}
 	config.InitLoggerFromConfig(&conf.Logging)
 	node, err := routing.NewLocalNode(conf)
@@ -102,6 +102,7 @@ func restrictVP8() {
 // they forbid H.264 on the system "Linux", but Firefox may send the name of a distribution, such as "Ubuntu".
 var firefoxSystemsWithH264 = []string{"windows", "mac os x", "ios"}
 
+// mayPublishH264 is the condition of the rule that restrictVP8 adds. It matches the clients that may publish H.264.
 type mayPublishH264 struct {
 	rules *clientconfiguration.StaticClientConfigurationManager // of LiveKit
 }
@@ -125,7 +126,7 @@ const maxSTUNRequest = 512 // bytes; requests of browsers have only 20
 
 // openSTUN opens a UDP socket. Browsers that reach this machine at mediaIP reach the socket at the returned address.
 func openSTUN(mediaIP string) (socket net.PacketConn, address string, err error) {
-	bind := &net.UDPAddr{}
+	bind := &net.UDPAddr{} // any free port, on all interfaces unless mediaIP is a loopback address
 	if ip := net.ParseIP(mediaIP); ip != nil && ip.IsLoopback() {
 		bind.IP = ip
 	}

@@ -40,15 +40,17 @@ type fileMetadata struct {
 // the file. hasContent is false if the content is neither in the storage nor in the export.
 func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r *Row, hasContent bool, err error) {
 	r = &Row{Location: location, Kind: KindFile}
-	r.ForeignID = storableText(string(f.Key[:min(len(f.Key), maxKey)]))
-	name := cleanName(f.Name[strings.LastIndexAny(f.Name, `/\`)+1:], maxFilename, "file", &r.Changes)
+	shortKey := f.Key[:min(len(f.Key), maxKey)]
+	r.ForeignID = storableText(string(shortKey)) // the file's id at the origin, without bytes that Postgres refuses
+	nameWithoutFolders := f.Name[strings.LastIndexAny(f.Name, `/\`)+1:]
+	name := cleanName(nameWithoutFolders, maxFilename, "file" /* if the name is empty */, &r.Changes)
 	id := meta.id.String()
 	complete, err := w.Import.CompleteFiles(w.ctx, []string{id})
 	if err != nil {
 		return nil, false, err
 	}
-	// A file is complete if an earlier import has copied its content, or if it was deleted here. The database then keeps
-	// the existing row, and ignores the values below.
+	// A file is complete if an earlier import has copied its content, or if somebody has since deleted it on this
+	// instance. The database then keeps the existing row, and ignores the values below.
 	isComplete := complete[id]
 	storagePath, content, mediaType := persistence.NewBlobPath(), Content{}, protocol.TypeUnknown
 	if !isComplete {
@@ -119,7 +121,8 @@ func mediaTypeOf(f File, head []byte) string {
 		declared, _, _ = mime.ParseMediaType(mime.TypeByExtension(path.Ext(f.Name)))
 	}
 	detected, _, _ := mime.ParseMediaType(http.DetectContentType(head))
-	if declared == "" || detected == "text/html" && !strings.HasPrefix(declared, "text/") {
+	isUnexpectedHTML := detected == "text/html" && !strings.HasPrefix(declared, "text/")
+	if declared == "" || isUnexpectedHTML {
 		declared = detected
 	}
 	if len(declared) > maxMediaType {
@@ -144,7 +147,8 @@ func (w *recordWriter) addFile(location string, f File, meta fileMetadata) (hasC
 // resource, and either user or community.
 func (w *recordWriter) addAvatar(location string, f File, ownerKey Key,
 	meta fileMetadata) (id protocol.FileID, hasContent bool, err error) {
-	meta.id, meta.uploader, meta.uploadedAt = w.idOf("file", ownerKey, Key(meta.resource)), meta.user, w.now
+	meta.id = w.idOf("file", ownerKey, Key(meta.resource)) // a hash of these keys, so every import computes the same id
+	meta.uploader, meta.uploadedAt = meta.user, w.now
 	hasContent, err = w.addFile(location, f, meta)
 	if err == nil && !hasContent {
 		w.LeaveOut(location, KindFile, "the export does not have the content of this picture")
@@ -176,8 +180,8 @@ func StoreContent(ctx context.Context, blobs *persistence.Blobs, from io.Reader,
 	return Content{size, hex.EncodeToString(sum.Sum(nil))}, w.Close()
 }
 
-// addMessageAvatar adds the picture of a MessageAvatar, and returns the id of its file. It returns nil if there is no
-// avatar, or if the export does not have the picture.
+// addMessageAvatar adds an avatar that an author has only in some messages, as a webhook does, and returns the id of its
+// file. It returns nil if there is no avatar, or if the export does not have the picture.
 func (w *recordWriter) addMessageAvatar(location string, a *MessageAvatar) (*protocol.FileID, error) {
 	if a == nil {
 		return nil, nil //nolint:nilnil // a missing avatar is not an error
@@ -204,7 +208,7 @@ const kindAttachment Kind = "attachments"
 
 // addFiles copies the uploaded files of a message, and the pictures of its embeds and stickers, into the storage. It
 // appends their rows to files and attachments. Pictures get attachment rows too, because a protocol.MessageExtra may
-// refer only to attachments of its message.
+// refer only to attachments of its message. stored is the message's row in the spool, and entry its decoded content.
 func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage, files, attachments *Rows) error {
 	m := entry.Message
 	all := slices.Clone(m.Files)
@@ -227,8 +231,12 @@ func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage
 		if err != nil {
 			return err
 		}
-		if isPicture && (!hasContent || !setPicture(m.Extra, m.Pictures[i-len(m.Files)], protocol.FileID(id))) {
-			continue // clients show the link of the picture, or the name of the sticker
+		if isPicture {
+			picture := m.Pictures[i-len(m.Files)]
+			isInExtra := hasContent && setPicture(m.Extra, picture, protocol.FileID(id))
+			if !isInExtra {
+				continue // clients show the link of the picture, or the name of the sticker
+			}
 		}
 		files.Rows = append(files.Rows, r)
 		a := &Row{Location: entry.Location, Kind: kindAttachment}

@@ -63,7 +63,8 @@ func Start(t *testing.T, validity time.Duration) *Authority {
 		"listenAddress": api, "managementListenAddress": management,
 		"certificate": write("api.pem", cert), "privateKey": write("api.key", key),
 		"httpPort": portOf(a.HTTPAddr), "tlsPort": portOf(a.HTTPSAddr),
-		"retryAfter": map[string]int{"authz": 1, "order": 1}, "keyAlgorithm": "ecdsa",
+		"retryAfter":   map[string]int{"authz": 1, "order": 1}, // seconds until a client polls an authorization or order again
+		"keyAlgorithm": "ecdsa",
 		"profiles": map[string]any{
 			"default": map[string]any{"description": "test", "validityPeriod": int(validity.Seconds())},
 		},
@@ -71,6 +72,7 @@ func Start(t *testing.T, validity time.Duration) *Authority {
 	if err != nil {
 		t.Fatal(err)
 	}
+	// The test's context does not stop pebble. The clean-up below does.
 	cmd := exec.CommandContext(context.WithoutCancel(t.Context()), program,
 		"-config", write("pebble.json", settings), "-dnsserver", startDNS(t))
 	cmd.Env = append(os.Environ(), "PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0") // no random delays and errors

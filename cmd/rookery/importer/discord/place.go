@@ -21,7 +21,7 @@ type place struct {
 	parent string
 
 	hasFirstMessage bool // for a thread: an export has the message on which the thread was started
-	hasNotice       bool // for a thread without that message: the notice "Started a thread" stands in for it
+	hasNotice       bool // for a thread without that message: the notice "Started a thread" became its first message
 }
 
 // The exporter writes the type of a channel as a name, or as a number if it does not know the type. The numbers 10, 11
@@ -59,8 +59,8 @@ func (e *Export) findPlaces() {
 	}
 	for _, p := range e.places {
 		if !p.isThread() && !p.isDirect() {
-			if _, ambiguous := e.channelNames[p.channel.Name]; ambiguous {
-				e.channelNames[p.channel.Name] = ""
+			if _, isTaken := e.channelNames[p.channel.Name]; isTaken {
+				e.channelNames[p.channel.Name] = "" // several channels have this name, so it identifies none of them
 			} else {
 				e.channelNames[p.channel.Name] = p.channel.ID
 			}
@@ -69,7 +69,8 @@ func (e *Export) findPlaces() {
 		parent := e.places[parentID]
 		// Only a damaged export puts a thread into itself, into another thread or into a direct conversation.
 		hasInvalidParent := parentID == p.channel.ID || parent != nil && (parent.isThread() || parent.isDirect())
-		if p.isThread() && !p.isPrivateThread() && !p.isDirect() && !hasInvalidParent {
+		isPublicThread := p.isThread() && !p.isPrivateThread() && !p.isDirect()
+		if isPublicThread && !hasInvalidParent { // any other thread becomes a channel or conversation of its own
 			p.parent = parentID
 		}
 	}
@@ -80,9 +81,9 @@ func (e *Export) findPlaces() {
 func (e *Export) sortedPlaces() []*place {
 	return slices.SortedFunc(maps.Values(e.places), func(a, b *place) int {
 		if (a.parent == "") != (b.parent == "") {
-			return strings.Compare(a.parent, b.parent) // the place without a parent is first
+			return strings.Compare(a.parent, b.parent) // only one has a parent: the other comes first, because "" is smallest
 		}
-		return cmp.Compare(numberOf(a.channel.ID), numberOf(b.channel.ID))
+		return cmp.Compare(numberOf(a.channel.ID), numberOf(b.channel.ID)) // Discord's ids grow with the time of creation
 	})
 }
 
@@ -92,7 +93,8 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 		out.LeaveOut(shortPath(s.Name), archive.KindExport, s.Reason)
 	}
 	var channels []importer.Channel
-	paths, categories := map[importer.Key]string{}, map[importer.Key]bool{}
+	paths := map[importer.Key]string{}    // for each entry of channels, the path of the export that describes it
+	categories := map[importer.Key]bool{} // those that were passed on
 	for _, p := range e.sortedPlaces() {
 		if p.isDirect() {
 			continue // addConversation passes it on later, when its members are known
@@ -111,7 +113,7 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 		// Threads come last, so if p has a parent here, that parent has no export, as with a forum. Then c stands in for
 		// the parent. The export of a thread has the parent's name in the field Category.
 		if p.parent != "" {
-			c.Name, c.Topic, c.Category = p.channel.Category, "", ""
+			c.Name, c.Topic, c.Category = p.channel.Category, "", "" // the parent's topic and category are unknown
 		}
 		paths[c.Key] = p.path
 		if p.isThread() {

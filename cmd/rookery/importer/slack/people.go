@@ -53,7 +53,7 @@ type people struct {
 	team       string // id of the organisation or workspace to which most users belong
 }
 
-// userLists returns the paths of the lists of users.
+// userLists returns the paths of the lists of users: those in the export's main folder (s.top), and one for each workspace.
 func (s *Source) userLists() []string {
 	names := []string{s.top + "users.json", s.top + "org_users.json"}
 	for _, w := range s.workspaces {
@@ -102,7 +102,8 @@ func (s *Source) listPeople(ctx context.Context) error {
 	s.people.team = mostFrequent(usersByTeam)
 	// The workspace counts as part of an organisation only if more than half of its users belong to that organisation.
 	// A few such users may only be here because of a shared channel.
-	if organisation := mostFrequent(usersByOrganisation); 2*usersByOrganisation[organisation] > userCount {
+	organisation := mostFrequent(usersByOrganisation)
+	if hasMajority := 2*usersByOrganisation[organisation] > userCount; hasMajority {
 		s.people.team = organisation
 	}
 	return nil
@@ -136,8 +137,11 @@ func (s *Source) readPeople(ctx context.Context, out importer.Output) error {
 	}
 	for _, name := range s.userLists() {
 		err := archive.ReadList(ctx, s.files, name, importer.KindUser, out, func(location string, u *user) error {
-			if err := out.Add(location, s.convertUser(u)); err != nil || u.ID == "" {
+			if err := out.Add(location, s.convertUser(u)); err != nil {
 				return err
+			}
+			if u.ID == "" { // a membership needs the id of its user
+				return nil
 			}
 			for _, w := range s.workspaces {
 				if w.folder+"users.json" == name {
@@ -157,7 +161,8 @@ func (s *Source) convertUser(u *user) importer.User {
 	r := importer.User{
 		Key: importer.Key(u.ID), Username: string(u.Name), DisplayName: u.displayName(), About: string(u.Profile.Title),
 	}
-	if picture := s.firstFile(s.top+"__avatars/", string(u.ID), "/"); picture != "" { // in the folder __avatars/<id>/
+	// The avatar is the first file whose path begins with __avatars/<id>/.
+	if picture := s.firstFile(s.top+"__avatars/", string(u.ID), "/"); picture != "" {
 		r.Avatar = &importer.File{Name: picture, Path: picture}
 	}
 	return r
@@ -183,6 +188,6 @@ func (s *Source) addMember(location string, w *workspace, u *user, out importer.
 // belongsToExport reports whether a user belongs to the workspace or organisation of the export. It returns true for
 // users of older exports, which do not say where users belong.
 func (s *Source) belongsToExport(u *user) bool {
-	return u.Team == "" && u.Enterprise.ID == "" || string(u.Team) == s.people.team ||
-		string(u.Enterprise.ID) == s.people.team
+	isOlderExport := u.Team == "" && u.Enterprise.ID == ""
+	return isOlderExport || string(u.Team) == s.people.team || string(u.Enterprise.ID) == s.people.team
 }
