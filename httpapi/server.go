@@ -47,7 +47,7 @@ type Server struct {
 
 	uploadTimePer128KiB time.Duration // how long a client may take to upload 128 KiB; shorter in tests
 
-	warnUntrustedProxy sync.Once // so that the warning is logged only once
+	warnUntrustedProxy sync.Once // logs only once that requests come through a proxy that is not trusted
 
 	http     *http.Server
 	draining atomic.Bool  // Drain was called, because the node is about to stop
@@ -90,7 +90,8 @@ func New(cfg Config) *Server {
 	s.downloads = newTransferSlots(nodeDownloads, userDownloads, errManyDownloads)
 	s.pictures = newPictureScaler(s.cfg.Blobs)
 	s.addRoutes()
-	s.pending.requestTimeout, s.pending.accepted = firstRequestTimeout, map[net.Conn]time.Time{}
+	s.pending.requestTimeout = firstRequestTimeout // how long a shutdown waits for the first request of a new connection
+	s.pending.accepted = map[net.Conn]time.Time{}
 	s.http = &http.Server{
 		Handler: s, ConnContext: withConn, ConnState: s.pending.recordState, MaxHeaderBytes: maxHeader,
 		ReadHeaderTimeout: headerTimeout, ReadTimeout: readTimeout, WriteTimeout: writeTimeout, IdleTimeout: idleTimeout,
@@ -107,10 +108,10 @@ func (s *Server) addRoutes() {
 		}
 		r := &route{
 			name: op.Name, limits: limitsOf[op.Rate],
-			perNetwork:   op.Rate == protocol.RateCapture,                     // users of one network share the limit
+			perNetwork:   op.Rate == protocol.RateCapture,                     // one network shares the limit for replay.capture
 			public:       op.Public || op.Name == protocol.SessionLogout.Name, // logout also works with an expired token
-			acceptsLinks: slices.Contains(linkedOperations, op.Name),
-			rawBody:      op.Multipart != "" || op.Receives != "", // the request contains a file
+			acceptsLinks: slices.Contains(linkedOperations, op.Name),          // a signed link can replace the token
+			rawBody:      op.Multipart != "" || op.Receives != "",             // the request contains a file
 		}
 		if r.login = s.findLoginOperation(op); r.login != nil {
 			r.handler = s.loginHandler(op, r.login)
@@ -170,6 +171,7 @@ func (s *Server) specialHandler(op *protocol.Operation) handler {
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	call := operationCall{requestID: requestIDOf(r), address: s.clientAddress(r)}
 	x := &exchange{s: s, r: r, start: s.now(), operationCall: call}
+	// The recorder notes the status and size of the response, and calls beginResponse before the first byte is written.
 	x.response = responseRecorder{ResponseWriter: w, beforeBegin: func() { s.beginResponse(w, r) }}
 	x.w = &x.response
 	defer x.finish()

@@ -37,12 +37,12 @@ const attachmentText = `'{"id":"' || f.id || '","filename":' || to_json(f.filena
 type logQueries struct {
 	// Pages with at most $2 messages.
 	recent        string // the newest messages
-	older, newer  string // the messages next to the seq $3; newer with the seq 0 gives the oldest page
-	before, after string // the messages next to the message with the ID $3
+	older, newer  string // the messages just before or just after the seq $3; newer with the seq 0 gives the oldest page
+	before, after string // the messages just before or just after the message with the ID $3
 
 	around  string // the page around a message, for MessagesAround
 	lastSeq string // the largest seq that was ever used
-	sends   string // RecentSends: those of the newest $2 messages that were sent since the time $3
+	sends   string // for Log.RecentSends: the newest $2 messages, without those sent before the time $3
 	removed string // whether the message $2 is marked as deleted
 }
 
@@ -92,7 +92,7 @@ var (
 	selectMessages       = query(`SELECT ` + messageColumns + messageTable + ` WHERE m.id = ANY ($1) AND m.deleted_at IS NULL AND ` + threadVisible)
 	selectPlaceOfMessage = query(`SELECT channel_id, direct_message_group_id FROM message WHERE id = $1`)
 
-	// selectChannelSettings returns a protocol.ChannelSettings. Its field Missing is false, because the channel exists.
+	// selectChannelSettings returns a protocol.ChannelSettings. The column "false" fills its field Missing.
 	selectChannelSettings = query(`
 		SELECT community_id, slowmode_seconds, is_private, false, type = 'VOICE' FROM channel WHERE id = $1 AND deleted_at IS NULL`)
 
@@ -135,7 +135,7 @@ type Log struct {
 	LastSeq          int64                  // the largest seq that was ever used; 0: none
 	RecentSends      []RecentSend           // oldest first
 	LastSends        []LastSend             // only for channels with slow mode
-	Mark             ChangeMark             // where the numbering of edits and other changes continues; zero: never stored
+	Mark             ChangeMark             // lets the actor continue the numbering of edits; zero: none is stored
 }
 
 // LogScope limits how much of a conversation is loaded into a Log.

@@ -10,7 +10,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// searchTerms are the index terms of a query. A message that lacks one of them cannot match, so the search does not read it.
+// searchTerms are the terms of a query. A term is a key of the index: the hash of three characters, or of a property such
+// as the author. A message that lacks a term of the query cannot match, so the search does not read it.
 type searchTerms struct {
 	part  []fulltext.Term // every match has these terms, even a fulltext.PartMatch (words inside longer words)
 	whole []fulltext.Term // a fulltext.WholeMatch (whole words) has these terms, too
@@ -53,12 +54,13 @@ func (s *search) scanSegment(row pgx.CollectableRow) (seg segment, err error) {
 	seg.whole.newest, seg.part.newest = seg.newest, seg.newest
 	seg.terms = &s.terms
 	if version < fulltext.Version { // an earlier release built the segment, and indexed other terms for the same text
-		seg.terms = &s.termsVersion0
+		seg.terms = &s.termsVersion0 // the terms that such a release makes of the query
 	}
 	return seg, err
 }
 
-// searchSegments searches the segments, newest first. It stops when the remaining ones are too old to change the result.
+// searchSegments searches the segments, newest first. It stops when the remaining ones are too old to change the result,
+// or when the search has reached its limit of time or rows.
 func (s *search) searchSegments(ctx context.Context) error {
 	for len(s.segments) > 0 && s.canImprove(fulltext.WholeMatch, s.segments[0].newest) && !s.limitReached() {
 		n := min(len(s.segments), segmentsPerRead)
@@ -88,7 +90,7 @@ func (s *search) findCandidates(ctx context.Context, batch []segment) error {
 	shards := map[shardKey][]byte{}
 	for _, seg := range batch {
 		for _, term := range slices.Concat(seg.terms.part, seg.terms.whole) {
-			shards[seg.shardOf(term)] = []byte{0} // an empty shard, in case the query below finds no row
+			shards[seg.shardOf(term)] = []byte{0} // encodes a shard with 0 terms, in case the query below finds no row
 		}
 	}
 	var conversations []protocol.AnyID
@@ -166,7 +168,7 @@ func (s *search) takeCandidates(next map[messageKey]*candidates, seg *segment, s
 		set.Set = fulltext.Set{}
 		return
 	}
-	for range min(candidatesPerRead, s.wanted+8) { // 8 more, because some candidates do not match
+	for range min(candidatesPerRead, s.wanted+8) { // 8 more than the matches to find, because some candidates do not match
 		n := set.Pop()
 		if n < 0 { // the set is empty
 			return

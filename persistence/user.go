@@ -13,7 +13,7 @@ import (
 const publicUserColumns = `u.id, u.username, u.role, u.avatar_file_id, u.banner_file_id, u.last_seen, u.display_name, u.bio,
 	u.status, u.placeholder`
 
-func userColumns(table string) string { return strings.ReplaceAll(publicUserColumns, "u.", table+".") }
+func userColumns(alias string) string { return strings.ReplaceAll(publicUserColumns, "u.", alias+".") }
 
 var (
 	selectPublicUser  = query(`SELECT ` + publicUserColumns + ` FROM app_user u WHERE u.id = $1`)
@@ -27,14 +27,14 @@ var (
 		SELECT ` + publicUserColumns + `, ARRAY (
 			SELECT m.community_id FROM membership m JOIN community c ON c.id = m.community_id
 			WHERE m.user_id = u.id AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id)
-		FROM app_user u WHERE u.id = ANY (` + usersArg + `)`)
+		FROM app_user u WHERE u.id = ANY (` + usersArg + `)`)  // usersArg is $1, an array of user IDs
 
 	// lockInstance makes registrations and the set-up of the instance wait for each other, so that only one user
 	// becomes the first.
 	lockInstance = query(`SELECT registration_mode, default_storage_quota_bytes FROM instance_settings FOR NO KEY UPDATE`)
 
-	// selectRegistered finds the user that an earlier attempt of a registration has stored. $1 is NewUser.ID. A claimed
-	// placeholder keeps its own ID, so it is found by $2, the hash of NewUser.ID, which useClaim stores in the claim.
+	// selectRegistered finds the user that an earlier attempt of a registration has stored. $1 is NewUser.ID. If that
+	// attempt claimed a placeholder, the user has another ID, and the claim's token_hash is now $2, the hash of NewUser.ID.
 	selectRegistered = query(`SELECT id FROM app_user WHERE id = $1 UNION ALL SELECT user_id FROM placeholder_claim WHERE token_hash = $2`)
 
 	// insertUser stores a new user. The first one becomes an owner of the instance.
@@ -163,7 +163,7 @@ func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Regis
 // storage quota of new users.
 func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int64, r *Registered) error {
 	var invite protocol.InviteID
-	// With open registration an invite is optional, and its creator only needs the right to invite into a community.
+	// With open registration an invite is optional. It is then also valid if its creator may invite only into a community.
 	isOpen := mode == RegistrationOpen
 	if n.InviteCode != "" || !isOpen {
 		if err := tx.QueryRow(ctx, redeemInvite, n.InviteCode, n.At, isOpen).Scan(&invite); err != nil {
@@ -174,7 +174,7 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 	if err != nil {
 		return err
 	}
-	if err := storeFoldedNamesOf(ctx, tx, n.ID); err != nil || invite.IsZero() {
+	if err := storeFoldedNamesOf(ctx, tx, n.ID); err != nil || invite.IsZero() { // without an invite, nothing else is stored
 		return err
 	}
 	b := &pgx.Batch{}

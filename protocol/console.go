@@ -18,7 +18,7 @@ type Console struct {
 	// Messages counts the new messages of the last 15 minutes, in periods of 10 seconds. The last period is still
 	// running.
 	Messages    []int64        `json:"messages"`
-	LastPeriod  int64          `json:"lastPeriod"`  // identifies the last period in Messages: its Unix time divided by 10
+	LastPeriod  int64          `json:"lastPeriod"`  // number of the last period in Messages; periods are numbered since 1970
 	MailboxWait ConsoleTimes   `json:"mailboxWait"` // how long requests waited in the mailbox of their actor
 	CommitTime  ConsoleTimes   `json:"commitTime"`  // how long Postgres took to store queued rows
 	Events      []ConsoleEvent `json:"events"`      // the last 12, newest first

@@ -24,7 +24,8 @@ func (c *conn) OnMessage(s *socket.Socket, data []byte) {
 		return
 	}
 	s.Pause()
-	if c.backlog.Load() <= resumeBacklog { // reduceBacklog may have called Resume just before Pause, and will not repeat it
+	// Check again: if the actor has reduced the backlog just before Pause, its only call of Resume came too early.
+	if c.backlog.Load() <= resumeBacklog {
 		s.Resume()
 	}
 }

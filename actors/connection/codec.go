@@ -13,7 +13,7 @@ type codec interface {
 	isNative() bool
 	// canResume reports whether the client can resume its session on another socket.
 	canResume() bool
-	// handleFrame handles a frame of the client. If the frame requests an operation, onFrame runs the returned request.
+	// handleFrame handles a frame of the client. It returns the request that the caller must run, or nil if there is none.
 	handleFrame(c *conn, data []byte) *request
 	// greeting returns the greeting of a session. It runs on the goroutine of the login.
 	greeting(ctx context.Context, l *loginAttempt) ([]byte, error)

@@ -47,7 +47,7 @@ type conn struct {
 	focused             bool  // native: the session is focused, see doc.go
 	wantsReactionCounts bool  // native: the client gets counts of reactions instead of their users
 	failedLogins        uint8 // on this socket
-	refreshCount        uint8 // number of refreshes, modulo 256; see fullCheckEvery
+	refreshCount        uint8 // counts refreshes, modulo 256, because every 16th also reloads the account and rooms
 	goroutines          int32 // running goroutines that will post their result to this actor
 
 	socket             *socket.Socket
@@ -64,7 +64,7 @@ type conn struct {
 	roomsVersion    int64            // version of the rooms that the socket has joined
 
 	// Native protocol only.
-	frameBucket int64 // state of the token bucket for frames
+	frameBucket int64 // limits the rate of the client's frames: the time when their token bucket is full again
 	windows     map[protocol.CommunityID]*memberWindow
 }
 
@@ -84,7 +84,7 @@ type handshake struct {
 // connActor is the actor of a connection. It runs the posted tasks one after the other.
 type connActor struct{ c *conn }
 
-// started is the first message to a connActor. It sets the conn, because all actors share Server.props.
+// started is the first message to a connActor. It gives the actor its conn, because all actors are created empty.
 type started struct{ c *conn }
 
 // task is a message with a function that runs on the actor.
@@ -136,8 +136,8 @@ func (c *conn) receive(ctx actor.Context) {
 	}
 }
 
-// attachSocket sets the socket. Both upgrade and OnMessage post it, because the first frame may arrive before upgrade
-// has posted it. If the connection was closed before it had a socket, attachSocket closes the socket now.
+// attachSocket sets the socket. It runs after the HTTP upgrade and also for each frame, because the first frame may reach
+// the actor earlier. If the connection was closed before it had a socket, attachSocket closes the socket now.
 func (c *conn) attachSocket(s *socket.Socket) {
 	closedBefore := c.socket == nil && c.state == stateClosing
 	c.socket = s
@@ -178,7 +178,7 @@ func (c *conn) onSocketClosed(err error) {
 
 // onGreetingSent runs the requests that came before the greeting was sent.
 func (c *conn) onGreetingSent() {
-	if c.handshake == nil { // second call: onLoginDone has made the first, because the socket closed during the login
+	if c.handshake == nil { // already done: if the socket closes during the login, onLoginDone may call this method early
 		return
 	}
 	early := c.handshake.earlyRequests

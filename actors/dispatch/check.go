@@ -34,9 +34,9 @@ func isUUID(v value) bool {
 	if err != nil {
 		return false
 	}
-	version, variant := id[6]>>4, id[8]>>6
+	version, variant := id[6]>>4, id[8]>>6 // the first 4 bits of byte 6, and the first 2 bits of byte 8
 	isStandard := version >= 1 && version <= 8 && variant == 0b10
-	return isStandard || id.IsZero() || bytes.Count(id[:], []byte{0xff}) == len(id)
+	return isStandard || id.IsZero() || bytes.Count(id[:], []byte{0xff}) == len(id) // the last case: all digits are f
 }
 
 // isID reports whether a value has the form of a UUID, with any hexadecimal digits.
@@ -65,20 +65,20 @@ func readSpan(v value) (span protocol.SpanInput, failed []protocol.FieldError) {
 	}
 	fields := [...]struct {
 		name string
-		text **string
+		dest **string // the field of span that receives the value
 	}{
 		{"text", &span.Text}, {"userId", &span.UserID},
 		{"specialKind", &span.SpecialKind}, {"communityId", &span.CommunityID}, {"aliasId", &span.AliasID},
 	}
-	v.ForEach(func(name, member value) bool {
-		if i := slices.Index(protocol.SpanTypes, member.Str); i >= 0 && name.Str == "type" {
-			span.Type = protocol.SpanTypes[i] // member.Str would keep the whole request body in memory
+	v.ForEach(func(name, given value) bool {
+		if i := slices.Index(protocol.SpanTypes, given.Str); name.Str == "type" && i >= 0 {
+			span.Type = protocol.SpanTypes[i] // equal to given.Str, but does not keep the whole request body in memory
 		}
 		for _, f := range fields {
 			switch {
-			case f.name != name.Str, member.Type == gjson.Null: // nothing to store
-			case member.Type == gjson.String:
-				*f.text = new(copyText(member))
+			case f.name != name.Str, given.Type == gjson.Null: // nothing to store
+			case given.Type == gjson.String:
+				*f.dest = new(copyText(given))
 			default:
 				failed = spanError("isString", "%s of each span must be a string", f.name)
 			}

@@ -20,7 +20,7 @@ func runFanout(ctx context.Context, args []string) {
 		childTarget{"transport", []string{"--no-io-uring"}}, childTarget{command: "transport"},
 	}
 	printRowHead()
-	base := 0.0 // figure of the floor, with which the others are compared
+	floorFigure := 0.0 // the other targets are compared with the floor
 	for _, t := range targets {
 		var round roundResult
 		var figure float64
@@ -29,18 +29,18 @@ func runFanout(ctx context.Context, args []string) {
 			figure = round.load.Rate
 		} else {
 			round = runOnce(ctx, t, load)
-			figure = round.sent.perMillion()
+			figure = round.sent.perMillion() // processor seconds for a million deliveries
 		}
-		if base == 0 {
-			base = figure
+		if floorFigure == 0 { // the first target is the floor
+			floorFigure = figure
 		}
-		printRow(round, figure/base)
+		printRow(round, figure/floorFigure)
 	}
 }
 
 // runOnce connects clients to a target and runs one round.
 func runOnce(ctx context.Context, t target, load load) roundResult {
-	session := openSession(ctx, t, load.Conns, defaultHandshakes)
+	session := openSession(ctx, t, load.Conns, defaultHandshakes /* clients that connect at the same time */)
 	defer session.close()
 	session.warmUp(ctx, load)
 	return session.runRound(ctx, load)
@@ -55,9 +55,11 @@ func printRowHead() {
 // printRow prints the result of one round. ratio compares it with the floor.
 func printRow(round roundResult, ratio float64) {
 	sent, received := round.sent, round.received
+	writesPercent := 100 * float64(sent.Writes) / float64(sent.Deliveries) // write system calls per 100 deliveries
+	cpuPercent := 100 * sent.CPU / sent.Seconds                            // 100 is one busy processor
 	fmt.Printf("%-24s %9.1f %12.0f %8d %7.1f %10.2f %9.2f %7.0f %9.2f %9.2f\n",
-		round.target, round.load.Rate, round.perSecond(), received.Lost, 100*float64(sent.Writes)/float64(sent.Deliveries),
-		sent.perMillion(), ratio, 100*sent.CPU/sent.Seconds, received.P50, received.P99)
+		round.target, round.load.Rate, round.perSecond(), received.Lost, writesPercent,
+		sent.perMillion(), ratio, cpuPercent, received.P50, received.P99)
 }
 
 // Steps of findHighestRate.
@@ -81,7 +83,7 @@ func findHighestRate(ctx context.Context, t target, conns int, load load) (best 
 		for range 3 {
 			if open == nil {
 				open = openSession(ctx, t, conns, defaultHandshakes)
-				open.idleSeconds = 2 // each round that loses events waits for this time
+				open.idleSeconds = 2 // a round stops waiting for lost events after this time
 			}
 			var round roundResult
 			err := catch(func() { round = open.runRound(ctx, load) })
@@ -96,7 +98,8 @@ func findHighestRate(ctx context.Context, t target, conns int, load load) (best 
 		return false
 	}
 	low, high := 0.0, 0.0 // highest reached and lowest missed rate; 0: none yet
-	for high == 0 || low == 0 || high/low > rateAccuracy {
+	isAccurate := func() bool { return low != 0 && high != 0 && high/low <= rateAccuracy }
+	for !isAccurate() {
 		if isReached() {
 			low = load.Rate
 		} else {

@@ -153,7 +153,7 @@ func titleOf(verb string) string {
 // rate limits, and the operation's names in the socket protocols.
 func (d *document) description(op *protocol.Operation) string {
 	var b strings.Builder
-	b.WriteString(remarks[op.Name])
+	b.WriteString(remarks[op.Name]) // additional text, which only some operations have
 	if op.OwnersOnly {
 		b.WriteString("Only for owners of the instance. ")
 	} else if op.Permission != protocol.ActionNone {
@@ -239,7 +239,7 @@ func (d *document) parameter(f reflect.StructField) parameter {
 	if name == "" {
 		name, in = f.Tag.Get("query"), "query"
 	}
-	// The tag "parameter" keeps applyRules from allowing null.
+	// A parameter cannot be null, unlike an optional field of a body. The tag "parameter" marks it for the schema builder.
 	f.Tag = reflect.StructTag(fmt.Sprintf(`json:%q rule:%q parameter:"true"`, name, f.Tag.Get("rule")))
 	f.Type = dereference(f.Type)
 	structSchema := d.schemas.of(reflect.StructOf([]reflect.StructField{f}), inRequest)
@@ -255,8 +255,8 @@ func (d *document) parameter(f reflect.StructField) parameter {
 	return parameter{Name: name, In: in, Required: isRequired || in == "path", Schema: schema}
 }
 
-// requestBody describes the body of a request, or returns nil if there is none. The schema has the name of the request,
-// even if some fields of the request are parameters.
+// requestBody describes the body of a request, or returns nil if there is none. The schema is named after the request
+// type, even if the body has only some fields of that type.
 func (d *document) requestBody(op *protocol.Operation, body reflect.Type) object {
 	if op.Receives != "" { // the body is a file of this type
 		return object{"required": true, "content": content(op.Receives, fileSchema)}
@@ -296,7 +296,7 @@ func (d *document) successes(op *protocol.Operation) object {
 			"200": response(200, file), "206": response(206, file), "304": response(304, nil), "416": response(416, nil),
 		}
 	}
-	status, replyType := op.SuccessStatus(), op.Body()
+	status, replyType := op.SuccessStatus(), op.Body() // the body of the response
 	var body object
 	if replyType != reflect.TypeFor[protocol.None]() && status != http.StatusNoContent {
 		body = content(jsonType, d.schemas.of(replyType, inReply))
@@ -359,7 +359,7 @@ func (d *document) components() object {
 			"statusCode": object{"type": "integer"},
 		},
 	}
-	for alias, name := range schemaAliases {
+	for alias, name := range schemaAliases { // existing clients know some schemas by several names
 		d.schemas.components[alias] = object{"$ref": componentPrefix + name}
 	}
 	errors := map[string]object{}

@@ -116,7 +116,7 @@ func splitEvent(b []byte) (name string, argument json.RawMessage, err error) {
 		return "", nil, ErrEventShape
 	}
 	start = jsontext.SkipSpace(b, start+1)
-	end := jsontext.SkipValue(b, start) // for an empty array the "value" is the closing bracket, which Unquote refuses
+	end := jsontext.SkipValue(b, start) // if the array is empty, b[start:end] is "]", which Unquote refuses
 	name, ok := jsontext.Unquote(b[start:end])
 	if !ok {
 		return "", nil, ErrEventShape

@@ -39,7 +39,7 @@ func (e CodecError) Error() string {
 
 // Session is a recording that this process makes as a hidden participant of the room.
 type Session struct {
-	recording // the Buffer, the events and the end
+	recording // has the Buffer; its function finish ends the recording by canceling the context s.ending
 	source    Source
 	room      *lksdk.Room
 
@@ -92,7 +92,7 @@ func (s *Session) Stop() error {
 	return nil
 }
 
-// Release ends the recording like Stop, because no other process can continue a Session.
+// Release is for a shutdown. Unlike an Egress, a Session cannot outlive its process, so Release stops it and returns true.
 func (s *Session) Release() (ended bool) { return s.Stop() == nil }
 
 // onTrackSubscribed starts to read a track. For the video track, it also wakes Start, which waits in awaitVideo.
@@ -101,7 +101,7 @@ func (s *Session) onTrackSubscribed(track *webrtc.TrackRemote, pub *lksdk.Remote
 	case s.source.Video:
 		s.mediaMu.Lock()
 		s.videoSSRC = track.SSRC()
-		s.requestKeyFrame = func() { sharer.WritePLI(track.SSRC()) } // picture loss indication
+		s.requestKeyFrame = func() { sharer.WritePLI(track.SSRC()) } // a "picture loss indication" asks for a key frame
 		s.mediaMu.Unlock()
 		s.receiving.Store(true)
 		s.endAwaitVideo(nil /* no error */)
@@ -153,7 +153,7 @@ func (s *Session) addFrame(f *fmp4.Frame, lost bool) {
 	}
 }
 
-// onRTCP passes the sender reports of both tracks to their clocks, so that audio can be aligned to video.
+// onRTCP handles sender reports, which map a track's timestamps to the sender's wall clock. They align audio to video.
 func (s *Session) onRTCP(packet rtcp.Packet) {
 	sr, ok := packet.(*rtcp.SenderReport)
 	if !ok {
@@ -208,7 +208,7 @@ func (s *Session) supervise() {
 	}
 }
 
-// writeSegments writes pending segments and sends all events.
+// writeSegments writes pending segments. It sends an Event for each one, and a last Event when the recording has ended.
 func (s *Session) writeSegments() {
 	for p := range s.pending {
 		if err := s.addSegment(&p); err != nil {

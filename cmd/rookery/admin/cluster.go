@@ -44,7 +44,7 @@ func runCluster(ctx context.Context, h *Host, command *cli.Command) error {
 	switch {
 	case err != nil:
 		return err
-	case len(args) > 0:
+	case len(args) > 0: // args[0] is "drain", as checked above
 		return drain(ctx, c, nodes, command)
 	}
 	return printResult(command, nodes, func(out io.Writer) { writeNodes(out, nodes) })

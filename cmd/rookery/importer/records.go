@@ -36,7 +36,7 @@ type recordWriter struct {
 	source Source
 	now    protocol.Instant // when the step began; a later time in a record is treated as impossible
 
-	defaults persistence.ImportDefaults
+	defaults persistence.ImportDefaults        // what new users and communities get, such as the storage quota
 	claimed  map[protocol.AnyID]protocol.AnyID // accounts that have claimed placeholders, by the ids of the placeholders
 
 	// communityClaims has the placeholders that were claimed with a link from a community's administrator. The import
@@ -46,13 +46,13 @@ type recordWriter struct {
 	// What the next flush stores.
 	rows           map[*persistence.ImportTable][]*Row
 	messages       []persistence.SpooledMessage
-	userLinks      []persistence.UserLinks // avatars: stored last, because user and file refer to each other
-	communityLinks []persistence.CommunityLinks
-	pendingCount   int // number of these rows and messages
-	pendingBytes   int // size of these messages
+	userLinks      []persistence.UserLinks      // avatars: stored last, because user and file refer to each other
+	communityLinks []persistence.CommunityLinks // avatars and banners of communities, also stored after the rows
+	pendingCount   int                          // number of these rows and messages
+	pendingBytes   int                          // size of these messages
 
 	seen             map[protocol.AnyID]bool // ids of rows that need not be stored again
-	avatarHasContent map[protocol.AnyID]bool // by file id: whether the picture of a MessageAvatar was found
+	avatarHasContent map[protocol.AnyID]bool // by file id: whether the picture of a message's own avatar was found
 
 	// toRecords converts the progress that a source reports, for example in bytes, into an estimated number of records.
 	toRecords func(done int64) int64
@@ -155,8 +155,11 @@ func (w *recordWriter) Add(location string, r Record) error {
 
 // refusalReason returns why a record cannot be stored. It returns "" if the record itself has no fault.
 func refusalReason(r Record) string {
-	if m, ok := r.(Message); ok && (m.Channel == "") == (m.Conversation == "") {
-		return "it is not in exactly one channel or direct conversation"
+	if m, ok := r.(Message); ok {
+		inChannel, inConversation := m.Channel != "", m.Conversation != ""
+		if inChannel == inConversation { // in both or in neither
+			return "it is not in exactly one channel or direct conversation"
+		}
 	}
 	for _, key := range r.keys() {
 		if key == "" {
@@ -179,7 +182,9 @@ func (w *recordWriter) addRow(t *persistence.ImportTable, location string, kind 
 	}
 	w.seen[id] = true
 	r := &Row{Location: location, Kind: kind}
-	r.Values, r.ForeignID, r.Changes = append([]*string{new(id.String())}, values...), storableText(string(key)), changes
+	r.Values = append([]*string{new(id.String())}, values...)
+	r.ForeignID = storableText(string(key)) // the id in the export
+	r.Changes = changes
 	w.rows[t] = append(w.rows[t], r)
 	w.pendingCount++
 	return true
@@ -202,6 +207,8 @@ func (w *recordWriter) flush() error {
 			lists = append(lists, Rows{t, w.rows[t]})
 		}
 	}
+	// Do runs the function in a transaction, and then counts the rows in lists for the report. Messages are counted
+	// later, when they leave the spool.
 	err := w.Do(w.ctx, func(tx pgx.Tx) error {
 		for _, list := range lists {
 			if err := w.InsertIn(w.ctx, tx, list); err != nil {
@@ -215,7 +222,7 @@ func (w *recordWriter) flush() error {
 			return err
 		}
 		return w.Import.Spool(w.ctx, tx, w.messages)
-	}, lists...) // Do counts these rows for the report; messages are counted later, when they leave the spool
+	}, lists...)
 	clear(w.rows)
 	w.messages, w.userLinks, w.communityLinks, w.pendingCount, w.pendingBytes = nil, nil, nil, 0, 0
 	if len(w.seen) > maxCachedIDs {
@@ -232,7 +239,8 @@ var earliest = protocol.InstantOf(time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC))
 
 // timeOrImportStart returns a time as text. If it is unknown or impossible, the result is the time when the import began.
 func (w *recordWriter) timeOrImportStart(t time.Time) *string {
-	return new(cmp.Or(instantOrZero(possibleTime(t, w.now)), w.Import.Started).String())
+	instant := instantOrZero(possibleTime(t, w.now)) // zero if t is unknown, before 1980 or in the future
+	return new(cmp.Or(instant, w.Import.Started).String())
 }
 
 // storableText removes what Postgres cannot store from a text.

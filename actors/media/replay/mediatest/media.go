@@ -64,7 +64,7 @@ func FrameHashes(t testing.TB, path string, inputOptions ...string) (sums []stri
 	args := append([]string{"-v", "warning", "-threads", "1"}, inputOptions...)
 	args = append(args, "-i", path, "-map", "0:v:0", "-fps_mode", "passthrough", "-f", "framemd5", "-")
 	for line := range strings.Lines(string(Run(t, "ffmpeg", args...))) {
-		if !strings.HasPrefix(line, "#") {
+		if !strings.HasPrefix(line, "#") { // "#" begins a header line; every other line is a frame, with its hash last
 			fields := strings.Split(strings.TrimSpace(line), ",")
 			sums = append(sums, strings.TrimSpace(fields[len(fields)-1]))
 		}
