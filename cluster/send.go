@@ -20,7 +20,7 @@ func (n *Node) SendToNodes(nodeIDs []string, name string, msg any) {
 	view := n.topology.Load().view
 	outgoing := outgoingMessage{value: msg}
 	for _, id := range nodeIDs {
-		n.sendToMember(view.find(id), actorKey{id: name}, &outgoing)
+		n.sendToMember(view.find(id), actorKey{id: name}, &outgoing) // a key without a kind addresses a named actor
 	}
 }
 
@@ -30,7 +30,7 @@ func (n *Node) Broadcast(kind string, msg any) {
 	n.activations.sendToAll(kind, msg)
 	outgoing := outgoingMessage{value: msg}
 	for m := range n.topology.Load().view.others() {
-		if m.acceptsKind(kind) {
+		if m.acceptsKind(kind) { // m is not draining and can run this kind
 			n.sendToMember(m, actorKey{kind: kind}, &outgoing) // a key without an id addresses all activations
 		}
 	}
@@ -53,7 +53,7 @@ func (n *Node) sendToMember(m *Member, key actorKey, outgoing *outgoingMessage) 
 	}
 	isToNamedActor := key.kind == ""
 	if isToNamedActor {
-		env.Tally = m.sent.pair // identifies this pair of nodes; both count these messages, to detect losses
+		env.Tally = m.sent.pair // the id under which sender and receiver count these messages, to detect losses
 	}
 	_ = n.enqueue(m.endpoint, env, nil /* no answer is expected */, false /* not urgent */)
 	if isToNamedActor {

@@ -72,6 +72,7 @@ type UploadFile struct {
 }
 
 // UploadGrant means that the caller may upload a file. At most one field is set, and says what the file is for.
+// All fields are nil if, for example, the file is for a message that does not exist yet.
 type UploadGrant struct {
 	UserID      *UserID
 	CommunityID *CommunityID
@@ -93,7 +94,8 @@ type DeleteFile struct {
 	ID FileID `path:"id" json:"id" rule:"pathUUID"`
 }
 
-// GetFile requests the thumbnail, metadata or link of a file. For an invalid id, the reply is ErrFileNotFound.
+// GetFile requests the thumbnail, metadata or link of a file. The rule pathID treats a malformed id like an id that
+// does not exist, so the reply is ErrFileNotFound.
 type GetFile struct {
 	ID FileID `path:"id" json:"id" rule:"pathID"`
 }
@@ -129,6 +131,7 @@ type SignedURL struct {
 }
 
 // Operations on files. FileGet, FileThumbnail and FileMetadataGet also accept a signed link instead of a token.
+// Multipart names the form field that contains the file. Serves is the media type of a response that is not JSON.
 var (
 	FileUpload = DefineGranted[UploadFile, UploadGrant, File](Operation{
 		Name: "file.upload", Method: "POST", Path: "/api/file-upload", RESTOnly: true, Home: KindEdge, Multipart: "file",
@@ -161,7 +164,7 @@ var (
 )
 
 // FileChanged makes a conversation read a message from Postgres again, because one of the message's files has got a
-// thumbnail or was deleted. If FileChanged gets lost, the conversation shows the old state until it is loaded again.
+// thumbnail or was deleted. If FileChanged gets lost, clients get the old message until the conversation reloads it.
 type FileChanged struct {
 	Message MessageID `json:"m"`
 }

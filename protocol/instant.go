@@ -34,7 +34,8 @@ func (i Instant) append(b []byte) []byte { return i.Time().AppendFormat(b, insta
 
 // MarshalJSON returns the time with three digits for milliseconds.
 func (i Instant) MarshalJSON() ([]byte, error) {
-	return appendInstant(make([]byte, 0, len(instantLayout)+len(`""`)), &i), nil // appendInstant adds the quotes
+	buffer := make([]byte, 0, len(instantLayout)+len(`""`))
+	return appendInstant(buffer, &i), nil // appends the JSON form with quotes
 }
 
 // UnmarshalJSON accepts every RFC 3339 time. Null leaves the value unchanged.

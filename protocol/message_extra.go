@@ -6,7 +6,7 @@ const (
 	MaxEmbeds           = 10     // per message
 	MaxStickers         = 10     // per message
 	MaxEmbedFields      = 25     // per embed
-	MaxEmbedTitle       = 256    // also of Embed.Author and EmbedField.Name
+	MaxEmbedTitle       = 256    // Embed.Title, Embed.Author, EmbedField.Name
 	MaxEmbedDescription = 4096   // Embed.Description
 	MaxEmbedValue       = 1024   // EmbedField.Value
 	MaxEmbedFooter      = 2048   // Embed.Footer
@@ -18,8 +18,9 @@ const (
 // Embed.Description and EmbedField.Value can contain the same Markdown as messages; other texts are plain. All links
 // begin with http:// or https://.
 //
-// Clients of an earlier release show only the spans of a message. For them, the message ends with spans that describe
-// the MessageExtra in words. FallbackSpans is the number of these spans. Clients that show the MessageExtra skip them.
+// The text of a message consists of spans, such as plain text and mentions. Clients of an earlier release show only the
+// spans. For those clients, the message ends with spans that describe the MessageExtra in words. FallbackSpans is the
+// number of these spans. Clients that show the MessageExtra skip these spans.
 //
 // The pictures of embeds and stickers are attachments of the message. So everybody who can read the message can read
 // the pictures, and they are deleted with the message. Clients do not show these pictures a second time among the

@@ -10,14 +10,15 @@ const (
 	MaxVoiceTTL     = 6 * 3600
 )
 
-// Requests about calls. "Voice" stands for a call, which can also have video.
+// Requests about calls. "Voice" stands for a call, which can also have video. A line such as "JoinVoice ListVoice"
+// declares a request with the same fields as ListVoice.
 type (
 	// GetVoiceToken returns a token for joining the call of a channel. The token always has the caller's own id and name.
 	GetVoiceToken struct {
 		Identity string    `json:"identity" rule:"nonempty,string"` // not used, but clients must send it
 		RoomID   ChannelID `json:"roomId" rule:"nonempty,string"`
 		Name     *string   `json:"name" rule:"optional,string"`      // not used
-		TTL      *float64  `json:"ttl" rule:"optional,min=1,number"` // seconds
+		TTL      *float64  `json:"ttl" rule:"optional,min=1,number"` // lifetime of the token in seconds; nil: DefaultVoiceTTL
 	}
 	// GetGroupVoiceToken is GetVoiceToken for a direct message group.
 	GetGroupVoiceToken struct {
@@ -89,12 +90,12 @@ type (
 		Token     string  `json:"token"`
 		Identity  UserID  `json:"identity"`
 		RoomID    AnyID   `json:"roomId"`        // id of the channel or group
-		URL       string  `json:"url,omitempty"` // of the media server; absent: clients connect to this server, at SignalPath
+		URL       string  `json:"url,omitempty"` // of the media server; absent: see VoiceInfo
 		ExpiresAt Instant `json:"expiresAt"`
 	}
 	// VoiceInfo contains the address of the media server.
 	VoiceInfo struct {
-		URL string `json:"url,omitempty"` // absent: clients connect to this server, at SignalPath
+		URL string `json:"url,omitempty"` // absent: clients reach the media server through this server, at the path SignalPath
 	}
 	// VoiceHealth says whether calls work.
 	VoiceHealth struct {
@@ -188,7 +189,7 @@ type (
 // VoiceParticipant describes a user in a room of the media server. Nodes exchange it under these field names, so the
 // names must not change.
 type VoiceParticipant struct {
-	SID      string // of the connection; each join has a new one
+	SID      string // the media server's id for the connection; each join has a new one
 	Identity string // user id
 	JoinedAt Instant
 	Ticket   string // see VoiceGrant
@@ -278,7 +279,7 @@ type (
 	}
 )
 
-// Operations on calls.
+// Operations on calls. Socket.IO events with the same EventGroup share a rate limit.
 var (
 	VoiceTokenGet = DefineGranted[GetVoiceToken, VoiceGrant, VoiceToken](Operation{
 		Name: "voice.token", Method: "POST", Path: "/api/livekit/token",

@@ -41,12 +41,13 @@ func (c *conn) onLoginRevoked(reason string, hasNewLogin bool) {
 	}
 	c.endSession()
 	switch {
-	case c.state == stateClosing && c.closeAfterRequests == nil: // already closing, and not waiting for any request
+	case c.state == stateClosing && c.closeAfterRequests == nil: // the socket is already being closed
 	case c.requests.isRunning(&protocol.AccountPassword.Operation):
-		// This client is changing the password, and needs the new tokens in the reply. So close only after the reply.
+		// This client is changing the password, and needs the new tokens in the reply. The actor sends the
+		// frame in closeAfterRequests only when all requests are answered.
 		c.state, c.closeAfterRequests = stateClosing, &closeFrame{rookeryws.CloseBadToken, reason}
 	default:
-		c.closeAfterRequests = nil // closeRevoked does not wait for requests
+		c.closeAfterRequests = nil // close now, even if requests are still running
 		c.codec.closeRevoked(c, reason, hasNewLogin)
 	}
 }

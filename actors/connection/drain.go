@@ -15,7 +15,7 @@ const (
 // Drain refuses new connections, and closes each open one when its requests are answered. Their sessions stay for a few
 // seconds, so that clients can resume them on other nodes. Drain returns after that, or when ctx ends.
 func (s *Server) Drain(ctx context.Context) error {
-	s.conns.close()
+	s.conns.close()                      // only refuses new connections
 	toHandOver := s.sessions.notParked() // their clients will connect to other nodes
 	conns := s.conns.list(isOpen)
 	batchSize := (len(conns) + drainBatches - 1) / drainBatches // rounded up
@@ -27,7 +27,7 @@ func (s *Server) Drain(ctx context.Context) error {
 				return ctx.Err()
 			}
 		}
-		frame := c.codec.drainFrame(rand.Float64()) // random, so that native clients do not reconnect together
+		frame := c.codec.drainFrame(rand.Float64()) // asks a native client to reconnect after a random delay
 		c.post(func(c *conn) { c.onNodeDraining(frame) })
 	}
 	select {
@@ -38,8 +38,8 @@ func (s *Server) Drain(ctx context.Context) error {
 	}
 }
 
-// awaitSessionsTaken waits until other nodes have taken the sessions, and this node has sent them the missed events.
-// It gives up if no session is taken for lingerTimeout, or if there is no other node.
+// awaitSessionsTaken waits until other nodes have taken the sessions, and this node has sent those nodes the missed events.
+// It gives up if no session is taken for a few seconds (lingerTimeout), or if there is no other node.
 func (s *Server) awaitSessionsTaken(ctx context.Context, sessions []*session) error {
 	poll := time.NewTicker(drainInterval)
 	defer poll.Stop()

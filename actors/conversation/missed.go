@@ -15,13 +15,13 @@ func (s *State) replyWithMissedEvents(t turn.Turn, request *protocol.AskMissed) 
 	}
 	answer.HasAllMessages = true
 	var changes []change
-	// After a crash, revs start at 1 again in the epoch FirstRevEpoch. A rev from an earlier epoch is useless.
+	// Revs start at 1 again after a crash. FirstRevEpoch is the epoch in which they last did, so earlier revs are useless.
 	if request.LastChange.Epoch >= s.changes.mark.FirstRevEpoch {
 		changes, answer.HasAllChanges = s.changes.since(request.LastMessage.Seq, request.LastChange.Rev)
 	}
 	rev := max(request.LastChange.Rev, 0) // negative: the client does not know it
 	if !answer.HasAllChanges {
-		// Send at least the missed thread replies, which count as changes, and the changes after them.
+		// Thread replies count as changes. Send at least the first missed reply and all changes after it.
 		changes, rev = s.changes.sinceReplyAfter(request.LastMessage.Seq)
 	}
 	answer.Events = s.missedEvents(t.Owner.Epoch, request.LastMessage.Seq, rev, changes)
@@ -32,8 +32,9 @@ func (s *State) replyWithMissedEvents(t turn.Turn, request *protocol.AskMissed) 
 // that it received, each with the epoch of the owner that published it. epoch is the current epoch.
 func (s *State) hasAllSince(epoch int64, lastMessage protocol.SeqMark, lastChange protocol.RevMark) bool {
 	isPlausible := lastMessage.Seq <= s.lastSeq && max(lastMessage.Epoch, lastChange.Epoch) <= epoch // not from the future
-	isInMemory := lastMessage.Seq >= max(s.recent.evictedSeq, s.changes.evictedReplySeq)
-	return isPlausible && isInMemory && s.changes.sawOnlyStored(lastMessage)
+	newestDroppedFromMemory := max(s.recent.evictedSeq, s.changes.evictedReplySeq)
+	// sawOnlyStored returns false if a crash may have lost a message that the client has received.
+	return isPlausible && lastMessage.Seq >= newestDroppedFromMemory && s.changes.sawOnlyStored(lastMessage)
 }
 
 // missedEvents merges changes with the messages after clientSeq, in the order in which they happened. Each event
@@ -51,8 +52,8 @@ func (s *State) missedEvents(epoch, clientSeq, rev int64, changes []change) (eve
 		}
 	}
 	for _, c := range changes {
-		addMessagesUpTo(c.afterSeq)
-		replySeq := c.replySeq() // 0 unless the change is a new thread reply
+		addMessagesUpTo(c.afterSeq) // the messages that were sent before this change
+		replySeq := c.replySeq()    // 0 unless the change is a new thread reply
 		if clientHasReply := replySeq != 0 && replySeq <= clientSeq; clientHasReply {
 			continue
 		}

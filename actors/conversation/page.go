@@ -25,7 +25,7 @@ func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outc
 	grant := protocol.PageGrant{Limit: max(1, min(limit, protocol.MaxPage)), Newer: direction == "newer"}
 	kind, cursor, id := protocol.ReadToken(s.place, token)
 	switch kind {
-	case protocol.TokenNone: // most requests are for the same first page
+	case protocol.TokenNone: // most requests are for the first page, which s.firstPage caches until a recent message changes
 		if p := s.firstPage; p != nil && p.Limit == grant.Limit && p.Newer == grant.Newer {
 			return turn.Outcome{Reply: p}, nil
 		}
@@ -73,13 +73,13 @@ type pageRead struct {
 func (s *State) readPage(t turn.Turn, request pageRead) turn.Outcome {
 	beforeRead := s.storage.pageCache.Mark() // lets the cache detect changes from this moment on
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
-		if err := s.storage.flush(ctx); err != nil {
+		if err := s.storage.flush(ctx); err != nil { // waits until the queued rows are stored
 			return nil, err
 		}
 		page, err := request.read(ctx)
 		request.reads++
 		return func(turn.Turn) (turn.Outcome, error) { // the later turn; skipped if err is not nil
-			if err := s.checkStillAllowed(t.Caller, protocol.MessageList.Permission); err != nil { // t is the request's own turn
+			if err := s.checkStillAllowed(t.Caller, protocol.MessageList.Permission); err != nil {
 				return turn.Outcome{}, err
 			}
 			if page == nil {
@@ -96,7 +96,8 @@ func (s *State) readPage(t turn.Turn, request pageRead) turn.Outcome {
 	}}
 }
 
-// pageFromMemory encodes a page of recent messages. It returns nil if the page may extend to evicted messages.
+// pageFromMemory encodes a page of recent messages. It returns nil if the page may include messages that are no longer
+// in memory: those up to s.recent.evictedSeq. A grant.Cursor of 0 starts the page at the oldest or newest message.
 func (s *State) pageFromMemory(grant protocol.PageGrant) []byte {
 	list := s.recent.list // oldest first
 	if grant.Newer {
@@ -183,7 +184,7 @@ func (s *State) aroundFromMemory(e *entry, half int) []byte {
 	return page.Text()
 }
 
-// Search replies with a grant for a search in Postgres, after all queued messages are stored. Package dm also calls it.
+// Search replies with a grant for a search in Postgres, after all queued messages are stored.
 func (s *State) Search() turn.Outcome {
 	return turn.Outcome{Reply: &protocol.SearchGrant{}, ReplyWhenStored: true}
 }

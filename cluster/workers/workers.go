@@ -44,7 +44,7 @@ func (p *pool) run(f func()) {
 	}
 	worker := p.idle[last]
 	p.idle = slices.Delete(p.idle, last, last+1)
-	p.unused = min(p.unused, last)
+	p.unused = min(p.unused, len(p.idle)) // the worker may have been one of the unused ones
 	p.mu.Unlock()
 	worker <- f // does not block: the channel of an idle worker has room
 }
@@ -77,7 +77,7 @@ func (p *pool) sweep() {
 		close(worker)
 	}
 	p.idle = slices.Delete(p.idle, 0, p.unused)
-	p.unused, p.sweepPlanned = len(p.idle), false
+	p.unused, p.sweepPlanned = len(p.idle), false // the next sweep ends these workers, unless they get work first
 	if len(p.idle) > 0 {
 		p.planSweep()
 	}

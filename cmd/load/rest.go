@@ -17,7 +17,8 @@ type API struct {
 	Base  string       // such as http://127.0.0.1:3000
 	Token string       // access token; empty: not logged in
 	HTTP  *http.Client // nil: http.DefaultClient
-	// Password is the password that Register and Login send. If it is empty, they send the constant Password.
+	// Password is the password that Register and Login send. If it is empty, they send the package's constant Password.
+	// Leave it empty for Setup, which creates the owner with that constant and then calls Login.
 	Password string
 }
 
@@ -160,7 +161,7 @@ type Message struct {
 	} `json:"spans"`
 }
 
-// Text returns the text of the first span.
+// Text returns the text of the first span. A span is a part of a message, such as text or a mention.
 func (m Message) Text() string {
 	if len(m.Spans) == 0 {
 		return ""
@@ -171,7 +172,8 @@ func (m Message) Text() string {
 // History returns all messages of a channel, the newest first.
 func (a API) History(ctx context.Context, channel string) ([]Message, error) {
 	var all []Message
-	for token := ""; ; {
+	token := "" // selects the next page; empty for the first page
+	for {
 		var page struct {
 			Messages          []Message
 			ContinuationToken string

@@ -40,7 +40,7 @@ func OpenFiles(cert, key string, log *slog.Logger) (*Files, error) {
 // TLS returns the configuration of a listener.
 func (f *Files) TLS() *tls.Config {
 	return &tls.Config{
-		MinVersion: tls.VersionTLS12, NextProtos: httpProtocols,
+		MinVersion: tls.VersionTLS12, NextProtos: httpProtocols, // HTTP/2 and HTTP/1.1
 		GetCertificate: func(*tls.ClientHelloInfo) (*tls.Certificate, error) { return f.newest(), nil },
 	}
 }

@@ -5,15 +5,15 @@ import "encoding/json"
 // Kind is the type of an inbound packet.
 type Kind uint8
 
-// The kinds, with the characters that such a packet begins with. Only servers are allowed to send Ping. Decode accepts
-// it anyway, so its caller must refuse it.
+// The kinds. Each comment shows the text that such a packet begins with. Only servers are allowed to send Ping. Decode
+// accepts it anyway, so its caller must refuse it.
 const (
-	Close      Kind = iota + 1 // 1   Engine.IO close
-	Ping                       // 2   Engine.IO ping
-	Pong                       // 3   Engine.IO pong
-	Connect                    // 40  Socket.IO CONNECT
-	Disconnect                 // 41  Socket.IO DISCONNECT
-	Event                      // 42  Socket.IO EVENT
+	Close      Kind = iota + 1 // "1"   Engine.IO close
+	Ping                       // "2"   Engine.IO ping
+	Pong                       // "3"   Engine.IO pong
+	Connect                    // "40"  Socket.IO CONNECT
+	Disconnect                 // "41"  Socket.IO DISCONNECT
+	Event                      // "42"  Socket.IO EVENT
 )
 
 // Packet is a decoded inbound packet. Auth and Payload share memory with the frame.
@@ -48,7 +48,7 @@ var (
 
 // Auth contains the members of a CONNECT's auth object that Rookery uses.
 type Auth struct {
-	Token  string // "token": access token, usually after "Bearer "
+	Token  string // "token": access token, usually with the prefix "Bearer "
 	PID    string // "pid": secret id of the session, for connection state recovery
 	Offset string // "offset": the offset of the last event that the client has received
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The methods of this file send requests to the recorders of all nodes. Call Recorder.Join before using them.
+// The methods of this file can reach the recorder of any node. They work only after Recorder.Join has been called.
 
 // RecordingNode returns the node that records a call: mediaServerNode, or this node if that one has left the cluster.
 func (r *Recorder) RecordingNode(mediaServerNode string) string {
@@ -28,7 +28,7 @@ func (r *Recorder) Stop(ctx context.Context, node string, m *protocol.StopRecord
 	if !r.isMember(node) {
 		switch {
 		case r.cfg.Egress != nil:
-			node, m.OnlyIfRunning = r.node.ID(), false // stop Egress from here; this node can't tell whether it still records
+			node, m.OnlyIfRunning = r.node.ID(), false // this node stops Egress, without knowing whether Egress still records
 		case m.OnlyIfRunning:
 			return protocol.ErrNoReplay
 		default:
@@ -51,7 +51,7 @@ func (r *Recorder) Ask(ctx context.Context, node string, msg any) (any, error) {
 	}
 	timeout := readTimeout
 	switch msg.(type) {
-	case *protocol.OpenReplay, *protocol.MakeClip: // these copy media (OpenReplay only on nodes of the previous release)
+	case *protocol.OpenReplay, *protocol.MakeClip: // a clip copies media; on a node of the previous release, so does a download
 		timeout = cutTimeout
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)

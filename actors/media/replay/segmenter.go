@@ -15,7 +15,7 @@ const (
 	maxSamples       = 16 << 10            // frames or audio packets in one segment
 	maxAudioPacket   = 2 << 10             // bytes
 	maxAudioQueue    = 8 << 10             // packets; then the older half is dropped
-	maxPacketTime    = 5760                // in AudioRate: the longest Opus packet
+	maxPacketTime    = 5760                // in AudioRate: 120 ms, the longest Opus packet
 	maxTimestampStep = 60 * fmp4.VideoRate // a larger step between two frames means that the sender restarted its clock
 )
 
@@ -45,13 +45,13 @@ type pendingSegment struct {
 //	503600     frame                      3600
 //	590000     key frame, length is 1 s   90000: the first segment is emitted, the second starts
 //	593600     last frame before a mute   93600
-//	           pause after 40 ms          97200: the second segment is emitted
-//	950000     key frame                  97200, startTimestamp is 852800
+//	           40 ms later: pause()       97200: the second segment is emitted
+//	950000     key frame                  97200, startTimestamp is 950000 - 97200
 type segmenter struct {
 	target int64                // length of a segment, in VideoRate
 	emit   func(pendingSegment) // called with each complete segment
 
-	params            *fmp4.Parameters // of the latest frame; nil: there are no usable ones, so frames are dropped
+	params            *fmp4.Parameters // of the latest frame; nil: no usable parameter sets, so frames are dropped
 	awaitsKeyFrame    bool             // frames are dropped until the next key frame, because they can't be decoded
 	afterPause        bool             // the next segment is discontinuous
 	keyFrameRequested time.Time        // when a key frame was last requested
@@ -82,8 +82,8 @@ func (s *segmenter) addFrame(frame *fmp4.Frame, now time.Time) {
 	if params == nil || len(frame.Data) == 0 || len(frame.Data) > maxFrameSize {
 		return
 	}
-	timestamp := s.videoClock.advance(frame.Timestamp)         // extended to 64 bits, so that it does not wrap around
-	step := timestamp - s.startTimestamp - s.lastFramePosition // since the last frame
+	timestamp := s.videoClock.advance(frame.Timestamp)           // extended to 64 bits, so that it does not wrap around
+	step := timestamp - (s.startTimestamp + s.lastFramePosition) // this frame's timestamp minus that of the last frame
 	clockRestarted := step <= 0 || step > maxTimestampStep
 	if len(s.current.video.Samples) > 0 && clockRestarted {
 		s.pause(now) // sets awaitsKeyFrame
@@ -138,7 +138,7 @@ func (s *segmenter) isSegmentDue(isKey bool, params *fmp4.Parameters, position i
 func (s *segmenter) startSegment(timestamp int64, params *fmp4.Parameters, now time.Time) {
 	if s.end == 0 || s.afterPause { // the first segment, or the first after a pause: map this timestamp to position s.end
 		s.startTimestamp = timestamp - s.end
-		s.audio.restart(s.end, now)
+		s.audio.restart(s.end, now) // the audio must be aligned with the video again
 	}
 	s.segmentStart = timestamp - s.startTimestamp
 	s.segmentSize = 0

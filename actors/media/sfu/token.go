@@ -35,7 +35,7 @@ var sourcesOfMuted = []livekit.TrackSource{
 // Sign encodes a token as a JWT that LiveKit accepts.
 func (s *Server) Sign(t Token) (string, error) {
 	grant := &auth.VideoGrant{Room: t.Room, RoomJoin: true}
-	grant.SetCanUpdateOwnMetadata(true)
+	grant.SetCanUpdateOwnMetadata(true) // a client reports in its metadata whether it has turned off the sound
 	if t.Muted {
 		grant.SetCanPublishSources(sourcesOfMuted)
 	}

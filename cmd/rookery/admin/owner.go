@@ -13,14 +13,14 @@ import (
 // CheckUser returns an error unless this process runs as the server's user. If a different user wrote files into the
 // data directory, the server could not read them.
 func (s *Settings) CheckUser() error {
-	owner, err := s.serverUser()
+	serverUID, err := s.serverUser()
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return fmt.Errorf("there is no directory %s: name the data directory of the server with --data", s.Data)
 	case err != nil:
 		return fmt.Errorf("find data directory: %w", err)
-	case owner != os.Geteuid():
-		return fmt.Errorf("%s belongs to another user: run this command as user %s", s.Data, UserName(owner))
+	case serverUID != os.Geteuid():
+		return fmt.Errorf("%s belongs to another user: run this command as user %s", s.Data, UserName(serverUID))
 	}
 	return nil
 }
@@ -33,11 +33,12 @@ func (s *Settings) serverUser() (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	owner := uidOf(info)
-	if secrets, err := os.Stat(s.Secrets); err == nil && owner == 0 {
-		owner = uidOf(secrets)
+	const rootUID = 0
+	uid := uidOf(info)
+	if secrets, err := os.Stat(s.Secrets); err == nil && uid == rootUID {
+		uid = uidOf(secrets)
 	}
-	return owner, nil
+	return uid, nil
 }
 
 // uidOf returns the uid of a file's owner. If the system does not report owners, it returns the uid of this process, so

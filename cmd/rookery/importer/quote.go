@@ -37,7 +37,9 @@ func Quote(author, text string) string {
 // Bold returns a name in bold letters, in one line.
 func Bold(name string) string {
 	runes := []rune(strings.ReplaceAll(name, "*", "")) // a star would end the bold letters
-	return "**" + strings.Join(strings.Fields(string(runes[:min(len(runes), maxName)])), " ") + "**"
+	shortened := string(runes[:min(len(runes), maxName)])
+	oneLine := strings.Join(strings.Fields(shortened), " ")
+	return "**" + oneLine + "**"
 }
 
 // addQuote puts a quote of Message.ReplyTo, if that is set, in front of the text of a message. channel is the id of the
@@ -47,11 +49,13 @@ func (w *recordWriter) addQuote(entry *spooled, channel protocol.AnyID) error {
 	if replyTo == "" {
 		return nil
 	}
-	author, text, err := w.Import.TextToQuote(w.ctx, protocol.MessageID(w.idOf("message", replyTo)), channel)
+	quotedID := protocol.MessageID(w.idOf("message", replyTo)) // turns the key into an id of this server
+	author, text, err := w.Import.TextToQuote(w.ctx, quotedID, channel)
 	if err != nil {
 		return err
 	}
-	if author == "" && text == "" {
+	if author == "" && text == "" { // the quoted message was not found in this channel
+		// Changes lists the repairs of this message for the report.
 		entry.Changes = append(entry.Changes, "the message that it answers is unknown: it is an ordinary message")
 		return nil
 	}

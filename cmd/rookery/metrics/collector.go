@@ -136,16 +136,17 @@ func (c collector) Collect(metrics chan<- prometheus.Metric) {
 	}
 }
 
-// metric converts the snapshot to a Prometheus histogram. Its buckets are cumulative: each includes all lower buckets.
+// metric converts the snapshot to a Prometheus histogram. In Prometheus, each bucket includes all lower buckets.
 func (d distribution) metric() prometheus.Metric {
-	upTo, total := make(map[float64]uint64, len(d.value.Bounds)), uint64(0)
+	countUpTo := make(map[float64]uint64, len(d.value.Bounds)) // by the upper bound of the bucket
+	var total uint64
 	for i, count := range d.value.Counts {
 		total += count
 		if i < len(d.value.Bounds) { // the last bucket has no upper bound, so it only adds to the total
-			upTo[float64(d.value.Bounds[i])*d.scale] = total
+			countUpTo[float64(d.value.Bounds[i])*d.scale] = total
 		}
 	}
-	return prometheus.MustNewConstHistogram(newDesc(d.name, d.help), total, float64(d.value.Sum)*d.scale, upTo)
+	return prometheus.MustNewConstHistogram(newDesc(d.name, d.help), total, float64(d.value.Sum)*d.scale, countUpTo)
 }
 
 func newDesc(name, help string, labels ...string) *prometheus.Desc {

@@ -18,11 +18,11 @@ const masked = "********"
 func (s *Set) Print(out io.Writer, command *cli.Command) error {
 	lines := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	for _, item := range s.all {
-		origin := item.origin
+		origin := item.origin // the variable or file that supplied the value, if any
 		switch {
 		case !command.IsSet(item.name):
 			origin = "default"
-		case origin == "": // neither a variable nor a file supplied the value, so it came from the command line
+		case origin == "": // the value came from the command line
 			origin = "--" + item.name
 		}
 		value := command.Value(item.name)

@@ -17,7 +17,7 @@ import (
 
 const (
 	maxFiles        = 200_000 // exports; high, because every thread has its own export
-	maxMediaFolders = 20      // folders in which findMedia looks for a file that is not at its recorded path
+	maxMediaFolders = 20      // folders to search for a downloaded file that is not where its export says
 	maxText         = 4000    // bytes of a name or topic
 )
 
@@ -46,14 +46,16 @@ var mediaFolder = regexp.MustCompile(`(?i)^.*?_files/`)
 
 // findFiles fills e.files with all exports.
 func (e *Export) findFiles(ctx context.Context) error {
-	for _, s := range e.archive.Skipped { // symbolic links and devices are reported only if they are named like an export
-		if s.Reason != archive.NotRegular || strings.EqualFold(path.Ext(s.Name), ".json") {
-			e.skip(s.Name, s.Reason)
+	for _, refused := range e.archive.Skipped { // the files that package archive has refused
+		isLinkOrDevice := refused.Reason == archive.NotRegular
+		if isLinkOrDevice && !strings.EqualFold(path.Ext(refused.Name), ".json") {
+			continue // not named like an export, so not worth reporting
 		}
+		e.skip(refused.Name, refused.Reason)
 	}
-	guilds := map[guild]*guild{} // lets all exports of a guild share one copy of it
-	others := map[string]int{}   // how many other files there are, by extension
-	for entry := range e.archive.WithPrefix("") {
+	guilds := map[guild]*guild{}                  // lets all exports of a guild share one copy of it
+	others := map[string]int{}                    // how many other files there are, by extension
+	for entry := range e.archive.WithPrefix("") { // all files
 		extension := strings.ToLower(path.Ext(entry.Name))
 		folder, isDownloaded := mediaFolderOf(entry.Name)
 		switch {
@@ -79,7 +81,7 @@ func (e *Export) findFiles(ctx context.Context) error {
 		}
 	}
 	if len(e.files) == 0 {
-		return e.archive.IncompleteOr(e.explainNoExports(others))
+		return e.archive.IncompleteOr(e.explainNoExports(others)) // if the zip file is truncated, reports that instead
 	}
 	return nil
 }
@@ -92,13 +94,14 @@ func mediaFolderOf(name string) (folder string, isDownloaded bool) {
 	return path.Dir(name), isMedia(path.Base(name))
 }
 
-// addMedia remembers where a downloaded file is, for findMedia.
+// addMedia remembers where a downloaded file is, so that findMedia can find it when an export refers to it.
 func (e *Export) addMedia(folder, name string) {
 	if len(e.mediaFolders) < maxMediaFolders && !slices.Contains(e.mediaFolders, folder) {
 		e.mediaFolders = append(e.mediaFolders, folder)
 	}
 	isASCII := !strings.ContainsFunc(name, func(r rune) bool { return r >= utf8.RuneSelf })
 	// Zip programs may garble a name that is not ASCII. Such a file can still be found by the hash in its name.
+	// longHash matches only the hashes of 16 digits, because the shorter ones are not unique.
 	if hash := longHash.FindString(name); hash != "" && !isASCII {
 		e.byHash[hash] = name
 	}
@@ -127,7 +130,9 @@ func (e *Export) readHeader(entry archive.File) (*file, error) {
 	f := &file{path: entry.Name, size: entry.Size, guild: &guild{}}
 	hasGuild, hasChannel, hasMessages := false, false, false
 	readField := func(name string, value []byte) (keepReading bool) {
-		switch name { // Unmarshal reports a field of a wrong type but fills the others, so an id is enough
+		// If one field has the wrong type, Unmarshal returns an error but still fills the other fields. So a guild or
+		// channel is accepted despite an error, as long as it has an id.
+		switch name {
 		case "guild":
 			hasGuild = json.Unmarshal(value, f.guild) == nil || f.guild.ID != ""
 		case "channel":
@@ -142,6 +147,7 @@ func (e *Export) readHeader(entry archive.File) (*file, error) {
 		return !hasGuild || !hasChannel || !hasMessages
 	}
 	skipMessage := func([]byte, error) error { return nil }
+	// document calls readField for each top-level field. Damaged JSON does not matter here if the three fields are found.
 	err = newSplitter(in).document(readField, skipMessage)
 	switch {
 	case errors.Is(err, errUnreadable):
@@ -158,7 +164,7 @@ func (e *Export) readHeader(entry archive.File) (*file, error) {
 	if !isID(f.guild.ID) {
 		f.guild.ID = "" // exports of direct messages have the guild id "0", which isID refuses
 	}
-	if !isID(f.channel.CategoryID) {
+	if !isID(f.channel.CategoryID) { // the channel's category, or the parent channel of a thread
 		f.channel.CategoryID = ""
 	}
 	return f, nil
@@ -188,8 +194,8 @@ func (e *Export) explainNoExports(others map[string]int) error {
 	return errors.New("there are no JSON files of DiscordChatExporter: " + remedy)
 }
 
-// maxPath is how many characters of a path a report shows. Reports shorten long locations, and the message id after the
-// path must still fit.
+// maxPath is how many characters of a path a report shows. A report locates a message by a path followed by the message
+// id, and shortens that text if it is too long. The limit leaves room for the id.
 const maxPath = 120
 
 // shortPath returns the end of a path.
