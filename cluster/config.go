@@ -21,11 +21,11 @@ type Config struct {
 	// Listen is the host:port of gossip (TCP and UDP). Remoting uses the next free TCP port above it on the same host.
 	// With port 0 the system chooses both ports. Empty means a single node.
 	Listen string
-	// Advertise is the host, or host:port, at which other nodes reach this node's gossip. It is needed when that differs
-	// from Listen: behind NAT, or in a container with published ports. If Advertise has a port, remoting listens on
-	// the Listen port + 1, and other nodes connect to the Advertise port + 1. The default is the host of Listen. If that
-	// host is a wildcard, the default is the local address from which this machine reaches the nodes of Join, or else
-	// one of its private addresses.
+	// Advertise is the host, or host:port, at which other nodes reach this node's gossip. Set it behind NAT, or in a
+	// container with published ports. The default is the host of Listen. For a wildcard host such as 0.0.0.0, the default
+	// is the local address from which this machine reaches the nodes of Join, or else one of its private addresses.
+	//
+	// If Advertise has a port, remoting listens on the Listen port + 1, and other nodes connect to the Advertise port + 1.
 	Advertise string
 	// Join lists gossip addresses of other members (host:port). Host names are resolved on each attempt. The node also
 	// starts when none of them answers; see HasJoined.
@@ -39,7 +39,7 @@ type Config struct {
 	Kinds []Kind
 
 	// Prepare, if set, runs before the node joins. Other nodes may send messages to its actors before Start returns, so
-	// Prepare is the place to spawn named actors and to give the *Node to whatever Kind.Props needs.
+	// Prepare is the place to spawn named actors and to store the *Node for actors that will need it.
 	Prepare func(*Node) error
 }
 
@@ -48,7 +48,7 @@ type Kind struct {
 	// Name must be short, because gossip carries it, and must not contain "/".
 	Name string
 	// Props returns the Props with which protoactor-go creates the actor. It is called for each activation and must not
-	// block. Return the same Props for every id to save much memory; the actor gets its id from Identity.
+	// block. Return the same Props for every id to save much memory; the actor can get its id by calling Identity.
 	Props func(id string) *actor.Props
 	// IdleAfter is the time without a message after which an activation is asked to stop; 0: never.
 	IdleAfter time.Duration
@@ -66,7 +66,7 @@ const (
 	previousOwnerTimeout = 1500 * time.Millisecond
 	handedOverTTL        = time.Second
 
-	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to confirm that they got all messages of this node
+	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to compare their count of received messages with ours
 
 	maxQueuedMessages = 16384    // messages that wait to be written to one other node
 	maxQueuedBytes    = 32 << 20 // total size of those messages

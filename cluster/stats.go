@@ -22,14 +22,14 @@ type counters struct {
 	asks, retries, dropped, rejoins atomic.Int64
 
 	received    atomic.Uint64        // asks that this node put into mailboxes
-	mailboxWait *histogram.Histogram // how long some of them waited there
+	mailboxWait *histogram.Histogram // how long every 16th of these asks waited there
 }
 
 // Stats are the numbers of a node. Activations is the present value; the others count since the start.
 type Stats struct {
 	Asks        int64              // calls of Ask and AskNode
 	Retries     int64              // messages that were sent again for the same ask
-	Dropped     int64              // messages without a receiver, or refused by a full peerQueue, or not encodable
+	Dropped     int64              // messages that had no receiver, found the queue to a node full, or could not be encoded
 	Rejoins     int64              // how often this node was declared dead and joined again
 	Activations map[string]int64   // by kind
 	MailboxWait histogram.Snapshot // nanoseconds that one in 16 asks waited in the mailbox of its actor

@@ -19,14 +19,14 @@ const (
 	crowdedFactor = 15
 )
 
-// errBudget means that a client sent more bytes than are allowed at this point of a body.
+// errBudget means that a body, or one part of a multipart body, is longer than pacedReader.budget allows.
 var errBudget = errors.New("more bytes than are allowed here")
 
 // pacedReader reads a long body from a client. A read fails if the client is too slow, or if it exceeds the budget.
 type pacedReader struct {
 	r             io.Reader
 	rc            *http.ResponseController
-	budget        int64         // bytes that may still be read; the caller raises it for each part of the body
+	budget        int64         // bytes that may still be read; the caller sets it again for each part of a multipart body
 	timePer128KiB time.Duration // the constant of this name, or less in tests
 	isCrowded     func() bool   // reports whether the client must be faster by crowdedFactor
 	// usedShare is the client's lag as a fraction of the allowed lag, from 0 to 1. It is a fraction and not a duration,
@@ -42,7 +42,7 @@ func (s *Server) receiveBody(x *exchange, budget int64) (body *pacedReader, end 
 		r: x.r.Body, rc: rc, budget: budget, timePer128KiB: s.uploadTimePer128KiB, isCrowded: s.uploads.isFull,
 	}
 	return body, func() {
-		_ = rc.SetReadDeadline(time.Time{})                   // an expired deadline would cancel the request
+		_ = rc.SetReadDeadline(time.Time{})                   // otherwise the deadline of the last Read could cancel the request
 		_ = rc.SetWriteDeadline(time.Now().Add(writeTimeout)) // runHandler has removed the write deadline for the upload
 	}
 }
@@ -51,17 +51,17 @@ func (p *pacedReader) Read(b []byte) (int, error) {
 	if p.budget <= 0 {
 		return 0, errBudget
 	}
-	perUnit := float64(p.timePer128KiB)
+	allowedLag := float64(p.timePer128KiB)
 	if p.isCrowded() {
-		perUnit /= crowdedFactor
+		allowedLag /= crowdedFactor
 	}
 	start := time.Now()
-	timeLeft := time.Duration((1 - p.usedShare) * perUnit)
+	timeLeft := time.Duration((1 - p.usedShare) * allowedLag)
 	_ = p.rc.SetReadDeadline(start.Add(timeLeft)) // fails in tests without a connection
 	n, err := p.r.Read(b[:min(int64(len(b)), p.budget)])
 	p.budget -= int64(n)
-	spentShare := float64(time.Since(start)) / perUnit
-	earnedShare := float64(n) / paceUnit
+	spentShare := float64(time.Since(start)) / allowedLag
+	earnedShare := float64(n) / paceUnit // paceUnit bytes make up for the whole allowed lag
 	p.usedShare = max(p.usedShare+spentShare-earnedShare, 0)
 	return n, err
 }

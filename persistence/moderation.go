@@ -52,14 +52,14 @@ func (db *DB) moderate(ctx context.Context, owner Owner, act ModerationAct, b *p
 	b.Queue(insertModerationEntry, protocol.NewID[anyRow]() /* sorted by time */, act.Community, act.Moderator, act.Target,
 		act.Action, act.Reason, act.Metadata, act.At)
 	return db.fencedTx(ctx, owner, "moderate "+act.Action, func(tx pgx.Tx) error {
-		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil {
+		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil { // a nil error never refuses
 			return err
 		}
 		return tx.SendBatch(ctx, b).Close()
 	})
 }
 
-// BanMember stores a ban until a time (0: for ever) and ends the membership.
+// BanMember stores a ban until a time (0: for ever) and ends the membership. lost lists the user's former alias groups.
 func (db *DB) BanMember(ctx context.Context, owner Owner, act ModerationAct, until protocol.Instant) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
 	b.Queue(putBan, protocol.NewRandomID[anyRow](), act.Community, act.Target, act.Moderator, act.Reason, act.At, until)
@@ -109,7 +109,7 @@ func (db *DB) IsInstanceOwner(ctx context.Context, user protocol.UserID) (bool, 
 	return readValue[bool](ctx, db, "read role of "+user.String(), selectIsInstanceOwner, user)
 }
 
-// Each row of these lists has two users, who may be null: u is the target of the act, and o is the moderator.
+// In these queries, b is the ban or timeout, u is the target user, and o is the moderator. Either user may be missing.
 var (
 	selectBanList       = selectRestrictions("community_ban", `b.active AND (b.expires_at IS NULL OR b.expires_at > $2)`)
 	selectTimeoutList   = selectRestrictions("community_timeout", `b.expires_at > $2`)
@@ -143,7 +143,7 @@ func joinedUserColumns(table string) string {
 		placeholder, "coalesce("+placeholder+", false)").Replace(userColumns(table))
 }
 
-// scanWithUsers scans the first columns into fields, and the rest into user and moderator, which stay nil if null.
+// scanWithUsers scans the first columns into fields, and the rest into user and moderator. A missing user stays nil.
 func scanWithUsers(row pgx.CollectableRow, user, moderator **protocol.PublicUser, fields ...any) error {
 	var u, o protocol.PublicUser
 	err := row.Scan(fieldsOf(append(fields, &u, &o)...)...)

@@ -12,10 +12,11 @@ import (
 const defaultNotificationLimit = 50
 
 func (d *Dispatcher) listNotifications(c command[protocol.ListNotifications]) (protocol.NotificationPage, error) {
-	unreadOnly := !slices.Contains([]string{"", "false", "0"}, c.Req.UnreadOnly) // as existing clients expect
+	unreadOnly := !slices.Contains([]string{"", "false", "0"}, c.Req.UnreadOnly) // any other text means true
 	return d.cfg.DB.Notifications(c, c.Caller.UserID, unreadOnly, valueOr(c.Req.Limit, defaultNotificationLimit), valueOr(c.Req.Offset, 0))
 }
 
+// debugSubscriptions lists the caller's own web push subscriptions. Only instance owners may call it.
 func (d *Dispatcher) debugSubscriptions(c command[protocol.None]) (protocol.DebugSubscriptions, error) {
 	if !c.Caller.Owner {
 		return protocol.DebugSubscriptions{}, protocol.ErrDebugOwners
@@ -27,7 +28,7 @@ func (d *Dispatcher) debugSubscriptions(c command[protocol.None]) (protocol.Debu
 	}, err
 }
 
-// setNotificationLevel stores the caller's level for a channel (which messages notify them) and publishes it to their devices.
+// setNotificationLevel stores which messages of a channel notify the caller. This level overrides the caller's default.
 func (d *Dispatcher) setNotificationLevel(c command[protocol.SetChannelOverride], _ *protocol.OverrideGrant) (protocol.ChannelOverride, error) {
 	override, err := d.cfg.DB.SetChannelOverride(c, c.Caller.UserID, c.Req.ChannelID, c.Req.Level, now())
 	if err == nil {

@@ -72,14 +72,14 @@ func rolesOf(user protocol.UserID, resource *protocol.AnyID, resourceType string
 	}
 }
 
-// roleHolders returns a page of the users who have a role. token is the continuation token, as for readPage.
+// roleHolders returns a page of the users who have a role. token is the continuation token; empty for the first page.
 func (d *Dispatcher) roleHolders(ctx context.Context, role protocol.RoleID, token string) ([]protocol.RoleHolder, error) {
 	return readPage(token, func(after protocol.UserID) ([]protocol.RoleHolder, error) {
 		return d.cfg.DB.RoleHolders(ctx, role, after, protocol.MaxRoleUsers)
 	})
 }
 
-// timeoutStatus adds the reason if the caller asks about their own timeout. The community actor does not keep reasons.
+// timeoutStatus adds the reason for the caller's own timeout to the reply of the community actor, which keeps no reasons.
 func (d *Dispatcher) timeoutStatus(c command[protocol.GetTimeout], status *protocol.TimeoutStatus) (*protocol.TimeoutStatus, error) {
 	if !status.IsTimedOut || c.Req.UserID != c.Caller.UserID {
 		return status, nil

@@ -17,10 +17,10 @@ type subscriber struct {
 	// deliver reads these fields for every receiver of an event, so they share a cache line.
 	connID     protocol.ConnID // caller.Conn, which is never zero
 	socket     *socket.Socket
-	resumption *resumption // nil for a new session
+	resumption *resumption // what the session received on earlier sockets; nil for a new session
 	focus      *focusState // nil when the session is not in focused mode
 	lastNumber int64       // number of the session's last event
-	stamp      uint64      // temporary tag that marks it as visited, see rooms.newStamp
+	stamp      uint64      // lets a loop over rooms recognize a subscriber that it has seen; see rooms.newStamp
 	greeted    bool        // the greeting was sent
 	parked     bool        // its session may resume
 
@@ -31,7 +31,7 @@ type subscriber struct {
 	startPosition uint64       // position of the last event before it subscribed
 	joined        []joinedRoom // its rooms, in no order
 	endedStays    []stay       // in rooms that the subscriber has left, latest last
-	droppedStays  uint64       // position of the last event of the stays that dropStays has removed
+	droppedStays  uint64       // a position: the last event received during any stay that dropStays has removed
 }
 
 func (s *subscriber) isIn(t protocol.Topic) bool {
@@ -58,7 +58,7 @@ func (s *subscriber) dropStays(oldest uint64) {
 // lastReceived returns the position of the room's last event during the stay, or 0 if there was none. If that event has
 // expired (left room.recent), its position may be unknown, and the result is an upper bound.
 func (st stay) lastReceived() uint64 {
-	last := min(st.room.expiredUpTo, st.upTo) // expiredUpTo: the position of the room's last expired event
+	last := min(st.room.expiredUpTo, st.upTo) // the room's last expired event, or the end of the stay if that is earlier
 	for _, d := range st.room.recent {        // a room that was deleted since still has its events
 		if d.position <= st.upTo {
 			last = d.position
@@ -87,7 +87,8 @@ func (s *subscriber) stays(yield func(stay) bool) {
 // hasExpiredAfter reports whether an event that the subscriber received after a position may have expired.
 func (s *subscriber) hasExpiredAfter(position uint64) bool {
 	for st := range s.stays {
-		if min(st.room.expiredUpTo, st.upTo) > max(position, st.after) {
+		after, expiredUpTo := max(position, st.after), min(st.room.expiredUpTo, st.upTo) // both limited to the stay
+		if expiredUpTo > after {
 			return true
 		}
 	}
@@ -123,7 +124,7 @@ func (s *subscriber) receivedAfter(position uint64) []*delivery {
 
 // received reports whether an event in one of the subscriber's rooms was sent to it, by the same rules as shard.deliver.
 func (s *subscriber) received(d *delivery) bool {
-	isExcluded := s.connID == d.exceptConn || d.exceptRoom.Kind != 0 && s.wasIn(d.exceptRoom, d.position)
+	isExcluded := s.connID == d.exceptConn || (d.exceptRoom.Kind != 0 && s.wasIn(d.exceptRoom, d.position))
 	return !isExcluded && !s.resumption.received(d) // an event is not sent again if an earlier socket of the session got it
 }
 
@@ -149,7 +150,7 @@ func (s *subscriber) serialMarks() []protocol.SerialMark {
 	marks := map[markKey]uint64{}
 	if r := s.resumption; r != nil { // keep the marks of the session's earlier sockets
 		for k, n := range r.marks {
-			if n != notificationSerial { // except those of notifications: each has its own mark, so they would pile up
+			if n != notificationSerial { // skip notifications: each counts as a separate publisher, so their marks would pile up
 				marks[k] = n
 			}
 		}
@@ -157,7 +158,7 @@ func (s *subscriber) serialMarks() []protocol.SerialMark {
 	for st := range s.stays {
 		for _, d := range st.room.recent {
 			if d.serial.From != 0 && d.position > st.after && d.position <= st.upTo { // 0: no serial
-				k := markKey{d.serial.From, d.topics[0]}
+				k := markKey{d.serial.From, d.topics[0]} // an event of several topics counts under its first one
 				marks[k] = max(marks[k], d.serial.N)
 			}
 		}

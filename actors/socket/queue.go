@@ -37,7 +37,7 @@ type queue struct {
 	offset       int   // bytes of the first entry that are written
 	bytes        int   // unwritten bytes of all entries
 	lastProgress int64 // Now() when the kernel last took a byte, or when the queue was created
-	pongs        int   // pongs that the peer has asked for while this queue existed; see maxQueuedPongs
+	pongs        int   // pings received while this queue existed; only the first maxQueuedPongs get a pong
 
 	// A socket whose queue exceeds MaxQueueBytes is closed, because its peer reads too slowly. What the peer has asked
 	// for raises this limit until all frames are written:
@@ -77,12 +77,13 @@ func (q *queue) unwrittenOfFirst(framing Framing) int {
 
 // removeWritten removes the next n bytes, which were written, from the queue.
 func (q *queue) removeWritten(n int, framing Framing) {
-	if q.bytes -= n; q.bytes == 0 { // the usual case, which needs no sizes
+	q.bytes -= n
+	if q.bytes == 0 { // usually everything was written
 		clear(q.entries)
 		q.entries, q.offset = q.entries[:0], 0
 		return
 	}
-	q.offset += n
+	q.offset += n // may point beyond the first entry until the loop has subtracted the finished entries
 	writtenEntries := 0
 	for writtenEntries < len(q.entries) {
 		size := q.entries[writtenEntries].size(framing)

@@ -64,7 +64,7 @@ const (
 const lockAttempts = 60
 
 // measurePartitioning divides the table of messages while a user sends messages, and measures how long the sends wait.
-// Afterwards it repeats all messageSteps, which fail if the server cannot use the divided table.
+// Afterwards it repeats the requests in messageSteps, such as reading a page, to check that they work with the divided table.
 func (m *storedMessages) measurePartitioning(ctx context.Context) {
 	server := m.startServer(ctx)
 	defer server.stop()
@@ -79,7 +79,7 @@ func (m *storedMessages) measurePartitioning(ctx context.Context) {
 	var latency client.Histogram
 	var sender errgroup.Group
 	sender.Go(func() error {
-		for pause(sending, 10*time.Millisecond) == nil {
+		for pause(sending, 10*time.Millisecond) == nil { // every 10 ms, until stopSending is called
 			start := time.Now()
 			if _, err := m.socket.SendMessage(ctx, m.generalChannel, "hello"); err != nil {
 				return err
@@ -110,7 +110,9 @@ func partitionMessages(ctx context.Context, db *pgx.Conn) {
 	execWithLocks(ctx, db, fmt.Sprintf(addBoundary, boundary))
 	execWithLocks(ctx, db, validateBoundary)
 	execWithLocks(ctx, db, fmt.Sprintf(swapTables, boundary))
-	for _, validation := range must(pgx.CollectRows(must(db.Query(ctx, selectKeyValidations)), pgx.RowTo[string])) {
+	rows := must(db.Query(ctx, selectKeyValidations))
+	validations := must(pgx.CollectRows(rows, pgx.RowTo[string]))
+	for _, validation := range validations {
 		execWithLocks(ctx, db, validation)
 	}
 }

@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	stormClients    = 5000 // clients that connect at once
-	stormHandshakes = 512  // clients that are between their TCP connect and their subscription at the same time
+	stormClients    = 5000 // clients that connect in total
+	stormHandshakes = 512  // how many of them may be connecting at a time, from the TCP connect to the subscription
 )
 
 // storm measures what it costs when many clients connect at once after a restart: the upgrade to a websocket, the check
@@ -17,9 +17,9 @@ const (
 func storm(ctx context.Context, s *setup) {
 	bare := measureBareStorm(ctx)
 	for _, mode := range []string{"socketio", "native"} {
-		others := watchOtherLoad()
+		otherPrograms := watchOtherLoad() // measures the processor time of unrelated programs
 		cost := s.measureStorm(ctx, mode)
-		name, otherCPUs := fmt.Sprintf("%d %s clients connect: ", stormClients, mode), others.cpus()
+		name, otherCPUs := fmt.Sprintf("%d %s clients connect: ", stormClients, mode), otherPrograms.cpus()
 		s.results.add(result{
 			name: name + "server CPU s per 1000", value: cost.server, base: bare.server, baseName: bareLoop,
 			goal: atMost(0.25), otherCPUs: otherCPUs,
@@ -46,7 +46,7 @@ type stormCost struct {
 func measureBareStorm(ctx context.Context) stormCost {
 	bare := childTarget{command: "floor"}.start(ctx)
 	before := cpuOf(bare.pid())
-	session := connectClients(ctx, bare, stormClients, stormHandshakes)
+	session := connectClients(ctx, bare, stormClients, stormHandshakes) // a session is a target with its connected clients
 	defer session.close()
 	return stormCost{server: (cpuOf(bare.pid()) - before) / stormClients * 1000, seconds: session.connectSeconds}
 }
@@ -66,7 +66,7 @@ func (s *setup) measureStorm(ctx context.Context, mode string) stormCost {
 	session := openSession(ctx, target, stormClients, stormHandshakes) // returns when the server is idle again
 	defer session.close()
 	spent := server.cpuUsage().since(startUsage)
-	statements := server.stats(ctx).Database.Uses - startStats.Database.Uses
+	statements := server.stats(ctx).Database.Uses - startStats.Database.Uses // a batch or a transaction counts as one
 	waitForProfile()
 	return stormCost{
 		server: spent.server / stormClients * 1000, postgres: spent.postgres / stormClients * 1000,

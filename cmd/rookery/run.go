@@ -41,7 +41,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	if err := checkFilesOwner(cfg); err != nil { // the same check for uploads; the server can run without them
 		log.Error("some uploaded files cannot be read or deleted", "error", err)
 	}
-	https, err := openHTTPS(ctx, cfg, log)
+	https, err := openHTTPS(ctx, cfg, log) // opens the ports for HTTPS, or none if HTTPS is off
 	if err != nil {
 		return err
 	}
@@ -76,16 +76,16 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	defer https.stop() // ends the redirects to HTTPS and the renewal of the certificate
-	failed := s.start(append(httpsListeners, listener)...)
+	listenerErrors := s.start(append(httpsListeners, listener)...)
 	stopAdmin := s.serveAdmin(ctx, cfg.data, listener.Addr())
 	// The admin socket stays open until s.stop has returned. An admin command that found no socket would start a second server.
 	defer stopAdmin()
 	log.Info("listening", "address", listener.Addr().String())
-	s.greet(ctx, command.Root().Writer, listener.Addr())
+	s.greet(ctx, command.Root().Writer, listener.Addr()) // prints the URL of the server and the next steps
 	select {
 	case <-ctx.Done():
 		log.Info("stopping")
-	case err = <-failed:
+	case err = <-listenerErrors:
 		log.Error("stopping, because the HTTP server failed", "error", err)
 	}
 	s.stop()
@@ -135,7 +135,7 @@ func openDatabase(ctx context.Context, cfg persistence.Config) (*persistence.DB,
 		db.Close()
 		return nil, fmt.Errorf("migrate the database: %w", err)
 	}
-	if err := jobs.Migrate(ctx, db); err != nil {
+	if err := jobs.Migrate(ctx, db); err != nil { // the queue of background jobs has its own tables and migrations
 		db.Close()
 		return nil, err
 	}

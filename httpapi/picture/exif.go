@@ -30,13 +30,16 @@ func readOrientation(tiff []byte) byte {
 	default:
 		return 0
 	}
-	directory := int64(order.Uint32(tiff[4:]))
-	if directory > int64(len(tiff))-2 {
+	// The header ends with the offset of a directory, which consists of the number of entries and then the entries.
+	const countSize = 2
+	directoryOffset := int64(order.Uint32(tiff[4:]))
+	if directoryOffset+countSize > int64(len(tiff)) {
 		return 0
 	}
-	entries := tiff[directory+2:]
+	entryCount := order.Uint16(tiff[directoryOffset:])
+	entries := tiff[directoryOffset+countSize:]
 	const entrySize = 12 // tag and type with 2 bytes each, number of values and value with 4 bytes each
-	for range order.Uint16(tiff[directory:]) {
+	for range entryCount {
 		if len(entries) < entrySize {
 			return 0
 		}
@@ -65,7 +68,10 @@ func orientationEXIF(orientation byte) []byte {
 	return []byte{
 		'M', 'M', 0, 42, 0, 0, 0, 8, // header of a TIFF; its directory is at offset 8
 		0, 1, // number of entries
-		orientationTag >> 8, orientationTag & 0xff, 0, 3, 0, 0, 0, 1, 0, orientation, 0, 0, // one SHORT
+		orientationTag >> 8, orientationTag & 0xff, // tag of the only entry
+		0, 3, // type of its value: SHORT, which has 2 bytes
+		0, 0, 0, 1, // number of values
+		0, orientation, 0, 0, // the value, padded to 4 bytes
 		0, 0, 0, 0, // no other directory
 	}
 }

@@ -58,19 +58,19 @@ func (a *Archive) verifyIn(ctx context.Context, databaseURL string) error {
 	defer db.Close()
 	ignoreFile := func(entry) error { return nil }
 	compareRows := func(tx pgx.Tx) error { return a.compareRows(ctx, tx) }
-	return a.load(ctx, db, ignoreFile, compareRows)
+	return a.load(ctx, db, ignoreFile, compareRows) // restores all rows, and calls compareRows before it commits
 }
 
 func (a *Archive) compareRows(ctx context.Context, tx pgx.Tx) error {
 	for _, t := range a.Tables {
-		if slices.Contains(a.UnknownTables, t.Name) {
+		if slices.Contains(a.UnknownTables, t.Name) { // not part of the schema, and therefore not restored
 			continue
 		}
 		sum := newRowSum()
 		if _, err := tx.Conn().PgConn().CopyTo(ctx, sum, t.copySQL("TO STDOUT")); err != nil {
 			return err
 		}
-		if !a.rows[t.Name].equal(sum) {
+		if !a.rows[t.Name].equal(sum) { // Check has stored the checksums of the archive's tables in a.rows
 			return fmt.Errorf("the restored table %s differs from the archive", t.Name)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 type account struct {
 	user *syscall.Credential // nil: the user of this process, and the other fields are not used
 	name string
-	dir  *os.File // the open Config.Dir, which the programs of the account inherit (see shareDir)
+	dir  *os.File // the open Config.Dir; shareDir passes it to programs that run as this user
 }
 
 // serverAccount returns an unprivileged user if this process runs as root, because Postgres refuses to run as root. dir
@@ -42,8 +42,8 @@ func serverAccount(dir *os.File) (account, error) {
 	return account{}, errors.New("start embedded Postgres: it cannot run as root and there is no user postgres or nobody")
 }
 
-// chownData makes the account the owner of the data in dir. The files of the lock, the port and the password still
-// belong to root.
+// chownData makes the account the owner of the Postgres data in dir, and of the copy that an upgrade makes. The lock
+// file, the port file and the password file still belong to root.
 func (a account) chownData(dir string) error {
 	if a.user == nil {
 		return nil
@@ -98,7 +98,7 @@ func (a account) command(ctx context.Context, name string, args ...string) *exec
 	if a.user != nil {
 		shareDir(cmd, a.dir)
 	}
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
+	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) } // negative: the whole process group
 	return cmd
 }
 

@@ -59,7 +59,7 @@ func isInvisible(r rune) bool {
 const (
 	nonJoiner = 0x200c // separates two letters that would otherwise be connected
 	joiner    = 0x200d // connects letters, or emoji to one picture, such as 👩 and 💻
-	virama    = 9      // Unicode's combining class (CCC) of marks that connect two letters in Indian scripts
+	virama    = 9      // canonical combining class (CCC) of viramas: marks that connect two letters in Indian scripts
 
 	// The flag of a region such as Scotland is a black flag, followed by invisible letters (tags) that name the region,
 	// and a tag that ends the name.
@@ -82,7 +82,7 @@ func affectsNeighbours(before []rune, r rune, after []rune) bool {
 		return last == blackFlag || (last >= firstTag && last < endTag)
 	case r != joiner && r != nonJoiner: // the remaining cases are about these two
 		return false
-	case norm.NFC.PropertiesString(string(last)).CCC() == virama: // r decides how the letters around the mark connect
+	case norm.NFC.PropertiesString(string(last)).CCC() == virama: // r decides how the letters around the virama connect
 		return true
 	case len(after) == 0:
 		return false
@@ -95,7 +95,7 @@ func affectsNeighbours(before []rune, r rune, after []rune) bool {
 }
 
 // usesJoiners reports whether r belongs to a script in which joiners may change how words look, such as Arabic and the
-// scripts of India. It is an approximation: it excludes only the most widespread scripts that do not use joiners.
+// scripts of India. As an approximation, it accepts all scripts from Arabic onwards, except the common ones listed below.
 func usesJoiners(r rune) bool {
 	const arabic = 0x600 // the first character of the Arabic script; no script before it uses joiners
 	return r >= arabic && (unicode.IsLetter(r) || unicode.IsMark(r)) && !unicode.In(r, unicode.Variation_Selector,

@@ -26,7 +26,8 @@ func (e *examination) checkPorts(ctx context.Context) {
 		allFree = allFree && err == nil
 		switch {
 		case errors.Is(err, syscall.EACCES): // a privileged port such as 443; the server may have the right to open it
-			e.note(subject, "nothing, if the systemd unit has AmbientCapabilities=CAP_NET_BIND_SERVICE", "%v", err)
+			const remedy = "nothing, if the systemd unit has AmbientCapabilities=CAP_NET_BIND_SERVICE"
+			e.note(subject, remedy, "%v", err)
 		case err != nil:
 			e.problem(subject, "stop the process that uses it, or choose another "+p.Setting, "%v", err)
 		}
@@ -62,7 +63,7 @@ func (e *examination) checkCluster(ctx context.Context) {
 			"between all nodes"
 	)
 	switch {
-	case len(e.nodes) > 1:
+	case len(e.nodes) > 1: // the nodes that the running server lists; empty if doctor could not ask it
 		e.ok(subject, "the cluster has %d nodes", len(e.nodes))
 	case len(e.Join) == 0:
 		e.ok(subject, "this server is the only node")
@@ -99,7 +100,7 @@ func (e *examination) checkVoice(ctx context.Context) {
 	switch {
 	case !e.HasVoice:
 		e.ok(subject, "it is off")
-	case e.server == nil || e.server.Token == "": // the health check needs a running server and an owner's token
+	case e.server == nil || e.server.Token == "": // skip the health check: it needs a running server and an owner's token
 		e.ok(subject, "the media server starts with the server")
 	default:
 		health, err := call(ctx, e.server, protocol.VoiceHealthGet, protocol.None{})

@@ -18,7 +18,7 @@ func events(nodes []metrics.NodeStats, names map[string]string) []protocol.Conso
 	list := []protocol.ConsoleEvent{}
 	departures := map[string]activity.Departure{} // the earliest report about each node that left, by node id
 	for _, n := range nodes {
-		if n.Stats == nil {
+		if n.Stats == nil { // the figures of this node could not be read
 			continue
 		}
 		list = append(list, protocol.ConsoleEvent{
@@ -43,9 +43,11 @@ func events(nodes []metrics.NodeStats, names map[string]string) []protocol.Conso
 	slices.SortFunc(list, func(a, b protocol.ConsoleEvent) int {
 		return cmp.Or(cmp.Compare(b.At, a.At), cmp.Compare(a.Node, b.Node))
 	})
-	return firstOf(list, protocol.MaxConsoleEvents)
+	return firstOf(list, protocol.MaxConsoleEvents) // cuts the list to this length
 }
 
+// describeMove returns the event for actors that newNode took over. Its Channel is one of the moved channels, as an
+// example. SlowestMs is the longest time that one of the actors needed to load.
 func describeMove(m activity.Move, newNode string, names map[string]string) protocol.ConsoleEvent {
 	e := protocol.ConsoleEvent{
 		Type: protocol.ActorsMoved, At: protocol.InstantOf(m.Start), Node: newNode, Name: names[newNode],
@@ -59,11 +61,11 @@ func describeMove(m activity.Move, newNode string, names map[string]string) prot
 }
 
 // nodeNames returns a display name for every node that the view or the statistics mention, by node id. If nodes with
-// different ports have the same name, the port is appended to tell them apart.
+// different ports have the same name, the port is appended to distinguish them.
 func nodeNames(view cluster.View, nodes []metrics.NodeStats) map[string]string {
 	known := map[string]cluster.Member{}
 	for _, n := range nodes {
-		known[n.Node] = cluster.Member{ID: n.Node}
+		known[n.Node] = cluster.Member{ID: n.Node} // only the id; the view below has the details of present members
 		if n.Stats == nil {
 			continue
 		}

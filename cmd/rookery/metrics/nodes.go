@@ -18,7 +18,7 @@ const actorName = "statistics"
 // nodeTimeout limits the wait for a node's reply. A node that has just failed never replies.
 const nodeTimeout = 2 * time.Second
 
-// Share lets the other nodes read the figures of this one.
+// Share lets the other nodes read the figures of this one. It calls read for each request to get the present figures.
 func Share(n *cluster.Node, read func() Stats) error {
 	_, err := n.Spawn(actorName, actor.PropsFromFunc(func(ctx actor.Context) {
 		if _, ok := ctx.Message().(*protocol.AskStatistics); !ok {

@@ -44,7 +44,7 @@ const (
 	maxName   = 100
 	maxText   = 4000
 	maxAgent  = 512      // user agents and names of devices
-	maxObject = 64 << 10 // bytes
+	maxObject = 64 << 10 // JSON objects; unlike the others, this limit is in bytes
 )
 
 // Limits and defaults of quotas and file sizes, in bytes. A default replaces a missing value.
@@ -56,8 +56,8 @@ const (
 
 // step is a step of the import that reads one table.
 type step struct {
-	name, table string
-	kind        importer.Kind // what the summary before the import calls the rows; empty: another step lists them
+	name, table string        // the name of the step, and the source table that it reads
+	kind        importer.Kind // what the summary before the import calls the rows; empty: the summary omits this step
 	run         func(context.Context, *importer.Store) error
 	repeats     bool // a resumed import runs the step again, even if the step was complete
 }
@@ -93,6 +93,10 @@ func (s *source) steps() []step {
 
 // oldestFirst is a value for table.order.
 const oldestFirst = `t."createdAt", t.id`
+
+// The lists below describe the source tables. In each entry, name is the table in the source, and into is the table here.
+// Each column is a pair of a source column and its check. If two rows conflict, the one that comes first in order wins.
+// The optional function before runs ahead of each batch of inserts.
 
 var people = []table{
 	// This server stores usernames in lower case. If the source has both anna and Anna, anna comes first and keeps the name.
@@ -220,6 +224,7 @@ var aboutMessages = []table{
 	{name: "ThreadSubscriber", kind: kindSubscriber, into: persistence.ImportSubscribers, columns: []column{
 		{"userId", foreignKey}, {"parentMessageId", foreignKey}, {"subscribedAt", pastTime},
 	}},
+	// A user can have only one receipt per conversation here. The latest receipt comes first, and so wins.
 	{name: "ReadReceipt", kind: kindReceipt, into: persistence.ImportReceipts, order: `t."lastReadAt" DESC`, columns: []column{
 		{"userId", foreignKey}, {"channelId", foreignKey}, {"directMessageGroupId", foreignKey},
 		{"lastReadMessageId", foreignKey}, {"lastReadAt", pastTime},
@@ -256,7 +261,7 @@ func freeRoleNames(ctx context.Context, s *importer.Store, tx pgx.Tx, rows []*im
 	var ids []protocol.RoleID
 	for _, r := range rows {
 		idText, name, community := r.Values[0], r.Values[1], r.Values[2] // the id, and then the columns of the table Role above
-		if community == nil && name != nil {
+		if community == nil && name != nil {                             // a role without a community is instance-wide
 			id, err := protocol.ParseID[struct{}](*idText)
 			if err != nil {
 				return err
@@ -267,5 +272,5 @@ func freeRoleNames(ctx context.Context, s *importer.Store, tx pgx.Tx, rows []*im
 	if len(names) == 0 {
 		return nil
 	}
-	return s.Import.FreeRoleNames(ctx, tx, names, ids)
+	return s.Import.FreeRoleNames(ctx, tx, names, ids) // with the ids it recognizes roles that are already imported
 }
