@@ -20,12 +20,12 @@ type gossipMeta struct {
 	Host     string   `json:"h"` // of remoting
 	Port     int      `json:"p"` // of remoting
 	Draining bool     `json:"d,omitempty"`
-	Kinds    []string `json:"k"`
-	Name     string   `json:"n,omitempty"`
+	Kinds    []string `json:"k"`           // of actors that the node can run
+	Name     string   `json:"n,omitempty"` // Config.Name
 }
 
 // gossipDelegate receives the events of one memberlist instance: it is its Delegate and EventDelegate. memberlist holds
-// locks while it calls these methods, so they only record what happened. They copy each node, as memberlist changes it.
+// locks while it calls these methods, so they only record what happened. They copy nodes, which memberlist changes later.
 type gossipDelegate struct {
 	membership *membership
 
@@ -78,7 +78,7 @@ func (d *gossipDelegate) NotifyLeave(m *memberlist.Node) {
 }
 
 const (
-	maxSilence           = 5 * time.Second // after which a node counts as dead, although its process may exist
+	maxSilence           = 5 * time.Second // a node that stays lost this long counts as dead, even if its process exists
 	processCheckInterval = 200 * time.Millisecond
 )
 
@@ -93,7 +93,7 @@ func (d *gossipDelegate) confirmDeath(id string, lostAt time.Time, remotingAddr 
 }
 
 // processExists reports whether a process listens at an address. The operating system accepts connections for a process
-// even while it gets no processor time. A proxy in front of an ended process accepts them too, but closes them: hence the Read.
+// even while it gets no processor time. A proxy for an ended process accepts too, but then closes, which the Read detects.
 func processExists(ctx context.Context, address string) bool {
 	conn, err := (&net.Dialer{Timeout: 500 * time.Millisecond}).DialContext(ctx, "tcp", address)
 	if err != nil {

@@ -19,7 +19,7 @@ func (h protoactorLog) Enabled(ctx context.Context, l slog.Level) bool {
 func (h protoactorLog) Handle(ctx context.Context, r slog.Record) error {
 	out := slog.NewRecord(r.Time, min(r.Level, slog.LevelWarn), r.Message, r.PC)
 	r.Attrs(func(a slog.Attr) bool {
-		if a.Key != "message" {
+		if a.Key != "message" { // this attribute holds the message that an actor received
 			out.AddAttrs(a)
 		}
 		return true

@@ -45,14 +45,14 @@ type membership struct {
 	gossipBindPort int        // 0 until the system has chosen it
 	id             string     // of this node
 	delegate       *gossipDelegate
-	joinProgress   joinProgress
-	joining        bool // until finishJoining returns; this node must not own actors yet
+	joinProgress   joinProgress // how far this node has come in joining the seeds
+	joining        bool         // until finishJoining returns; this node must not own actors yet
 	draining       bool
 	stopped        bool                 // shutdown was called; the view does not change any more
 	rejoining      bool                 // gossip is restarting under a new id; the view does not change
 	lastView       map[string]bool      // ids of the members in the last view
 	declaredDead   map[string]bool      // ids that this node never admits again
-	admitted       map[string]bool      // by node id; false while admitAfterHello waits for the node's answer
+	admitted       map[string]bool      // by node id; true: has answered over remoting; false: not yet; absent: not asked
 	lastSeen       map[string]time.Time // gossip address -> when gossip last had a node there
 }
 
@@ -213,7 +213,7 @@ func (g *membership) updateView() {
 	g.updating.Lock()
 	defer g.updating.Unlock()
 	g.mu.Lock()
-	if g.stopped || g.rejoining { // the last view stays: named actors still send messages
+	if g.stopped || g.rejoining { // keep the last view, so that named actors can still reach other nodes
 		g.mu.Unlock()
 		return
 	}

@@ -30,7 +30,7 @@ func newAPIDocs(cfg Config) *apiDocs {
 	var err error
 	d.document, err = apidocs.Document(apidocs.Config{
 		Version: cfg.Version, Operations: cfg.Operations, Limits: describeLimits,
-		// Routes that are not operations. Their IDs must not change, because generated clients use them as names.
+		// Routes that are not operations. An ID must not change: client generators use it to name the route's function.
 		Entries: []apidocs.Entry{
 			{Method: "GET", Path: "/api", ID: "AppController_getHello", Summary: "Hello", Type: "text/html"},
 			{Method: "GET", Path: "/api/health", ID: "HealthController_check", Summary: "Health of the parts",

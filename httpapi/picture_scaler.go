@@ -71,6 +71,7 @@ func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original
 	}
 	chosen := original
 	chosen.path, chosen.size, chosen.mimeType = path, scaled.size, scaled.mimeType
+	// Each version needs its own ETag: for the width 320, "abc" becomes "abc-320", including the quotes.
 	chosen.tag = strings.TrimSuffix(original.tag, `"`) + "-" + strconv.Itoa(width) + `"`
 	return chosen
 }
@@ -136,7 +137,7 @@ func (s *pictureScaler) typeOfStored(ctx context.Context, storage, path string, 
 	defer r.Close()
 	head := make([]byte, 16) // enough for the signatures of both
 	n, err := r.Read(head)
-	if n == 0 {
+	if n == 0 { // not err != nil: Read may return io.EOF together with the bytes
 		return "", err
 	}
 	return http.DetectContentType(head[:n]), nil

@@ -12,7 +12,7 @@ import (
 
 // Rows refer to each other in cycles: a user refers to the avatar's file, and the file to the user. So these references
 // are stored last. To preserve what users have changed since an earlier import, only rows that this run has added are
-// updated. The exception: an imported user or community without a picture gets a picture that this run has added.
+// updated. The exception: users and communities of earlier imports get a missing picture too, if this run has added its file.
 
 // addedByRun is an SQL condition: the run $1 has added the row r.id of a table.
 func addedByRun(table string) string {
@@ -61,7 +61,7 @@ var (
 			SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
 			WHERE i.kind = 'app_user' AND i.id = u.id AND r.origin = (SELECT origin FROM import_run WHERE id = $1)))`)
 
-	// deleteUnusedRoles is for FreeRoleNames. It keeps the role $1[i] if the role $2[i] has already been imported.
+	// deleteUnusedRoles is for FreeRoleNames. It keeps the role named $1[i] if a role with the ID $2[i] was imported before.
 	deleteUnusedRoles = query(`
 		DELETE FROM role r USING unnest($1::text[], $2::uuid[]) AS n (name, id)
 		WHERE r.community_id IS NULL AND r.name = n.name AND r.id <> n.id AND NOT EXISTS (SELECT FROM role_assignment a WHERE a.role_id = r.id)
@@ -128,8 +128,8 @@ type ImportedInstance struct {
 	VapidSubject              *string // address of the operator for push services
 }
 
-// ReplaceInstance copies the settings of another instance. If this instance has users, it changes nothing and returns
-// ImportCounted if this run has stored the settings, ImportKnown if an earlier run has, and otherwise ImportRefused.
+// ReplaceInstance copies the settings of another instance, unless this instance has users. In that case the outcome says who
+// has already stored these settings: this run (ImportCounted), an earlier run (ImportKnown), or no import (ImportRefused).
 func (i *Import) ReplaceInstance(ctx context.Context, tx pgx.Tx, s ImportedInstance) (ImportOutcome, error) {
 	if _, err := tx.Exec(ctx, ensureSettings, s.ID); err != nil { // replaceInstance needs a row
 		return ImportRefused, translateError(err, "store settings")
@@ -216,8 +216,8 @@ func (db *DB) ImportedRefreshKeys(ctx context.Context) ([]string, error) {
 	return listRows(ctx, db, "read keys of imported logins", pgx.RowTo[string], selectImportedKeys)
 }
 
-// ImportedTokenHash returns the stand-in hash under which the table refresh_token has an imported token. It is computed
-// from the token's ID, because the other server's hash is of no use here. So only the signature authenticates the token.
+// ImportedTokenHash returns what the table refresh_token stores as the hash of an imported token: a hash of its ID. The other
+// server's hashes are not imported, because all tokens of a user match them. So only the signature authenticates the token.
 func ImportedTokenHash(token protocol.AnyID) [sha256.Size]byte {
 	return sha256.Sum256([]byte("imported refresh token " + token.String()))
 }

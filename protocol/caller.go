@@ -33,8 +33,8 @@ func (c Caller) Network() string {
 }
 
 // NetworkOf returns the key under which rate limits count the requests of an address. For IPv4 it is the address
-// itself. For IPv6 it is the /64 prefix, because one customer usually has a whole /64. The caller must already have
-// converted an IPv4-mapped IPv6 address to IPv4.
+// itself. For IPv6 it is the /64 prefix, because one customer usually has a whole /64. Convert an IPv4-mapped IPv6
+// address to IPv4 before you pass it.
 func NetworkOf(a netip.Addr) string {
 	if a.Is6() {
 		a = netip.PrefixFrom(a, 64).Masked().Addr()

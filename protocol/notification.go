@@ -116,7 +116,7 @@ type ChannelOverride struct {
 type (
 	// ListNotifications returns a page of notifications. The default Limit is 50.
 	ListNotifications struct {
-		UnreadOnly string `query:"unreadOnly" json:"unreadOnly"` // all notifications if this is "false", "0" or empty
+		UnreadOnly string `query:"unreadOnly" json:"unreadOnly"` // any value except "", "false" and "0" means true
 		Limit      *int   `query:"limit" json:"limit" rule:"optional,numeric,max=100,min=1,number,whole"`
 		Offset     *int   `query:"offset" json:"offset" rule:"optional,numeric,min=0,atMost=1000000,number,whole"`
 	}
@@ -268,13 +268,14 @@ type (
 )
 
 // ChannelLevelChanged notifies a user actor that the user's notification level of a channel was
-// stored. The actor reads it and publishes notificationLevelUpdated.
+// stored. The actor reads the level from Postgres and publishes notificationLevelUpdated.
 type ChannelLevelChanged struct {
 	Channel ChannelID `json:"c"`
 }
 
-// AddedNotifications carries the newNotification events of one message to the relay of a node. Their payloads differ
-// only in the id and type of the notification, so Tail contains the rest only once.
+// AddedNotifications carries the newNotification events of one message to the relay of a node. The payloads of these
+// events differ only in their first two fields, notificationId and type. So Items has these two for each user, and Tail
+// has the remaining fields once.
 type AddedNotifications struct {
 	Tail  []byte              `json:"t"` // the JSON of the payloads after id and type
 	Items []AddedNotification `json:"i"`
@@ -333,7 +334,8 @@ type NotificationsRead struct {
 // ConfirmNotices follows a batch of notification events, and asks a node to confirm that the batch has arrived. The node
 // sends the message back. That is proof enough, because messages between two nodes keep their order.
 //
-// The sender waits for the answers, because another node may send the next batch, which could otherwise arrive first.
+// The sender waits for the answers before it finishes the batch. The next batch may come from a different node, and could
+// otherwise overtake this one.
 type ConfirmNotices struct{}
 
 // AskOnlineMembers asks a community which of its members are online. The answer is *OnlineMembers.
@@ -347,8 +349,8 @@ type OnlineMembers struct {
 	Incomplete bool     `json:"f"` // more members may be online; only nodes of the previous release set this
 }
 
-// OnlyMentionsNotify notifies a channel that no user has LevelAll there. For the next 30 seconds, the channel requests
-// no notifications for messages without a mention.
+// OnlyMentionsNotify notifies a channel that no user has LevelAll there. For the next 30 seconds, the server does not
+// look for users to notify of the channel's messages, except for thread replies and messages with a mention.
 type OnlyMentionsNotify struct{}
 
 // AllMessagesMayNotify reverts OnlyMentionsNotify, because a user may have LevelAll now. A community that receives it

@@ -10,8 +10,8 @@ import (
 )
 
 // Background jobs erase expired messages and the messages of erased accounts. There may be millions, of which clients
-// display only a few. So a deletion gets its own events only if it is among the first of an interval, or if the message
-// is in memory. For all other deletions, a single "gap" event at the end of the interval makes clients reload.
+// display only a few. So the first deletion starts an interval. After maxErasureEvents deletions in it, only messages in
+// memory still get deletion events. For the rest, a single "gap" event at the end of the interval makes clients reload.
 const (
 	maxErasureEvents = 1000 // deletions with events of their own in one interval
 	erasureInterval  = 30 * time.Second
@@ -32,8 +32,8 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 		return turn.Outcome{}, err
 	}
 	var stored storedMessages
-	// Requests for the same message run in order, in a queue. This request joins only the queue of its first message, so
-	// others may load the remaining messages in between. s.deletedDuringLoad keeps those loads from restoring a deleted one.
+	// Each message has a queue of requests, and this request joins only that of its first message. So another request may
+	// load one of the other messages while erase deletes it. That is safe: wasDeleted (load.go) detects the outdated copy.
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
@@ -52,12 +52,12 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, stored storedMes
 		OnStored:  s.storage.wakeNotice, // makes package notice withdraw the notifications about the messages
 		OnRefused: stopActivation,
 	}
-	startsInterval := s.erasures.published == 0
+	wasIdle := s.erasures.published == 0 // no interval is running
 	for _, id := range req.Messages {
 		wasInMemory := s.byID[id] != nil
 		if e := s.findOrAdd(id, stored[id]); e != nil {
 			if req.Expired && (e.msg.Pinned || e.msg.ReplyCount > 0) {
-				continue // such messages do not expire
+				continue // the retention period does not apply to such messages
 			}
 			s.removeWithReplies(e)
 			if wasInMemory || s.erasures.published < maxErasureEvents {
@@ -72,7 +72,7 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, stored storedMes
 	// keepSeqRow keeps the seq of the newest message from being reused if that message was deleted.
 	out.Rows = append(out.Rows, s.keepSeqRow(t))
 	s.storage.pageCache.Clear() // any cached page may show a reply count that has changed
-	if startsInterval && s.erasures.published > 0 {
+	if wasIdle && s.erasures.published > 0 {
 		out.Timers = []turn.Timer{{After: erasureInterval, Msg: &erasureTimer{}}}
 	}
 	return out
@@ -82,7 +82,7 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, stored storedMes
 func (s *State) endErasureInterval(t turn.Turn, _ *erasureTimer) (turn.Outcome, error) {
 	var out turn.Outcome
 	if s.erasures.withheld && !s.isDeleted() {
-		gap := protocol.Gap{Messages: []string{}, Changes: []string{s.place.String()}} // clients lack changes, but no new messages
+		gap := protocol.Gap{Messages: []string{}, Changes: []string{s.place.String()}} // deletions count as changes of this place
 		out.Events = []protocol.Event{s.recordEvent(t, "gap", encode(gap))}
 	}
 	s.erasures = erasures{}

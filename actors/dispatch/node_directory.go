@@ -34,7 +34,7 @@ type LocalNode struct {
 	UnstoredPlaces func(context.Context, protocol.UserID) ([]protocol.Place, error)
 }
 
-// NodeDirectory sends requests to all nodes of the cluster. A nil *NodeDirectory has no nodes.
+// NodeDirectory sends requests to all nodes of the cluster. A nil *NodeDirectory, as in most tests, has no nodes.
 type NodeDirectory struct {
 	node *cluster.Node
 	log  *slog.Logger
@@ -96,8 +96,8 @@ func (d *NodeDirectory) Reload(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// unstoredPlaces lists the places that the user may read and from which any node has received an unstored message. It
-// ignores nodes that do not reply in time.
+// unstoredPlaces asks every node in which of the user's places it knows of an unstored message, and joins the answers.
+// It ignores nodes that do not reply in time.
 func (d *NodeDirectory) unstoredPlaces(ctx context.Context, user protocol.UserID) (places []protocol.Place) {
 	ctx, cancel := context.WithTimeout(ctx, unstoredTimeout)
 	defer cancel()

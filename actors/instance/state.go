@@ -35,7 +35,7 @@ func load(ctx context.Context, db *persistence.DB, t turn.Turn) (*State, error) 
 // needsSetup reports whether there are no users, and no invites with which the first user could register.
 func (s *State) needsSetup() bool { return !s.rows.HasUsers && !s.rows.HasInvites }
 
-// setupToken returns the set-up token, or "" if there is none or it has expired.
+// setupToken returns the token that a client must send to set up the instance, or "" if there is none or it has expired.
 func (s *State) setupToken(now protocol.Instant) string {
 	if !s.needsSetup() || s.rows.SetupTokenExpires <= now {
 		return ""
@@ -82,7 +82,7 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.UpdateInstance(ctx, t.Owner, change, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		rows := &s.rows        // valueOr and Or keep the old value if the request lacks the field
+		rows := &s.rows        // a field that the request lacks keeps its value; Or is for fields that can be set to null
 		rows.UpdatedAt = t.Now // as in Postgres
 		rows.Name = valueOr(change.Name, rows.Name)
 		rows.Description = change.Description.Or(rows.Description)
@@ -103,6 +103,7 @@ func valueOr[T any](value *T, byDefault T) T {
 	return *value
 }
 
+// setQuota sets a user's storage quota. A caller who may not change an instance owner's account gets errChangeOwner.
 func (s *State) setQuota(t turn.Turn, req protocol.SetUserQuota) (turn.Outcome, error) {
 	return turn.QueryAndReply(func(ctx context.Context) (used protocol.UserStorage, err error) {
 		if err = s.checkMayChangeAccount(ctx, t.Caller, req.UserID, errChangeOwner); err != nil {
@@ -119,7 +120,7 @@ func (s *State) recountStorage(t turn.Turn, req protocol.RecountUserStorage) (tu
 	})
 }
 
-// emitEvent sends an event to the sockets of the requested room, if its name is valid, so that developers can test clients.
+// emitEvent lets developers test clients: it sends an event to a room, a set of sockets. A malformed room name sends nothing.
 func (s *State) emitEvent(_ turn.Turn, req protocol.EmitEvent) (turn.Outcome, error) {
 	out := turn.Outcome{Reply: &protocol.Emitted{Success: true, Room: req.Room(), Event: req.Event}}
 	if topic, ok := req.Topic(); ok {

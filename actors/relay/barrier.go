@@ -20,10 +20,10 @@ import (
 type barrier struct {
 	round       uint64          // number of the round
 	unconfirmed map[string]bool // true for the ids of nodes that have not confirmed; nil when no round is running
-	thisRound   []*takeSession  // requests that wait for this round, or after it for a failover (forwardSessionRequests)
+	thisRound   []*takeSession  // requests that wait for this round; a failover can keep them here after the round
 	nextRound   []*takeSession  // requests that wait for the next round
 
-	sockets map[*socket.Socket]bool // of all waiting requests; they stay subscribed until their session is taken
+	sockets map[*socket.Socket]bool // the old sockets of the waiting sessions; each stays subscribed until its session is taken
 }
 
 // barrierLimit is how long a round waits for confirmations. A node that takes longer counts as failed or disconnected.
@@ -35,7 +35,7 @@ type barrierTimeout struct{ round uint64 }
 // takeSession forwards a request for a session to the shard that has its socket. If the session moves to another node,
 // the request waits for the barrier first.
 func (f *front) takeSession(m *takeSession) {
-	if m.request.Node == "" || m.request.Node == f.relay.node.ID() { // "" stands for this node
+	if m.request.Node == "" || m.request.Node == f.relay.node.ID() { // the new socket is on this node too
 		f.sendToShardOf(m.user, m)
 		return
 	}
@@ -93,7 +93,8 @@ func (f *front) endBarrierRoundIfConfirmed() {
 // forwardSessionRequests forwards the requests of a finished round to their shards. It does nothing while a failover
 // holds events back: those have not reached the shards yet, so the sessions would move without them.
 func (f *front) forwardSessionRequests() {
-	if f.barrier.unconfirmed != nil || f.queuedForFailovers > 0 { // endFailover or the end of the round will retry
+	isRoundRunning := f.barrier.unconfirmed != nil
+	if isRoundRunning || f.queuedForFailovers > 0 { // this function is called again when the round or the failover ends
 		return
 	}
 	passed := f.barrier.thisRound

@@ -27,7 +27,7 @@ func (h *Histogram) Merge(other *Histogram) {
 // bucket if they have the same length in bits and the same four leading bits: 16 and 17 are in bucket 16, 18 and 19 in
 // bucket 17, and 32 to 35 in bucket 24.
 func bucket(v uint64) int {
-	if v < 8 {
+	if v < 16 {
 		return int(v)
 	}
 	shift := bits.Len64(v) - 4

@@ -36,7 +36,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 	if err != nil {
 		return err
 	}
-	s.monitor.activity = activity.New()
+	s.monitor.activity = activity.New() // counts what actors do
 	// env holds what all actors on this node share.
 	env := &turn.Env{DB: s.db, Writer: s.writer, Log: s.log, WakeNotice: s.onMessagesStored, Observer: s.monitor.activity}
 	s.node, err = cluster.Start(ctx, cluster.Config{
@@ -60,7 +60,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 				Recorders: s.recorder, MaxPerCommunity: s.cfg.recordingsPerCommunity, Log: s.log,
 			}).Cluster(env),
 		},
-		Prepare: func(n *cluster.Node) error {
+		Prepare: func(n *cluster.Node) error { // runs before the node joins
 			env.Node, s.node = n, n // actors can receive messages before cluster.Start returns
 			// A view is the list of cluster members. Record the nodes that leave it, so that instance owners can see them.
 			n.OnView(func(v cluster.View) { s.monitor.activity.ViewChanged(n.ID(), v) })
@@ -77,8 +77,8 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 	return nil
 }
 
-// startNodeServices starts the authenticator and the relay, and makes the media servers and the recorder use the
-// cluster. It runs before other nodes can reach this one.
+// startNodeServices starts the authenticator and the relay, and the actors through which other nodes reach the recorder
+// and ask for the address of this node's media server. It runs before other nodes can reach this one.
 func (s *server) startNodeServices(n *cluster.Node, keys *secrets) (err error) {
 	s.authenticator, err = auth.New(auth.Config{
 		AccessSecret: []byte(keys.Access), RefreshSecret: []byte(keys.Refresh), DB: s.db, Node: n, Log: s.log,
@@ -141,8 +141,8 @@ const deadConnectionTimeout = 85 * time.Second
 // eventWindow returns how long nodes keep events for clients that resume. A negative result means that they keep none.
 // The window includes deadConnectionTimeout, because a client already misses events before the break is noticed.
 func (c *config) eventWindow() time.Duration {
-	if c.resumeWindow == 0 {
-		return -1
+	if c.resumeWindow == 0 { // --resume-window 0 turns resuming off
+		return -1 // 0 would select the relay's default
 	}
 	return c.resumeWindow + deadConnectionTimeout
 }
@@ -151,7 +151,7 @@ func (c *config) eventWindow() time.Duration {
 // with its connection.
 func (c *config) sessionWindow() time.Duration {
 	if c.resumeWindow == 0 {
-		return -1
+		return -1 // 0 would select the default
 	}
 	return c.resumeWindow
 }

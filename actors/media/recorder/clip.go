@@ -17,9 +17,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const storeTimeout = 45 * time.Second // for storing a clip; ends before the caller's cutTimeout, so the error reaches the client
+const storeTimeout = 45 * time.Second // for storing a clip; the requester waits longer (cutTimeout), so it gets the error
 
-// makeClip stores a part of a recording as a clip of the user.
+// makeClip stores a part of a recording as a clip of the user. While it works, the user is listed in r.clipMakers.
 func (r *Recorder) makeClip(request *protocol.MakeClip) (any, error) {
 	r.mu.Lock()
 	err := checkCutLimits(r.clipMakers, request.User)
@@ -109,7 +109,7 @@ func (r *Recorder) storeClip(ctx context.Context, request *protocol.MakeClip) (*
 func (r *Recorder) storeBytes(ctx context.Context, clip *fmp4.Clip, path string) (checksum string, err error) {
 	ctx, abort := context.WithCancel(ctx)
 	defer abort()
-	w, err := r.cfg.Blobs.Create(ctx, r.cfg.Blobs.NewFileStorageType(), path)
+	w, err := r.cfg.Blobs.Create(ctx, r.cfg.Blobs.NewFileStorageType(), path) // in the storage that is used for new files
 	if err != nil {
 		return "", err
 	}

@@ -9,7 +9,7 @@ import (
 
 const (
 	maxAudioDrift = fmp4.AudioRate * 40 / 1000 // 40 ms; audio that drifts further from the video is aligned again
-	maxRounding   = 8                          // in AudioRate: the largest rounding error of times from MPEG-TS
+	maxRounding   = 8                          // in AudioRate: the largest error from converting MPEG-TS times to AudioRate
 )
 
 // audioPacket is a packet of audio with its extended timestamp, in AudioRate.
@@ -49,7 +49,7 @@ func (q *audioQueue) add(timestamp uint32, data []byte, now time.Time) {
 		return
 	}
 	if len(q.packets) >= maxAudioQueue { // no video arrives, so no segment takes the packets
-		q.packets = slices.Clone(q.packets[maxAudioQueue/2:])
+		q.packets = slices.Clone(q.packets[maxAudioQueue/2:]) // drops the older half
 	}
 	extended := q.clock.advance(timestamp)
 	if n := len(q.packets); n > 0 && extended <= q.packets[n-1].time {
@@ -70,9 +70,10 @@ func (q *audioQueue) restart(position int64, now time.Time) {
 // align sets startTimestamp: by the sender reports if both tracks have one, and otherwise by the arrival times.
 // videoStart is the video timestamp of position 0. It grows with each pause, because positions do not count pauses.
 func (q *audioQueue) align(videoStart int64, video *rtpClock) {
-	if video.reported && q.clock.reported {
+	if video.reported && q.clock.reported { // a report pairs a timestamp with the sender's wall-clock time
 		startTime := video.senderTime(videoStart) // the sender's wall-clock time at position 0
-		start := q.clock.reportTimestamp + int64(startTime.Sub(q.clock.reportTime)*fmp4.AudioRate/time.Second)
+		sinceReport := startTime.Sub(q.clock.reportTime)
+		start := q.clock.reportTimestamp + int64(sinceReport*fmp4.AudioRate/time.Second)
 		drift := start - q.startTimestamp
 		if q.alignment != alignedByReports || drift > maxAudioDrift || drift < -maxAudioDrift {
 			q.startTimestamp, q.alignment = start, alignedByReports
@@ -93,7 +94,7 @@ func (q *audioQueue) take(segmentStart, segmentEnd, videoStart int64, video *rtp
 		return track
 	}
 	q.align(videoStart, video)
-	begin, end := q.takenUntil, segmentEnd*fmp4.AudioRate/fmp4.VideoRate
+	begin, end := q.takenUntil, segmentEnd*fmp4.AudioRate/fmp4.VideoRate // the positions to fill with audio, in AudioRate
 	if q.skipEarly {
 		begin = max(begin, segmentStart*fmp4.AudioRate/fmp4.VideoRate)
 		q.skipEarly = false
@@ -109,8 +110,8 @@ func (q *audioQueue) take(segmentStart, segmentEnd, videoStart int64, video *rtp
 		if position < begin-maxRounding { // overlaps the last segment after a new alignment, or is from a pause
 			continue
 		}
-		position = max(position, begin)
-		if n := len(track.Samples); n > 0 { // a packet lasts until the next one
+		position = max(position, begin)     // corrects a rounding error
+		if n := len(track.Samples); n > 0 { // adjust the previous sample, so that it ends where this one begins
 			track.Samples[n-1].Duration = uint32(min(position-lastPosition, 1<<31)) // capped, so that it fits into 32 bits
 		} else {
 			track.Start = uint64(position)

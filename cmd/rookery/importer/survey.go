@@ -26,7 +26,7 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 	for i, p := range parts {
 		steps[i] = Step{Name: "checking " + p.Name, Size: p.Size}
 	}
-	status := newStatus(options, steps, nil /* no earlier steps: counting always begins anew */)
+	status := newStatus(options, steps, nil /* steps from before an interruption */) // shows the progress
 	defer status.clearLine()
 	for i, p := range parts {
 		recordsBefore := found.records
@@ -43,7 +43,7 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 	messages := found.counts[KindMessage]
 	// The unit of Size is the work of reading one record. Storing a message costs about 2 units, and indexing it about 0.1.
 	// After an interruption both steps run again even if they were complete (Repeats), because the import may be
-	// continued with a newer export, which has more messages.
+	// continued with a newer export, which has more messages. Stored messages are deleted from the spool (DeletesInput).
 	job.Steps = append(job.Steps,
 		Step{Name: "messages", Size: 2 * messages, Run: storeMessages(source), DeletesInput: true, Repeats: true},
 		Step{Name: "search index", Size: messages / 10, Run: UpdateSearch, Repeats: true})
@@ -57,7 +57,8 @@ func readPart(source Source, p Part, records int64) Step {
 		if err != nil {
 			return err
 		}
-		w.toRecords = func(done int64) int64 { // sources report progress in the unit of Part.Size, steps in records
+		// The source reports its progress in the unit of p.Size, such as bytes. The step must report it in records.
+		w.toRecords = func(done int64) int64 {
 			fractionRead := float64(done) / float64(max(p.Size, 1))
 			return int64(fractionRead * float64(records))
 		}

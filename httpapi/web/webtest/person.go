@@ -58,7 +58,7 @@ var (
 )
 
 // Each of these functions starts a browser at its first call, and all tests share that browser. headlessShell uses half
-// the processor time of the full Chromium, but supports neither windows nor voice calls.
+// the processor time of the full Chromium, but tests of voice calls need fullBrowser.
 var (
 	headlessShell = sync.OnceValue(func() context.Context {
 		if path, err := exec.LookPath("chromium-headless-shell"); err == nil {
@@ -277,7 +277,7 @@ func (p *Person) Click(name string) {
 // Fill replaces the content of the field with this label.
 func (p *Person) Fill(label, value string) {
 	p.t.Helper()
-	p.Until("select(" + element("field", label) + ")")
+	p.Until("select(" + element("field", label) + ")") // focuses the field and selects its text, so that typing replaces it
 	if value == "" {
 		p.Press("Backspace")
 		return
@@ -322,7 +322,8 @@ func (p *Person) Press(key string) {
 	for _, m := range parts[:len(parts)-1] {
 		options = append(options, chromedp.KeyModifiers(modifiers[m]))
 	}
-	p.do(chromedp.KeyEvent(cmp.Or(keys[last], strings.ToLower(last)), options...))
+	typed := cmp.Or(keys[last], strings.ToLower(last)) // a named key, or else a character such as the k of "Ctrl+K"
+	p.do(chromedp.KeyEvent(typed, options...))
 }
 
 // Say writes a message in the open conversation and sends it.

@@ -13,8 +13,8 @@ import (
 // maxReference is the length of the longest reference to a file, in bytes.
 const maxReference = 4096
 
-// longHash matches the hash at the end of the name of a downloaded file. No other file has the same one. Exporters
-// before 2.47 write shorter hashes, which are not unique.
+// longHash matches the hash and extension that end the name of a downloaded file, such as "-0123456789abcdef.png". A hash
+// of this length identifies the file. Exporters before version 2.47 write shorter hashes, which are not unique.
 var longHash = regexp.MustCompile(`-[0-9a-f]{16}\.[^./]*$`)
 
 // findMedia returns the path of a downloaded file, or "" if the file is not found. base is the folder of the export
@@ -26,7 +26,8 @@ func (e *Export) findMedia(base, reference string) (found string, leavesFolder b
 		return "", false
 	}
 	reference = strings.ReplaceAll(reference, `\`, "/")
-	isAbsolute := path.IsAbs(reference) || len(reference) > 1 && reference[1] == ':' // such as C:/Users
+	hasDriveLetter := len(reference) > 1 && reference[1] == ':' // such as C:/Users
+	isAbsolute := path.IsAbs(reference) || hasDriveLetter
 	if !isAbsolute {
 		direct := path.Join(base, reference)
 		leavesFolder = direct == ".." || strings.HasPrefix(direct, "../")
@@ -47,7 +48,8 @@ func (e *Export) findMedia(base, reference string) (found string, leavesFolder b
 		}
 	}
 	// A zip program may have garbled the name of the file, but not the hash at its end.
-	if renamed := e.byHash[longHash.FindString(name)]; e.hasFile(renamed) {
+	renamed := e.byHash[longHash.FindString(name)] // "" if name has no hash, or no file is known by that hash
+	if e.hasFile(renamed) {
 		return renamed, false
 	}
 	return "", leavesFolder

@@ -8,8 +8,8 @@ import (
 )
 
 // block is an element of Block Kit, Slack's structured form of a message. The struct combines the fields of all block
-// types. A message from a person also has the same content as a text in Slack's markup, but a message from a program
-// may have only blocks.
+// types. A message from a person has its content twice: as blocks, and as a text in Slack's markup. A message from a
+// program may have only blocks.
 type block struct {
 	Type     archive.Text    `json:"type"`
 	Text     json.RawMessage `json:"text"` // either a string or a nested block
