@@ -24,7 +24,7 @@ func (k actorKey) String() string { return k.kind + "/" + k.id }
 type hostedKind struct {
 	Kind
 	active    atomic.Int64                  // number of activations
-	lastProps atomic.Pointer[extendedProps] // caches the latest result of clusterProps, so that activations share it
+	lastProps atomic.Pointer[extendedProps] // the Props of the latest activation, which later ones share to save memory
 }
 
 const activationsShards = 64
@@ -79,7 +79,7 @@ func (a *activations) deliver(key actorKey, message any) status {
 		if created {
 			a.start(h, topo) // after enqueue, so that the message is answered if the start fails
 		}
-		if result != statusLost { // statusLost: the activation has stopped
+		if result != statusLost { // enqueue returns statusLost only if the activation has already stopped
 			return result
 		}
 		a.remove(h) // it may still be in its shard; remove it and try again with a new activation
@@ -110,7 +110,7 @@ func (a *activations) findOrCreate(key actorKey, kind *hostedKind) (h *hostedAct
 func (a *activations) start(h *hostedActor, checkedTopo *topology) {
 	key := h.key()
 	if current := a.node.topology.Load(); current != checkedTopo && !current.owns(key) {
-		h.release() // releaseNotOwned may have run before findOrCreate and missed this activation
+		h.release() // the change of topology may have come before findOrCreate, so nothing else would release h
 		return
 	}
 	previous := checkedTopo.previousOwners(key)
@@ -173,6 +173,7 @@ func (a *activations) sendToAll(kind string, msg any) {
 	}
 }
 
+// releaseNotOwned runs when the topology changes. It releases the actors that this node no longer owns.
 func (a *activations) releaseNotOwned(topo *topology) {
 	for i := range a.shards {
 		s := &a.shards[i]

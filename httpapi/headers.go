@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// securityHeaders are part of every response. Responses share the values, so that setting them allocates no memory. The
-// names are in the canonical form of package http.
+// securityHeaders are part of every response. All responses use the same slices, so setting them allocates no memory.
+// The names are in the canonical form of package http.
 var securityHeaders = http.Header{
 	"Cross-Origin-Opener-Policy":        {"same-origin"},
 	"Cross-Origin-Resource-Policy":      {"same-origin"},

@@ -9,15 +9,15 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Users may edit a message on the other server after it was imported. The next import then replaces the text, unless
-// the message was deleted or edited here. An edited_at after the start of the run that stored the text normally means an
-// edit here. But a run that starts at 10:00 can also copy an edit made on the other server at 10:05. So a run that replaces
-// a text adds an import_row of the kind importedText, with the copied time in foreign_id. That time is not an edit here.
+// An import replaces the text of a message that was edited on the other server, unless it was deleted or edited here.
+// A message counts as edited here if its edited_at is later than the start of the run that stored its text. But a run that
+// starts at 10:00 can copy an edit made on the other server at 10:05. So when a run replaces a text, it saves the copied
+// edited_at in the column foreign_id of an import_row of the kind importedText. That edited_at does not count as an edit here.
 const importedText = "text of a message"
 
 var (
-	// selectTextState returns an ImportOutcome for each message $2, which was edited on the other server at the time
-	// $3: ImportAdded (1): replace the text; ImportCounted (2): the run $1 has replaced it; ImportKnown (3): keep it.
+	// selectTextState returns an ImportOutcome for each message $2 that was edited on the other server at the time $3.
+	// 1 (ImportAdded): replace the text. 2 (ImportCounted): this run, $1, has already replaced it. 3 (ImportKnown): keep it.
 	// r is the import_row of the message, t that of its last replaced text, and s the run that stored the present text.
 	selectTextState = query(`
 		SELECT CASE WHEN t.run_id = $1 THEN 2 WHEN EXISTS (
@@ -29,7 +29,7 @@ var (
 		LEFT JOIN import_row r ON r.kind = 'message' AND r.id = u.id
 		LEFT JOIN import_row t ON t.kind = '` + importedText + `' AND t.id = u.id ORDER BY u.n`)
 
-	// recordTexts records that the run $1 has replaced texts. It also replaces embeds ($3), which users cannot change.
+	// recordTexts records that the run $1 has replaced texts. It also sets extra ($3), such as embeds, which users cannot edit.
 	recordTexts = query(`
 		WITH edited AS (
 			UPDATE message m SET extra = e.extra FROM unnest($2::uuid[], $3::json[]) AS e (id, extra) WHERE m.id = e.id RETURNING m.id, m.edited_at
@@ -44,7 +44,7 @@ func (i *Import) updateEdited(ctx context.Context, tx pgx.Tx, messages []*Import
 	for _, m := range messages {
 		hasPlace := (m.ChannelID == nil) != (m.DirectMessageGroupID == nil) // takeLeases needs exactly one
 		if m.Outcome == ImportKnown && m.EditedAt != nil && m.DeletedAt == nil && hasPlace {
-			edited = append(edited, m)
+			edited = append(edited, m) // ImportKnown means that the message was stored before this run
 		}
 	}
 	edited, err := i.findOutdated(ctx, tx, edited)

@@ -52,6 +52,7 @@ func listRows[T any](ctx context.Context, db *DB, operation string, scan pgx.Row
 	return list, translateError(err, operation)
 }
 
+// listByIndex is like listRows, but makes Postgres use indexes instead of table scans.
 func listByIndex[T any](ctx context.Context, db *DB, operation string, scan pgx.RowToFunc[T], sql string, args ...any) ([]T, error) {
 	var list []T
 	b := &pgx.Batch{}
@@ -68,7 +69,7 @@ func readRow[T any](ctx context.Context, db *DB, operation string, errNone error
 }
 
 func readRowOrZero[T any](ctx context.Context, db *DB, operation string, scan pgx.RowToFunc[T], sql string, args ...any) (T, error) {
-	return readRow(ctx, db, operation, nil, scan, sql, args...)
+	return readRow(ctx, db, operation, nil /* errNone */, scan, sql, args...)
 }
 
 // findRow reads the first row of a query. It returns nil if there is none.

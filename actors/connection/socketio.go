@@ -24,7 +24,7 @@ const maxFailedLogins = 3
 
 // socketIO is the codec for Socket.IO.
 type socketIO struct {
-	supportsRecovery bool // the client supports connection state recovery
+	supportsRecovery bool // the client can resume a session, which Socket.IO calls connection state recovery
 }
 
 func (socketIO) isNative() bool { return false }
@@ -82,13 +82,13 @@ func socketIOResumeRequest(pid, offset string) *resumeRequest {
 		return nil
 	}
 	r := &resumeRequest{token: pid, offset: offset}
-	r.key, r.validKey = parseSessionToken(pid)
+	r.key, r.validKey = parseSessionToken(pid) // the key is the secret part of the token
 	return r
 }
 
 // greeting returns the answer to CONNECT. Clients recognize a resumed session by its token (pid).
 func (k socketIO) greeting(_ context.Context, l *loginAttempt) ([]byte, error) {
-	if l.resumed != nil {
+	if l.resumed != nil { // the client continues the session that it asked for (l.toResume)
 		return socketio.AppendConnect(nil, l.resumed.SocketID, l.toResume.token), nil
 	}
 	pid := ""
@@ -110,7 +110,7 @@ func (socketIO) loginFailed(c *conn, err error) {
 	}
 	c.socket.Send(socketio.AppendConnectError(nil, "", authFailed))
 	if c.failedLogins >= maxFailedLogins {
-		c.close(0, "") // with an empty close frame
+		c.close(0, "") // code 0 sends an empty close frame
 	}
 }
 
@@ -150,7 +150,7 @@ func (c *conn) onEvent(packet *socketio.Packet) *request {
 func (c *conn) eventRequest(packet *socketio.Packet) *request {
 	op := c.server.operationsByEvent[packet.Name]
 	switch {
-	case op == nil, !c.allowEvent(op.EventGroup, packet):
+	case op == nil || !c.allowEvent(op.EventGroup, packet): // ignores unknown events; allowEvent sends its own refusal
 		return nil
 	case op == &protocol.MessageSend.Operation && isForGroup(packet.Payload):
 		c.sendException(protocol.ErrForbidden, packet.Name, packet.Payload)
@@ -201,7 +201,7 @@ func (c *conn) allowEvent(group protocol.EventGroup, packet *socketio.Packet) bo
 // refuseEvent informs the client that an event had no effect. op is nil if the event has no operation.
 func (c *conn) refuseEvent(op *protocol.Operation, packet *socketio.Packet, e *protocol.Error) {
 	c.sendException(e, packet.Name, packet.Payload)
-	if op != nil && op.AckHasError && packet.HasAck {
+	if op != nil && op.AckHasError && packet.HasAck { // some operations repeat the error in the acknowledgement
 		c.sendAckError(packet.AckID, e)
 	}
 }
@@ -239,12 +239,12 @@ func (c *conn) sendAckError(id int64, e *protocol.Error) {
 	c.socket.Send(socketio.AppendAck(nil, id, value))
 }
 
-// closeRevoked sends DISCONNECT. Clients then reconnect once, get AUTH_FAILED, and refresh their token or log out.
+// closeRevoked sends DISCONNECT when a login is revoked. Clients reconnect once, get AUTH_FAILED, and renew the token or log out.
 func (socketIO) closeRevoked(c *conn, _ string, _ bool) {
 	if c.caller != nil { // nil: the client is not logged in and does not expect a DISCONNECT
 		c.socket.Send([]byte(socketio.DisconnectPacket))
 	}
-	c.close(0, "") // with an empty close frame
+	c.close(0, "") // code 0 sends an empty close frame
 }
 
 // closeReplaced closes the old socket of a client that has resumed its session on a new one. It sends no DISCONNECT,

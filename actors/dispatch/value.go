@@ -11,7 +11,7 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// value is what the client sent for one field. A missing field is the zero value, whose Type is gjson.Null like that of null.
+// value is what the client sent for one field. Its Type is gjson.Null if the field is null or missing (the zero value).
 type value = gjson.Result
 
 // textValue returns the value of a path or query parameter.
@@ -19,8 +19,8 @@ func textValue(s string) value { return value{Type: gjson.String, Str: s} }
 
 func isBlank(v value) bool { return v.Type == gjson.Null || v.Type == gjson.String && v.Str == "" }
 
-func isInteger(v value, largest float64) bool {
-	return v.Type == gjson.Number && v.Num == math.Trunc(v.Num) && math.Abs(v.Num) <= largest
+func isInteger(v value, maxAbs float64) bool {
+	return v.Type == gjson.Number && v.Num == math.Trunc(v.Num) && math.Abs(v.Num) <= maxAbs
 }
 
 // copyText returns a copy of v.Str, because v.Str points into the request body and would keep all of it in memory. It
@@ -37,8 +37,8 @@ func hasNUL(json []byte) bool {
 
 // parseNumericText converts text such as "12" to a number and blank text to 0, like JavaScript. Other values stay unchanged.
 func parseNumericText(v value) value {
-	digits := strings.TrimSpace(v.Str)
-	n, err := strconv.ParseFloat(cmp.Or(digits, "0"), 64)
+	text := cmp.Or(strings.TrimSpace(v.Str), "0")
+	n, err := strconv.ParseFloat(text, 64)
 	if v.Type != gjson.String || err != nil || math.IsNaN(n) {
 		return v
 	}

@@ -42,14 +42,14 @@ func (s *Service) sendStep() (more bool) {
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
 	defer cancel()
 	more, err := s.cfg.DB.SendNotificationEvents(ctx, s.sendEvents)
-	if err != nil && s.stepContext.Err() == nil && !persistence.IsUnreachable(err) { // notifyUsers logs an outage
+	if err != nil && s.stepContext.Err() == nil && !persistence.IsUnreachable(err) { // ignores a shutdown; workers log outages
 		s.cfg.Log.Warn("cannot send notification events; they will be sent later", "error", err)
 	}
 	return more
 }
 
-// prepareEvents runs at startup. It creates the missing events for notifications withdrawn by nodes of the previous release.
-// If this is the only node, it then drops all events: all clients must reconnect, and read their counts then.
+// prepareEvents runs at startup. Nodes of the previous release withdraw notifications without events, so it creates those.
+// If this is the only node, it then drops all events, because every client must reconnect and fetch its counts anyway.
 func (s *Service) prepareEvents() {
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
 	defer cancel()
@@ -67,10 +67,10 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 	nodes := s.cfg.Node.View().IDs()
 	for i := range list {
 		e := &list[i]
-		if e.Added != nil {
+		if e.Added != nil { // new notifications
 			s.cfg.Node.SendToNodes(nodes, relayName, e.Added)
 		}
-		for items := range slices.Chunk(e.NoLongerUnread, persistence.NoticeBatch) {
+		for items := range slices.Chunk(e.NoLongerUnread, persistence.NoticeBatch) { // read, dismissed or deleted notifications
 			s.cfg.Node.SendToNodes(nodes, relayName, &protocol.NotificationsWithdrawn{Items: items})
 		}
 		if e.Receipt != nil && len(e.NoLongerUnread) > 0 { // receiptEvent takes the user from a notification
@@ -84,16 +84,16 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 	s.cfg.Node.AskAllNodes(ctx, confirmerName, &protocol.ConfirmNotices{})
 }
 
-// receiptEvent returns the event that tells a user's devices that the user has read messages and their notifications.
-//
-// After a crash, another node may send the event again. The copy must have the same Serial, so that it is recognized as a
-// duplicate. So the Serial is the first half of a notification's id. The relay uses the second half for its own events.
+// receiptEvent returns the event that informs a user's devices that the user has read messages and their notifications.
+// After a crash, another node may send the event again. Duplicates are recognized by their Serial, the id of an event, so
+// every node must compute the same one. It is made from the first half of a notification's id, because the relay uses the
+// second half for the events newNotification and notificationRead.
 func receiptEvent(e *persistence.NotificationEvent) *protocol.Fanout {
 	first := &e.NoLongerUnread[0]
 	topics := []protocol.Topic{protocol.UserTopic(first.User)}
 	return &protocol.Fanout{
 		Event: protocol.Event{Name: "readReceiptUpdated", Topics: topics, Payload: e.Receipt},
-		// N normally counts the events of an actor. MaxUint64 tells the relay that this event is about a notification.
+		// N normally counts the events of an actor. For the relay, MaxUint64 marks an event about a notification.
 		Serial: protocol.Serial{From: binary.LittleEndian.Uint64(first.ID[:8]), N: math.MaxUint64},
 	}
 }

@@ -52,9 +52,9 @@ type unread struct {
 func (fs *focusState) recordSent(f *socket.Frame) {
 	fs.sent = append(fs.sent, f)
 	fs.sentBytes += len(f.Event().Payload)
-	for len(fs.sent) > maxSentFrames || fs.sentBytes > maxSentBytes && len(fs.sent) > 1 {
+	for len(fs.sent) > maxSentFrames || (fs.sentBytes > maxSentBytes && len(fs.sent) > 1) {
 		fs.sentBytes -= len(fs.sent[0].Event().Payload)
-		fs.sent = withoutFirst(fs.sent) // constant time, whereas dropOldest moves all remaining events
+		fs.sent = withoutFirst(fs.sent) // does not move the remaining events, so it takes constant time
 	}
 }
 
@@ -119,7 +119,7 @@ func (fs *focusState) receives(sub *subscriber, d *delivery) bool {
 // channels that are not in focus, and sends them to the client.
 func (s *shard) passesFocus(sub *subscriber, d *delivery, now int64) bool {
 	if !sub.focus.receives(sub, d) {
-		if isMessage := d.frame.Event().Seq != 0 && len(d.topics) == 1; isMessage { // its only topic is the channel
+		if d.frame.Event().Seq != 0 && len(d.topics) == 1 { // a new message: it has a seq, and its only topic is its channel
 			s.countUnread(sub, d, now)
 		}
 		return false
@@ -200,7 +200,7 @@ func (s *shard) sendUnread(sub *subscriber, channel protocol.Topic, u *unread, n
 	s.push(sub, socket.NewFrame(event), now)
 }
 
-// updateLater makes sendUpdates run soon for a subscriber.
+// updateLater adds a subscriber to the next run of sendUpdates, and starts the timer for it unless that is already running.
 func (s *shard) updateLater(sub *subscriber) {
 	s.updatesDue[sub] = true
 	s.startTimer(&s.updateTimerRuns, time.Duration(updateInterval), (*shard).sendUpdates)
@@ -244,7 +244,7 @@ func (fs *focusState) restoreUnread(list []protocol.OutOfFocusCount, now int64) 
 	}
 }
 
-// setFocus implements Relay.SetFocus.
+// setFocus implements Relay.SetFocus. A session that has entered focused mode stays in it.
 func (s *shard) setFocus(sock *socket.Socket, focus *protocol.Focus) {
 	sub := s.rooms.subscribers[sock]
 	if sub == nil {

@@ -14,10 +14,10 @@ import (
 // title, text and pictures), stickers, or the source of a forwarded message.
 
 // FitExtra returns a MessageExtra in the form in which it is stored, or nil if nothing remains. It shortens long texts
-// and drops invalid links, because a shortened message is better than none. It resets FallbackSpans, which AddFallback
-// sets. The caller must make sure that the files in extra are attachments of the message.
+// and drops invalid links, because a shortened message is better than none.
+// The caller must make sure that the files in extra are attachments of the message.
 func FitExtra(extra protocol.MessageExtra) *protocol.MessageExtra {
-	extra.Name, extra.FallbackSpans = fitName(extra.Name), 0
+	extra.Name, extra.FallbackSpans = fitName(extra.Name), 0 // AddFallback, below, explains and sets FallbackSpans
 	if extra.Forwarded != nil {
 		forwarded := *extra.Forwarded
 		forwarded.From = fitName(forwarded.From)
@@ -158,7 +158,7 @@ func describeExtra(extra *protocol.MessageExtra) string {
 		add(embed.Footer)
 	}
 	for _, s := range extra.Stickers {
-		add(strings.TrimSuffix("Sticker: "+s.Name, ": "))
+		add(strings.TrimSuffix("Sticker: "+s.Name, ": ")) // only "Sticker" if there is no name
 	}
 	if f := extra.Forwarded; f != nil {
 		add(strings.TrimSuffix("Forwarded from "+f.From, " from ")) // only "Forwarded" if the source is unknown
@@ -185,7 +185,7 @@ func KeepFallback(edited, old []protocol.Span, extra *protocol.MessageExtra) []p
 	fallback := slices.Clone(old[len(old)-extra.FallbackSpans:])
 	own := trimSpansSuffix(edited, textOf(fallback))
 	if first := &fallback[0]; first.Text != nil && textOf(own) != "" && !strings.HasPrefix(*first.Text, "\n") {
-		first.Text = new("\n" + *first.Text) // before the edit the message had no text of its own
+		first.Text = new("\n" + *first.Text) // the edit gave the message its first text, so the fallback needs a new line
 	}
 	kept := slices.Concat(own, fallback)
 	for i := range kept {
@@ -209,13 +209,13 @@ func textOf(spans []protocol.Span) string {
 func trimSpansSuffix(spans []protocol.Span, text string) []protocol.Span {
 	text = strings.TrimSpace(text)
 	for n := len(spans) - 1; n >= 0 && spans[n].Text != nil; n-- {
-		last := strings.TrimRight(*spans[n].Text, "\n ")
-		if own, found := strings.CutSuffix(last, text); found { // the text begins in this span
+		spanText := strings.TrimRight(*spans[n].Text, "\n ")
+		if before, found := strings.CutSuffix(spanText, text); found { // the text begins in this span
 			shortened := slices.Clone(spans[:n+1])
-			shortened[n].Text = new(strings.TrimRight(own, "\n "))
+			shortened[n].Text = new(strings.TrimRight(before, "\n "))
 			return shortened
 		}
-		rest, found := strings.CutSuffix(text, last) // otherwise this whole span must be the end of the text
+		rest, found := strings.CutSuffix(text, spanText) // otherwise this whole span must be the end of the text
 		if !found {
 			break
 		}

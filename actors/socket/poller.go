@@ -18,7 +18,7 @@ type Poller struct {
 	rings  chan *ring // idle instances of io_uring; nil if io_uring is unavailable or turned off
 
 	nextLoop        atomic.Uint64 // distributes sockets over loops
-	incompleteBytes atomic.Int64  // memory of the incomplete messages of all sockets
+	incompleteBytes atomic.Int64  // memory of the partly received messages of all sockets
 
 	slowReaders, writes, bytesIn atomic.Uint64 // described in Stats
 
@@ -54,7 +54,7 @@ func (p *Poller) Add(conn net.Conn, o Options) (*Socket, error) {
 		_ = conn.Close()
 		return nil, ErrPollerClosed
 	}
-	if l := p.loopFor(conn); l == nil {
+	if l := p.loopFor(conn); l == nil { // no epoll loop can serve this connection
 		p.addFallback(s, conn, o.Buffered)
 	} else if err := l.add(s, conn, o.Buffered); err != nil {
 		_ = conn.Close()
@@ -78,7 +78,7 @@ func (p *Poller) newSocket(o Options) *Socket {
 	s := &Socket{
 		poller: p, handler: o.Handler, framing: o.Framing, fd: -1, lastWrite: longAgo, maxMessage: MaxSocketIOMessage,
 	}
-	if o.NoOffsets {
+	if o.NoOffsets { // the Socket.IO client cannot resume, so its events need no offset to resume from
 		s.flags |= withoutOffsets
 	}
 	if o.Framing == Native {

@@ -10,9 +10,9 @@ import (
 // relayName names the actor on every node that delivers events to the sockets there; see package relay.
 const relayName = "relay"
 
-// publish sends what an outcome has for the relays and for other actors. Outcome.MessagesWhenStored are sent later.
+// publish sends the events and messages of an outcome, except for MessagesWhenStored, which wait until its rows are stored.
 func (a *activation[S]) publish(out Outcome) {
-	if out.InvalidatePages {
+	if out.InvalidatePages { // every node must drop its cached pages of chat messages
 		a.env.Node.SendToNodes(a.env.Node.View().IDs(), auth.ActorName, &protocol.DropCachedPages{})
 	}
 	if len(out.Events)+len(out.MoveSockets)+len(out.RemoveSockets)+len(out.CloseSockets) > 0 {
@@ -23,7 +23,7 @@ func (a *activation[S]) publish(out Outcome) {
 
 // sendToRelays sends the messages of an outcome that are for relays, in the order that Outcome promises.
 func (a *activation[S]) sendToRelays(out Outcome) {
-	traceParent := out.span.AsParent()
+	traceParent := out.span.AsParent() // links the events to the trace of the request
 	var nodes []string
 	if a.kind.EventNodes != nil && !out.ToAllNodes {
 		nodes = a.kind.EventNodes(a.state, a.newTurn().Now)
@@ -35,10 +35,10 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 	}
 	for _, e := range out.Events {
 		a.eventCount++
-		serial := protocol.Serial{From: a.eventSource, N: a.eventCount}
+		serial := protocol.Serial{From: a.eventSource, N: a.eventCount} // identifies the event, so duplicates can be recognized
 		a.env.Node.SendToNodes(nodes, relayName, &protocol.Fanout{Event: e, Serial: serial, Trace: traceParent})
 		if isNewMessage := !e.Message.IsZero(); isNewMessage && a.env.Observer != nil {
-			a.env.Observer.MessagePublished(a.origin())
+			a.env.Observer.MessagePublished(a.origin()) // counts the message for monitoring; origin is this actor's kind and id
 		}
 	}
 	for i := range out.RemoveSockets {

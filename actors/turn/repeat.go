@@ -22,7 +22,7 @@ type recentCommand struct {
 	answered bool
 	value    any
 	err      error
-	repeats  []replyFunc // of repeated requests that wait for the answer
+	repeats  []replyFunc // one for each repetition that is waiting for the answer
 }
 
 type commandCache = simplelru.LRU[uint64, *recentCommand] // by command id
@@ -101,7 +101,7 @@ func (h *handler[S]) successReply() any {
 }
 
 // successIfStored returns a reply function that replaces an error by success if a previous activation has already
-// stored this command.
+// stored this command. owner.Command is the id of the command, or 0 if it has none.
 //
 // Example: an activation deletes a channel, and its node crashes before the reply. The caller repeats the command, the
 // next activation does not find the channel, and the caller must get "success" instead of "not found".
@@ -113,8 +113,8 @@ func (a *activation[S]) successIfStored(h *handler[S], owner persistence.Owner, 
 		return reply
 	}
 	return func(value any, err error) {
-		if _, isRefused := errors.AsType[*protocol.Error](err); !isRefused { // success, or cluster.ErrMoving (the caller retries)
-			reply(value, err)
+		if _, isRefused := errors.AsType[*protocol.Error](err); !isRefused {
+			reply(value, err) // the command succeeded, or the actor is moving to another node and the caller will retry
 			return
 		}
 		go func() {

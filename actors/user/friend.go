@@ -17,7 +17,7 @@ var (
 // Values for the parameter deleted of publishFriendship and friendshipEvents.
 const isStored, isDeleted = false, true
 
-// requestFriend sends a friend request, or accepts one that the other user has sent. req.ID identifies a retry.
+// requestFriend sends a friend request, or accepts one that the other user has sent. A retry has the same req.ID.
 func (s *State) requestFriend(t turn.Turn, req protocol.RequestFriend) (turn.Outcome, error) {
 	if req.UserID == s.id {
 		return turn.Outcome{}, protocol.Forbidden("Cannot send friend request to yourself")
@@ -44,6 +44,7 @@ func (s *State) declineFriend(t turn.Turn, req protocol.DeclineFriend) (turn.Out
 func (s *State) cancelFriend(t turn.Turn, req protocol.CancelFriend) (turn.Outcome, error) {
 	return s.changeFriendship(t, req.ID, persistence.FriendChange{
 		RequiredStatus: protocol.FriendPending, Allowed: func(f protocol.Friendship) bool { return f.UserAID == s.id },
+		// The errors for a missing request, for a user who is not Allowed, and for a different status:
 		Unknown: errNoRequest, Forbidden: protocol.Forbidden("Cannot cancel this friend request"), Conflict: errNotPending,
 	})
 }
@@ -67,7 +68,7 @@ func (s *State) answerConditions(forbiddenText string) persistence.FriendChange 
 
 // changeFriendship accepts a friend request (change.Accept), or deletes a request or a friendship, if change allows it.
 func (s *State) changeFriendship(t turn.Turn, id protocol.FriendshipID, change persistence.FriendChange) (turn.Outcome, error) {
-	return publishFriendship(!change.Accept, func(ctx context.Context) (protocol.Friendship, error) {
+	return publishFriendship(!change.Accept /* deleted */, func(ctx context.Context) (protocol.Friendship, error) {
 		return s.db.ChangeFriendship(ctx, t.Owner, id, change)
 	})
 }
@@ -84,7 +85,7 @@ func publishFriendship(deleted bool, write func(context.Context) (protocol.Frien
 	})
 }
 
-// friendshipEvents returns an event for each of the two users. Their outcome needs ToAllNodes, because the actor of one
+// friendshipEvents returns an event for each of the two users. The caller must set ToAllNodes, because the actor of one
 // user does not know which nodes have the sockets of the other.
 func friendshipEvents(f protocol.Friendship, deleted bool) []protocol.Event {
 	eventFor := func(to, other protocol.UserID, direction string) protocol.Event {

@@ -16,8 +16,8 @@ import (
 // process is another instance of this program that runs one of its commands.
 type process struct {
 	cmd    *exec.Cmd
-	stdin  io.WriteCloser // receives orders
-	stdout *bufio.Scanner // returns results
+	stdin  io.WriteCloser // bench writes orders to it
+	stdout *bufio.Scanner // bench reads results from it
 }
 
 // spawn starts the program with a command. The new process ends when bench ends.

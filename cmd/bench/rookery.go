@@ -25,14 +25,14 @@ import (
 // startTimeout is how long the server may take to start and to create its database.
 const startTimeout = 90 * time.Second
 
-// server is the server process that is measured, with its own Postgres.
+// server is the server process that is measured.
 type server struct {
 	cmd         *exec.Cmd
 	exited      chan error // receives the result when the process ends
 	addr        string     // of the public API
 	debugAddr   string     // of profiles and statistics
 	dataDir     string     // data directory
-	postgresPID int        // process id of its own Postgres; 0: none
+	postgresPID int        // process id of its own Postgres; 0 if it uses that of another server
 	profileDir  string     // directory for profiles; empty: write none
 }
 
@@ -131,7 +131,10 @@ type cpuUsage struct {
 
 // cpuUsage returns the processor time that the server and its Postgres have used so far.
 func (s *server) cpuUsage() cpuUsage {
-	return cpuUsage{cpuOf(s.cmd.Process.Pid), treeCPU(s.postgresPID)}
+	return cpuUsage{
+		server:   cpuOf(s.cmd.Process.Pid),
+		postgres: treeCPU(s.postgresPID), // includes the child processes of Postgres
+	}
 }
 
 // since returns the difference to an earlier value.
@@ -152,7 +155,7 @@ func (s *server) waitUntilIdle(ctx context.Context) error {
 	for {
 		deliveries, cpu := s.stats(ctx).Relay.Deliveries, s.cpuUsage()
 		check(pause(ctx, time.Second))
-		spent := s.cpuUsage().since(cpu)
+		spent := s.cpuUsage().since(cpu) // processor seconds in one second, which is the number of busy processors
 		if s.stats(ctx).Relay.Deliveries == deliveries && spent.server+spent.postgres < idleCPU {
 			return nil
 		}

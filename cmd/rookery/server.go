@@ -34,7 +34,8 @@ import (
 const (
 	// takeOverInterval is how often this node takes over calls and recordings of nodes that have failed.
 	takeOverInterval = 10 * time.Second
-	// republishInterval is how often this node looks for changes that some node has not acknowledged.
+	// republishInterval is how often this node looks for stored changes, such as revoked access, that some node has not
+	// acknowledged. They are then published again.
 	republishInterval = 2 * time.Second
 	// Cron schedules of jobs that run once in the cluster.
 	everyMinute = "* * * * *"
@@ -66,7 +67,7 @@ type server struct {
 	jobs          *jobs.Runner            // scheduled work
 	imports       *worker.Worker          // imports that owners start in the web client
 
-	noticeService atomic.Pointer[notice.Service] // nil until startJobs, although some actors run before
+	noticeService atomic.Pointer[notice.Service] // set by startJobs; atomic, because actors may read it before that
 	ready         atomic.Bool                    // the server accepts clients
 }
 
@@ -131,10 +132,10 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 // startPeriodic starts the tasks that every node repeats. An actor is normally loaded only when it receives a request.
 // So after a node failure, these tasks must load the actors that have unfinished work.
 func (s *server) startPeriodic() {
+	countSockets := func() int { return s.socketPoller.Stats().Open }
 	s.periodic = []func(){
 		// Warn when the process is about to run out of file descriptors.
-		repeat(openFilesInterval,
-			watchOpenFiles(s.log, admin.OpenFileLimit(), func() int { return s.socketPoller.Stats().Open })),
+		repeat(openFilesInterval, watchOpenFiles(s.log, admin.OpenFileLimit(), countSockets)),
 		repeat(takeOverInterval, func(ctx context.Context) {
 			s.recorder.TakeOverRecordings(ctx)
 			s.media.StartRoomActors(ctx) // each voice call needs a running actor to notice who joins or leaves

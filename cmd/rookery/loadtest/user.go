@@ -69,7 +69,8 @@ func (u *user) run(ctx context.Context) {
 	}
 }
 
-// act reads a page of messages, types, sends a message and marks it as read.
+// act reads a page of messages, types, sends a message and marks it as read. It records two latencies: "history" for
+// reading the page, and "storage" for the time until the server has stored the message.
 func (u *user) act(ctx context.Context) error {
 	channel := u.test.fixture.channel
 	begin := time.Now()
@@ -107,8 +108,9 @@ func (t *test) receive(frame []byte) {
 	if !found || !bytes.HasPrefix(frame, []byte(`42["newMessage"`)) { // Socket.IO writes 42 before each event
 		return
 	}
-	digits := len(afterMark) - len(bytes.TrimLeft(afterMark, "0123456789"))
-	if sentAt, err := strconv.ParseInt(string(afterMark[:digits]), 10, 64); err == nil {
+	afterDigits := bytes.TrimLeft(afterMark, "0123456789")
+	digits := bytes.TrimSuffix(afterMark, afterDigits)
+	if sentAt, err := strconv.ParseInt(string(digits), 10, 64); err == nil {
 		t.latencies.add(arrival, time.Since(t.begin)-time.Duration(sentAt))
 	}
 }

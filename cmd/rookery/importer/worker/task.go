@@ -27,8 +27,9 @@ const (
 
 // task is the work on a claimed import: to check the export or, in the state IMPORTING, to import it.
 type task struct {
-	*Worker
-	*persistence.ImportClaim
+	*Worker                  // provides Open and Target
+	*persistence.ImportClaim // provides Source, State, FileName and Parts, the number of uploaded parts
+
 	log      *slog.Logger
 	progress atomic.Pointer[protocol.ImportProgress]
 }
@@ -45,7 +46,7 @@ func (t *task) showPhase(phase string) func(share float64, remaining time.Durati
 
 // checkOrImport opens the export and counts its records. In the state IMPORTING it then imports them.
 func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTaskOutcome, err error) {
-	file := ""
+	file := "" // path of the temporary copy that deleteExport removes
 	defer t.deleteExport()
 	if t.Parts > 0 { // imports from Semaphore may have no file
 		if file, err = t.copyExport(ctx); err != nil {
@@ -121,7 +122,7 @@ func (t *task) explain(err error) error {
 		return err
 	case errors.Is(err, syscall.ENOSPC), persistence.IsDiskFull(err):
 		return &failure{"The server has no disk space left. Free some, and start the import again: it continues.", err}
-	case errors.Is(err, context.Canceled), persistence.IsUnreachable(err) && !isAboutFile, isBusyBucket(err):
+	case errors.Is(err, context.Canceled), persistence.IsUnreachable(err) && !isAboutFile, isBusyBucket(err): // temporary
 		return err
 	}
 	return &failure{fmt.Sprintf("The import has stopped: %s. Start it again to continue.", err), err}
@@ -171,6 +172,7 @@ func (*task) errorText(file string, err error) string {
 	return strings.TrimSuffix(strings.ReplaceAll(text, file, "the file"), ".")
 }
 
+// deleteExport deletes the temporary copy of the export. The uploaded parts remain.
 func (t *task) deleteExport() {
 	if err := os.RemoveAll(t.folder()); err != nil {
 		t.log.Warn("a temporary copy of an export could not be deleted, and needs disk space until the server restarts",
