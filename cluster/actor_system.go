@@ -24,9 +24,9 @@ func newActorSystem(log *slog.Logger) *actor.ActorSystem {
 	return system
 }
 
-// registryBuckets is the number of buckets in the process registry. Each bucket has 32 maps, each with its own lock.
-// With protoactor-go's default of 1,024 buckets, most of 10,000 actors would get a map to themselves, which takes more
-// memory than their mailboxes. The registry is read only on the first use of a PID, so 16 * 32 locks are enough.
+// registryBuckets is the number of buckets in the process registry, where protoactor-go looks up actors ("processes") by name.
+// Each bucket has 32 maps, each with its own lock. With the default of 1,024 buckets, most of 10,000 actors would each get a map,
+// which takes more memory than a mailbox. The registry is read only on the first use of a PID, so 16 * 32 locks are enough.
 const registryBuckets = 16
 
 // compactProcessRegistry gives a new actor system a registry with fewer buckets, and copies the existing processes into it.
@@ -67,8 +67,8 @@ func (s *loggingStrategy) HandleFailure(system *actor.ActorSystem, supervisor ac
 // extendedProps are the Props from Kind.Props or Spawn, and a copy with the additions of extendProps.
 type extendedProps struct{ original, extended *actor.Props }
 
-// clusterProps returns the Props with the additions of extendProps. If a kind has the same Props for all its
-// activations, they share the extended Props too, because these need more memory than most actors.
+// clusterProps returns the Props with the additions of extendProps. Extended Props need more memory than most actors. So
+// each kind caches its last result in lastProps, and activations with the same Props share that result.
 func (h *hostedActor) clusterProps(props *actor.Props) *actor.Props {
 	if h.kind == nil { // a named actor
 		return h.node.extendProps(props, h.node.restartOnPanic)
@@ -84,7 +84,7 @@ func (h *hostedActor) clusterProps(props *actor.Props) *actor.Props {
 // extendProps adds receiveMiddleware, the hostedActor in the actor's context, and what happens after a panic.
 func (n *Node) extendProps(props *actor.Props, onPanic actor.SupervisorStrategy) *actor.Props {
 	return props.Clone(
-		// Many actors share these Props, so a new actor finds its hostedActor by its process name.
+		// Many actors share these Props, so a new actor finds its hostedActor in n.spawning, under its process name.
 		actor.WithOnInit(func(ctx actor.Context) {
 			if h, ok := n.spawning.LoadAndDelete(ctx.Self().Id); ok {
 				ctx.Set(h.(*hostedActor))
@@ -99,7 +99,7 @@ func (n *Node) extendProps(props *actor.Props, onPanic actor.SupervisorStrategy)
 // and unwraps asks. It answers the remaining asks when the actor stops.
 func receiveMiddleware(next actor.ReceiverFunc) actor.ReceiverFunc {
 	return func(rc actor.ReceiverContext, env *actor.MessageEnvelope) {
-		h := rc.(actor.Context).Get(hostedActorExtension).(*hostedActor)
+		h := rc.(actor.Context).Get(hostedActorExtension).(*hostedActor) // extendProps has put it into the context
 		switch m := env.Message.(type) {
 		case *receivedAsk:
 			h.handleAsk(next, rc, env, m)
@@ -150,7 +150,7 @@ func (h *hostedActor) handleAsk(next actor.ReceiverFunc, rc actor.ReceiverContex
 		ask.answer(askResult{err: protocol.ErrInternal})
 		return
 	}
-	if !ask.queuedAt.IsZero() {
+	if !ask.queuedAt.IsZero() { // the wait in the mailbox is measured only for a sample of the asks
 		h.node.counters.mailboxWait.Observe(int64(time.Since(ask.queuedAt)))
 	}
 	h.currentAsk = ask

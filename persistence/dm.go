@@ -90,11 +90,11 @@ type Group struct {
 	CreatedAt protocol.Instant
 	Pair      [2]protocol.UserID // the users of a one-to-one conversation, even after they left; zero for other groups
 	Members   []protocol.UserID  // in the order of joining
-	Blocked   bool               // nobody can write, because of a block between two users
+	Blocked   bool               // nobody can write: the group has only two users, and one blocks the other
 	HasCall   bool               // a call is running
 }
 
-// GroupLog reads a group and its newest messages in one round trip. The *Group is nil if there is no such group.
+// GroupLog reads a group and its newest messages (the Log, limited by scope) in one round trip. A nil *Group means no such group.
 func (db *DB) GroupLog(ctx context.Context, id protocol.GroupID, scope LogScope) (*Group, *Log, error) {
 	var g *Group
 	log, members, blocked := &Log{}, []protocol.UserID{}, false
@@ -128,7 +128,7 @@ type NewGroup struct {
 	Creator protocol.UserID
 	Members []protocol.UserID // including the creator
 	Name    *string
-	IsGroup bool // as the client has sent it; the method pair decides whether this is a one-to-one conversation
+	IsGroup bool // as the client has sent it; false does not always mean one-to-one (see NewGroup.pair)
 	At      protocol.Instant
 }
 
@@ -153,7 +153,7 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 		}
 		a, b := n.pair()
 		selectExisting, args := selectExistingGroup, []any{n.ID}
-		if !a.IsZero() {
+		if isOneToOne := !a.IsZero(); isOneToOne {
 			selectExisting, args = selectGroupOfPair, []any{a, b}
 		}
 		if err := tx.QueryRow(ctx, selectExisting, args...).Scan(&id); !errors.Is(err, pgx.ErrNoRows) {
@@ -196,7 +196,7 @@ func lockNewMembers(ctx context.Context, tx pgx.Tx, adder protocol.UserID, users
 	return refuseIf(ctx, tx, protocol.ErrForbidden, selectBlockWithAny, adder, users)
 }
 
-// ReturnToGroup makes users who have left a one-to-one conversation members again. OpenGroup has checked for blocks.
+// ReturnToGroup makes users who have left a one-to-one conversation members again. Call OpenGroup first: it checks for blocks.
 func (db *DB) ReturnToGroup(ctx context.Context, owner Owner, id protocol.GroupID, users []protocol.UserID,
 	at protocol.Instant) error {
 	return db.fencedExec(ctx, owner, "return to direct message group", insertGroupMembers, id, users, at, newMembershipIDs(users))

@@ -18,7 +18,7 @@ const (
 )
 
 var (
-	// selectUploadAllowance returns a limit of 500 MiB (524288000 bytes) for each file until the instance has settings.
+	// selectUploadAllowance returns an UploadAllowance. If instance_settings has no row yet, Limit is 500 MiB (524288000 bytes).
 	selectUploadAllowance = query(`
 		SELECT coalesce((SELECT max(max_file_size_bytes) FROM instance_settings), 524288000),
 			u.storage_quota_bytes - u.storage_used_bytes
@@ -73,7 +73,7 @@ var (
 
 	lockFile = query(`SELECT uploaded_by FROM file WHERE id = $1 AND deleted_at IS NULL FOR UPDATE`)
 
-	// selectPictureUsed must run after lockFile, because a community may begin to show the file while lockFile waits.
+	// selectPictureUsed must run after lockFile, because a community may make the file its picture while lockFile waits.
 	selectPictureUsed = query(`SELECT ` + isPicture + ` FROM file f WHERE f.id = $1`)
 
 	markFileDeleted = query(`
@@ -250,9 +250,9 @@ func (db *DB) StaleUploads(ctx context.Context, before protocol.Instant, limit i
 	return listRows(ctx, db, "list pending uploads", scanStruct[PlacedMessage], selectStaleUploads, before, limit)
 }
 
-// selectAttachable returns the files of $1 that exist, and whether the user $2 may attach them to a message. The user
-// must have uploaded them as attachments. An upload that is older than attachWindow (24 hours) and that no message shows
-// cannot be attached any more, because a job may delete it at any moment.
+// selectAttachable returns each existing file of $1 as a protocol.Attachment in JSON, and whether the user $2 may attach it to
+// a message. The user must have uploaded it as an attachment. An upload that is older than attachWindow (24 hours) and that no
+// message shows cannot be attached any more, because a job may delete it at any moment.
 var selectAttachable = query(`
 	SELECT (` + attachmentText + `)::json, coalesce(f.uploaded_by = $2, false) AND f.resource_type = 'MESSAGE_ATTACHMENT'
 		AND (f.uploaded_at > now() - ` + attachWindow + ` OR EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id))

@@ -34,21 +34,21 @@ type SpooledMessage struct {
 	Data     []byte           // the message as JSON, in a format that the caller chooses
 }
 
-// Spool stores messages until Spooled returns them. If a message is there already, it stays as it is.
+// Spool stores messages in the table import_message. If a message is there already, it stays as it is.
 func (i *Import) Spool(ctx context.Context, tx pgx.Tx, list []SpooledMessage) error {
 	_, err := tx.Exec(ctx, insertSpooled, append([]any{i.run}, Columns(list)...)...)
 	return translateError(err, "keep messages until the export is read")
 }
 
-// Spooled returns the messages of Spool that follow the message after (zero: the first messages), at most limit. It
-// returns one channel or group after the other, and the messages of each in the order of their times.
+// Spooled returns a page of at most limit messages from import_message, sorted by channel or group and then by time. Pass
+// the last message of the previous page as after, or zero for the first page.
 func (i *Import) Spooled(ctx context.Context, after SpooledMessage, limit int) ([]SpooledMessage, error) {
 	list, err := collect(ctx, i.conn, scanStruct[SpooledMessage], selectSpooled,
 		i.run, zeroNotNull(after.Place), after.SentAt, after.Position, zeroNotNull(protocol.AnyID(after.ID)), limit)
 	return list, translateError(err, "read messages")
 }
 
-// Unspool deletes messages of Spool after the import has stored them as messages of their channel or group.
+// Unspool deletes messages from import_message after the import has stored them as messages of their channel or group.
 func (i *Import) Unspool(ctx context.Context, tx pgx.Tx, list []SpooledMessage) error {
 	ids := make([]protocol.MessageID, len(list))
 	for n, m := range list {

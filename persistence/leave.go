@@ -31,7 +31,7 @@ var (
 	// lockLeaving waits for transactions that are inserting rows that refer to the account.
 	lockLeaving = query(`SELECT id FROM app_user WHERE id = $1 FOR UPDATE`)
 
-	// markUserFilesDeleted marks files as deleted: those of the user, and uploads of the user that nothing shows.
+	// markUserFilesDeleted marks as deleted the files that belong to the user, such as the avatar, and the user's unused uploads.
 	markUserFilesDeleted = query(`
 		UPDATE file f SET deleted_at = coalesce(f.deleted_at, $2), user_id = NULL
 		WHERE f.user_id = $1 OR f.uploaded_by = $1 AND ` + fileNotShown)
@@ -67,7 +67,7 @@ var detachStatements = []string{
 	deleteRows("thread_subscriber", "user_id"),
 	deleteRows("read_receipt", "user_id"),
 	deleteRows("notification", "user_id"), // not withdrawn, because the user has no device to inform any more
-	withdrawBatch(`SELECT id FROM notification WHERE author_id = $1 LIMIT $2 FOR UPDATE SKIP LOCKED`), // of other users
+	withdrawBatch(`SELECT id FROM notification WHERE author_id = $1 LIMIT $2 FOR UPDATE SKIP LOCKED`), // those sent to others
 	query(`
 		UPDATE file f SET uploaded_by = NULL,
 			deleted_at = CASE WHEN ` + fileNotShown + ` THEN coalesce(f.deleted_at, now()) ELSE f.deleted_at END
@@ -141,15 +141,15 @@ func (db *DB) beginDeletion(ctx context.Context, owner Owner, d AccountDeletion,
 	})
 }
 
-// checkDeletable locks the account. It returns an error if the account cannot be deleted, or not yet (errMerging).
+// checkDeletable locks the account and all instance owners. It returns an error if the account cannot be deleted now.
 func checkDeletable(ctx context.Context, tx pgx.Tx, d AccountDeletion) error {
 	role, otherOwners, err := lockWithInstanceOwners(ctx, tx, d.User)
 	if err == nil {
-		err = refuseIf(ctx, tx, errMerging, selectIsMerging, d.User)
+		err = refuseIf(ctx, tx, errMerging, selectIsMerging, d.User) // while a placeholder is merged into an account
 	}
 	switch {
 	case err != nil || role != protocol.RoleOwner:
-		return err
+		return err // may be nil: the remaining checks apply only to instance owners
 	case d.User != d.By:
 		return protocol.Forbidden("Cannot delete an instance owner")
 	case len(otherOwners) == 0:

@@ -24,7 +24,7 @@ const (
 	// One transaction sends at most eventBatch events, and stops early once they concern eventUsers users in total. This
 	// keeps the transaction short, because other nodes wait for it.
 	eventBatch = 64
-	eventUsers = 2 * NoticeBatch
+	eventUsers = 2 * NoticeBatch // notifications are created for NoticeBatch users at a time
 
 	eventLock = 0x6e6f7469 // key of the advisory lock that a node holds while it sends events ("noti" in ASCII)
 )
@@ -34,7 +34,7 @@ var (
 	selectAnyEvent   = query(`SELECT EXISTS (SELECT FROM notification_event)`)
 	lockEvents       = query(`SELECT pg_advisory_xact_lock($1)`)
 
-	// selectEvents returns at most $1 of the oldest events. It stops after the event with which their users add up to $2.
+	// selectEvents returns at most $1 of the oldest events. It stops early once the sum of their column "users" has reached $2.
 	selectEvents = query(`
 		SELECT id, added, read_ids, user_ids, receipt FROM (
 			SELECT e.*, sum(users) OVER (ORDER BY id) - users AS before FROM (SELECT * FROM notification_event ORDER BY id LIMIT $1) AS e
@@ -62,7 +62,7 @@ var (
 )
 
 // storeNoLongerUnread returns an INSERT that stores one event for notifications that do not count as unread any more. from is
-// a FROM clause that yields their columns id and user_id, such as "changed WHERE counted".
+// a FROM clause that yields their columns id and user_id, such as "withdrawn WHERE NOT read".
 func storeNoLongerUnread(from string) string { return storeNoLongerUnreadWith(`NULL::json`, from) }
 
 // storeNoLongerUnreadWith also stores a NotificationEvent.Receipt, given as an SQL expression. It sets the column "users"
@@ -175,7 +175,7 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 	if len(r.Items) == 0 {
 		return nil
 	}
-	n := &r.Notice
+	n := &r.Notice // describes the message; n.In is its place
 	event, err := protocol.EncodeAddedNotifications(protocol.NewNotification{
 		MessageID: &n.Message, ChannelID: n.In.Channel.Ptr(), CommunityID: n.Community.Ptr(), ChannelName: n.ChannelName,
 		DirectMessageGroupID: n.In.Group.Ptr(), AuthorID: n.AuthorProfile.ID, Author: &n.AuthorProfile,
@@ -213,8 +213,8 @@ var (
 		ELSE true END`
 
 	// stillMentioned is an SQL condition: the message of the notification n exists, and either still mentions the user or
-	// notified them for another reason. A DIRECT_MESSAGE notification for a reply always came from a mention. @here counts as
-	// mentioning everybody, because it is not known who was online.
+	// notified them for another reason. In a group, a reply causes a DIRECT_MESSAGE notification only by a mention. @here
+	// (everybody who is online) counts as mentioning everybody, because it is not known who was online.
 	stillMentioned = `(` + rowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL`) + ` AND (
 		n.type IN ('CHANNEL_MESSAGE', 'THREAD_REPLY') OR n.type = 'DIRECT_MESSAGE' AND n.parent_message_id IS NULL
 		OR ` + rowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND (x.user_id = n.user_id OR x.special_kind IS NOT NULL
@@ -265,8 +265,8 @@ var (
 
 	reviewChannel = reviewBatch(reviewKind{scope: "channel_id", sortColumn: "id", keep: conversationReadable, ready: "true"})
 
-	// reviewMessage waits until NotifyStep has finished the message (and deleted its row in notice), because NotifyStep may still
-	// use the mentions from before the edit.
+	// reviewMessage waits until all notifications of the message are created, which deletes its row in notice. Until then,
+	// new notifications may still be based on the mentions from before the edit.
 	reviewMessage = reviewBatch(reviewKind{
 		scope: "message_id", sortColumn: "user_id", keep: stillMentioned,
 		ready: `NOT EXISTS (SELECT FROM notice WHERE message_id = r.message_id)`,

@@ -23,8 +23,8 @@ const acquaintances = `
 	UNION SELECT $1`
 
 var (
-	// selectPresenceAudience returns the topics of a user's groups and of up to $2 friends. forEachUser repeats the query
-	// for each user in an array. The numbers are protocol.TopicKinds: 4 is a group of direct messages, 1 is a user.
+	// selectPresenceAudience returns, for each user of an array, the topics of the user's groups and of up to $2 friends. In the
+	// text, $1 is one user; forEachUser makes it an array. The numbers are protocol.TopicKinds: 4 is a group, 1 is a user.
 	selectPresenceAudience = query(forEachUser(`
 		SELECT 4, group_id FROM direct_message_group_member WHERE user_id = $1
 		UNION ALL (SELECT 1, friend FROM ` + friendships + ` LIMIT $2)`))
@@ -48,7 +48,7 @@ var (
 // PresenceAudience lists the topics of a user's friends and groups of direct messages, to which changes of the user's
 // presence are published. The user's communities receive them too, but are not in the list.
 func (db *DB) PresenceAudience(ctx context.Context, user protocol.UserID) ([]protocol.Topic, error) {
-	audience, _, err := db.presenceAudiences.get(ctx, user)
+	audience, _, err := db.presenceAudiences.get(ctx, user) // calls readPresenceAudiences; not found means an empty list
 	return slices.Clone(audience), translateError(err, "list friends and groups of "+user.String())
 }
 
@@ -58,7 +58,7 @@ func (db *DB) readPresenceAudiences(ctx context.Context, users []protocol.UserID
 	var user protocol.UserID
 	var topic protocol.Topic
 	err := db.forEachJoinedRow(ctx, selectPresenceAudience, []any{users, maxAcquaintances}, fieldsOf(&user, &topic), func() {
-		audiences[user] = append(audiences[user], topic)
+		audiences[user] = append(audiences[user], topic) // runs for each row, after it was scanned into user and topic
 	})
 	return audiences, err
 }

@@ -84,7 +84,7 @@ func (db *DB) UsersByStorage(ctx context.Context, q protocol.ListStorage) (l pro
 	return l, translateError(err, "list storage of users")
 }
 
-// InstanceStorage adds up what all users store. It is slow, because it reads all users and files. It leaves s.Server empty.
+// InstanceStorage adds up what all users store. It is slow: it reads all users and files. It omits s.Server (the machine).
 func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, err error) {
 	users := &s.UserStorageDistribution // numbers of users by the part of the quota that they have used
 	b := &pgx.Batch{}
@@ -101,7 +101,7 @@ func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, 
 	if s.TotalUserCount > 0 {
 		s.AverageStoragePerUserBytes = int64(math.Round(float64(s.TotalStorageUsedBytes) / float64(s.TotalUserCount)))
 	}
-	s.UsersApproachingQuota, s.UsersOverQuota = users.Under90Percent, users.Over90Percent // 75 to 90 percent, and 90 or more
+	s.UsersApproachingQuota, s.UsersOverQuota = users.Under90Percent, users.Over90Percent // Under90Percent: only 75 to 90 %
 	return s, nil
 }
 

@@ -10,7 +10,10 @@ type (
 		Minutes string `query:"durationMinutes" json:"durationMinutes" rule:"optional"`
 	}
 	// CaptureReplay stores a part of the caller's recording as a clip. Either Minutes selects the end of the recording,
-	// or Start and End select a range. They count seconds from the start of the playlist that the client received last.
+	// or Start and End select a range. A client previews the recording with an HLS playlist (ReplayPlaylist); Start and End
+	// are seconds from the start of the last playlist that it received.
+	//
+	// Every clip is added to the library, the list of the caller's clips. Destination can also post it in a channel or group.
 	CaptureReplay struct {
 		Minutes     *float64   `json:"durationMinutes" rule:"optional,number"`
 		Start       *float64   `json:"startSeconds" rule:"optional,min=0,number"`
@@ -37,14 +40,14 @@ type (
 	// ReplayRange selects a part of a recording.
 	ReplayRange struct {
 		Last time.Duration `json:"l"` // selects this much of the end of the recording; 0: From and To select the part
-		From time.Duration `json:"f"` // counted from the start of the playlist that the recorder returned last
+		From time.Duration `json:"f"` // counted from the start of the HLS playlist that the recorder returned last
 		To   time.Duration `json:"t"`
 	}
 	// OpenReplay asks the recorder to open a part of a recording as a video file, which the sender then reads with
 	// ReadReplay. A retry with the same ID gets the same file. The answer is *OpenedReplay.
 	OpenReplay struct {
-		ID      AnyID       `json:"i"` // of the file
-		Session AnyID       `json:"s"` // of the recording
+		ID      AnyID       `json:"i"` // identifies the video file; chosen by the sender
+		Session AnyID       `json:"s"` // identifies the recording, not a login
 		User    UserID      `json:"u"`
 		Range   ReplayRange `json:"r"`
 	}
@@ -65,8 +68,8 @@ type (
 	// with the same ID never creates a second clip. While the first request is running, a retry gets the same answer.
 	// Once the clip is stored, a retry fails.
 	MakeClip struct {
-		ID      AnyID       `json:"i"` // of the clip
-		Session AnyID       `json:"s"` // of the recording
+		ID      AnyID       `json:"i"` // identifies the new clip
+		Session AnyID       `json:"s"` // identifies the recording, not a login
 		User    UserID      `json:"u"`
 		Channel ChannelID   `json:"c"` // the channel whose call was recorded
 		Range   ReplayRange `json:"r"`
@@ -81,7 +84,8 @@ type (
 	SweepRecordings struct{}
 )
 
-// Operations on parts of recordings. A ReplayLocation says which node has the recording.
+// Operations on parts of recordings. For ReplayStream, the edge itself makes the grant: a ReplayLocation, which says which node
+// has the recording. The HTTP server then reads the video from that node and sends it instead of a JSON reply.
 var (
 	ReplayStream = DefineGranted[StreamReplay, ReplayLocation, None](Operation{
 		Name: "replay.stream", Method: "GET", Path: "/api/livekit/replay/stream", RESTOnly: true,

@@ -17,7 +17,7 @@ import (
 type loadJob struct {
 	queue  queueKey
 	caller protocol.Caller
-	needs  protocol.Action // checked again before run, because it may be revoked during the load; zero: no permission
+	needs  protocol.Action // permission that is checked again after the load, in case it was revoked; zero: none is needed
 
 	isLoaded    func() bool                             // reports whether load can be skipped; may be nil
 	load        func(ctx context.Context) error         // runs outside of turns, so it must not touch mutable state
@@ -33,13 +33,14 @@ type queueKey struct {
 	author  protocol.UserID    // new messages of this author
 }
 
-// loadThenRun appends a job to its queue. The returned outcome runs the job after all earlier jobs of the queue.
+// loadThenRun appends a job to its queue. The returned outcome runs the job after all earlier jobs of the queue. If the wait
+// times out, the job fails like a failed load. The next job then starts, although an earlier job may still be loading.
 func (s *State) loadThenRun(j loadJob) turn.Outcome {
 	previousDone := s.queues[j.queue] // the done channel of the queue's last job; nil if the queue is empty
 	j.done = make(chan struct{})
 	s.queues[j.queue] = j.done
 	if previousDone == nil {
-		return s.loadData(j) // no need to ask isLoaded: the caller has just found that data is missing
+		return s.loadData(j) // no need to ask isLoaded: the handler has just found that data is missing
 	}
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		select {
@@ -65,15 +66,15 @@ func (s *State) loadData(j loadJob) turn.Outcome {
 
 // runJob runs a job whose load has ended, and then releases the next job of the queue.
 func (s *State) runJob(t turn.Turn, j loadJob, loadErr error) (turn.Outcome, error) {
-	defer func() {
-		close(j.done)
-		if len(s.queues) == 0 { // no load is running, so none can return a deleted message
-			clear(s.deletedDuringLoad)
-		}
-	}()
 	if isLast := s.queues[j.queue] == j.done; isLast {
 		delete(s.queues, j.queue)
 	}
+	defer func() {
+		close(j.done)
+		if len(s.queues) == 0 { // only running loads need the ids of deleted messages (see wasDeleted)
+			clear(s.deletedDuringLoad)
+		}
+	}()
 	t.Caller = j.caller // the turn after a load has no caller of its own
 	if loadErr != nil {
 		s.storage.log.Warn("could not read from Postgres what a request needs, its caller may try again", "error", loadErr)
@@ -119,7 +120,7 @@ func (s *State) withMessage(
 // Postgres. It returns nil if the load found nothing (stored is nil), or if the message was deleted during the load.
 func (s *State) findOrAdd(id protocol.MessageID, stored *persistence.MessageWithReactions) *entry {
 	if stored != nil && s.byID[id] == nil && !s.wasDeleted(&stored.Message) {
-		s.addNotRecent(&entry{msg: &stored.Message, reactions: stored.UserReactions})
+		s.addNotRecent(&entry{msg: &stored.Message, reactions: stored.UserReactions}) // caches it in s.byID
 	}
 	return s.byID[id]
 }
@@ -144,7 +145,7 @@ func (s *State) reloadMessage(id protocol.MessageID) turn.Outcome {
 		},
 		run: func(t turn.Turn) (turn.Outcome, error) {
 			e := s.findOrAdd(id, stored)
-			if e == nil || stored == nil {
+			if e == nil || stored == nil { // the message was deleted during the load, or Postgres does not have it
 				s.removeEntry(id)
 				return turn.Outcome{Events: []protocol.Event{s.messageDeletedEvent(t, id)}}, nil
 			}
@@ -160,7 +161,7 @@ func (s *State) reloadMessage(id protocol.MessageID) turn.Outcome {
 type storage struct {
 	db     *persistence.DB
 	writer *writebehind.Writer
-	owner  persistence.Owner
+	owner  persistence.Owner // identifies this activation
 	place  protocol.Place
 	log    *slog.Logger
 

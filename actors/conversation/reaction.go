@@ -25,14 +25,15 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 		}
 		added := protocol.Reacted{Emoji: shownForm(e, req.Emoji), User: t.Caller.UserID}
 		var rows []persistence.Row
-		if !slices.ContainsFunc(e.reactions, added.Same) {
-			if indexEmoji(e.msg.Reactions, req.Emoji) < 0 && len(e.msg.Reactions) >= rules.MaxReactionKinds {
+		if !slices.ContainsFunc(e.reactions, added.Same) { // e.reactions has one element per user and emoji
+			isNewEmoji := indexEmoji(e.msg.Reactions, req.Emoji) < 0 // e.msg.Reactions has one element per emoji
+			if isNewEmoji && len(e.msg.Reactions) >= rules.MaxReactionKinds {
 				return turn.Outcome{}, errTooManyEmoji
 			}
 			rows = append(rows, &persistence.ReactionRow{
 				ID: newRowID(), Message: e.msg.ID, Emoji: added.Emoji, User: added.User, At: t.Now,
 			})
-			s.setReactions(e, append(slices.Clip(e.reactions), added)) // Clip makes append copy the list, because the old one must not change
+			s.setReactions(e, append(slices.Clip(e.reactions), added)) // Clip forces a copy: the old list must not change
 		}
 		out, isThrottled := s.reactionsChanged(e, rows, added.Emoji)
 		if !isThrottled {
@@ -71,7 +72,7 @@ func (s *State) removeReaction(t turn.Turn, req protocol.RemoveReaction) (turn.O
 }
 
 func (s *State) checkReact(t turn.Turn, e *entry, id protocol.MessageID) error {
-	if e == nil {
+	if e == nil { // only instance owners get "not found"; all others get "forbidden"
 		return hideNotFound(t.Caller, protocol.NotFound("Message "+id.String()+" not found"))
 	}
 	return s.rules.CheckChange(t)
@@ -98,7 +99,7 @@ func (s *State) reactionsChanged(e *entry, rows []persistence.Row, emoji string)
 		Rows: rows, ReplyWhenStored: true,
 		OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(m.ID) },
 	}
-	if r := s.throttled[m.ID]; r != nil {
+	if r := s.throttled[m.ID]; r != nil { // an interval is running for this message (see throttleReactions)
 		r.entry, r.emoji = e, emoji
 		return out, true
 	}
@@ -135,7 +136,7 @@ func (s *State) throttleReactions(e *entry) []turn.Timer {
 func (s *State) publishThrottledReactions(t turn.Turn, m *reactionTimer) (turn.Outcome, error) {
 	r := s.throttled[m.message]
 	delete(s.throttled, m.message)
-	if r == nil || r.entry == nil || s.isDeleted() {
+	if r == nil || r.entry == nil || s.isDeleted() { // nothing has changed, or the conversation was deleted
 		return turn.Outcome{}, nil
 	}
 	e := s.allReactionsEvent(t, r.entry, r.emoji, nil /* several users */)

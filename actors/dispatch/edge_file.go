@@ -9,7 +9,7 @@ import (
 )
 
 // authorizeUpload checks whether the caller may upload a file for the message, community, group or user that the request
-// names. The HTTP server then stores the file, and records that it belongs to the message, community or user in the grant.
+// names. The grant says which message, community or user the file will belong to. The HTTP server then stores the file.
 func (d *Dispatcher) authorizeUpload(c command[protocol.UploadFile]) (grant protocol.UploadGrant, err error) {
 	if c.Req.ResourceID == "" { // the file is for something that does not exist yet
 		return grant, nil
@@ -30,7 +30,7 @@ func (d *Dispatcher) authorizeUpload(c command[protocol.UploadFile]) (grant prot
 	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner, protocol.FileEmoji:
 		grant.CommunityID = new(protocol.CommunityID(id))
 		err = check(&protocol.FileForCommunity.Operation, "communityId")
-	case protocol.FileGroupAvatar: // the grant stays empty, because only the row of the group refers to the file
+	case protocol.FileGroupAvatar: // the grant stays empty: a group refers to its avatar, but a file never refers to a group
 		err = check(&protocol.DirectGet.Operation, "id")
 	default: // a file of a user
 		grant.UserID = new(protocol.UserID(id))
@@ -67,7 +67,7 @@ func (d *Dispatcher) fileMetadata(c command[protocol.GetFile]) (protocol.FileMet
 	}, err
 }
 
-// createFileLink returns a link with which anybody can open the file for an hour, as long as the caller may read it.
+// createFileLink returns a link with which anybody can open the file for an hour, with the caller's permissions.
 func (d *Dispatcher) createFileLink(c command[protocol.GetFile]) (link protocol.SignedURL, err error) {
 	grant, err := d.readableFile(c, c.Caller.UserID, c.Req.ID)
 	if err != nil {
@@ -133,7 +133,7 @@ func checkAttachmentAccess(access *persistence.FileAccess) error {
 		return nil
 	case access.File.MessageID == nil:
 		return protocol.ErrFileDenied
-	case !access.MessageVisible:
+	case !access.MessageVisible: // the message or its thread was deleted
 		return protocol.NotFound("Message not found")
 	case !access.InChannel && access.GroupMember: // the message is in a group
 		return nil

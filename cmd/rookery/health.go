@@ -40,7 +40,7 @@ const walSegment = 16 << 20
 
 // hasFullDisk reports whether the embedded Postgres has too little disk space to run.
 func (c *config) hasFullDisk() bool {
-	if c.databaseURL != "" {
+	if c.databaseURL != "" { // the server uses an external Postgres
 		return false
 	}
 	free, known := freeSpace(filepath.Join(c.data, postgresDir))

@@ -53,8 +53,8 @@ func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 
 // addFiles copies the files of the cursor into the archive. Files that the storage lacks are listed in missing/.
 func (c *creator) addFiles(ctx context.Context) error {
-	copied := &counter{ctx: ctx, report: c.Progress, step: stepFiles, total: c.fileBytes}
-	missing := &partWriter{folder: missingFolder, suffix: ".txt", store: c.archive.add}
+	copied := &counter{ctx: ctx, report: c.Progress, step: stepFiles, total: c.fileBytes} // reports the bytes written to it
+	missing := &partWriter{folder: missingFolder, suffix: ".txt", store: c.archive.add}   // writes missing/000001.txt and so on
 	for {
 		rows, _ := c.conn.Query(ctx, fetchFiles) // CollectRows returns the error
 		files, err := pgx.CollectRows(rows, pgx.RowToStructByPos[storedFile])

@@ -36,8 +36,8 @@ type Config struct {
 	Dir string
 	// Log receives messages for the operator. Nil: nothing is logged.
 	Log *slog.Logger
-	// Settings are added to the built-in settings of the server, or replace them. "fsync": "off" is for tests only: it
-	// also skips syncing when the data is created.
+	// Settings are added to the built-in settings of the server, or replace them. "fsync": "off" is for tests only. With
+	// that setting, Start does not sync newly created data to the disk either.
 	Settings map[string]string
 }
 
@@ -79,7 +79,7 @@ func Start(ctx context.Context, cfg Config) (*Postgres, error) {
 	e := &Postgres{dir: openDir, lock: lock, stopped: make(chan struct{})}
 	log := cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	if e.cluster, err = openCluster(ctx, openDir, cfg.Settings, log); err == nil {
-		e.proc, err = e.cluster.startNewest(ctx)
+		e.proc, err = e.cluster.startNewest(ctx) // upgrades the data first if a newer major version is installed
 	}
 	if err != nil {
 		e.releaseDir()
@@ -143,7 +143,7 @@ func (e *Postgres) supervise() {
 			e.cluster.log.Error("embedded Postgres ended unexpectedly, starting it again", "state", e.proc.cmd.ProcessState.String())
 		}
 		e.setProcess(nil)
-		if !e.restart() {
+		if !e.restart() { // after Stop or Kill, restart returns false without starting the server
 			return
 		}
 	}

@@ -13,7 +13,7 @@ const diskFullTime = 3 * time.Second
 
 // diskFull remembers when the disk of the database was last found full.
 type diskFull struct {
-	foundAt  atomic.Int64 // Unix time in nanoseconds; 0: rows were stored since
+	foundAt  atomic.Int64 // Unix time in nanoseconds; reset to 0 whenever rows are stored
 	loggedAt atomic.Int64 // Unix time in nanoseconds of the last log message about this
 }
 
@@ -25,8 +25,8 @@ func (d *diskFull) isRecent() bool {
 // checkFullDisk reports whether an attempt to store rows failed because the disk of the database is full. If so, it
 // also makes Writer.Full return true for some seconds, and logs a warning.
 func (w *Writer) checkFullDisk(err error) bool {
-	// When Postgres has stopped for lack of space, err says only that it does not answer.
-	if isFull := persistence.IsDiskFull(err) || w.cfg.DiskFull != nil && w.cfg.DiskFull(); !isFull {
+	// When Postgres has stopped for lack of space, err says only that it does not answer. So also ask the optional cfg.DiskFull.
+	if isFull := persistence.IsDiskFull(err) || (w.cfg.DiskFull != nil && w.cfg.DiskFull()); !isFull {
 		return false
 	}
 	now := time.Now().UnixNano()
@@ -53,5 +53,5 @@ func (l *lane) refuseQueued() {
 		}
 	}
 	l.mu.Unlock()
-	l.refuse(queue, isUndoable, errDiskFull) // the result is not needed: the remaining writes are in l.queue
+	l.refuse(queue, isUndoable, errDiskFull) // refuses only the undoable writes; the others are back in l.queue
 }

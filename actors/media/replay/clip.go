@@ -16,8 +16,8 @@ const maxRange = 1000 * time.Hour
 // Range selects a part of a recording.
 type Range struct {
 	Last time.Duration // selects this much at the end of the recording; 0: use From and To
-	// From and To count from the first segment that Playlist or Info last showed to the viewer. If the viewer has seen nothing
-	// yet, they count from the oldest segment in the Buffer.
+	// From and To count from the start of what the viewer saw last: a playlist (Buffer.Playlist) or a summary (Buffer.Info).
+	// If the viewer has seen nothing yet, they count from the oldest segment in the Buffer.
 	From, To time.Duration
 }
 
@@ -39,7 +39,7 @@ func (b *Buffer) Capture(r Range) (*fmp4.Clip, error) {
 			fmp4.CloseSources(sources)
 			return nil, err
 		}
-		sources = append(sources, fmp4.ClipSource{Init: b.inits[s.Init], Index: index})
+		sources = append(sources, fmp4.ClipSource{Init: b.inits[s.Init], Index: index}) // Init: the initialisation segment
 	}
 	clip, err := fmp4.NewClip(sources, from, to)
 	if err != nil {
@@ -84,7 +84,7 @@ func (b *Buffer) segmentsFor(from, to int64) []Segment {
 type shownRange struct {
 	start       int64  // position, in VideoRate
 	lastSegment uint32 // number of the last segment shown; 0: the viewer has seen nothing
-	byPlaylist  bool   // the viewer has a playlist, not only the length of the recording
+	byPlaylist  bool   // true: shown by Buffer.Playlist; false: by the summary Buffer.Info
 }
 
 // Playlist returns the HLS playlist of all segments, with prefix before the names of files.
@@ -104,7 +104,7 @@ func (b *Buffer) Playlist(prefix string) (string, error) {
 	fmt.Fprintf(&w, "#EXTM3U\n#EXT-X-VERSION:7\n#EXT-X-TARGETDURATION:%d\n", int64(math.Ceil(float64(longest)/fmp4.VideoRate)))
 	fmt.Fprintf(&w, "#EXT-X-MEDIA-SEQUENCE:%d\n", first.Number-1) // HLS counts from 0, segment numbers from 1
 	for i, s := range b.segments {
-		discontinuity := i > 0 && (s.Discontinuous || s.hasNewInit())
+		discontinuity := i > 0 && (s.Discontinuous || s.hasNewInit()) // after a pause, or with a new initialisation segment
 		if discontinuity {
 			w.WriteString("#EXT-X-DISCONTINUITY\n")
 		}

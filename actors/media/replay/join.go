@@ -53,7 +53,7 @@ func recorderGrant(room string) *auth.VideoGrant {
 	return g
 }
 
-// awaitVideo subscribes to the tracks of the source and returns when video arrives. Only tests replace subscribe.
+// awaitVideo subscribes to the tracks of the screen share (s.source) and waits for video. Only tests replace subscribe.
 //
 // LiveKit may report a track that was just published as unpublished and then as published again, because the older of
 // two lists of tracks may arrive last. So if the track disappears before video arrives, awaitVideo waits for it again.
@@ -70,11 +70,11 @@ func (s *Session) awaitVideo(ctx context.Context, subscribe func(*lksdk.RemoteTr
 			}
 		}
 		select {
-		case err := <-s.subscribed:
+		case err := <-s.subscribed: // sent by endAwaitVideo; nil: video has arrived
 			if !errors.Is(err, errUnpublished) {
 				return err
 			}
-		case <-s.ending.Done():
+		case <-s.ending.Done(): // the recording was stopped or has failed
 			return context.Cause(s.ending)
 		case <-ctx.Done():
 			return fmt.Errorf("no media of the screen share: %w", ctx.Err())
@@ -82,7 +82,7 @@ func (s *Session) awaitVideo(ctx context.Context, subscribe func(*lksdk.RemoteTr
 	}
 }
 
-// awaitTracks waits until the tracks of the source are published, and returns them. Browsers may publish mono sound in
+// awaitTracks waits until the tracks of the screen share are published, and returns them. Browsers may publish mono sound in
 // the codec RED, which is Opus with redundancy. LiveKit converts it to Opus for a recorder.
 func (s *Session) awaitTracks(ctx context.Context) ([]*lksdk.RemoteTrackPublication, error) {
 	video, err := s.awaitTrack(ctx, s.source.Video, livekit.TrackSource_SCREEN_SHARE, webrtc.MimeTypeH264)
@@ -93,9 +93,9 @@ func (s *Session) awaitTracks(ctx context.Context) ([]*lksdk.RemoteTrackPublicat
 	return []*lksdk.RemoteTrackPublication{video, audio}, err
 }
 
-// awaitTrack waits until the participant has published the track id. It fails unless the track matches source and codecs.
+// awaitTrack waits until the participant has published the track id. The track must have the given kind and one of the codecs.
 func (s *Session) awaitTrack(
-	ctx context.Context, id string, source livekit.TrackSource, codecs ...string,
+	ctx context.Context, id string, kind livekit.TrackSource, codecs ...string,
 ) (*lksdk.RemoteTrackPublication, error) {
 	ctx, cancel := context.WithTimeout(ctx, publishTimeout)
 	defer cancel()
@@ -103,7 +103,7 @@ func (s *Session) awaitTrack(
 		track := s.publishedTrack(id)
 		switch {
 		case track == nil: // not published yet
-		case track.Source() != source:
+		case track.Source() != kind:
 			return nil, ErrNoScreen
 		case !slices.ContainsFunc(codecs, func(mime string) bool { return strings.EqualFold(mime, track.MimeType()) }):
 			return nil, CodecError{track.MimeType()}
@@ -162,8 +162,8 @@ func (s *Session) callbacks() *lksdk.RoomCallback {
 	return cb
 }
 
-// onShareEnded ends the recording, because the recorder no longer receives the screen share. It is a failure if the
-// recorder has lost its connection. If no video has arrived yet, awaitVideo waits for the tracks again.
+// onShareEnded runs when the screen share disappears. If no video has arrived yet, awaitVideo waits for the tracks again.
+// Otherwise the recording ends. The recording counts as failed if the recorder has lost its connection.
 func (s *Session) onShareEnded() {
 	switch {
 	case !s.receiving.Load():

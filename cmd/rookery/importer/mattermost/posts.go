@@ -16,14 +16,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// ordersPerLine is how many values of importer.Message.Order, which sorts messages with the same time, each line of the
-// export gets. The post of line n has the order n*ordersPerLine, and its replies have the following numbers.
+// ordersPerLine is used to calculate importer.Message.Order, which sorts messages with the same time. The post in line n of
+// the export has the order n*ordersPerLine, and its replies have the following numbers.
 const ordersPerLine = 1 << 20
 
 // addThread passes on a post and its replies.
 func (s *Source) addThread(location string, lineNumber int, p *post, out importer.Output) error {
 	root := s.convertPost(p)
-	if len(p.Members) > 0 {
+	if isDirectMessage := len(p.Members) > 0; isDirectMessage {
 		root.Conversation = conversationKey(p.Members)
 		root.Key = messageKey(root.Conversation, p)
 	} else {
@@ -31,7 +31,8 @@ func (s *Source) addThread(location string, lineNumber int, p *post, out importe
 		root.Key = messageKey(root.Channel, p)
 	}
 	root.Order = int64(lineNumber) * ordersPerLine
-	if strings.HasPrefix(string(p.Type), "system_") && len(p.Replies) == 0 { // a notice with replies is kept for them
+	isNotice := strings.HasPrefix(string(p.Type), "system_")
+	if isNotice && len(p.Replies) == 0 { // a notice with replies is kept, because the replies need their parent
 		out.LeaveOut(location, importer.KindMessage, "it is only a notice, such as that somebody has joined")
 		return nil
 	}
@@ -41,7 +42,9 @@ func (s *Source) addThread(location string, lineNumber int, p *post, out importe
 	for i := range p.Replies {
 		reply := &p.Replies[i]
 		m := s.convertPost(reply)
-		m.Channel, m.Conversation, m.Thread, m.Order = root.Channel, root.Conversation, root.Key, root.Order+int64(i)+1
+		m.Channel, m.Conversation = root.Channel, root.Conversation
+		m.Thread = root.Key
+		m.Order = root.Order + int64(i) + 1
 		m.Key = messageKey(root.Key, reply)
 		if err := s.addMessage(fmt.Sprintf("%s, reply %d", location, i+1), reply, m, out); err != nil {
 			return err
@@ -56,7 +59,7 @@ func (s *Source) addMessage(location string, p *post, m importer.Message, out im
 	case p.CreatedAt == 0:
 		out.LeaveOut(location, importer.KindMessage, "it has no time, which is a part of its id")
 		return nil
-	case !m.HasContent() && len(p.Replies) == 0: // an empty message with replies is kept for them
+	case !m.HasContent() && len(p.Replies) == 0: // an empty message with replies is kept as their parent
 		out.LeaveOut(location, importer.KindMessage, "it is empty")
 		return nil
 	}
@@ -88,7 +91,7 @@ func (s *Source) convertPost(p *post) importer.Message {
 	extra := protocol.MessageExtra{}
 	if p.Props.FromWebhook == "true" || p.Props.FromBot == "true" || s.known.bots[string(p.User)] {
 		extra.Bot = true
-		extra.Name = string(p.Props.Name)
+		extra.Name = string(p.Props.Name) // shown in place of the author's name
 	}
 	keepText := func(text string) string { return text } // the texts of cards are Markdown already
 	for _, card := range p.Props.Cards {

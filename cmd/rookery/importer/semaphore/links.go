@@ -12,6 +12,8 @@ import (
 
 // linkUsers is the step that sets the avatar and the banner of each user, and who has banned the user. These columns
 // refer to files and to other users, so they can only be set after those have been imported.
+//
+// Older versions of Semaphore may lack a column, which columnList then selects as NULL. idOf converts an id from text to a UUID.
 func (s *source) linkUsers(ctx context.Context, to *importer.Store) error {
 	sql := `SELECT ` + s.columnList("User", "id", "avatarUrl", "bannerUrl", "bannedById") + ` FROM "User" t`
 	return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
@@ -56,8 +58,8 @@ func idOrZero[ID ~[16]byte](s *source, text *string) (id ID) {
 	return id
 }
 
-// leaveOutRecordings is the step that reports the recordings of calls, from which users could cut clips, as not
-// imported. Their files are on the old media server.
+// leaveOutRecordings is the step that reports each recording of a call as not imported, because its files are on the old
+// media server. Recordings are what users cut clips from; the clips themselves are imported.
 func (s *source) leaveOutRecordings(ctx context.Context, to *importer.Store) error {
 	return s.readBatches(ctx, `SELECT t.id FROM "EgressSession" t`, batchRows, func(rows [][]*string) error {
 		for _, values := range rows {

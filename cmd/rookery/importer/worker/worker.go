@@ -16,8 +16,8 @@ import (
 
 const (
 	pollInterval = 2 * time.Second
-	// maxAttempts limits how often workers begin a task without storing an outcome. Such a task may be what crashes
-	// their nodes.
+	// maxAttempts limits how often workers begin a task without storing an outcome. Without a limit, a task that crashes
+	// its node would crash one node after the other.
 	maxAttempts  = 5
 	retryDelay   = 20 * time.Second // after the database or the storage did not answer
 	storeTimeout = 5 * time.Second  // for storing the progress or the outcome of a task
@@ -87,9 +87,9 @@ func (w *Worker) run(ctx context.Context) {
 		}
 		claim, err := w.Target.DB.ClaimImport(ctx, w.workerID)
 		switch {
-		case err != nil && ctx.Err() == nil && !persistence.IsUnreachable(err):
+		case err != nil && ctx.Err() == nil && !persistence.IsUnreachable(err): // neither a shutdown nor a database outage
 			w.Log.Error("no import can be started", "error", err)
-		case err == nil && claim != nil:
+		case err == nil && claim != nil: // claim is nil if no import is waiting
 			w.carryOut(ctx, claim)
 		}
 	}
@@ -99,7 +99,7 @@ func (w *Worker) run(ctx context.Context) {
 func (w *Worker) carryOut(ctx context.Context, claim *persistence.ImportClaim) {
 	log := w.Log.With("import", claim.ID, "file", claim.FileName)
 	t := &task{Worker: w, ImportClaim: claim, log: log}
-	claimCtx, stopExtending := t.extendClaim(ctx)
+	claimCtx, stopExtending := t.extendClaim(ctx) // claimCtx ends early if this worker loses the claim
 	outcome, err := t.try(claimCtx)
 	hadClaim := claimCtx.Err() == nil // read this first, because stopExtending cancels claimCtx
 	stopExtending()
@@ -107,7 +107,7 @@ func (w *Worker) carryOut(ctx context.Context, claim *persistence.ImportClaim) {
 	defer cancel()
 	var failed *failure
 	switch {
-	case err == nil: // also during shutdown, because a second attempt would report all records as already imported
+	case err == nil: // store a success even during shutdown: a second attempt would report all records as already imported
 		log.Info("the next step of an import is complete", "state", outcome.State)
 		err = w.Target.DB.FinishImportTask(storeCtx, claim.ID, w.workerID, outcome)
 	case ctx.Err() != nil: // the node is shutting down, so let another node continue
