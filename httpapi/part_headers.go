@@ -27,7 +27,7 @@ type partHeaderCleaner struct {
 	started   bool   // the first delimiter was read
 	inHeaders bool   // the next bytes are headers of a part, not content
 
-	// Read returns the following three in this order.
+	// Pending output. Read returns the cleaned line first, then the unchanged bytes, then the error.
 	cleaned   []byte // a header line that was already read from r
 	unchanged int    // how many bytes to pass on from r as they are
 	err       error
@@ -77,6 +77,7 @@ func (c *partHeaderCleaner) readFirstDelimiter() {
 func (c *partHeaderCleaner) readHeaderLine() {
 	line, err := c.r.ReadSlice('\n')
 	if err != nil { // the body ends, or the line is too long; in both cases the bytes pass unchanged
+		// The bytes were already read from r, so only c.cleaned can pass them on.
 		c.cleaned, c.inHeaders = bytes.Clone(line), false
 		if err != bufio.ErrBufferFull { //nolint:errorlint // never wrapped
 			c.err = err
@@ -86,9 +87,10 @@ func (c *partHeaderCleaner) readHeaderLine() {
 	text := bytes.TrimSuffix(line[:len(line)-1], []byte("\r"))
 	lineBreak := line[len(text):]
 	cleaned := make([]byte, 0, len(line))
-	const del = 0x7f // the only control character after the space
+	const del = 0x7f // the ASCII character DEL
 	for _, b := range text {
-		if b >= ' ' && b != del || b == '\t' {
+		isControl := b < ' ' || b == del
+		if !isControl || b == '\t' {
 			cleaned = append(cleaned, b)
 		}
 	}

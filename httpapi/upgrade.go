@@ -36,9 +36,9 @@ type socketCounts struct {
 func newSocketCounts(cfg Config) *socketCounts {
 	c := &socketCounts{perNetwork: cfg.SocketsPerAddress, open: map[string]int{}}
 	switch {
-	case cfg.NoRateLimits, c.perNetwork < 0:
+	case cfg.NoRateLimits, c.perNetwork < 0: // a negative setting means no limit
 		c.perNetwork = math.MaxInt
-	case c.perNetwork == 0:
+	case c.perNetwork == 0: // not configured
 		c.perNetwork = socketsPerAddress
 	}
 	return c
@@ -71,7 +71,7 @@ func (c *socketCounts) isFull(network string) bool {
 }
 
 // serveSocketIO upgrades a request to a Socket.IO connection. It answers all other requests with the error codes of
-// the original Socket.IO server. It also serves voice signaling whose path has the prefix protocol.SignalPath, because
+// the original Socket.IO server. It also serves voice signaling at /socket.io/voice (protocol.SignalPath), because
 // some proxies forward websockets only for paths below /socket.io.
 func (s *Server) serveSocketIO(x *exchange) {
 	q := x.r.URL.Query()
@@ -86,7 +86,7 @@ func (s *Server) serveSocketIO(x *exchange) {
 		refuseSocketIO(x, socketio.SessionUnknown)
 	case !isUpgrade(x.r):
 		refuseSocketIO(x, socketio.BadRequest)
-	case q.Get("EIO") != "4":
+	case q.Get("EIO") != "4": // the version of Engine.IO, the transport protocol of Socket.IO
 		refuseSocketIO(x, socketio.UnsupportedVersion)
 	default:
 		s.upgrade(x, s.cfg.SocketIO)
@@ -127,7 +127,9 @@ func (s *Server) isOriginAllowed(r *http.Request) bool {
 	if err != nil || u.Host == "" {
 		return false
 	}
-	_, publicHost, _ := strings.Cut(s.origin(r), "://") // some proxies replace the Host header
+	// Some proxies replace the Host header, so also accept the host at which the client has reached this server.
+	serverOrigin := s.origin(r) // such as "https://chat.example.com"
+	_, publicHost, _ := strings.Cut(serverOrigin, "://")
 	return strings.EqualFold(u.Host, r.Host) || strings.EqualFold(u.Host, publicHost)
 }
 

@@ -28,8 +28,8 @@ const (
 	pingTimeout    = 5 * time.Second // for the ping of an idle connection before its next use
 )
 
-// prepareSession makes Postgres end the session, and so release its locks, within a minute if this machine is lost or a
-// transaction stays idle. The first column is the ID of the Postgres process, which a pooler such as PgBouncer may hide.
+// prepareSession sets timeouts: if this node is unreachable or a transaction stays idle, Postgres ends the connection and
+// releases its locks within a minute. It also returns the ID of the Postgres process, which a pooler such as PgBouncer may hide.
 var prepareSession = query(`
 	SELECT pg_backend_pid(), set_config('tcp_keepalives_idle', '20', false),
 		set_config('tcp_keepalives_interval', '5', false), set_config('tcp_keepalives_count', '4', false),
@@ -59,8 +59,8 @@ type DB struct {
 	accounts          joinedRead[accountAt, AccountState]
 	users             joinedRead[protocol.UserID, UserRows]
 	topics            joinedRead[protocol.UserID, []protocol.Topic]
-	presenceAudiences joinedRead[protocol.UserID, []protocol.Topic]
-	overviews         joinedRead[protocol.UserID, protocol.Overview] // not for instance owners or users with unstored receipts
+	presenceAudiences joinedRead[protocol.UserID, []protocol.Topic]  // topics of a user's friends and groups
+	overviews         joinedRead[protocol.UserID, protocol.Overview] // unread counts; not for instance owners or unstored receipts
 
 	searchSlots chan struct{} // has an element for each running search
 
@@ -180,7 +180,7 @@ func (db *DB) CheckWritable(ctx context.Context) error {
 	err := db.pool.AcquireFunc(ctx, func(conn *pgxpool.Conn) error {
 		var writable bool
 		if err := conn.QueryRow(ctx, selectIsWritable).Scan(&writable); err != nil || writable {
-			return err
+			return err // nil if the database is writable
 		}
 		_ = conn.Conn().Close(ctx) // the next connection may lead to a server that accepts writes
 		return errors.New("it is read-only")
@@ -219,9 +219,9 @@ func OneLine(err error) error {
 	if err == nil || !strings.Contains(err.Error(), "\n") {
 		return err
 	}
-	lines := strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' || r == '\t' }) // \t drops indentation
-	text := strings.ReplaceAll(strings.Join(slices.Compact(lines), "; "), ":; ", ": ")            // no ";" after a colon
-	return &lineError{text: text, err: err}
+	unindentedLines := strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' || r == '\t' })
+	text := strings.Join(slices.Compact(unindentedLines), "; ")
+	return &lineError{text: strings.ReplaceAll(text, ":; ", ": "), err: err} // a line that ends with ":" needs no ";"
 }
 
 func randomHex(bytes int) string {

@@ -8,7 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// An export may lack the contents of files. They are imported with 0 bytes, and a later import can add the contents.
+// An export may list a file without its content. Such a file is imported with 0 bytes, and a later import can add the content.
 
 var (
 	// selectCompleteFiles returns the imported files among $1, without those whose content is still missing.
@@ -25,7 +25,7 @@ var (
 		WHERE f.id = c.id::uuid AND f.size = 0 AND c.size::bigint > 0 AND f.deleted_at IS NULL RETURNING f.id::text`)
 )
 
-// CompleteFiles returns the IDs of those imported files that already have their content, or were deleted here.
+// CompleteFiles returns the IDs of those imported files that already have their content, or were deleted after the import.
 func (i *Import) CompleteFiles(ctx context.Context, ids []string) (map[string]bool, error) {
 	list, err := collect(ctx, i.conn, pgx.RowTo[string], selectCompleteFiles, ids)
 	return setOf(list), translateError(err, "look for imported files")
@@ -41,7 +41,8 @@ func setOf[T comparable](list []T) map[T]bool {
 
 // addContents completes files that an earlier import stored without content. rows belong to the table ImportFiles.
 func (i *Import) addContents(ctx context.Context, tx pgx.Tx, rows []*ImportRow) error {
-	existing := slices.DeleteFunc(slices.Clone(rows), func(r *ImportRow) bool { return r.Outcome == ImportAdded || r.Outcome == ImportRefused })
+	isNewOrRefused := func(r *ImportRow) bool { return r.Outcome == ImportAdded || r.Outcome == ImportRefused }
+	existing := slices.DeleteFunc(slices.Clone(rows), isNewOrRefused)
 	if len(existing) == 0 {
 		return nil
 	}
@@ -54,7 +55,7 @@ func (i *Import) addContents(ctx context.Context, tx pgx.Tx, rows []*ImportRow) 
 		return fmt.Errorf("add contents of files: %w", err)
 	}
 	for _, r := range rows {
-		isFromEarlierImport := r.Outcome == ImportKnown // the report already counts the files that this run has stored
+		isFromEarlierImport := r.Outcome == ImportKnown // files that this run has stored were already counted as added
 		if isFromEarlierImport && slices.Contains(changed, *r.Values[0] /* ID */) {
 			r.Outcome = ImportAdded
 			r.recordChange("only its name was here: its content is added")

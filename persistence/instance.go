@@ -94,7 +94,7 @@ type InstanceRows struct {
 	MaxFileSize          int64 // bytes
 	CreatedAt            protocol.Instant
 	UpdatedAt            protocol.Instant
-	VapidKey             *string // public key for push services
+	VapidKey             *string // public key by which push services identify this server (VAPID, RFC 8292)
 	VapidSubject         *string // address of the operator for push services
 	MessageRetentionDays *int    // age at which messages are deleted; nil: never
 	FileRetentionDays    *int    // age at which files of messages are deleted; nil: with their messages
@@ -150,7 +150,7 @@ type NewInstance struct {
 // deletes the set-up token, so only one of several calls succeeds.
 func (db *DB) SetUpInstance(ctx context.Context, owner Owner, n NewInstance) error {
 	return db.fencedTx(ctx, owner, "set up instance", func(tx pgx.Tx) error {
-		var quota int64 // storage of the new user, in bytes
+		var quota int64 // the default storage quota in bytes; lockInstance locks the settings and returns it
 		if err := tx.QueryRow(ctx, lockInstance).Scan(nil /* registration mode */, &quota); err != nil {
 			return err
 		}

@@ -12,17 +12,17 @@ import (
 // Channels, groups, communities and long threads are only marked as deleted at first. PurgeDeleted deletes their rows
 // later, in steps that are small enough not to slow down other users. Clips of screen shares stay in users' libraries.
 //
-// Two tables list the long threads by their first message. After DeleteMessageRow, the message is in buried_thread, and
-// PurgeDeleted deletes the whole thread. After a moderator has removed it (HideMessageRow), it is in removed_thread:
-// the messages stay as a record, and PurgeDeleted deletes only their notifications and files.
+// Two tables list such threads by their first message. buried_thread has the deleted ones with over 500 replies or over 1000
+// notifications: PurgeDeleted deletes the whole thread. removed_thread has those with over 500 replies that a moderator has
+// removed: the messages stay as a record, and PurgeDeleted deletes only their notifications and files.
 
 // purge has the statements that delete one kind of object, such as channels, after it was marked as deleted. In them, $1 is
 // the ID of the object, and $2 the maximum number of rows for one step.
 type purge struct {
 	kind     string   // for errors
 	next     string   // selects the ID of the next object to delete; takes no arguments
-	rows     []string // delete or change rows that refer to the object, one table after the other
-	messages string   // selects messages of the object, which are deleted after these rows; empty: none
+	rows     []string // run first, in order: each deletes or changes the rows of one table that refer to the object
+	messages string   // selects messages of the object, which are deleted next; empty: it has none
 	self     string   // deletes the object after its rows and messages; takes only $1
 }
 
@@ -106,7 +106,7 @@ var (
 // the same time. more reports whether there may be other rows: then call it again.
 func (db *DB) PurgeDeleted(ctx context.Context, limit int) (more bool, err error) {
 	if found, err := db.purgeDeletedThread(ctx, limit); found || err != nil {
-		return err == nil, translateError(err, "purge thread")
+		return err == nil, translateError(err, "purge thread") // after a successful step, there may be more
 	}
 	for _, p := range purges {
 		id, err := readValue[protocol.AnyID](ctx, db, "look for a deleted "+p.kind, p.next)
@@ -163,8 +163,8 @@ func (db *DB) purgeDeletedThread(ctx context.Context, limit int) (found bool, er
 			return err
 		}
 		if len(messages) == 0 {
-			// Only the parent is left. Delete its notifications first: while it has more than 1000, deleteMessages would
-			// just mark it as deleted again.
+			// Only the parent is left. Delete its notifications first, because the statement deleteMessages keeps
+			// the row of a message that has more than 1000 notifications.
 			withdrawn, err := tx.Exec(ctx, purgeThreadNotifications, parent, limit)
 			if err != nil || withdrawn.RowsAffected() > 0 {
 				return err

@@ -32,7 +32,7 @@ var (
 	setNoMoreTries    = query(`UPDATE file SET thumbnail_tries = 5 WHERE id = $1`)
 )
 
-// Video reads a video, with the paths of its bytes and its thumbnail. It returns ErrFileNotFound if there is none.
+// Video returns a video's row and the paths of its bytes and thumbnail, or ErrFileNotFound. It checks no permission.
 func (db *DB) Video(ctx context.Context, id protocol.FileID) (protocol.FileGrant, error) {
 	return readRow(ctx, db, "read video", protocol.ErrFileNotFound, scanStruct[protocol.FileGrant], selectVideo, id)
 }

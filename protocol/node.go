@@ -3,7 +3,7 @@ package protocol
 // States of a ClusterNode.
 const (
 	NodeActive   = "ACTIVE"
-	NodeDraining = "DRAINING" // it runs no actors, because it was drained, or is starting or stopping
+	NodeDraining = "DRAINING" // it runs no actors: DrainNode has moved them away, or it is starting or stopping
 	NodeUnknown  = "UNKNOWN"  // it did not answer in time, or runs an earlier release
 )
 
@@ -38,7 +38,7 @@ var (
 // AskNodeLoad asks a node for its version and its numbers of sockets and actors. The answer is *NodeLoad.
 type AskNodeLoad struct{}
 
-// NodeLoad answers AskNodeLoad. Its fields are those of ClusterNode.
+// NodeLoad answers AskNodeLoad. Its fields mean the same as in ClusterNode.
 type NodeLoad struct {
 	Version string           `json:"v"`
 	Sockets int              `json:"s"`

@@ -3,9 +3,9 @@ package protocol
 // MaxSearchOffset is the largest offset of a search. Users who need more results can search for more words.
 const MaxSearchOffset = 1000
 
-// Searches for text in messages. The first page has the best matches, the second the next best, and so on. Within a page,
-// messages are ordered by time, the newest first. Offset is the number of messages on earlier pages. A blank query
-// finds nothing.
+// Searches for text in messages. Relevance decides only which page a message is on: the first page has the best matches.
+// Each page is then sorted by time, the newest message first. Offset is the number of messages on earlier pages. A blank
+// query finds nothing.
 type (
 	// SearchChannel searches the messages of a channel.
 	SearchChannel struct {

@@ -65,8 +65,8 @@ type RevokedSessions struct {
 	RevokedCount int    `json:"revokedCount"`
 }
 
-// Operations on logins. Package httpapi executes the operations on the caller's own logins, because they
-// read and set cookies. Sockets have no cookies and get all tokens in the reply.
+// Operations on logins. Those that concern the caller's own logins read and set cookies, so package httpapi executes
+// them. A client that calls them over a socket has no cookies, and gets all tokens in the reply.
 var (
 	SessionLogin = Define[Login, Tokens](Operation{
 		Name: "session.login", Method: "POST", Path: "/api/auth/login", Status: 200, Public: true, Rate: RateLogin,
@@ -102,7 +102,7 @@ var (
 // AccountChanged asks a node to drop a user's account from its cache, because the user's role, bans or logins
 // have changed. The answer is *Done.
 type AccountChanged struct {
-	User UserID `json:"u"` // the value Everybody drops all accounts
+	User UserID `json:"u"` // Everybody: drop all accounts from the cache
 	From string `json:"f"` // the node that made the change; only nodes of the previous release read it
 }
 

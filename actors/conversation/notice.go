@@ -49,7 +49,7 @@ func (s *State) turnOffNoticeFilter(t turn.Turn, _ *protocol.AllMessagesMayNotif
 }
 
 // turnOnNoticeFilter is called when package notice has found that nobody wants notifications about all messages.
-// Shortly after turnOff it does nothing, because that finding may predate the user's change of settings.
+// It does nothing shortly after turnOff: package notice may have read the settings just before a user changed them.
 func (s *State) turnOnNoticeFilter(t turn.Turn, _ *protocol.OnlyMentionsNotify) (turn.Outcome, error) {
 	if t.Now-s.noticeFilter.turnedOffAt > noticeFilterPeriod {
 		s.noticeFilter.onUntil = t.Now + noticeFilterPeriod
@@ -57,7 +57,7 @@ func (s *State) turnOnNoticeFilter(t turn.Turn, _ *protocol.OnlyMentionsNotify) 
 	return turn.Outcome{}, nil
 }
 
-// An override is a user's notification level for this channel. These handlers let the caller's node read or write it.
+// An override is a user's notification level for this channel. These handlers only allow package dispatch to read or write it.
 
 func (s *State) getOverride(turn.Turn, protocol.GetChannelOverride) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.OverrideGrant{Channel: s.place.Channel}}, nil

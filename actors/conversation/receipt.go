@@ -11,15 +11,15 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A user who sends a message has read everything up to it, and gets a receipt. One write stores the receipts of all
-// senders, because a separate write for each message would increase Postgres's work per message by half.
-const receiptDelay = 2 * time.Second // from the first pending receipt to the write
+// receiptDelay is how long pending receipts are collected before one write stores them all. Every message gives its
+// author a receipt, and a separate write for each would cost Postgres 50% more work per message.
+const receiptDelay = 2 * time.Second
 
 // receiptTimer is the message that makes storeReceipts run.
 type receiptTimer struct{}
 
-// addReceipt adds the receipt of a message's author to State.pendingReceipts, and shows the conversation as read on the
-// author's other devices.
+// addReceipt adds a pending receipt for the author of m, because a sender has read everything up to the new message.
+// Once m is stored, the author's actor is informed, and shows the conversation as read on the author's other devices.
 func (s *State) addReceipt(m *protocol.Message, out *turn.Outcome) {
 	if len(s.pendingReceipts) == 0 {
 		out.Timers = []turn.Timer{{After: receiptDelay, Msg: &receiptTimer{}}}
@@ -63,7 +63,7 @@ func (s *State) markNotificationsRead(_ turn.Turn, m *protocol.SendersHaveRead) 
 }
 
 // The following operations return or change which users have read which messages. The replies are grants: package
-// dispatch then reads or changes the rows in Postgres. Each grant also contains what is not stored yet.
+// dispatch then reads or changes the rows in Postgres. See readGrant for what a grant contains.
 
 var noMessage protocol.MessageID // for requests that do not name a message
 

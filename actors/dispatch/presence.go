@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	maxUsersAsked     = 200 // user actors that one client request may ask; the reply shows further users as offline
+	maxUsersAsked     = 200 // user actors that one client request may ask; users beyond this limit count as offline
 	maxConcurrentAsks = 16  // actors that one client request asks at the same time
 )
 
@@ -49,7 +49,7 @@ func (d *Dispatcher) allOnline(c command[protocol.ListOnline]) (presences protoc
 	if err != nil {
 		return presences, err
 	}
-	acquainted, err := d.cfg.DB.Acquaintances(c, c.Caller.UserID)
+	friendsAndGroupMembers, err := d.cfg.DB.Acquaintances(c, c.Caller.UserID)
 	if err != nil {
 		return presences, err
 	}
@@ -59,7 +59,7 @@ func (d *Dispatcher) allOnline(c command[protocol.ListOnline]) (presences protoc
 	for _, community := range communities {
 		work.Go(func() error { return d.askMembers(ctx, community.ID, nil /* all members */, found) })
 	}
-	d.askUsers(ctx, work, acquainted, found)
+	d.askUsers(ctx, work, friendsAndGroupMembers, found)
 	err = work.Wait()
 	presences.Presence = map[string]bool{}
 	for user := range found.Range {
@@ -84,11 +84,11 @@ func (d *Dispatcher) onlineAmong(ctx context.Context, caller protocol.UserID, id
 	if err != nil {
 		return found, err
 	}
-	members := map[protocol.CommunityID][]protocol.UserID{}
+	members := map[protocol.CommunityID][]protocol.UserID{} // by one of the communities that they share with the caller
 	for _, v := range visible {
 		members[v.Community] = append(members[v.Community], v.User)
 	}
-	others := members[protocol.CommunityID{}] // friends and fellow group members who share no community with the caller
+	others := members[protocol.CommunityID{}] // the zero id lists the users who share no community with the caller
 	delete(members, protocol.CommunityID{})
 	work, ctx := errgroup.WithContext(ctx)
 	work.SetLimit(maxConcurrentAsks)
@@ -127,8 +127,8 @@ func (d *Dispatcher) askUsers(ctx context.Context, work *errgroup.Group, users [
 	}
 }
 
-// appendUsers appends a pointer to every PublicUser inside v to list. It skips users inside memberships: only a
-// community's members and instance owners can read those, and they may see the presence of all members.
+// appendUsers appends a pointer to every PublicUser inside v to list, for hideLastSeen. It skips memberships, which
+// need no hiding: only members and instance owners can read a membership, and both may see the presence of all members.
 func appendUsers(list []*protocol.PublicUser, v reflect.Value) []*protocol.PublicUser {
 	switch v.Kind() {
 	case reflect.Pointer:

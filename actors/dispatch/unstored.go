@@ -16,26 +16,27 @@ const maxRecentPlaces = 4096
 // UnstoredPlaces lists the places that the user may read and from which this node has received an unstored message.
 func (d *Dispatcher) UnstoredPlaces(ctx context.Context, user protocol.UserID) ([]protocol.Place, error) {
 	var places []protocol.Place
-	var last []protocol.MessageID
+	var lastMessages []protocol.MessageID
 	for _, place := range d.recent.Keys() {
 		id, _ := d.recent.Peek(place)
 		if !mayBeUnstored(id) { // the timestamp in the id is more than a few seconds old
 			d.recent.Remove(place)
 			continue
 		}
-		places, last = append(places, place), append(last, id)
+		places, lastMessages = append(places, place), append(lastMessages, id)
 	}
 	if len(places) == 0 {
 		return nil, nil
 	}
-	return d.cfg.DB.PlacesWithUnstoredMessage(ctx, user, places, last)
+	return d.cfg.DB.PlacesWithUnstoredMessage(ctx, user, places, lastMessages)
 }
 
 // awaitUnstored waits until the unstored messages in the caller's groups are stored; with alsoChannels, those in channels too.
+// It reports whether there were any such messages.
 func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller, alsoChannels bool) (waited bool) {
 	var asks sync.WaitGroup
-	for _, place := range d.cfg.Nodes.unstoredPlaces(ctx, caller.UserID) {
-		if place.Group.IsZero() && !alsoChannels {
+	for _, place := range d.cfg.Nodes.unstoredPlaces(ctx, caller.UserID) { // calls UnstoredPlaces on every node
+		if isChannel := place.Group.IsZero(); isChannel && !alsoChannels {
 			continue
 		}
 		waited = true
@@ -49,7 +50,7 @@ func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller, 
 	return waited
 }
 
-// finishUnreadCounts completes a reply with unread counts. If messages were unstored, it waits and has them counted again.
+// finishUnreadCounts returns the user actor's reply to cmd. If messages are unstored, it waits for them and sends cmd again.
 func (d *Dispatcher) finishUnreadCounts(ctx context.Context, cmd, reply any) (any, error) {
 	caller := cmd.(protocol.AnyCommand).By()
 	if !d.awaitUnstored(ctx, caller, true /* alsoChannels */) {

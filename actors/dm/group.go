@@ -22,7 +22,7 @@ var (
 
 // authorize says whether the caller may use an operation. Package turn calls it before the handler. Former members may
 // delete their own messages, so authorize lets everybody delete, and package conversation refuses all but the author.
-// Instance owners may do everything elsewhere, so they get an error that explains why they are refused here.
+// An instance owner who is not a member is refused, too. Owners do not expect that, so the error gives the reason.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	deletesMessage := s.group != nil && op == &protocol.MessageDelete.Operation
 	verdict := turn.Verdict{Allowed: s.isMember(t.Caller.UserID) || deletesMessage}
@@ -68,10 +68,10 @@ func (s *State) CheckStillAllowed(c protocol.Caller, _ protocol.Action) error {
 	return nil
 }
 
-// CheckSend is the same as CheckChange, because groups have no slow mode.
+// CheckSend refuses a new message in the same case as CheckChange. It checks nothing else: groups have no slow mode.
 func (s *State) CheckSend(t turn.Turn, _ protocol.Instant) error { return s.CheckChange(t) }
 
-// CheckChange returns an error if a block forbids writing, which includes edits and reactions.
+// CheckChange refuses all writing, even edits and reactions, if the group has two members and one blocks the other.
 func (s *State) CheckChange(turn.Turn) error {
 	if s.isBlocked() {
 		return protocol.ErrForbidden
@@ -106,7 +106,7 @@ func (s *State) updateBlock(_ turn.Turn, m *protocol.PairBlocked) (turn.Outcome,
 	})
 }
 
-// updateGroup changes the name or the picture of a group, or both. Every member may do that.
+// updateGroup changes the name, the picture or both. Every member may do that. t.Owner identifies this actor to Postgres.
 func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcome, error) {
 	switch {
 	case !s.group.IsGroup:
@@ -119,7 +119,7 @@ func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcom
 		return turn.Outcome{}, err
 	}
 	old, updated := *s.group, *s.group
-	updated.Name, updated.Avatar = req.Name.Or(old.Name), avatar.Or(old.Avatar)
+	updated.Name, updated.Avatar = req.Name.Or(old.Name), avatar.Or(old.Avatar) // an absent field keeps its old value
 	if updated.Name != nil && *updated.Name == "" {
 		updated.Name = nil // the group has no name any more
 	}
@@ -233,7 +233,7 @@ func (s *State) removeMember(user protocol.UserID) turn.Outcome {
 			s.group = nil
 			s.conversation.Clear()
 		case 2:
-			out.Timers = []turn.Timer{{Msg: &protocol.PairBlocked{}}} // runs updateBlock at once, in a turn of its own
+			out.Timers = []turn.Timer{{Msg: &protocol.PairBlocked{}}} // only triggers updateBlock, at once and in a new turn
 		}
 	}
 	return s.call.WithPermissionCheck(s.publishMembers(out, protocol.UserTopic(user)))
@@ -262,8 +262,8 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	return s.call.WithPermissionCheck(s.publishMembers(out)), nil
 }
 
-// removeDeletedAccount removes a deleted account from the group. All conversations in memory get m with SentToAll, which
-// changes only their messages. The user's own groups also get m without SentToAll, which removes the member, too.
+// removeDeletedAccount updates the messages of a deleted account. If m.SentToAll is set, that is all: every conversation
+// in memory gets such an m. Otherwise m was sent only to the user's groups, and the user also stops being a member.
 func (s *State) removeDeletedAccount(t turn.Turn, m *protocol.AuthorDeleted) (turn.Outcome, error) {
 	out, err := s.conversation.RemoveDeletedAuthor(t, m)
 	switch {

@@ -8,7 +8,7 @@ import (
 )
 
 // publishNotificationsRead publishes to the user's devices that notifications were read. Only nodes of the previous
-// release send this message. In this release package notice publishes these events.
+// release send NotificationsRead. In this release, package notice publishes the events instead.
 func (s *State) publishNotificationsRead(_ turn.Turn, m *protocol.NotificationsRead) (turn.Outcome, error) {
 	var out turn.Outcome
 	for _, id := range m.IDs {
@@ -36,8 +36,8 @@ func (s *State) deleteNotification(_ turn.Turn, req protocol.DeleteNotification)
 
 func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotifications) (turn.Outcome, error) {
 	return turn.QueryAndReply(func(ctx context.Context) (protocol.Count, error) {
-		n, err := s.db.ReadNotifications(ctx, s.id)
-		return protocol.Count{Count: n}, err
+		markedAsRead, err := s.db.ReadNotifications(ctx, s.id)
+		return protocol.Count{Count: markedAsRead}, err
 	})
 }
 
@@ -65,7 +65,7 @@ func (s *State) publishNotificationLevel(_ turn.Turn, m *protocol.ChannelLevelCh
 		return s.db.ChannelOverride(ctx, s.id, m.Channel)
 	}, func(_ turn.Turn, override *protocol.ChannelOverride) (turn.Outcome, error) {
 		level := protocol.ChannelLevel{ChannelID: m.Channel}
-		if override != nil {
+		if override != nil { // otherwise Level stays nil, which means that the user's default level applies
 			level.Level = &override.Level
 		}
 		return turn.Outcome{Events: []protocol.Event{s.event("notificationLevelUpdated", level)}}, nil
@@ -93,6 +93,7 @@ func (s *State) testNotification(t turn.Turn, req protocol.SendTestNotification)
 	})
 }
 
+// clearNotifications deletes the caller's notifications and notification settings. Instance owners use it for debugging.
 func (s *State) clearNotifications(t turn.Turn, _ protocol.ClearNotifications) (turn.Outcome, error) {
 	if !t.Caller.Owner {
 		return turn.Outcome{}, protocol.ErrDebugOwners

@@ -63,8 +63,8 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 	return printSummary(command.Root().Writer, "backed up to "+file, summary)
 }
 
-// createFile has create write an archive to a temporary file, and renames the file when it is complete. Only the system
-// user who runs the command can read the file.
+// createFile calls create to write an archive to a temporary file, and renames the file when it is complete. Only the
+// system user who runs the command can read the file.
 func createFile(name string, create func(io.Writer) (*backup.Summary, error)) (*backup.Summary, error) {
 	file, err := os.CreateTemp(filepath.Dir(name), "."+filepath.Base(name)+".*.incomplete") // with mode 0600
 	if err != nil {
@@ -100,7 +100,7 @@ func verifyBackup(ctx context.Context, cfg *config, command *cli.Command, file s
 	if err := archive.Check(ctx); err != nil {
 		return err
 	}
-	if !hasDatabase(cfg) { // Verify needs a Postgres for a temporary database: start one in a temporary directory
+	if !hasDatabase(cfg) { // the test restore needs a Postgres server: run the embedded one in a temporary directory
 		if cfg.data, err = os.MkdirTemp("", "rookery-verify-*"); err != nil {
 			return fmt.Errorf("make a temporary database: %w", err)
 		}
@@ -135,7 +135,8 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	}
 	defer archive.Close()
 	if !hasDatabase(cfg) {
-		if err := archive.Check(ctx); err != nil { // do not create a database for a damaged archive
+		// Restore checks the archive, too. Checking it here avoids creating a database for a damaged archive.
+		if err := archive.Check(ctx); err != nil {
 			return err
 		}
 		if err := makeDataDir(cfg.data); err != nil {

@@ -35,6 +35,7 @@ type fixture struct {
 }
 
 // logInOwner logs in an owner of the instance and returns the account. Only owners may test a server.
+// The password is api.Password. onLimited is called whenever a rate limit refuses a request.
 func logInOwner(ctx context.Context, api load.API, name string, onLimited func()) (*account, error) {
 	owner := &account{name: name, api: api, onLimited: onLimited}
 	if err := owner.login(ctx); err != nil {
@@ -91,8 +92,9 @@ func (f *fixture) register(ctx context.Context) (*account, error) {
 	name := fmt.Sprintf("%s-%d", f.prefix, len(f.users)+1)
 	u := &account{name: name, api: f.owner.api, onLimited: f.owner.onLimited}
 	u.api.Password = rand.Text()
-	f.users = append(f.users, u)
+	f.users = append(f.users, u) // before the request, which may create the user even if it fails
 	f.mu.Unlock()
+	// retryLimited repeats the request for as long as a rate limit refuses it.
 	err := u.retryLimited(ctx, func(ctx context.Context) error {
 		var created struct{ ID string }
 		err := u.api.Call(ctx, "POST", "/api/users",

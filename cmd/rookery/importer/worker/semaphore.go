@@ -27,13 +27,15 @@ func (t *task) openDatabase(ctx context.Context, file string) (job importer.Job,
 	if err != nil {
 		return job, nil, &failure{text: semaphore.Explain(err, nil) + "."}
 	}
-	var isAboutFiles bool
-	for began := time.Now(); ; {
+	var isAboutFiles bool // err concerns the zip file, not the database
+	began := time.Now()
+	for {
+		// RefreshSecret is the key with which the old server signs logins. If the owner has given it, users stay logged in.
 		cfg := semaphore.Config{Database: database, Files: file, RefreshKey: t.RefreshSecret}
 		job, closeSource, err = semaphore.Open(ctx, cfg)
 		_, isAboutFiles = errors.AsType[*semaphore.FilesError](err)
 		mayBeStarting := persistence.IsUnreachable(err) && !isAboutFiles && time.Since(began) < databaseWait
-		shouldRetry := mayBeStarting && t.State == protocol.ImportRunning // a mere check fails at once
+		shouldRetry := mayBeStarting && t.State == protocol.ImportRunning // in the state CHECKING, it fails at once
 		if !shouldRetry || !pause(ctx, databasePause) {
 			break
 		}
@@ -44,8 +46,9 @@ func (t *task) openDatabase(ctx context.Context, file string) (job importer.Job,
 	case ctx.Err() != nil:
 		return job, nil, ctx.Err()
 	case isAboutFiles:
+		reason := t.errorText(file, err) // without the path of the temporary file
 		return job, nil, &failure{fmt.Sprintf("The server cannot read %s: %s. Delete this import, and upload a ZIP file of "+
-			"the folder with the old server's files.", t.FileName, t.errorText(file, err)), err}
+			"the folder with the old server's files.", t.FileName, reason), err}
 	}
 	return job, nil, &failure{semaphore.Explain(err, database) + ".", err}
 }
