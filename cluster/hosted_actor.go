@@ -26,7 +26,7 @@ const (
 type hostedActor struct {
 	node *Node
 	kind *hostedKind // nil for a named actor
-	id   string      // or the name of a named actor
+	id   string      // the id of a virtual actor, or the name of a named actor
 
 	running sync.WaitGroup // done when the actor has stopped and was removed from activations or namedActors
 
@@ -108,7 +108,7 @@ func (h *hostedActor) accept(message any) (mailbox *actor.PID, result status) {
 	}
 	if h.state == stateStarting {
 		h.backlog = append(h.backlog, message)
-		return nil, statusDone
+		return nil, statusDone // accepted
 	}
 	return h.pid, statusDone
 }
@@ -118,12 +118,12 @@ func (h *hostedActor) send(mailbox *actor.PID, message any) {
 	h.node.system.Root.Send(mailbox, &actor.MessageEnvelope{Message: message})
 }
 
-// spawn starts the actor and sends it the backlog. It does nothing if the actor was released before.
+// spawn starts the actor under its name in protoactor-go, processName, and sends it the backlog. A released actor never starts.
 func (h *hostedActor) spawn(props *actor.Props, processName string) error {
 	h.mu.Lock()
-	released := h.state != stateStarting
+	stillStarting := h.state == stateStarting
 	h.mu.Unlock()
-	if released {
+	if !stillStarting {
 		return nil
 	}
 	h.node.spawning.Store(processName, h) // the new actor looks h up by its process name and stores it in its context

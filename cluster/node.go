@@ -32,17 +32,18 @@ type Node struct {
 
 	activations *activations
 	namedActors namedActors
-	spawning    sync.Map // process name -> *hostedActor; a starting actor finds its own hostedActor here (extendProps)
+	spawning    sync.Map // name in protoactor-go -> *hostedActor; a starting actor finds its own hostedActor here
 
 	pendingAsks    *pendingAsks   // asks of this node that wait for other nodes
 	askFilter      *askFilter     // drops repeated asks of other nodes
 	peerQueues     *peerQueues    // limits the messages that wait for each other node
-	flushRounds    flushRounds    // lets concurrent calls of flush share their requests
+	flushRounds    flushRounds    // shares the requests with which Node.flush asks whether all messages have arrived
 	lossDetector   lossDetector   // notices lost messages to named actors
 	connectionEnds connectionEnds // keeps a new connection open when the previous one ends
 	counters       counters
 
-	resendDelay, compareTimeout time.Duration // the defaults of config.go, except in tests
+	resendDelay    time.Duration // until an unanswered ask is sent again; only tests change it
+	compareTimeout time.Duration // for other nodes to confirm that all messages have arrived; only tests change it
 
 	stopOnPanic    actor.SupervisorStrategy // for virtual actors
 	restartOnPanic actor.SupervisorStrategy // for named actors
@@ -125,7 +126,7 @@ func (n *Node) listen(ctx context.Context) error {
 		return err
 	}
 	n.membership = gossip
-	if gossip.gossipBindPort != 0 { // test the port here, because memberlist's error would not wrap syscall.EADDRINUSE
+	if gossip.gossipBindPort != 0 { // a fixed port: test it here, because memberlist's error would not wrap syscall.EADDRINUSE
 		if _, err := freePort(ctx, gossip.bindHost, gossip.gossipBindPort); err != nil {
 			return fmt.Errorf("cluster: listen for gossip: %w", err)
 		}
@@ -139,8 +140,8 @@ func (n *Node) listen(ctx context.Context) error {
 	n.system.EventStream.Subscribe(n.handleConnectionEnd)
 	selfMember := gossip.selfMember() // has the port that startRemoting has chosen
 	n.topology.Store(&topology{view: newView(gossip.id, []Member{selfMember})})
-	go every(n.ctx, compareInterval, n.compareNewCounts) // detects lost messages
-	go every(n.ctx, answerMemory, n.askFilter.forgetOldAnswers)
+	go every(n.ctx, compareInterval, n.compareNewCounts)        // detects lost messages
+	go every(n.ctx, answerMemory, n.askFilter.forgetOldAnswers) // answerMemory is how long askFilter remembers an answer
 	return nil
 }
 

@@ -34,7 +34,7 @@ func (n *Node) startRemoting() error {
 		if g.gossipBindPort != 0 {
 			listenPort = g.gossipBindPort + offset
 		}
-		// Remoting accepts a port, not a listener. If another process takes the port in between, startOnPort fails.
+		// Remoting accepts a port, not a listener. If another process takes the port after this check, startOnPort fails.
 		if listenPort, err = freePort(n.ctx, g.bindHost, listenPort); err != nil {
 			continue
 		}
@@ -75,7 +75,7 @@ func (n *Node) startOnPort(port int) (err error) {
 func (n *Node) remoteConfig(port int) *remote.Config {
 	g := n.membership
 	server, client := n.credentials()
-	bracketedHost := strings.TrimSuffix(net.JoinHostPort(g.bindHost, ""), ":") // remoting appends the port
+	bracketedHost := strings.TrimSuffix(net.JoinHostPort(g.bindHost, ""), ":") // "::1" becomes "[::1]"; remoting appends the port
 	config := remote.Configure(bracketedHost, port,
 		remote.WithAdvertisedHost(net.JoinHostPort(g.host, strconv.Itoa(g.advertisedRemotingPort))),
 		remote.WithEndpointWriterBatchSize(200),  // messages that are written together

@@ -43,8 +43,11 @@ func acceptsGzip(r *http.Request) bool {
 			name, params, _ := strings.Cut(item, ";")
 			if strings.EqualFold(strings.TrimSpace(name), "gzip") {
 				weight, hasWeight := strings.CutPrefix(strings.ReplaceAll(params, " ", ""), "q=")
+				if !hasWeight {
+					return true
+				}
 				q, err := strconv.ParseFloat(weight, 64)
-				return !hasWeight || (err == nil && q > 0) // "gzip;q=0" means that the client refuses gzip
+				return err == nil && q > 0 // "gzip;q=0" means that the client refuses gzip
 			}
 		}
 	}

@@ -41,8 +41,8 @@ func isTypeOrSubtype(s string) bool {
 	return s != ""
 }
 
-// windowsPrograms are the types that browsers and operators use for Windows programs. Package
-// mimetype knows only the first one.
+// windowsPrograms are the types that browsers and operators use for Windows programs. Package mimetype, the library
+// that detects the type of a file from its content, knows only the first one.
 var windowsPrograms = []string{
 	"application/vnd.microsoft.portable-executable", "application/x-msdownload", "application/x-msdos-program",
 	"application/x-ms-dos-executable", "application/x-dosexec", "application/x-exe", "application/exe",
@@ -55,15 +55,16 @@ func checkRefused(refused []string, declared string, head []byte) error {
 	if len(refused) == 0 {
 		return nil
 	}
-	detected := detectType(head)
+	detected := detectType(head) // a value of package mimetype; detectedTypeName returns its name
 	types := []string{declared, detectedTypeName(head), storedType(declared, head)}
 	if slices.Contains(windowsPrograms, declared) || detected.Is(windowsPrograms[0]) {
 		types = append(types, windowsPrograms...) // the operator may have refused any of these names
 	}
 	for _, r := range refused {
 		prefix, isWildcard := strings.CutSuffix(r, "*")
+		canonical := canonicalType(r) // if a type has several names, the one that this server stores
 		for _, t := range types {
-			if t == canonicalType(r) || (isWildcard && strings.HasPrefix(t, prefix)) {
+			if t == canonical || (isWildcard && strings.HasPrefix(t, prefix)) {
 				return protocol.ErrTypeRefused(r)
 			}
 		}

@@ -14,7 +14,7 @@ var (
 	selectLoginByID   = query(`SELECT ` + loginColumns + ` FROM app_user WHERE id = $1`)
 
 	// selectAccountStates reads, for each pair of a user in $1 and a time in $2, the account and its revoked tokens
-	// that expire after that time. usersArg is $1. Subqueries hide the array sizes, so that Postgres reuses one plan.
+	// that expire after that time. Subqueries wrap $1 (usersArg) and $2 to hide their sizes, so Postgres reuses one plan.
 	selectAccountStates = query(`
 		SELECT k.user_id, k.now, u.username, u.role, u.banned, ` + instanceActions("u.id") + `,
 			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now)
@@ -97,7 +97,7 @@ func (db *DB) readAccountStates(ctx context.Context, keys []accountAt) (map[acco
 	var s AccountState
 	var actions []string
 	columns := []any{&key.user, &key.now, &s.Username, &s.Role, &s.Banned, &actions, &s.Revoked}
-	err := db.forEachJoinedRow(ctx, selectAccountStates, []any{users, times}, columns, func() {
+	err := db.forEachJoinedRow(ctx, selectAccountStates, []any{users, times}, columns, func() { // runs after each row is scanned
 		s.Actions = protocol.ParseActionSet(actions)
 		states[key] = s
 		s.Revoked = nil // so that the next row gets its own array
@@ -147,8 +147,8 @@ var (
 	selectAdminUser = query(`SELECT ` + adminUserColumns + ` FROM app_user u WHERE u.id = $1`)
 
 	// selectAdminUsers returns up to $4 accounts after the account $5, filtered by ban ($6), role ($7) and a search text.
-	// The text is in $1 to $3, as for nameContains, and may also match the e-mail address. The index on name_parts covers that
-	// address too, but accounts from earlier releases may have neither name_parts nor folded_name.
+	// nameArgs turns the text into $1 to $3. The indexed column name_parts has hashes of substrings of the names and the e-mail
+	// address. Accounts from earlier releases may have neither name_parts nor folded_name.
 	selectAdminUsers = query(`
 		SELECT ` + adminUserColumns + ` FROM app_user u
 		WHERE ($5::uuid IS NULL OR (u.created_at, u.id) < (SELECT created_at, id FROM app_user WHERE id = $5))
@@ -187,8 +187,8 @@ func (db *DB) AdminUsers(ctx context.Context, f AccountFilter, limit int) (proto
 	return p, err
 }
 
-// SetUserRole makes a user an owner of the instance, or makes an owner an ordinary user. The caller must be an instance
-// owner, unless the role stays the same (a repeated request). At least one instance owner who is not banned must remain.
+// SetUserRole promotes a user to instance owner, or demotes an instance owner. The caller must be an instance owner,
+// unless the role stays the same (a repeated request). At least one instance owner who is not banned must remain.
 func (db *DB) SetUserRole(ctx context.Context, owner Owner, caller, id protocol.UserID, role string) (protocol.AdminUser, error) {
 	var u protocol.AdminUser
 	err := db.fencedTx(ctx, owner, "set role of user", func(tx pgx.Tx) error {
@@ -204,7 +204,7 @@ func (db *DB) SetUserRole(ctx context.Context, owner Owner, caller, id protocol.
 func checkRoleChange(ctx context.Context, tx pgx.Tx, caller, id protocol.UserID, role string) error {
 	oldRole, otherOwners, err := lockWithInstanceOwners(ctx, tx, id)
 	wasOwner := oldRole == protocol.RoleOwner
-	callerIsOwner := slices.Contains(otherOwners, caller) || caller == id && wasOwner
+	callerIsOwner := slices.Contains(otherOwners, caller) || (caller == id && wasOwner) // otherOwners never contains id
 	switch {
 	case err != nil || oldRole == role:
 		return err

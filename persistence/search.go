@@ -20,8 +20,8 @@ import (
 //
 //  1. searchUnindexed reads the messages that are not in the index yet, and those that have changed since they were
 //     indexed, and compares them with the query.
-//  2. searchSegments goes through the segments of the index, the newest first. With the terms of a segment it finds
-//     candidates: messages that probably match. It reads them and compares them with the query, too.
+//  2. searchSegments goes through the segments of the index (ranges of messages), newest first. Their terms (hashes of a few
+//     letters) lead to candidates: messages that probably match. It reads them and compares them with the query, too.
 //  3. loadMessages reads the best matches as clients get them.
 //
 // A message is a fulltext.WholeMatch if it has all words of the query as whole words. If some are only parts of longer
@@ -31,7 +31,7 @@ import (
 const (
 	maxSearches       = 4      // at the same time on a node
 	maxUnindexedRows  = 65_536 // messages to read that are not in the index yet, shared equally by the conversations
-	minUnindexedRows  = 4096   // minimum share of a conversation; the total can therefore reach 2*maxUnindexedRows
+	minUnindexedRows  = 4096   // minimum share of a conversation; it may raise the total, but only to 2*maxUnindexedRows
 	maxChangedRows    = 20_000 // messages to read that have changed since they were indexed
 	maxCandidateRows  = 30_000 // candidates to read
 	candidatesPerRead = 128    // candidates of each segment that one query reads
@@ -114,7 +114,7 @@ type search struct {
 	query         fulltext.Query
 	conversations []protocol.AnyID // IDs of channels, or of one group
 	sql           searchStatements
-	filters       []any // arguments of searchFilters
+	filters       []any // the request's filters, such as the author: $1 to $5 of the statements in sql
 
 	terms         searchTerms // for segments of the present version of the index
 	termsVersion0 searchTerms // for segments that an earlier release has built, with other terms
@@ -170,7 +170,7 @@ func (s *search) addHits(rows pgx.Rows, sources map[messageKey]*candidates) erro
 	var text string
 	_, err := pgx.ForEachRow(rows, []any{&h.conversation, &h.seq, &h.id, &h.sentAt, &text}, func() error {
 		if source := sources[h.messageKey]; source != nil {
-			// Candidates are read newest first, so those that remain in the set were sent no later than this one.
+			// Candidates are read newest first, so no unread one is newer than this one. source.newest records that bound.
 			source.newest = min(source.newest, h.sentAt)
 		}
 		if _, known := s.isHit[h.messageKey]; known { // a changed message may also be a candidate

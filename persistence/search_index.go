@@ -13,8 +13,9 @@ import (
 
 // The search index has a row in search_state for each conversation: a channel or a group of direct messages, whose ID
 // is the column context_id. The row says up to which seq the messages are indexed. They are divided into segments of
-// consecutive messages, each with a row in search_segment and its terms in search_shard. When a message changes, a
-// trigger writes its seq to search_changed. Searches then read the message itself until its segment is built again.
+// consecutive messages, each with a row in search_segment. A segment's terms (hashes of a few letters) are split into
+// shards, the rows of search_shard. When a message changes, a trigger writes its seq to search_changed. Searches then read
+// the message itself until its segment is built again.
 const (
 	// minSegmentMessages is the smallest number of new messages for which a segment is built.
 	minSegmentMessages = 64
@@ -48,9 +49,9 @@ var (
 	// selectLastSegments returns the first seq of each of the newest 32 segments. mergeStart rarely merges that many.
 	selectLastSegments = query(`SELECT first_seq FROM search_segment WHERE context_id = $1 ORDER BY first_seq DESC LIMIT 32`)
 
-	// deleteSearchChanged must run before selectIndexedTexts. If a message changes between the two, selectIndexedTexts
-	// reads the new text, or the trigger writes the message to search_changed again. Locked rows belong to changes that
-	// are not committed. They stay, because selectIndexedTexts does not see these changes.
+	// deleteSearchChanged must run before selectIndexedTexts, so that no change is lost: after the deletion, a change either
+	// is in the texts that are read, or gets a new row in search_changed. The deletion skips locked rows. They belong to
+	// changes that are not committed, which selectIndexedTexts does not see.
 	deleteSearchChanged = query(`
 		DELETE FROM search_changed WHERE (context_id, seq) IN (
 			SELECT context_id, seq FROM search_changed WHERE context_id = $1 AND seq BETWEEN $2 AND $3 FOR UPDATE SKIP LOCKED)`)
@@ -64,7 +65,8 @@ var (
 			(SELECT array_agg(f.file_type) FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id)
 		FROM ` + messagesInRange)
 
-	// selectSegmentEnd adds up the text sizes from seq $2 on. It returns the seq at which they reach $4 bytes, or else $3.
+	// selectSegmentEnd finds the first message whose predecessors from seq $2 on have $4 bytes of text. It returns the seq
+	// before that message, or $3 if there is no such message.
 	selectSegmentEnd = query(`
 		SELECT coalesce(min(seq) - 1, $3) FROM (
 			SELECT seq, sum(octet_length(search_text)) OVER (ORDER BY seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS text_before
@@ -118,12 +120,13 @@ const searchConversationDeleted = `NOT EXISTS (SELECT FROM channel WHERE id = en
 	AND NOT EXISTS (SELECT FROM direct_message_group WHERE id = entry.context_id)`
 
 // recordDeletedForSearch is an INSERT for WITH queries that delete messages and return their IDs from a part named "deleted".
-// It makes a job rebuild the segments of these messages, so that their words disappear from the index.
+// It makes a job rebuild the segments of these messages, so that their words disappear from the index. The DO UPDATE only
+// locks an existing row, so that a concurrent rebuild, which still sees the message, does not delete the row.
 const recordDeletedForSearch = `
 		INSERT INTO search_changed (context_id, seq)
 		SELECT coalesce(m.channel_id, m.direct_message_group_id), m.seq FROM message m
 		WHERE m.id IN (SELECT id FROM deleted) AND m.search_text IS NOT NULL
-		ON CONFLICT (context_id, seq) DO UPDATE SET at = search_changed.at` // locks the row, so that deleteSearchChanged skips it
+		ON CONFLICT (context_id, seq) DO UPDATE SET at = search_changed.at`
 
 // authorTerm is the term of all messages of an author.
 func authorTerm(id protocol.UserID) fulltext.Term { return fulltext.Tag("author " + id.String()) }
@@ -145,7 +148,7 @@ func (db *DB) indexConversation(ctx context.Context, id protocol.AnyID) error {
 		if err := tx.QueryRow(ctx, selectNewestSeq, id).Scan(&newest); err != nil || newest-indexed < minSegmentMessages {
 			return err
 		}
-		last, err := segmentEnd(ctx, tx, id, indexed+1, min(indexed+fulltext.MaxTexts, newest))
+		last, err := segmentEnd(ctx, tx, id, indexed+1, min(indexed+fulltext.MaxTexts, newest)) // MaxTexts: a full segment
 		if err != nil {
 			return err
 		}
@@ -169,7 +172,7 @@ func mergeStart(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last i
 	if err != nil {
 		return first, err
 	}
-	for _, start := range starts { // of the newest segment first
+	for _, start := range starts { // newest segment first; each ends just before first
 		previousSize, newSize := first-start, last-first+1 // in seqs; newSize includes the segments merged so far
 		if previousSize > maxMergeRatio*newSize || previousSize+newSize > fulltext.MaxTexts {
 			break
@@ -226,7 +229,7 @@ func buildSegment(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last
 		fileTypes      []string
 	)
 	_, err := pgx.ForEachRow(rows, []any{&seq, &sentAt, &author, &text, &fileTypes}, func() error {
-		if oldest == 0 || sentAt < oldest {
+		if isFirstRow := oldest == 0; isFirstRow || sentAt < oldest {
 			oldest = sentAt
 		}
 		newest = max(newest, sentAt)
@@ -295,7 +298,7 @@ func (db *DB) IndexMessages(ctx context.Context, now protocol.Instant) (more boo
 func (db *DB) rebuildSegment(ctx context.Context, id protocol.AnyID, first int64) error {
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
 		var last int64
-		err := tx.QueryRow(ctx, lockSearchState, id).Scan(nil)
+		err := tx.QueryRow(ctx, lockSearchState, id).Scan(nil) // only takes the lock; nil discards the column
 		if err == nil {
 			err = tx.QueryRow(ctx, selectSegmentLastSeq, id, first).Scan(&last)
 		}

@@ -23,7 +23,7 @@ const (
 	CodeSlowMode       Code = "slow_mode"       // the user must wait for Error.RetryAfter before writing here again
 	CodeTimedOut       Code = "timed_out"       // a moderator forbids the user to write; Error.RetryAfter says how long
 	CodeUnavailable    Code = "unavailable"     // an actor moves to another node, Postgres is down or a queue is full: retry
-	CodeDeadline       Code = "deadline"        // no answer in time: retry, with the same SendMessage.Nonce
+	CodeDeadline       Code = "deadline"        // no answer in time: retry; a message with the same Nonce is stored only once
 	CodeInternal       Code = "internal"        // a fault of the server
 	CodeUnknownRoute   Code = "unknown_route"   // no such path
 	CodeMalformed      Code = "malformed"       // the body is not JSON
@@ -172,8 +172,9 @@ func (e *Error) Exception(pattern string, data json.RawMessage) []byte {
 	}
 	text := e.Message
 	isBadThreadReply := e.Code == CodeBadRequest && pattern == "sendThreadReply"
+	// Existing Socket.IO clients expect "Internal server error" in all these cases, even if the request was at fault.
 	if isBadThreadReply || slices.Contains([]Code{CodeInternal, CodeNotFound, CodeConflict}, e.Code) {
-		text = ErrInternal.Message // existing Socket.IO clients expect this text for these errors
+		text = ErrInternal.Message
 	}
 	out, err := json.Marshal(struct {
 		Status  string `json:"status"`

@@ -87,16 +87,17 @@ const (
 	RateInvite // uses of invites, and of links with which people claim imported accounts
 	RateExempt // no limit
 
-	RatePassword // requests that contain the caller's password; also the expensive operation PushTest
+	RatePassword // requests that contain the caller's password; also test push messages, which are expensive
 	RateReset    // uses of links that reset a password
-	RateExport   // AccountExport
+	RateExport   // downloads of all the caller's data
 	RatePerItem  // requests that a client repeats for each picture, user or call that it shows
 
 	// RateBurst has the limits of RatePerItem, but for REST only. It is for requests that clients repeat
 	// for each conversation or event.
 	RateBurst
 
-	// RateCapture is for ReplayCapture. It counts all requests from one address together, even those of different users.
+	// RateCapture is for requests that save a part of a recording as a clip. It counts all requests from one address
+	// together, even those of different users.
 	RateCapture
 )
 
@@ -161,8 +162,8 @@ func (o *Operation) Request() reflect.Type { return o.request }
 // Reply returns the type of the actor's reply.
 func (o *Operation) Reply() reflect.Type { return o.reply }
 
-// Body returns the type of the response body that clients get. None means that there is no body, also
-// when the actor replies with Done.
+// Body returns the type of the response body that clients get. It returns the type None if there is no body. That includes
+// operations whose actor replies with Done, the answer without content.
 func (o *Operation) Body() reflect.Type {
 	switch {
 	case o.ClientReply != nil:
@@ -241,7 +242,7 @@ func Define[Req, Rep any](o Operation) *Op[Req, Rep] {
 	o.command = reflect.TypeFor[Command[Req]]()
 	op := &Op[Req, Rep]{o}
 	operations = append(operations, &op.Operation)
-	// Register the command and the reply as types that nodes may send each other.
+	// Register the command (op/) and the reply (re/) as types that nodes may send each other.
 	addWireType("op/"+o.Name, op.command)
 	addWireType("re/"+o.Name, op.reply)
 	return op

@@ -38,7 +38,7 @@ type roleRights struct {
 	rank    int
 }
 
-// newRoster returns the roster of a community. byName may lack some members.
+// newRoster returns the roster of the members in groups. byName gives their order by name; those that it lacks come last.
 func newRoster(roles []protocol.Role, groups []persistence.MemberGroup, byName []protocol.UserID) roster {
 	n := 0
 	for _, g := range groups {
@@ -170,8 +170,8 @@ const (
 	// nameOrderLifetime. Smaller communities read it for every request, which takes about a millisecond.
 	largeCommunitySize = 1000
 	nameOrderLifetime  = 2 * time.Minute
-	// When very many members are online, clients get no presence events and poll the memberList instead. The community
-	// then reuses the list for listLifetime.
+	// With more than maxOnlineForPresenceEvents members online, clients get no events about who goes online or offline.
+	// They poll the memberList instead, so the community reuses the list for listLifetime.
 	listLifetime = time.Second
 )
 
@@ -203,8 +203,8 @@ func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Out
 
 // memberListPage replies with a page of the memberList. It rebuilds the list unless the cached one can be reused.
 func (s *State) memberListPage(t turn.Turn, req protocol.GetRoster) turn.Outcome {
-	reusable := s.memberList.online > maxOnlineForPresenceEvents && t.Now-s.memberList.composedAt < milliseconds(listLifetime)
-	if !reusable {
+	clientsPoll := s.memberList.online > maxOnlineForPresenceEvents
+	if !clientsPoll || t.Now-s.memberList.composedAt >= milliseconds(listLifetime) {
 		s.memberList = s.composeList(t.Now)
 	}
 	l := s.memberList
@@ -261,10 +261,10 @@ func (r *roster) groupsOfRoleSets(headings []protocol.Role, noRole int) map[*rol
 // rolesByRank returns the roles in the order of the headings: Community Admin, Moderator, custom roles by age, Member.
 func (s *State) rolesByRank() []protocol.Role {
 	sortKey := func(r protocol.Role) int {
-		if r.IsDefault && r.Name == rules.RoleMember { // after the custom roles, which have the same rank
+		if r.IsDefault && r.Name == rules.RoleMember { // last, although custom roles have the same rank
 			return 1
 		}
-		return -rules.Rank(r) // the highest rank first
+		return -rules.Rank(r) // never positive; the highest rank comes first
 	}
 	list := slices.Clone(s.roles) // the oldest first
 	slices.SortStableFunc(list, func(a, b protocol.Role) int { return cmp.Compare(sortKey(a), sortKey(b)) })

@@ -24,7 +24,7 @@ func newRateLimit(n int, window time.Duration) rateLimit {
 // take takes a token from the bucket with the state fullAt. It returns the new state, and false if the bucket is empty.
 func (r rateLimit) take(fullAt, now int64) (newFullAt int64, ok bool) {
 	newFullAt = max(fullAt, now) + r.interval
-	if newFullAt-now > r.window {
+	if newFullAt-now > r.window { // refilling would take longer than for an empty bucket, so there was no token to take
 		return fullAt, false
 	}
 	return newFullAt, true
@@ -132,7 +132,7 @@ func (f *loginFailures) record(address string, now int64) {
 func (f *loginFailures) exceeded(address string, now int64) (retryAfter time.Duration, exceeded bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	nextTokenAt := f.fullAt[address] + f.rate.interval - f.rate.window // when rateLimit.take succeeds again
+	nextTokenAt := f.fullAt[address] - f.rate.window + f.rate.interval // fullAt - window is when the bucket is empty
 	return time.Duration(nextTokenAt - now), nextTokenAt > now
 }
 

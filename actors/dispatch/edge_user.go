@@ -7,7 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// usersByID returns the users of a comma-separated list of ids, at most protocol.MaxUsers. It ignores malformed ids.
+// usersByID returns up to protocol.MaxUsers users from a comma-separated list of ids. It skips empty or malformed ids.
 func (d *Dispatcher) usersByID(c command[protocol.GetUsers]) ([]protocol.PublicUser, error) {
 	var ids []protocol.UserID
 	for text := range strings.SplitSeq(c.Req.UserIDs, ",") {
@@ -22,7 +22,7 @@ func (d *Dispatcher) userByName(c command[protocol.GetUserByName]) (protocol.Pub
 	return d.cfg.DB.UserByName(c, strings.TrimSpace(c.Req.Name))
 }
 
-// searchUsers finds users by a part of their name. If the request names a community, its members are left out.
+// searchUsers returns a page of users found by a part of their name. It leaves out the members of the given community, if any.
 func (d *Dispatcher) searchUsers(c command[protocol.SearchUsers]) ([]protocol.PublicUser, error) {
 	community, _ := parseOptionalID[protocol.CommunityID](c.Req.CommunityID) // a malformed id is ignored
 	return readPage(c.Req.ContinuationToken, func(after protocol.UserID) ([]protocol.PublicUser, error) {

@@ -103,8 +103,8 @@ func (s *Servers) IsUsable(node string) bool {
 		slices.ContainsFunc(s.node.View().Members, func(m cluster.Member) bool { return m.ID == node && !m.Draining })
 }
 
-// ownURL returns the API URL of this node's media server. Without leaveIdle, it starts an idle server and waits until the
-// server is ready. With leaveIdle, it returns errIdle for an idle server, and an empty URL for one that is down.
+// ownURL returns the API URL of this node's media server. Normally it starts an idle server and waits until it is ready.
+// With leaveIdle, an idle server stays idle: ownURL returns errIdle for it, and an empty URL for a server that is down.
 func (s *Servers) ownURL(ctx context.Context, leaveIdle bool) (string, error) {
 	own := s.OwnServer()
 	switch {
@@ -155,7 +155,7 @@ func (s *Servers) unlessIdle(ctx context.Context, node string, request func(api 
 }
 
 // Participants lists the people in a room. Like Remove and SetMuted, it must be called only if Configured returns true. All
-// three use OwnServer as the API client, even for another node's server, because all servers share their credentials.
+// three send their request through OwnServer, also to the URL of another node's server: all servers share their credentials.
 func (s *Servers) Participants(ctx context.Context, node, room string) (people []protocol.VoiceParticipant, err error) {
 	err = s.unlessIdle(ctx, node, func(api string) (err error) {
 		people, err = s.OwnServer().Participants(ctx, api, room)
@@ -220,7 +220,7 @@ func (s *Servers) locateRoom(ctx context.Context, token *sfu.Token) (string, err
 	if err != nil {
 		return "", fmt.Errorf("room %q: %w", token.Room, err)
 	}
-	user, err := protocol.ParseID[struct{}](token.Identity)
+	user, err := protocol.ParseID[struct{}](token.Identity) // a participant's identity is the user's id
 	if err != nil {
 		return "", protocol.ErrForbidden
 	}

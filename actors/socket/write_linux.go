@@ -13,8 +13,8 @@ func (s *Socket) onWritable() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.flags &^= blocked
-	s.flush(Now()) // sets blocked again if the send buffer fills up
-	s.setEpollEvents()
+	s.flush(Now())     // sets blocked again if the send buffer fills up
+	s.setEpollEvents() // epoll watches for room in the send buffer only while the socket is blocked
 }
 
 // shutWrite shuts down the write side: the peer receives an end of file. The caller holds the mutex.
@@ -29,10 +29,10 @@ func (s *Socket) shutWrite() {
 	s.makeReaderCheckFlags() // the reading goroutine closes the descriptor if the peer has closed, too
 }
 
-// batch describes the frames of one write. The heads of native events differ per socket, so they are built in heads.
+// batch describes the frames of one write. A frame has a body and, if it is a native event, a head that differs per socket.
 type batch struct {
-	parts [256]unix.Iovec // up to two for each frame
-	heads [128 * maxNativeHead]byte
+	parts [256]unix.Iovec           // up to two for each frame
+	heads [128 * maxNativeHead]byte // memory in which fill builds the heads
 }
 
 var batchPool = sync.Pool{New: func() any { return new(batch) }}
@@ -80,8 +80,8 @@ func (b *batch) fill(q *queue, framing Framing) (parts, size int) {
 		if parts+2 > len(b.parts) || len(heads)+maxNativeHead > len(b.heads) {
 			break
 		}
-		head, body := e.segments(framing, heads[len(heads):]) // extends heads in place, because it has room
-		heads = heads[:len(heads)+len(head)]
+		head, body := e.segments(framing, heads[len(heads):]) // builds head in the unused rest of b.heads
+		heads = heads[:len(heads)+len(head)]                  // marks these bytes as used
 		for _, part := range [2][]byte{head, body} {
 			skip := min(toSkip, len(part))
 			toSkip -= skip

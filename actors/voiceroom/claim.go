@@ -20,7 +20,7 @@ type claim struct {
 	at          protocol.Instant          // when the claim was last renewed
 }
 
-// handleReport starts a reconciliation. Until one succeeds, a user who joined according to the report has a claim.
+// handleReport starts a reconciliation. If the report says that an unconfirmed user has joined, that user gets a claim.
 func (s *State) handleReport(t turn.Turn, report *protocol.VoiceReport) (turn.Outcome, error) {
 	parsed, err := protocol.ParseID[struct{}](report.Participant.Identity)
 	user, isUser := protocol.UserID(parsed), err == nil
@@ -58,8 +58,8 @@ func (s *State) addClaim(t turn.Turn, user protocol.UserID, metadata string) {
 // and the claim's stand-in as leaving, because a reconciliation in progress could return either of them.
 func (s *State) markLeaving(t turn.Turn, user protocol.UserID) {
 	until := t.Now + protocol.Instant(s.cfg.LeaveTime.Milliseconds())
-	if conn, connected := s.connections[user]; connected {
-		s.leaving[conn] = until
+	if sid, connected := s.connections[user]; connected {
+		s.leaving[sid] = until
 	}
 	if c, claimed := s.claims[user]; claimed {
 		s.leaving[c.participant.SID] = until
@@ -71,6 +71,6 @@ func (s *State) markLeaving(t turn.Turn, user protocol.UserID) {
 func (s *State) isUnconfirmed(user protocol.UserID) bool {
 	_, connected := s.connections[user] // not enough: connections also has users who are only claimed or missing
 	_, claimed := s.claims[user]
-	_, missing := s.missingSince[user] // still shown, but the media server has stopped listing the user
-	return !connected || claimed || missing || s.outageSince != 0
+	_, missing := s.missingSince[user]                            // still shown, but no longer listed by the media server
+	return !connected || claimed || missing || s.outageSince != 0 // outageSince is 0 while the media server answers
 }

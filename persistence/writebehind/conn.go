@@ -26,7 +26,7 @@ var errNoConnection = errors.New("no connection to the database")
 type laneConn struct {
 	pool *pgxpool.Pool
 	conn *pgxpool.Conn               // nil before the first transaction and after a loss
-	lost []persistence.ServerSession // sessions whose last transaction may still be running
+	lost []persistence.ServerSession // Postgres sessions of broken connections; their last transaction may still be running
 
 	buffer []byte // has the arguments of the transaction that is being sent; reused
 }
@@ -86,7 +86,7 @@ type boundStatement struct {
 // it would allocate new buffers for each batch.
 func (c *laneConn) bind(ctx context.Context, q *pgx.QueuedQuery) (s boundStatement, err error) {
 	conn := c.conn.Conn()
-	if s.description, err = conn.Prepare(ctx, q.SQL, q.SQL); err != nil {
+	if s.description, err = conn.Prepare(ctx, q.SQL /* name */, q.SQL); err != nil {
 		return s, err
 	}
 	if len(q.Arguments) != len(s.description.ParamOIDs) {
@@ -99,7 +99,7 @@ func (c *laneConn) bind(ctx context.Context, q *pgx.QueuedQuery) (s boundStateme
 		if err != nil {
 			return s, err
 		}
-		if encoded != nil { // nil is NULL
+		if encoded != nil { // nil is NULL; otherwise encoded is c.buffer with the argument appended
 			c.buffer, s.values[i] = encoded, encoded[start:]
 		}
 	}
@@ -153,7 +153,7 @@ func (c *laneConn) isRetryable(err error) bool {
 		return true
 	}
 	if _, fromServer := errors.AsType[*pgconn.PgError](err); fromServer {
-		return persistence.IsUnreachable(err)
+		return persistence.IsUnreachable(err) // also true for temporary errors, such as a deadlock or a lost prepared statement
 	}
 	// Either the connection broke, and run has closed it, or pgx could not encode an argument.
 	return c.conn == nil

@@ -17,7 +17,8 @@ const (
 	maxClockDifference = time.Second
 )
 
-// checkPostgres checks the database, and the keys of web push, which may be stored there.
+// checkPostgres checks the database, and the keys for web push (VAPID keys). The operator sets these keys in e.Push, or else
+// the server generates them and stores them in the database.
 func (e *examination) checkPostgres(ctx context.Context) {
 	const subject = "postgres"
 	if e.DatabaseURL == "" { // a running server always reports a URL, so this is a stopped server with embedded Postgres
@@ -121,7 +122,8 @@ func (e *examination) checkPush(keys persistence.VAPID) {
 		return
 	}
 	// A VAPID subject is the URL or e-mail address at which push services can contact the operator.
-	if push.FirstValidSubject(e.Push.Subject, e.PublicURL, keys.Subject) == push.DefaultSubject {
+	contact := push.FirstValidSubject(e.Push.Subject, e.PublicURL, keys.Subject)
+	if contact == push.DefaultSubject { // the fallback if none of the three is valid
 		e.note(subject, "set --public-url or --vapid-subject",
 			"they are valid, but push services do not know whom to ask about this instance")
 		return

@@ -16,7 +16,7 @@ import (
 // Tolerances and limits, in the units of the track.
 const (
 	startTolerance   = VideoRate / 200     // 5 ms: players round times, so a frame this close to a boundary counts as on it
-	maxEarlyStart    = VideoRate / 10      // a clip starts up to this much early, so that its first frame is shown in full
+	maxEarlyStart    = VideoRate / 10      // 100 ms: how far a clip's start may move back to the beginning of its first frame
 	audioPreroll     = AudioRate * 8 / 100 // Opus decoders must decode this much before their output is right (RFC 7845, 4.6)
 	maxChunkDuration = VideoRate           // 1 s
 	maxDuration      = math.MaxUint32 / 2  // 6.6 hours: times have 32 bits in the file
@@ -42,7 +42,7 @@ type Clip struct {
 	parts   []clipPart // in the order of the file
 }
 
-// clipPart is a range of bytes of a clip: its header, repeated H.264 parameter sets, or samples that are read from a segment.
+// clipPart is a range of bytes of a clip: its header, the parameter sets before a key frame, or samples from a segment.
 type clipPart struct {
 	start   int64 // in the clip
 	content *io.SectionReader
@@ -129,9 +129,9 @@ func trimVideo(video []clipSample, from, to int64) (part []clipSample, start, en
 	for keyFrame > 0 && !video[keyFrame].isKey {
 		keyFrame--
 	}
-	// If the first frame begins close to start, move the whole range so that it begins exactly with that frame.
-	if early := start - video[first].start; early < maxEarlyStart { // negative if the frame begins just after start
-		start, end = video[first].start, min(end-early, videoEnd)
+	// If the first frame begins close to start, shift both ends of the range so that it begins exactly with that frame.
+	if shift := start - video[first].start; shift < maxEarlyStart { // negative if the frame begins just after start
+		start, end = start-shift, min(end-shift, videoEnd)
 	}
 	next := first // the frame after the last one that is shown
 	for next < len(video) && video[next].start < end-startTolerance {
@@ -146,7 +146,7 @@ func trimVideo(video []clipSample, from, to int64) (part []clipSample, start, en
 	return part, start, end
 }
 
-// newVideoTrack returns the track of the frames in video. Players show the frames between from and to.
+// newVideoTrack returns the track of the frames in video. Players skip those before from, and present the rest until to.
 func newVideoTrack(sources []ClipSource, video []clipSample, from, to int64) *track {
 	t := &track{number: videoTrack, rate: VideoRate, samples: video, skipped: uint64(from - video[0].start), presented: uint64(to - from)}
 	for i := range video {
@@ -169,7 +169,7 @@ func newVideoTrack(sources []ClipSource, video []clipSample, from, to int64) *tr
 	return t
 }
 
-// layOut sets the size and the parts of the file. duration is in VideoRate.
+// layOut sets the size and parts of the file: the boxes ftyp, moov (see movie) and mdat (the samples). duration is in VideoRate.
 func (c *Clip) layOut(tracks []*track, duration uint32) error {
 	var chunks []*chunk
 	for _, t := range tracks {
@@ -185,11 +185,10 @@ func (c *Clip) layOut(tracks []*track, duration uint32) error {
 	if size > maxClipSize {
 		return fmt.Errorf("a clip of %d bytes is too large", size)
 	}
+	fileType := rawBox("ftyp", []byte("isom\x00\x00\x02\x00isomiso2avc1mp41")) // names the standards that the file follows
 	var header []byte
 	for range 2 { // the header contains offsets that depend on its own size, which is known after the first pass
-		header = slices.Concat(
-			rawBox("ftyp", []byte("isom\x00\x00\x02\x00isomiso2avc1mp41")), movie(tracks, duration, int64(len(header))), boxHeader("mdat", int(size)),
-		)
+		header = slices.Concat(fileType, movie(tracks, duration, int64(len(header))), boxHeader("mdat", int(size)))
 	}
 	c.appendPart(bytes.NewReader(header), 0, int64(len(header)))
 	for _, ch := range chunks {
@@ -228,7 +227,7 @@ func splitChunks(t *track) (list []*chunk) {
 // ReadAt implements io.ReaderAt.
 func (c *Clip) ReadAt(b []byte, offset int64) (n int, err error) {
 	next := sort.Search(len(c.parts), func(i int) bool { return c.parts[i].start > offset })
-	for _, p := range c.parts[max(next-1, 0):] {
+	for _, p := range c.parts[max(next-1, 0):] { // begins with the part that contains offset
 		read, err := p.content.ReadAt(b[n:], offset+int64(n)-p.start)
 		n += read
 		if !errors.Is(err, io.EOF) { // b is full, or a segment can't be read
@@ -266,10 +265,10 @@ func newAudioTrack(sources []ClipSource, from, to int64) *track {
 	}
 	t := &track{number: audioTrack, rate: AudioRate, channels: channels, aac: aac, samples: list}
 	start := list[0].start
-	if start > begin { // in an edit list, only the skipped time is in the track's own rate; the other times are in VideoRate
+	if start > begin { // the audio starts after the video
 		t.startDelay = uint64(toVideoRate(start - begin))
 	} else {
-		t.skipped = uint64(begin - start)
+		t.skipped = uint64(begin - start) // in AudioRate, whereas startDelay and presented are in VideoRate
 	}
 	t.presented = uint64(toVideoRate(min(last.end(), end) - max(start, begin)))
 	return t
