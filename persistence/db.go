@@ -60,7 +60,7 @@ type DB struct {
 	users             joinedRead[protocol.UserID, UserRows]
 	topics            joinedRead[protocol.UserID, []protocol.Topic]
 	presenceAudiences joinedRead[protocol.UserID, []protocol.Topic]  // topics of a user's friends and groups
-	overviews         joinedRead[protocol.UserID, protocol.Overview] // unread counts; not for instance owners or unstored receipts
+	overviews         joinedRead[protocol.UserID, protocol.Overview] // not for instance owners or users with unstored receipts
 
 	searchSlots chan struct{} // has an element for each running search
 
