@@ -78,7 +78,7 @@ var (
 	decoder = must(cbor.DecOptions{
 		DefaultMapType:   reflect.TypeFor[map[string]any](),
 		UTF8:             cbor.UTF8DecodeInvalid,
-		MaxArrayElements: maxMessage, // an element takes at least one byte, so no message has more
+		MaxArrayElements: maxMessage, // a message has at most this many bytes, and an element takes at least one
 		MaxMapPairs:      maxMessage,
 		MaxNestedLevels:  64,
 	}.DecMode())

@@ -49,8 +49,9 @@ func (s *Server) countCall(ctx context.Context, c *operationCall) (limits []Limi
 	case !c.caller.Anonymous() && !c.route.perNetwork:
 		key = c.caller.UserID.String()
 	case c.route.name == protocol.SessionRefresh.Name: // anonymous, because the access token may have expired
-		if user := s.refreshingUser(c); user != "" {
+		if user := s.refreshingUser(c); user != "" { // the request has a valid refresh token of this user
 			// Count per network and user, because everybody in an office shares one network and might refresh at once.
+			// refreshLimits are high, because every browser tab refreshes its token.
 			key, limits = key+"|"+user, refreshLimits
 		}
 	}

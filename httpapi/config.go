@@ -47,12 +47,13 @@ type Config struct {
 	TrustProxy    TrustProxy // determines which proxies are trusted to report the client's address
 	SecureCookies bool       // makes browsers send cookies only over HTTPS
 	// CookieSuffix distinguishes the cookies of this instance from those of other instances on the same host name. It
-	// must be the same on all nodes of the instance. If it is empty, cookies are set only under names without a suffix.
+	// must be the same on all nodes of the instance. Each cookie is set twice: under its plain name, and under that name
+	// with the suffix. If CookieSuffix is empty, only the plain name is used.
 	CookieSuffix string
 
 	NoRateLimits      bool                  // turns off all limits for requests and upgrades
 	Redis             redis.UniversalClient // makes all nodes count rate limits together; nil: each node counts on its own
-	SocketsPerAddress int                   // most sockets per client network on this node; 0: 2,000, negative: no limit
+	SocketsPerAddress int                   // per client network on this node; 0 means 2,000, negative means unlimited
 
 	Health []HealthPart // what GET /api/health checks
 	// Ready returns an error while load balancers should send no requests to this node; nil: always ready.

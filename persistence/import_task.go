@@ -21,7 +21,7 @@ import (
 // secret with which Semaphore signs logins, users need not log in again. URL and secret are deleted when the import ends.
 
 const (
-	// maxListedImports limits the answer to clients. It is so large that only old results are left out.
+	// maxListedImports limits the list for clients. It leaves out the oldest imports, which are normally finished.
 	maxListedImports = 50
 	// Imports that no owner continues expire after unfinishedImportDays, and results after importResultDays.
 	unfinishedImportDays = 7
@@ -51,7 +51,7 @@ var (
 			state = CASE WHEN (stored_parts + 1) * $3::bigint >= file_size THEN 'CHECKING' ELSE state END
 		WHERE id = $1 AND state = 'UPLOADING' AND stored_parts = $2`)
 
-	// startImport goes back to CHECKING if the check of the export has failed, which it sees from found being NULL.
+	// startImport sets the state IMPORTING. If no check of the export has succeeded (found is NULL), it sets CHECKING instead.
 	startImport = query(`
 		UPDATE import_task SET state = CASE WHEN found IS NULL THEN 'CHECKING' ELSE 'IMPORTING' END, error = NULL, attempts = 0, changed_at = now(),
 			database_url = coalesce(nullif($2, ''), database_url), refresh_secret = coalesce(nullif($3, ''), refresh_secret)
@@ -112,7 +112,7 @@ func (db *DB) insertImport(ctx context.Context, id protocol.AnyID, c protocol.Cr
 
 const importFolder = "imports/"
 
-// ImportPartPath returns the path of an uploaded part in the storage of files. Its storage type is that of new files.
+// ImportPartPath returns the path of an uploaded part in the storage that receives new files (NewFileStorageType).
 func ImportPartPath(id protocol.AnyID, number int) string {
 	return importFolder + id.String() + "/" + strconv.Itoa(number)
 }
@@ -136,7 +136,7 @@ func (db *DB) StartImportTask(ctx context.Context, c protocol.StartImport) (prot
 	if err != nil || started.RowsAffected() > 0 {
 		return i, err
 	}
-	switch {
+	switch { // the statement changed nothing: find out why
 	case i.State == protocol.ImportUploading:
 		return i, errImportIncomplete
 	case i.State == protocol.ImportDone:
@@ -146,7 +146,7 @@ func (db *DB) StartImportTask(ctx context.Context, c protocol.StartImport) (prot
 	case i.State == protocol.ImportReady, i.State == protocol.ImportFailed:
 		return i, errImportRunning
 	}
-	return i, nil
+	return i, nil // the import is already being checked or imported
 }
 
 // DeleteImport deletes an import that does not run. SweepImports deletes its parts later.
@@ -186,8 +186,8 @@ func (s *FileSweeper) SweepImports(ctx context.Context, now protocol.Instant) (m
 		return true, nil
 	}
 	b := &pgx.Batch{}
-	b.Queue(resetStoredParts, id)
-	b.Queue(deleteDeletedImport, id)
+	b.Queue(resetStoredParts, id)    // a DONE import keeps its row, but must not be selected again
+	b.Queue(deleteDeletedImport, id) // only a DELETED import loses its row
 	return true, translateError(s.DB.pool.SendBatch(ctx, b).Close(), "delete import")
 }
 

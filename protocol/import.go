@@ -69,7 +69,7 @@ type ImportedKind struct {
 	Imported int64  `json:"imported"`
 	Known    int64  `json:"known"` // records that this server already had
 	LeftOut  int64  `json:"leftOut"`
-	Repaired int64  `json:"repaired"`
+	Repaired int64  `json:"repaired"` // repairs, such as a shortened text; the records also count in the fields above
 }
 
 // ImportReason says why records were repaired or left out.
@@ -90,8 +90,8 @@ type (
 		FileName       string  `json:"fileName" rule:"trim,max=200,string,nonempty"`
 		FileSize       int64   `json:"fileSize" rule:"max=107374182400,min=1,number,whole"` // at most 100 GiB
 		FileModifiedAt Instant `json:"fileModifiedAt" rule:"isoDate"`
-		// For Slack, Name is the name of the new community. For Mattermost, it names the old server, to tell the
-		// imports of several servers apart.
+		// For Slack, Name is the name of the new community. For Mattermost, it names the old server, to distinguish
+		// the imports of several servers. Discord imports do not use it.
 		Name   string `json:"name" rule:"optional,name,max=100,string"`
 		Public bool   `json:"public" rule:"optional,bool"` // Discord: every member can read the channels
 	}
@@ -110,7 +110,7 @@ type (
 	// any part but the one that it expects next. Import.ReceivedParts in the reply is the number of that part.
 	SendImportPart struct {
 		ID     AnyID `path:"id" json:"id" rule:"pathUUID"`
-		Number int   `query:"number" json:"number" rule:"queryOffset=0"` // the first part is 0
+		Number int   `query:"number" json:"number" rule:"queryOffset=0"` // from 0, which the rule queryOffset allows
 	}
 	// StartImport starts an import whose export was checked, or one that has failed.
 	StartImport struct {

@@ -9,8 +9,8 @@ const (
 
 // PushKey is the server's public key for web push (VAPID, RFC 8292), which browsers need to subscribe.
 type PushKey struct {
-	PublicKey *string `json:"publicKey"`
-	Enabled   bool    `json:"enabled"`
+	PublicKey *string `json:"publicKey"` // null if Enabled is false
+	Enabled   bool    `json:"enabled"`   // the server is configured for web push
 }
 
 // SubscriptionKeys are the keys with which the server encrypts push messages for a browser, in base64url.
@@ -30,7 +30,7 @@ type PushSubscription struct {
 	UpdatedAt Instant          `json:"updatedAt"`
 }
 
-// DebugSubscriptions is the answer to the operation NotificationSubscriptions, with which instance owners test a client.
+// DebugSubscriptions lists the caller's own subscriptions. It answers NotificationSubscriptions, which is for instance owners.
 type DebugSubscriptions struct {
 	Subscriptions []PushSubscription `json:"subscriptions"`
 	Count         int                `json:"count"`

@@ -41,13 +41,15 @@ func (s *State) logEntry(t turn.Turn, target protocol.UserID, action string, rea
 	}
 }
 
-// refuseModeration refuses a request about a non-member: with errRank for an instance owner, otherwise with errNotMember.
+// refuseModeration refuses a request about a user who is not a member. Postgres knows whether the user is an instance owner,
+// whom nobody outranks. If so, the error is errRank. Otherwise it is errNotMember.
 func (s *State) refuseModeration(user protocol.UserID, errRank error) (turn.Outcome, error) {
 	isOwner := func(ctx context.Context) (bool, error) { return s.db.IsInstanceOwner(ctx, user) }
 	return refuseDependingOn(isOwner, errRank, errNotMember)
 }
 
-// banMember removes a member, who cannot join again until the ban ends. Bans are stored in Postgres, not in State.
+// banMember removes a member from the community and its alias groups (lost.Aliases). The members and the banned user get an
+// event. The user cannot join again until the ban ends. Bans are stored in Postgres, not in State.
 func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, error) {
 	if err := rules.CheckExpiry("expiresAt", req.ExpiresAt, t.Now); err != nil {
 		return turn.Outcome{}, err

@@ -14,7 +14,7 @@ type request struct {
 	body       json.RawMessage // nil: the client sent none
 	id         int64           // number that the client chose, repeated in the answer
 	wantsReply bool
-	weight     int32         // in the backlog, until the request is done
+	weight     int32         // how much the request adds to the backlog until it is done; more for a large frame
 	window     *memberWindow // the window whose rows the request reads; nil for most requests
 	internal   bool          // the connection itself made the request, and sends no answer
 
@@ -23,19 +23,19 @@ type request struct {
 
 	// Set when the request starts. While it runs, only its goroutine uses these fields.
 	conn            *conn            // the goroutine may use only conn.post and conn.requests.hasWaiting
-	caller          *protocol.Caller // with the rights that the operation uses
-	accountRevision uint32           // of caller
-	accountChanged  bool             // the goroutine has replaced caller
+	caller          *protocol.Caller // the logged-in user, whose rights the operation uses
+	accountRevision uint32           // the account revision that caller reflects
+	accountChanged  bool             // the goroutine found another revision, and has updated the two fields above
 	result          any
 	err             error
 }
 
-// actorKind returns the kind of actor that executes the request. "" means that the request may run in any order.
+// actorKind returns the kind of actor that executes the request (op.Home). "" means that the request may run in any order.
 func (r *request) actorKind() protocol.Kind {
 	switch {
 	case r.op.Home == protocol.KindEdge, r.op.Key == protocol.KeyNew: // needs no actor, or creates a new one
 		return ""
-	case r.op.Home == protocol.KindDM: // counts as KindChannel, because some channel operations also serve groups
+	case r.op.Home == protocol.KindDM: // counts as KindChannel, because some channel operations also serve direct messages
 		return protocol.KindChannel
 	default:
 		return r.op.Home

@@ -104,7 +104,7 @@ func ifExists[Req any](handle func(*State, turn.Turn, Req) (turn.Outcome, error)
 	}
 }
 
-// LoadScope says how much to read from Postgres for New. Recent sends let the actor recognize a message sent twice.
+// LoadScope says how much to read from Postgres for New. The list of recently sent messages reveals repeated requests.
 func LoadScope(now protocol.Instant) persistence.LogScope {
 	return persistence.LogScope{
 		MaxMessages: maxRecent, MaxRecentSends: maxSends, RecentSendsSince: now - sendsKeptFor, Now: now,
@@ -117,14 +117,15 @@ func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *
 		db: env.DB, writer: env.Writer, owner: t.Owner, place: place,
 		pageCache: env.DB.NewCachedPages(), log: env.Log.With("in", place.String()), wakeNotice: env.WakeNotice,
 	})
-	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev of the last owner that stopped cleanly
+	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // stored.Mark: the last rev at the last clean stop
 	return s
 }
 
 // Start is the first turn of an activation. If the previous owner crashed, Start sends the last stored seq to the
 // relays. They then withdraw the messages that the crashed owner published but did not store.
 func (s *State) Start(t turn.Turn) turn.Outcome {
-	countsRevsFromOne := s.changes.mark.FirstRevEpoch == t.Owner.Epoch // true for the first owner, and after a crash
+	// An owner continues the revs of the previous owner. It begins at rev 1 only if it is the first owner or follows a crash.
+	countsRevsFromOne := s.changes.mark.FirstRevEpoch == t.Owner.Epoch
 	isAfterCrash := countsRevsFromOne && t.Owner.Epoch > 1
 	if s.isDeleted() || !isAfterCrash {
 		return turn.Outcome{}
@@ -134,8 +135,8 @@ func (s *State) Start(t turn.Turn) turn.Outcome {
 	}}}
 }
 
-// stop is the last turn of an activation. It publishes the delayed events about throttled reactions and erased messages. It
-// also stores the pending receipts, and the ChangeMark from which the next owner continues to number the revs.
+// stop is the last turn of an activation. It calls the handlers of timers early, to store pending receipts and publish delayed
+// events about reactions and erased messages. It also stores the ChangeMark, from which the next owner continues the revs.
 func (s *State) stop(t turn.Turn) turn.Outcome {
 	out, _ := s.storeReceipts(t, &receiptTimer{}) // never returns an error
 	for id := range s.throttled {

@@ -54,14 +54,14 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 // messages keep their order, in the conversation and in each thread.
 func (s *State) send(t turn.Turn, draft *draft) (turn.Outcome, error) {
 	author := t.Caller.UserID
-	earlierDraftWaits := s.queues[queueKey{author: author}] != nil
+	earlierDraftWaits := s.queues[queueKey{author: author}] != nil // each author has a queue of drafts that wait for files
 	if len(draft.files) == 0 && !earlierDraftWaits {
 		return s.acceptWithParent(t, draft, nil /* no files */)
 	}
 	var files loadedFiles
 	return s.loadThenRun(loadJob{
 		queue: queueKey{author: author}, caller: t.Caller, needs: draft.needs,
-		isLoaded: func() bool { return len(draft.files) == 0 },
+		isLoaded: func() bool { return len(draft.files) == 0 }, // true skips load: the draft only waits for earlier drafts
 		load: func(ctx context.Context) (err error) {
 			files, err = s.storage.files(ctx, draft.files, author)
 			return err
@@ -117,7 +117,7 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 		out.Rows = append(out.Rows, row)
 		out.OnStored = s.storage.wakeNotice
 	}
-	if parent == nil { // the author of a reply may have read only the thread
+	if parent == nil { // the author has read everything up to m; the author of a reply may have read only the thread
 		s.addReceipt(m, &out)
 	}
 	return out, nil

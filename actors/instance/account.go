@@ -34,7 +34,7 @@ type closeReconnectedSockets struct {
 func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, error) {
 	ban := persistence.AccountBan{User: req.ID, By: t.Caller.UserID, Banned: req.Banned, At: t.Now}
 	return turn.QueryThen(func(ctx context.Context) (u protocol.AdminUser, err error) {
-		if err = s.checkMayChangeAccount(ctx, t.Caller, req.ID, errBanOwner); err != nil {
+		if err = s.checkMayChangeAccount(ctx, t.Caller, req.ID, errBanOwner /* if the target is an owner */); err != nil {
 			return u, err
 		}
 		return s.db.SetAccountBan(ctx, t.Owner, ban)
@@ -102,7 +102,7 @@ func (s *State) closeEndedSessions(t turn.Turn, _ *protocol.NodeLost) (turn.Outc
 		var out turn.Outcome
 		for _, e := range ended {
 			m := &protocol.EndSessions{Logins: protocol.Logins{Only: e.Sessions}, Reason: reasonEnded}
-			if len(e.Sessions) == 0 { // the account is banned, so all its logins have ended
+			if len(e.Sessions) == 0 { // an empty list means all logins: the account is banned
 				m.Reason = reasonBanned
 			}
 			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindUser, ID: e.User.String(), Msg: m})
@@ -133,14 +133,14 @@ func (s *State) registerUser(t turn.Turn, req protocol.RegisterUser) (turn.Outco
 	return turn.QueryThen(func(ctx context.Context) (persistence.Registered, error) {
 		return s.db.RegisterUser(ctx, t.Owner, newUser)
 	}, func(_ turn.Turn, registered persistence.Registered) (turn.Outcome, error) {
-		s.rows.HasUsers = true
+		s.rows.HasUsers = true // s.rows is the actor's copy of what Postgres has
 		user := registered.User.ID
 		var asks []turn.Ask
 		for _, c := range registered.Communities { // a community that does not answer loads the membership later
 			asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.ReloadMember{User: user}})
 		}
 		out := turn.AskThen(asks, turn.Outcome{Reply: &registered.User})
-		if user != req.ID { // the code was that of a claim link, so the user has taken over a placeholder's account
+		if user != req.ID { // req.Code let the user claim a placeholder, whose account keeps its id
 			out.Messages = []turn.Message{{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.ProfileChanged{}}}
 		}
 		return out, nil

@@ -27,7 +27,7 @@ func (s *State) begin(t turn.Turn, request *protocol.BeginReplay) (turn.Outcome,
 	recording := persistence.Replay{
 		ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), User: s.user, Channel: request.Channel, StartedAt: t.Now,
 	}
-	recording.EgressID = "EG_" + recording.ID.String() // if LiveKit Egress records, startRecorder sets the real id
+	recording.EgressID = "EG_" + recording.ID.String() // for clients; startRecorder replaces it if LiveKit Egress records
 	return turn.CommitThen(func(ctx context.Context) error {
 		if err := s.checkAndChooseNode(ctx, &recording); err != nil {
 			return err
@@ -158,7 +158,7 @@ func (s *State) endRecording(ctx context.Context, now protocol.Instant, e endOpt
 		Session: recording.ID, EgressID: recording.EgressID, OnlyIfRunning: e.onlyRunning,
 	})
 	switch {
-	case e.onlyRunning && errors.Is(err, protocol.ErrNoReplay):
+	case e.onlyRunning && errors.Is(err, protocol.ErrNoReplay): // the recorder is not running, so the row stays as it is
 		return nil, nil
 	case err != nil:
 		s.cfg.Log.Warn("could not stop a recording; it continues", "user", s.user.String(), "error", err)
@@ -182,7 +182,7 @@ func (s *State) stop(t turn.Turn, _ protocol.None) (turn.Outcome, error) {
 }
 
 // endAfterUserLeft ends the recording when the user has left its call. If the recorder's node has failed, the recording
-// remains, so that the user can still make clips when the node runs again.
+// remains (onlyRunning), so that the user can still make clips when the node runs again.
 func (s *State) endAfterUserLeft(t turn.Turn, m *protocol.UserLeftCall) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
 		isOfLeftCall := func(recording *persistence.Replay) bool { return recording.Channel == m.Channel }

@@ -91,7 +91,7 @@ func (l *loop) control(op, fd int, events uint32) error {
 	return unix.EpollCtl(l.fd, op, fd, &unix.EpollEvent{Events: events, Fd: int32(fd)})
 }
 
-// add takes over a connection: it duplicates the descriptor and closes conn.
+// add takes over a connection: it duplicates the descriptor and closes conn. buffered has bytes already read from conn.
 func (l *loop) add(s *Socket, conn net.Conn, buffered []byte) error {
 	fd, err := duplicate(conn.(syscall.Conn))
 	if err != nil {
@@ -185,10 +185,10 @@ func (l *loop) handleEvents(fd int, events uint32) {
 }
 
 // read reads the socket once and processes the data. A closing socket discards the data and waits for the end of the
-// connection. A paused socket is read only if its connection is broken.
+// connection. A socket that is paused, or has too many unwritten replies, is read only if it is closing or broken.
 func (l *loop) read(s *Socket, isBroken bool) {
 	s.mu.Lock()
-	isClosing := s.isAny(closing)
+	isClosing := s.isAny(closing) // isAny tests bits of s.flags
 	if s.isAny(paused|tooManyReplies) && !isClosing && !isBroken {
 		s.flags |= readDisarmed // epoll stops reporting the unread data, until checkFlags clears this flag
 		s.setEpollEvents()
@@ -248,7 +248,7 @@ func (l *loop) checkFlags(s *Socket) {
 	if s.fd < 0 { // released
 		return
 	}
-	if mayRelease := s.reportClose(); mayRelease {
+	if mayRelease := s.reportClose(); mayRelease { // reportClose calls OnClose once if the socket is closing
 		l.release(s)
 		return
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// prepareToken creates a ticket, assigns the room to a media server, and replies with a grant for the token of a user.
+// prepareToken creates a ticket and assigns the room to a media server. The caller makes the user's token from the reply.
 func (s *State) prepareToken(t turn.Turn, m *protocol.PrepareVoiceRoom) (turn.Outcome, error) {
 	var ticket protocol.AnyID
 	timedOut := false
@@ -44,7 +44,7 @@ func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, bui
 	if s.place.IsZero() { // the room belongs to no channel or group
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
-	s.emptySince = 0 // somebody is about to join
+	s.emptySince = 0 // 0: the room does not count as empty, because somebody is about to join
 	keepsNode := s.node != "" && s.cfg.Media.IsUsable(s.node)
 	return turn.CommitThen(func(ctx context.Context) error {
 		if err := prepare(ctx); err != nil || keepsNode {
@@ -80,7 +80,7 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 	if isShown && !hint.AskAtOnce {
 		return turn.Outcome{}, nil
 	}
-	delete(s.leaving, sid) // undoes markLeaving, because the user is still there; does nothing if the hint names no user
+	delete(s.leaving, sid) // undoes markLeaving, because the user is still there; sid is "" if there is no connection
 	if hint.AskAtOnce {
 		return s.reconcile(t), nil
 	}
@@ -90,7 +90,7 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 // removeUser shows a user as left. The reconciliation that it starts removes the user's participant.
 func (s *State) removeUser(t turn.Turn, m *protocol.RemoveFromCall) (turn.Outcome, error) {
 	s.markLeaving(t, m.User)
-	return s.reconcile(t, m.User), nil
+	return s.reconcile(t, m.User /* to disconnect */), nil
 }
 
 // endCall ends the call and clears its mutes. The actor sends itself EndVoice after Config.EmptyTime without users.

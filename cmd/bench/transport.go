@@ -41,15 +41,16 @@ func runTransport(ctx context.Context, args []string) {
 	go func() { _ = server.Serve(ln) }()
 	writeLine(listeningLine{"listening", ln.Addr().String()})
 	var sockets []*socket.Socket
-	for rounds := decodeLines[load](os.Stdin); ; {
+	orders := decodeLines[load](os.Stdin) // each line orders one round
+	for {
 		select {
 		case s := <-t.arrived:
 			sockets = append(sockets, s)
-		case load, ok := <-rounds:
+		case order, ok := <-orders:
 			if !ok {
 				return
 			}
-			writeLine(t.broadcast(ctx, sockets, &load))
+			writeLine(t.broadcast(ctx, sockets, &order))
 		case <-ctx.Done():
 			return
 		}
@@ -79,7 +80,7 @@ func (t *transport) OnMessage(s *socket.Socket, data []byte) {
 		s.Abort()
 	case packet.Kind == socketio.Connect:
 		s.Send(socketio.AppendConnect(nil, "transport", "" /* clients cannot resume */))
-	case packet.HasAck: // presenceOnline, the last packet of the handshake
+	case packet.HasAck: // only the last packet of the handshake, "presenceOnline", asks for an acknowledgement
 		s.Send(socketio.AppendAck(nil, packet.AckID, []byte(`"ACK"`)))
 		t.arrived <- s
 	}
@@ -104,8 +105,10 @@ func (t *transport) broadcast(ctx context.Context, sockets []*socket.Socket, loa
 		check(ctx.Err())
 		// Sleep until the next event is due, or until the next tick if that comes first and frames are waiting for it.
 		wakeAt := nextTick
-		if at := begin.Add(load.due(i)); i < report.Events && (!framesWait || at.Before(nextTick)) {
-			wakeAt = at
+		nextEvent := begin.Add(load.due(i))
+		tickComesFirst := framesWait && !nextEvent.Before(nextTick)
+		if i < report.Events && !tickComesFirst {
+			wakeAt = nextEvent
 		}
 		time.Sleep(time.Until(wakeAt))
 		now := time.Now()

@@ -24,7 +24,7 @@ var pngKeptChunks = map[string]bool{
 func pngStart(r *Reader) error {
 	b, err := r.in.Peek(len(pngSignature))
 	if err != nil {
-		return eofToFormat(err)
+		return eofToFormat(err) // ErrFormat if the input is shorter than the signature
 	}
 	if string(b) != pngSignature {
 		return ErrFormat
@@ -40,7 +40,7 @@ func pngChunk(r *Reader) error {
 		return err
 	}
 	length, kind := binary.BigEndian.Uint32(b), string(b[4:8])
-	if length >= 1<<31 || !isLetters(kind) {
+	if length >= 1<<31 || !isLetters(kind) { // PNG limits a length to 31 bits
 		return ErrFormat
 	}
 	size := int64(length) + pngChunkOverhead
@@ -52,9 +52,10 @@ func pngChunk(r *Reader) error {
 		r.unchanged = size
 		return nil
 	case kind == "eXIf": // replaced by a chunk that has only the orientation
-		b, _ = r.in.Peek(int(min(pngChunkHeader+int64(length), bufferSize))) // less if the picture is truncated
-		if o := r.orientationToKeep(b[pngChunkHeader:]); o != 0 {
-			r.out = makePNGChunk(kind, orientationEXIF(o))
+		peekSize := min(pngChunkHeader+int64(length), bufferSize)                     // r.in buffers no more than that
+		b, _ = r.in.Peek(int(peekSize))                                               // less if the picture is truncated
+		if orientation := r.orientationToKeep(b[pngChunkHeader:]); orientation != 0 { // 0: there is none to keep
+			r.out = makePNGChunk(kind, orientationEXIF(orientation))
 		}
 	}
 	return r.remove(size)

@@ -41,8 +41,8 @@ func Start(cfg Config) (*Server, error) {
 	s.markNeeded = sync.OnceFunc(func() { close(s.needed) })
 	ctx, cancel := context.WithCancel(context.Background())
 	s.cancel = cancel
-	if cfg.URL != "" || len(cfg.Command) == 0 {
-		s.markNeeded() // only a child can be idle
+	if cfg.URL != "" || len(cfg.Command) == 0 { // an external server, or no server at all
+		s.markNeeded() // there is no child to start later, so IsIdle must return false
 		s.api = withHTTPScheme(cmp.Or(cfg.InternalURL, cfg.URL))
 		if cfg.InternalURL != "" {
 			bypassProxy(s.api) // LiveKit's client library must not use an HTTP proxy for this URL

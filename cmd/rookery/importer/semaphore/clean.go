@@ -48,7 +48,7 @@ func (s *source) idOf(text string) protocol.AnyID {
 	if id, err := protocol.ParseID[struct{}](text); err == nil {
 		return protocol.AnyID(id)
 	}
-	sum := sha256.Sum256([]byte(s.origin + "\x00" + text))
+	sum := sha256.Sum256([]byte(s.origin + "\x00" + text)) // origin identifies the old server
 	id := protocol.AnyID(sum[:16])
 	id[6], id[8] = id[6]&0x0f|0x80, id[8]&0x3f|0x80 // the version and variant bits of a custom UUID (v8, RFC 9562)
 	return id
@@ -333,8 +333,9 @@ func email(v value) *string {
 	if v.text == nil {
 		return nil
 	}
-	visible := strings.ReplaceAll(names.Clean(*v.text), " ", "")
-	if at := strings.IndexByte(*v.text, '@'); at < 1 || len(*v.text) > maxEmail || visible != *v.text {
+	isAllVisible := strings.ReplaceAll(names.Clean(*v.text), " ", "") == *v.text
+	hasNameBeforeAt := strings.IndexByte(*v.text, '@') > 0
+	if !hasNameBeforeAt || len(*v.text) > maxEmail || !isAllVisible {
 		v.change("its e-mail address is not valid: left empty")
 		return nil
 	}

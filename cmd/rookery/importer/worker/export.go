@@ -21,7 +21,7 @@ const (
 	maxFileName   = 200 // bytes; most file systems allow 255
 )
 
-// folder returns the directory of the temporary copy of the export.
+// folder returns the directory of the temporary copy of the export. Each import has its own, named by its id.
 func (t *task) folder() string { return filepath.Join(t.Dir, t.ID.String()) }
 
 // copyExport joins the uploaded parts in a temporary file, and returns its path.
@@ -67,11 +67,13 @@ func (t *task) checkSpace() error {
 func (t *task) copyPart(ctx context.Context, dst io.Writer, number int) error {
 	size := min(protocol.ImportPartSize, t.FileSize-int64(number)*protocol.ImportPartSize) // the last part can be smaller
 	blobs, path := t.Target.Blobs, persistence.ImportPartPath(t.ID, number)
-	part, err := blobs.Open(ctx, blobs.NewFileStorageType(), path, 0 /* from the beginning */, size)
+	storageType := blobs.NewFileStorageType() // the storage that receives new files also has the parts
+	part, err := blobs.Open(ctx, storageType, path, 0 /* from the beginning */, size)
 	if err == nil {
 		defer part.Close()
 		_, err = io.CopyN(dst, part, size)
 	}
+	// CopyN returns io.EOF itself if the stored part is too short.
 	switch {
 	case err == nil:
 		return nil
@@ -97,8 +99,8 @@ func localName(name string) string {
 		extension = ""
 	}
 	name = strings.TrimSuffix(name, extension)
-	name = strings.ToValidUTF8(name[:min(len(name), maxFileName)], "")
-	if strings.Trim(name, ".") == "" { // empty or only dots, such as ".."
+	name = strings.ToValidUTF8(name[:min(len(name), maxFileName)], "") // drops a character that the limit cuts in half
+	if strings.Trim(name, ".") == "" {                                 // empty or only dots, such as ".."
 		name = "export"
 	}
 	return name + extension
