@@ -39,7 +39,7 @@ func (g *membership) notifyDeadMembers() {
 	view := g.node.topology.Load().view
 	for _, m := range receivers {
 		b, err := json.Marshal(deadNotice{
-			DeadID: m.Name, From: view.self, ViewSize: len(view.Members), SmallestID: view.Members[0].ID,
+			DeadID: m.Name, From: view.self, ViewSize: len(view.Members), SmallestID: view.Members[0].ID, // sorted by id
 		})
 		if err != nil { // cannot happen: it has only strings and numbers
 			continue
@@ -82,12 +82,12 @@ func (v *View) winsAgainst(notice deadNotice) bool {
 //  2. While rejoining is true, gossip restarts. The view stays, so that named actors can still reach the others.
 //  3. When all nodes are admitted, joining ends as for a new node, and this node owns actors again.
 //
-// The OnLoss functions run twice. After step 2 they cover the messages lost so far, so that clients need not wait for
-// step 3. After step 3 they cover the messages lost in between.
+// The OnLoss functions run twice. They run after step 2, so that clients recover from lost messages without waiting for
+// step 3. They run again after step 3, because more messages may have been lost in between.
 func (g *membership) rejoin(ctx context.Context) {
 	n := g.node
 	n.counters.rejoins.Add(1)
-	n.activations.closed.Store(true) // refuse new activations first, because deliver may still use the old view
+	n.activations.closed.Store(true) // refuse new activations first, because arriving messages may still be routed by the old view
 	g.mu.Lock()
 	seeds := slices.Clone(n.cfg.Join)
 	for _, m := range g.delegate.aliveMembers() {
@@ -100,8 +100,8 @@ func (g *membership) rejoin(ctx context.Context) {
 
 	g.mu.Lock()
 	g.rejoining = true
-	// The other nodes are alive; only this node was cut off. Clear lastView, or updateView would declare them dead if the
-	// restarted gossip has not found them yet.
+	// The other nodes are alive; only this node was cut off. So forget which of them it declared dead. Also forget the
+	// members of the last view, or updateView would declare them dead if the restarted gossip has not found them yet.
 	wereDeclaredDead := g.declaredDead
 	g.declaredDead, g.lastView = map[string]bool{}, map[string]bool{}
 	g.mu.Unlock()
@@ -175,7 +175,7 @@ func (g *membership) contactLostMembers() {
 		addresses = append(addresses, g.node.cfg.Join...)
 	}
 	for address, at := range g.lastSeen {
-		if at != now { // no node in gossip has this address now
+		if at != now { // not updated above, so no node in gossip has this address
 			addresses = append(addresses, address)
 		}
 	}

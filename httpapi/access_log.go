@@ -12,7 +12,7 @@ type AccessLog string
 // Values of AccessLog.
 const (
 	LogFailures AccessLog = "failures" // requests with an error status, and slow requests
-	LogAll      AccessLog = "all"
+	LogAll      AccessLog = "all"      // all requests except successful health checks
 	LogNone     AccessLog = "off"
 )
 
@@ -30,8 +30,8 @@ func (x *exchange) logAccess() {
 		routeName = x.route.name
 	}
 	isProbe := routeName == "/healthz" || routeName == "/readyz" // load balancers send these every few seconds
-	logsSuccess := !isProbe && (isSlow || x.s.cfg.AccessLog == LogAll)
-	isWanted := hasFailed || logsSuccess
+	isWantedOnSuccess := !isProbe && (isSlow || x.s.cfg.AccessLog == LogAll)
+	isWanted := hasFailed || isWantedOnSuccess
 	if !isWanted || x.s.cfg.AccessLog == LogNone || !x.s.log.Enabled(x.r.Context(), slog.LevelInfo) {
 		return
 	}

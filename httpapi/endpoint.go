@@ -21,7 +21,7 @@ type handler func(x *exchange) error
 // clients rely on the order of the errors: first a malformed body, then an unknown route, then a missing token.
 func (s *Server) runHandler(x *exchange) (err error) {
 	x.route, x.params = s.router.find(x.r.Method, x.r.URL.EscapedPath())
-	if x.route == nil || !x.route.rawBody {
+	if x.route == nil || !x.route.rawBody { // rawBody: the handler reads the body itself
 		if x.body, err = readBody(x.w, x.r); err != nil {
 			return err
 		}
@@ -40,7 +40,7 @@ func (s *Server) runHandler(x *exchange) (err error) {
 	}
 	x.query = queryValues(x.r.URL)
 	switch { // for public routes, the caller stays the zero Caller
-	case x.route.acceptsLinks:
+	case x.route.acceptsLinks: // a signed link can replace the access token
 		x.caller, err = s.authenticateFile(x)
 	case !x.route.public:
 		x.caller, err = s.authenticate(x, s.accessTokens(x.r))
@@ -49,7 +49,7 @@ func (s *Server) runHandler(x *exchange) (err error) {
 		return err
 	}
 	x.caller.Address, x.caller.Agent = addressText(x.address), x.r.UserAgent()
-	limits, result := s.countCall(x.r.Context(), &x.operationCall)
+	limits, result := s.countCall(x.r.Context(), &x.operationCall) // counts a hit against the rate limits of the route
 	if err := result.errorIfRefused(limits); err != nil {
 		return err
 	}

@@ -66,7 +66,7 @@ func (s *Server) serveClient(x *exchange) error {
 // renderFront renders a template of front.html: "front" is the whole front page, and "about" the
 // description of the server in it.
 func (s *Server) renderFront(x *exchange, templateName string) ([]byte, error) {
-	info := s.instance(x.r.Context())
+	info := s.instance(x.r.Context()) // the name of the instance, and whether it still needs its setup
 	if info.Name == "" {
 		info.Name = "Rookery"
 	}
@@ -85,6 +85,7 @@ func isServerPath(path string) bool {
 	return slices.Contains(serverPaths, strings.ToLower(first))
 }
 
+// serverPaths are the first segments of the reserved paths. "rtc" is for setting up calls, and "reset" for resetting a password.
 var serverPaths = []string{"api", "api-docs", "socket.io", "ws", "rtc", "healthz", "readyz", "reset"}
 
 // serveWeb serves the web client: one of its files, or its HTML page if a browser opens any other path, such

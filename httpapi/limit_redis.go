@@ -15,7 +15,7 @@ const (
 	redisPrefix  = "rookery:limit:"
 )
 
-// hitScript counts a hit in Redis, as hitBuckets does in memory, but with the clock of Redis. A limit allows Max hits in
+// hitScript counts a hit in Redis, as memoryLimiter does in memory, but with the clock of Redis. A limit allows Max hits in
 // a window of the length Per. One more hit starts a block: all hits are refused for the time Per.
 //
 // The state of a key is a hash with the fields h (hits), e (end of the window) and b (blocked until) for each limit. The
@@ -81,6 +81,7 @@ func newRedisLimiter(client redis.UniversalClient, log *slog.Logger) *redisLimit
 	return &redisLimiter{client: client, local: newMemoryLimiter(), log: log, timeout: redisTimeout}
 }
 
+// hit counts a hit against each of the limits. Hits with the same key are counted together. now is in Unix milliseconds.
 func (l *redisLimiter) hit(ctx context.Context, key string, limits []Limit, now int64) hitResult {
 	if now >= l.pausedUntil.Load() {
 		r, err := l.hitRedis(ctx, key, limits)
@@ -110,7 +111,9 @@ func (l *redisLimiter) clear(ctx context.Context, key string) {
 // pause makes this node count in memory for redisPause. If several requests fail at the same time, only one
 // logs the failure.
 func (l *redisLimiter) pause(now int64, err error) {
-	if until := l.pausedUntil.Load(); until <= now && l.pausedUntil.CompareAndSwap(until, now+redisPause.Milliseconds()) {
+	until := l.pausedUntil.Load()
+	isPaused := now < until
+	if !isPaused && l.pausedUntil.CompareAndSwap(until, now+redisPause.Milliseconds()) {
 		l.log.Warn("Redis does not respond; until it does, each node counts rate limits on its own", "error", err)
 	}
 }

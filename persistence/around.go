@@ -37,9 +37,9 @@ func (db *DB) MessagesAround(ctx context.Context, in protocol.Place, id protocol
 	position := slices.IndexFunc(list, func(m message) bool { return m.seq == center })
 	newest, oldest := max(position-perSide, 0), min(position+perSide, len(list)-1) // indexes of the ends of the page
 
-	builder := protocol.Around{In: in} // Older and Newer are the cursors for the adjacent pages; 0: no such page
+	builder := protocol.Around{In: in} // builds the JSON text of the page
 	if oldest < len(list)-1 {
-		builder.Older = list[oldest].seq
+		builder.Older = list[oldest].seq // where the next older page continues; it stays 0 if there is no such page
 	}
 	if newest > 0 {
 		builder.Newer = list[newest].seq

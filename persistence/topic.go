@@ -9,8 +9,8 @@ import (
 // isOwnerOfInstance is an SQL condition: the user of the membership m is an instance owner.
 const isOwnerOfInstance = `m.user_id IN (SELECT id FROM app_user WHERE role = 'OWNER')`
 
-// selectTopics returns topicRows for the users $1. The numbers are protocol.TopicKinds: 2 community, 3 channel, 4 group
-// of direct messages, 5 alias group. Public channels are returned once per community, not once per user.
+// selectTopics returns topicRows for the users $1 (usersArg). The numbers are protocol.TopicKinds: 2 community, 3 channel,
+// 4 group of direct messages, 5 alias group. Public channels are returned once per community, not once per user.
 var selectTopics = query(`
 	WITH joined AS MATERIALIZED (
 		SELECT m.user_id, m.community_id, ` + memberMayRead(isOwnerOfInstance) + ` AS may_read
@@ -35,8 +35,8 @@ var selectTopics = query(`
 
 type topicRow struct {
 	Of      protocol.AnyID // the user whose topic it is; for a public channel: its community
-	Topic   protocol.Topic
-	MayRead bool // the topic is a community, and the user may read its public channels
+	Topic   protocol.Topic // read from two columns: kind and id
+	MayRead bool           // the topic is a community, and the user may read its public channels
 }
 
 // Topics lists the topics of the events that the sockets of a user may receive: the user, communities, channels that
@@ -48,7 +48,7 @@ func (db *DB) Topics(ctx context.Context, id protocol.UserID) ([]protocol.Topic,
 
 // readTopics reads the topics of several users with one query. db.topics uses it to combine concurrent calls of Topics.
 func (db *DB) readTopics(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]protocol.Topic, error) {
-	rowsOf := make(map[protocol.AnyID][]topicRow, len(users))
+	rowsOf := make(map[protocol.AnyID][]topicRow, len(users)) // by user; the rows of public channels by community
 	var row topicRow
 	err := db.forEachJoinedRow(ctx, selectTopics, []any{users}, fieldsOf(&row), func() {
 		rowsOf[row.Of] = append(rowsOf[row.Of], row)

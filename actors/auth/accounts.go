@@ -16,22 +16,22 @@ import (
 const (
 	// accountLifetime is how long a loaded account is used before it is loaded again.
 	accountLifetime = 10 * time.Second
-	// maxAccounts bounds each of the two maps in the cache (see type recent). An account takes about 300 bytes.
+	// maxAccounts limits the cache, which keeps up to twice this number (see type recent). An account takes about 300 bytes.
 	maxAccounts = 1 << 16
 	// revisionCounters is the number of counters in accounts.revisions. Users share counters, so invalidating one user
 	// also invalidates 1/4096 of all other users. That is harmless: their accounts are just loaded again.
 	revisionCounters = 4096
 )
 
-// checkAccount returns an error if the account refuses a correctly signed token. a is nil if the user was deleted.
-func checkAccount(a *persistence.AccountState, token protocol.AnyID, session protocol.SessionID) error {
+// checkAccount returns an error if the account refuses a correctly signed token. The account is nil if the user was deleted.
+func checkAccount(account *persistence.AccountState, tokenID protocol.AnyID, session protocol.SessionID) error {
 	switch {
-	case a == nil:
+	case account == nil:
 		return protocol.ErrUnauthorized
-	case a.Banned: // checked before revocations: a ban also revokes all tokens, and the client should learn of the ban
+	case account.Banned: // checked before revocations: a ban also revokes all tokens, and the client should learn of the ban
 		return ErrBanned
-	case slices.Contains(a.Revoked, token), slices.Contains(a.Revoked, protocol.AnyID(session)): // Revoked has both kinds of id
-		return ErrRevoked
+	case slices.Contains(account.Revoked, tokenID), slices.Contains(account.Revoked, protocol.AnyID(session)):
+		return ErrRevoked // the list has ids of both tokens and sessions
 	}
 	return nil
 }
@@ -84,7 +84,8 @@ func (a *accounts) startLoad(user protocol.UserID, revision uint32) <-chan singl
 	return a.loads.DoChan(key, func() (any, error) {
 		expires := a.now().Add(accountLifetime) // counted from before the load, because the account may change during it
 		loaded, err := a.load(user)
-		if wasInvalidated := a.revisionCounter(user).Load() != revision; err == nil && !wasInvalidated {
+		wasInvalidated := a.revisionCounter(user).Load() != revision
+		if err == nil && !wasInvalidated {
 			a.cache.add(user, cachedAccount{loaded, revision, expires})
 		}
 		return loaded, err

@@ -60,7 +60,7 @@ func Start(cfg Config) *Service {
 		s.goroutines.Go(func() { s.loop(s.wakeWorkers, s.step) })
 	}
 	cfg.DB.OnNotificationWork(s.Wake)                // called when there may be new events or reviews
-	cfg.Node.OnView(func(cluster.View) { s.Wake() }) // a node that left may have unfinished work
+	cfg.Node.OnView(func(cluster.View) { s.Wake() }) // on each change of the nodes: one that left may have unfinished work
 	return s
 }
 
@@ -99,7 +99,7 @@ func (s *Service) Stop() {
 // random delay keeps the nodes from polling at the same time. loop returns when Stop is called.
 func (s *Service) loop(wake <-chan struct{}, step func() (more bool)) {
 	for {
-		for s.running.Err() == nil && step() {
+		for s.running.Err() == nil && step() { // step does the work
 		}
 		idle := time.NewTimer(pollInterval + rand.N(pollInterval))
 		select {
@@ -160,8 +160,8 @@ func (s *Service) notifyUsers(ctx context.Context) bool {
 	return true
 }
 
-// handleResult wakes the sender if there are new notifications. If the message could notify only users with the level
-// "all", and the channel has no such user, it also tells the channel to skip the NoticeRow of such messages for a while.
+// handleResult wakes the sender if there are new notifications. Some messages notify only users with the level "all".
+// If the channel of such a message has none of these users, it is asked to store no NoticeRow for such messages for a while.
 func (s *Service) handleResult(r *persistence.NotifyStepResult) {
 	// n.Deleted means that the message, its author or its channel was deleted.
 	if n := &r.Notice; n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers && !n.Deleted {
@@ -173,7 +173,7 @@ func (s *Service) handleResult(r *persistence.NotifyStepResult) {
 }
 
 // onlineMembers returns which of the given members of a community are online, for the mention @here. If the community's
-// actor does not answer, it returns all members who were online within the onlineWindow.
+// actor does not answer, it returns all members of the community who were online within the onlineWindow.
 func (s *Service) onlineMembers(
 	ctx context.Context, community protocol.CommunityID, members []protocol.UserID,
 ) ([]protocol.UserID, error) {

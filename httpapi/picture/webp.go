@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 )
 
+// A WebP file has the container format RIFF: a header, followed by chunks. The chunk VP8X has flags that say which
+// optional chunks the file contains.
 const (
 	riffHeaderSize  = 12
 	riffChunkHeader = 8    // type and length of a chunk
@@ -35,7 +37,9 @@ func webpStart(r *Reader) error {
 // metadata becomes a chunk of the type JUNK, which decoders skip, with zeros as content.
 func webpChunk(r *Reader) error {
 	if r.riffRemaining < riffChunkHeader { // no room for another chunk
-		r.zeroed, r.riffRemaining, r.next = r.riffRemaining, 0, removeRest
+		r.zeroed = r.riffRemaining
+		r.riffRemaining = 0
+		r.next = removeRest // drops whatever follows the picture
 		return nil
 	}
 	b, err := r.in.Peek(riffChunkHeader)
@@ -48,7 +52,7 @@ func webpChunk(r *Reader) error {
 	switch {
 	case webpKeptChunks[kind]:
 		r.unchanged = size
-	case kind == "VP8X" && length > 0 && size > riffChunkHeader:
+	case kind == "VP8X" && length > 0 && size > riffChunkHeader: // the byte with the flags is inside the chunk and the picture
 		return r.webpFlags(size)
 	case kind == "EXIF" && !r.hasOrientation:
 		return r.webpEXIF(size)
@@ -74,9 +78,10 @@ func (r *Reader) webpFlags(size int64) error {
 // webpEXIF replaces the content of the chunk EXIF by EXIF with the orientation only. The chunk
 // stays even for an upright picture, because VP8X announces it.
 func (r *Reader) webpEXIF(size int64) error {
-	b, _ := r.in.Peek(int(min(size, bufferSize)))             // less if the picture is truncated
-	tiff := bytes.TrimPrefix(b[riffChunkHeader:], exifHeader) // some programs add this prefix, as in a JPEG
-	exif := orientationEXIF(max(upright, r.orientationToKeep(tiff)))
+	b, _ := r.in.Peek(int(min(size, bufferSize)))                // less if the picture is truncated
+	oldEXIF := bytes.TrimPrefix(b[riffChunkHeader:], exifHeader) // some programs add this prefix, as in a JPEG
+	orientation := max(upright, r.orientationToKeep(oldEXIF))    // upright (1) if there is none to keep (0)
+	exif := orientationEXIF(orientation)
 	r.hasOrientation = true // so that webpChunk removes further EXIF chunks
 	r.out = append(r.out, b[:riffChunkHeader]...)
 	if len(b)-riffChunkHeader >= len(exif) { // if the new EXIF does not fit, the content is only zeros

@@ -22,12 +22,12 @@ func (r *Recorder) findRunning(id protocol.AnyID) *recording {
 func (r *Recorder) buffer(id protocol.AnyID) (*replay.Buffer, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	b := r.recovered[id] // for a recording that an earlier process of this node made; otherwise nil
+	b := r.recovered[id] // nil unless an earlier process of this node made the recording
 	if rec := r.running[id]; rec != nil {
 		select {
 		case <-rec.started:
 			b = rec.buffer
-		default:
+		default: // still starting
 		}
 	}
 	if b == nil {
@@ -36,7 +36,8 @@ func (r *Recorder) buffer(id protocol.AnyID) (*replay.Buffer, error) {
 	return b, nil
 }
 
-// describe returns a recording's length and state. m.ForViewer: the user is about to select a part, so keep segments longer.
+// describe returns a recording's length and state. m.ForViewer is set if the user is about to select a part.
+// The buffer then keeps its present segments 50% longer than usual, so that the user has time to choose.
 func (r *Recorder) describe(m *protocol.AskRecording) (any, error) {
 	isRunning := r.findRunning(m.Session) != nil
 	b, err := r.buffer(m.Session)
@@ -63,7 +64,7 @@ func (r *Recorder) playlist(m *protocol.AskReplayList) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := b.Playlist(m.Prefix)
+	text, err := b.Playlist(m.Prefix) // the prefix goes before each file name in the playlist
 	if errors.Is(err, replay.ErrEmpty) {
 		return &protocol.ReplayList{}, nil
 	}
@@ -105,14 +106,14 @@ type download struct {
 	idleTimer *time.Timer
 }
 
-// openDownload opens a part of a recording. A repeated request gets the same download.
+// openDownload opens a part of the recording m.Session. m.ID names the download, so a repeated request gets the same one.
 func (r *Recorder) openDownload(m *protocol.OpenReplay) (any, error) {
 	r.downloadsMu.Lock()
 	defer r.downloadsMu.Unlock()
 	if d := r.downloads[m.User]; d != nil && d.id == m.ID {
 		return &protocol.OpenedReplay{Size: d.clip.Size}, nil
 	}
-	if err := checkCutLimits(r.downloads, m.User); err != nil { // limits the downloads per user and per node
+	if err := checkCutLimits(r.downloads, m.User); err != nil { // refuses a user's second download, or too many in total
 		return nil, err
 	}
 	clip, err := r.newClip(m.Session, m.Range)

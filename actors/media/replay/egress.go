@@ -97,13 +97,14 @@ func StopEgress(cfg *Config, id string) error {
 	defer cancel()
 	_, err := lksdk.NewEgressClient(cfg.URL, cfg.Key, cfg.Secret).StopEgress(ctx, &livekit.StopEgressRequest{EgressId: id})
 	e, isAPIError := errors.AsType[twirp.Error](err)
-	if err == nil || isAPIError && (e.Code() == twirp.NotFound || e.Code() == twirp.FailedPrecondition) {
+	hasEnded := isAPIError && e.Code() == twirp.FailedPrecondition
+	if err == nil || hasEnded || isNotFound(err) {
 		return nil
 	}
 	return fmt.Errorf("stop LiveKit Egress: %w", err)
 }
 
-// Release stops the import, so that another process can resume it, and sends no event. ended is false: the recording goes on.
+// Release stops the import without an event. It returns false: LiveKit Egress keeps recording, for another process to import.
 func (e *Egress) Release() (ended bool) {
 	e.finish(errDetached)
 	<-e.finished
@@ -117,7 +118,7 @@ func (e *Egress) run() {
 	defer tick.Stop()
 	for {
 		select {
-		case <-e.ending.Done():
+		case <-e.ending.Done(): // e.finish was called
 			return // without the last segments: the caller deletes a recording that has ended
 		case <-tick.C:
 			e.checkStatus()
@@ -233,7 +234,7 @@ func egressRequest(cfg *Config, src Source, video *livekit.TrackInfo) *livekit.T
 		}},
 		SegmentOutputs: []*livekit.SegmentedFileOutput{{
 			Protocol: livekit.SegmentedFileProtocol_HLS_PROTOCOL,
-			// The playlist names need no directory: LiveKit Egress writes the playlists next to the segments.
+			// LiveKit Egress fills in {time}. It writes both playlists next to the segments, so their names need no directory.
 			FilenamePrefix: path.Join(cfg.EgressDir, "{time}-segment"), PlaylistName: listName, LivePlaylistName: liveListName,
 			SegmentDuration: uint32(cmp.Or(cfg.SegmentLength, DefaultSegment) / time.Second), DisableManifest: true,
 		}},

@@ -19,7 +19,7 @@ var ErrTransport = errors.New("unusable MPEG-TS")
 const (
 	aacPacketSamples  = mpeg4audio.SamplesPerAccessUnit                    // per channel
 	aacPacketDuration = aacPacketSamples * fmp4.VideoRate / fmp4.AudioRate // in VideoRate
-	// maxFrameGap is the largest gap between the frames of two segments. After a larger one, the clock has restarted.
+	// maxFrameGap is the largest gap between the frames of two segments: one second. A larger gap means a restarted clock.
 	maxFrameGap = fmp4.VideoRate
 )
 
@@ -32,9 +32,9 @@ type transportSegment struct {
 	aac        []byte // the AAC decoder configuration; nil: there is no audio track
 }
 
-// transportConverter converts successive MPEG-TS segments to segments of a Buffer. A segmenter calculates the positions.
+// transportConverter converts successive MPEG-TS segments to segments of a Buffer.
 type transportConverter struct {
-	segmenter *segmenter
+	segmenter *segmenter         // builds a segment from frames and audio packets, and calculates their positions
 	converted []pendingSegment   // what the segmenter has emitted during the current call of convert
 	clock     mpegts.TimeDecoder // extends the times of MPEG-TS, which wrap around
 	lastFrame int64              // time of the last frame of the previous segment, in VideoRate
@@ -60,9 +60,9 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 	}
 	s := c.segmenter
 	gap := content.start - c.lastFrame
-	clockRestarted := s.end > 0 && (gap <= 0 || gap > maxFrameGap)
+	clockRestarted := s.end > 0 && (gap <= 0 || gap > maxFrameGap) // s.end is 0 before the first segment
 	if c.afterGap || clockRestarted {
-		s.afterPause, s.audio.packets = true, nil // packets that still wait are from before the gap
+		s.afterPause, s.audio.packets = true, nil // drop the queued audio, which is from before the gap
 	}
 	for _, p := range content.audio {
 		s.audio.add(uint32(p.time), p.data, began)
@@ -84,7 +84,7 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 		c.aac = content.aac
 	}
 	segment := &converted[0]
-	segment.aac = c.aac // also if this segment has no audio: a change would need a new initialisation segment
+	segment.aac = c.aac // set even without audio: dropping the configuration would need a new initialisation segment
 	c.lastFrame, c.afterGap = content.end, false
 	return segment, nil
 }
@@ -101,7 +101,7 @@ func (c *transportConverter) demux(input io.Reader) (*transportSegment, error) {
 			return nil, err
 		}
 	}
-	for max(len(content.video), len(content.audio)) <= maxSamples {
+	for max(len(content.video), len(content.audio)) <= maxSamples { // a valid segment reaches io.EOF before this limit
 		switch err := reader.Read(); {
 		case errors.Is(err, io.EOF):
 			return content, nil
@@ -138,7 +138,7 @@ func (c *transportConverter) collectTrack(reader *mpegts.Reader, track *mpegts.T
 		})
 	case *mpegts.CodecMPEG4Audio:
 		isSupported := codec.SampleRate == fmp4.AudioRate && (codec.ChannelCount == 1 || codec.ChannelCount == 2)
-		if !isSupported || content.aac != nil {
+		if !isSupported || content.aac != nil { // a second audio track is refused too
 			return fmt.Errorf("%w: audio of %d Hz with %d channels", ErrTransport, codec.SampleRate, codec.ChannelCount)
 		}
 		aac, err := codec.Marshal()
@@ -149,8 +149,8 @@ func (c *transportConverter) collectTrack(reader *mpegts.Reader, track *mpegts.T
 		reader.OnDataMPEG4Audio(track, func(pts int64, frames [][]byte) error {
 			start := c.clock.Decode(pts)
 			for i, data := range frames {
-				at := (start + int64(i)*aacPacketDuration) * fmp4.AudioRate / fmp4.VideoRate
-				content.audio = append(content.audio, audioPacket{at, bytes.Clone(data)})
+				ticks := start + int64(i)*aacPacketDuration // in VideoRate; an audioPacket needs its time in AudioRate
+				content.audio = append(content.audio, audioPacket{ticks * fmp4.AudioRate / fmp4.VideoRate, bytes.Clone(data)})
 			}
 			return nil
 		})

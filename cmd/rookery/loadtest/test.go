@@ -35,7 +35,7 @@ type Config struct {
 	Owner      string // name of an owner of the instance
 	Password   string
 	MaxUsers   int
-	MaxLatency time.Duration // limit for the 99th percentile of each kind of latency
+	MaxLatency time.Duration // limit for the 99th percentile of the time to deliver a message, to store it and to load a page
 	Interval   time.Duration // average time between two messages of a user
 	Out        io.Writer     // for the progress and the result
 }
@@ -77,7 +77,7 @@ type test struct {
 // Run runs a load test, which stops early if ctx ends. Run always deletes what it has created on the server.
 func Run(ctx context.Context, cfg Config) (err error) {
 	t := &test{cfg: cfg, begin: time.Now()}
-	noteLimits := sync.OnceFunc(func() {
+	onRateLimited := sync.OnceFunc(func() { // runs when a rate limit first refuses a request
 		t.print("The rate limits of the server slow the test down. For its time, start the server with --rate-limits off.")
 	})
 	// The users share connections for their requests. With the default pool size, most requests would open a new one.
@@ -85,7 +85,7 @@ func Run(ctx context.Context, cfg Config) (err error) {
 		Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: maxIdleConns, ForceAttemptHTTP2: true,
 	}}
 	defer client.CloseIdleConnections()
-	owner, err := logInOwner(ctx, load.API{Base: cfg.URL, Password: cfg.Password, HTTP: client}, cfg.Owner, noteLimits)
+	owner, err := logInOwner(ctx, load.API{Base: cfg.URL, Password: cfg.Password, HTTP: client}, cfg.Owner, onRateLimited)
 	if err != nil {
 		return err
 	}
@@ -205,7 +205,7 @@ func (t *test) measure(ctx context.Context, users int) (result, error) {
 	if err := pause(ctx, max(minMeasureTime, 2*t.cfg.Interval)); err != nil {
 		return result{}, err
 	}
-	r := t.latencies.take(users)
+	r := t.latencies.take(users) // the latencies since the previous take; users is only copied into r
 	t.print("%8d %12s %12s %12s", users, milliseconds(r.waits[arrival]), milliseconds(r.waits[storage]),
 		milliseconds(r.waits[history]))
 	return r, nil

@@ -31,6 +31,7 @@ func newRegistry(read func() Stats) *prometheus.Registry {
 func RequireToken(token string, next http.Handler) http.HandlerFunc {
 	want := sha256.Sum256([]byte(token))
 	return func(w http.ResponseWriter, r *http.Request) {
+		// A token without the prefix is accepted too.
 		given, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
 		hash := sha256.Sum256([]byte(given)) // hashes have a fixed length, so timing does not reveal the token's length
 		if subtle.ConstantTimeCompare(hash[:], want[:]) != 1 {

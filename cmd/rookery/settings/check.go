@@ -38,7 +38,7 @@ func (s *Set) Check() error {
 
 // checkVariables returns an error for an unknown ROOKERY_ variable, or for a secret that is set as both X and X_FILE.
 func (s *Set) checkVariables() error {
-	known := append(s.names(func(item *setting) string { return item.variable }), configVariable)
+	known := append(s.names(func(item *setting) string { return item.variable }), configVariable) // the variable of --config
 	for _, item := range s.all {
 		if item.isSecret {
 			known = append(known, item.variable+fileSuffix)
@@ -49,8 +49,8 @@ func (s *Set) checkVariables() error {
 	}
 	for _, entry := range os.Environ() {
 		name, _, _ := strings.Cut(entry, "=")
-		if !strings.HasPrefix(name, prefix) || strings.HasPrefix(name, testPrefix) || slices.Contains(known, name) ||
-			kubernetesVariable.MatchString(name) {
+		isForServer := strings.HasPrefix(name, prefix) && !strings.HasPrefix(name, testPrefix)
+		if !isForServer || slices.Contains(known, name) || kubernetesVariable.MatchString(name) {
 			continue
 		}
 		return fmt.Errorf("there is no variable %s%s", name, didYouMean(name, known))

@@ -25,13 +25,13 @@ const waitTimeout = 2 * time.Minute
 // Server is a running server with the web client.
 type Server struct {
 	URL  string
-	Data string // directory
+	Data string // the server's data directory
 
-	database string // URL
+	database string // URL of its Postgres database
 	binary   string
 	args     []string
 	cmd      *exec.Cmd
-	browser  func() context.Context // returns the shared browser in which NewVisitor opens windows
+	browser  func() context.Context // returns the shared browser in which each Person gets a window
 }
 
 // buildDir is the directory into which the server under test is built. Run removes it.
@@ -64,11 +64,11 @@ func Start(t testing.TB, args ...string) *Server {
 	return start(t, pgtest.URL(t), args)
 }
 
-// StartWithCalls starts a server with a media server. The browsers of its visitors can send sound and video.
+// StartWithCalls starts a server with a media server. Each Person of this server can send sound and video.
 func StartWithCalls(t testing.TB) *Server {
 	t.Helper()
 	s := Start(t, "--voice", "on", "--media-address", "127.0.0.1")
-	s.browser = fullBrowser
+	s.browser = fullBrowser // calls need the full Chromium; other tests use its lighter headless shell
 	return s
 }
 
@@ -97,7 +97,7 @@ func start(t testing.TB, database string, args []string) *Server {
 	}
 	s := &Server{URL: "http://" + addr, Data: t.TempDir(), database: database, binary: path, browser: headlessShell}
 	s.args = append([]string{
-		"serve", "--listen", addr, "--data", s.Data, "--database-url", pgtest.FewConnections(s.database),
+		"serve", "--listen", addr, "--data", s.Data, "--database-url", pgtest.FewConnections(s.database), // a small pool
 		"--rate-limits", "off", "--voice", "off",
 	}, args...)
 	s.Launch(t)

@@ -97,10 +97,10 @@ func (d *Depacketizer) Push(timestamp uint32, payload []byte) (done *Frame, lost
 		d.markDamaged()
 		return done, lost
 	}
-	var nals h264.AVCC
-	complete, err := d.packet.Unmarshal(payload)
-	if err == nil && len(complete) > 0 { // complete is empty while the rest of a fragmented NAL unit is still to come
-		err = nals.Unmarshal(complete)
+	var nals h264.AVCC // a list of NAL units; its Unmarshal splits the bytes by their length prefixes
+	nalBytes, err := d.packet.Unmarshal(payload)
+	if err == nil && len(nalBytes) > 0 { // nalBytes is empty while the rest of a fragmented NAL unit is still to come
+		err = nals.Unmarshal(nalBytes)
 	}
 	if err != nil {
 		d.markDamaged()
@@ -127,7 +127,7 @@ func (d *Depacketizer) Flush() (done *Frame, lost bool) {
 		return nil, false
 	case damaged:
 		return nil, true
-	case len(frame.Data) == 0 && len(frame.SPS) == 0:
+	case len(frame.Data) == 0 && len(frame.SPS) == 0: // no picture and no SPS, for example only filler
 		return nil, false
 	}
 	return &frame, false

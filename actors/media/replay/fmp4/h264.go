@@ -62,7 +62,7 @@ func (p *Parameters) description() []byte {
 		SampleEntry: mp4.SampleEntry{AnyTypeBox: mp4.AnyTypeBox{Type: mp4.BoxTypeAvc1()}, DataReferenceIndex: 1},
 		Width:       uint16(p.Width), Height: uint16(p.Height),
 		Horizresolution: 0x480000, Vertresolution: 0x480000, // 72 dpi
-		FrameCount: 1, Depth: 0x18, PreDefined3: -1,
+		FrameCount: 1, Depth: 0x18, PreDefined3: -1, // standard values: one frame per sample, color without alpha
 	}, box(&mp4.AVCDecoderConfiguration{
 		AnyTypeBox:           mp4.AnyTypeBox{Type: mp4.BoxTypeAvcC()},
 		ConfigurationVersion: 1, Profile: sps[1], ProfileCompatibility: sps[2], Level: sps[3],

@@ -31,9 +31,9 @@ func (r *placeReader) newContent(m *message, mentions []mentioned) *content {
 // addAll adds everything that a message shows. It returns false if there is nothing.
 func (c *content) addAll(m *message) bool {
 	c.addHeading(m)
-	c.summary = c.addMarkdown(noticeTexts[m.Type] + m.Content)
+	c.summary = c.addMarkdown(noticeTexts[m.Type] + m.Content) // noticeTexts has texts for notices that come without one
 	c.addFiles(m.Attachments)
-	c.addEmbeds(m.Embeds, m.Content)
+	c.addEmbeds(m.Embeds, m.Content) // leaves out the previews of links in m.Content
 	c.addStickers(m.Stickers)
 	if f := m.ForwardedMessage; f != nil {
 		forwarded := c.addForwarded(f, m.Reference)
@@ -54,7 +54,8 @@ func (c *content) addAll(m *message) bool {
 func (c *content) addHeading(m *message) {
 	p := c.reader.place
 	beginsThread := p.parent != "" && m.ID == p.channel.ID // a thread has the id of its first message
-	if beginsThread && c.reader.places[p.parent] == nil {  // a parent without an export of its own counts as a forum
+	// A thread whose parent channel has no export counts as a forum post.
+	if beginsThread && c.reader.places[p.parent] == nil {
 		c.text.AddText(threadTitle(p) + "\n")
 	}
 	if i := m.Interaction; i != nil && i.Name != "" { // a bot answers the command of a user
@@ -88,13 +89,15 @@ func (c *content) plain(markdown string) string {
 // addFile adds an attachment. name is what users see, and reference is the path or URL that the export gives. If the
 // file was not downloaded, it is added without content.
 func (c *content) addFile(id, name, reference string) {
-	found, leavesFolder := c.reader.findMedia(folderOf(c.reader.file), reference)
+	filePath, leavesFolder := c.reader.findMedia(folderOf(c.reader.file), reference) // filePath is "" if not found
 	if leavesFolder {
 		c.reader.out.LeaveOut(c.reader.locationOf(c.id), importer.KindFile, "its path leads out of the folder")
 		return
 	}
-	f := importer.File{Name: cmp.Or(shorten(name, maxText), "file"), Path: found}
-	if isID(id) && !slices.ContainsFunc(c.files, func(other importer.File) bool { return other.Key == importer.Key(id) }) {
+	f := importer.File{Name: cmp.Or(shorten(name, maxText), "file"), Path: filePath}
+	// The key identifies the file. If there is no key, the core uses the position of the file in the message.
+	hasSameKey := func(other importer.File) bool { return other.Key == importer.Key(id) }
+	if isID(id) && !slices.ContainsFunc(c.files, hasSameKey) {
 		f.Key = importer.Key(id) // only once: another file with the same key would replace this one
 	}
 	c.files = append(c.files, f)
@@ -103,9 +106,9 @@ func (c *content) addFile(id, name, reference string) {
 // addPicture adds a picture of an embed or a sticker if it was downloaded. index is that of the embed or sticker.
 func (c *content) addPicture(of importer.PictureOf, index int, name, reference string) {
 	// If the picture is missing, clients show its link, or the name of the sticker.
-	found, _ := c.reader.findMedia(folderOf(c.reader.file), reference)
-	if found != "" {
-		file := importer.File{Name: shorten(name, maxText) + path.Ext(found), Path: found}
+	filePath, _ := c.reader.findMedia(folderOf(c.reader.file), reference)
+	if filePath != "" {
+		file := importer.File{Name: shorten(name, maxText) + path.Ext(filePath), Path: filePath}
 		c.pictures = append(c.pictures, importer.Picture{File: file, Of: of, Index: index})
 	}
 }
@@ -151,5 +154,5 @@ func (m *recentMessages) add(id, author, text string) {
 		m.ids[m.next] = id
 		m.next = (m.next + 1) % maxRecent
 	}
-	m.quotes[id] = quotable{author, strings.Clone(shorten(text, maxQuotable))}
+	m.quotes[id] = quotable{author, strings.Clone(shorten(text, maxQuotable))} // a copy, so that the full text can be freed
 }
