@@ -93,7 +93,7 @@ func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protoc
 	b := &pgx.Batch{}
 	queueFirst(b, &r.Community, scanStruct[protocol.Community], selectCommunity, id)
 	queueList(b, &r.Members, scanStruct[MemberGroup], selectMemberGroups, id)
-	queueRow(b, &r.Order, selectMemberOrder, id, onlineIfSeenAfter(now))
+	queueRow(b, &r.Order, selectMemberOrder, id, onlineIfSeenAfter(now)) // also lists who was online recently
 	queueList(b, &r.Channels, scanStruct[protocol.Channel], selectChannels, id)
 	queueList(b, &r.PrivateChannels, scanStruct[PrivateChannel], selectPrivateChannels, id)
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRoles, id)
@@ -183,7 +183,7 @@ func checkPicture(ctx context.Context, tx pgx.Tx, file *protocol.FileID, user pr
 	if file == nil {
 		return nil
 	}
-	if _, err := tx.Exec(ctx, lockAccount, user); err != nil {
+	if _, err := tx.Exec(ctx, lockAccount, user); err != nil { // lock the user before the file, to avoid deadlocks
 		return err
 	}
 	return execOr(ctx, tx, protocol.ErrFileNotFound, lockPicture, *file, user, purpose, community)
@@ -196,7 +196,7 @@ func (db *DB) DeleteCommunity(ctx context.Context, owner Owner, c protocol.Commu
 	b := &pgx.Batch{}
 	b.Queue(markCommunityDeleted, c.ID, now)
 	b.Queue(markChannelsDeleted, c.ID, now)
-	b.Queue(removeFromInvites, c.ID)
+	b.Queue(removeFromInvites, c.ID) // invites to the instance no longer add users to this community
 	b.Queue(markUnusedPicturesDeleted, []*protocol.FileID{c.Avatar, c.Banner}, now)
 	queueList(b, &aliases, pgx.RowTo[protocol.AliasGroupID], selectAliasGroupIDs, c.ID)
 	err = db.fencedBatch(ctx, owner, "delete community", b)

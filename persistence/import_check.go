@@ -11,8 +11,8 @@ import (
 )
 
 var (
-	// selectImportReferences returns those of the IDs $1 that exist, as importReferences. Nobody can delete these rows
-	// until the transaction has stored the messages that refer to them. The export may be forged, so an import may write
+	// selectImportReferences returns the kind and ID of each existing row among the IDs $1. It locks these rows, so that
+	// nobody deletes them before the messages are stored. The export may be forged, so an import may write
 	// only into imported groups, and only in the name of imported users.
 	selectImportReferences = query(`
 		WITH users AS (SELECT id FROM app_user WHERE id = ANY ($1) ORDER BY id FOR KEY SHARE),
@@ -52,7 +52,7 @@ func readReferences(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) (
 	var ids []protocol.AnyID
 	var parents []protocol.MessageID
 	for _, m := range messages {
-		ids = appendID(appendID(appendID(ids, m.AuthorID), m.PinnedBy), m.DeletedBy)
+		ids = appendID(appendID(appendID(ids, m.AuthorID), m.PinnedBy), m.DeletedBy) // appends those that are not nil
 		ids = appendID(appendID(ids, m.ChannelID), m.DirectMessageGroupID)
 		for _, s := range m.Spans {
 			ids = appendID(appendID(ids, s.UserID), s.AliasID)
@@ -86,7 +86,7 @@ func appendID[T any](list []protocol.AnyID, id *protocol.ID[T]) []protocol.AnyID
 // check sets the outcome of a message: ImportAdded or ImportRefused. It clears references to rows that do not exist.
 func (b *messageBatch) check(m *ImportMessage) {
 	switch {
-	case (m.ChannelID == nil) == (m.DirectMessageGroupID == nil):
+	case (m.ChannelID == nil) == (m.DirectMessageGroupID == nil): // both or neither
 		m.refuse("it is not in exactly one channel or direct conversation")
 		return
 	case m.ChannelID != nil && !b.existing[importReference{"channel", protocol.AnyID(*m.ChannelID)}]:
@@ -129,6 +129,7 @@ func (b *messageBatch) setParent(m *ImportMessage, place protocol.AnyID) {
 	}
 }
 
+// clearUnknown sets the field *id of m to nil if no row of this kind has that ID, and records the change for the report.
 func clearUnknown[T any](b *messageBatch, m *ImportMessage, kind string, id **protocol.ID[T], change string) {
 	if *id != nil && !b.existing[importReference{kind, protocol.AnyID(**id)}] {
 		*id = nil

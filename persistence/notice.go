@@ -86,7 +86,7 @@ var (
 			RETURNING id, user_id
 		) ` + storeNoLongerUnread(`taken`))
 
-	// postponeNotice does nothing if another node has locked the notice to try again.
+	// postponeNotice delays a notice by a minute. It does nothing if another node is already retrying the notice.
 	postponeNotice = query(`UPDATE notice SET queued_at = $2::timestamptz + interval '1 minute' WHERE message_id = (
 		SELECT message_id FROM notice WHERE message_id = $1 FOR UPDATE SKIP LOCKED)`)
 
@@ -112,10 +112,10 @@ func rowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1)
 //	$11 whether users with the level "all" are notified
 //	$12 last user of the previous batch   $13 size of a batch   $14 now   $15 seq of the message
 //
-// "decided" has the type of each user's notification, or NULL for none. The function notificationType in the tests of
-// package notice has the same rules in Go. If the user has read the message already, "added" marks the notification as
-// read. For replies this is not known, because read receipts do not cover threads. After the last batch, "finished"
-// deletes the notice. Otherwise "continued" moves it to the end of the queue, so that other messages have their turn.
+// The WITH query "decided" finds the type of each user's notification, or NULL for none (in Go: notificationType in the
+// tests of package notice). "added" inserts the notifications, marked as read if the user has read the message already.
+// For replies this is not known, because read receipts do not cover threads. After the last batch, "finished" deletes
+// the notice. Otherwise "continued" moves it to the end of the queue, so that other messages have their turn.
 //
 // The result has a row for each new unread notification: its ID, user and type, whether the user has push
 // subscriptions, and whether there may be more users. Without such a notification, the result is one row without an ID.
@@ -247,7 +247,7 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindO
 			return err
 		}
 		if err := storeNewNotificationEvent(ctx, tx, &r); err != nil || enqueue == nil || len(toPush) == 0 {
-			return err
+			return err // nil if the event was stored and there is nothing to push
 		}
 		return pushNotifications(ctx, tx, toPush, enqueue)
 	})

@@ -96,9 +96,9 @@ func (db *DB) fillCommunities(
 		index[c.ID] = i
 		s.Communities = append(s.Communities, protocol.StartCommunity{Community: c, Channels: []protocol.StartChannel{}})
 	}
-	tooMany := len(channels) > protocol.MaxStartChannels
+	tooMany := len(channels) > protocol.MaxStartChannels // FirstScreen reads one channel more than the limit to detect this
 	if tooMany {
-		last := channels[len(channels)-1].CommunityID // its list may be incomplete, so drop all its channels
+		last := channels[len(channels)-1].CommunityID // the limit may have cut this community's list, so drop all its channels
 		channels = channels[:slices.IndexFunc(channels, func(c protocol.StartChannel) bool { return c.CommunityID == last })]
 	}
 	unreadOf := make(map[protocol.ChannelID]protocol.Unread, len(unread))
@@ -118,7 +118,7 @@ func (db *DB) fillCommunities(
 	if !tooMany {
 		return nil
 	}
-	sums, err := db.sumByCommunity(ctx, unread)
+	sums, err := db.sumByCommunity(ctx, unread) // after an error the loop is harmless: the caller discards s
 	for i := range s.Communities {
 		if c := &s.Communities[i]; len(c.Channels) == 0 {
 			c.Channels, c.Unread, c.Mentions = nil, sums[c.ID].Unread, sums[c.ID].Mentions

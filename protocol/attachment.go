@@ -11,8 +11,8 @@ type AddAttachment struct {
 	FileID *FileID   `json:"fileId" rule:"optional,uuid"`
 }
 
-// AttachmentAdd executes AddAttachment. Only the author of the message may call it. The channel checks this, so the
-// operation itself only needs the permission to read.
+// AttachmentAdd is the operation for the request AddAttachment. Only the author of the message may call it. The actor of
+// the channel or group checks this, so the operation itself only needs the permission to read.
 var AttachmentAdd = Define[AddAttachment, Message](Operation{
 	Name: "attachment.add", Method: "POST", Path: "/api/messages/{id}/attachments",
 	Home: KindChannel, Key: "id", Locate: LocateMessage, Permission: ActionReadMessage,

@@ -106,8 +106,8 @@ type SendMessage struct {
 	DirectMessageGroupID *GroupID    `json:"directMessageGroupId" rule:"optional,uuid"`
 	Spans                []SpanInput `json:"spans" rule:"arrayMin=1|At least one span is required,array,spans"`
 	Attachments          []FileID    `json:"attachments" rule:"arrayMax=10,array,eachUUID"`
-	// PendingAttachments is the number of files that the client will add later with AddAttachment. The message keeps at
-	// most MaxAttachments files.
+	// PendingAttachments is the number of files that the client will add later with AddAttachment. The number may exceed
+	// MaxAttachments, but AddAttachment fails once the message has MaxAttachments files.
 	PendingAttachments *int `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"`
 	// Nonce is chosen by the client. A retry with the same nonce stores nothing and returns the first message.
 	Nonce string `json:"nonce" rule:"optional,atMost=64,string"`
@@ -142,7 +142,7 @@ type PageGrant struct {
 	Limit    int             `json:"limit"`
 	Newer    bool            `json:"newer"`
 	Cursor   int64           `json:"cursor"` // the page has messages before this seq, or after it if Newer is set; 0: the first page
-	CursorID MessageID       `json:"after"`  // if set, the page begins next to this message, and Cursor is ignored
+	CursorID MessageID       `json:"after"`  // if set, the position of this message is used instead of Cursor
 }
 
 // MessageNotInMemory is the owner's answer if it does not have the requested message in memory. The edge then reads the
@@ -198,7 +198,7 @@ type ReactedMessage struct {
 	Reactions            []Reaction `json:"reactions"`
 }
 
-// Operations on messages and reactions.
+// Operations on messages and reactions. Socket.IO events with the same EventGroup share a rate limit.
 var (
 	MessageSend = Define[SendMessage, Message](Operation{
 		Name: "message.send", Method: "POST", Path: "/api/messages", Event: "sendMessage", EventGroup: MessageEvents,

@@ -53,7 +53,8 @@ func (r *recent[K, V]) endPeriod() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.older, r.newer = r.newer, nil
-	if r.timerRuns = r.older != nil; r.timerRuns {
+	r.timerRuns = r.older != nil
+	if r.timerRuns {
 		time.AfterFunc(r.lifetime, r.endPeriod)
 	}
 }

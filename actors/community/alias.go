@@ -13,8 +13,8 @@ import (
 
 var errNotInCommunity = protocol.BadRequest("User is not a member of this community")
 
-// Only Postgres stores alias groups. If a request has several faults, clients expect "unknown group" or "name taken"
-// rather than "not a member". So handlers pass the latter error to the transaction, which returns it if the rest is valid.
+// Only Postgres stores alias groups, so only a transaction can find the errors "unknown group" and "name taken". Clients expect
+// these to win over "not a member". So handlers pass that error to the transaction, which returns it if it finds neither.
 
 func (s *State) nonMembersError(users []protocol.UserID) error {
 	var ids []string

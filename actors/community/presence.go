@@ -24,14 +24,14 @@ const (
 func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (turn.Outcome, error) {
 	if !s.roster.has(report.User) {
 		out := turn.Outcome{Reply: s.countOnline()}
-		if report.Online { // the actor does not know yet that the user has left or the community was deleted
+		if report.Online { // the user's actor does not know yet that the user has left or the community was deleted
 			out.Messages = []turn.Message{toUser(report.User, &protocol.NotMember{Community: s.id})}
 		}
 		return out, nil
 	}
 	reportedAt, wasOnline := s.online[report.User]
-	// When the actor loads, it only estimates s.online from Postgres, and clients may show something else. So the first
-	// report of each member counts as a change, even if it agrees with s.online.
+	// When the community loads, it estimates s.online from Postgres. The estimate may differ from what clients show. So the
+	// first report of each member counts as a change. Offline members have no entry, so any early report may be their first.
 	var changed bool
 	if report.Online {
 		s.online[report.User] = t.Now
@@ -39,8 +39,8 @@ func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (tu
 		changed = !wasOnline || isFirstReport
 	} else {
 		delete(s.online, report.User)
-		mayBeFirstReport := t.Now-s.loadedAt < milliseconds(presenceStaleAfter) // offline members have no entry to check
-		changed = wasOnline || mayBeFirstReport
+		isEarlyReport := t.Now-s.loadedAt < milliseconds(presenceStaleAfter)
+		changed = wasOnline || isEarlyReport
 	}
 	answer := s.countOnline()
 	answer.Changed = changed
@@ -51,7 +51,7 @@ func (s *State) answerOnlineCount(turn.Turn, *protocol.AskOnlineCount) (turn.Out
 	return turn.Outcome{Reply: s.countOnline()}, nil
 }
 
-// answerOnlineMembers replies with the online users among the given ones, or with all online members if none are given.
+// answerOnlineMembers replies with those of m.Users who are online. If m.Users is nil, it replies with all online members.
 func (s *State) answerOnlineMembers(_ turn.Turn, m *protocol.AskOnlineMembers) (turn.Outcome, error) {
 	reply := &protocol.OnlineMembers{}
 	for _, u := range m.Users {

@@ -5,6 +5,7 @@ import "sync"
 // heartbeatGroups is the number of groups of connections. Server.runHeartbeats refreshes one group at a time.
 const heartbeatGroups = 30
 
+// connSet holds all connections of a Server.
 type connSet struct {
 	mu        sync.Mutex
 	isParked  map[*conn]bool // has a key for every connection, open (false) or parked (true)

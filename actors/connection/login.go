@@ -24,11 +24,11 @@ type loginAttempt struct {
 	// Set while the login runs.
 	err             error
 	suspicious      bool // the token is invalid, and this instance never issued it
-	registered      bool // the user actor and the relay may know the connection, also if err is set
+	registered      bool // register was called; even if it failed, the user actor and the relay may know the connection
 	caller          *protocol.Caller
-	accountRevision uint32              // of the caller's account
-	connected       *protocol.Connected // profile and rooms of the user
-	sessionKey      protocol.SessionKey
+	accountRevision uint32                 // of the caller's account
+	connected       *protocol.Connected    // profile and rooms of the user
+	sessionKey      protocol.SessionKey    // identifies the new or resumed session
 	resumed         *protocol.SessionTaken // the session that the login resumes; nil: a new one
 	greeting        []byte
 }
@@ -38,7 +38,7 @@ var errTooManyConnections = protocol.Unavailable("Too many connections")
 // logIn starts a login. toResume is the session that the client wants to resume, or nil for a new one.
 func (c *conn) logIn(token string, toResume *resumeRequest) {
 	c.state = stateLoggingIn
-	c.goroutines++
+	c.goroutines++ // keeps the actor running until onLoginDone
 	ctx, cancel := context.WithCancel(c.server.ctx)
 	c.handshake.cancelLogin, c.handshake.toResume = cancel, toResume
 	c.handshake.timer.Reset(c.server.cfg.Limits.ConnectTimeout) // limits the whole login, with the wait for other logins
@@ -111,9 +111,9 @@ func (l *loginAttempt) authenticate(ctx context.Context) error {
 	return nil
 }
 
-func (l *loginAttempt) register(ctx context.Context) error {
+// register announces the connection to the user actor, and subscribes the socket to the user's rooms.
+func (l *loginAttempt) register(ctx context.Context) (err error) {
 	nodeID := l.server.cfg.Node.ID()
-	var err error
 	connect := l.server.connectMessage(l.caller, false /* not idle */)
 	if l.connected, err = l.server.joinRooms(ctx, l.socket, l.conn.pid, l.caller, connect); err != nil {
 		return err
@@ -145,9 +145,9 @@ func (c *conn) onLoginDone(l *loginAttempt) {
 	}
 	switch {
 	case l.err == nil && l.resumed != nil && c.socketClosed && !c.sessionEnded:
-		// The socket broke while the session was moving to this connection, so the session is parked here.
+		// The login has resumed a session, but the socket broke during the login. Park the session so it can be resumed again.
 		c.startSession(l)
-		c.onGreetingSent()    // starts the requests that arrived during the login; after parking it would drop them
+		c.onGreetingSent()    // starts the requests that arrived during the login; a parked connection would drop them
 		c.onSocketClosed(nil) // nil: the client did not leave on purpose
 	case c.state != stateLoggingIn: // the connection is closing; conn.stop will unregister it
 	case l.err != nil:
@@ -178,14 +178,14 @@ func (c *conn) startSession(l *loginAttempt) {
 	c.stopLoginTimer()
 	c.roomsVersion = l.connected.Version
 	c.refreshedAt = socket.Now()
-	c.refreshCount = l.caller.Conn[0] // random, so that connections do not all reload their accounts at the same time
+	c.refreshCount = l.caller.Conn[0] // a random start, so that connections reload their accounts in different refreshes
 	if c.server.keepsSessions() && c.codec.canResume() {
 		c.session = &session{
 			key: l.sessionKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(),
 			caller: l.caller, socket: c.socket, conn: c,
 		}
 		if l.resumed != nil {
-			c.session.socketID, c.session.takenBy = l.resumed.SocketID, l.resumed.RequestIDs
+			c.session.socketID, c.session.takenBy = l.resumed.SocketID, l.resumed.RequestIDs // ids of earlier handovers
 		}
 		c.server.sessions.add(c.session)
 	}

@@ -33,7 +33,7 @@ type State struct {
 
 	// Users.
 	recentSends     recentSends                                       // to recognize repeated requests
-	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // for slow mode, even while it is off; excludes replies
+	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // time of the last non-reply, even without slow mode
 	typing          map[protocol.UserID]typingState
 	pendingReceipts map[protocol.UserID]protocol.ReadPosition // newest message of each sender, until storeReceipts runs
 
@@ -41,8 +41,8 @@ type State struct {
 	noticeFilter noticeFilter                               // decides which messages get a notice
 	throttled    map[protocol.MessageID]*throttledReactions // messages whose reaction events are rate limited
 
-	queues  map[queueKey]chan struct{} // requests that wait for Postgres; a channel closes after its queue's last job
-	storage storage
+	queues  map[queueKey]chan struct{} // queues of requests that wait for Postgres; the chan closes when the last one ends
+	storage storage                    // reads from Postgres what is not in memory
 	// Messages deleted while a load was running. The load may still return them or their replies, which must be ignored.
 	deletedDuringLoad map[protocol.MessageID]struct{}
 	erasures          erasures // limits the events about messages that eraseMessages deletes
@@ -70,7 +70,7 @@ func (e *entry) payload() []byte {
 
 func (e *entry) encoded() []byte {
 	payload := e.payload()
-	return payload[len(payloadStart) : len(payload)-1]
+	return payload[len(payloadStart) : len(payload)-1] // the JSON of the message alone
 }
 
 // encode returns a value as JSON. It panics for types that JSON cannot represent.
@@ -106,7 +106,7 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 	// seq: a client that reconnects with an older seq may lack that reply, and must fetch everything again.
 	s.changes.evictedReplySeq = s.lastSeq
 	for i := len(stored.Messages) - 1; i >= 0 && stored.Messages[i].Seq == s.changes.evictedReplySeq; i-- {
-		s.changes.evictedReplySeq--
+		s.changes.evictedReplySeq-- // for example, lastSeq 9 and the stored seqs 5, 8, 9 give 7
 	}
 	for _, sent := range stored.RecentSends {
 		s.recentSends.add(sentMessage{id: sent.ID, author: sent.Author, nonce: sent.Nonce, at: sent.SentAt})
@@ -145,7 +145,7 @@ func (s *State) replaceMessage(e *entry, m *protocol.Message, reactions []protoc
 		s.firstPage = nil
 	}
 	e.msg, e.reactions, e.cachedPayload = m, reactions, nil
-	s.storage.pageCache.Changed(m.Seq)
+	s.storage.pageCache.Changed(m.Seq) // drops the cached pages from Postgres that contain the message
 }
 
 func (s *State) removeEntry(id protocol.MessageID) {

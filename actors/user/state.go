@@ -24,7 +24,7 @@ type State struct {
 	roomsVersion int64                  // rises when the rooms of the user's sockets may have changed
 
 	sockets        []socket // a slice, because it takes less memory than a map
-	sweepScheduled bool     // a sweepTimer runs
+	sweepScheduled bool     // a timer will call sweepSockets, which removes dead sockets
 
 	// Presence; see presence.go.
 	online             bool             // a client is connected, or the grace period runs
@@ -41,7 +41,7 @@ type State struct {
 
 // socket is a registered connection.
 type socket struct {
-	protocol.Connect                  // of the last heartbeat
+	protocol.Connect                  // the message that registered the socket; each heartbeat replaces it
 	heartbeatAt      protocol.Instant // when the last heartbeat arrived
 	closing          bool             // its login has ended
 }

@@ -58,8 +58,8 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 	return root.Run(ctx, args) //nolint:wrapcheck // the commands have already wrapped their errors
 }
 
-// commands returns all subcommands. withConfig gives a command the settings of the server. If flag names follow the
-// action, the help lists only those settings.
+// commands returns all subcommands. withConfig gives a command the settings of the server. Its optional last
+// arguments, such as storageFlags, name the only settings that the command's help lists.
 func commands() []*cli.Command {
 	list := []*cli.Command{
 		withConfig(cli.Command{Name: "serve", Usage: "start the server"}, serve),

@@ -28,7 +28,7 @@ const (
 func (c *cluster) startNewest(ctx context.Context) (*process, error) {
 	oldVersion := c.binaries.version
 	newest, err := findBinaries(ctx, anyVersion, binaryDirs())
-	if err == nil && newest.version > oldVersion && !newest.unreleased {
+	if err == nil && newest.version > oldVersion && !newest.unreleased { // never upgrade to a beta or release candidate
 		c.log.Info("upgrading the embedded database, which takes as long as copying it", "from", oldVersion, "to", newest.version)
 		p, err := c.upgrade(ctx, newest)
 		if err == nil {
@@ -81,7 +81,7 @@ func (c *cluster) copyInto(ctx context.Context, next *cluster) error {
 	if err := errors.Join(c.stopOrphan(ctx), next.stopOrphan(ctx), os.RemoveAll(next.data)); err != nil {
 		return err
 	}
-	ctype, checksums, err := c.readInitSettings(ctx)
+	ctype, checksums, err := c.readInitSettings(ctx) // ctype is the locale setting LC_CTYPE
 	if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func (c *cluster) copyInto(ctx context.Context, next *cluster) error {
 	} else if checksums && next.binaries.version < 18 {
 		extraArgs = append(extraArgs, "--data-checksums")
 	}
-	if err := next.initdb(ctx, next.data, []string{ctype} /* no alternatives */, extraArgs...); err != nil {
+	if err := next.initdb(ctx, next.data, []string{ctype} /* only the old LC_CTYPE will do */, extraArgs...); err != nil {
 		return err
 	}
 	return c.runUpgrade(ctx, next)

@@ -14,8 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The room of a call may be on the media server of another node. So the methods of this file have a
-// parameter api: the URL of the API of the server that has the room. All servers have the same key and secret.
+// The parameter api is the API URL of the server that has the room, perhaps on another node. All servers share key and secret.
 
 func (s *Server) roomService(api string) *lksdk.RoomServiceClient {
 	if s.ExternalURL() == "" { // a server of the cluster
@@ -33,13 +32,14 @@ func (s *Server) Participants(ctx context.Context, api, room string) ([]protocol
 	var people []protocol.VoiceParticipant
 	for _, p := range list.GetParticipants() { // list is nil if the room does not exist
 		if p.Kind != livekit.ParticipantInfo_STANDARD || p.Permission.GetHidden() || p.State == livekit.ParticipantInfo_DISCONNECTED {
-			continue
+			continue // not a person, or hidden from the others, or no longer connected
 		}
 		joined := cmp.Or(p.JoinedAtMs, p.JoinedAt*1000) // older servers report only seconds
 		sources := p.Permission.GetCanPublishSources()  // empty: the participant may publish from all sources
 		people = append(people, protocol.VoiceParticipant{
-			SID: p.Sid, Identity: p.Identity, JoinedAt: protocol.Instant(joined), Ticket: p.Attributes[ticketAttribute], Metadata: p.Metadata,
-			Active: p.State == livekit.ParticipantInfo_ACTIVE,
+			SID: p.Sid, Identity: p.Identity, JoinedAt: protocol.Instant(joined), Metadata: p.Metadata,
+			Ticket: p.Attributes[ticketAttribute],             // id of the permission to join, from the participant's token
+			Active: p.State == livekit.ParticipantInfo_ACTIVE, // false: still connecting
 			Muted:  len(sources) > 0 && !slices.Contains(sources, livekit.TrackSource_MICROPHONE),
 		})
 	}

@@ -71,16 +71,18 @@ func cleanWord(name string, limit int, fallback string) string {
 // placeholderSuffix ends the usernames of placeholders, so that the names stay free for people who register.
 const placeholderSuffix = "-imported"
 
-// The functions below queue rows with addRow and addRowWithoutKey. Both return false if the row was already added. Their
-// last arguments are the values of the columns after the id, in the order of persistence/import_schema.go.
+// The functions below queue rows with addRow. Rows that have no key in the export, such as memberships, use
+// addRowWithoutKey. Both return false if the row was already added. Their last arguments are the values of the columns
+// after the id, in the order of persistence/import_schema.go.
+//
 // idOf derives an id from a table name and keys. optionalID returns such an id as a column value: nil for an empty key.
 
 // addUser adds a user as a placeholder.
 func (w *recordWriter) addUser(location string, u User) error {
 	id := w.idOf("app_user", u.Key)
 	var changes []string
-	username := cleanWord(strings.ToLower(u.Username), maxUsername-len(placeholderSuffix), id.String()[:8]) +
-		placeholderSuffix
+	maxLength, fallback := maxUsername-len(placeholderSuffix), id.String()[:8]
+	username := cleanWord(strings.ToLower(u.Username), maxLength, fallback) + placeholderSuffix
 	display := cleanName(cmp.Or(u.DisplayName, u.Username), maxDisplayName, username, &changes)
 	added := w.addRow(persistence.ImportUsers, location, KindUser, u.Key, id, changes,
 		&username, nil /* email */, new("false") /* verified */, new("") /* password */, new(protocol.RoleUser),
@@ -93,7 +95,8 @@ func (w *recordWriter) addUser(location string, u User) error {
 	}
 	file, hasContent, err := w.addAvatar(location, *u.Avatar, u.Key,
 		fileMetadata{resource: protocol.FileUserAvatar, user: new(id.String())})
-	if hasContent { // the user and the file refer to each other, so flush sets the avatar after it has stored both
+	if hasContent { // the export contains the picture itself
+		// The user and the file refer to each other. So w.flush first stores both rows, and then sets the avatar.
 		w.userLinks = append(w.userLinks, persistence.UserLinks{User: protocol.UserID(id), Avatar: file})
 	}
 	return err
@@ -230,7 +233,8 @@ func (w *recordWriter) addConversation(location string, c Conversation) {
 	// The server looks up the conversation of two users by the lower and the higher of their ids. Both columns stay NULL if
 	// one of the users may not join, so that the server does not use this conversation for their future messages.
 	var low, high *string
-	if !isGroup && len(members) == 2 && members[0] != "" { // an unknown user has the empty key, which sorts first
+	hasTwoKnownUsers := len(members) == 2 && members[0] != "" // an unknown user has the empty key, which sorts first
+	if !isGroup && hasTwoKnownUsers {
 		low, high = w.optionalID("app_user", members[0]), w.optionalID("app_user", members[1])
 		if *low > *high {
 			low, high = high, low

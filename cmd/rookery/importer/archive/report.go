@@ -14,12 +14,12 @@ import (
 // KindExport counts files of an export that cannot be read, or not to their end.
 const KindExport importer.Kind = "exported files"
 
-// WrongType is what sources report with Output.Repaired if Decode has left a field empty.
+// WrongType is the text for Output.Repaired when a JSON field has an unexpected type. Decode leaves such a field empty.
 const WrongType = "a field has another type than expected: left out"
 
 // ReadList reads the JSON array in the named file, and calls onElement for every element. It reports what it cannot
 // read to out. A missing file counts as an empty array. ReadList returns an error only if onElement returns one or ctx
-// is done.
+// is done. kind says what the elements are, such as users; the report counts bad elements under this kind.
 func ReadList[T any](ctx context.Context, a *Archive, name string, kind importer.Kind, out importer.Output,
 	onElement func(location string, v *T) error) error {
 	file, err := a.Open(name)
@@ -39,7 +39,7 @@ func ReadList[T any](ctx context.Context, a *Archive, name string, kind importer
 			return ctx.Err()
 		case errors.Is(err, io.EOF):
 			return nil
-		case errors.Is(err, ErrTooLong):
+		case errors.Is(err, ErrTooLong): // this element is too large, but the next one can be read
 			out.LeaveOut(location, kind, err.Error())
 			continue
 		case err != nil:
