@@ -55,9 +55,10 @@ func askRecorder[T any](x *exchange, node string, msg any) (*T, error) {
 	return typed, nil
 }
 
-// servePlaylist sends the playlist with which clients preview a recording.
+// servePlaylist sends the playlist with which clients preview a recording. It lists the recording's segments, which
+// are short video files.
 func (s *Server) servePlaylist(x *exchange) error {
-	recording, err := performAs[protocol.ReplayLocation](x, &protocol.ReplayPlaylist.Operation)
+	recording, err := performAs[protocol.ReplayLocation](x, &protocol.ReplayPlaylist.Operation) // runs the operation
 	if err != nil {
 		return err
 	}
@@ -69,8 +70,9 @@ func (s *Server) servePlaylist(x *exchange) error {
 	case playlist.Text == "":
 		return protocol.ErrReplayEmpty
 	}
+	mediaType := protocol.ReplayPlaylist.Serves
 	h := x.w.Header()
-	h["Content-Type"], h["Cache-Control"] = []string{protocol.ReplayPlaylist.Serves}, []string{"no-cache"}
+	h["Content-Type"], h["Cache-Control"] = []string{mediaType}, []string{"no-cache"}
 	x.w.WriteHeader(http.StatusOK)
 	if x.r.Method != http.MethodHead {
 		_, _ = io.WriteString(x.w, playlist.Text) // if it fails, the client has disconnected
@@ -101,10 +103,11 @@ func (s *Server) serveSegment(x *exchange) error {
 	h["Content-Type"], h["Cache-Control"] = []string{protocol.ReplaySegment.Serves}, []string{segmentCacheControl}
 	r := x.r.Clone(x.r.Context())       // because normalizeRange changes its headers
 	_ = normalizeRange(r, segment.size) // removes a Range header that must be ignored
-	http.ServeContent(newFileWriter(x, segment.size), r, "", time.Time{}, segment.content())
+	w := newFileWriter(x, segment.size) // its writes fail if the client is too slow
+	http.ServeContent(w, r, "", time.Time{}, segment.content())
 	if err := segment.failure(); err != nil && x.r.Context().Err() == nil {
 		x.log(slog.LevelWarn, "a recorder failed and the client received only a part of a segment", err)
-		abortResponse()
+		abortResponse() // closes the connection, so that the client notices that the body is incomplete
 	}
 	return nil
 }
@@ -124,8 +127,9 @@ func (s *Server) downloadReplay(x *exchange) error {
 			x.log(slog.LevelDebug, "a download of a replay could not be closed; the recorder closes it later", err)
 		}
 	}()
+	lastMinutes := protocol.ReplayRange{Last: recording.Last} // Last is the duration to download
 	opened, err := askRecorder[protocol.OpenedReplay](x, recording.Node, &protocol.OpenReplay{
-		ID: videoID, Session: recording.Session, User: x.caller.UserID, Range: protocol.ReplayRange{Last: recording.Last},
+		ID: videoID, Session: recording.Session, User: x.caller.UserID, Range: lastMinutes,
 	})
 	switch {
 	case errors.Is(err, protocol.ErrNoReplayToShow): // compares only the code, so this includes all NotFound errors
@@ -144,7 +148,8 @@ func (s *Server) downloadReplay(x *exchange) error {
 	replay := &recordingFile{size: opened.Size, read: func(offset int64) (*protocol.ReplayPart, error) {
 		return askRecorder[protocol.ReplayPart](x, recording.Node, &protocol.ReadReplay{ID: videoID, Offset: offset})
 	}}
-	_, err = io.Copy(&pacedWriter{w: x.w, rc: http.NewResponseController(x.w)}, replay.content())
+	w := &pacedWriter{w: x.w, rc: http.NewResponseController(x.w)} // its writes fail if the client is too slow
+	_, err = io.Copy(w, replay.content())
 	if err != nil {
 		if x.r.Context().Err() == nil {
 			x.log(slog.LevelWarn, "the client received only a part of a replay", err)
@@ -191,7 +196,8 @@ func (f *recordingFile) ReadAt(b []byte, offset int64) (n int, err error) {
 	defer f.mu.Unlock()
 	for n < len(b) {
 		next := offset + int64(n)
-		if next < f.partStart || next >= f.partStart+int64(len(f.part)) {
+		inMemory := f.partStart <= next && next < f.partStart+int64(len(f.part))
+		if !inMemory {
 			part, err := f.load(next)
 			if err == nil && (len(part.Data) == 0 || part.Size != f.size) { // the file has changed
 				err = io.ErrUnexpectedEOF

@@ -100,7 +100,7 @@ func (db *DB) CreateAlias(ctx context.Context, owner Owner, g protocol.AliasGrou
 			return err
 		}
 		b := &pgx.Batch{}
-		if existing.RowsAffected() == 0 {
+		if isNew := existing.RowsAffected() == 0; isNew { // lockAlias has selected no row
 			if err := checkNewAlias(ctx, tx, g, errMembers); err != nil {
 				return err
 			}
@@ -153,7 +153,7 @@ func (db *DB) RenameAlias(ctx context.Context, owner Owner, community protocol.C
 
 // DeleteAlias deletes an alias group.
 //
-// First it removes the mentions in batches, each in its own transaction. In a single transaction all their messages
+// First it removes the mentions in batches of rowsPerBatch messages, one transaction each. Otherwise all these messages
 // would stay locked until the end, and nobody could edit them or mention the group. The last transaction deletes the
 // group, and triggers remove the mentions that were added in the meantime.
 func (db *DB) DeleteAlias(ctx context.Context, owner Owner, community protocol.CommunityID,

@@ -96,8 +96,8 @@ func openDir(dir string) (*blob.Bucket, error) {
 }
 
 // disableChecksums changes the URL of an S3 bucket so that the client sends CRC32 checksums only where the protocol
-// requires them. Amazon's library always sends them, but some S3-compatible servers refuse them. The URL stays as it is
-// for Amazon's own servers, for other kinds of buckets, and where the operator has configured checksums.
+// requires them. By default Amazon's library always sends them, but some S3-compatible servers refuse them. The URL stays
+// unchanged for Amazon's own servers, for other kinds of buckets, and where the operator has configured checksums.
 func disableChecksums(bucket *url.URL) {
 	q := bucket.Query()
 	isAmazon := !q.Has("endpoint") && os.Getenv("AWS_ENDPOINT_URL") == "" && os.Getenv("AWS_ENDPOINT_URL_S3") == ""
@@ -268,7 +268,7 @@ func (b *Blobs) Open(ctx context.Context, storageType, path string, offset, size
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	r := &BlobReader{ctx: ctx, cancel: cancel, bucket: bucket, path: path, size: size, offset: offset}
-	r.timeout = time.AfterFunc(blobReadTimeout, cancel)
+	r.timeout = time.AfterFunc(blobReadTimeout, cancel) // limits openStream; each Read starts the timer again
 	if err := r.openStream(); err != nil {
 		r.Close()
 		return nil, err
@@ -321,7 +321,7 @@ func (r *BlobReader) Read(p []byte) (n int, err error) {
 	for range blobReadAttempts {
 		n, err = r.readOnce(p)
 		if n > 0 || err == nil {
-			return n, nil // an error that came with the bytes is left for the next Read
+			return n, nil // ignores an error that came with bytes; if the problem persists, the next Read fails
 		}
 		r.closeStream()
 	}

@@ -97,7 +97,7 @@ func isTransientCode(pe *pgconn.PgError) bool {
 	case "08", "53", "57", "58": // connection, resources, operator intervention, system error
 		return true
 	}
-	return pe.Code == "0A000" && pe.Routine == "RevalidateCachedQuery" // a migration has changed the table
+	return pe.Code == "0A000" && pe.Routine == "RevalidateCachedQuery" // a migration has outdated a prepared statement
 }
 
 // IsForeignKeyViolation reports whether err means that a row refers to a missing row. Even a statement that filters out

@@ -8,6 +8,7 @@ import (
 // The tables into which an import copies rows, ordered so that each row exists before other rows refer to it. Messages
 // are stored by Import.InsertMessages. The second argument of newImportTable is a function that resolves a conflict with
 // an existing row, for example by changing a name that is taken. If it is nil, a conflicting row is refused.
+// A reference is a foreign key. Its last argument says what the row that it refers to must satisfy (see referenceKind).
 var (
 	ImportUsers = newImportTable("app_user", freeUsername,
 		column("username", "text"), column("email", "text"), column("verified", "boolean"), column("password_hash", "text"), column("role", "text"),
@@ -15,9 +16,9 @@ var (
 		column("status", "text"), column("status_updated_at", "timestamptz"), column("storage_quota_bytes", "bigint"),
 		column("banned", "boolean"), column("banned_at", "timestamptz"), column("placeholder", "boolean"))
 
-	// With a forged export that has the IDs of existing users, an instance owner could read what they write. So imports
-	// add logins and push subscriptions only to imported users who do not use this server yet, and members only to new
-	// conversations. Likewise, imports add messages and reactions only in the name of imported users.
+	// An instance owner could forge an export with the IDs of existing users, in order to read their messages. So imports
+	// add logins and push subscriptions only to imported users who have not been online here (mustBeUnused). They add members
+	// only to new conversations (mustBeNew), and messages and reactions only in the name of imported users (mustBeImported).
 	ImportLogins = newImportTable("refresh_token", nil,
 		reference("user_id", "app_user", mustBeUnused), column("family_id", "uuid"), column("token_hash", "bytea"), column("created_at", "timestamptz"),
 		column("expires_at", "timestamptz"), column("last_used_at", "timestamptz"), column("consumed_at", "timestamptz"),
@@ -102,7 +103,7 @@ var (
 var (
 	// ImportFiles needs files whose bytes are stored already. A trigger counts them for the quotas of their uploaders.
 	// An empty file is stored as 0 x 0 pixels, so that the server does not try to measure it. Its thumbnail_tries start
-	// at the limit of 5, so that the server does not try to make a thumbnail either.
+	// at the limit of 5, so that the server does not try to make a thumbnail either. In the SQL, i is the imported row.
 	ImportFiles = newImportTable("file", nil,
 		column("filename", "text"), column("mime_type", "text"), column("file_type", "text"), column("size", "bigint"), column("checksum", "text"),
 		reference("uploaded_by", "app_user", mayBeMissing), column("uploaded_at", "timestamptz"), column("resource_type", "text"),
@@ -183,9 +184,9 @@ func freeName(separator string) func(*ImportTable, *ImportRow, int) string {
 	}
 }
 
-// uniqueSuffix returns number as text. In the last two attempts it returns the end of the row's ID instead.
+// uniqueSuffix returns number as text. In the last two of maxVariants attempts, it returns the end of the row's ID instead.
 func (r *ImportRow) uniqueSuffix(attempt, number int) string {
-	if id := *r.Values[0]; attempt >= maxVariants-1 {
+	if id := *r.Values[0]; attempt >= maxVariants-1 { // the first column of every table is the ID
 		return id[strings.LastIndexByte(id, '-')+1:]
 	}
 	return strconv.Itoa(number)
@@ -197,7 +198,8 @@ func withSuffix(name, suffix string, limit int) string {
 	return string(runes[:min(len(runes), limit-len(suffix))]) + suffix
 }
 
-// freePair lets a second conversation of two users be stored, by clearing its pair. The server keeps opening the first.
+// freePair clears pair_low and pair_high if the two users already have a conversation. Both conversations are then stored,
+// but when one user starts a conversation with the other, the server opens the one that was there before.
 func freePair(t *ImportTable, r *ImportRow, n int) string {
 	low, high := t.index("pair_low"), t.index("pair_high")
 	if n > 1 || r.Values[low] == nil {

@@ -19,7 +19,7 @@ const ActorName = "gate"
 const acknowledgeTimeout = 2 * time.Second
 
 // InvalidateAccount is InvalidateAccounts for one user. It first drops the account from this node's cache directly,
-// so that does not depend on the delivery of a message.
+// so this node stops using the old account even if a message is lost.
 func (a *Authenticator) InvalidateAccount(ctx context.Context, user protocol.UserID) {
 	a.accounts.invalidate(user)
 	InvalidateAccounts(ctx, a.cfg.Node, a.cfg.Log, user)
@@ -50,7 +50,7 @@ func (a *Authenticator) actorProps() *actor.Props {
 	return actor.PropsFromFunc(func(ctx actor.Context) {
 		switch m := ctx.Message().(type) {
 		case *protocol.AccountChanged:
-			if m.User == protocol.Everybody {
+			if m.User == protocol.Everybody { // a special id that stands for all users
 				a.accounts.invalidateAll()
 			} else {
 				a.accounts.invalidate(m.User)
@@ -62,8 +62,8 @@ func (a *Authenticator) actorProps() *actor.Props {
 	})
 }
 
-// handleDeadNode runs when another node has died, perhaps after changing accounts without informing others. It drops
-// all cached accounts. It also makes the instance actor, which manages accounts, close the sockets of ended logins.
+// handleDeadNode runs when another node has died, perhaps before it could announce a changed account or a logout. So it
+// drops all cached accounts, and asks the instance actor, which manages accounts, to close the sockets of ended logins.
 func (a *Authenticator) handleDeadNode() {
 	a.accounts.invalidateAll()
 	a.cfg.Node.Send(string(protocol.KindInstance), protocol.InstanceKey, &protocol.NodeLost{})

@@ -20,7 +20,7 @@ func (s *State) getCommunity(turn.Turn, protocol.GetCommunity) (turn.Outcome, er
 
 // createCommunity stores a new community and makes the caller its first member and admin.
 func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn.Outcome, error) {
-	if !s.missing { // the community exists already, so a request by one of its members is a retry
+	if exists := !s.missing; exists { // if the caller is a member, the request is a retry
 		if !s.roster.has(t.Caller.UserID) {
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
@@ -46,7 +46,7 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 
 // newCommunityRows returns the rows of a new community: one channel, the default roles, and the caller as its admin.
 func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (persistence.NewCommunity, error) {
-	avatar, errAvatar := rules.PictureID(protocol.Patch[string]{Value: req.Avatar})
+	avatar, errAvatar := rules.PictureID(protocol.Patch[string]{Value: req.Avatar}) // avatar.Value is the parsed file id, or nil
 	banner, errBanner := rules.PictureID(protocol.Patch[string]{Value: req.Banner})
 	roles := rules.DefaultCommunityRoles(t.Now) // the first one is Community Admin
 	rows := persistence.NewCommunity{
@@ -110,7 +110,7 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 
 // deleteCommunity handles CommunityDelete and CommunityDeleteByAdmin. It marks the community; its content is deleted later.
 func deleteCommunity[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error) {
-	if s.missing { // CommunityDeleteByAdmin needs a right on the instance, so it skips authorize, which checks this
+	if s.missing { // State.authorize usually checks this, but it does not run for CommunityDeleteByAdmin
 		return turn.Outcome{}, errNoCommunity
 	}
 	row := s.row
@@ -126,7 +126,7 @@ func (s *State) communityDeleted(t turn.Turn, aliases []protocol.AliasGroupID) (
 	s.setRows(persistence.CommunityRows{})
 	clear(s.online)
 	e := s.eventForMembers("communityDeleted", protocol.CommunityDeleted{CommunityID: s.id})
-	out, err := s.invalidateAccessIn(t, channels, allUsers, replyIfAcknowledged(turn.Outcome{}), e)
+	out, err := s.invalidateAccessIn(t, channels, allUsers, replyIfAcknowledged(turn.Outcome{}), e) // also publishes e
 	out.RemoveSockets = []protocol.RemoveSockets{{Topics: rooms}}
 	return out, err
 }

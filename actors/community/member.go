@@ -69,7 +69,7 @@ func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) 
 }
 
 // publishMember publishes a new member with the event roleAssigned, adds the member's sockets to the rooms of the
-// community, and replies. If channels may have cached a refusal for the user, it invalidates that before the sockets join.
+// community, and replies. Channels may have cached that the user is not a member (refusedUsers). They drop that entry first.
 func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
 	role, _ := s.roleNamed(rules.RoleMember) // zero if the community has no such role
 	e := s.roleAssignedEvent(user, role)
@@ -123,7 +123,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 			payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}
 			events = append(events, s.eventForMembers("userKicked", payload))
 		}
-		return s.memberRemoved(t, user, nil /* aliases */, nil /* success */, events...)
+		return s.memberRemoved(t, user, nil /* no alias groups */, nil /* success */, events...)
 	}
 	oldActions, couldRead := s.roster.actions(user), s.canRead(user)
 	for _, members := range s.privateMembers {
@@ -141,7 +141,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	}
 	if lost := oldActions &^ s.roster.actions(user); lost != 0 {
 		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{}))
-		out.MoveSockets = s.updateRooms(user, couldRead)
+		out.MoveSockets = s.updateRooms(user, couldRead) // moves sockets only if the right to read has changed
 		return out, err
 	}
 	return s.publishMember(t, user, nil /* success */)
@@ -219,9 +219,9 @@ func (s *State) removeMember(t turn.Turn, req protocol.RemoveMember) (turn.Outco
 	case !s.outranks(t.Caller, req.UserID):
 		return turn.Outcome{}, errKickRank
 	}
-	return s.endMembership(t, req.UserID, errKickRank, s.eventForMembersAnd(req.UserID, "userKicked", protocol.UserKicked{
-		CommunityID: s.id, UserID: req.UserID, ModeratorID: t.Caller.UserID,
-	}))
+	payload := protocol.UserKicked{CommunityID: s.id, UserID: req.UserID, ModeratorID: t.Caller.UserID}
+	e := s.eventForMembersAnd(req.UserID, "userKicked", payload)
+	return s.endMembership(t, req.UserID, errKickRank /* if the member is an instance owner */, e)
 }
 
 // leaveCommunity removes the caller. The last admin cannot leave, because nobody could manage the community any more.

@@ -26,7 +26,7 @@ func (c *conn) refresh() {
 		return
 	}
 	c.refreshing = true
-	c.goroutines++
+	c.goroutines++ // the actor does not stop until the goroutine below has posted its result
 	c.refreshedAt = socket.Now()
 	c.refreshCount++
 	t := &refreshTask{
@@ -74,7 +74,7 @@ func (t *refreshTask) checkAccount(ctx context.Context) error {
 	case errors.Is(err, protocol.ErrUnauthorized):
 		return err
 	case err == nil && revision != knownRevision:
-		changed := caller // a copy, so that caller itself is not allocated each time
+		changed := caller // taking &caller would allocate on every refresh, even when nothing has changed
 		t.caller, t.accountRevision, t.accountChanged = &changed, revision, true
 	}
 	return nil
@@ -128,7 +128,7 @@ func (c *conn) onRefreshDone(t *refreshTask) {
 func (c *conn) onHeartbeatDue() {
 	minInterval := c.server.cfg.Limits.Heartbeat / 2
 	if c.state == stateParked {
-		minInterval += c.server.cfg.Limits.Heartbeat
+		minInterval += c.server.cfg.Limits.Heartbeat // 1.5 intervals in total, so one heartbeat is skipped
 	}
 	hasSession := c.state == stateLive || c.state == stateParked
 	if hasSession && socket.Now()-c.refreshedAt > int64(minInterval) {
@@ -165,13 +165,13 @@ func (s *Server) joinRooms(
 		if err != nil {
 			return nil, err
 		}
-		if joined != nil && rooms.Version == joined.Version && rooms.Checksum == joined.Checksum {
+		if joined != nil && rooms.Version == joined.Version && rooms.Checksum == joined.Checksum { // a hash of the topics
 			return joined, nil
 		}
 		if err := s.subscribe(ctx, sock, conn, caller, rooms.Topics); err != nil {
 			return nil, err
 		}
-		// IsCurrent is false if the user actor runs the previous release, which does not notice changes during its read.
+		// IsCurrent: the user actor saw no change while it read the rooms. Actors of the previous release never set it.
 		if rooms.IsCurrent && s.cfg.Relay.Moves() == movesBefore {
 			return rooms, nil
 		}

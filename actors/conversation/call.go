@@ -34,7 +34,7 @@ func (c *Call) AskVoiceRoom(msg any, convert func(answer any) any) turn.Outcome 
 // WithPermissionCheck adds a message to out that makes the voice room recheck its participants' permissions at once.
 func (c *Call) WithPermissionCheck(out turn.Outcome) turn.Outcome {
 	if c.HasStarted {
-		check := &protocol.VoiceHint{AskAtOnce: true} // it asks the media server who is in the call, and checks each user
+		check := &protocol.VoiceHint{AskAtOnce: true} // the room asks the media server who is in the call, and checks each user
 		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindVoiceRoom, ID: c.VoiceRoom.String(), Msg: check})
 	}
 	return out

@@ -19,7 +19,7 @@ import (
 //	deleteUser           closes the account: nobody can log in to it any more
 //	deleteClosedAccount  closes Ada's sockets
 //	removeTraces         removes her name from messages for 5 s; then the administrator gets the reply
-//	continueDeletion     repeats the last two steps until no traces remain; then the account is deleted
+//	continueDeletion     repeats the two steps above until no traces remain; then the account is deleted
 //	notifyOfDeletion     notifies Ada's communities and groups, and all conversations in memory
 //	finishDeletion       stores that all communities and groups were notified
 //
@@ -84,7 +84,7 @@ func (s *State) closeAccount(
 
 // deleteClosedAccount closes the sockets of a closed account, and starts to remove its traces.
 func (s *State) deleteClosedAccount(t turn.Turn, user protocol.UserID, reply any) turn.Outcome {
-	s.progressAt[user] = t.Now // so that findDeletions does not start this deletion a second time
+	s.progressAt[user] = t.Now // records progress, so that findDeletions does not start this deletion a second time
 	return turn.Outcome{
 		Asks: []turn.Ask{{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.AccountDeleted{Reason: reasonDeleted}}},
 		OnAnswers: func(t turn.Turn, _ []turn.Answer) (turn.Outcome, error) { // even if the actor has not answered
@@ -113,8 +113,8 @@ func (s *State) eraseOwnAccount(t turn.Turn, _ protocol.EraseAccount) (turn.Outc
 // sockets again (closeReconnectedLater), because a client can reconnect while an auth cache still has the account.
 func (s *State) eraseAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
 	return s.closeAccount(t, user, s.db.BeginAccountErasure, func(turn.Turn) (turn.Outcome, error) {
-		request, reply := &protocol.AccountDeleted{Reason: reasonDeleted}, &protocol.Success{Success: true}
-		return closeSockets(user, request, reply, closeReconnectedLater(user, reasonDeleted)), nil
+		toUserActor, reply := &protocol.AccountDeleted{Reason: reasonDeleted}, &protocol.Success{Success: true}
+		return closeSockets(user, toUserActor, reply, closeReconnectedLater(user, reasonDeleted)), nil
 	})
 }
 
@@ -132,7 +132,7 @@ func (s *State) removeTraces(t turn.Turn, user protocol.UserID, reply any) (turn
 		if more, err = s.db.DetachDeletedUser(ctx, user, s.stepDuration); more || err != nil {
 			return more, err
 		}
-		if clips, err = s.db.MessagesWithClips(ctx, user); err == nil {
+		if clips, err = s.db.MessagesWithClips(ctx, user); err == nil { // they cannot be found after DeleteUser
 			memberOf, err = s.db.DeleteUser(ctx, t.Owner, user, t.Now)
 		}
 		return false, err
@@ -160,7 +160,7 @@ func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.Form
 		Timers:          []turn.Timer{closeReconnectedLater(user, reasonDeleted)},
 	}
 	for _, kind := range []protocol.Kind{protocol.KindChannel, protocol.KindDM} {
-		// Without an ID, the message goes to all conversations in memory, because each may show the name.
+		// Without an ID, the message goes to all conversations in memory. With SentToAll, they change only their messages.
 		final.Messages = append(final.Messages, turn.Message{Kind: kind, Msg: &protocol.AuthorDeleted{User: user, SentToAll: true}})
 	}
 	for _, c := range clips {

@@ -23,7 +23,7 @@ type front struct {
 	failovers          map[protocol.Topic]*failover // by stream
 	queuedForFailovers int                          // messages in the queues of all failovers
 	nodeTag            string                       // names this node in the offsets of events
-	barrier            barrier
+	barrier            barrier                      // delays the move of a session until its last events have arrived
 
 	recentNotifications *lru.Cache[uint64, struct{}] // ids of delivered events, to detect duplicates
 }
@@ -60,7 +60,7 @@ func (f *front) Receive(ctx actor.Context) {
 	case *protocol.Fanout:
 		f.handlePublished(m)
 	case *protocol.MoveSockets, *protocol.RemoveSockets:
-		f.relay.moves.Add(1)
+		f.relay.moves.Add(1) // lets a subscribing connection notice that rooms have changed, see Relay.Moves
 		f.handlePublished(m)
 	case *protocol.AddedNotifications:
 		f.sendNotifications(m)
@@ -76,7 +76,7 @@ func (f *front) Receive(ctx actor.Context) {
 	case *takeSession:
 		f.takeSession(m)
 	case *unsubscribe:
-		if isMoving := f.barrier.sockets[m.socket]; !isMoving { // takeSession removes the subscriber of a moving session
+		if awaitsTakeSession := f.barrier.sockets[m.socket]; !awaitsTakeSession { // else takeSession removes the subscriber
 			f.sendToShardOf(m.user, m)
 		}
 	case *shardTask:
@@ -102,7 +102,7 @@ func (f *front) Receive(ctx actor.Context) {
 func (f *front) start() {
 	f.nodeTag = protocol.NodeTag(f.relay.node.ID())
 	f.failovers, f.queuedForFailovers = map[protocol.Topic]*failover{}, 0
-	f.barrier = barrier{round: f.barrier.round, sockets: map[*socket.Socket]bool{}}
+	f.barrier = barrier{round: f.barrier.round, sockets: map[*socket.Socket]bool{}} // a reset must not reuse round numbers
 	f.shards = make([]*shardRef, f.relay.cfg.Shards)
 	f.recentNotifications, _ = lru.New[uint64, struct{}](maxRecentNotifications) // fails only for a size below 1
 	front := f.ctx.Self()
@@ -148,7 +148,7 @@ func (f *front) handlePublished(msg any) {
 	switch m := msg.(type) {
 	case *protocol.Fanout:
 		switch {
-		case f.queueForFailover(m, m.Topics):
+		case f.queueForFailover(m, m.Topics): // true: m is queued and will be handled later
 		case m.Name == protocol.OwnerReplaced:
 			f.startFailover(m)
 		default:
@@ -156,7 +156,7 @@ func (f *front) handlePublished(msg any) {
 		}
 	case *protocol.MoveSockets:
 		if !f.queueForFailover(m, []protocol.Topic{m.SocketsOf}) {
-			f.notifyOfLeaving(m) // tells the connections that watch the member list of a community
+			f.notifyOfLeaving(m) // if users leave a community, notifies the connections that watch its member list
 			f.moveSockets(m)
 		}
 	case *protocol.RemoveSockets: // is never queued, because the users may have lost access
@@ -252,7 +252,7 @@ func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 	if isInStream := m.Stream.Kind != 0 && (m.Seq != 0 || m.Rev != 0); isInStream {
 		ev.Stream, ev.Epoch, ev.Seq, ev.Rev = m.Stream.String(), m.Epoch, m.Seq, m.Rev
 	}
-	if f.relay.cfg.ResumeWindow >= 0 { // sessions can resume
+	if f.relay.cfg.ResumeWindow >= 0 { // a negative value means that sessions cannot resume
 		ev.Offset = protocol.JoinOffset(d.position, f.nodeTag)
 	}
 	d.frame = socket.NewFrame(ev)

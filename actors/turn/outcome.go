@@ -29,7 +29,7 @@ type Outcome struct {
 	Events        []protocol.Event
 	RemoveSockets []protocol.RemoveSockets // removes all sockets from rooms, except those of some users
 	CloseSockets  []protocol.CloseSockets
-	// True sends the four lists above to the relays of all nodes, not only of those that Kind.EventNodes selects.
+	// True sends the four lists above to the relays of all nodes, not only of those that need this actor's events.
 	ToAllNodes bool
 
 	// Users whose role, ban or sessions changed. Every node drops them from its cache before the reply.
@@ -41,7 +41,7 @@ type Outcome struct {
 	Rows []persistence.Row
 	// Runs as a turn if the rows cannot be stored, and undoes the change of the state. May be nil.
 	OnRefused func(t Turn, err error) Outcome
-	// Runs when the rows are committed, on a goroutine of the writer, so it must not block. May be nil.
+	// Runs when the rows are committed, on a goroutine of package writebehind, so it must not block. May be nil.
 	OnStored func()
 	// True delays a reply without Rows until all rows that this actor has queued are stored or refused. So a caller
 	// that reads from Postgres after the reply sees all changes that the actor has made.
@@ -148,8 +148,8 @@ type Verdict struct {
 	// The error for a caller who is not allowed; nil means protocol.ErrForbidden.
 	Err *protocol.Error
 
-	// Set when only another actor knows what the caller may do. When Verdict.StoreAnswer has stored its answer,
-	// Kind.Authorize runs again. If there is no answer, the caller gets the error of the Ask instead.
+	// Set when only another actor knows what the caller may do. StoreAnswer gets that actor's answer, and then
+	// the permission check (Kind.Authorize) runs again. If there is no answer, the caller gets the error of the Ask instead.
 	Ask *Ask
 	// Identifies the question. Requests with equal keys share one Ask. Must be comparable.
 	Key any

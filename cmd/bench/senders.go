@@ -51,7 +51,7 @@ type sendOrder struct {
 // runSenders is the command senders.
 func runSenders(ctx context.Context, args []string) {
 	s := &senderClients{subscribers: newSubscribers()}
-	s.mode, s.maxHandshakes = "socketio", 16
+	s.mode, s.maxHandshakes = "socketio", 16 // at most 16 clients connect at the same time
 	flags := flag.NewFlagSet("senders", flag.ExitOnError)
 	flags.StringVar(&s.addr, "addr", "", "host:port of the server, an IPv4 address")
 	flags.IntVar(&s.size, "size", messageSize, "bytes of a message")
@@ -61,13 +61,13 @@ func runSenders(ctx context.Context, args []string) {
 	s.channels = readLines(*channels)
 	s.clients = len(s.channels)
 	s.sentAt = make([]int64, s.clients)
-	s.prepare(*tokens)
+	s.prepare(*tokens) // reads the tokens from the file
 	s.onFrame = s.handleReply
 	s.connect(ctx)
 	serveOrders(ctx, s.subscribers, s.sendMessages)
 }
 
-// readLines returns the lines of a file without blanks around them.
+// readLines reads a file that has one word per line, and returns the words.
 func readLines(name string) []string { return strings.Fields(string(must(os.ReadFile(name)))) }
 
 // sendMessages carries out an order. Messages that are acknowledged after o.Seconds do not count.
@@ -75,7 +75,7 @@ func (s *senderClients) sendMessages(ctx context.Context, o sendOrder) {
 	s.report = ackReport{Event: "acked", Seconds: o.Seconds}
 	cpu := cpuSeconds()
 	s.until = monotonic() + int64(o.Seconds*1e9)
-	for _, c := range s.byFD {
+	for _, c := range s.byFD { // all clients
 		s.sendNext(c)
 	}
 	for s.unacknowledged > 0 {
@@ -95,7 +95,7 @@ func (s *senderClients) sendMessages(ctx context.Context, o sendOrder) {
 
 // sendNext sends the next message of a client.
 func (s *senderClients) sendNext(c *subscriber) {
-	c.events++ // the number of the message is also the id of its ack
+	c.events++ // counts the messages that c has sent; the count is also the id of the ack
 	s.unacknowledged++
 	s.sentAt[c.index] = monotonic()
 	text := messageText(c.events, s.size, 0) // without the time of sending, which sentAt has
@@ -116,7 +116,8 @@ func (s *senderClients) handleReply(c *subscriber, p []byte, now int64) bool {
 			s.report.latency.Add(now - began)
 		}
 	case bytes.HasPrefix(p, []byte(`42["exception"`)):
-		if s.report.Refused++; s.report.Refused == 1 {
+		s.report.Refused++
+		if s.report.Refused == 1 { // print only the first refusal
 			fmt.Fprintf(os.Stderr, "refused: %.300s\n", p)
 		}
 	default:

@@ -23,24 +23,28 @@ import (
 
 // adminCommands returns the commands of package admin. Each of them accepts all settings of the server.
 func adminCommands() []*cli.Command {
-	return admin.Commands(func(command cli.Command, action admin.Action) *cli.Command {
-		return withConfig(command, func(ctx context.Context, c *config, command *cli.Command) error {
-			return action(ctx, &admin.Host{
+	configure := func(command cli.Command, action admin.Action) *cli.Command {
+		run := func(ctx context.Context, c *config, command *cli.Command) error {
+			host := &admin.Host{
 				Settings: c.adminSettings(),
 				Start: func(ctx context.Context, socketDir string) (func(), error) {
 					return startForCommand(ctx, *c, socketDir)
 				},
-			}, command)
-		}, "data") // the help of these commands lists only --data
-	})
+			}
+			return action(ctx, host, command)
+		}
+		return withConfig(command, run, "data") // adds the settings as flags; the help lists only --data
+	}
+	return admin.Commands(configure)
 }
 
 // serveAdmin lets admin commands reach the server through a Unix socket in dir, until stop is called. If the socket
 // cannot be opened, serveAdmin only logs a warning. addr is where the server listens for clients.
 func (s *server) serveAdmin(ctx context.Context, dir string, addr net.Addr) (stop func()) {
 	stop, err := admin.Serve(ctx, dir, admin.Config{
-		API: s.http, Reload: s.nodeDirectory.Reload, Log: s.log,
-		State: func(ctx context.Context) (admin.State, error) { return s.adminState(ctx, addr) },
+		API: s.http, Log: s.log,
+		Reload: s.nodeDirectory.Reload, // makes all nodes reload their state from the database
+		State:  func(ctx context.Context) (admin.State, error) { return s.adminState(ctx, addr) },
 	})
 	if err != nil {
 		s.log.Warn("commands such as rookery user do not reach this server", "error", err)
@@ -78,7 +82,7 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 	if err != nil {
 		return nil, fmt.Errorf("--listen: %w", err)
 	}
-	var started closers
+	var started closers // cleanup functions; close calls them in reverse order
 	defer func() {
 		if err != nil {
 			started.close()
@@ -114,7 +118,9 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 // cluster. That server would not notice what a command changes. For example, a user whom the command logs out would stay
 // connected.
 func refuseSecondServer(ctx context.Context, cfg *config, db *persistence.DB) error {
-	if cfg.join != "" || cfg.databaseURL == "" { // only one process can use the embedded Postgres
+	joinsCluster := cfg.join != ""
+	usesEmbeddedPostgres := cfg.databaseURL == "" // only one process at a time can use it
+	if joinsCluster || usesEmbeddedPostgres {
 		return nil
 	}
 	running, err := jobs.HasLeader(ctx, db) // running servers elect a leader for background jobs
@@ -137,7 +143,7 @@ func (c *config) adminSettings() admin.Settings {
 	s := admin.Settings{
 		Data: data, Postgres: filepath.Join(data, postgresDir), Secrets: filepath.Join(data, secretsFile),
 		DatabaseURL: c.databaseURL, Files: absolute(c.filesDir), Blobs: c.blobConfig(), Join: c.seeds(), PublicURL: c.publicURL,
-		HasVoice: c.livekitURL != "" || c.voice == "on" && sfu.Embedded,
+		HasVoice: c.livekitURL != "" || (c.voice == "on" && sfu.Embedded),
 		Push:     persistence.VAPID{PublicKey: c.vapidPublic, PrivateKey: c.vapidPrivate, Subject: c.vapidSubject},
 	}
 	s.Blobs.Dir = absolute(s.Blobs.Dir)

@@ -8,7 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// openPush makes the sender of web push with the VAPID keys that identify this instance to push services.
+// openPush creates the sender of web push. It needs VAPID keys (RFC 8292), which identify this instance to push services.
 // If the settings have no keys, it uses those in the database. The first node that starts generates and stores them.
 func (s *server) openPush(ctx context.Context) error {
 	keys := persistence.VAPID{PublicKey: s.cfg.vapidPublic, PrivateKey: s.cfg.vapidPrivate}

@@ -55,7 +55,7 @@ func (c *cluster) startOnce(ctx context.Context) (*process, error) {
 	if err := c.choosePort(ctx); err != nil {
 		return nil, err
 	}
-	if err := c.writeDataFile("pg_hba.conf", hostAuthentication); err != nil {
+	if err := c.writeDataFile("pg_hba.conf", hostAuthentication); err != nil { // the rules for who may log in
 		return nil, fmt.Errorf("start embedded Postgres: %w", err)
 	}
 	output, err := os.OpenFile(filepath.Join(c.dir, startLogFile), os.O_CREATE|os.O_TRUNC|os.O_RDWR, 0o600)
@@ -94,9 +94,9 @@ func spawn(cmd *exec.Cmd) (*process, error) {
 	p := &process{cmd: cmd, exited: make(chan struct{})}
 	started := make(chan error, 1)
 	go func() {
-		// Unlock before returning: a locked thread ends with its goroutine, which would kill the other processes that were
-		// started from it.
 		runtime.LockOSThread()
+		// If the goroutine ended without unlocking, Go would end the thread. Linux would then kill the other processes that
+		// this thread has started.
 		defer runtime.UnlockOSThread()
 		if err := cmd.Start(); err != nil {
 			started <- err
@@ -118,7 +118,7 @@ func (c *cluster) awaitReady(ctx context.Context, p *process) error {
 	if err != nil {
 		return err
 	}
-	cc.ConnectTimeout = slowStartAfter // so that a single attempt does not prevent the checks below
+	cc.ConnectTimeout = slowStartAfter // so that an attempt that hangs cannot keep the loop from reaching the select
 	slow := time.After(slowStartAfter)
 	for {
 		conn, err := pgconn.ConnectConfig(ctx, cc)
@@ -185,7 +185,7 @@ func (c *cluster) stopOrphan(ctx context.Context) error {
 		}
 		for deadline := time.Now().Add(orphanTimeout); time.Now().Before(deadline); time.Sleep(pollInterval) {
 			if !isRunning(pid) || ctx.Err() != nil {
-				return ctx.Err()
+				return ctx.Err() // nil if the orphan has ended and ctx is not canceled
 			}
 		}
 	}
@@ -206,7 +206,7 @@ func isRunning(pid int) bool {
 }
 
 // isServer reports whether the process is a Postgres that uses the data directory of the cluster. The command line may
-// have another name for the directory (/proc/self/fd/3, from shareDir). So isServer also compares the working
+// have another name for the directory (on Linux, a path below /proc/self/fd/3). So isServer also compares the working
 // directory: Postgres always works in its data directory.
 func (c *cluster) isServer(ctx context.Context, pid int) bool {
 	args, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid))

@@ -66,7 +66,8 @@ func findUser(ctx context.Context, c *client, name string) (u protocol.AdminUser
 	if id, parseErr := protocol.ParseID[struct{}](name); parseErr == nil { // struct{}: an id of no particular kind
 		userID = protocol.UserID(id)
 	} else {
-		named, err := call(ctx, c, protocol.UserByName, protocol.GetUserByName{Name: strings.ToLower(name)})
+		request := protocol.GetUserByName{Name: strings.ToLower(name)}
+		named, err := call(ctx, c, protocol.UserByName, request)
 		if isNotFound(err) {
 			return u, fmt.Errorf("there is no user %s: rookery user list shows all", name)
 		} else if err != nil {
@@ -117,8 +118,9 @@ func writeUsers(out io.Writer, users []protocol.AdminUser) {
 		if u.DisplayName != nil {
 			name = *u.DisplayName
 		}
+		megabytes := u.StorageUsedBytes >> 20
 		rows = append(rows, fmt.Sprintf("%s\t%s\t%s\t%s\t%d MB\t%s", u.Username, name, stateOf(u), localDay(u.CreatedAt),
-			u.StorageUsedBytes>>20, u.ID))
+			megabytes, u.ID))
 	}
 	writeTable(out, rows)
 }

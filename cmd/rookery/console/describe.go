@@ -62,9 +62,10 @@ func describeNode(n metrics.NodeStats, view cluster.View, names map[string]strin
 	d.Version, d.StartedAt, d.Memory = s.Version, protocol.InstantOf(s.Started).Ptr(), s.Heap
 	d.Processor = math.Round(cpuShares[n.Node]*1000) / 1000 // three decimal places
 	for _, c := range firstOf(s.Activity.Busiest, protocol.MaxConsoleRates) {
-		d.Rates = append(d.Rates, c.PerMinute)
+		d.Rates = append(d.Rates, c.PerMinute) // messages per minute in one of the node's busiest channels
 	}
-	addFigures(&d.Figures, protocol.ConsoleFigures{ // adding, unlike assigning, keeps the map Actors non-nil
+	// An assignment could replace the empty map d.Figures.Actors with nil, so add the figures instead.
+	addFigures(&d.Figures, protocol.ConsoleFigures{
 		Connections: s.Sockets.Open, Resumable: int64(s.Sessions.Parked), Actors: s.Cluster.Activations,
 		Calls: s.Voice.Rooms, Recordings: s.Voice.Recordings,
 		QueuedRows: s.Writer.QueuedRows, DatabaseUsed: s.Database.Used, DatabaseCapacity: s.Database.Max,
@@ -118,6 +119,7 @@ func channelID(text string) *protocol.ChannelID {
 // 1970. The last element of counts belongs to the period with the number lastPeriod.
 func sumHistories(histories []activity.History) (lastPeriod int64, counts []int64) {
 	counts = []int64{}
+	// Find the newest period of any node. h.Last is the number of the last period in h.Counts.
 	for _, h := range histories {
 		if h.Last > lastPeriod {
 			lastPeriod, counts = h.Last, make([]int64, len(h.Counts))
@@ -139,7 +141,7 @@ func sumHistories(histories []activity.History) (lastPeriod int64, counts []int6
 func sumTimes(list []histogram.Snapshot) protocol.ConsoleTimes {
 	sum := protocol.ConsoleTimes{Bounds: []float64{}, Counts: []uint64{}}
 	for _, s := range list {
-		if len(sum.Bounds) == 0 {
+		if len(sum.Bounds) == 0 { // the first histogram that has buckets sets the bounds of the sum
 			for _, bound := range s.Bounds {
 				sum.Bounds = append(sum.Bounds, float64(bound)/float64(time.Millisecond))
 			}

@@ -11,7 +11,7 @@ import (
 // ErrFormat means that a file was not written by this package, or that it is damaged.
 var ErrFormat = errors.New("not a segment of a recording")
 
-// unityMatrix is the transformation that leaves video as it is.
+// unityMatrix is the transformation that leaves video as it is: the 3 x 3 identity matrix in fixed-point numbers.
 var unityMatrix = [9]int32{0x10000, 0, 0, 0, 0x10000, 0, 0, 0, 0x40000000}
 
 // box encodes a box: its fields, and then the encoded boxes inside it.
@@ -43,7 +43,7 @@ func tableBox(name string, flags uint32, count int, numbers []uint32) []byte {
 
 // boxHeader returns the size and the name of a box, which precede its content. size is that of the content, in bytes.
 func boxHeader(name string, size int) []byte {
-	return append(binary.BigEndian.AppendUint32(nil, uint32(8+size)), name...)
+	return append(binary.BigEndian.AppendUint32(nil, uint32(8+size)), name...) // the stored size includes these 8 bytes
 }
 
 // withFlags returns the version (0) and flags with which many types of boxes begin.

@@ -19,10 +19,10 @@ import (
 
 // Archive is an open export.
 type Archive struct {
-	// Skipped are the files that Open has refused. The source reports them.
+	// Skipped are the files that were refused when the export was opened. The caller reports them.
 	Skipped []Skipped
-	// Top is the folder inside the archive that holds the whole export, such as "export/". The caller may set it to
-	// shorten the paths in the error reports of ReadList. It has nothing to do with RemoveTop.
+	// Top is the folder inside the archive that holds the whole export, such as "export/". The caller may set it.
+	// Error reports then show "users.json" instead of "export/users.json". RemoveTop neither reads nor sets this field.
 	Top string
 	// Incomplete is true for a zip file whose end is missing.
 	Incomplete bool
@@ -57,7 +57,7 @@ const (
 	maxFiles = 5_000_000 // of an export: each needs about 200 bytes of memory
 )
 
-// ErrIncomplete is the error for a truncated zip file in whose remaining part no export was found.
+// ErrIncomplete means that a zip file is truncated, and that no export was found in the part that exists.
 var ErrIncomplete = errors.New("the end of the zip file is missing: download or copy it again")
 
 var errTooManyFiles = fmt.Errorf("it has more than %d files", maxFiles)
@@ -136,7 +136,7 @@ func (a *Archive) Find(name string) (f File, found bool) {
 		if a.files[i].Name == name {
 			return a.files[i], true
 		}
-		if !found {
+		if !found { // keep the first name that differs only in case; an exact match may still follow
 			f, found = a.files[i], true
 		}
 	}
@@ -178,7 +178,7 @@ func (a *Archive) skip(name, reason string) {
 	a.Skipped = append(a.Skipped, Skipped{shorten(name), reason})
 }
 
-// shorten returns at most the first maxShown bytes of a name. The copy does not keep the whole name in memory.
+// shorten cuts a name after maxShown bytes. It returns a copy, so that the memory of the whole name can be freed.
 func shorten(name string) string {
 	if len(name) > maxShown {
 		name = strings.ToValidUTF8(name[:maxShown], "") + "..."
