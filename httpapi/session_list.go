@@ -24,8 +24,8 @@ func (s *Server) listSessions(ctx context.Context, c *operationCall) (*loginRepl
 	return &loginReply{body: list}, nil
 }
 
-// currentSession returns the session of the refresh token that the client sent. If the client sent none, it returns the
-// session of the access token.
+// currentSession returns the session of the refresh token that the client sent. A browser may send several in its
+// cookies; then the first valid one counts. Without a valid one, it returns the session of the access token.
 func (s *Server) currentSession(ctx context.Context, c *operationCall) (protocol.SessionID, error) {
 	presented, err := s.sessionsOfRefreshTokens(ctx, c, c.caller.UserID)
 	switch {
@@ -62,6 +62,7 @@ func (s *Server) revokeSession(ctx context.Context, c *operationCall) (*loginRep
 	if err != nil {
 		return nil, err
 	}
+	// Make all nodes reject the access tokens of the ended sessions, and close their sockets.
 	s.publishSessionEnd(ctx, c, user, sessionEnd("session revoked", ended...))
 	return &loginReply{body: protocol.Text{Message: "Session revoked successfully"}}, nil
 }
@@ -72,7 +73,7 @@ func (s *Server) revokeOtherSessions(ctx context.Context, c *operationCall) (*lo
 	if err != nil {
 		return nil, err
 	}
-	if current.IsZero() {
+	if current.IsZero() { // no token names a session, so it is unknown which one to keep
 		return nil, errUnknownSession
 	}
 	user := c.caller.UserID
@@ -80,7 +81,8 @@ func (s *Server) revokeOtherSessions(ctx context.Context, c *operationCall) (*lo
 	if err != nil {
 		return nil, err
 	}
-	end := protocol.EndSessions{Logins: protocol.Logins{Except: current}, Reason: "session revoked"}
+	allButCurrent := protocol.Logins{Except: current}
+	end := protocol.EndSessions{Logins: allButCurrent, Reason: "session revoked"}
 	s.publishSessionEnd(ctx, c, user, end)
 	text := fmt.Sprintf("Revoked %d sessions", count)
 	if count == 1 {

@@ -83,7 +83,7 @@ func (db *DB) FriendshipBetween(ctx context.Context, a, b protocol.UserID) (*pro
 
 func lockTwoUsers(ctx context.Context, tx pgx.Tx, a, b protocol.UserID, errMissing error) error {
 	tag, err := tx.Exec(ctx, lockUsers, []protocol.UserID{a, b})
-	if err == nil && tag.RowsAffected() < 2 {
+	if err == nil && tag.RowsAffected() < 2 { // one of the users does not exist
 		return errMissing
 	}
 	return err
@@ -118,7 +118,7 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 		case existing.UserAID == f.UserAID:
 			return protocol.Conflict("Friend request already sent")
 		}
-		f = *existing
+		f = *existing // a pending request from B to A
 		f.Status = protocol.FriendAccepted
 		_, err = tx.Exec(ctx, acceptFriendship, f.ID)
 		return err
@@ -136,14 +136,14 @@ type FriendChange struct {
 	Conflict       *protocol.Error                  // error if the status is not RequiredStatus
 }
 
-// ChangeFriendship accepts or deletes a friendship and returns it. owner is only used to recognise a repeated command;
-// its lease is not checked, because the friendship is locked instead. A repeated acceptance returns the friendship, and
-// a repeated deletion returns ErrAlreadyDone.
+// ChangeFriendship accepts or deletes a friendship and returns it. owner.Command, the number of the client's
+// command, serves to recognise a repeat. A repeated acceptance returns the friendship, and a repeated deletion returns
+// ErrAlreadyDone. The owner's lease is not checked, because the friendship is locked instead.
 func (db *DB) ChangeFriendship(ctx context.Context, owner Owner, id protocol.FriendshipID,
 	c FriendChange) (protocol.Friendship, error) {
 	var changed protocol.Friendship
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
-		if err := storeCommand(ctx, tx, owner); err != nil { // such as ErrAlreadyDone
+		if err := storeCommand(ctx, tx, owner); err != nil { // stores owner.Command; ErrAlreadyDone for a repeat
 			return err
 		}
 		f, err := firstOf(ctx, tx, scanStruct[protocol.Friendship], lockFriendshipByID, id)

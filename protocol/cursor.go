@@ -6,8 +6,8 @@ import (
 	"strconv"
 )
 
-// Cursor is a position in a conversation. A page begins after or before the message with this seq. The cursor stays
-// valid if that message is deleted.
+// Cursor is a position in a conversation. A page of newer messages begins after the message with this seq, and a page
+// of older ones before it. The cursor stays valid if that message is deleted.
 type Cursor struct {
 	In  Place
 	Seq int64

@@ -1,17 +1,17 @@
 package protocol
 
 // A placeholder is a user record for an author of imported messages who has no account yet. Nobody can log in as a
-// placeholder. The real person claims it with a link, and then owns its messages. There are two ways: the placeholder
-// becomes a new account (see RegisterUser.Code), or its messages and memberships move to the person's existing account
-// (ClaimPlaceholder).
+// placeholder. The real person claims it with a link, and then owns its messages. There are two ways:
+//   - The person registers, with the link's token as the invite code. The placeholder becomes the new account.
+//   - The person has an account and sends ClaimPlaceholder. The messages and memberships move to that account.
 
 // MakeClaimLink creates a link with which a person can claim a placeholder once. It replaces an older link.
 type MakeClaimLink struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"` // the placeholder
 }
 
-// MakeMemberClaimLink is MakeClaimLink for administrators of a community. The placeholder must be a member of this
-// community only, because the person who claims it gets all its memberships.
+// MakeMemberClaimLink is MakeClaimLink for administrators of a community. The placeholder must not be a member of any
+// other community, because the person who claims it gets all its memberships.
 type MakeMemberClaimLink struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`

@@ -39,6 +39,7 @@ func (s *State) setInstanceOwner(user protocol.UserID, isOwner bool) {
 	}
 }
 
+// updateInstanceOwner handles the news that a user has become an instance owner (m.Owner is true), or is no longer one.
 func (s *State) updateInstanceOwner(_ turn.Turn, m *protocol.OwnerChanged) (turn.Outcome, error) {
 	if !s.roster.has(m.User) {
 		return turn.Outcome{}, nil
@@ -120,10 +121,11 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 		return s.db.DeletedChannels(ctx, s.id) // their actors may have missed the deletion
 	}, func(t turn.Turn, deleted []protocol.ChannelID) (turn.Outcome, error) {
 		channels := slices.Concat(deleted, s.channelIDs())
-		out, err := s.invalidateAccessIn(t, channels, allUsers, func(_ turn.Turn, err error) (turn.Outcome, error) {
-			// Add readers last: until the removals below, former members may be in the community's room and would be added.
+		// Readers are added last, because former members who are still in the community's room would be added, too.
+		afterChannelsAnswered := func(_ turn.Turn, err error) (turn.Outcome, error) {
 			return turn.Outcome{MoveSockets: s.addReadersToRooms()}, err
-		})
+		}
+		out, err := s.invalidateAccessIn(t, channels, allUsers, afterChannelsAnswered)
 		out.RemoveSockets = append(s.removeOutsiders(deleted), out.RemoveSockets...)
 		out.MoveSockets = append(s.removeNonReaders(), out.MoveSockets...) // members without the right to read
 		return out, err
@@ -131,10 +133,9 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 }
 
 // removeOutsiders removes sockets from the rooms of channels that their users may not access, and the sockets of
-// non-members from the room of the community. Nobody may access deleted channels.
-func (s *State) removeOutsiders(deleted []protocol.ChannelID) []protocol.RemoveSockets {
-	var list []protocol.RemoveSockets
-	forMembers := protocol.RemoveSockets{
+// non-members from the room of the community. In each removal, only the users in Keep stay: nobody for a deleted channel.
+func (s *State) removeOutsiders(deleted []protocol.ChannelID) (list []protocol.RemoveSockets) {
+	removeNonMembers := protocol.RemoveSockets{
 		Topics: []protocol.Topic{protocol.CommunityTopic(s.id)}, Keep: slices.Collect(maps.Keys(s.roster.members)),
 	}
 	for _, c := range s.channels {
@@ -142,7 +143,7 @@ func (s *State) removeOutsiders(deleted []protocol.ChannelID) []protocol.RemoveS
 		if !c.IsPrivate {
 			// Relays remove from PublicChannels all sockets that are not in the community's room. That is cheaper than
 			// listing the room in Topics, where relays would check Keep again for each room.
-			forMembers.PublicChannels = append(forMembers.PublicChannels, room)
+			removeNonMembers.PublicChannels = append(removeNonMembers.PublicChannels, room)
 			continue
 		}
 		// A private channel may list instance owners who are not members of the community. Their sockets must leave, too.
@@ -153,5 +154,5 @@ func (s *State) removeOutsiders(deleted []protocol.ChannelID) []protocol.RemoveS
 	for _, c := range deleted {
 		list = append(list, protocol.RemoveSockets{Topics: []protocol.Topic{protocol.ChannelTopic(c)}})
 	}
-	return append(list, forMembers)
+	return append(list, removeNonMembers)
 }

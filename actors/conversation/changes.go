@@ -23,7 +23,7 @@ type change struct {
 // replySeq returns the seq of the thread reply that the change adds, or 0.
 func (c *change) replySeq() int64 {
 	if c.name == "newThreadReply" {
-		return c.afterSeq
+		return c.afterSeq // the reply itself had the newest seq when its change was recorded
 	}
 	return 0
 }
@@ -55,18 +55,18 @@ func (c *change) size() int { return min(len(c.payload), maxChangeBytes/4) }
 //	epoch 4   publishes seq 11 and 12, stores only 11, crashes
 //	epoch 5   loads seq 11, starts with rev 1, and gives seq 12 to another message
 //
-// So epoch 5 has FirstRevEpoch 5, SeqAtStart 11 and ConfirmedEpoch 3. If a client received seq 11 in epoch 4, that
-// message was stored. If it received seq 12, it may show a message that does not exist, and must fetch everything.
+// If a client received seq 11 in epoch 4, that message was stored. If it received seq 12, it may show a message that
+// does not exist, and must fetch everything.
 type changeLog struct {
 	list  []change // oldest first
 	bytes int      // sum of their sizes
 
-	// What the next owner needs to continue the revs:
+	// What the next owner needs to continue the revs. In parentheses are the values for epoch 5 above.
 	//   - Epoch: the epoch of this owner
 	//   - Rev: the rev of the newest change
-	//   - FirstRevEpoch: the epoch in which the revs started at 1
-	//   - SeqAtStart: the newest stored seq when that epoch started
-	//   - ConfirmedEpoch: since this epoch, only the owner just before FirstRevEpoch has crashed
+	//   - FirstRevEpoch (5): the epoch in which the revs started at 1
+	//   - SeqAtStart (11): the newest stored seq when FirstRevEpoch started
+	//   - ConfirmedEpoch (3): from ConfirmedEpoch on, no owner has crashed except the one just before FirstRevEpoch
 	mark persistence.ChangeMark
 
 	// The newest change that was evicted from the list.
@@ -96,8 +96,8 @@ func (c *changeLog) sawOnlyStored(seen protocol.SeqMark) bool {
 	if seen.Seq == 0 || seen.Epoch >= c.mark.FirstRevEpoch { // no message, or only from after the last crash
 		return true
 	}
-	// The last crash lost no message up to SeqAtStart. A message from before ConfirmedEpoch may be lost in an earlier crash.
-	return seen.Epoch >= c.mark.ConfirmedEpoch && seen.Seq <= c.mark.SeqAtStart
+	mayPrecedeEarlierCrash := seen.Epoch < c.mark.ConfirmedEpoch    // what such a crash has lost is unknown
+	return !mayPrecedeEarlierCrash && seen.Seq <= c.mark.SeqAtStart // the last crash lost no message up to SeqAtStart
 }
 
 func (c *changeLog) add(added change) {
@@ -119,7 +119,7 @@ func (c *changeLog) add(added change) {
 // made after message seq was sent. isComplete is false if some of the changes were evicted, or rev does not exist.
 func (c *changeLog) since(seq, rev int64) (missed []change, isComplete bool) {
 	if rev < 0 {
-		if c.evictedRev > 0 && c.evictedAfterSeq >= seq {
+		if anyEvicted := c.evictedRev > 0; anyEvicted && c.evictedAfterSeq >= seq {
 			return nil, false
 		}
 		for i := range c.list {
@@ -135,9 +135,9 @@ func (c *changeLog) since(seq, rev int64) (missed []change, isComplete bool) {
 	return c.list[rev-c.evictedRev:], true // list[0] has rev evictedRev+1, and the revs have no gaps
 }
 
-// sinceReplyAfter returns the first thread reply after seq and all later changes. revBefore is the rev just before
-// those. It is the fallback when the method since has no complete result, so that the client still gets the replies
-// that it missed. The log has each reply as it was first sent, so the client needs the later changes too.
+// sinceReplyAfter returns the first thread reply after seq and all later changes. revBefore is the last rev that
+// it skips. If changeLog.since has no complete result, this method still gives the client the replies that it
+// missed. The log has each reply as it was first sent, so the client needs the later changes too.
 func (c *changeLog) sinceReplyAfter(seq int64) (missed []change, revBefore int64) {
 	for i := range c.list {
 		if c.list[i].replySeq() > seq {

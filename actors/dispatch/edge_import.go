@@ -10,11 +10,11 @@ func (d *Dispatcher) addImportOperations() {
 		return db.CreateImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req)
 	})
 	addEdgeOperation(d, protocol.ImportSemaphore, func(c command[protocol.CreateSemaphoreImport]) (i protocol.Import, err error) {
-		addressAndName, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL) // connects to test the URL; the result has no password
+		dbAddressAndName, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL) // tests the URL; the result has no password
 		if err != nil {
 			return i, err
 		}
-		return db.CreateSemaphoreImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req, addressAndName)
+		return db.CreateSemaphoreImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req, dbAddressAndName)
 	})
 	addEdgeOperation(d, protocol.ImportPart, d.authorizeImportPart)
 	addEdgeOperation(d, protocol.ImportStart, func(c command[protocol.StartImport]) (i protocol.Import, err error) {
@@ -36,7 +36,8 @@ func (d *Dispatcher) authorizeImportPart(c command[protocol.SendImportPart]) (pr
 	grant := protocol.ImportPartGrant{ID: c.Req.ID, Number: c.Req.Number}
 	i, err := d.cfg.DB.FindImport(c, c.Req.ID)
 	if err == nil && i.State == protocol.ImportUploading && c.Req.Number == i.ReceivedParts { // parts are numbered from 0
-		grant.Size = min(protocol.ImportPartSize, i.FileSize-int64(c.Req.Number)*protocol.ImportPartSize)
+		remainingBytes := i.FileSize - int64(c.Req.Number)*protocol.ImportPartSize
+		grant.Size = min(protocol.ImportPartSize, remainingBytes)
 	}
 	return grant, err
 }

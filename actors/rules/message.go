@@ -10,14 +10,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
-func invalid(field, rule, text string) *protocol.Error {
-	return protocol.Invalid([]protocol.FieldError{{Field: field, Rule: rule, Message: text}})
+func invalid(field, brokenRule, text string) *protocol.Error {
+	return protocol.Invalid([]protocol.FieldError{{Field: field, Rule: brokenRule, Message: text}})
 }
 
 var errEmptyMessage = invalid("spans", "isNotEmpty", "A message must have text or a file")
 
 // CheckNotEmpty returns an error unless a message has visible text, a mention or a file. fileCount includes the files
-// that will be uploaded later.
+// that will be uploaded later. A mention names a user, a group of users or a community, or is a special one such as @here.
 func CheckNotEmpty(spans []protocol.Span, fileCount int) error {
 	if fileCount > 0 {
 		return nil
@@ -32,7 +32,7 @@ func CheckNotEmpty(spans []protocol.Span, fileCount int) error {
 	return errEmptyMessage
 }
 
-// CanEdit reports whether a user is the author of a message. author is nil for a deleted account.
+// CanEdit reports whether a user is the author of a message. author is nil for a deleted account. A zero user is nobody.
 func CanEdit(user protocol.UserID, author *protocol.UserID) bool {
 	return author != nil && !user.IsZero() && *author == user
 }
@@ -108,7 +108,7 @@ func parseOptionalID[T any](target **protocol.ID[T], text *string) (valid bool) 
 		return true
 	}
 	id, err := protocol.ParseID[T](*text)
-	*target = id.Ptr()
+	*target = id.Ptr() // nil for the zero id, which ParseID also returns with an error
 	return err == nil
 }
 

@@ -22,7 +22,7 @@ const fallbackReadBuffer = 4 << 10 // bytes
 const fallbackWriteSize = 32 << 10
 
 var writeBufferPool = sync.Pool{New: func() any {
-	b := make([]byte, 0, fallbackWriteSize+4<<10) // the last frame may exceed fallbackWriteSize
+	b := make([]byte, 0, fallbackWriteSize+(4<<10)) // the last frame may exceed fallbackWriteSize
 	return &b
 }}
 
@@ -55,7 +55,7 @@ func (t *fallback) read(s *Socket, buffered []byte) {
 func (t *fallback) awaitReading(s *Socket) bool {
 	for {
 		s.mu.Lock()
-		closes, mustWait := s.isAny(closing), s.isAny(paused|tooManyReplies)
+		closes, mustWait := s.isAny(closing), s.isAny(paused|tooManyReplies) // isAny: one of these flags is set
 		s.mu.Unlock()
 		switch {
 		case closes:
@@ -70,12 +70,12 @@ func (t *fallback) awaitReading(s *Socket) bool {
 	}
 }
 
-// closeConn calls OnClose, waits at most Linger for the peer, and closes the connection. buf is for discarded data.
+// closeConn calls OnClose, waits at most Config.Linger for the peer, and closes the connection. buf is for discarded data.
 func (t *fallback) closeConn(s *Socket, buf []byte) {
-	mayRelease := s.reportClose()
+	mayRelease := s.reportClose() // calls OnClose; true if the closing handshake has ended or was abandoned
 	s.mu.Lock()
 	linger := time.Duration(s.lingerUntil - Now())
-	if !s.isAny(abandoned) {
+	if !s.isAny(abandoned) { // an abandoned socket must not wait
 		_ = t.conn.SetReadDeadline(time.Now().Add(linger))
 	}
 	s.mu.Unlock()
@@ -93,7 +93,7 @@ func (t *fallback) closeConn(s *Socket, buf []byte) {
 // makeReaderCheckFlags makes the reading goroutine check the socket's flags. It interrupts a Read only if that
 // goroutine has to call OnClose or close the connection. The caller holds the mutex.
 func (t *fallback) makeReaderCheckFlags(s *Socket) {
-	if s.isAny(closing) && (!s.isAny(closeReported) || s.mayRelease()) {
+	if onCloseWasCalled := s.isAny(closeReported); s.isAny(closing) && (!onCloseWasCalled || s.mayRelease()) {
 		_ = t.conn.SetReadDeadline(alreadyPast)
 	}
 	select {
@@ -143,7 +143,7 @@ func (t *fallback) takeFrames(s *Socket, b []byte) []byte {
 			break
 		}
 	}
-	s.queue.removeWritten(len(b), s.framing)
+	s.queue.removeWritten(len(b), s.framing) // the frames count as written once they are in b
 	return b
 }
 

@@ -10,7 +10,7 @@ import (
 const maxRings = 32
 
 // openRings opens a ring for each processor, so that all processors can flush sockets at the same time. A ring is an
-// instance of io_uring. If the system allows no ring at all, p.rings stays nil.
+// instance of io_uring. With Config.NoIOUring, or if the system allows no ring at all, p.rings stays nil.
 func (p *Poller) openRings() {
 	var rings []*ring
 	for !p.cfg.NoIOUring && len(rings) < min(runtime.GOMAXPROCS(0), maxRings) {
@@ -78,9 +78,9 @@ func (r *ring) flushSome(list []*Socket, now int64) (rest []*Socket) {
 		return list
 	}
 	r.sends[0].socket.poller.writes.Add(uint64(count))
-	performed := r.sendAll(count)
+	performedCount := r.sendAll(count) // the kernel may refuse the last writes, for example for lack of memory
 	for i := range count {
-		r.sends[i].finish(i < performed, now)
+		r.sends[i].finish(i < performedCount, now)
 	}
 	return list
 }
@@ -97,7 +97,7 @@ func (w *ringSend) prepare(s *Socket) {
 func (w *ringSend) finish(wasPerformed bool, now int64) {
 	s := w.socket
 	w.socket = nil
-	clear(w.batch.parts[:w.message.Iovlen])
+	clear(w.batch.parts[:w.message.Iovlen]) // so that the garbage collector can free the frames
 	mustWriteMore := true
 	if wasPerformed {
 		errno := unix.Errno(max(-w.result, 0)) // result is the number of bytes written, or a negated errno

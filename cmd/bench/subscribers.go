@@ -36,8 +36,11 @@ type subscribers struct {
 
 	// onFrame gets each frame first. It returns false for frames that it does not handle. It may be nil.
 	onFrame func(c *subscriber, payload []byte, now int64) bool
-	onClose func(c *subscriber)        // handles a broken connection; nil: it only counts as closed
-	resume  func(c *subscriber) string // returns `,"resume":{...}` or "" for a native hello; nil: all sessions are new
+	// onClose handles a broken connection. If onClose is nil, the connection only counts as closed.
+	onClose func(c *subscriber)
+	// resume returns text to add to "hello", the first frame of a native client: `,"resume":{...}` to continue a session,
+	// or "" to start a new one. If resume is nil, all sessions are new.
+	resume func(c *subscriber) string
 
 	order       roundOrder // of the current round
 	finished    int        // number of clients that have received all events of the round
@@ -115,7 +118,8 @@ type readyLine struct {
 // serveOrders calls handle for each order from standard input, until the input ends. Between orders it handles what
 // the server sends.
 func serveOrders[Order any](ctx context.Context, s *subscribers, handle func(context.Context, Order)) {
-	for orders := decodeLines[Order](os.Stdin); ; {
+	orders := decodeLines[Order](os.Stdin)
+	for {
 		select {
 		case order, ok := <-orders:
 			if !ok {
@@ -133,7 +137,8 @@ func (s *subscribers) connect(ctx context.Context) {
 	s.epoll = must(unix.EpollCreate1(unix.EPOLL_CLOEXEC))
 	begin := time.Now()
 	for s.readyClients < s.clients {
-		for len(s.byFD) < s.clients && len(s.byFD)-s.readyClients < s.maxHandshakes {
+		dialLimit := min(s.clients, s.readyClients+s.maxHandshakes) // each ready client makes room for another handshake
+		for len(s.byFD) < dialLimit {
 			i := len(s.byFD)
 			check(s.dial(i, s.servers[i%len(s.servers)]))
 		}
@@ -153,7 +158,8 @@ func (s *subscribers) receiveRound(ctx context.Context, r roundOrder) {
 	}
 	writeLine(eventLine{"listening"})
 	s.lastEventAt = monotonic()
-	for s.finished < s.clients && s.closed < s.clients && monotonic()-s.lastEventAt < int64(r.Idle*1e9) {
+	isIdle := func() bool { return monotonic()-s.lastEventAt >= int64(r.Idle*1e9) }
+	for s.finished < s.clients && s.closed < s.clients && !isIdle() {
 		s.poll(ctx)
 	}
 	report := &s.report
@@ -235,8 +241,8 @@ func (s *subscribers) read(c *subscriber) {
 	}
 	b := s.buf[:n]
 	if !c.upgraded {
-		head, after := c.readHead(b)
-		if head == nil {
+		head, after := c.readHead(b) // head is the status line and the headers of the HTTP response
+		if head == nil {             // the head is not complete yet
 			return
 		}
 		if !strings.HasPrefix(string(head), "HTTP/1.1 101 ") {
@@ -301,23 +307,24 @@ func (s *subscribers) markReady(c *subscriber) {
 // countEvent counts an event, and returns false if it has no marker. Events of earlier rounds do not
 // count, because those rounds have counted them as lost.
 func (s *subscribers) countEvent(c *subscriber, p []byte, now int64) bool {
-	n, sent, ok := parseMarker(p)
+	number, dueAt, ok := parseMarker(p)
 	if !ok {
 		return false
 	}
-	n -= s.order.First
-	if n < 0 || n >= s.order.Expect {
+	indexInRound := number - s.order.First
+	if indexInRound < 0 || indexInRound >= s.order.Expect {
 		return true
 	}
 	report := &s.report
 	report.Frames++
-	report.latency.Add(now - sent)
+	report.latency.Add(now - dueAt)
 	s.lastEventAt = now
-	if c.seen[n/64]&(1<<(n%64)) != 0 {
+	word, bit := indexInRound/64, uint64(1)<<(indexInRound%64)
+	if c.seen[word]&bit != 0 {
 		report.Repeated++
 		return true
 	}
-	c.seen[n/64] |= 1 << (n % 64)
+	c.seen[word] |= bit
 	if c.events++; c.events == s.order.Expect {
 		s.finished++
 	}

@@ -53,7 +53,7 @@ func Create(ctx context.Context, source Source, output io.Writer) (*Summary, err
 	if err != nil {
 		return nil, persistence.OneLine(fmt.Errorf("connect to the database: %w", err))
 	}
-	conn := pooled.Hijack()                                       // never returns to the pool, because it will hold session state
+	conn := pooled.Hijack()                                       // leaves the pool: it will hold a lock and a cursor
 	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }() // also ends the effect of KeepDeletedFiles
 	if err := persistence.KeepDeletedFiles(ctx, conn); err != nil {
 		return nil, persistence.OneLine(fmt.Errorf("keep deleted files: %w", err))
@@ -122,12 +122,12 @@ func (w *rowCounter) Write(p []byte) (int, error) {
 	return w.Writer.Write(p)
 }
 
-func describeTables(ctx context.Context, tx pgx.Tx, m *Manifest) error {
-	var err error
+// describeTables stores in m the version of the schema, and the tables with their numbers of rows.
+func describeTables(ctx context.Context, tx pgx.Tx, m *Manifest) (err error) {
 	if m.Schema, err = schemaVersion(ctx, tx); err != nil {
 		return err
 	}
-	if m.Schema == 0 {
+	if m.Schema == 0 { // no migration has run
 		return errors.New("there are no data of Rookery in this database")
 	}
 	if m.Tables, err = listTables(ctx, tx); err != nil {

@@ -32,6 +32,7 @@ func newWriter(output io.Writer, now time.Time) (*writer, error) {
 	return w, nil
 }
 
+// add writes an entry to the archive, and adds its checksum to the current list of checksums.
 func (w *writer) add(name string, size int64, content io.Reader) error {
 	sum := sha256.New()
 	if err := w.storeEntry(name, size, io.TeeReader(content, sum)); err != nil {

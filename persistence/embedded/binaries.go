@@ -59,7 +59,7 @@ const anyVersion = 0
 // findBinaries returns the installation in dirs with the given major version, or the newest one for anyVersion.
 // A data directory can be opened only by the major version that created it.
 func findBinaries(ctx context.Context, version int, dirs []string) (binaries, error) {
-	var newest binaries
+	var newest binaries // its version stays 0 if no installation matches
 	var installed []int // versions
 	for _, dir := range dirs {
 		b, err := readBinaries(ctx, dir)
@@ -67,7 +67,7 @@ func findBinaries(ctx context.Context, version int, dirs []string) (binaries, er
 			continue // Postgres is not installed there
 		}
 		installed = append(installed, b.version)
-		if (version == anyVersion || b.version == version) && b.version > newest.version {
+		if matches := version == anyVersion || b.version == version; matches && b.version > newest.version {
 			newest = b
 		}
 	}
@@ -104,7 +104,7 @@ func installAdvice(version int, installed []int) string {
 		command = fmt.Sprintf("brew install postgresql@%d", version)
 	}
 	advice := fmt.Sprintf("install Postgres %d", version)
-	if len(installed) > 0 && installed[len(installed)-1] > version {
+	if hasNewer := len(installed) > 0 && installed[len(installed)-1] > version; hasNewer {
 		advice += " beside it and start again, which upgrades the data"
 	}
 	if command != "" {

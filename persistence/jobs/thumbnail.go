@@ -25,7 +25,7 @@ const (
 
 	ffmpegTimeout     = 30 * time.Second // of one run
 	thumbnailTimeout  = 4 * time.Minute  // includes the download of the video from a bucket
-	thumbnailAttempts = 3                // of one job; thumbnailSweep may add others for the same video
+	thumbnailAttempts = 3                // of one job; all jobs for one video together get five attempts
 	thumbnailsPerStep = 200              // jobs that one step of thumbnailSweep inserts
 
 	// maxReadyMessages limits the calls of OnReady per video. Other messages show the thumbnail when they are reloaded.
@@ -62,8 +62,7 @@ func (thumbnailJob) Kind() string { return "file.thumbnail" }
 
 // InsertOpts returns the options with which river stores each job. The queue ignores a second job for the same file.
 func (thumbnailJob) InsertOpts() river.InsertOpts {
-	once := river.UniqueOpts{ByArgs: true}
-	return river.InsertOpts{Queue: thumbnailQueue, MaxAttempts: thumbnailAttempts, UniqueOpts: once}
+	return river.InsertOpts{Queue: thumbnailQueue, MaxAttempts: thumbnailAttempts, UniqueOpts: river.UniqueOpts{ByArgs: true}}
 }
 
 // EnqueueThumbnail adds the thumbnail of a video to the queue. Without ffmpeg it leaves that to thumbnailSweep.
@@ -79,7 +78,7 @@ func (r *Runner) EnqueueThumbnail(ctx context.Context, file protocol.FileID) err
 
 // thumbnailSweep returns a chore that queues the videos without a thumbnail every minute. The queue ignores duplicates.
 func thumbnailSweep(db *persistence.DB) Chore {
-	return Chore{"file.thumbnails", "* * * * *", func(ctx context.Context, _ protocol.Instant) (bool, error) {
+	return Chore{"file.thumbnails", "* * * * *", func(ctx context.Context, _ protocol.Instant) (more bool, err error) {
 		files, err := db.MissingThumbnails(ctx, thumbnailsPerStep)
 		if err != nil || len(files) == 0 {
 			return false, err
@@ -114,7 +113,7 @@ func (w *thumbnailWorker) Work(ctx context.Context, job *river.Job[thumbnailJob]
 		return err
 	}
 	if withinLimit, err := w.db.CountThumbnailTry(ctx, video.File.ID); err != nil || !withinLimit {
-		return err
+		return err // nil if the video has had its five attempts: the job is then done
 	}
 	dir, err := os.MkdirTemp("", "rookery-thumbnail-")
 	if err != nil {
@@ -171,7 +170,8 @@ func (w *thumbnailWorker) extractFrame(ctx context.Context, video, dir string) (
 }
 
 // ffmpegArgs returns the arguments to extract one frame. ffmpeg may open only local files, and only of the listed
-// formats: a playlist could otherwise make it read any file or address. The filter "thumbnail" chooses the frame.
+// formats: a playlist could otherwise make it read any file or address. "-an -sn -dn" omit audio, subtitles and data.
+// The filters after -vf scale the video to a width of 480 pixels, and choose the most typical of the first 50 frames.
 func ffmpegArgs(video, thumbnail string) []string {
 	return []string{
 		"-nostdin", "-hide_banner", "-loglevel", "error", "-threads", "1",

@@ -29,8 +29,8 @@ var fastSettings = map[string]string{
 	"max_connections":  "600",
 	"shared_buffers":   "64MB",
 	"max_wal_size":     "256MB",
-	// New databases have no statistics, so Postgres scans whole tables until autovacuum has run. It should not run more often
-	// than this, because each run starts a process for every database.
+	// New databases have no statistics, so Postgres scans whole tables until autovacuum has run. Hence the short pause
+	// between its runs. It should not be shorter, because each run starts a process for every database.
 	"autovacuum_naptime":           "15s",
 	"autovacuum_vacuum_cost_delay": "0",
 }
@@ -100,7 +100,7 @@ var sharedServer = sync.OnceValues(func() (string, error) {
 })
 
 // Dir returns an empty directory for an embedded Postgres, which is deleted when the test ends. If root runs the tests,
-// Postgres runs as another user. Outside Linux that user must pass through the parent directories, which t.TempDir forbids.
+// Postgres runs as another user. Outside Linux that user needs access to the parent directories, so t.TempDir cannot be used.
 func Dir(t testing.TB) string {
 	t.Helper()
 	parent, err := sharedDir()

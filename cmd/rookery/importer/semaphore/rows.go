@@ -36,8 +36,9 @@ type column struct {
 	check check
 }
 
-// columnList returns the list for a SELECT, with each column cast to text. Each of columns has the form of column.from.
-// A column that the table lacks, as in older versions of Semaphore, is selected as NULL.
+// columnList returns the list for a SELECT, with each column cast to text. An element of columns is the name of a
+// column, or an SQL expression in parentheses. A column that the table lacks, as in older versions of Semaphore, is
+// selected as NULL.
 func (s *source) columnList(table string, columns ...string) string {
 	list := make([]string, len(columns))
 	for i, from := range columns {
@@ -106,12 +107,12 @@ func (s *source) checkRow(t table, to *importer.Store, values []*string) *import
 	}
 	r := &importer.Row{Location: location, Kind: t.kind}
 	id := s.idOf(*values[0]).String()
-	if id != strings.ToLower(*values[0]) {
+	if id != strings.ToLower(*values[0]) { // idOf keeps a UUID, and derives one from any other text
 		r.ForeignID = firstRunes(*values[0], maxForeignID)
 		r.Changes = append(r.Changes, "its id is not a UUID: it got a new one")
 	}
 	r.Values = append(r.Values, &id)
-	refused := ""
+	refused := "" // a check that refuses the row writes its reason here
 	for i, c := range t.columns {
 		r.Values = append(r.Values, c.check(value{text: values[i+1], source: s, changes: &r.Changes, refused: &refused}))
 	}

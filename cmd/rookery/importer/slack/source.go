@@ -68,7 +68,8 @@ func Open(ctx context.Context, cfg Config) (*Source, error) {
 // Close closes the export.
 func (s *Source) Close() error { return s.files.Close() }
 
-// lists are the names of the lists that an export can have at its top.
+// lists are the names of the lists that an export can have at its top. The first four list conversations: public
+// channels, private channels, direct conversations of more than two users, and those of two users.
 var lists = []string{"channels.json", "groups.json", "mpims.json", "dms.json", "users.json", "org_users.json"}
 
 // findWorkspaces sets s.top and s.workspaces. s.top is the least deeply nested folder that contains a list. That need
@@ -86,10 +87,13 @@ func (s *Source) findWorkspaces(cfg Config) {
 	if s.hasConversations(s.top) {
 		s.workspaces = append(s.workspaces, &workspace{folder: s.top, key: "workspace", name: cfg.communityName(s.top)})
 	}
-	teams, previous := s.top+"teams/", "" // paths are sorted, so the files of a workspace are adjacent
+	teams := s.top + "teams/"
+	previous := "" // name of the previous file's workspace
 	for f := range s.files.WithPrefix(teams) {
 		name, _, _ := strings.Cut(f.Name[len(teams):], "/")
-		if folder := f.Name[:len(teams)] + name + "/"; name != previous && s.hasConversations(folder) {
+		folder := f.Name[:len(teams)] + name + "/" // as the archive spells it: WithPrefix ignores the case of letters
+		isFirstFile := name != previous            // paths are sorted, so the files of a workspace are adjacent
+		if isFirstFile && s.hasConversations(folder) {
 			s.workspaces = append(s.workspaces, &workspace{folder: folder, key: importer.Key("workspace/" + name), name: name})
 		}
 		previous = name
@@ -140,7 +144,7 @@ func (s *Source) Origin() string {
 			}
 		}
 	}
-	return "slack/" + id[:min(len(id), 100)] // an origin has at most 200 bytes
+	return "slack/" + id[:min(len(id), 100)] // stays well below the limit for an origin, which is 200 bytes
 }
 
 // OpenFile implements importer.Source.
@@ -153,6 +157,7 @@ func (s *Source) OpenFile(_ context.Context, name string) (io.ReadCloser, error)
 func (s *Source) Parts(context.Context) ([]importer.Part, error) {
 	var parts []importer.Part
 	add := func(name string, size int64, read func(context.Context, importer.Output) error) {
+		// SizedName appends the size. So an import that continues with a newer export reads a part again if it has grown.
 		parts = append(parts, importer.Part{Name: importer.SizedName(name, size), Size: size, Read: read})
 	}
 	add("users", s.sizeOf(s.userLists()), s.readPeople)
@@ -165,7 +170,7 @@ func (s *Source) Parts(context.Context) ([]importer.Part, error) {
 	}
 	for _, w := range s.workspaces {
 		for _, c := range w.conversations {
-			if c.folder != "" {
+			if hasDayFiles := c.folder != ""; hasDayFiles {
 				add(strings.TrimPrefix(c.folder, s.top)+"/", c.size, s.readMessages(c))
 			}
 		}

@@ -10,9 +10,9 @@ import (
 
 const (
 	extendInterval = 2 * time.Second // also how often clients see progress
-	// extendTimeout is how long a task goes on while its claim cannot be extended. The task must stop before the claim
-	// expires and another worker takes the import. The margin of 8 seconds covers one more extendInterval and one more
-	// attempt, which takes at most storeTimeout (5 seconds).
+	// extendTimeout is how long a task goes on while its claim cannot be extended. A claim expires after ImportClaimTime,
+	// and another worker then takes the import. The task must stop before that. It may notice the timeout up to 7 seconds
+	// late: it waits for extendInterval, and storeProgress takes up to 5 seconds. Hence the margin of 8 seconds.
 	extendTimeout = persistence.ImportClaimTime - 8*time.Second
 )
 
@@ -21,7 +21,7 @@ const (
 func (t *task) extendClaim(ctx context.Context) (claimCtx context.Context, stop func()) {
 	claimCtx, cancel := context.WithCancel(ctx)
 	stopped := make(chan struct{})
-	stopping := make(chan struct{})
+	stopping := make(chan struct{}) // unlike cancel, closing it lets a running storeProgress finish
 	go func() {
 		defer close(stopped)
 		ticker := time.NewTicker(extendInterval)
@@ -57,7 +57,7 @@ func (t *task) storeProgress(ctx context.Context) (hasClaim bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
 	p := t.progress.Load()
-	if p == nil { // the task has not begun its first phase
+	if p == nil { // the task has not begun its first phase, in which it copies the uploaded parts into one file
 		p = &protocol.ImportProgress{Phase: phaseCopying}
 	}
 	return t.Target.DB.ExtendImportClaim(ctx, t.ID, t.workerID, *p)
