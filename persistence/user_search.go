@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// searchWindow is the maximum number of users with a matching name that a search reads. Without it, a search could read all
-// users: when nearly all names match, but those users are in the community that the search excludes.
+// searchWindow is the maximum number of users with a matching name that a search reads. Without this limit, a search
+// would read all users if nearly all of them match and are members of the community that it leaves out.
 const searchWindow = `10000`
 
 // byUsername is an SQL expression by which lists of users are sorted. An index has the same order.
@@ -36,9 +36,9 @@ var (
 		WHERE ` + byUsername + ` > CASE WHEN $1::uuid IS NULL THEN '' ELSE (SELECT username FROM app_user WHERE id = $1) END
 		ORDER BY ` + byUsername + ` LIMIT $2`)
 
-	// searchUsers leaves out the members of the community $6, so that the caller $7 can invite the other users. Only
-	// members of the community and owners of the instance ($8) may know who is a member, so for other callers the
-	// result includes the members. It never includes placeholders, because clients search for people who can answer.
+	// searchUsers leaves out the members of the community $6, so that the caller $7 can invite the other users. This
+	// reveals who is a member, so it does so only if the caller is a member too, or an instance owner ($8 is true).
+	// It always leaves out placeholders, because clients search for people who can answer.
 	searchUsers = query(`
 		SELECT ` + publicUserColumns + ` FROM (
 			SELECT ` + publicUserColumns + ` FROM app_user u WHERE NOT u.placeholder AND ($1 = '%%' OR ` + nameContains + `) AND ` + afterUser + `
@@ -54,7 +54,7 @@ func (db *DB) UserByName(ctx context.Context, name string) (protocol.PublicUser,
 	return readRow(ctx, db, "read user by name", errNoUser, scanStruct[protocol.PublicUser], selectUserByName, name)
 }
 
-// Users lists at most limit users, sorted by username. It lists none if the last user of the previous page was deleted.
+// Users lists at most limit users, sorted by username. If the user "after" was deleted, the page has no start and is empty.
 func (db *DB) Users(ctx context.Context, after protocol.UserID, limit int) (protocol.UserPage, error) {
 	list, err := listRows(ctx, db, "list users", scanStruct[protocol.PublicUser], selectUsers, after, limit+1)
 	p := protocol.UserPage{Users: list}
@@ -74,7 +74,7 @@ type UserSearch struct {
 	CallerIsOwner bool                 // Caller is an owner of the instance
 }
 
-// SearchUsers finds users by a part of their username or display name, in any spelling (see fulltext.FoldName). It
+// SearchUsers finds users by a part of their username or display name, ignoring case and accents. It
 // sorts them by username. If more than searchWindow users match, it may find only some of them.
 func (db *DB) SearchUsers(ctx context.Context, s UserSearch) ([]protocol.PublicUser, error) {
 	args := append(nameArgs(s.Part), s.After, s.Limit, s.Community, s.Caller, s.CallerIsOwner)
@@ -94,7 +94,7 @@ var likeEscapes = strings.NewReplacer(`\`, `\\`, `%`, `\%`, `_`, `\_`)
 // containsPattern returns a pattern for LIKE that matches everything that contains the text.
 func containsPattern(text string) string { return "%" + likeEscapes.Replace(text) + "%" }
 
-// To find names in any spelling, app_user has folded names (fulltext.FoldName) in folded_name. name_parts has hashes of
+// So that searches ignore case and accents, app_user has folded names in folded_name. name_parts has hashes of
 // their pieces of one to three characters (fulltext.AppendPieces), for an index. Nodes of earlier releases store
 // neither, so both columns may be null.
 var (
@@ -115,7 +115,7 @@ type userNames struct {
 }
 
 // folded returns the values of the columns folded_name and name_parts. name_parts also covers the e-mail address, which
-// only selectAdminUsers searches.
+// only the list of accounts for administrators searches.
 func (n *userNames) folded() (text string, parts []int32) {
 	username, display := fulltext.FoldName(n.Username), ""
 	if n.DisplayName != nil {

@@ -15,7 +15,7 @@ type Access struct {
 	Member       bool            `json:"m"` // the user is a member of the community
 	TimeoutUntil Instant         `json:"t"` // a moderator forbids the user to write until this time; 0: no timeout
 	Settings     ChannelSettings `json:"s"`
-	Version      int64           `json:"v"` // of the community's data; it grows with each change
+	Version      int64           `json:"v"` // the version of the community's data; it grows with each change
 }
 
 // ChannelSettings is the part of a channel's row that the channel's actor needs. The community owns the row.
@@ -31,7 +31,7 @@ type ChannelSettings struct {
 // waits for that answer before it replies to the moderator who made the change.
 type AccessChanged struct {
 	Users   []UserID `json:"u"` // whose access changed; nil: everybody's
-	Version int64    `json:"v"` // see Access.Version; the channel must not cache older values any more
+	Version int64    `json:"v"` // from now on, the channel must not cache an Access with a lower Version
 	Deleted bool     `json:"g"` // the channel was deleted
 
 	Settings *ChannelSettings `json:"s"` // the channel's new settings; nil: unchanged

@@ -1,12 +1,13 @@
 package protocol
 
-// SendThreadReply sends a message to the thread below another message.
+// SendThreadReply sends a message to the thread below another message. PendingAttachments is the number of files that
+// the client will attach later, with AddAttachment.
 type SendThreadReply struct {
 	ParentMessageID    MessageID   `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
 	Spans              []SpanInput `json:"spans" rule:"array,spans"`
 	Attachments        []FileID    `json:"attachments" rule:"optional,arrayMax=10,array,eachUUID"`
-	PendingAttachments *int        `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"` // number of files that follow with AddAttachment
-	Nonce              string      `json:"nonce" rule:"optional,atMost=64,string"`                  // chosen by the client, so that a repeated request sends no second reply
+	PendingAttachments *int        `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"`
+	Nonce              string      `json:"nonce" rule:"optional,atMost=64,string"` // chosen by the client, so that a repeated request sends no second reply
 
 	ID MessageID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
@@ -63,6 +64,7 @@ type ThreadGrant struct {
 }
 
 // Operations on threads. Replies are messages, so MessageEdit and MessageDelete also work for them.
+// The Socket.IO events of one EventGroup share a rate limit. AckHasError puts an error into the acknowledgement.
 var (
 	ThreadReply = Define[SendThreadReply, Message](Operation{
 		Name: "thread.reply", Method: "POST", Path: "/api/threads/{parentMessageId}/replies", Event: "sendThreadReply",

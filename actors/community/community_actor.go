@@ -8,16 +8,16 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// New describes the actors of communities for package turn, with the handler of each operation and message.
+// New describes the actors of communities for package turn, with handlers for clients (On) and for actors (OnMessage).
 //   - turn.Structural: these handlers run one at a time, and store a change before they apply it.
 //   - turn.NeedsAcknowledgement: if the change is stored but the handler fails or the node crashes, redeliver runs.
-//   - turn.RunsOnce: the transaction of a retried request returns persistence.ErrAlreadyDone.
+//   - turn.RunsOnce: a retry must not repeat the change, so its transaction fails with persistence.ErrAlreadyDone.
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:   protocol.KindCommunity,
-		Leased: true, // Postgres refuses writes by earlier activations
+		Leased: true, // each activation takes over the right to write, and Postgres then refuses earlier ones
 		Load: func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-			id, err := protocol.ParseID[struct{}](t.Self.ID)
+			id, err := protocol.ParseID[struct{}](t.Self.ID) // the actor has the id of its community; struct{}: an untyped UUID
 			if err != nil {
 				return nil, err
 			}
@@ -28,7 +28,7 @@ func New() *turn.Kind[State] {
 		},
 		Authorize: (*State).authorize,
 		Redeliver: (*State).redeliver,
-		IdleAfter: 10 * time.Minute,
+		IdleAfter: 10 * time.Minute, // an activation that is unused for this long stops
 	}
 
 	turn.On(k, protocol.CommunityCreate, (*State).createCommunity, turn.Structural)
@@ -117,7 +117,7 @@ func grant[Req, Grant any](*State, turn.Turn, Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: new(Grant)}, nil
 }
 
-// grantWithCurrentTime is like grant. Package dispatch uses the time in the reply to omit expired bans and timeouts.
+// grantWithCurrentTime is like grant. If dispatch lists bans or timeouts, it uses the time in the reply to omit expired ones.
 func grantWithCurrentTime[Req any](_ *State, t turn.Turn, _ Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}}, nil
 }

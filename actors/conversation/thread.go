@@ -29,11 +29,11 @@ func (s *State) sendReply(t turn.Turn, req protocol.SendThreadReply) (turn.Outco
 func (s *State) checkReply(t turn.Turn, parent *entry) error {
 	switch {
 	case parent == nil:
-		return hideNotFound(t.Caller, errNoParent)
+		return hideNotFound(t.Caller, errNoParent) // only instance owners get errNoParent; all others get "forbidden"
 	case parent.msg.ParentMessageID != nil:
 		return errNested
 	}
-	return s.rules.CheckChange(t)
+	return s.rules.CheckChange(t) // fails if the caller may not write now, for example during a timeout
 }
 
 // addReply updates the parent's reply count in memory, and adds the events and subscriptions of the new reply e to out.
@@ -42,12 +42,11 @@ func (s *State) addReply(t turn.Turn, e, parent *entry, out *turn.Outcome) {
 	isFirst := p.LastReplyAt == nil // not ReplyCount == 0, which is also true after all replies were deleted
 	p.ReplyCount++
 	p.LastReplyAt = e.msg.SentAt.Ptr()
-	s.replaceMessage(parent, &p, parent.reactions)
+	s.replaceMessage(parent, &p, parent.reactions) // parent.msg now points to p
 	out.Rows = append(out.Rows, subscriptionRows(parent.msg, e.msg, isFirst)...)
-	out.Events = []protocol.Event{
-		asNewMessage(t, e, s.recordEvent(t, "newThreadReply", replyPayload(e))), // adds the reply's seq and id for the relays
-		s.replyCountEvent(t, parent.msg),
-	}
+	replyEvent := s.recordEvent(t, "newThreadReply", replyPayload(e)) // recorded for clients that reconnect
+	replyEvent = asNewMessage(t, e, replyEvent)                       // relays recognize new messages by their seq and id
+	out.Events = []protocol.Event{replyEvent, s.replyCountEvent(t, parent.msg)}
 }
 
 // subscriptionRows returns the rows that subscribe the author of a reply to the thread. The first reply also subscribes
@@ -78,8 +77,9 @@ func (s *State) withMessageAndParent(
 	t turn.Turn, id protocol.MessageID, needs protocol.Action, run messageHandler,
 ) (turn.Outcome, error) {
 	return s.withMessage(t, id, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-		if e == nil || e.msg.ParentMessageID == nil || s.availableEntry(*e.msg.ParentMessageID) != nil {
-			return run(t, e) // there is no parent, or it is in memory and no earlier request waits for it
+		isReply := e != nil && e.msg.ParentMessageID != nil
+		if !isReply || s.availableEntry(*e.msg.ParentMessageID) != nil { // available: in memory, with no request queued for it
+			return run(t, e)
 		}
 		return s.withMessage(t, *e.msg.ParentMessageID, needs, func(t turn.Turn, _ *entry) (turn.Outcome, error) {
 			if s.byID[id] == nil { // the reply was deleted or evicted while its parent was loading: start over
@@ -98,7 +98,8 @@ func (s *State) listReplies(t turn.Turn, req protocol.ListReplies) (turn.Outcome
 		}
 		g := s.threadGrant(parent)
 		g.Limit, g.Older = max(1, min(req.Limit, protocol.MaxPage)), req.Direction == "older"
-		switch kind, cursor, id := protocol.ReadToken(s.place, req.ContinuationToken); kind {
+		kind, cursor, id := protocol.ReadToken(s.place, req.ContinuationToken) // the token says where the previous page ended
+		switch kind {
 		case protocol.TokenNone: // the first page
 		case protocol.TokenInvalid: // the page is empty
 			g.Empty = true

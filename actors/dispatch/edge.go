@@ -26,7 +26,7 @@ func (d *Dispatcher) addEdgeOperations() {
 
 	addEdgeOperation(d, protocol.AccountResetLink, d.createResetLink)
 	addEdgeOperation(d, protocol.PlaceholderLink, func(c command[protocol.MakeClaimLink]) (protocol.ClaimLink, error) {
-		return d.createClaimLink(c, c.Caller.UserID, c.Req.ID, protocol.CommunityID{} /* for the whole instance */)
+		return d.createClaimLink(c, c.Caller.UserID, c.Req.ID, protocol.CommunityID{} /* none: an instance administrator asks */)
 	})
 	addEdgeOperation(d, protocol.PlaceholderGet, d.describeClaim)
 	addCallerOperation(d, protocol.UserProfile, db.PublicUser)
@@ -73,6 +73,7 @@ func (d *Dispatcher) addEdgeOperations() {
 		return protocol.DebugEnabled{Enabled: true}, nil // while debugging is disabled, Dispatcher.run refuses the operation
 	})
 	addEdgeOperation(d, protocol.InstanceStatsGet, func(c command[protocol.None]) (protocol.InstanceStats, error) { return db.Stats(c, now()) })
+	// The console describes what the cluster is doing at the moment.
 	addEdgeOperation(d, protocol.ConsoleGet, func(c command[protocol.None]) (protocol.Console, error) { return d.cfg.Console(c), nil })
 	addEdgeOperation(d, protocol.NodeList, func(c command[protocol.None]) ([]protocol.ClusterNode, error) { return d.cfg.Nodes.list(c), nil })
 	addEdgeOperation(d, protocol.NodeDrain, func(c command[protocol.DrainNode]) (protocol.Success, error) {
@@ -82,7 +83,7 @@ func (d *Dispatcher) addEdgeOperations() {
 	addEdgeOperation(d, protocol.SessionListOf, d.listSessionsOf)
 	addEdgeOperation(d, protocol.StorageInstance, func(c command[protocol.None]) (protocol.InstanceStorage, error) {
 		storage, err := db.InstanceStorage(c)
-		storage.Server = d.cfg.Machine()
+		storage.Server = d.cfg.Machine() // the load and the disks of this node
 		return storage, err
 	})
 	addCallerOperation(d, protocol.StorageMine, db.UserStorage)
@@ -111,7 +112,7 @@ func (d *Dispatcher) addEdgeOperations() {
 	addEdgeOperation(d, protocol.VoiceMine, d.ownCalls)
 
 	addEdgeOperation(d, protocol.ReplayInfoGet, d.replayInfo)
-	addCallerOperation(d, protocol.ReplayPlaylist, d.locateReplay)
+	addCallerOperation(d, protocol.ReplayPlaylist, d.locateReplay) // finds the recording; the HTTP server then serves the data
 	addCallerOperation(d, protocol.ReplaySegment, d.locateReplay)
 	addEdgeOperation(d, protocol.ReplayStream, d.locateLastMinutes)
 	addEdgeOperation(d, protocol.ReplayCapture, d.captureReplay)

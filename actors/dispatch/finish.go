@@ -130,21 +130,21 @@ func (d *Dispatcher) addFinishers() {
 func (d *Dispatcher) finishSend(ctx context.Context, _, reply any) (any, error) {
 	switch m := reply.(type) {
 	case *protocol.MessageNotInMemory:
-		return toReply(d.cfg.DB.Message(ctx, m.ID))
+		return toReply(d.cfg.DB.Message(ctx, m.ID)) // toReply converts a typed result to the form that Do returns
 	case *protocol.Message:
 		d.messages.Add(m.ID, m.Place())
 	}
 	return reply, nil
 }
 
-// finishMessage reads the message from Postgres if the actor allowed that but did not have the message in memory.
+// finishMessage returns the message in the actor's reply. If the reply is only a grant, it reads the message from Postgres.
 func (d *Dispatcher) finishMessage(ctx context.Context, cmd, reply any) (any, error) {
 	if m, ok := reply.(*protocol.Message); ok {
 		return m, nil
 	}
 	get := cmd.(*protocol.Command[protocol.GetMessage])
 	m, err := d.cfg.DB.Message(ctx, get.Req.ID)
-	if errors.Is(err, protocol.NotFound("")) && !get.Caller.Owner { // do not reveal that the message does not exist
+	if errors.Is(err, protocol.NotFound("")) && !get.Caller.Owner { // only instance owners may learn that it does not exist
 		return nil, protocol.ErrForbidden
 	}
 	return toReply(m, err)
@@ -187,15 +187,15 @@ func (d *Dispatcher) threadMetadata(c command[protocol.GetThread], grant *protoc
 
 // finishGroup reads a group from Postgres, after its actor has created it, changed it or allowed the caller to read it.
 func (d *Dispatcher) finishGroup(ctx context.Context, _, reply any) (any, error) {
-	grant, err := cluster.ReplyAs[protocol.DirectGrant](reply, nil) // nil: the actor returned no error
+	grant, err := cluster.ReplyAs[protocol.DirectGrant](reply, nil) // a checked type assertion; nil: no earlier error
 	if err != nil {
 		return nil, err
 	}
 	return toReply(d.cfg.DB.DirectGroup(ctx, grant.ID))
 }
 
-// finishFirstScreen completes the data that a client needs for its first screen. The user actor has read most of it from
-// Postgres. finishFirstScreen corrects the unread counts, and adds the users in each call and the server's time and version.
+// finishFirstScreen completes the data for a client's first screen, most of which the user actor has read from Postgres. It
+// has the unread counts read again if messages were unstored. It adds the users in each call, and the server's time and version.
 func (d *Dispatcher) finishFirstScreen(ctx context.Context, cmd, reply any) (any, error) {
 	start, err := cluster.ReplyAs[protocol.Start](d.finishUnreadCounts(ctx, cmd, reply))
 	if err != nil {
@@ -213,7 +213,7 @@ func (d *Dispatcher) finishFirstScreen(ctx context.Context, cmd, reply any) (any
 		})
 	}
 	asks.Wait()
-	// Omit calls that have ended or whose actor did not answer. The client learns of a running call from its next event.
+	// Omit calls that have ended or whose actor did not answer. If such a call is running, its next event informs the client.
 	start.Calls = slices.DeleteFunc(start.Calls, func(c protocol.StartCall) bool { return len(c.Users) == 0 })
 	start.ServerTime, start.Version = now(), d.cfg.Version
 	return start, nil
@@ -253,6 +253,7 @@ func (d *Dispatcher) searchCommunity(c command[protocol.SearchCommunity], grant 
 	return found, nil
 }
 
+// withFilters adds the optional filters to q and clamps its limit and offset. An empty hasAttachment means no filter.
 func withFilters(q persistence.MessageSearch, author *protocol.UserID, hasAttachment string) persistence.MessageSearch {
 	q.Author = valueOr(author, protocol.UserID{})
 	if hasAttachment != "" {

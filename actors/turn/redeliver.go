@@ -11,8 +11,8 @@ import (
 // redeliverAfter is the pause before an activation sends unacknowledged changes again.
 const redeliverAfter = 20 * time.Second
 
-// finishDeliveryAfterReply wraps the Commit and the reply function of a change that others must acknowledge. If Commit
-// succeeds, finishDelivery runs after the reply. An error in that reply means that an acknowledgement is missing.
+// finishDeliveryAfterReply wraps the Commit and the reply function of a change (given by its number) that others must
+// acknowledge. If Commit succeeds, finishDelivery runs after the reply. An error reply then means a missing acknowledgement.
 func (a *activation[S]) finishDeliveryAfterReply(
 	change int64, commit func(context.Context) (Continuation, error), reply replyFunc,
 ) (func(context.Context) (Continuation, error), replyFunc) {
@@ -41,15 +41,15 @@ func (a *activation[S]) finishDelivery(changes []int64, err error) {
 		}
 		return
 	}
-	a.pendingWork.Add(1)
-	// Done ignores an error of Postgres: the rows then stay, which only causes the changes to be sent once more.
+	a.pendingWork.Add(1) // keeps the activation from stopping until finishWork is called
+	// This write deletes the rows. Done ignores an error: the rows then stay, which only causes the changes to be sent again.
 	write := writebehind.Write{
 		Owner: a.owner(), Rows: persistence.AcknowledgedRows(a.owner(), changes), Done: func(error) { a.finishWork() },
 	}
 	if a.env.Writer.Enqueue(write) != nil { // the deletion was not even queued
 		a.finishWork()
-		// Retry the deletion later. It cannot be left to the next activation: while the rows exist, a periodic job keeps
-		// sending messages to this actor, so this activation never becomes idle.
+		// Retry the deletion later. There may never be a next activation to do it: while the rows exist, a periodic job
+		// keeps sending messages to this actor, so this activation never stops for being idle.
 		a.postAfter(redeliverAfter, func(a *activation[S]) { a.finishDelivery(changes, nil) })
 	}
 }
@@ -60,7 +60,7 @@ func (a *activation[S]) redeliver(onResult func(changes []int64, err error)) {
 	changes := a.unacknowledged
 	a.unacknowledged = nil
 	out, err := a.kind.Redeliver(a.state, a.newTurn())
-	a.perform(out, err, hot, func(_ any, err error) { onResult(changes, err) })
+	a.perform(out, err, hot, func(_ any, err error) { onResult(changes, err) }) // carries out the Outcome, as for a hot handler
 }
 
 // redeliverAfterLoad sends changes that previous activations left unacknowledged. Structural requests wait for

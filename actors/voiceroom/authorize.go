@@ -11,8 +11,8 @@ import (
 )
 
 // authorize returns the profiles of those users who may be in the call. Postgres knows the valid accounts and tickets,
-// and the actor of the channel or group knows who may join. tickets[i] belongs to users[i]; nil: tickets are not checked.
-// It reads only fields of the state that never change, so any goroutine may call it.
+// and the actor of the channel or group knows who may join. tickets[i] belongs to users[i]. If the slice is nil, no ticket is
+// checked. authorize reads only fields of the state that never change, so any goroutine may call it.
 func (s *State) authorize(
 	ctx context.Context, users []protocol.UserID, tickets []protocol.AnyID,
 ) ([]persistence.VoiceProfile, error) {
@@ -30,13 +30,13 @@ func (s *State) authorize(
 			check.Owners = append(check.Owners, p.User.ID)
 		}
 	}
-	reply, err := cluster.ReplyAs[protocol.VoiceAllowed](s.ask(ctx, string(s.place.Kind()), s.place.ID().String(), check))
+	answer, err := s.ask(ctx, string(s.place.Kind()), s.place.ID().String(), check)
+	allowed, err := cluster.ReplyAs[protocol.VoiceAllowed](answer, err)
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(profiles, func(p persistence.VoiceProfile) bool {
-		return !slices.Contains(reply.Users, p.User.ID)
-	}), nil
+	isRefused := func(p persistence.VoiceProfile) bool { return !slices.Contains(allowed.Users, p.User.ID) }
+	return slices.DeleteFunc(profiles, isRefused), nil
 }
 
 // parseTicket returns the id of a ticket. For invalid text it returns the zero id, which matches no ticket.
@@ -47,8 +47,8 @@ func parseTicket(text string) protocol.AnyID {
 
 // setMuted mutes or unmutes a user for the rest of the call. A reconciliation then applies the change to the media server.
 func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Outcome, error) {
-	_, connected := s.connections[request.User]
-	if _, claimed := s.claims[request.User]; claimed && s.outageSince == 0 {
+	_, connected := s.connections[request.User] // also true for a user who is shown only because of a claim
+	if _, claimed := s.claims[request.User]; claimed && s.outageSince == 0 /* no outage */ {
 		connected = false // the media server answers and does not list the user, so it cannot mute the user
 	}
 	switch {
@@ -70,7 +70,7 @@ func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Out
 			users[i].IsServerMuted = s.isMuted(users[i].ID, t.Now)
 		}
 		out := s.publish(users)
-		out.Timers = []turn.Timer{{Msg: &protocol.VoiceHint{AskAtOnce: true}}} // starts a reconciliation at once
+		out.Timers = []turn.Timer{{Msg: &protocol.VoiceHint{AskAtOnce: true}}} // no delay: starts a reconciliation at once
 		out.Reply = &protocol.VoiceMuted{Success: true}
 		return out, nil
 	})

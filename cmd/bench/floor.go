@@ -21,8 +21,8 @@ import (
 // writes the same frames to each of them.
 type floor struct {
 	tick            time.Duration // frames of one tick are written together; 0: each frame by itself
-	socket          *os.File      // accepts connections
-	epoll, listener int           // file descriptors of the epoll instance and of the field socket
+	socket          *os.File      // the listening socket; this reference keeps its file descriptor open
+	epoll, listener int           // file descriptors of the epoll instance and of the listening socket
 	conns           map[int]*floorConn
 	ready           []int  // file descriptors of the clients that have finished the handshake
 	buf             []byte // for reading
@@ -44,7 +44,8 @@ func runFloor(ctx context.Context, args []string) {
 	_ = flags.Parse(args)
 	runtime.LockOSThread()
 	f.listen(ctx)
-	for rounds := decodeLines[load](os.Stdin); ctx.Err() == nil; {
+	rounds := decodeLines[load](os.Stdin) // the parent process sends a load for each round
+	for ctx.Err() == nil {
 		select {
 		case load, ok := <-rounds:
 			if !ok {
@@ -79,7 +80,7 @@ func (f *floor) poll(timeout time.Duration) {
 	if !errors.Is(err, unix.EINTR) {
 		check(err)
 	}
-	for _, ev := range events[:max(n, 0)] {
+	for _, ev := range events[:max(n, 0)] { // n is -1 after EINTR
 		if fd := int(ev.Fd); fd == f.listener {
 			f.accept()
 		} else {
@@ -118,6 +119,7 @@ func (f *floor) read(c *floorConn) {
 		if head == nil {
 			return
 		}
+		// In Socket.IO the server speaks first, with the packet "open".
 		open := socketio.Open{SID: "floor", PingInterval: 25 * time.Second, PingTimeout: time.Minute, MaxPayload: 1_000_000}
 		f.write(c.fd, append(upgradeAnswer(head), serverFrame(socketio.AppendOpen(nil, open))...))
 		c.upgraded, b = true, after
@@ -133,7 +135,7 @@ func (f *floor) continueHandshake(c *floorConn, op ws.OpCode, p []byte) {
 	switch packet := must(socketio.Decode(p)); {
 	case packet.Kind == socketio.Connect:
 		f.write(c.fd, serverFrame(socketio.AppendConnect(nil, "floor", "" /* clients cannot resume */)))
-	case packet.HasAck: // presenceOnline, the last packet of the handshake
+	case packet.HasAck: // the client wants an acknowledgement only for presenceOnline, the last packet of its handshake
 		f.ready = append(f.ready, c.fd)
 		f.write(c.fd, serverFrame(socketio.AppendAck(nil, packet.AckID, []byte(`"ACK"`))))
 	}
@@ -143,26 +145,28 @@ func (f *floor) continueHandshake(c *floorConn, op ws.OpCode, p []byte) {
 // sends them late and omits none.
 func (f *floor) broadcast(ctx context.Context, load *load) sendReport {
 	report := sendReport{Event: "sent", Events: load.events()}
-	begin, cpu, writes := monotonic(), cpuSeconds(), f.writes
+	begin, cpuBefore, writesBefore := monotonic(), cpuSeconds(), f.writes
 	var frames []byte
 	for sent, nextTick := 0, begin; sent < report.Events; {
 		check(ctx.Err())
-		f.sleepUntil(max(nextTick, begin+int64(load.due(sent))))
+		nextEventDue := begin + int64(load.due(sent))
+		f.sleepUntil(max(nextTick, nextEventDue))
 		frames, sent = f.appendDue(frames[:0], load, sent, begin)
 		nextTick = monotonic() + int64(f.tick)
 		for _, fd := range f.ready {
 			f.write(fd, frames)
 		}
 	}
-	report.Seconds, report.CPU = time.Duration(monotonic()-begin).Seconds(), cpuSeconds()-cpu
-	report.Deliveries, report.Writes = report.Events*len(f.ready), f.writes-writes
+	report.Seconds, report.CPU = time.Duration(monotonic()-begin).Seconds(), cpuSeconds()-cpuBefore
+	report.Deliveries, report.Writes = report.Events*len(f.ready), f.writes-writesBefore
 	return report
 }
 
 // appendDue appends the frames of the events that are due, from event i on, and returns the number of the next event.
 // Without a tick it appends only one frame. begin is the time when the round began.
 func (f *floor) appendDue(frames []byte, load *load, i int, begin int64) ([]byte, int) {
-	for now := monotonic(); i < load.events() && begin+int64(load.due(i)) <= now; {
+	elapsed := time.Duration(monotonic() - begin)
+	for i < load.events() && load.due(i) <= elapsed {
 		frames = append(frames, serverFrame(socketio.AppendEvent(nil, "newMessage", load.event(i, begin)))...)
 		i++
 		if f.tick == 0 {

@@ -13,7 +13,7 @@ import (
 
 // frameReader splits the bytes of a connection into websocket frames.
 type frameReader struct {
-	rest []byte // start of a frame that has not arrived completely
+	rest []byte // start of a frame or HTTP head that has not arrived completely
 }
 
 // readHead returns the HTTP head (first line and headers) that precedes the frames, and the bytes after it. b holds
@@ -52,7 +52,7 @@ func (s *frameReader) withRest(b []byte) []byte {
 	return b
 }
 
-// keep stores the bytes of an incomplete frame for the next call.
+// keep stores the bytes of an incomplete frame or HTTP head for the next call.
 func (s *frameReader) keep(b []byte) {
 	if len(b) > 0 {
 		s.rest = bytes.Clone(b)
@@ -66,28 +66,32 @@ func parseFrame(b []byte) (op ws.OpCode, payload []byte, n int) {
 		return 0, nil, 0
 	}
 	masked, length := b[1]&0x80 != 0, int(b[1]&0x7f)
-	n = 2
-	switch length {
+	headerSize := 2
+	switch length { // if b is too short for the real length, the check after the switch finds the frame incomplete
 	case 126: // the real length follows in 2 bytes
-		if n += 2; len(b) >= n {
+		headerSize += 2
+		if len(b) >= headerSize {
 			length = int(binary.BigEndian.Uint16(b[2:]))
 		}
 	case 127: // the real length follows in 8 bytes
-		if n += 8; len(b) >= n {
+		headerSize += 8
+		if len(b) >= headerSize {
 			length = int(binary.BigEndian.Uint64(b[2:]))
 		}
 	}
 	if masked {
-		n += 4 // the masking key
+		headerSize += 4 // the masking key
 	}
-	if len(b) < n+length {
+	n = headerSize + length
+	if len(b) < n {
 		return 0, nil, 0
 	}
-	payload = b[n : n+length]
+	payload = b[headerSize:n]
 	if masked {
-		ws.Cipher(payload, [4]byte(b[n-4:n]), 0)
+		key := [4]byte(b[headerSize-4 : headerSize])
+		ws.Cipher(payload, key, 0) // unmasks the payload in place
 	}
-	return ws.OpCode(b[0] & 0x0f), payload, n + length
+	return ws.OpCode(b[0] & 0x0f), payload, n
 }
 
 // clientFrame returns a masked frame, as clients must send it.

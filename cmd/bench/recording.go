@@ -19,21 +19,21 @@ import (
 	client "github.com/rookery-chat/rookery/cmd/load"
 )
 
-// The recorded screens have 1080p, 30 frames and about 4 Mbit per second, and stereo sound. The
-// video consists of random data after valid parameter sets, because nobody decodes it.
+// The recorded screens have 1080p video at 30 frames per second and about 4 Mbit/s, and stereo sound. Nobody decodes
+// the video, so only its headers are valid, and the rest is random data.
 const (
 	screenCount      = 4 // at the same time
 	measuredTime     = 20 * time.Second
-	warmUpTime       = 12 * time.Second // until the first segments are stored
+	warmUpTime       = 12 * time.Second // until the server has stored the first parts of the recordings
 	frameTime        = time.Second / 30
-	frameSize        = 15 << 10 // bytes
-	keyFrameSize     = 90 << 10 // bytes
-	keyFrameInterval = 60       // frames
-	packetTime       = 20 * time.Millisecond
-	packetSize       = 240 // bytes
+	frameSize        = 15 << 10              // bytes
+	keyFrameSize     = 90 << 10              // bytes
+	keyFrameInterval = 60                    // frames
+	packetTime       = 20 * time.Millisecond // of sound in an audio packet
+	packetSize       = 240                   // bytes of an audio packet
 )
 
-// parameterSets are H.264 parameter sets as x264 writes them for 1920x1080 in the baseline profile.
+// parameterSets are the H.264 headers that describe a video, as x264 writes them for 1920x1080 in the baseline profile.
 var parameterSets = []byte{
 	0, 0, 0, 1, 0x67, 0x42, 0xc0, 0x28, 0xd9, 0x00, 0x78, 0x02, 0x27, 0xe5, 0xc0, 0x44, 0, 0, 3, 0, 4, 0, 0, 3, 0, 0xf2,
 	0x3c, 0x60, 0xc9, 0x20,
@@ -51,28 +51,30 @@ func recording(ctx context.Context, s *setup) {
 	var sending sync.WaitGroup
 	defer sending.Wait()
 	defer cancel()
-	room := newID()
+	channel := newID()
 	s.execute(ctx, `INSERT INTO channel (id, community_id, name, type, is_private, position)
-		VALUES ($1, $2, 'recorded', 'VOICE', false, 99)`, room, s.community)
+		VALUES ($1, $2, 'recorded', 'VOICE', false, 99)`, channel, s.community)
 	var all []screen
 	for _, u := range s.users[:screenCount] {
-		shared := shareScreen(ctx, &sending, client.API{Base: "http://" + server.addr}.WithToken(u.token), room)
+		shared := shareScreen(ctx, &sending, client.API{Base: "http://" + server.addr}.WithToken(u.token), channel)
 		defer shared.room.Disconnect()
 		all = append(all, shared)
 	}
-	_ = server.waitUntilIdle(ctx) // go on after a timeout: the load without recordings is subtracted below
+	// The server need not become fully idle: what it uses without recordings is measured here and subtracted below.
+	_ = server.waitUntilIdle(ctx)
 	idle := server.cpuShare(ctx, measuredTime)
 	for _, shared := range all {
-		shared.startRecording(ctx, room)
+		shared.startRecording(ctx, channel)
 	}
 	check(pause(ctx, warmUpTime))
 	busy := server.cpuShare(ctx, measuredTime)
 	for _, shared := range all {
 		shared.checkRecorded(ctx)
 	}
-	each := (busy - idle) / screenCount
+	const msPerSecond = 1000 // a fully used core spends this much processor time
+	coresPerScreen := (busy - idle) / screenCount
 	s.results.add(result{
-		name: "CPU of a recording, 1080p30 at 4 Mbit/s, ms per second", value: 1000 * each, base: 1000,
+		name: "CPU of a recording, 1080p30 at 4 Mbit/s, ms per second", value: msPerSecond * coresPerScreen, base: msPerSecond,
 		baseName: "a core", goal: ratioAtMost(0.05),
 		note: fmt.Sprintf("%d at the same time; the server %.1f %% of a core with them, %.1f %% before, its media server "+
 			"apart",
@@ -85,7 +87,8 @@ func (s *server) cpuShare(ctx context.Context, length time.Duration) float64 {
 	before := s.cpuUsage()
 	began := time.Now()
 	check(pause(ctx, length))
-	return s.cpuUsage().since(before).server / time.Since(began).Seconds()
+	cpuTime := s.cpuUsage().since(before).server // in seconds, without Postgres
+	return cpuTime / time.Since(began).Seconds()
 }
 
 // screen is a screen that a client shares in a call.
@@ -138,7 +141,7 @@ func videoFrame(n int) []byte {
 }
 
 // h264Slice returns an H.264 unit with random data. The header is 0x65 in key frames, and 0x41 in others.
-// No byte of the data is 0, so that no other unit begins in it.
+// The bytes 0, 0, 1 mark the start of a unit, so no byte of the data is 0.
 func h264Slice(header byte, size int) []byte {
 	b := []byte{0, 0, 0, 1, header}
 	for range size / 8 {

@@ -16,11 +16,11 @@ import (
 // openEdges makes what clients connect to: the WebSocket servers and the HTTP server. Both pass requests
 // to the dispatcher, which sends them to actors.
 func (s *server) openEdges(keys *secrets) error {
-	linkKey, err := keys.linkKey()
+	linkKey, err := keys.linkKey() // signs links to files
 	if err != nil {
 		return err
 	}
-	s.nodeDirectory = dispatch.NewNodeDirectory(s.node, s.log)
+	s.nodeDirectory = dispatch.NewNodeDirectory(s.node, s.log) // sends requests to all nodes of the cluster
 	s.dispatcher = dispatch.New(dispatch.Config{
 		Nodes: s.nodeDirectory, Console: console.New(s.node).Get, // the console shows instance owners what the cluster does
 		Cluster: s.node, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log, Machine: machine, Version: version,
@@ -44,9 +44,13 @@ func (s *server) newSocketServer() *connection.Server {
 		Auth: s.authenticator.Authenticate, Accounts: s.authenticator,
 		// Issued reports whether this instance issued a token, even if the token has expired or was revoked since.
 		// Connecting with such a token does not count as a failed login.
-		Issued: func(token string) bool { _, _, err := s.authenticator.ReadAccess(token); return err == nil },
+		Issued: func(token string) bool {
+			_, _, err := s.authenticator.ReadAccess(token) // accepts expired and revoked tokens
+			return err == nil
+		},
 		Do: func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error) {
-			if s.http.HandlesSocketCall(op) { // logins, and operations whose strict rate limits the HTTP server enforces
+			// The HTTP server handles logins, and operations with strict rate limits, even if they arrive on a socket.
+			if s.http.HandlesSocketCall(op) {
 				return s.http.Call(ctx, op, caller, body)
 			}
 			return s.doTraced(ctx, op, caller, protocol.Input{Body: body})
@@ -65,7 +69,8 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 	if err != nil {
 		return nil, err
 	}
-	cookieSuffix := keys.Cookies[:min(8, len(keys.Cookies))] // not secret; differs between instances on one host
+	// The suffix of cookie names keeps the cookies of several instances on one host apart. It is not secret.
+	cookieSuffix := keys.Cookies[:min(8, len(keys.Cookies))]
 	return httpapi.New(httpapi.Config{
 		Do: s.doTraced, Auth: s.authenticator, DB: s.db, Debug: s.cfg.debugPanel, Blobs: s.blobs, Files: linkKey,
 		RefusedTypes: httpapi.ParseTypes(s.cfg.refusedTypes),
@@ -85,6 +90,7 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 		NoRateLimits: s.cfg.rateLimits == "off", Redis: s.redis, Recorders: s.recorder, Log: s.log,
 		Health: s.healthParts(), Ready: s.checkReady, Instance: s.instanceInfo, Version: version,
 		APIDocs: s.cfg.apiDocs == "on", AccessLog: httpapi.AccessLog(s.cfg.monitoring.accessLog),
-		HideAddresses: s.cfg.monitoring.logAddresses == "off", Web: client, WebConnects: s.cfg.externalMediaOrigins(),
+		HideAddresses: s.cfg.monitoring.logAddresses == "off", Web: client,
+		WebConnects: s.cfg.externalMediaOrigins(), // other servers to which the web client may connect
 	}), nil
 }

@@ -24,8 +24,9 @@ func Page() (html []byte, policy string, err error) {
 	err = template.Must(template.New("page").Parse(pageHTML)).Execute(&page, map[string]any{
 		"CSS": template.CSS(pageCSS), "JS": template.JS(pageJS), // #nosec G203 -- embedded, not input
 	})
-	return page.Bytes(), "default-src 'none'; script-src '" + hashSource(pageJS) + "'; style-src '" + hashSource(pageCSS) +
-		"'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'", err
+	policy = "default-src 'none'; script-src '" + hashSource(pageJS) + "'; style-src '" + hashSource(pageCSS) +
+		"'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'"
+	return page.Bytes(), policy, err
 }
 
 // hashSource returns the hash with which a Content-Security-Policy allows the inline script or style s.

@@ -9,12 +9,12 @@ import (
 const (
 	markerTEM   = 0x01 // no segment follows
 	markerSOF0  = 0xc0 // the first marker whose segment describes the picture
-	markerRST0  = 0xd0 // RST0 to RST7 are part of the coded data
+	markerRST0  = 0xd0 // RST0 to RST7 are part of the coded data, that is, the compressed pixels
 	markerRST7  = 0xd7
 	markerSOI   = 0xd8 // start of image
 	markerEOI   = 0xd9 // end of image
 	markerSOS   = 0xda // start of scan: coded data follow
-	markerAPP0  = 0xe0 // this marker and all after it are for applications
+	markerAPP0  = 0xe0 // from here on, segments hold data of applications or comments, or are reserved
 	markerAPP1  = 0xe1
 	markerAPP2  = 0xe2
 	markerAPP14 = 0xee
@@ -36,12 +36,13 @@ func jpegStart(r *Reader) error {
 // jpegSegment handles a marker and its segment. It removes bytes before the marker, because decoders ignore them.
 func jpegSegment(r *Reader) error {
 	marker, previous := byte(0), byte(0)
-	for marker == 0 || marker == 0xff || previous != 0xff { // a marker is 0xff and a byte that is neither 0 nor 0xff
+	for found := false; !found; {
 		previous = marker
 		var err error
 		if marker, err = r.in.ReadByte(); err != nil {
 			return err
 		}
+		found = previous == 0xff && marker != 0 && marker != 0xff // a marker is 0xff and a byte that is neither 0 nor 0xff
 	}
 	switch {
 	case marker == markerEOI:
@@ -61,7 +62,8 @@ func jpegSegment(r *Reader) error {
 	if size < 2 {
 		return ErrFormat
 	}
-	if marker >= markerAPP0 || marker < markerSOF0 { // for applications, a comment, or reserved
+	describesPicture := marker >= markerSOF0 && marker < markerAPP0
+	if !describesPicture { // data of an application, a comment, or a reserved marker
 		return r.jpegAppSegment(marker, size)
 	}
 	r.out, r.unchanged = []byte{0xff, marker}, int64(size)
@@ -98,8 +100,9 @@ func (r *Reader) jpegAppSegment(marker byte, size int) error {
 		r.out = append([]byte{0xff, marker, 0, jfifSize}, body[:jfifSize-2]...)
 		r.out[len(r.out)-2], r.out[len(r.out)-1] = 0, 0 // width and height of the thumbnail, which is removed
 	case marker == markerAPP1 && bytes.HasPrefix(body, exifHeader):
-		if o := r.orientationToKeep(body[len(exifHeader):]); o != 0 {
-			exif := append(bytes.Clone(exifHeader), orientationEXIF(o)...)
+		orientation := r.orientationToKeep(body[len(exifHeader):]) // 0 if there is none to keep, as in an upright picture
+		if orientation != 0 {
+			exif := append(bytes.Clone(exifHeader), orientationEXIF(orientation)...)
 			r.out = append([]byte{0xff, marker, 0, byte(len(exif) + 2)}, exif...)
 		}
 	case marker == markerAPP2 && bytes.HasPrefix(body, iccHeader):
@@ -111,7 +114,7 @@ func (r *Reader) jpegAppSegment(marker byte, size int) error {
 	return r.remove(int64(size)) // drop the original segment; r.out has its replacement, if there is one
 }
 
-// jpegScan keeps coded data, up to the next marker that is not part of them. If the buffer contains no such marker,
+// jpegScan keeps the coded data up to the next marker other than RST0 to RST7. If the buffer contains no such marker,
 // jpegScan keeps the whole buffer and is called again.
 func jpegScan(r *Reader) error {
 	b, err := r.in.Peek(2)

@@ -68,7 +68,7 @@ func (p phrase) equals(runs []run) bool {
 		isFirst, isLast := i == 0, i == len(p)-1
 		var equal bool
 		switch {
-		case want.kind == letter, !isFirst && !isLast: // a word, or a dense run in the middle
+		case want.kind == letter, !isFirst && !isLast: // a word (a run of letters), or a dense run in the middle of the phrase
 			equal = got.text == want.text
 		case isFirst && isLast:
 			equal = strings.Contains(got.text, want.text)

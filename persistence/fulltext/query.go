@@ -31,7 +31,7 @@ type Query struct {
 type word struct {
 	text string // words with dots between them, such as 1.2.3, are one word
 	kind charKind
-	stem stem
+	stem stem // the beginning that all forms of an English word share, such as "walk" for "walking"; may be zero
 }
 
 // Parse parses a query. Text between quotation marks is a phrase.
@@ -50,7 +50,7 @@ func parseFolded(folded string) Query {
 		}
 	}
 	withoutStopWords := slices.DeleteFunc(slices.Clone(q.words), func(w word) bool { return stopWords[w.text] })
-	if len(withoutStopWords) > 0 {
+	if len(withoutStopWords) > 0 { // stop words, such as "the", count only if the query has no other words
 		q.words = withoutStopWords
 	}
 	return q
@@ -74,18 +74,18 @@ func runsWithDots(text string) (list []run) {
 // Empty reports whether the query has no words and no phrases.
 func (q Query) Empty() bool { return len(q.words) == 0 && len(q.phrases) == 0 }
 
-// Terms returns the terms to look up. Every matching text has all of part. A WholeMatch also has all of whole.
-func (q Query) Terms() (part, whole []Term) {
-	perWord := max(2, maxTerms/max(1, len(q.words)+len(q.phrases)))
+// Terms returns the terms to look up. Every match has all partTerms. A WholeMatch also has all wholeTerms.
+func (q Query) Terms() (partTerms, wholeTerms []Term) {
+	perWord := max(2, maxTerms/max(1, len(q.words)+len(q.phrases))) // words and phrases share maxTerms, but each gets at least 2
 	for _, w := range q.words {
 		inner, edges := w.terms()
-		part = append(part, sample(inner, perWord)...)
-		whole = append(whole, edges...)
+		partTerms = append(partTerms, sample(inner, perWord)...)
+		wholeTerms = append(wholeTerms, edges...)
 	}
 	for _, p := range q.phrases {
-		part = append(part, sample(p.terms(), perWord)...)
+		partTerms = append(partTerms, sample(p.terms(), perWord)...)
 	}
-	return sortUnique(part), sortUnique(whole)
+	return sortUnique(partTerms), sortUnique(wholeTerms)
 }
 
 // terms returns the terms that every matching text has (inner), and those that are only certain if the text has w as a
@@ -112,10 +112,10 @@ func (w word) terms() (inner, edges []Term) {
 	return inner, edges
 }
 
-// denseTerms returns a term for each pair of neighbours, or one for a lone character. single and pair pad terms to length 3.
+// denseTerms returns a term for each pair of neighbours, or one for a lone character.
 func denseTerms(r []rune) (terms []Term) {
 	if len(r) == 1 {
-		return []Term{termOf(r[0], single, single)}
+		return []Term{termOf(r[0], single, single)} // a term needs three runes; the constants single and pair are padding
 	}
 	for i := range len(r) - 1 {
 		terms = append(terms, termOf(r[i], r[i+1], pair))
@@ -127,7 +127,7 @@ func denseTerms(r []rune) (terms []Term) {
 // after the word. edges has the terms of these open sides, which the text may lack; inner has all others.
 func wordTerms(word string, openStart, openEnd bool) (inner, edges []Term) {
 	chars := slices.Concat([]rune{edge}, []rune(word), []rune{edge})
-	if len(chars) == 3 { // a single letter x: add the term __x, the only one it shares with longer words that begin with x
+	if len(chars) == 3 { // _x_, a word of one letter: add the term __x, which longer words that begin with x also have
 		chars = slices.Insert(chars, 0, edge)
 	}
 	for i := range len(chars) - 2 {
@@ -210,6 +210,6 @@ func (w word) find(text string) Match {
 			best = PartMatch
 		}
 		_, step := utf8.DecodeRuneInString(text[start:])
-		from = start + step
+		from = start + step // search again one character later
 	}
 }

@@ -23,12 +23,12 @@ type Host struct {
 type Settings struct {
 	Data        string // directory
 	DatabaseURL string // empty: the server starts its embedded Postgres
-	Postgres    string // directory of the embedded Postgres
+	Postgres    string // subdirectory of Data in which the embedded Postgres keeps its files
 	Secrets     string // path of the file with the secrets
 	Files       string // directory of --files; empty: uploaded files are in Data or in a bucket
 	Ports       []Port
 	Blobs       persistence.BlobConfig // where uploaded files are
-	Join        []string               // gossip addresses of other nodes
+	Join        []string               // addresses at which this server contacts other nodes to join their cluster
 	HasVoice    bool
 	Push        persistence.VAPID // keys for web push; if they are empty, the server generates its own
 	PublicURL   string
@@ -83,7 +83,7 @@ func (h *Host) connectOrStart(ctx context.Context) (c *client, closeServer func(
 	if !errors.Is(err, errNoServer) { // connected, or failed for another reason than a missing server
 		return c, func() {}, err
 	}
-	if err := h.Settings.CheckUser(); err != nil {
+	if err := h.Settings.CheckUser(); err != nil { // the temporary server writes files, so it must run as the server's user
 		return nil, nil, err
 	}
 	// The socket is not put into the data directory. Other commands would find it there, and would lose their server

@@ -19,13 +19,13 @@ type Export struct {
 	archive      *archive.Archive
 	files        []*file
 	skipped      []archive.Skipped
-	mediaFolders []string          // with the files that the exporter has downloaded
+	mediaFolders []string          // folders that contain files which the exporter has downloaded
 	places       map[string]*place // by their ids
 	channelNames map[string]string // channel name -> id, or "" if several channels have that name
 
-	// byHash holds the paths of downloaded files that contain non-ASCII characters. The key is the hash and extension
-	// at the end of the file name. Zip programs may garble such characters, and then only the hash still matches the
-	// export.
+	// byHash finds downloaded files whose paths have non-ASCII characters, which zip programs may garble. The exporter
+	// ends each file name with a hash and the extension, such as "-0123456789abcdef.png". That ending stays intact, so
+	// it is the key. The value is the path.
 	byHash map[string]string
 
 	// roles holds the names of roles by id, for mentions of roles. An export lists roles only with the users who have
@@ -59,7 +59,8 @@ func (e *Export) Close() error { return e.archive.Close() }
 // Origin implements importer.Source.
 func (e *Export) Origin() string { return "discord" }
 
-// Parts implements importer.Source: the list of channels, and then all places, channels before their threads.
+// Parts implements importer.Source. A part is what the core reads in one go. The first part is the list of channels.
+// Then each place is a part, and channels come before their threads.
 func (e *Export) Parts(context.Context) ([]importer.Part, error) {
 	parts := []importer.Part{{Read: e.readPlaces}}
 	total := int64(0)
@@ -72,7 +73,7 @@ func (e *Export) Parts(context.Context) ([]importer.Part, error) {
 		parts = append(parts, importer.Part{Name: importer.SizedName(p.path, size), Size: size, Read: p.reader(e)})
 	}
 	// A resumed import skips the parts that it has completed, and recognises them by name. Any new export may change the
-	// list of channels, so the name of the list contains the size of all exports.
+	// list of channels, which must then be read again. So the name of the list contains the total size of the exports.
 	parts[0].Name = importer.SizedName("list of channels", total)
 	return parts, nil
 }

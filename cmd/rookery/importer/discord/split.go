@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// maxMessage is the size of the largest message, in bytes. Each user who has reacted needs about 500.
+	// maxMessage is the size of the largest message, in bytes. A message grows by about 500 bytes for each user who reacted.
 	maxMessage = 32 << 20
 	maxField   = 1 << 20   // bytes of each other field of a document
 	pieceSize  = 128 << 10 // bytes that are read at once
@@ -36,7 +36,7 @@ type splitter struct {
 	err       error  // the error that ended reading, such as io.EOF
 	rest      []byte // the unconsumed bytes of the current line; a long line is read in several pieces
 	lineStart bool   // rest is the beginning of a line
-	lineEnded bool   // this piece has the end of the line, so the next one begins a line
+	lineEnded bool   // the piece that was read last ends with a line break, so the next piece begins a line
 
 	value         []byte // what readValue returns: the next call overwrites it
 	messagePrefix []byte // how the first line of each message begins, such as "    {"; nil: unknown
@@ -109,7 +109,8 @@ func (s *splitter) document(onField func(name string, value []byte) (keepReading
 		if err != nil || json.Unmarshal(raw, &name) != nil {
 			return errDamaged
 		}
-		if s.peek(blanks+":") == '[' && name == "messages" {
+		firstOfValue := s.peek(blanks + ":") // skips the colon after the name
+		if firstOfValue == '[' && name == "messages" {
 			if !onField(name, nil) {
 				return nil
 			}
@@ -131,7 +132,7 @@ func (s *splitter) document(onField func(name string, value []byte) (keepReading
 			return nil
 		}
 	}
-	return errDamaged
+	return errDamaged // too many fields
 }
 
 // messages reads the elements of the array of messages, and its end.
@@ -197,7 +198,8 @@ func (s *splitter) readValue(limit int) ([]byte, error) {
 			return s.value, errDamaged // the next message begins inside of this one
 		}
 		n, ended := state.scan(s.rest)
-		if tooLarge = tooLarge || len(s.value)+n > limit; !tooLarge {
+		tooLarge = tooLarge || len(s.value)+n > limit
+		if !tooLarge { // a value that is too large is still read to its end, but the rest is not kept
 			s.value = append(s.value, s.rest[:n]...)
 		}
 		s.skip(n)
@@ -235,7 +237,7 @@ func (v *valueState) scan(piece []byte) (n int, ended bool) {
 				v.escaped = false
 			case c == '\\':
 				v.escaped = true
-			case c == '"', c == '\n': // a line break is damage: decoding will fail
+			case c == '"', c == '\n': // JSON strings have no line breaks, so a line break ends a damaged string
 				v.inString = false
 				if v.depth == 0 {
 					return i + 1, true
