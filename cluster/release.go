@@ -55,9 +55,9 @@ func (h *hostedActor) kill() {
 	if isLate {
 		h.node.log.Warn("an actor did not stop in time and was killed; its last changes may not be stored", "actor", h.name())
 	}
-	// mailbox is nil if the actor has stopped already, or if it is still starting: then spawn stops it.
-	if mailbox := h.removeAndAnswerAsks(askResult{status: statusNotHere}); mailbox != nil {
-		h.node.system.Root.Stop(mailbox)
+	// statusNotHere makes the askers try again. pid is nil if the actor has stopped, or is still starting: then spawn stops it.
+	if pid := h.removeAndAnswerAsks(askResult{status: statusNotHere}); pid != nil {
+		h.node.system.Root.Stop(pid)
 	}
 }
 
@@ -123,7 +123,7 @@ func (n *Node) releaseAtPreviousOwners(key actorKey, previous []*Member) {
 }
 
 // flushRounds lets calls of flush share their requests to other nodes: a thousand actors that move together need a few
-// requests. In each round, the node sends every other node the number of messages sent to it, and waits for a confirmation.
+// requests. In each round, the node sends a signal to every other node, and waits for the confirmations.
 // A call during a round waits for the next round, because the current one may have begun before the caller's last message.
 type flushRounds struct {
 	running sync.Mutex // held during a round
@@ -155,7 +155,7 @@ func (n *Node) runFlushRound() {
 	r.mu.Lock()
 	r.next = nil // later callers need another round
 	r.mu.Unlock()
-	// Select every member, even if its count has not changed: the count omits messages to virtual actors. Those use the
-	// same connection as the count, so a member that confirms the count has received them too.
+	// The signal counts only the messages to the member's named actors, so send it even if that count has not changed.
+	// Messages to virtual actors use the same connection, so a member that confirms the signal has received them too.
 	n.compareCounts(func(*Member) bool { return true })
 }

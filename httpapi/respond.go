@@ -66,7 +66,7 @@ func writeJSON(w http.ResponseWriter, r *http.Request, status int, body []byte) 
 		}
 	}
 	h["Content-Type"] = jsonType
-	if len(body) >= minCompressed && r.Method != http.MethodHead {
+	if len(body) >= minCompressed && r.Method != http.MethodHead { // smaller bodies are not worth compressing
 		h.Add("Vary", "Accept-Encoding")
 		if acceptsGzip(r) {
 			writeCompressed(w, status, body)
@@ -80,7 +80,8 @@ func writeJSON(w http.ResponseWriter, r *http.Request, status int, body []byte) 
 	}
 }
 
-// entityTag returns a weak entity tag, made of the length and a hash of a body.
+// entityTag returns the ETag header for a body, made of its length and a hash. The prefix W/ marks the tag as weak:
+// responses with this tag may differ in their bytes, for example if one is compressed.
 func entityTag(body []byte) string {
 	b := make([]byte, 0, 40)
 	b = append(b, `W/"`...)
@@ -91,7 +92,7 @@ func entityTag(body []byte) string {
 }
 
 // isCachedByClient reports whether the client says that it has the content with this entity tag, so that the response
-// can be a 304. It compares weakly (RFC 9110, 13.1.2). A client that sends no-cache wants the content again.
+// can be a 304. It ignores the prefix W/ (RFC 9110, 13.1.2). A client that sends no-cache wants the content again.
 func isCachedByClient(r *http.Request, tag string) bool {
 	tags := r.Header.Get("If-None-Match")
 	if tags == "" || strings.Contains(r.Header.Get("Cache-Control"), "no-cache") {

@@ -51,7 +51,7 @@ var (
 // Certificates implements certmagic.Storage and is safe for concurrent use.
 type Certificates struct {
 	db     *DB
-	holder string // random value of the locks that this process has taken
+	holder string // a random id, stored in each lock that this process takes
 }
 
 // Certificates returns the storage of certificates.
@@ -84,7 +84,7 @@ func (c *Certificates) Stat(ctx context.Context, key string) (certmagic.KeyInfo,
 	if err != nil {
 		return certmagic.KeyInfo{}, err
 	}
-	if found[0].Key == key { // the value of key comes before all values below it
+	if found[0].Key == key { // if key itself has a value, it is first: "a" sorts before "a/b"
 		return found[0], nil
 	}
 	return certmagic.KeyInfo{Key: key, Modified: found[0].Modified}, nil // key is like a directory
@@ -124,8 +124,8 @@ func (c *Certificates) find(ctx context.Context, key string) ([]certmagic.KeyInf
 	return found, translateError(err, "find certificates")
 }
 
-// Lock implements certmagic.Storage. It waits until the lock is free, even if this process holds it. The lock is a row
-// rather than an advisory lock, which would occupy a connection for days while a node fails to get a certificate.
+// Lock implements certmagic.Storage. It waits until the lock is free, even if this process holds it. The lock is a row.
+// An advisory lock would occupy a connection until Unlock, and certmagic may retry a failing order for days before it unlocks.
 func (c *Certificates) Lock(ctx context.Context, name string) error {
 	for {
 		locked, err := readValue[bool](ctx, c.db, "lock certificates",

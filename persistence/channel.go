@@ -9,7 +9,7 @@ import (
 )
 
 var (
-	// selectChannels sorts text channels before voice channels.
+	// selectChannels lists the channels of a community, text channels before voice channels.
 	selectChannels = query(`
 		SELECT id, name, community_id, created_at, type, position, slowmode_seconds, is_private, message_retention_days,
 			file_retention_days
@@ -42,7 +42,7 @@ var (
 	markChannelDeleted = query(`UPDATE channel SET deleted_at = $2 WHERE id = $1`)
 
 	// incrementTopicsVersion must run in each transaction that creates or deletes a channel, or makes it private or
-	// public. Only nodes of the previous release read the version, to notice such a change while a client connects.
+	// public. Only nodes of the previous release read rooms_version, to notice such a change while a client connects.
 	incrementTopicsVersion = query(`UPDATE community SET rooms_version = rooms_version + 1 WHERE id = $1`)
 
 	ensureChannelMembership = query(`
@@ -66,8 +66,8 @@ func (db *DB) CreateChannel(ctx context.Context, owner Owner, c protocol.Channel
 }
 
 // UpdateChannel stores the settings of a channel. It returns a conflict if the name is taken. If the channel becomes
-// private, it makes firstMember a member and returns all members. firstMember is the user who changes the settings, or
-// zero for an instance owner who is not in the community.
+// private, UpdateChannel adds firstMember to it and returns all its members. firstMember is the user who changes the
+// settings. It is zero if that user is an instance owner outside the community: then nobody is added.
 func (db *DB) UpdateChannel(ctx context.Context, owner Owner, old, updated protocol.Channel,
 	firstMember protocol.UserID, now protocol.Instant) (members []protocol.UserID, err error) {
 	b := &pgx.Batch{}

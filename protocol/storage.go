@@ -48,7 +48,7 @@ type InstanceStorage struct {
 	Server                     Machine             `json:"server"`
 }
 
-// Machine describes the machine of the node that answers. Unknown values are 0.
+// Machine describes the machine of the node that handles the request. Unknown values are 0.
 type Machine struct {
 	MemoryTotalBytes  uint64     `json:"memoryTotalBytes"`
 	MemoryUsedBytes   uint64     `json:"memoryUsedBytes"`
@@ -68,7 +68,8 @@ type Machine struct {
 
 // Requests about storage.
 type (
-	// ListStorage returns users by how much of their quota they use.
+	// ListStorage returns the users who use at least MinPercentUsed of their quota, those with the highest percentage first.
+	// It leaves out the first Skip users, and returns at most Take. The rule queryOffset is like queryInt, but allows 0.
 	ListStorage struct {
 		Skip           int `query:"skip" json:"skip" rule:"queryOffset=0"`
 		Take           int `query:"take" json:"take" rule:"queryInt=20"`
@@ -88,7 +89,7 @@ type (
 	// UpdateStorageSettings changes the default quota and the largest file size. Absent fields keep their value.
 	UpdateStorageSettings struct {
 		DefaultStorageQuotaBytes *int64 `json:"defaultStorageQuotaBytes" rule:"optional,min=1073741824,number,whole"`     // at least 1 GiB
-		MaxFileSizeBytes         *int64 `json:"maxFileSizeBytes" rule:"optional,max=1073741824,min=1048576,number,whole"` // 1 MiB to MaxUpload
+		MaxFileSizeBytes         *int64 `json:"maxFileSizeBytes" rule:"optional,max=1073741824,min=1048576,number,whole"` // 1 MiB to 1 GiB
 	}
 )
 

@@ -40,7 +40,8 @@ type AdminUser struct {
 
 // RegisterUser creates an account.
 type RegisterUser struct {
-	// Code is the code of an invite, or the token of a ClaimLink. It is optional while registration is open.
+	// Code is the code of an invite, or the token of a link with which a person takes over a placeholder (ClaimLink).
+	// It is optional while registration is open.
 	Code     string  `json:"code" rule:"trim,optional,string"`
 	Username string  `json:"username" rule:"trim,pattern=^[a-zA-Z0-9_-]+$|Username can only contain letters\\, numbers\\, underscores\\, and hyphens,max=32|Username must be at most 32 characters,min=2|Username must be at least 2 characters,string"`
 	Password string  `json:"password" rule:"nfc,max=128|Password must be at most 128 characters,min=8|Password must be at least 8 characters,string"`
@@ -131,15 +132,15 @@ type Connect struct {
 	Parked bool `json:"p"`
 }
 
-// Connected lists the topics that a socket must join. The list can change while the socket is joining them. If that may
-// have happened, the connection sends SyncTopics, and joins the new topics if Version or Checksum has changed.
+// Connected lists the topics that a socket must join. The list can change while the socket is joining them. If a change
+// is possible, the socket's node sends SyncTopics. If Version or Checksum differs in the answer, the socket joins the new topics.
 type Connected struct {
 	User     PublicUser `json:"u"`
 	Topics   []Topic    `json:"t"`
 	Version  int64      `json:"v"` // rises when the user actor learns that the topics may have changed
 	Checksum int64      `json:"r"` // a hash of Topics that does not depend on their order
-	// IsCurrent means that the actor has checked that Version did not rise while it read Topics. Actors of the previous
-	// release do not check this, so the connection must always send SyncTopics to them.
+	// IsCurrent confirms that Version did not rise while the actor read Topics. Actors of the previous release do not
+	// check this and leave it false. Then the socket's node must always send SyncTopics.
 	IsCurrent bool `json:"x,omitempty"`
 }
 
@@ -198,7 +199,7 @@ type MemberPresence struct {
 	Online bool   `json:"o"`
 }
 
-// PresenceAnswer answers MemberPresence and AskOnlineCount.
+// PresenceAnswer is a community's answer to MemberPresence. It also answers AskOnlineCount, which needs only Online.
 type PresenceAnswer struct {
 	Online        int  `json:"n"` // number of members who are online
 	TooManyOnline bool `json:"q"` // so many members are online that the community publishes no userOnline and userOffline
@@ -213,8 +214,8 @@ type RepeatMemberPresence struct {
 }
 
 // AuthorHasRead notifies a user actor that the user has written a message, and so has read the conversation up to it.
-// The user's other devices receive readReceiptUpdated. If this notification gets lost, they show old unread counts
-// until they load them again.
+// The user's other devices receive readReceiptUpdated. If AuthorHasRead gets lost, these devices show old unread
+// counts until they load the counts again.
 type AuthorHasRead struct {
 	In      Place     `json:"c"`
 	Message MessageID `json:"m"` // the message that the user has written

@@ -12,9 +12,9 @@ import (
 // Voice issues tokens for the media server, which carries the calls.
 type Voice interface {
 	Configured() bool // reports whether calls are enabled
-	// SignalURL is the address of the media server for clients; empty: they reach it through this server.
+	// SignalURL returns the URL at which clients reach the media server, or "" if they reach it through this server.
 	SignalURL() string
-	// Token returns a token with which a user can join a room until it expires.
+	// Token returns a token with which a user can join a room. identity is the user's id, and name the display name.
 	Token(room, identity, name string, grant *protocol.VoiceGrant, expires time.Time) (string, error)
 }
 
@@ -30,16 +30,16 @@ func (d *Dispatcher) voiceToken(
 	if err != nil {
 		return signed, err
 	}
-	seconds := min(math.Floor(valueOr(ttl, protocol.DefaultVoiceTTL)), protocol.MaxVoiceTTL)
-	expires := time.Now().Add(time.Duration(seconds) * time.Second)
+	requestedSeconds := math.Floor(valueOr(ttl, protocol.DefaultVoiceTTL))
+	expires := time.Now().Add(time.Duration(min(requestedSeconds, protocol.MaxVoiceTTL)) * time.Second)
 	token, err := d.cfg.Voice.Token(room.String(), user.String(), name, grant, expires)
 	return protocol.VoiceToken{
 		Token: token, Identity: user, RoomID: room, URL: d.voiceURL(ctx), ExpiresAt: protocol.InstantOf(expires),
 	}, err
 }
 
-// voiceURL returns the URL at which the client reaches the media server, or "" if calls are disabled. Unless a
-// SignalURL is configured, the URL is derived from the origin at which the client has reached this server.
+// voiceURL returns the URL at which the client reaches the media server, or "" if calls are disabled. If no URL is
+// configured, protocol.SignalURL builds one from the origin that the client has used, such as "https://chat.example".
 func (d *Dispatcher) voiceURL(ctx context.Context) string {
 	if !d.cfg.Voice.Configured() {
 		return ""
@@ -54,7 +54,7 @@ func (d *Dispatcher) voiceHealth(command[protocol.None]) (protocol.VoiceHealth, 
 	return protocol.VoiceHealth{Status: "healthy", Configured: true}, nil
 }
 
-// ownCalls lists the channels in which the caller is currently in a call.
+// ownCalls lists the channels in which the caller is currently in a call. An empty list is [] in JSON, not null.
 func (d *Dispatcher) ownCalls(c command[protocol.ListMyVoice]) (protocol.MyVoice, error) {
 	list, err := d.cfg.DB.VoiceChannelsOf(c, c.Caller.UserID)
 	return protocol.MyVoice{UserID: c.Caller.UserID, Channels: append([]protocol.ChannelID{}, list...)}, err

@@ -28,13 +28,13 @@ type Event struct {
 	Name    string
 	Payload json.RawMessage // valid JSON; nil for none
 
-	// Native framing only: the event's conversation and its place in it. Messages are numbered by Seq, and their changes by Rev.
+	// Native framing only: Stream names the event's conversation. Seq numbers its messages, and Rev their changes, such as edits.
 	Stream string // for example "channel:" and an id; empty for none
-	Epoch  int64  // changes when the conversation gets a new owner
+	Epoch  int64  // changes when a new actor takes over the conversation
 	Seq    int64  // negative for none; in an event with a Rev, 0 also means none
 	Rev    int64  // 0 for none
 
-	Offset string // Socket.IO: offset for connection state recovery; empty for none
+	Offset string // Socket.IO only: a client that reconnects sends its last offset to get the events it missed; empty for none
 }
 
 // Frame is a websocket frame for any number of sockets. Clients that expect the same form share its encoded bytes.
@@ -43,7 +43,7 @@ type Frame struct {
 
 	// Encoded forms and variants of the event, each created on first use.
 	socketIOFrame    atomic.Pointer[[]byte] // complete websocket frame
-	tail             atomic.Pointer[[]byte] // native payload after the event number, which all receivers share
+	tail             atomic.Pointer[[]byte] // a native event without its head, which differs between receivers
 	offsetRemoved    atomic.Pointer[Frame]
 	reactionsCounted atomic.Pointer[Frame]
 
@@ -141,9 +141,9 @@ func appendHeader(dst []byte, op ws.OpCode, length int) []byte {
 	switch {
 	case length < 126:
 		return append(dst, byte(length))
-	case length <= 0xffff:
+	case length <= 0xffff: // the marker 126 announces a length of 2 bytes
 		return binary.BigEndian.AppendUint16(append(dst, 126), uint16(length))
-	default:
+	default: // the marker 127 announces a length of 8 bytes
 		return binary.BigEndian.AppendUint64(append(dst, 127), uint64(length))
 	}
 }
@@ -166,6 +166,6 @@ func closeFrame(code ws.StatusCode, reason string) *Frame {
 }
 
 var pingFrames = map[Framing]*Frame{
-	SocketIO: privateFrame(ws.OpText, []byte(socketio.PingPacket)), // the heartbeat of Engine.IO
+	SocketIO: privateFrame(ws.OpText, []byte(socketio.PingPacket)), // Socket.IO pings with a text message
 	Native:   privateFrame(ws.OpPing, nil),
 }

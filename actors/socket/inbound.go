@@ -17,11 +17,11 @@ var errBinary = fmt.Errorf("%w: binary message", ErrProtocol)
 type inbound struct {
 	frameStart []byte // a part of a header, or of a control frame; the next read continues it
 
-	header      ws.Header // of the last frame of the message
+	header      ws.Header // of the most recent frame of the message
 	payloadLeft int64     // bytes of this frame that have not arrived
-	fragmented  bool      // more frames of the message follow it
+	fragmented  bool      // this frame is not the final one of the message
 	message     []byte    // payload of the message so far
-	counted     int64     // bytes of message that Poller.incompleteBytes includes
+	counted     int64     // memory of message that countIncomplete has added to the total of all sockets
 
 	stash []byte // unprocessed bytes, which wait because the socket is paused
 }
@@ -58,7 +58,8 @@ func (s *Socket) stashOrDrop(data []byte) bool {
 	if s.isAny(closing) {
 		return true
 	}
-	if s.isAny(paused|tooManyReplies) || s.inbound != nil && s.inbound.stash != nil {
+	hasStash := s.inbound != nil && s.inbound.stash != nil
+	if s.isAny(paused|tooManyReplies) || hasStash { // tooManyReplies: the socket pauses until its replies are written
 		in := s.ensureInbound()
 		in.stash = append(in.stash, data...)
 		return true
@@ -76,14 +77,14 @@ func (s *Socket) parseStash() {
 	s.parse(b)
 }
 
-// updateIncomplete starts the deadline of an incomplete message. If there is no such message, it releases s.inbound.
+// updateIncomplete starts or clears the deadline for the rest of a message. It releases s.inbound if that is empty.
 func (s *Socket) updateIncomplete() {
 	in := s.inbound
 	if in == nil {
 		return
 	}
 	if in.incomplete() {
-		if s.incompleteSince.Load() == 0 {
+		if s.incompleteSince.Load() == 0 { // no deadline is running yet
 			s.incompleteSince.Store(Now())
 		}
 		return
@@ -162,7 +163,7 @@ func (s *Socket) parseFrame(data []byte) (rest []byte, err error) {
 // parsePayload moves payload of the current frame from data to in.message, and delivers the message if it is complete.
 func (s *Socket) parsePayload(in *inbound, data []byte) (rest []byte, err error) {
 	part := data[:min(int64(len(data)), in.payloadLeft)]
-	ws.Cipher(part, in.header.Mask, int((in.header.Length-in.payloadLeft)%4)) // continues with the right byte of the mask
+	ws.Cipher(part, in.header.Mask, int((in.header.Length-in.payloadLeft)%4)) // the 4-byte mask repeats over the whole frame
 	in.payloadLeft -= int64(len(part))
 	in.message = append(in.message, part...)
 	if err := s.countIncomplete(in); err != nil {
@@ -177,7 +178,7 @@ func (s *Socket) parsePayload(in *inbound, data []byte) (rest []byte, err error)
 	return rest, err
 }
 
-// countIncomplete counts the memory by which in.message has grown, and returns ErrOverloaded if that is too much.
+// countIncomplete adds the growth of in.message to the total of all sockets. It returns ErrOverloaded if the total is too large.
 func (s *Socket) countIncomplete(in *inbound) error {
 	more := int64(cap(in.message)) - in.counted
 	if more <= 0 {
@@ -267,7 +268,7 @@ func (s *Socket) answerPing(payload []byte) {
 	s.mu.Lock()
 	tooMany := false
 	if s.queue != nil {
-		s.queue.pongs++
+		s.queue.pongs++ // starts at 0 with each new queue; s.queue is nil whenever no frame waits
 		tooMany = s.queue.pongs > maxQueuedPongs
 	}
 	s.mu.Unlock()

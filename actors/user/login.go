@@ -8,15 +8,15 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// changePassword stores a new password and ends all logins. Before it replies, all nodes refuse the old tokens. The
-// sockets of the caller's own login stay open until the HTTP server has issued new tokens. If they closed earlier, their
-// clients would reconnect at once with the old tokens.
+// changePassword stores a new password and ends all logins. It replies once all nodes refuse the old tokens. It does
+// not close the sockets of the caller's own login: they stay open until the HTTP server has issued new tokens. If they
+// closed earlier, their clients would reconnect at once with the old tokens.
 func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
 	change := persistence.PasswordChange{User: s.id, OldHash: req.VerifiedHash, NewHash: req.Hash, At: t.Now}
-	if !req.EndOwnLogin { // a node of the previous release sent this. It issues no new tokens, so keep the caller's login
+	if !req.EndOwnLogin { // the sender is a node of the previous release, which issues no new tokens: keep the caller's login
 		change.KeptSession = t.Caller.Session
 	}
 	return turn.QueryThen(func(ctx context.Context) (bool, error) {
@@ -28,8 +28,8 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 		out, err := s.endSessions(later, &protocol.EndSessions{ // only t, the first turn, has a Caller
 			Logins: protocol.Logins{Except: t.Caller.Session}, Reason: "Password has been changed",
 		})
-		out.Reply = &protocol.Tokens{} // empty: the HTTP server replaces them by new ones
-		out.InvalidateAccounts = []protocol.UserID{s.id}
+		out.Reply = &protocol.Tokens{}                   // empty: the HTTP server replaces them by new ones
+		out.InvalidateAccounts = []protocol.UserID{s.id} // every node drops the account from its cache
 		return out, err
 	})
 }
@@ -38,7 +38,7 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 // calls that were joined with these logins.
 func (s *State) endSessions(t turn.Turn, m *protocol.EndSessions) (turn.Outcome, error) {
 	if m.HasNewLogin { // the client will reconnect: treat this as a broken connection, so the user stays online for now
-		s.brokenAt = t.Now
+		s.brokenAt = t.Now // when a connection last broke
 	}
 	s.markClosing(m.Logins)
 	out := turn.Outcome{
@@ -64,7 +64,7 @@ func (s *State) closeDeletedAccount(t turn.Turn, m *protocol.AccountDeleted) (tu
 	s.noAccount = true
 	s.markClosing(protocol.Logins{}) // zero: all logins
 	s.online, s.gracePeriodEnd = false, 0
-	out, err := s.publishPresence(t, nil /* no timer */)
+	out, err := s.publishPresence(t, nil /* unused timer message */)
 	out.CloseSockets = []protocol.CloseSockets{{User: s.id, Reason: m.Reason}}
 	out.ToAllNodes = true
 	return thenLeaveCalls(t, out, false /* leave all calls */), err
@@ -75,14 +75,14 @@ func (s *State) closeDeletedAccount(t turn.Turn, m *protocol.AccountDeleted) (tu
 func (s *State) leaveCalls(_ turn.Turn, m *protocol.LeaveCalls) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) ([]protocol.AnyID, error) {
 		return s.db.CallsOf(ctx, s.id)
-	}, func(_ turn.Turn, rooms []protocol.AnyID) (turn.Outcome, error) {
+	}, func(_ turn.Turn, calls []protocol.AnyID) (turn.Outcome, error) {
 		var out turn.Outcome
-		for _, room := range rooms {
+		for _, call := range calls {
 			var msg any = &protocol.RemoveFromCall{User: s.id}
 			if m.OnlyOfEndedLogins {
 				msg = &protocol.VoiceHint{AskAtOnce: true} // makes the actor check the logins of all users in the call
 			}
-			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindVoiceRoom, ID: room.String(), Msg: msg})
+			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindVoiceRoom, ID: call.String(), Msg: msg})
 		}
 		return out, nil
 	})

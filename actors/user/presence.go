@@ -25,7 +25,7 @@ func nextTurn(msg any) turn.Timer { return turn.Timer{Msg: msg} }
 
 // goOnline makes the user online, because a client has connected. The returned timer publishes the change.
 func (s *State) goOnline() []turn.Timer {
-	s.online, s.gracePeriodEnd, s.offlineWhenSettled = true, 0, false
+	s.online, s.gracePeriodEnd, s.offlineWhenSettled = true, 0, false // cancels both ways of going offline later
 	if s.publishedOnline {
 		return nil
 	}
@@ -42,7 +42,7 @@ func (s *State) startGracePeriodIfNoClient(t turn.Turn) []turn.Timer {
 		if s.offlineWhenSettled || s.isSettled(t.Now) {
 			return nil
 		}
-		// An earlier activation may have published the user as online. If no client connects, settle publishes userOffline.
+		// An earlier activation may have published the user as online. If no client connects, settleTimer corrects that.
 		s.offlineWhenSettled = true
 		sinceLoad := time.Duration(t.Now-s.loadedAt) * time.Millisecond
 		return []turn.Timer{{After: deadAfter - sinceLoad, Msg: &settleTimer{}}}
@@ -74,7 +74,7 @@ func (s *State) goOffline(t turn.Turn) []turn.Timer {
 // mayHaveUnknownSockets reports whether the user may have sockets that have not registered with this activation yet.
 // That is so if this activation is new, and an earlier one wrote last_seen a moment ago.
 func (s *State) mayHaveUnknownSockets(t turn.Turn) bool {
-	isNewActivation := !s.isSettled(t.Now) && s.lastSeenWritten == 0
+	isNewActivation := !s.isSettled(t.Now) && s.lastSeenWritten == 0 // 0: this activation has never written last_seen
 	return isNewActivation && s.user.LastSeen != nil && t.Now-*s.user.LastSeen < milliseconds(recentlySeen)
 }
 
@@ -87,7 +87,7 @@ func (s *State) goOfflineAfterGracePeriod(t turn.Turn, m *gracePeriodTimer) (tur
 }
 
 // publishPresence publishes whether the user is online if that has changed. First it reports to the user's communities.
-// Publications run one after the other, so the last event is right.
+// Publications run one after the other, so that an outdated event cannot overtake a newer one.
 func (s *State) publishPresence(t turn.Turn, _ *presenceTimer) (turn.Outcome, error) {
 	if s.publishingPresence || s.publishedOnline == s.online {
 		return turn.Outcome{}, nil
@@ -113,19 +113,19 @@ func (s *State) publishPresence(t turn.Turn, _ *presenceTimer) (turn.Outcome, er
 // If every community knew the presence already, an earlier activation has published it, and nothing is published.
 func (s *State) presenceReported(online bool, communities []protocol.CommunityID, answers []turn.Answer) turn.Outcome {
 	topics := []protocol.Topic{protocol.UserTopic(s.id)}
-	mayBeNew := len(communities) == 0 // without communities, nobody can say that it is already known
+	mustPublish := len(communities) == 0 // without communities, nobody can say that it is already known
 	for i, a := range answers {
 		reply, answered := a.Reply.(*protocol.PresenceAnswer)
-		mayBeNew = mayBeNew || !answered || reply.Changed
+		mustPublish = mustPublish || !answered || reply.Changed
 		if answered && reply.Changed && !reply.TooManyOnline {
 			topics = append(topics, protocol.CommunityTopic(communities[i]))
 		}
 	}
-	if !mayBeNew {
+	if !mustPublish {
 		return s.endPublishing(turn.Outcome{})
 	}
 	// A deleted account must skip the Commit below: closeDeletedAccount adds CloseSockets to the outcome, and package turn
-	// ignores that field in an outcome with a Commit. The instance actor notifies the user's groups instead.
+	// ignores that field in an outcome with a Commit. The actor that deletes the account notifies the user's groups instead.
 	if s.noAccount {
 		return s.endPublishing(s.presenceEvent(online, topics))
 	}

@@ -10,7 +10,7 @@ import (
 
 const (
 	gracePeriod    = 10 * time.Second // how long a user counts as online after the last connection broke
-	deadAfter      = 90 * time.Second // how long a socket may be without a heartbeat
+	deadAfter      = 90 * time.Second // a socket that sends no heartbeat for this long is removed
 	sweepInterval  = 30 * time.Second // between two checks of the registered sockets
 	reportInterval = 2 * time.Minute  // between two reports to communities that the user is online
 )
@@ -19,10 +19,10 @@ const (
 func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:             protocol.KindUser,
-		EventNodes:       (*State).eventNodes,
+		EventNodes:       (*State).eventNodes, // selects the nodes that get the user's events
 		MustStayInMemory: (*State).mustStayInMemory,
-		IdleAfter:        5 * time.Minute,
-		SmallMailboxes:   true, // many users are online at the same time
+		IdleAfter:        5 * time.Minute, // how long an unused activation stays in memory
+		SmallMailboxes:   true,            // saves memory, because many users are online at the same time
 	}
 	k.Load = func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
 		id, err := protocol.ParseID[struct{}](t.Self.ID)
@@ -33,10 +33,10 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 		if err != nil {
 			return nil, err
 		}
-		s.nodes, s.sendPush = func() []string { return env.Node.View().IDs() }, sendPush
+		s.sendPush, s.nodes = sendPush, func() []string { return env.Node.View().IDs() } // the view lists all nodes
 		return s, nil
 	}
-
+	// On registers the handler of an operation that clients call, and OnMessage that of an internal message or a timer.
 	turn.OnMessage(k, (*State).connect, turn.Structural)
 	turn.OnMessage(k, (*State).syncRooms, turn.Structural)
 	turn.OnMessage(k, (*State).heartbeat)

@@ -29,7 +29,7 @@ const (
 //	$3, $4  the first and the last n
 //	$5      the final number of messages; message n was sent $5 - n seconds ago
 //	$6      the texts, which are used in turn
-//	$7      how many seqs of each channel are taken by messages that clients have sent
+//	$7      how many messages clients have sent to each channel; the new seqs are higher by this number
 const insertMessages = `
 	INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments, search_text, spans)
 	SELECT id, ($1::uuid[])[1 + n % cardinality($1)], 1 + n / cardinality($1) + $7, $2, now() - make_interval(secs => $5 - n), 0, text,
@@ -53,14 +53,15 @@ type storedMessages struct {
 // goal is that durations grow no faster than the number of messages, with 20 % allowed for noise.
 func messageCounts(ctx context.Context, s *setup) {
 	m := &storedMessages{setup: s}
-	base := s.messages / sizeFactor / longChannels * longChannels // rounded down to a multiple of longChannels
+	base := s.messages / sizeFactor // s.messages is the flag --messages
+	base -= base % longChannels     // so that all channels get the same number
 	few := m.timeSteps(ctx, base)
 	baseName := fmt.Sprintf("with %d messages", m.count)
 	many := m.timeSteps(ctx, base*sizeFactor)
 	for i, step := range messageSteps {
 		s.compareSizes(ctx, fmt.Sprintf("%s, with %d messages", step.name, m.count), baseName, few[i], many[i])
 	}
-	m.measurePartitioning(ctx)
+	m.measurePartitioning(ctx) // how long senders wait while the table of messages is divided
 }
 
 // messageSteps are the requests to measure. Each step runs once per channel: round is the index of the channel.
@@ -72,16 +73,20 @@ var messageSteps = []struct {
 		m.get(ctx, "/api/messages/channel/"+m.channels[round]+"?limit=50")
 	}},
 	{"a page in the middle", func(m *storedMessages, ctx context.Context, round int) {
-		m.get(ctx, pagePath(m.channels[round], m.count/longChannels/2, pageSize))
+		beforeSeq := m.count / longChannels / 2
+		m.get(ctx, pagePath(m.channels[round], beforeSeq, pageSize))
 	}},
 	{"the first page", func(m *storedMessages, ctx context.Context, round int) {
-		m.get(ctx, pagePath(m.channels[round], pageSize+1, pageSize))
+		const beforeSeq = pageSize + 1
+		m.get(ctx, pagePath(m.channels[round], beforeSeq, pageSize))
 	}},
 	{"a search for a word of one message", func(m *storedMessages, ctx context.Context, round int) {
-		m.get(ctx, fmt.Sprintf("/api/messages/search/community/%s?q=number%d", m.community, m.count/3+round))
+		n := m.count/3 + round // the number of a stored message, a different one in each round
+		m.get(ctx, fmt.Sprintf("/api/messages/search/community/%s?q=number%d", m.community, n))
 	}},
 	{"a search for a frequent word", func(m *storedMessages, ctx context.Context, round int) {
-		m.get(ctx, "/api/messages/search/channel/"+m.channels[round]+"?q="+url.QueryEscape(word(0)))
+		mostFrequentWord := word(0)
+		m.get(ctx, "/api/messages/search/channel/"+m.channels[round]+"?q="+url.QueryEscape(mostFrequentWord))
 	}},
 	{"the unread counts", func(m *storedMessages, ctx context.Context, _ int) {
 		m.get(ctx, "/api/read-receipts/unread-counts")
@@ -174,7 +179,7 @@ func (m *storedMessages) index(ctx context.Context) {
 	db := must(persistence.Open(ctx, persistence.Config{URL: m.databaseURL(ctx)}))
 	defer db.Close()
 	together(2, func(int) {
-		for more := true; more; {
+		for more := true; more; { // each call indexes some messages, and reports whether work remains
 			more = must(db.IndexMessages(ctx, protocol.InstantOf(time.Now())))
 		}
 	})

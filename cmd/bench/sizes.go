@@ -28,7 +28,7 @@ var smallLabel = fmt.Sprintf("with %d members", smallMembers)
 type sizedCommunity struct {
 	id, general string     // ids of the community and of its general channel
 	memberRole  string     // id of the role that every member has
-	actions     []string   // of memberRole
+	actions     []string   // the permissions of memberRole
 	api         client.API // as the owner
 	member      client.API // as one of the members
 	ownerSocket *client.Socket
@@ -77,9 +77,10 @@ func sizes(ctx context.Context, s *setup) {
 // sizeFactor times the size of the small one. baseName describes the small data set in the table.
 func (s *setup) compareSizes(ctx context.Context, name, baseName string, onSmall, onLarge []time.Duration) {
 	baseMs, valueMs := medianMs(onSmall), medianMs(onLarge)
+	slowestMs := float64(slices.Max(onLarge)) / float64(time.Millisecond)
 	s.results.add(result{
 		name: "sizes: " + name + ": ms", value: valueMs, base: baseMs, baseName: baseName,
-		goal: ratioAtMost(1.2 * sizeFactor), note: fmt.Sprintf("slowest %.1f ms", float64(slices.Max(onLarge))/1e6),
+		goal: ratioAtMost(1.2 * sizeFactor), note: fmt.Sprintf("slowest %.1f ms", slowestMs),
 	})
 	check(ctx.Err())
 }
@@ -170,6 +171,7 @@ func (c *sizedCommunity) changeRole(ctx context.Context, round int) time.Duratio
 }
 
 func (c *sizedCommunity) searchMembers(ctx context.Context, round int) time.Duration {
+	// Users have names such as bench10042. The rounds search for bench10, bench11, and so on.
 	return c.call(ctx, c.member, "GET", fmt.Sprintf("/api/membership/community/%s/search?query=bench%d", c.id, 10+round), nil)
 }
 
@@ -185,7 +187,7 @@ func (c *sizedCommunity) mentionAll(ctx context.Context, _ int) time.Duration {
 	start := time.Now()
 	must(c.ownerSocket.Ask(ctx, "sendMessage", body))
 	for {
-		var unprocessed int // messages whose users are not notified yet
+		var unprocessed int // the table notice has a row for each message whose notifications are not all stored yet
 		check(c.db.QueryRow(ctx, "SELECT count(*) FROM notice").Scan(&unprocessed))
 		if unprocessed == 0 {
 			return time.Since(start)

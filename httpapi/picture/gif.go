@@ -13,7 +13,7 @@ const (
 	gifAppHeaderSize   = 14 // gifExtension, label, length of the name, and the name with 11 characters
 )
 
-// gifKeptApps are the applications whose blocks affect what browsers show: repetitions and colors.
+// gifKeptApps are the applications whose blocks affect what browsers show: how often an animation loops, and colors.
 var gifKeptApps = map[string]bool{"NETSCAPE2.0": true, "ANIMEXTS1.0": true, "ICCRGBG1012": true}
 
 // gifStart checks the signature, and keeps the header with its color table.
@@ -34,8 +34,9 @@ func colorTableSize(flags byte) int64 {
 	if hasTable := flags&0x80 != 0; !hasTable {
 		return 0
 	}
-	colors := int64(2) << (flags & 7)
-	return 3 * colors
+	bitsPerPixel := flags&7 + 1 // the lowest three bits hold 0 to 7, which stand for 1 to 8
+	colors := int64(1) << bitsPerPixel
+	return 3 * colors // one byte each for red, green and blue
 }
 
 // gifBlock handles the beginning of a block. If no block begins here, the picture ends, as it does for decoders.
@@ -45,7 +46,7 @@ func gifBlock(r *Reader) error {
 		return err
 	}
 	switch {
-	case b[0] == 0: // a stray zero byte, which normally ends a block
+	case b[0] == 0: // a stray zero byte between two blocks
 		return r.remove(1)
 	case b[0] == gifImage:
 		header, err := r.in.Peek(gifImageHeaderSize)
@@ -72,7 +73,8 @@ func (r *Reader) gifExtensionBlock(label byte) error {
 		if err != nil {
 			return err
 		}
-		keep = gifKeptApps[string(b[3:])]
+		appName := b[headerSize+1:] // 1: the byte with the length of the name
+		keep = gifKeptApps[string(appName)]
 	}
 	if keep {
 		r.unchanged, r.next = headerSize, gifKeepData
@@ -82,7 +84,7 @@ func (r *Reader) gifExtensionBlock(label byte) error {
 	return r.remove(headerSize)
 }
 
-// gifKeepData keeps one sub-block of data. An empty one ends the block.
+// gifKeepData keeps one sub-block: a byte with a length, and that many bytes of data. An empty sub-block ends the block.
 func gifKeepData(r *Reader) error {
 	b, err := r.in.Peek(1)
 	if err != nil {

@@ -19,16 +19,16 @@ import (
 // Restore fills an empty database, and stores the files in blobs. It refuses a damaged archive and a database with data
 // before it changes anything. If it is interrupted, the database stays empty, and Restore can begin again.
 func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persistence.Blobs) error {
-	if err := RequireEmpty(ctx, db); err != nil { // a.load checks this too, but only after it has changed the schema
+	if err := RequireEmpty(ctx, db); err != nil { // a.load, below, checks this too, but only after it has changed the schema
 		return err
 	}
-	if err := a.Check(ctx); err != nil {
+	if err := a.Check(ctx); err != nil { // reads the whole archive to find damage
 		return err
 	}
 	if err := blobs.CheckAccess(ctx); err != nil {
 		return err
 	}
-	store := func(e entry) error {
+	store := func(e entry) error { // e is a file in the archive
 		name := strings.TrimPrefix(e.name, filesFolder)
 		if err := storeFile(ctx, blobs, name, e); err != nil {
 			return fmt.Errorf("restore file %s: %w", name, err)
@@ -36,7 +36,7 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persis
 		return nil
 	}
 	adaptRows := func(tx pgx.Tx) error {
-		// The old server may have had another kind of storage.
+		// The old server may have had another kind of storage. NewFileStorageType is the kind in which this one stores files.
 		const setStorageType = `UPDATE file SET storage_type = $1 WHERE storage_type <> $1`
 		if _, err := tx.Exec(ctx, setStorageType, blobs.NewFileStorageType()); err != nil {
 			return err
@@ -45,7 +45,7 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persis
 		_, err := tx.Exec(ctx, `UPDATE actor_lease SET epoch = epoch + 1000000`)
 		return err
 	}
-	return a.load(ctx, db, store, adaptRows)
+	return a.load(ctx, db, store, adaptRows) // stores the rows, calls store for each file, and calls adaptRows before the commit
 }
 
 // RequireEmpty returns an error if a database has data, so that Restore would refuse it.
@@ -58,7 +58,7 @@ func (a *Archive) checkRelease() error {
 	var newest int64
 	migrations, err := fs.ReadDir(persistence.Migrations(), ".")
 	if err == nil {
-		_, err = fmt.Sscanf(migrations[len(migrations)-1].Name(), "%d_", &newest) // the names begin with the versions
+		_, err = fmt.Sscanf(migrations[len(migrations)-1].Name(), "%d_", &newest) // names sort by version: 00001_user.sql
 	}
 	if err != nil {
 		return fmt.Errorf("read migrations: %w", err)
@@ -102,7 +102,7 @@ func storeFile(ctx context.Context, blobs *persistence.Blobs, name string, e ent
 		return errors.New("it is not a path in a storage")
 	}
 	size, err := blobs.Size(ctx, blobs.NewFileStorageType(), name)
-	if err == nil {
+	if err == nil { // the file exists already
 		return compareFile(ctx, blobs, name, size, e)
 	}
 	if !errors.Is(err, persistence.ErrNoBlob) {

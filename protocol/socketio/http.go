@@ -6,8 +6,8 @@ type Refusal int
 
 // The refusals. The codes are those of the official server.
 const (
-	TransportUnknown   Refusal = 0 // polling, which official clients try first, or an unknown transport
-	SessionUnknown     Refusal = 1 // the request has a sid, which only polling clients get
+	TransportUnknown   Refusal = 0 // any transport but websocket, such as HTTP long polling, which official clients try first
+	SessionUnknown     Refusal = 1 // the request has a session id (the query parameter sid), which only polling clients get
 	BadRequest         Refusal = 3 // transport=websocket without an upgrade
 	UnsupportedVersion Refusal = 5 // the query parameter EIO, the version of Engine.IO, is not 4
 )

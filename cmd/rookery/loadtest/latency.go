@@ -48,7 +48,7 @@ type result struct {
 	err    error                // the first failure
 }
 
-// take returns what was collected since the previous call, and resets l. users is only copied into the result.
+// take returns what was collected since the previous call, and resets l. users is the number of users in the round.
 func (l *latencies) take(users int) result {
 	l.mu.Lock()
 	defer l.mu.Unlock()

@@ -15,7 +15,7 @@ import (
 // Sample is a frame or an audio packet.
 type Sample struct {
 	Data     []byte
-	Duration uint32 // in the units of the track
+	Duration uint32 // in the units of the track: 1/90000 s for video, 1/48000 s for audio
 	IsKey    bool   // a decoder can start with it
 }
 
@@ -25,7 +25,8 @@ type TrackRun struct {
 	Samples []Sample
 }
 
-// WriteSegment writes a media segment and returns its size in bytes.
+// WriteSegment writes a media segment and returns its size in bytes. sequence is the segment's number. A segment has three
+// boxes: styp names the standards (msdh, msix), moof is the index that lists the samples, and mdat contains their data.
 func WriteSegment(w io.Writer, sequence uint32, video, audio TrackRun) (size int64, err error) {
 	videoSize, audioSize := video.size(), audio.size()
 	var index []byte
@@ -65,7 +66,7 @@ func (r *TrackRun) box(track uint32, dataOffset int) []byte {
 	if len(r.Samples) == 0 {
 		return nil
 	}
-	numbers := []uint32{uint32(dataOffset)} // the trun box has the data offset, then three numbers per sample
+	numbers := []uint32{uint32(dataOffset)} // the trun (track run) box has the data offset, then three numbers per sample
 	for _, s := range r.Samples {
 		flags := uint32(flagDelta)
 		if s.IsKey {
@@ -74,9 +75,9 @@ func (r *TrackRun) box(track uint32, dataOffset int) []byte {
 		numbers = append(numbers, s.Duration, uint32(len(s.Data)), flags)
 	}
 	return box(&mp4.Traf{},
-		box(&mp4.Tfhd{FullBox: withFlags(flagOffsetsInMoof), TrackID: track}),
-		box(&mp4.Tfdt{FullBox: mp4.FullBox{Version: 1}, BaseMediaDecodeTimeV1: r.Start}),
-		tableBox("trun", flagsOfRun, len(r.Samples), numbers),
+		box(&mp4.Tfhd{FullBox: withFlags(flagOffsetsInMoof), TrackID: track}),            // which track
+		box(&mp4.Tfdt{FullBox: mp4.FullBox{Version: 1}, BaseMediaDecodeTimeV1: r.Start}), // its start time; version 1 has 64 bits
+		tableBox("trun", flagsOfRun, len(r.Samples), numbers),                            // its samples
 	)
 }
 
@@ -172,8 +173,9 @@ func (index *SegmentIndex) parse(moof []byte, offset int64) error {
 			track.Offset = offset + int64(numbers[2])
 			end := track.Offset
 			for s := range slices.Chunk(numbers[3:], 3) {
-				track.Samples = append(track.Samples, SampleInfo{Duration: s[0], Size: s[1], IsKey: s[2]&flagNotKey == 0})
-				end += int64(s[1])
+				duration, size, flags := s[0], s[1], s[2]
+				track.Samples = append(track.Samples, SampleInfo{Duration: duration, Size: size, IsKey: flags&flagNotKey == 0})
+				end += int64(size)
 			}
 			if end > index.Size {
 				return fmt.Errorf("%w: samples are missing", ErrFormat)

@@ -11,12 +11,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// logins is the table of refresh tokens. The old server stores only their bcrypt hashes. These hashes cannot tell the
-// tokens of one user apart, because bcrypt reads only the first 72 bytes of a token. So the hashes are not imported,
-// and this server recognises an imported token by its signature and its id.
+// logins is the table of refresh tokens. The old server stores only their bcrypt hashes. bcrypt reads only the first
+// 72 bytes of a token, which are the same in all tokens of one user. So the hashes are not imported, and this server
+// recognises an imported token by its signature and its id.
 //
 // Each entry of columns is a column of the source, or an SQL expression in parentheses, with its check. The entries fill
-// the columns of persistence.ImportLogins in order: user_id, family_id, token_hash, and so on.
+// the columns of persistence.ImportLogins in order: user_id, family_id, token_hash, and so on. A family is all tokens of
+// one login. The check foreignKey converts an id, and pastTime replaces a missing or impossible time by that of the import.
 var logins = table{name: "RefreshToken", kind: kindLogin, into: persistence.ImportLogins, columns: []column{
 	{"userId", foreignKey}, {`(coalesce(t."familyId", t.id))`, foreignKey}, {`(t.id)`, tokenHash},
 	{"createdAt", pastTime}, {"expiresAt", unexpiredEndTime}, {"lastUsedAt", pastTime},
@@ -27,23 +28,25 @@ var logins = table{name: "RefreshToken", kind: kindLogin, into: persistence.Impo
 // tokenHash is the check that fills the column for the hash of a token. It gets the id of the token, and returns a
 // substitute hash derived from that id, as a Postgres bytea literal.
 func tokenHash(v value) *string {
-	hash := persistence.ImportedTokenHash(v.source.idOf(*v.text))
+	tokenUUID := v.source.idOf(*v.text)
+	hash := persistence.ImportedTokenHash(tokenUUID)
 	return new(`\x` + hex.EncodeToString(hash[:]))
 }
 
-// unexpiredEndTime is like the check endTime, but refuses a row whose time has already passed.
+// unexpiredEndTime is the check for the time at which a token expires. It refuses a row whose time has already passed.
 func unexpiredEndTime(v value) *string {
 	if v.text != nil {
 		if at, ok := parseTime(*v.text); ok && at <= v.source.now {
 			v.refuse("it has expired")
 		}
 	}
-	return endTime(v)
+	return endTime(v) // replaces an impossible time by the nearest possible one
 }
 
 // copyLogins is the step that copies logins, and the key with which the old server has signed them.
 func (s *source) copyLogins(ctx context.Context, to *importer.Store) error {
 	if s.cfg.RefreshKey != "" {
+		// The key is needed only as long as a token that was issued just now can be valid.
 		keyExpiresAt := s.now + protocol.Instant(protocol.RefreshLifetime.Milliseconds())
 		err := to.Do(ctx, func(tx pgx.Tx) error {
 			return to.Import.StoreRefreshKey(ctx, tx, s.cfg.RefreshKey, keyExpiresAt)

@@ -1,4 +1,5 @@
-// Package archivetest writes exports for tests of sources, and collects what a source reads from them.
+// Package archivetest helps to test importers. An export is the data that another chat server has written to files, and a
+// source (importer.Source) reads it. The package writes exports, and collects what a source reads from them.
 package archivetest
 
 import (
@@ -14,7 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 )
 
-// Files are the texts of the files of an export by their paths.
+// Files is an export. It maps the path of each file to its content.
 type Files map[string]string
 
 // With returns a copy of f with the given files added or replaced.
@@ -25,9 +26,9 @@ func (f Files) With(others Files) Files {
 }
 
 // Zip writes the files into a zip file, and returns its path.
-func (f Files) Zip(t testing.TB, name string) string {
+func (f Files) Zip(t testing.TB, zipName string) string {
 	t.Helper()
-	path := filepath.Join(t.TempDir(), name)
+	path := filepath.Join(t.TempDir(), zipName)
 	file, err := os.Create(path)
 	if err != nil {
 		t.Fatal(err)
@@ -52,9 +53,9 @@ func (f Files) Zip(t testing.TB, name string) string {
 }
 
 // Folder writes the files into a folder, and returns its path.
-func (f Files) Folder(t testing.TB, name string) string {
+func (f Files) Folder(t testing.TB, folderName string) string {
 	t.Helper()
-	folder := filepath.Join(t.TempDir(), name)
+	folder := filepath.Join(t.TempDir(), folderName)
 	for name, text := range f {
 		path := filepath.Join(folder, filepath.FromSlash(name))
 		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
@@ -70,9 +71,9 @@ func (f Files) Folder(t testing.TB, name string) string {
 // Output collects what a source passes on. It implements importer.Output.
 type Output struct {
 	Records []importer.Record
-	LeftOut []string // "location: kind: reason", also of what was repaired
+	LeftOut []string // one entry, "location: kind: reason", for each call of LeaveOut or Repaired
 
-	progress int64
+	progress int64 // how much of the current part the source has read, in the unit of Part.Size
 }
 
 // Add implements importer.Output.
@@ -97,12 +98,16 @@ func (o *Output) Progress(done int64) { o.progress = done }
 // HasLeftOut reports whether one entry of o.LeftOut contains all the given texts.
 func (o *Output) HasLeftOut(texts ...string) bool {
 	return slices.ContainsFunc(o.LeftOut, func(report string) bool {
-		isMissing := func(text string) bool { return !strings.Contains(report, text) }
-		return !slices.ContainsFunc(texts, isMissing)
+		for _, text := range texts {
+			if !strings.Contains(report, text) {
+				return false
+			}
+		}
+		return true
 	})
 }
 
-// Read reads all parts of a source. It fails the test if the progress of a part exceeds its size.
+// Read reads a whole export, part by part. It fails the test if the source reports more progress than the size of a part.
 func Read(t testing.TB, from importer.Source) *Output {
 	t.Helper()
 	parts, err := from.Parts(t.Context())
