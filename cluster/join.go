@@ -25,7 +25,7 @@ const (
 // joinProgress shows how far the node has come in joining others. membership.mu guards it.
 type joinProgress struct {
 	startedAt   time.Time
-	joined      bool  // another node has been a member
+	joined      bool  // this node's view has contained another node at least once
 	reachedSelf bool  // an address in Config.Join is that of this node
 	lastErr     error // of an address that did not answer
 }
@@ -34,21 +34,20 @@ type joinProgress struct {
 // clients, because it would serve them as if there were no other nodes. A node without Join is always joined. A node
 // whose own address is in Join counts as joined after five seconds without others.
 func (n *Node) HasJoined() bool {
-	if n.membership == nil || len(n.cfg.Join) == 0 {
+	if n.membership == nil || len(n.cfg.Join) == 0 { // no gossip, or no seeds
 		return true
 	}
 	g := n.membership
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	p := &g.joinProgress
-	servesAlone := p.reachedSelf && time.Since(p.startedAt) > soloStartDelay
-	return p.joined || servesAlone
+	servesAlone := g.joinProgress.reachedSelf && time.Since(g.joinProgress.startedAt) > soloStartDelay
+	return g.joinProgress.joined || servesAlone
 }
 
 // contactAddresses joins the gossip of the nodes at all addresses at once. It returns when each has answered or failed.
 func (g *membership) contactAddresses(addresses []string) {
 	gossip := g.gossip.Load()
-	if gossip == nil { // rejoin is restarting it
+	if gossip == nil { // gossip is restarting, because this node rejoins under a new id
 		return
 	}
 	var wg sync.WaitGroup
@@ -68,7 +67,7 @@ func (g *membership) contactAddresses(addresses []string) {
 	wg.Wait()
 }
 
-// isAlone reports whether gossip knows no other node. The caller holds mu.
+// isAlone reports whether gossip knows no other node. g.delegate keeps the list of nodes in gossip. The caller holds mu.
 func (g *membership) isAlone() bool {
 	return !slices.ContainsFunc(g.delegate.aliveMembers(), func(m memberlist.Node) bool { return m.Name != g.id })
 }
@@ -92,7 +91,7 @@ func (g *membership) logIfAlone() {
 // finishJoining waits at most admissionTimeout until all nodes in gossip are admitted. Then this node may own actors.
 func (g *membership) finishJoining(ctx context.Context) error {
 	for deadline := time.Now().Add(admissionTimeout); !g.allAdmitted() && time.Now().Before(deadline); {
-		sleep(ctx, viewDelay)
+		sleep(ctx, viewDelay) // a short pause between checks
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
@@ -100,7 +99,7 @@ func (g *membership) finishJoining(ctx context.Context) error {
 	g.mu.Lock()
 	g.joining = false
 	g.mu.Unlock()
-	g.publishSelf() // tells the other nodes
+	g.publishSelf() // gossips that this node has finished joining
 	return nil
 }
 
@@ -126,13 +125,13 @@ func (g *membership) admitAfterHello(m Member) {
 		giveUp := g.stopped || !g.delegate.isAlive(m.ID)
 		if result.status == statusDone || giveUp {
 			if giveUp {
-				delete(g.admitted, m.ID)
+				delete(g.admitted, m.ID) // the entry was false, which means "waiting for its answer"
 			} else {
 				g.admitted[m.ID] = true
 			}
 			g.mu.Unlock()
 			cancel()
-			g.requestUpdate()
+			g.requestUpdate() // a new view will be built
 			return
 		}
 		g.mu.Unlock()

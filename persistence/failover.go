@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// silenceTimeout is how long a server may leave data or a probe unacknowledged before its machine counts as lost.
+	// silenceTimeout is how long a server may leave data or a TCP keepalive unacknowledged before its machine counts as lost.
 	silenceTimeout = 15 * time.Second
 
 	// dialTimeout bounds an attempt to reach one of several servers.
@@ -42,15 +42,15 @@ type failover struct {
 func (f *failover) configure(pc *pgxpool.Config) {
 	f.lastSilent = map[string]time.Time{}
 	f.dialer.Control = limitSilence
-	isOtherServer := func(c *pgconn.FallbackConfig) bool { // Fallbacks may also have the first server again, without TLS
+	isOtherServer := func(c *pgconn.FallbackConfig) bool { // false for the fallback that only retries without TLS
 		return c.Host != pc.ConnConfig.Host || c.Port != pc.ConnConfig.Port
 	}
-	if slices.ContainsFunc(pc.ConnConfig.Fallbacks, isOtherServer) {
+	if slices.ContainsFunc(pc.ConnConfig.Fallbacks, isOtherServer) { // the URL names several servers
 		f.dialer.Timeout = dialTimeout
 	}
 	pc.ConnConfig.DialFunc = f.dial
-	// After a failover the address may lead to a server that has become a standby. Its connections would stay in
-	// the pool, and all writes over them would fail.
+	// After a failover, a server in the URL may have become a read-only standby, where all writes fail. So ValidateConnect
+	// refuses new connections to a standby, and OnPgError closes an open connection when it turns out to be read-only.
 	if pc.ConnConfig.ValidateConnect == nil { // no target_session_attrs in the URL asks for a certain kind of server
 		pc.ConnConfig.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsPrimary
 	}
@@ -63,7 +63,8 @@ func (f *failover) configure(pc *pgxpool.Config) {
 // otherwise each new connection would first wait for the lost server.
 func (f *failover) dial(ctx context.Context, network, address string) (net.Conn, error) {
 	f.mu.Lock()
-	skip := f.lastServer != "" && f.lastServer != address && time.Since(f.lastSilent[address]) < skipSilentFor
+	anotherHasTakenOver := f.lastServer != "" && f.lastServer != address
+	skip := anotherHasTakenOver && time.Since(f.lastSilent[address]) < skipSilentFor
 	f.mu.Unlock()
 	if skip {
 		return nil, fmt.Errorf("%s did not answer recently and is skipped", address)

@@ -7,7 +7,7 @@ type MessageRow struct {
 	Message *protocol.Message
 }
 
-// selectNewMessages is a part of all statements that insert messages. It selects the first ten columns.
+// selectNewMessages selects the ten columns that all inserts of messages share. The subquery is NULL for a deleted author.
 const selectNewMessages = `SELECT n.id, n.channel_id, n.group_id, n.seq, (SELECT u.id FROM app_user u WHERE u.id = n.author_id),
 			n.sent_at, n.deleted_at, nullif(n.nonce, ''), n.pending, n.search_text`
 
@@ -34,7 +34,7 @@ var (
 	insertReplies = newStatement(Statement{Name: "insert replies", Stage: 2, SQL: insertAnyMessages, Args: anyMessageArgs})
 )
 
-// insertAnyMessages stores messages of all kinds, and adds replies to the reply count of their thread ("counted").
+// insertAnyMessages stores messages of all kinds, and adds replies to the reply count of their thread (WITH query "counted").
 // A second run skips the messages that exist, so it neither counts a reply twice nor restores a mention that an edit has
 // removed. The database function message_spans_known removes the IDs of deleted users and alias groups.
 var insertAnyMessages = `
@@ -113,8 +113,8 @@ type EditRow struct {
 	Spans      []protocol.Span
 }
 
-// updateMessages replaces the text and the mentions of messages. Its DELETE removes only the old mentions, although
-// the same statement inserts the new ones. Later ReviewNotifications deletes the notifications of users no longer mentioned.
+// updateMessages replaces the text and the mentions of messages. The DELETE does not see the mentions that the same
+// statement inserts, so these stay. Later ReviewNotifications deletes the notifications of users no longer mentioned.
 var updateMessages = newStatement(Statement{
 	Name: "edit messages",
 	SQL: `
@@ -156,11 +156,11 @@ type DeleteMessageRow struct {
 	At protocol.Instant
 }
 
-// deleteMessages deletes most messages of $1 at once ("deleted"). It only marks a message as deleted ("marked") if the
-// message has more than 500 replies or 1000 notifications, because other writes of the same conversation would have to
-// wait for their deletion. Later PurgeDeleted deletes the message ("to_purge"), and ReviewNotifications withdraws the
-// notifications if there are more than 1000. A reply is always deleted at once, however many notifications it has:
-// PurgeDeleted deletes replies with this statement, and would find a reply again and again if it were only marked.
+// deleteMessages deletes most messages of $1 at once ("deleted"). A message with more than 500 replies or 1000
+// notifications is only marked as deleted ("marked"), because deleting so many rows would delay the conversation's other
+// writes. PurgeDeleted deletes it later ("to_purge"). With more than 1000 notifications, ReviewNotifications withdraws them
+// later ("reviewed"). A reply is never marked, however many notifications it has: PurgeDeleted deletes replies with this
+// statement, and would find a marked reply again and again. EXISTS (... OFFSET n) means that there are more than n rows.
 //
 // Files must lose their reference to the message first. Otherwise the foreign key would delete their rows, and no job
 // would find the bytes to delete. A file stays if another message shows it, because two conversations may attach the
@@ -207,9 +207,9 @@ var deleteMessages = newStatement(Statement{
 // Statement implements Row.
 func (*DeleteMessageRow) Statement() *Statement { return deleteMessages }
 
-// filesOf returns a query for the files that become useless when messages are deleted: files that were uploaded for
-// these messages, and files that no other message shows. messageIDs is a query for the messages. The query uses UNION,
-// because with OR Postgres would use no index and read all files.
+// filesOf returns a query for the files that become useless when messages are deleted: files whose message_id is one
+// of these messages, and files that no other message shows. messageIDs is a query for the messages.
+// filesOf uses UNION, because with OR Postgres would use no index and read all files.
 func filesOf(messageIDs string) string {
 	return `SELECT f.id FROM file f WHERE f.message_id IN (` + messageIDs + `)
 		UNION SELECT a.file_id FROM message_attachment a
@@ -232,7 +232,7 @@ type AttachedRow struct {
 	Position int // among the files that are attached at the same time; 0: the first
 }
 
-// insertAttachments clears file.message_id of a file that belongs to several messages ("shared").
+// insertAttachments takes the fields of AttachedRow as $1 to $4. "shared" clears message_id of a file with several messages.
 var insertAttachments = newStatement(Statement{
 	Name:  "insert attachments",
 	Stage: 3, // after messages and replies

@@ -25,7 +25,7 @@ type StoredPage struct {
 func (p *StoredPage) covers(seq int64) bool { return p.LowestSeq <= seq && seq <= p.HighestSeq }
 
 func (p *StoredPage) includeSeq(seq int64) {
-	if p.HighestSeq == 0 {
+	if p.HighestSeq == 0 { // the range is still empty
 		p.LowestSeq = seq
 	}
 	p.LowestSeq, p.HighestSeq = min(p.LowestSeq, seq), max(p.HighestSeq, seq)
@@ -41,9 +41,9 @@ func (db *DB) MessagePage(ctx context.Context, in protocol.Place, g protocol.Pag
 	return page, translateError(err, "list messages of "+in.String())
 }
 
-// pageQuery returns the query for a page and its arguments. The page begins next to the message g.CursorID or next to
-// the seq g.Cursor. If both are zero, it begins at one end of the history. The query returns one message more than the
-// page has room for, to show whether there is a next page.
+// pageQuery returns the query for a page and its arguments. The page begins next to the message g.CursorID (queries
+// after and before) or next to the seq g.Cursor (newer and older). If both are zero, it begins at one end of the history.
+// The query returns one message more than the page has room for, to show whether there is a next page.
 func pageQuery(in protocol.Place, g protocol.PageGrant) (string, []any) {
 	q, id, limit := messageQueries.of(in), in.ID(), g.Limit+1
 	switch {
@@ -70,7 +70,8 @@ func buildPage(rows pgx.Rows, listName string, in protocol.Place, limit int, rev
 	var lastSeq int64
 	_, err := pgx.ForEachRow(rows, row.targets(), func() error {
 		page.includeSeq(row.m.Seq)
-		if page.More = len(messages) == limit; !page.More {
+		page.More = len(messages) == limit // the page is full, so this row belongs to the next page
+		if !page.More {
 			messages = append(messages, row.appendJSON(make([]byte, 0, usualMessageBytes)))
 			lastSeq = row.m.Seq
 		}

@@ -24,8 +24,8 @@ var (
 	selectGroupIDs = query(`SELECT group_id FROM direct_message_group_member WHERE user_id = $1 ORDER BY group_id`)
 )
 
-// ProfileChange has the new values of a profile. Fields that are not Given stay as they are. If the display name is
-// removed, the username becomes the display name.
+// ProfileChange has the new values of a profile. A Patch changes its field only if Given is true. A nil Value then removes
+// the old value. If the display name is removed, the username becomes the display name.
 type ProfileChange struct {
 	DisplayName protocol.Patch[string]
 	Avatar      protocol.Patch[protocol.FileID]
@@ -76,16 +76,17 @@ func (db *DB) ChangeProfile(ctx context.Context, id protocol.UserID, c ProfileCh
 // applyProfile makes the changes c in u, without storing them, and returns the pictures that were replaced. It returns
 // NotFound if the user has not uploaded one of the new pictures for a profile.
 func applyProfile(ctx context.Context, tx pgx.Tx, u *protocol.PublicUser, c ProfileChange) (replaced []protocol.FileID, err error) {
-	u.DisplayName = c.DisplayName.Or(u.DisplayName)
+	u.DisplayName = c.DisplayName.Or(u.DisplayName) // Or keeps the old value if no new one is given
 	if c.DisplayName.Given && c.DisplayName.Value == nil {
 		u.DisplayName = &u.Username
 	}
 	u.Bio, u.Status = c.Bio.Or(u.Bio), c.Status.Or(u.Status)
-	for _, picture := range []struct {
+	pictures := []struct {
 		kind   string
 		change protocol.Patch[protocol.FileID]
 		field  **protocol.FileID // points to u.AvatarID or u.BannerID
-	}{{protocol.FileUserAvatar, c.Avatar, &u.AvatarID}, {protocol.FileUserBanner, c.Banner, &u.BannerID}} {
+	}{{protocol.FileUserAvatar, c.Avatar, &u.AvatarID}, {protocol.FileUserBanner, c.Banner, &u.BannerID}}
+	for _, picture := range pictures {
 		before, after := *picture.field, picture.change.Value // nil: no picture
 		if !picture.change.Given || sameFile(before, after) {
 			continue

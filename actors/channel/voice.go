@@ -16,15 +16,15 @@ const (
 
 var errNoVoice = protocol.BadRequest("This is not a voice channel")
 
-// registerVoice registers the handlers for calls. Most of them ask the voice room and convert its answer into the
-// reply. Package dispatch turns the reply to VoiceTokenGet into a token for the media server. A VoiceHint reports that
-// the user has joined or left the call; the voice room verifies that with the media server.
+// registerVoice registers the handlers for calls. Most of them ask the voice room (through s.call) and convert its answer
+// into the reply. A VoiceHint reports that the user has joined or left the call; the voice room verifies that with the
+// media server. VoiceRefresh (over HTTP) and VoicePulse (over a socket) both report that the user is still in the call.
 func registerVoice(k *turn.Kind[State]) {
 	turn.On(k, protocol.VoiceTokenGet, func(s *State, t turn.Turn, _ protocol.GetVoiceToken) (turn.Outcome, error) {
 		if err := s.checkVoiceChannel(); err != nil {
 			return turn.Outcome{}, err
 		}
-		return s.call.RequestVoiceGrant(t), nil
+		return s.call.RequestVoiceGrant(t), nil // package dispatch turns this reply into a token for the media server
 	})
 	turn.On(k, protocol.VoiceList, (*State).listVoice)
 	turn.On(k, protocol.VoiceJoin, func(s *State, t turn.Turn, _ protocol.JoinVoice) (turn.Outcome, error) {
@@ -49,9 +49,9 @@ func registerVoice(k *turn.Kind[State]) {
 			s.successReply(fmt.Sprintf("Deafen state updated to %t", req.IsDeafened)))
 	})
 	turn.On(k, protocol.VoiceMute, func(s *State, _ turn.Turn, req protocol.MuteVoice) (turn.Outcome, error) {
-		// authorize has checked that the caller may mute others.
-		user, _ := protocol.ParseID[struct{}](req.Participant) // an invalid id becomes the zero id, which no participant has
-		mute := &protocol.SetVoiceMuted{User: protocol.UserID(user), Mute: req.Mute}
+		// authorize has checked that the caller may mute others. An invalid id becomes the zero id, which no participant has.
+		untypedID, _ := protocol.ParseID[struct{}](req.Participant)
+		mute := &protocol.SetVoiceMuted{User: protocol.UserID(untypedID), Mute: req.Mute}
 		return s.askVoiceRoom(mute, func(answer any) any { return answer })
 	})
 	turn.OnMessage(k, (*State).checkVoice)
@@ -99,12 +99,12 @@ func (s *State) listVoice(turn.Turn, protocol.ListVoice) (turn.Outcome, error) {
 
 // checkVoice answers the voice room, which asks which of the given users are allowed in the call.
 func (s *State) checkVoice(t turn.Turn, request *protocol.CheckVoice) (turn.Outcome, error) {
-	s.call.HasStarted = true // the voice room exists, and must learn from now on when permissions change
+	s.call.HasStarted = true // a call may be running, so notify the voice room from now on when permissions change
 	isInstanceOwner := func(u protocol.UserID) bool { return slices.Contains(request.Owners, u) }
 	ordinaryUsers := slices.DeleteFunc(slices.Clone(request.Users), isInstanceOwner)
-	return s.withAccess(t, ordinaryUsers, func(turn.Turn) (turn.Outcome, error) {
+	return s.withAccess(t, ordinaryUsers, func(turn.Turn) (turn.Outcome, error) { // runs once their permissions are cached
 		allowed := &protocol.VoiceAllowed{}
-		if s.settings.Missing || !s.settings.Voice {
+		if s.settings.Missing || !s.settings.Voice { // a deleted channel or a text channel: nobody is allowed
 			return turn.Outcome{Reply: allowed}, nil
 		}
 		for _, u := range request.Users {
@@ -116,7 +116,7 @@ func (s *State) checkVoice(t turn.Turn, request *protocol.CheckVoice) (turn.Outc
 	})
 }
 
-// startReplay asks the caller's replay actor to record the caller's screen share in the call of this channel.
+// startReplay starts recording the caller's screen share in this channel. Each user has an actor for that (KindReplay).
 func (s *State) startReplay(t turn.Turn, req protocol.StartReplay) (turn.Outcome, error) {
 	if err := s.checkVoiceChannel(); err != nil {
 		return turn.Outcome{}, err

@@ -65,8 +65,8 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	switch {
 	case !c.IsPrivate:
 		out.MoveSockets = s.addReadersToPublicRooms(c.ID)
-	case s.canRead(creator): // false, for example, for an instance owner who is not a member
-		out = s.joinPrivateChannel(creator, c, &c)
+	case s.canRead(creator): // may read messages; false, for example, for an instance owner who is not a member
+		out = s.joinPrivateChannel(creator, c, out.Reply)
 	}
 	out.Events = []protocol.Event{s.channelEvent("channelCreated", c)}
 	return out
@@ -146,15 +146,15 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	updated.FileRetentionDays = req.FileRetentionDays.Or(old.FileRetentionDays)
 	oldRetention := []*int{old.MessageRetentionDays, old.FileRetentionDays}
 	newRetention := []*int{updated.MessageRetentionDays, updated.FileRetentionDays}
-	// A short retention period deletes nearly all messages, so changing it takes the right to delete the channel.
+	// A short retention period deletes nearly all messages, so changing it requires the right to delete the channel.
 	if !s.mayChangeRetention(t.Caller, oldRetention, newRetention, protocol.ActionDeleteChannel) {
 		return turn.Outcome{}, errChannelRetention
 	}
 	if other, taken := s.channelNamed(updated.Name); taken && other.ID != updated.ID {
 		return turn.Outcome{}, errChannelNameTaken
 	}
-	var firstMember protocol.UserID // if the channel becomes private; zero for an instance owner outside the community
-	if s.roster.has(t.Caller.UserID) {
+	var firstMember protocol.UserID    // used only if the channel becomes private; zero: nobody
+	if s.roster.has(t.Caller.UserID) { // false for an instance owner who is not a member
 		firstMember = t.Caller.UserID
 	}
 	return turn.QueryThen(func(ctx context.Context) ([]protocol.UserID, error) {
@@ -183,7 +183,7 @@ func (s *State) channelUpdated(
 	}
 	success, event := turn.Outcome{Reply: &updated}, s.channelEvent("channelUpdated", updated)
 	if updated.SlowmodeSeconds != old.SlowmodeSeconds {
-		// The channel's actor caches the slow mode. An invalidation sends it the new settings, and the reply waits for that.
+		// The channel's actor caches the slow mode. Send it the new settings, and reply when it has acknowledged them.
 		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, replyIfAcknowledged(success), event)
 	}
 	success.Events = []protocol.Event{event}
@@ -219,12 +219,12 @@ func (s *State) channelDeleted(t turn.Turn, c protocol.Channel) (turn.Outcome, e
 	s.channels = slices.DeleteFunc(slices.Clone(s.channels), func(o protocol.Channel) bool { return o.ID == c.ID })
 	delete(s.privateMembers, c.ID)
 	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, replyIfAcknowledged(turn.Outcome{}), e)
-	room := []protocol.Topic{protocol.ChannelTopic(c.ID)}
-	out.RemoveSockets = []protocol.RemoveSockets{{Topics: room}}
+	emptyTheRoom := protocol.RemoveSockets{Topics: []protocol.Topic{protocol.ChannelTopic(c.ID)}}
+	out.RemoveSockets = []protocol.RemoveSockets{emptyTheRoom}
 	return out, err
 }
 
-// searchCommunity allows package dispatch to search the channels that the caller may access, or only the requested one.
+// searchCommunity replies with the channels that package dispatch may search for the caller. req.ChannelID selects just one.
 func (s *State) searchCommunity(t turn.Turn, req protocol.SearchCommunity) (turn.Outcome, error) {
 	grant := &protocol.SearchGrant{}
 	for _, c := range s.channels {
@@ -256,7 +256,7 @@ func (s *State) moveChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.
 	if len(moved) == 0 { // the channel is already the first or last of its type
 		return s.replyChannelList(t.Caller), nil
 	}
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
+	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) { // like CommitThen, but catches an error
 		err := s.db.MoveChannels(ctx, t.Owner, moved)
 		if errors.Is(err, persistence.ErrAlreadyDone) { // a retry: an earlier activation stored the move but did not reply
 			return func(turn.Turn) (turn.Outcome, error) { return s.replyChannelList(t.Caller), nil }, nil
@@ -266,7 +266,7 @@ func (s *State) moveChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.
 }
 
 // reorder swaps a channel with its neighbor of the same type, if there is one, and renumbers the channels of this type
-// from 0. It returns the channels whose positions have changed, with their new positions.
+// from 0. It returns the channels whose positions have changed, with their new positions. channels must be in listOrder.
 func reorder(channels []protocol.Channel, id protocol.ChannelID, step int) (moved []protocol.Channel) {
 	list := slices.Clone(channels)
 	index := slices.IndexFunc(list, func(c protocol.Channel) bool { return c.ID == id })

@@ -20,7 +20,7 @@ type Env struct {
 	Log    *slog.Logger
 	Now    func() time.Time // nil means time.Now
 
-	// Wakes package notice, which updates notifications after changes of messages. Must not block. May be nil.
+	// Wakes the service that updates notifications after messages have changed (package notice). Must not block. May be nil.
 	WakeNotice func()
 
 	Observer Observer // may be nil
@@ -28,7 +28,7 @@ type Env struct {
 
 // Observer counts what activations do, for operators who watch the cluster. Its methods must not block.
 type Observer interface {
-	// MessagePublished is called for each new message of a conversation.
+	// MessagePublished is called for each new message of a conversation. An Origin is the kind and id of an actor.
 	MessagePublished(conversation protocol.Origin)
 	// TookOver is called when an actor that ran on another node before has finished loading here.
 	TookOver(moved protocol.Origin, from cluster.Member, loadTime time.Duration)
@@ -43,14 +43,14 @@ type Kind[S any] struct {
 	Load func(ctx context.Context, env *Env, t Turn) (*S, error)
 	// The first turn after loading. May be nil.
 	FirstTurn func(s *S, t Turn) Outcome
-	// The last turn before the activation stops, when no other work is pending. Its rows are stored. It does
-	// not run after a crash, a lost lease or Outcome.Stop. May be nil.
+	// The last turn before the activation stops, when no other work is pending. The Rows that it returns are stored.
+	// It does not run after a crash, a lost lease or Outcome.Stop. May be nil.
 	LastTurn func(s *S, t Turn) Outcome
 	// Sends the current state to everybody who must acknowledge changes. Runs again and again while a stored change is
 	// not acknowledged. nil for kinds without such changes.
 	Redeliver func(s *S, t Turn) (Outcome, error)
-	// Decides whether the caller may use an operation. It is not called for operations that need no permission, or a
-	// permission for the whole instance.
+	// Decides whether the caller may use an operation. It is not called if the operation needs no permission, nor if
+	// the permission applies to the whole instance (protocol.ResourceInstance).
 	Authorize func(s *S, t Turn, op *protocol.Operation) Verdict
 	// Returns the ids of the nodes that need the events of this actor. Without this function, all nodes get them.
 	EventNodes func(s *S, now protocol.Instant) []string
@@ -83,13 +83,13 @@ const (
 	// the handler can change anything.
 	WritesRows
 	// NeedsAcknowledgement marks structural handlers whose change other actors or nodes must acknowledge, such as the
-	// removal of a member. The turn after Commit sends them the change, and the reply must be an error unless all of them
-	// acknowledge it. That turn must not set Outcome.Rows or Outcome.InvalidateAccounts: with these, another goroutine
-	// sends the reply. Replying updates the list of unacknowledged changes, which only the actor's goroutine may touch.
+	// removal of a member. The turn after Commit sends the change, and must reply with an error unless all acknowledge it.
+	// That turn must not set Outcome.Rows or Outcome.InvalidateAccounts, because another goroutine would then send the reply.
+	// Only the actor's goroutine may send this reply, because sending it updates the list of unacknowledged changes.
 	NeedsAcknowledgement
 	// RunsOnce marks structural handlers whose change must not happen twice, such as moving a channel up by one place,
-	// and whose reply contains more than success. If a previous activation has already stored the command, the
-	// transaction in Commit fails with persistence.ErrAlreadyDone. Commit must then return the present state.
+	// and whose reply contains data. If a previous activation has already stored the command, the transaction fails with
+	// persistence.ErrAlreadyDone. Commit must catch this error and return a function that replies with the present state.
 	RunsOnce
 )
 

@@ -51,12 +51,13 @@ func (a *activation[S]) serve(r request) {
 	t := a.newTurn()
 	if cmd, ok := r.msg.(protocol.AnyCommand); ok { // only commands of clients need a permission, messages of actors do not
 		t.Caller = cmd.By()
-		if h.has(RunsOnce) || h.successReply() != nil { // successReply: a structural command that replies only "success"
-			t.Owner.Command = int64(cmd.CommandID()) // Postgres stores it with the change, so that a repetition is recognized
+		repliesOnlySuccess := h.successReply() != nil // a structural command whose reply contains no data
+		if h.has(RunsOnce) || repliesOnlySuccess {
+			t.Owner.Command = int64(cmd.CommandID()) // t.Owner goes to Postgres with the change, so a repeat is detected
 		}
-		// A command can remove its own caller's permission. If the caller repeats it, authorize refuses it although it has
-		// succeeded. So successIfStored wraps the reply, and turns the refusal into success if the command is in Postgres.
-		if !a.authorize(t, h.op, request{r.msg, a.successIfStored(h, t.Owner, r.reply)}) {
+		// A command can remove its own caller's permission, so authorize may refuse the repeat of a successful command.
+		// successIfStored turns that refusal into success if it finds the command in Postgres.
+		if !a.authorize(t, h.op, request{msg: r.msg, reply: a.successIfStored(h, t.Owner, r.reply)}) {
 			return
 		}
 		if invalid := cmd.ValidationError(); invalid != nil {
@@ -82,13 +83,13 @@ func (a *activation[S]) serve(r request) {
 func (a *activation[S]) handleStructural(h *handler[S], t Turn, r request) {
 	if h.has(NeedsAcknowledgement) {
 		a.changeCount++
-		t.Owner.Change = a.epoch<<32 | int64(a.changeCount) // an id that is unique across the actor's activations
+		t.Owner.Change = a.epoch<<32 | int64(a.changeCount) // the epoch in the high bits makes this id unique across activations
 	}
 	replyToAllRepeats := a.rememberCommand(r)
 	span, reply := a.startSpan(r.msg, a.successIfStored(h, t.Owner, replyToAllRepeats))
 	out, err := h.run(a.state, t, r.msg)
 	out.span = span
-	if h.has(NeedsAcknowledgement) && out.Commit != nil { // after the reply, record the acknowledgement or plan a resend
+	if h.has(NeedsAcknowledgement) && out.Commit != nil { // wrap both, to send a stored change again if the reply is an error
 		out.Commit, reply = a.finishDeliveryAfterReply(t.Owner.Change, out.Commit, reply)
 	}
 	a.perform(out, err, structural, reply)
@@ -117,7 +118,7 @@ func (a *activation[S]) authorize(t Turn, op *protocol.Operation, r request) boo
 		}
 		return true
 	}
-	verdict := Deny
+	var verdict Verdict // denies, unless a case below allows
 	switch {
 	case t.Caller.Anonymous(): // denied; package dispatch normally refuses such callers earlier
 	case op.Resource == protocol.ResourceInstance:

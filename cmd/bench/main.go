@@ -16,27 +16,29 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"subscribers": runSubscribers,
 	"senders":     runSenders,
 	"returning":   runReturning,
-	"fanout":      runFanout,
-	"nodes":       runNodes, // what the nodes of a large cluster cost each other
+	"fanout":      runFanout, // compares floor and transport, without a server
+	"nodes":       runNodes,  // what the nodes of a large cluster cost each other
 
 	"all": measure("all", memory, storm, serverFanout, serverHighest, sends, history, searches, notices, recording,
 		importing),
 
-	"server-fanout":  measure("server-fanout", serverFanout),
-	"server-highest": measure("server-highest", serverHighest),
-	"memory":         measure("memory", memory),     // of idle connections
-	"storm":          measure("storm", storm),       // many clients connect at once
-	"failover":       measure("failover", failover), // one of three nodes is killed
-	"drain":          measure("drain", drain),       // one of three nodes shuts down gracefully
-	"sends":          measure("sends", sends),       // messages stored per second
-	"history":        measure("history", history),   // pages of a long channel
+	"server-fanout":  measure("server-fanout", serverFanout),   // processor time per delivery
+	"server-highest": measure("server-highest", serverHighest), // highest rate of deliveries
+	"memory":         measure("memory", memory),                // of idle connections
+	"storm":          measure("storm", storm),                  // many clients connect at once
+	"failover":       measure("failover", failover),            // one of three nodes is killed
+	"drain":          measure("drain", drain),                  // one of three nodes shuts down gracefully
+	"sends":          measure("sends", sends),                  // messages stored per second
+	"history":        measure("history", history),              // pages of a long channel
 	"search":         measure("search", searches),
 	"notices":        measure("notices", notices), // a mention of everybody
-	"sizes":          measure("sizes", sizes, memberships, messageCounts),
-	"memberships":    measure("memberships", memberships), // a user in few and in many communities
-	"messages":       measure("messages", messageCounts),  // few and many messages in the database
-	"recording":      measure("recording", recording),     // shared screens
-	"import":         measure("import", importing),        // the history of another server
+
+	// The command sizes compares a small community with a large one, and then runs the two measurements below.
+	"sizes":       measure("sizes", sizes, memberships, messageCounts),
+	"memberships": measure("memberships", memberships), // a user in few and in many communities
+	"messages":    measure("messages", messageCounts),  // few and many messages in the database
+	"recording":   measure("recording", recording),     // shared screens
+	"import":      measure("import", importing),        // the history of another server
 }
 
 // measure returns a command that runs measurements of the whole server.

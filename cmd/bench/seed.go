@@ -20,9 +20,11 @@ func (s *setup) insertUsers(ctx context.Context) {
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))
 	s.insertMembers(ctx, db, allUsers)
-	// Sender i is the only member of the channel own<i>. The channels plain<i> have no members: bench writes to them with SQL.
+	// User 0 is the only member of the channel own0, user 1 of own1, and so on.
 	s.senderChannels = s.insertChannels(ctx, db, "own", senders, func(i int) []user { return s.users[i : i+1] })
+	// The same number of channels without members. bench writes to them with SQL.
 	s.emptyChannels = s.insertChannels(ctx, db, "plain", senders, func(int) []user { return nil })
+	// The channel for the long history. The constant readers is the number of its members.
 	s.historyChannel = s.insertChannels(ctx, db, "archive", 1, func(int) []user { return s.users[:readers] })[0]
 	must(db.Exec(ctx, "ANALYZE app_user, membership, role_assignment, channel, channel_membership"))
 }
@@ -78,7 +80,7 @@ func copyRows(ctx context.Context, db *pgx.Conn, name string, columns []string, 
 	i := 0
 	must(db.CopyFrom(ctx, pgx.Identifier{name}, columns, pgx.CopyFromFunc(func() ([]any, error) {
 		if i == n {
-			return nil, nil
+			return nil, nil // no more rows
 		}
 		i++
 		return row(i - 1), nil
@@ -107,12 +109,13 @@ func (s *setup) eventSize(ctx context.Context, server *server, size int) int {
 	onEvent := func(name string, payload json.RawMessage) {
 		if name == "newMessage" {
 			select {
-			case lengths <- len(payload) + eventOverhead:
+			case lengths <- len(payload) + eventOverhead: // the bytes that Socket.IO puts around the payload
 			default: // one length is enough
 			}
 		}
 	}
-	socket := must(client.Dial(ctx, server.addr, client.Options{Token: s.users[len(s.users)-1].token, OnEvent: onEvent}))
+	author := s.users[len(s.users)-1] // the author's socket receives the event, too
+	socket := must(client.Dial(ctx, server.addr, client.Options{Token: author.token, OnEvent: onEvent}))
 	defer socket.Close()
 	must(socket.SendMessage(ctx, s.generalChannel, string(messageText(0, size, monotonic()))))
 	select {

@@ -71,10 +71,13 @@ func (c *config) checkEgress() error {
 // newRecorder makes the recorder of this node. The recorder is idle until the node joins the cluster. s.media must be set.
 func (s *server) newRecorder() *recorder.Recorder {
 	cfg := recorder.Config{
-		DB: s.db, Blobs: s.blobs, Log: s.log, MediaServer: s.media.OwnServer,
-		Dir: filepath.Join(s.cfg.data, replayDir), MaxRecordings: s.cfg.recordings, SegmentLength: s.cfg.replaySegmentLength,
+		DB: s.db, Blobs: s.blobs, Log: s.log,
+		MediaServer: s.media.OwnServer, // a function that returns this node's media server
+		Dir:         filepath.Join(s.cfg.data, replayDir), MaxRecordings: s.cfg.recordings,
+		SegmentLength: s.cfg.replaySegmentLength,
 		EnqueueThumbnail: func(ctx context.Context, id protocol.FileID) error {
-			if !s.ready.Load() { // s.jobs might still be nil; a periodic job finds videos without a thumbnail later
+			// Until the server is ready, s.jobs may be nil. A periodic job finds videos without a thumbnail later.
+			if !s.ready.Load() {
 				return nil
 			}
 			return s.jobs.EnqueueThumbnail(ctx, id)

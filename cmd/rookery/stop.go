@@ -17,7 +17,7 @@ import (
 // after 90 s. When you add them up, note that several steps use the same constant.
 const (
 	moveTimeout    = 25 * time.Second // for clients to continue their sessions on other nodes
-	drainTimeout   = 10 * time.Second // for HTTP handlers to begin their responses, and again for actors to move
+	drainTimeout   = 10 * time.Second // for each of: HTTP responses to begin, actors to move, jobs and imports to stop
 	requestTimeout = 3 * time.Second  // for HTTP responses to finish; clients can resume a download that is cut off
 	closeTimeout   = 20 * time.Second // for the rows that wait for Postgres
 )
@@ -26,7 +26,7 @@ const (
 // changed. Each step has its own time limit, so that a slow client does not use up the time of the actors.
 func (s *server) stop() {
 	s.ready.Store(false)
-	s.http.Drain() // clients send their next requests to other nodes
+	s.http.Drain() // each response now closes its connection, so that the client sends its next request to another node
 	var errs []error
 	collect := func(step string, err error) {
 		if err != nil {
@@ -38,7 +38,7 @@ func (s *server) stop() {
 	jobsStopped, importsStopped := make(chan error, 1), make(chan error, 1)
 	go func() { jobsStopped <- withTimeout(drainTimeout, s.jobs.Stop) }()
 	go func() { importsStopped <- withTimeout(drainTimeout, s.imports.Stop) }()
-	collect("close sockets", withTimeout(moveTimeout, s.sockets.Drain))
+	collect("close sockets", withTimeout(moveTimeout, s.sockets.Drain)) // and wait for clients to resume on other nodes
 	collect("answer requests", withTimeout(drainTimeout, s.http.FinishRequests))
 	collect("close http", withTimeout(requestTimeout, s.http.Shutdown))
 	s.noticeService.Load().Stop()
@@ -51,8 +51,8 @@ func (s *server) stop() {
 	defer done()
 	collect("write what is queued", s.writer.Close(closing))
 	collect("leave the cluster", s.node.Stop(closing))
-	s.sockets.Close()
-	s.socketPoller.Close()
+	s.sockets.Close()      // stops the background work of the WebSocket server
+	s.socketPoller.Close() // closes the sockets that are still open
 	if s.redis != nil {
 		collect("close redis", s.redis.Close())
 	}
@@ -115,14 +115,15 @@ func (s *server) localNode() dispatch.LocalNode {
 		Load: func() protocol.NodeLoad {
 			return protocol.NodeLoad{Version: version, Sockets: s.socketPoller.Stats().Open, Actors: s.node.Stats().Activations}
 		},
-		Drain:  sync.OnceValue(s.drain), // a node stays drained until it stops
+		Drain:  sync.OnceValue(s.drain), // runs once, because a node stays drained; later requests get the same result
 		Reload: s.reload,
 		// The channels and conversations with messages that are not in Postgres yet.
 		UnstoredPlaces: s.dispatcher.UnstoredPlaces,
 	}
 }
 
-// reload makes this node load everything again after an import. Clients reconnect.
+// reload makes this node load everything again after an import: its actors, and the keys that verify the tokens of
+// imported logins. Clients reconnect.
 func (s *server) reload() error {
 	return withTimeout(drainTimeout, func(ctx context.Context) error {
 		return errors.Join(s.authenticator.LoadImportedKeys(ctx), s.node.Reload(ctx))
@@ -134,6 +135,7 @@ func (s *server) reload() error {
 func (s *server) drain() error {
 	s.log.Info("draining: clients and actors move to other nodes")
 	s.ready.Store(false)
+	// Unlike node.Drain, HandOver keeps this node in the cluster, so it can still send requests to the actors of others.
 	err := errors.Join(withTimeout(moveTimeout, s.sockets.Drain), withTimeout(drainTimeout, s.node.HandOver))
 	if err != nil {
 		s.log.Warn("not everything has moved to other nodes", "error", err)

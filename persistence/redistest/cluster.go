@@ -24,7 +24,7 @@ func NewCluster(t testing.TB) []*Server {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	servers := make([]*Server, 3)
-	var firstClusterPort string // on which the first server listens for the others
+	var firstClusterPort string // each server has a second port, the cluster port, for the other servers
 	for i := range servers {
 		clusterAddr, err := freeport.Addr()
 		if err != nil {
@@ -63,7 +63,7 @@ func NewCluster(t testing.TB) []*Server {
 func (s *Server) awaitCluster(ctx context.Context, servers int) {
 	s.t.Helper()
 	c := s.Client()
-	for ; ; time.Sleep(20 * time.Millisecond) {
+	for ; ; time.Sleep(20 * time.Millisecond) { // when ctx expires, ClusterInfo fails and ends the test
 		info, err := c.ClusterInfo(ctx).Result()
 		if err != nil {
 			s.t.Fatalf("redis cluster does not form: %v", err)
@@ -74,9 +74,9 @@ func (s *Server) awaitCluster(ctx context.Context, servers int) {
 	}
 }
 
-// isUp reports whether the server accepts commands for all keys. A redirect to another server counts as accepted.
+// isUp reports whether the server accepts commands for keys. A redirect to another server counts as accepted.
 func isUp(ctx context.Context, c *redis.Client) bool {
-	for n := range 3 { // the keys 0, 1 and 2 belong to different servers
+	for n := range 3 { // try a few keys in different slots
 		if err := c.Get(ctx, strconv.Itoa(n)).Err(); err != nil && redis.HasErrorPrefix(err, "CLUSTERDOWN") {
 			return false
 		}

@@ -21,13 +21,13 @@ func (r *Recorder) TakeOverRecordings(ctx context.Context) {
 		return
 	}
 	_ = r.forEachActive(ctx, func(row *persistence.Replay) { // after an error, the next call tries again
-		_, runsActor := r.node.Owner(string(protocol.KindReplay), row.User.String())
-		if !runsActor || r.isMember(row.Node) {
+		_, actorRunsHere := r.node.Owner(string(protocol.KindReplay), row.User.String())
+		if !actorRunsHere || r.isMember(row.Node) { // isMember: the recording's node is still in the cluster
 			return
 		}
 		if err := r.takeOver(ctx, row); err != nil {
 			r.cfg.Log.Warn("the recording of a failed node is lost", "session", row.ID.String(), "error", err)
-			r.endThroughActor(ctx, row, reasonLost)
+			r.endThroughActor(ctx, row, reasonLost) // asks the user's actor to end the recording as failed
 		}
 	})
 }
@@ -49,8 +49,8 @@ func (r *Recorder) takeOver(ctx context.Context, row *persistence.Replay) error 
 	}
 	rec := &recording{user: row.User, started: make(chan struct{})}
 	r.mu.Lock()
-	// There is nothing to start in two cases. If this node is shutting down, another node will take over. If this node already
-	// imports the recording, it has only rejoined the cluster under a new id, which MoveReplay has just stored.
+	// A node that is shutting down (closed) leaves the recording to another node. The import may also be running here
+	// already, if this node has rejoined the cluster under a new id. Then it is enough that MoveReplay has stored that id.
 	if r.closed || r.running[row.ID] != nil {
 		r.mu.Unlock()
 		return nil
@@ -58,13 +58,13 @@ func (r *Recorder) takeOver(ctx context.Context, row *persistence.Replay) error 
 	r.running[row.ID] = rec
 	r.mu.Unlock()
 	defer close(rec.started)
-	e, err := replay.ResumeEgress(*cfg, row.EgressID, func(e replay.Event) { r.onEvent(row.ID, e) })
+	egress, err := replay.ResumeEgress(*cfg, row.EgressID, func(e replay.Event) { r.onEvent(row.ID, e) })
 	if err != nil {
 		rec.err = err
 		r.removeRunning(row.ID)
 		return fmt.Errorf("resume a recording of LiveKit Egress: %w", err)
 	}
-	rec.backend, rec.buffer, rec.egressID = e, e.Buffer, e.ID
+	rec.backend, rec.buffer, rec.egressID = egress, egress.Buffer, egress.ID
 	return nil
 }
 
@@ -79,7 +79,7 @@ func (r *Recorder) stopImport(id protocol.AnyID) {
 	}
 	<-rec.started // wait until the start has succeeded or failed
 	if rec.backend != nil {
-		rec.backend.Release()
+		rec.backend.Release() // stops only the import
 	}
 }
 

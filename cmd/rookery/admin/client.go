@@ -38,7 +38,7 @@ func connect(ctx context.Context, dir string) (*client, error) {
 	if err := json.Unmarshal(reply, &c.State); err != nil {
 		return nil, fmt.Errorf("read the state of the server: %w", err)
 	}
-	if u, err := url.Parse(c.URL); err == nil {
+	if u, err := url.Parse(c.URL); err == nil { // c.URL is from the State: where browsers reach the server
 		c.host = u.Host
 	}
 	return c, nil
@@ -124,7 +124,7 @@ func (c *client) send(ctx context.Context, method, path string, body []byte) ([]
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("read the reply of the server: %w", err)
-	case res.StatusCode >= http.StatusMultipleChoices:
+	case res.StatusCode >= http.StatusMultipleChoices: // 300 and above
 		return nil, &responseError{res.StatusCode, messageOf(reply)}
 	}
 	return reply, nil

@@ -29,11 +29,11 @@ type Stats struct {
 	Processors       int     // how many processors the process can use (GOMAXPROCS)
 	ProcessorSeconds float64 // processor time that the process has used since its start; 0: unknown
 
-	Sockets  socket.Stats // connections of clients
-	Relay    relay.Stats  // events to clients
-	Sessions connection.SessionStats
-	Cluster  cluster.Stats  // actors and their messages
-	Activity activity.Stats // what the actors do
+	Sockets  socket.Stats            // connections of clients
+	Relay    relay.Stats             // events to clients
+	Sessions connection.SessionStats // event streams of clients, including disconnected ones that may resume
+	Cluster  cluster.Stats           // actors and their messages
+	Activity activity.Stats          // what the actors do
 	HTTP     httpapi.Stats
 	Writer   writebehind.Stats     // queue of rows for Postgres
 	Pages    persistence.PageStats // cache of message pages
@@ -43,7 +43,7 @@ type Stats struct {
 
 // Pool describes the connections to Postgres.
 type Pool struct {
-	Max, Open, Used int
+	Max, Open, Used int     // connections: allowed, open now, and busy now
 	Uses            int64   // how often a connection was used: by a statement, a batch or a transaction
 	Waits           int64   // how often something had to wait for a connection
 	WaitSeconds     float64 // sum of these waits
@@ -60,6 +60,6 @@ func PoolOf(p *pgxpool.Pool) Pool {
 
 // Voice describes the calls whose actors run on this node, and the recordings that this node makes.
 type Voice struct {
-	Rooms, Users int64
+	Rooms, Users int64 // calls, and the users in them
 	Recordings   int
 }

@@ -13,10 +13,12 @@ import (
 )
 
 // isLate reports whether a style file is late: it loads together with the script that imports it, not with the first
-// page. Late styles are those that the first page does not need, and those of embeds, which few conversations have.
+// page. Most late styles are late because the first page does not need them. embed.module.css is late because few
+// conversations contain an embed (a card in a message).
 func isLate(style string) bool {
-	return slices.Contains([]string{"console", "import", "manage", "settings"}, filepath.Base(filepath.Dir(style))) ||
-		slices.Contains([]string{"embed.module.css", "cut.module.css", "clips.module.css"}, filepath.Base(style))
+	lateFolders := []string{"console", "import", "manage", "settings"}
+	lateFiles := []string{"embed.module.css", "cut.module.css", "clips.module.css"}
+	return slices.Contains(lateFolders, filepath.Base(filepath.Dir(style))) || slices.Contains(lateFiles, filepath.Base(style))
 }
 
 // lateStyles turns late styles into scripts that add them to the page.
@@ -50,14 +52,14 @@ func styleScript(path string) (string, error) {
 	rules = localClass.ReplaceAllString(rules, "."+filepath.Base(folder)+"$1") // in view/, .embed_title becomes .viewembed_title
 	classes := map[string]string{}
 	for _, match := range localClass.FindAllStringSubmatch(rules, -1) {
-		fullName, sourceName := match[1], match[2]
+		fullName, sourceName := match[1], match[2] // viewembed_title, title
 		classes[sourceName] = fullName
 	}
 	var script strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(classes)) {
 		fmt.Fprintf(&script, "export const %s = %q;\n", name, classes[name])
 	}
-	text, err := json.Marshal(rules)
+	text, err := json.Marshal(rules) // a string literal for the script; err is returned below
 	fmt.Fprintf(&script, "const sheet = new CSSStyleSheet();\nsheet.replaceSync(%s);\n", text)
 	script.WriteString("document.adoptedStyleSheets.push(sheet);\n")
 	return script.String(), err

@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// MaxValue is the size of the largest value that Elements and Lines return, in bytes. It is high, because a line of
-// Mattermost has a whole thread.
+// MaxValue is the size of the largest value that Elements and Lines return, in bytes. It is high, because one line of
+// a Mattermost export contains a whole thread.
 const MaxValue = 64 << 20
 
 // ErrTooLong is the error for a value that is larger than MaxValue. The next one can be read.
@@ -40,7 +40,7 @@ func (e *Elements) Count() int { return e.count }
 // caller can continue after ErrTooLong, but not after any other error.
 func (e *Elements) Next() ([]byte, error) {
 	if !e.inList {
-		c, err := e.skip(blanks + "\ufeff") // a byte order mark
+		c, err := e.skip(blanks + "\ufeff") // also skips the three bytes of a byte order mark
 		switch {
 		case err != nil && !errors.Is(err, io.EOF):
 			return nil, err
@@ -86,7 +86,8 @@ func (e *Elements) read(c byte) ([]byte, error) {
 		case escaped:
 			escaped = false
 		case inString:
-			inString, escaped = c != '"', c == '\\'
+			inString = c != '"' // a quote ends the string
+			escaped = c == '\\' // a backslash escapes the next byte
 		case c == '"':
 			inString = true
 		case c == '{' || c == '[':

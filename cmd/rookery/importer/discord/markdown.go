@@ -14,12 +14,12 @@ import (
 )
 
 // Clients of this server show nearly the same Markdown as Discord. What they do not know is converted here: mentions,
-// custom emoji, times, and the marks of some lines.
+// custom emoji, times, and the line prefixes ">>> " and "-# ".
 
 // mentioned is a user whom a message mentions.
 type mentioned struct{ id, name string }
 
-// text collects the spans of a message.
+// text collects the spans of a message. A span is a piece of plain text or one mention.
 type text struct {
 	markup.SpanWriter
 	export *Export
@@ -39,6 +39,7 @@ func (t *text) addMarkdown(content string) {
 		if next < 0 {
 			break
 		}
+		atStart := next == 0 // no plain text comes before the character in this round
 		previous, _ := utf8.DecodeLastRuneInString(content[:next])
 		t.AddText(content[:next])
 		content = content[next:]
@@ -53,7 +54,8 @@ func (t *text) addMarkdown(content string) {
 		case '<':
 			length = t.addTag(content)
 		case '@', '#':
-			beginsWord := next == 0 || unicode.IsSpace(previous) || strings.ContainsRune(`([{*_~|"'>,`, previous)
+			const punctuationBeforeWord = `([{*_~|"'>,`
+			beginsWord := atStart || unicode.IsSpace(previous) || strings.ContainsRune(punctuationBeforeWord, previous)
 			if beginsWord { // inside a word, the character belongs to an email address or a URL
 				length = t.addName(content)
 			}
@@ -67,7 +69,8 @@ func (t *text) addMarkdown(content string) {
 	t.AddText(content)
 }
 
-// convertLines converts marks that concern whole lines: >>> quotes everything after it, and -# makes a line small.
+// convertLines converts two line prefixes of Discord. ">>> " quotes the rest of the message, so each of these lines gets
+// the prefix "> " instead. "-# " shows a line in small print, and is removed.
 func convertLines(content string) string {
 	if !strings.Contains(content, ">>> ") && !strings.Contains(content, "-# ") {
 		return content
@@ -150,7 +153,7 @@ func (t *text) addTag(content string) int {
 	case kind == "id": // a page of Discord's client, such as <id:guide>
 		t.AddText("#" + value)
 	case inner[0] == '/' && isID(value): // a command, such as </play:123>
-		t.AddText(kind)
+		t.AddText(kind) // kind is the command, such as /play
 	default:
 		return 0
 	}
@@ -163,7 +166,7 @@ func showTime(value string) (shown string, ok bool) {
 	seconds, style, _ := strings.Cut(value, ":")
 	n, err := strconv.ParseInt(seconds, 10, 64)
 	at := time.Unix(n, 0).UTC()
-	if err != nil || len(style) > 1 || at.Year() < 1 || at.Year() > 9999 {
+	if err != nil || len(style) > 1 || at.Year() < 1 || at.Year() > 9999 { // a style is one letter, or absent
 		return "", false
 	}
 	switch style {
@@ -192,7 +195,7 @@ func (t *text) addChannel(id string) {
 	switch {
 	case p == nil:
 		t.AddText("#unknown")
-	case p.parent != "" || p.isDirect():
+	case p.parent != "" || p.isDirect(): // only a thread has a parent
 		t.AddText("#" + p.channel.Name)
 	default:
 		t.Add(importer.Span{Text: "#" + p.channel.Name, Channel: p.destination()})
@@ -218,6 +221,7 @@ func (t *text) addName(content string) int {
 		}
 		return 0
 	}
+	// content begins with #, so look for the name of a channel.
 	name := content[1:]
 	endsName := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '-' && r != '_' }
 	if end := strings.IndexFunc(name, endsName); end >= 0 {
