@@ -106,7 +106,7 @@ func (t *ImportTable) insertSQL() string {
 		if c.value != "" {
 			continue
 		}
-		input := "c" + strconv.Itoa(i)
+		input := "c" + strconv.Itoa(i) // names the text value before its cast; the arguments with these values begin at $3
 		arrays, inputs = append(arrays, fmt.Sprintf("$%d::text[]", len(arrays)+3)), append(inputs, input)
 		casts = append(casts, input+"::"+c.cast+" AS "+c.name)
 		if c.parent != "" {
@@ -193,7 +193,7 @@ func (i *Import) Insert(ctx context.Context, tx pgx.Tx, t *ImportTable, rows []*
 			return err
 		}
 	}
-	if t == ImportFiles {
+	if t == ImportFiles { // an earlier import may have stored these files without their content
 		return i.addContents(ctx, tx, rows)
 	}
 	return nil
@@ -203,7 +203,7 @@ func (i *Import) Insert(ctx context.Context, tx pgx.Tx, t *ImportTable, rows []*
 const reasonConflict = "there is already one like it"
 
 // maxVariants limits the attempts to store a row that conflicts with others, for instance by its name. The last two
-// attempts make the name unique with a part of the row's ID. For a user, one keeps the e-mail address and the other drops it.
+// attempts make the name unique with a part of the row's ID. Users need two: one with their e-mail address, one without.
 const maxVariants = 201
 
 // insertVariants stores a row in a different form if it conflicts with another row and the table has variants.
@@ -311,7 +311,7 @@ func valuesOf(rows []*ImportRow, column int) []*string {
 func (t *ImportTable) setOutcome(r *ImportRow, outcome ImportOutcome, missing []string) {
 	r.Outcome, r.Reason = outcome, ""
 	if outcome == ImportRefused {
-		r.Reason = reasonConflict
+		r.Reason = reasonConflict // unless the loop finds that a required reference is missing
 	}
 	for _, c := range t.columns {
 		switch {

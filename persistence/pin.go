@@ -33,8 +33,8 @@ func (r *PinRow) Key() any { return r.ID }
 
 // HideMessageRow marks a message as deleted because a moderator has removed it. The text stays in the database as a record,
 // but nobody can see the message or its replies. The row also unpins the message, deletes the notifications of the message
-// and its replies, and marks their files as deleted, except clips of screen shares. For long threads, PurgeDeleted handles
-// the replies later. If the message is itself a reply, the reply count of its thread decreases.
+// and its replies, and marks their files as deleted, except clips of screen shares. With over 500 replies, PurgeDeleted
+// deletes the replies' notifications and files later. If the message is itself a reply, the reply count of its thread decreases.
 type HideMessageRow struct {
 	ID     protocol.MessageID
 	At     protocol.Instant
@@ -46,6 +46,7 @@ type HideMessageRow struct {
 // thread is long if it has more than 500 replies: deleting their notifications and files here would block other writes for
 // too long. For simplicity, all files get the latest of the times $2 as their deleted_at. The final UPDATE skips parents that
 // this statement has just hidden, because Postgres cannot update a row twice in one statement.
+// The part "unindexed" makes a job remove the hidden messages from the search index.
 var hideMessages = newStatement(Statement{
 	Name: "remove messages",
 	SQL: `

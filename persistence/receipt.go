@@ -23,7 +23,7 @@ type ReceiptRow struct {
 	At      protocol.Instant   // when the user has read it
 }
 
-// advanceReceipts stores only the newest row for each user and place: an author who sends ten messages causes ten rows. It
+// advanceReceipts may get several rows for one user and place, one for each message sent. It stores only the newest. It
 // sorts the rows, so that two transactions lock them in the same order and cannot deadlock.
 var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
 	table := strings.TrimSuffix(column, "_id") // of the channels or groups
@@ -72,7 +72,7 @@ var selectReceipt = forChannelsAndGroups(func(column string) string {
 })
 
 // updateNotificationsRead marks the notifications of the users $1 in the place $2 as read, up to each user's read receipt.
-// Receipts do not cover replies in threads. Still, all notifications of mentions in replies become read, because they count
+// Mentions in thread replies become read wherever the receipt is: receipts do not cover replies, but these mentions count
 // as unread mentions of the place. THREAD_REPLY notifications stay unread. Imported notifications without a message become
 // read. The statement also stores an event for the users' devices, which includes $3: the new receipt as JSON, or null. It
 // locks rows in the order of their IDs, so that two such statements cannot deadlock.
@@ -112,8 +112,8 @@ type AdvanceResult struct {
 
 // AdvanceReceipt moves the read receipt of a user forward. If the stored receipt is newer, it stays.
 //
-// A failure to mark the notifications as read is only logged; the next call marks them. If it were returned, the new receipt
-// would never be published: the caller skips that after an error, and a retry would find Moved false.
+// If marking the notifications as read fails, AdvanceReceipt only logs the error, and the next call marks them. After a returned
+// error, the caller would not publish the new receipt. A retry would find Moved false, and not inform a group's other members.
 func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (AdvanceResult, error) {
 	r, err := db.moveReceipt(ctx, progress)
 	if err != nil || !progress.MarkNotifications {

@@ -29,7 +29,7 @@ var keepSeqs = newStatement(Statement{
 // Statement implements Row.
 func (*KeepSeqRow) Statement() *Statement { return keepSeqs }
 
-// Key implements Keyed. It keeps rows with the same place and seq apart, because one run of keepSeqs would insert both.
+// Key implements Keyed. Two rows with the same place and seq need separate runs of keepSeqs, as one run would insert both.
 func (r *KeepSeqRow) Key() any { return protocol.Cursor{In: r.In, Seq: r.Seq} }
 
 // SubscribedRow stores that a user wants notifications for the replies to a message.

@@ -35,7 +35,7 @@ func SentType(stored string) (sent string, inline bool) {
 	case stored == "image/svg+xml": // can run scripts when it is opened as a page, but not inside of an <img> element
 		return stored, false
 	case IsShownType(stored), slices.Contains(harmlessTypes, stored):
-		return stored, true
+		return stored, true // a browser still saves a file that it cannot display, such as a zip file
 	default:
 		return TypeUnknown, false
 	}

@@ -54,7 +54,7 @@ func newPasswords(n int) *Passwords {
 	return &Passwords{slots: make(chan struct{}, n), queue: make(chan struct{}, n*(waitersPerSlot+1))}
 }
 
-// Hash returns the argon2id hash of a password, in Unicode NFC, as a PHC string: parameters, salt and key in one text.
+// Hash converts a password to Unicode NFC and returns its argon2id hash as a PHC string: parameters, salt and key in one text.
 func (p *Passwords) Hash(ctx context.Context, password string) (string, error) {
 	if len(password) > maxPassword {
 		return "", errTooLong
@@ -81,7 +81,7 @@ func (p *Passwords) Verify(ctx context.Context, hash, password string) (ok, rene
 	if !userExists {
 		hash = unknownUserHash
 	}
-	tooLong := len(password) > maxPassword // never matches, but also takes the same time
+	tooLong := len(password) > maxPassword // such a password is refused, but still hashed so that the check takes the usual time
 	if tooLong {
 		password = password[:maxPassword]
 	}
@@ -157,7 +157,7 @@ func compareArgon2(hash string, password []byte) (ok, renew bool, err error) {
 	if err != nil || version != argon2.Version {
 		return false, false, errors.New("password hash is neither bcrypt nor argon2id of a known version")
 	}
-	// Outside these bounds argon2 would panic or take too long.
+	// Outside these bounds argon2 would panic or take too long. memory is in KiB, so 1<<20 is 1 GiB.
 	if memory < 8 || memory > 1<<20 || time < 1 || time > 100 || threads < 1 || threads > 64 {
 		return false, false, errors.New("password hash has argon2 parameters out of range")
 	}

@@ -27,7 +27,7 @@ type State struct {
 	// These fields mirror what Postgres stores.
 	missing        bool // not created yet, or deleted
 	row            protocol.Community
-	channels       []protocol.Channel // sorted by listOrder, as clients show them
+	channels       []protocol.Channel // in the order in which clients show them
 	roles          []protocol.Role    // oldest first
 	roster         roster
 	privateMembers map[protocol.ChannelID]map[protocol.UserID]bool // may include instance owners outside the community
@@ -40,9 +40,9 @@ type State struct {
 	cachingChannels map[protocol.ChannelID]int64              // the accessVersion at which each channel last asked for rights
 	refusedUsers    *simplelru.LRU[protocol.UserID, struct{}] // non-members for whom a channel may have cached a refusal
 
-	// User actors report who is online. load starts with the members who were recently online, and gives them the time loadedAt.
+	// User actors report who is online. Until they do, members who were recently online count as reported at loadedAt.
 	online   map[protocol.UserID]protocol.Instant // when each online member was last reported
-	loadedAt protocol.Instant
+	loadedAt protocol.Instant                     // when this activation loaded the community
 
 	memberList  memberList       // cached from the last request; memberListPage may reuse it
 	namesReadAt protocol.Instant // when roster.byName, the members sorted by name, was read from Postgres
@@ -114,9 +114,9 @@ func (s *State) actions(user protocol.UserID, isInstanceOwner bool) protocol.Act
 	return s.roster.actions(user)
 }
 
-// authorize reports whether the caller's roles allow an operation. Package turn calls it before the handler. Access to
-// a private channel is checked by the handler. Instance owners may do everything, and only they learn that a community
-// is missing. Everybody else is simply refused, because a missing community has no members.
+// authorize reports whether the caller's roles allow an operation. Package turn calls it before the handler, unless the
+// operation needs no permission or an instance-wide one, as creating a community does. Handlers check access to private channels.
+// Only instance owners learn that a community is missing. Others are simply refused, because a missing community has no members.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	if s.missing && t.Caller.Owner {
 		return turn.Verdict{Err: errNoCommunity}
@@ -153,7 +153,7 @@ func (s *State) addRole(r protocol.Role) {
 	}
 	roles := append(slices.Clone(s.roles), r)
 	slices.SortFunc(roles, func(a, b protocol.Role) int {
-		return cmp.Or(cmp.Compare(a.CreatedAt, b.CreatedAt), bytes.Compare(a.ID[:], b.ID[:]))
+		return cmp.Or(cmp.Compare(a.CreatedAt, b.CreatedAt), bytes.Compare(a.ID[:], b.ID[:])) // oldest first, then by id
 	})
 	s.setRoles(roles)
 }

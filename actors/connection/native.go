@@ -35,7 +35,7 @@ func (native) canResume() bool { return true }
 
 func (native) handleFrame(c *conn, data []byte) *request {
 	var ok bool
-	if c.frameBucket, ok = c.server.frameLimit.take(c.frameBucket, socket.Now()); !ok {
+	if c.frameBucket, ok = c.server.frameLimit.take(c.frameBucket, socket.Now()); !ok { // the client exceeds its rate limit
 		c.closeWithStandardReason(rookeryws.CloseTooMany)
 		return nil
 	}
@@ -50,7 +50,7 @@ func (native) handleFrame(c *conn, data []byte) *request {
 	case r.Op == rookeryws.OpHello:
 		c.onHello(&r)
 	case r.Op == rookeryws.OpAck:
-		if c.focused && c.state == stateLive { // only focused sessions need acknowledgements
+		if c.focused && c.state == stateLive { // only focused sessions need to acknowledge events; stateLive: logged in
 			c.server.cfg.Relay.Ack(c.socket, c.caller, r.N)
 		}
 	case c.state == stateAwaitingLogin: // everything else has to follow a hello
@@ -79,6 +79,7 @@ func (c *conn) closeForBadFrame(err error) {
 	c.close(rookeryws.CloseBadFrame, reason)
 }
 
+// onHello starts the login. c.handshake keeps the options that are needed only until the greeting is sent.
 func (c *conn) onHello(r *rookeryws.Request) {
 	hello, err := rookeryws.DecodeHello(r.D)
 	if c.state != stateAwaitingLogin {
@@ -97,10 +98,10 @@ func (c *conn) onHello(r *rookeryws.Request) {
 		c.focused = true
 		c.handshake.focus = &protocol.Focus{Only: true, Channels: channels} // Only: no messages of other channels
 	}
-	c.handshake.withoutUnread = hello.UnreadCounts != nil && !*hello.UnreadCounts // nil means true
+	c.handshake.withoutUnread = hello.UnreadCounts != nil && !*hello.UnreadCounts // only an explicit false turns them off
 	if hello.Reactions == rookeryws.ReactionCounts {
 		c.wantsReactionCounts = true
-		c.socket.UseReactionCounts()
+		c.socket.UseReactionCounts() // for each emoji, the client gets a count and the first users instead of all users
 	}
 	c.logIn(hello.Token, nativeResumeRequest(hello.Resume))
 }
@@ -110,7 +111,7 @@ func nativeResumeRequest(h *rookeryws.Resume) *resumeRequest {
 	if h == nil {
 		return nil
 	}
-	r := &resumeRequest{lastEvent: h.N, positions: h.At} // positions are used only if the session is lost
+	r := &resumeRequest{lastEvent: h.N, positions: h.At} // At: the position in each stream, to rebuild a lost session
 	if token, ok := strings.CutPrefix(h.Session, sessionPrefix); ok {
 		r.key, r.validKey = parseSessionToken(token)
 	}
@@ -264,7 +265,7 @@ func (native) loginTimedOut(c *conn) {
 
 func (native) closeRevoked(c *conn, reason string, hasNewLogin bool) {
 	code := rookeryws.CloseRevoked
-	if hasNewLogin { // after this code, clients reconnect with their new token
+	if hasNewLogin { // as after a password change; CloseBadToken makes the client reconnect with its new token
 		code = rookeryws.CloseBadToken
 	}
 	if reason == "" {
@@ -276,6 +277,6 @@ func (native) closeRevoked(c *conn, reason string, hasNewLogin bool) {
 func (native) closeReplaced(c *conn) { c.closeWithStandardReason(rookeryws.CloseReplaced) }
 
 func (native) drainFrame(jitter float64) closeFrame {
-	reconnectAfter := time.Duration(jitter * float64(drainSpread))
+	reconnectAfter := time.Duration(jitter * float64(drainSpread)) // jitter is a random number from 0 to 1
 	return closeFrame{rookeryws.CloseGoingAway, rookeryws.DrainReason(reconnectAfter)}
 }

@@ -71,7 +71,7 @@ type Dispatcher struct {
 	communities *lru.Cache[protocol.CommunityID, protocol.CommunityID]
 	groups      *lru.Cache[protocol.GroupID, protocol.GroupID]
 
-	recent *lru.Cache[protocol.Place, protocol.MessageID] // for each place, the last message that this node received
+	recent *lru.Cache[protocol.Place, protocol.MessageID] // the last message that the relay delivered, see UnstoredPlaces
 
 	storeTimeout time.Duration // how long requests wait for an unstored message, see retryWhileUnstored
 }
@@ -128,7 +128,7 @@ func (d *Dispatcher) Do(ctx context.Context, op *protocol.Operation, caller prot
 	}
 	public := d.publicError(ctx, op, caller, err)
 	if op.Name == protocol.ReceiptPeers.Name && public.Code == protocol.CodeForbidden {
-		return nil, protocol.ErrNotInGroup // as existing clients expect
+		return nil, protocol.ErrNotInGroup // existing clients expect this error when they ask what a group's members have read
 	}
 	return nil, public
 }
@@ -175,7 +175,7 @@ func (d *Dispatcher) run(ctx context.Context, op *protocol.Operation, caller pro
 	if err != nil {
 		return nil, err
 	}
-	cmd := req.command.Interface()
+	cmd := req.command.Interface()                    // the *protocol.Command in this reflect.Value
 	if err := d.hashPasswords(ctx, cmd); err != nil { // here, because hashing is too slow for an actor
 		return nil, err
 	}
@@ -219,6 +219,6 @@ func (d *Dispatcher) runEdgeOperation(ctx context.Context, p *plan, caller proto
 // permitted reports whether the caller may use an operation, as far as that is known without asking an actor. It is
 // false when the permission depends on the caller's roles in a community.
 func permitted(op *protocol.Operation, caller protocol.Caller) bool {
-	return op.Permission == protocol.ActionNone || caller.Owner ||
-		op.Resource == protocol.ResourceInstance && caller.Actions.Has(op.Permission)
+	isInstanceWide := op.Resource == protocol.ResourceInstance
+	return op.Permission == protocol.ActionNone || caller.Owner || (isInstanceWide && caller.Actions.Has(op.Permission))
 }

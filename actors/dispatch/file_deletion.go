@@ -38,7 +38,7 @@ func (d *Dispatcher) publishFileDeletion(ctx context.Context, file protocol.File
 
 // publishDeletionPage notifies the actors for the page after deletion.After, then advances deletion.After and stores it.
 func (d *Dispatcher) publishDeletionPage(ctx context.Context, deletion *persistence.UnpublishedFileDeletion) (isLast bool, err error) {
-	shownIn, err := d.cfg.DB.MessagesWithFile(ctx, deletion.ID, deletion.After, protocol.MaxMessagesInFilesDeleted)
+	shownIn, err := d.cfg.DB.MessagesWithFile(ctx, deletion.ID, deletion.After, protocol.MaxMessagesInFilesDeleted) // one page
 	if err != nil {
 		return false, err
 	}
@@ -62,7 +62,8 @@ func (d *Dispatcher) publishDeletionPage(ctx context.Context, deletion *persiste
 // ContinueFileDeletions handles one page of each deletion that publishFileDeletion did not finish in time. Call it
 // again while more is true. Do not call it concurrently: both calls would handle the same pages.
 func (d *Dispatcher) ContinueFileDeletions(ctx context.Context, now protocol.Instant) (more bool, err error) {
-	list, err := d.cfg.DB.UnpublishedFileDeletions(ctx, now-protocol.Instant(fileDeletionTimeout.Milliseconds()), maxFilesPerCall)
+	deletedBefore := now - protocol.Instant(fileDeletionTimeout.Milliseconds())
+	list, err := d.cfg.DB.UnpublishedFileDeletions(ctx, deletedBefore, maxFilesPerCall)
 	for i := range list {
 		if _, err := d.publishDeletionPage(ctx, &list[i]); err != nil {
 			d.cfg.Log.Debug("some messages still show a deleted file; the next run will update them", "file", list[i].ID, "error", err)

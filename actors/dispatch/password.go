@@ -61,7 +61,7 @@ func (d *Dispatcher) preparePasswordChange(ctx context.Context, cmd *protocol.Co
 func (d *Dispatcher) verifyOwnPassword(ctx context.Context, caller protocol.Caller, password *string, fault *protocol.Error) (string, error) {
 	plain := *password
 	*password = ""
-	if fault != nil { // no permission check has to come first: users may always change their own account
+	if fault != nil { // the caller may see the fault at once, because users need no permission to change their own account
 		return "", fault
 	}
 	hash, err := d.cfg.DB.PasswordHash(ctx, caller.UserID)

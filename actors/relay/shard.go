@@ -17,14 +17,14 @@ type shard struct {
 	front         *actor.PID
 	rooms         *rooms // the same as ref.rooms
 	history       history
-	greetingBytes int // size of the missed events that sockets have received with their greeting
+	greetingBytes int // total size of the missed events that the shard keeps after sending them to resumed sessions
 
 	self *actor.PID
 	root *actor.RootContext // sends messages to actors, also from the goroutines of timers
 
 	sender         socket.Sender        // writes the events to the sockets
 	awaitingAnswer []*socket.Socket     // sockets whose events wait for the answer to the client's own request
-	updatesDue     map[*subscriber]bool // true for subscribers with updates that wait for sendUpdates
+	updatesDue     map[*subscriber]bool // subscribers who still have to get new unread counts or member list changes
 
 	flushTimerRuns, answerTimerRuns, updateTimerRuns, sweepTimerRuns bool // see startTimer
 }
@@ -39,7 +39,7 @@ type delivery struct {
 	exceptRoom  protocol.Topic  // subscribers in this room do not receive the event; zero: no room
 	serial      protocol.Serial // number that the publishing actor gave the event
 	position    uint64          // number of the event on this node
-	repairEpoch int64           // epoch of the next owner if a failover sends the event as a repair; otherwise 0
+	repairEpoch int64           // the new owner's epoch if a failover resends or withdraws a message; otherwise 0
 	at          int64           // socket.Now() when the front created the delivery
 	trace       string          // trace context of the publisher, for the span of deliver
 }
@@ -65,7 +65,7 @@ func (s *shard) Receive(ctx actor.Context) {
 		s.abortAll()
 	default:
 		if s.ref.stopped.Load() {
-			refuse(m)
+			refuse(m) // answers a request, so that its sender does not wait
 			return
 		}
 		s.handle(ctx)
@@ -85,7 +85,7 @@ func (s *shard) handle(ctx actor.Context) {
 		for _, t := range m.Topics {
 			s.rooms.removeAllExcept(t, m.Keep)
 		}
-		if len(m.PublicChannels) > 0 {
+		if len(m.PublicChannels) > 0 { // subscribers who are not in the community's room leave these channels
 			s.rooms.removeOutsiders(m.PublicChannels, m.Topics[0]) // Topics[0] is their community
 		}
 	case *protocol.CloseSockets:
@@ -116,8 +116,8 @@ func (s *shard) deliver(d *delivery) {
 	delivered := uint64(0)
 	changesMembers := changesMemberList[d.name]
 	s.rooms.eachSubscriber(d.topics, func(sub *subscriber) {
-		isExcepted := sub.connID == d.exceptConn || d.exceptRoom.Kind != 0 && sub.isIn(d.exceptRoom)
-		if isExcepted || sub.resumption.received(d) {
+		isExcepted := sub.connID == d.exceptConn || (d.exceptRoom.Kind != 0 && sub.isIn(d.exceptRoom))
+		if isExcepted || sub.resumption.received(d) { // received: an earlier socket of the session already got the event
 			return
 		}
 		switch {
@@ -165,7 +165,7 @@ const answerTimeout = 20 * time.Millisecond
 // the answer to the subscriber's request.
 func (s *shard) pushWithAnswer(sub *subscriber, f *socket.Frame, now int64) {
 	s.assignNumber(sub, f)
-	if mustFlush := !sub.parked && sub.socket.PushLater(f, sub.lastNumber, now); mustFlush {
+	if mustFlush := !sub.parked && sub.socket.PushLater(f, sub.lastNumber, now); mustFlush { // in case no answer comes
 		s.awaitingAnswer = append(s.awaitingAnswer, sub.socket)
 		s.startTimer(&s.answerTimerRuns, answerTimeout, (*shard).flushUnanswered)
 	}
@@ -184,7 +184,7 @@ func (s *shard) holdBack(sub *subscriber, d *delivery) {
 	sub.heldBack = append(sub.heldBack, d)
 }
 
-// writePushed writes the frames that were pushed to quiet sockets. The other sockets have to wait for flushInterval.
+// writePushed writes the pushed frames of quiet sockets, which have had no recent write. Other sockets wait for flushInterval.
 // Only one timer runs for them at a time. A busy shard handles that timer late, and so combines more frames in each write.
 func (s *shard) writePushed() {
 	if othersWait := s.sender.WriteQuiet(); othersWait {

@@ -53,9 +53,7 @@ type Runner struct {
 
 // Start starts a Runner. Migrate must have run before. ctx bounds only the start.
 func Start(ctx context.Context, cfg Config) (*Runner, error) {
-	if cfg.Log == nil {
-		cfg.Log = slog.New(slog.DiscardHandler)
-	}
+	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	rc := riverConfig(cfg)
 	chores := cfg.Chores
 	if cfg.Thumbnails != nil {
@@ -102,7 +100,7 @@ func riverConfig(cfg Config) *river.Config {
 		CompletedJobRetentionPeriod: keepCompleted,
 		ErrorHandler:                errorLogger{cfg.Log},
 		FetchPollInterval:           pollInterval,
-		JobTimeout:                  rescueAfter * 5 / 6,           // before another node takes the job
+		JobTimeout:                  rescueAfter * 5 / 6,           // a job must end before another node takes it
 		Logger:                      slog.New(slog.DiscardHandler), // river would repeat warnings of the server
 		MaxAttempts:                 choreAttempts,
 		Queues: map[string]river.QueueConfig{
@@ -145,7 +143,8 @@ type choreWorker struct {
 
 // Work repeats the step of the chore while there is more to do. After choreTimeSlice it returns the job to the queue.
 func (w *choreWorker) Work(ctx context.Context, _ *river.Job[choreJob]) error {
-	for start := time.Now(); ; time.Sleep(stepPause) {
+	start := time.Now()
+	for {
 		more, err := w.chore.Do(ctx, protocol.InstantOf(time.Now()))
 		switch {
 		case errors.Is(ctx.Err(), context.Canceled): // the node is stopping
@@ -155,6 +154,7 @@ func (w *choreWorker) Work(ctx context.Context, _ *river.Job[choreJob]) error {
 		case time.Since(start) > choreTimeSlice:
 			return river.JobSnooze(0)
 		}
+		time.Sleep(stepPause)
 	}
 }
 

@@ -60,8 +60,10 @@ func doctorCommand() cli.Command {
 func doctor(ctx context.Context, h *Host, command *cli.Command) error {
 	// Only root and the server's user can read the data directory. For any other user, the checks would report false
 	// problems.
-	if _, err := os.Stat(h.Settings.Data); err == nil && os.Geteuid() != 0 {
-		if err := h.Settings.CheckUser(); err != nil {
+	_, statErr := os.Stat(h.Settings.Data)
+	dataExists, isRoot := statErr == nil, os.Geteuid() == 0
+	if dataExists && !isRoot {
+		if err := h.Settings.CheckUser(); err != nil { // fails unless this process runs as the server's user
 			return err
 		}
 	}

@@ -58,7 +58,7 @@ func invite(ctx context.Context, h *Host, command *cli.Command) error {
 	url := c.URL + "/join/" + created.Code
 	return printResult(command, createdInvite{url, created}, func(out io.Writer) {
 		fmt.Fprintf(out, "%s\n\n%s\n", url, validity(&created))
-		c.warnIfLocalURL(out)
+		c.warnIfLocalURL(out) // without a public URL, the link may work only on this machine
 	})
 }
 

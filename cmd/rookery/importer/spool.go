@@ -26,7 +26,7 @@ const (
 // spooled is an entry of the spool: a message or a pin.
 type spooled struct {
 	Location string   `json:"place"`
-	Changes  []string `json:"changes,omitempty"`
+	Changes  []string `json:"changes,omitempty"` // descriptions of repairs, for the report
 	Message  *Message `json:"message,omitempty"`
 	Pin      *Pin     `json:"pin,omitempty"`
 }
@@ -42,8 +42,8 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 	if m.Channel == "" {
 		place = w.idOf("direct_message_group", m.Conversation)
 	}
-	at := min(max(protocol.InstantOf(m.SentAt), earliest), w.now)
-	if m.SentAt.Year() > 9999 { // later times may overflow an Instant
+	at := min(max(protocol.InstantOf(m.SentAt), earliest), w.now) // limited to the time from 1980 until now
+	if m.SentAt.Year() > 9999 {                                   // later times may overflow an Instant
 		at = w.now
 	}
 	if at != protocol.InstantOf(m.SentAt) {
@@ -159,7 +159,7 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 			pinRows.Rows = append(pinRows.Rows, &Row{Location: entry.Location, Kind: KindPin})
 			continue
 		}
-		if err := w.addQuote(&entry, stored.Place); err != nil {
+		if err := w.addQuote(&entry, stored.Place); err != nil { // if the message answers another one, it begins with a quote
 			return err
 		}
 		if err := w.addFiles(entry, stored, &files, &attachments); err != nil {
@@ -180,7 +180,7 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 		}
 		setPinned(pinRows.Rows, pins, pinned)
 		return w.Import.Unspool(w.ctx, tx, list)
-	}, files, attachments, reactions, pinRows)
+	}, files, attachments, reactions, pinRows) // InsertMessages counts these rows for the report
 }
 
 // setPinned sets the outcome of each pin for the report. rows[i] belongs to pins[i], and pinned lists the messages that
@@ -245,8 +245,9 @@ func (w *recordWriter) convertText(m *MessageRow, list []Span) []protocol.Span {
 		if isLastSpan := len(spans) >= protocol.MaxSpans-1; !isLastSpan {
 			w.setMention(&s, exported)
 		}
-		if last := len(spans) - 1; last >= 0 && s.Type == protocol.SpanPlaintext &&
-			spans[last].Type == protocol.SpanPlaintext {
+		last := len(spans) - 1
+		followsPlainText := last >= 0 && spans[last].Type == protocol.SpanPlaintext
+		if followsPlainText && s.Type == protocol.SpanPlaintext {
 			*spans[last].Text += text
 			continue
 		}

@@ -33,10 +33,10 @@ func (s *Source) addChannel(location string, c *channel, out importer.Output) er
 func (s *Source) addUser(location string, u *user, out importer.Output) error {
 	key := importer.Key(u.Username)
 	err := out.Add(location, importer.User{
-		Key: key, Username: string(u.Username), DisplayName: u.displayName(), About: string(u.Position),
-		Avatar: picture(u.Picture),
+		Key: key, Username: string(u.Username), DisplayName: u.displayName(), Avatar: picture(u.Picture),
+		About: string(u.Position), // the job title
 	})
-	if err != nil || key == "" || u.DeletedAt > 0 {
+	if err != nil || key == "" || u.DeletedAt > 0 { // Add leaves out a user with an empty key, but returns no error
 		return err
 	}
 	for _, t := range u.Teams {
@@ -80,6 +80,8 @@ func picture(path archive.Text) *importer.File {
 	return &importer.File{Name: baseName(path), Path: string(path)}
 }
 
+// baseName returns the last element of a Unix or Windows path.
 func baseName(path archive.Text) string {
-	return string(path[strings.LastIndexAny(string(path), `/\`)+1:])
+	lastSeparator := strings.LastIndexAny(string(path), `/\`) // -1 if there is none
+	return string(path[lastSeparator+1:])
 }

@@ -122,8 +122,11 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	if err := out.Add(location, record); err != nil {
 		return err
 	}
+	if c.hasPins { // the list of channels names this channel's pins, and they were passed on with the channel
+		return nil
+	}
 	for _, conversationID := range m.PinnedTo {
-		if string(conversationID) == c.id && !c.hasPins { // with hasPins, addChannel has passed on the pins
+		if string(conversationID) == c.id {
 			return out.Add(location, importer.Pin{Message: record.Key})
 		}
 	}
@@ -155,7 +158,8 @@ func (s *Source) addContent(location string, c *conversation, m *message, record
 	s.addFiles(location, c, files, record, out)
 	extra := protocol.MessageExtra{Bot: m.Bot != "" || m.Subtype == "bot_message" || s.people.isBot[string(record.Author)]}
 	usualName := cmp.Or(s.people.names[string(record.Author)], string(m.BotProfile.Name))
-	isUsualName := string(m.Username) == usualName || record.Author == botKey(m.Username)
+	isIdentifiedByName := record.Author == botKey(m.Username) // a bot without an id has its name as its key
+	isUsualName := string(m.Username) == usualName || isIdentifiedByName
 	if extra.Bot && !isUsualName {
 		extra.Name = string(m.Username) // the bot has chosen this name only for this message
 	}
@@ -187,7 +191,7 @@ func (s *Source) author(m *message) importer.User {
 		p := m.UserProfile
 		name := string(cmp.Or(p.DisplayName, p.RealName, p.Name, archive.Text(id)))
 		return importer.User{Key: importer.Key(id), Username: string(cmp.Or(p.Name, archive.Text(id))), DisplayName: name}
-	case m.Bot != "" || id == "" && m.Username != "":
+	case m.Bot != "", id == "" && m.Username != "": // a bot that has an id, or only a name
 		name := string(cmp.Or(m.BotProfile.Name, m.Username, "Bot"))
 		return importer.User{Key: botKey(cmp.Or(m.Bot, m.Username)), Username: name, DisplayName: name}
 	}
