@@ -21,7 +21,7 @@ type namedActors struct {
 // itself or the node stops; it survives a rejoin under a new ID. After a panic it restarts: its state is lost,
 // the messages in its mailbox are not. After more than ten panics in ten seconds it stops.
 func (n *Node) Spawn(name string, props *actor.Props) (*actor.PID, error) {
-	if name == "" || name == endpointName || strings.Contains(name, "/") {
+	if name == "" || name == endpointName || strings.Contains(name, "/") { // the inboundEndpoint uses endpointName
 		return nil, fmt.Errorf("cluster: actor name %q is reserved, empty or contains a slash", name)
 	}
 	h := &hostedActor{node: n, id: name}
@@ -56,7 +56,7 @@ func (n *Node) deliver(key actorKey, message any) status {
 }
 
 func (n *Node) removeActor(h *hostedActor) {
-	if h.kind != nil {
+	if isActivation := h.kind != nil; isActivation {
 		n.activations.remove(h)
 		return
 	}
@@ -74,7 +74,7 @@ func (n *Node) stopNamed(ctx context.Context) {
 		h.mu.Lock()
 		pid := h.pid
 		h.mu.Unlock()
-		if pid != nil { // nil: Spawn is still starting the actor. It is not stopped, so the wait below times out
+		if pid != nil { // nil while Spawn is starting the actor; we can't stop it then, and the wait below times out
 			n.system.Root.Stop(pid)
 		}
 	}

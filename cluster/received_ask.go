@@ -39,14 +39,14 @@ const (
 // package if the actor stops before.
 type receivedAsk struct {
 	actor   *hostedActor
-	index   int // in actor.unanswered
+	index   int // of this ask in actor.unanswered, the actor's list of open asks
 	message any // from another node: a *wirepb.Envelope, which the actor's goroutine decodes
 
 	// Where the answer goes:
 	localAsker  *pendingAsk // an ask of this node; nil if another node asks
 	remoteAsker *actor.PID  // the answer address on the other node; its RequestId identifies the ask
 
-	queuedAt time.Time // when the ask entered the mailbox; zero: it is not measured
+	queuedAt time.Time // when the ask entered the mailbox; set only for a sample of asks, to measure how long they wait
 
 	answered atomic.Bool
 }
@@ -108,7 +108,8 @@ func Replier(ctx actor.Context) func(value any, err error) {
 const answerMemory = 2 * time.Second
 
 // askFilter recognizes repeated asks of other nodes. The asking node resends an ask, with the same id, until it gets the
-// answer. The actor receives only the first copy. If the answer gets lost, it receives another after answerMemory.
+// answer. The filter drops these copies until answerMemory after the actor has answered. So if the answer gets lost, a later
+// copy passes, and the actor handles the ask again.
 // A new try after an answer such as statusNotHere has a new id, so the filter lets it pass.
 type askFilter struct {
 	mu         sync.Mutex
@@ -128,7 +129,7 @@ func (f *askFilter) recordReceived(ask *receivedAsk) (isNew bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	at, isKnown := f.answeredAt[ask.id()]
-	if isKnown && (at.IsZero() || time.Since(at) <= answerMemory) {
+	if isUnanswered := at.IsZero(); isKnown && (isUnanswered || time.Since(at) <= answerMemory) {
 		return false
 	}
 	f.answeredAt[ask.id()] = time.Time{}

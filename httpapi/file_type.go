@@ -71,8 +71,8 @@ func canonicalType(mimeType string) string {
 	return mimeType
 }
 
-// declaredType returns the type that a client declares for a file, in the header Content-Type of a part. It returns ""
-// if the type is missing or malformed, and ignores parameters such as charset.
+// declaredType returns the type that a client declares for a file, in the Content-Type header of the file's part of
+// a multipart upload. It returns "" if the type is missing or malformed, and ignores parameters such as charset.
 func declaredType(header string) string {
 	kind, _, _ := strings.Cut(header, ";")
 	kind = strings.ToLower(strings.TrimSpace(kind))
@@ -133,12 +133,15 @@ func isDeclaredTypeBetter(declared, detected string, head []byte) bool {
 	switch {
 	case declared == "":
 		return false
-	case declared == protocol.TypeUnknown: // game.sav: it stays unknown even if it looks like text, so that browsers save it
+	case declared == protocol.TypeUnknown: // such as game.sav
+		// If the content looks like text, keep the type unknown, so that browsers save the file.
 		return strings.HasPrefix(detected, "text/")
-	case detectedTypes[declared] != nil: // report.docx: the content may look like any ZIP archive
+	case detectedTypes[declared] != nil: // such as report.docx, whose content may look like any ZIP archive
 		return matchesContent(declared, head)
-	default: // notes.md: the content cannot confirm it. A wrong type must not hide a picture, or pretend to be one.
-		return !isMedia(declared) && !protocol.IsShownType(detected)
+	default: // such as notes.md: the content cannot confirm the declared type
+		claimsToBeMedia := isMedia(declared)
+		browsersCanShowContent := protocol.IsShownType(detected) // such as a picture, which a wrong type must not hide
+		return !claimsToBeMedia && !browsersCanShowContent
 	}
 }
 
@@ -148,15 +151,17 @@ func isMedia(mimeType string) bool {
 }
 
 // matchesContent reports whether a declared type fits the content of a file. The type must be a key of detectedTypes.
-// Content without a known signature matches every type except audio/mpeg and pictures: mimetype recognizes neither a
-// log with control characters, nor some text encodings and recordings. This is safe, because the server tells browsers
-// not to detect types themselves (nosniff).
+//
+// Package mimetype does not recognize some valid files: logs with control characters, text in some encodings, and some
+// recordings of sound or video. So unrecognized content matches every type except audio/mpeg and pictures. This is safe,
+// because the server forbids browsers to detect types themselves (nosniff).
 func matchesContent(declared string, head []byte) bool {
 	accepted := detectedTypes[declared]
 	detected := mimetype.Detect(head)
 	isPicture, isDeclaredPicture := strings.HasPrefix(detected.String(), "image/"), strings.HasPrefix(declared, "image/")
-	if isPicture && isMedia(declared) && !isDeclaredPicture {
-		return false // HEIC is no video, although mimetype derives it from MP4
+	isDeclaredVideoOrAudio := isMedia(declared) && !isDeclaredPicture
+	if isPicture && isDeclaredVideoOrAudio {
+		return false // a HEIC picture would otherwise pass as a video, because mimetype derives HEIC from MP4
 	}
 	if isDerivedFrom(detected, accepted) {
 		return true

@@ -12,7 +12,7 @@ import (
 // as replies. Without a limit, the query would be slow for a channel that the user has not read for a year.
 const scannedPerUnread = 4
 
-// SQL conditions: the user $1 is an owner of the instance, who may read messages without a role.
+// SQL conditions: the user $1 is an owner of the instance. Such an owner needs no role to read messages.
 const (
 	isInstanceOwnerArg = `$2::boolean` // for statements whose caller already knows whether the user is an owner
 	isInstanceOwner    = `EXISTS (SELECT FROM app_user u WHERE u.id = $1 AND u.role = 'OWNER')`
@@ -60,9 +60,9 @@ func lastReadMessage(message, seq, column, place, limit string) string {
 		) END`
 }
 
-// channelsSince returns a query: some channels, with the time since which the user $1 can read them. That is when the
-// user joined the community or, if this was later, got access to the channel: by entering it while it was private, or
-// when it became public (opened_at). from is a FROM clause with the channels as c.
+// channelsSince returns a query: some channels, with the time since which the user $1 can read them. That is the later of
+// two times: when the user joined the community, and when the user got access to the channel. A user gets access to a private
+// channel when they enter it or when it becomes public (opened_at). from is a FROM clause with the channels as c.
 func channelsSince(from string) string {
 	return `
 	SELECT c.id, greatest(joined.joined_at, CASE
@@ -73,8 +73,8 @@ func channelsSince(from string) string {
 	LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id`
 }
 
-// Queries for countUnreadIn. For a group's founder the column "since" is null, so that all messages count: clocks differ,
-// so the first message can seem older than the group. countedGroups mentions $2 only because every argument must be used.
+// Queries for countUnreadIn. For a group's founder the column "since" is null, so that all messages count, even one
+// that seems older than the group because clocks differ. countedGroups mentions $2 only because Postgres needs its type.
 var (
 	countedChannels = channelsSince(`(` + readableChannels(isInstanceOwnerArg) + `) AS readable JOIN channel c ON c.id = readable.id`)
 	countedGroups   = `SELECT g.id, CASE WHEN own.joined_at > g.created_at THEN own.joined_at END AS since
@@ -86,11 +86,11 @@ var (
 // the user can read them. The result has the columns of protocol.Unread. unreadArgs returns the arguments. The parts of
 // the statement are:
 //
-//	marked     whether the user has an unread mark (see MarkUnread) that no newer unstored receipt has ended; if so, the
-//	           unread count is at least 1, even if none of the marked messages counts
+//	marked     whether the user has an unread mark (see MarkUnread). A newer unstored receipt ends the mark. With a mark,
+//	           the unread count is at least 1, even if none of the marked messages counts
 //	last_read  the unread mark, or else the newer of the stored and the unstored receipt; messages after its seq are unread
-//	earlier    the newest message from before the user could read there; only later messages count. There is no such row
-//	           if the user has read the place after getting access
+//	earlier    the newest message from before the user could read there; only later messages count. Postgres searches for it
+//	           only if the user has not read the place since getting access
 //	messages   the number of unread messages, without replies, own messages and messages of blocked users
 //	mentions   the number of unread notifications of mentions and of direct messages, which count as mentions, too
 //
@@ -155,7 +155,7 @@ type UnstoredReceipt struct {
 	protocol.ReadPosition
 }
 
-// unreadArgs returns the arguments of countUnreadIn. $1 is a protocol.UserID, or a list of them if forEachUser wraps the query.
+// unreadArgs returns the arguments of countUnreadIn. $1 is a protocol.UserID, or a list of them for a query about many users.
 // $2 says whether the user is an instance owner. $3 to $6 are the unstored receipts. For each place, Postgres scans at
 // most $7 messages and counts at most $8.
 func unreadArgs(user any, userIsOwner bool, unstored []UnstoredReceipt, maxCount int) []any {
@@ -236,7 +236,7 @@ var markUnread = forChannelsAndGroups(func(column string) string {
 func (db *DB) MarkUnread(
 	ctx context.Context, user protocol.UserID, in protocol.Place, seq int64, unstored protocol.ReadPosition,
 ) (protocol.Unread, error) {
-	if unstored.Seq > 0 { // unstored does not say when the message was sent, so use the time of reading
+	if unstored.Seq > 0 { // unstored does not say when the message was sent, so SentAt gets the time of reading
 		progress := ReadProgress{User: user, In: in, Message: unstored.Message, Seq: unstored.Seq, SentAt: unstored.At, At: unstored.At}
 		if _, err := db.moveReceipt(ctx, progress); err != nil {
 			return protocol.Unread{}, err
@@ -270,7 +270,7 @@ var (
 
 // Overview lists the communities of a user. If ask.Unread is true, it also counts unread messages, at most
 // protocol.MaxOverviewUnread in each channel and group, and lists the groups with unread messages or a read
-// receipt. ask.Owner says whether the user is an instance owner. Callers may share the lists and must not change them.
+// receipt. ask.Owner says whether the user is an instance owner. Do not change the lists: concurrent calls can share them.
 func (db *DB) Overview(
 	ctx context.Context, user protocol.UserID, ask *protocol.AskOverview, unstored []UnstoredReceipt,
 ) (*protocol.Overview, error) {
@@ -280,7 +280,7 @@ func (db *DB) Overview(
 	case !ask.Unread:
 		o.Communities, err = collect(ctx, db.pool, scanPrefix[protocol.CommunityOverview], selectOverview, user)
 	case !ask.Owner && len(unstored) == 0: // nearly all clients that connect after a restart
-		o, _, err = db.overviews.get(ctx, user) // combines concurrent calls into one call of readOverviews
+		o, _ /* found */, err = db.overviews.get(ctx, user) // combines concurrent calls into one call of readOverviews
 	default:
 		var overviews map[protocol.UserID]protocol.Overview
 		overviews, err = db.countOverviews(ctx, []protocol.UserID{user}, ask.Owner, unstored)

@@ -10,7 +10,7 @@ const (
 	ClipToGroup   = "dm"      // a message in a direct message group shows it, too
 )
 
-// Requests about clips. A clip is a part of a recorded screen share that its user has stored.
+// Requests about clips. A clip is an excerpt that a user has saved from the recording of their screen share.
 type (
 	// ListClips returns the caller's clips.
 	ListClips struct{}
@@ -71,7 +71,7 @@ func ClipPlace(destination string, channel *ChannelID, group *GroupID) (Place, e
 		return InGroup(*group), nil
 	}
 	idFields := map[string]string{ClipToChannel: "targetChannelId", ClipToGroup: "targetDirectMessageGroupId"}
-	missing := idFields[destination]
+	missing := idFields[destination] // reported like an id that is not a valid UUID
 	return Place{}, Invalid([]FieldError{{Field: missing, Rule: "isUuid", Message: missing + " must be a UUID"}})
 }
 

@@ -9,7 +9,7 @@ type Role struct {
 	IsDefault bool     `json:"isDefault"` // the server has created the role, and it cannot be deleted
 }
 
-// Names of the default roles that the server assigns to users.
+// Names of the default roles that the server assigns by itself. For example, a new member gets RoleMember.
 const (
 	RoleCommunityAdmin = "Community Admin"
 	RoleMember         = "Member"
@@ -95,7 +95,7 @@ type (
 	}
 )
 
-// RoleUsersGrant means that the caller may read who has a role. The edge reads it from Postgres.
+// RoleUsersGrant means that the caller may read who has a role. The edge then reads these users from Postgres.
 type RoleUsersGrant struct {
 	RoleID RoleID `json:"r"` // zero: the community has no such role
 }
@@ -122,7 +122,8 @@ type (
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		RoleID      RoleID      `path:"roleId" json:"roleId" rule:"pathUUID"`
 	}
-	// ResetRoles gives the default roles their original actions, and creates those that are missing.
+	// ResetRoles gives the default roles their original actions, and creates those that are missing. It has the same
+	// fields as ListRoles.
 	ResetRoles ListRoles
 	// AssignRole gives a role to a member.
 	AssignRole struct {
@@ -262,20 +263,20 @@ var (
 	})
 )
 
-// RoleChanged is the payload of roleCreated and roleUpdated.
+// RoleChanged is the payload of the events roleCreated and roleUpdated.
 type RoleChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 	RoleID      RoleID      `json:"roleId"`
 	RoleName    string      `json:"roleName"`
 }
 
-// RoleDeleted is the payload of roleDeleted.
+// RoleDeleted is the payload of the event roleDeleted.
 type RoleDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 	RoleID      RoleID      `json:"roleId"`
 }
 
-// RoleUnassigned is the payload of roleUnassigned.
+// RoleUnassigned is the payload of the event roleUnassigned.
 type RoleUnassigned struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`

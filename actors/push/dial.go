@@ -14,13 +14,13 @@ import (
 // Limits of one request to a push service.
 const (
 	requestTimeout  = 5 * time.Second // from the start of the connection to the end of the response
-	maxHeaders      = 16 << 10        // bytes of the response
+	maxHeaders      = 16 << 10        // bytes of the response's headers
 	maxConnsPerHost = 16
 )
 
 var errNotPublic = errors.New("not an address of the public internet")
 
-// nonPublicNetworks are not part of the public internet, although netip.Addr.IsPrivate is false for their addresses.
+// nonPublicNetworks are special-purpose ranges, such as carrier-grade NAT, that netip.Addr.IsPrivate does not cover.
 var nonPublicNetworks = parsePrefixes(
 	"0.0.0.0/8", "100.64.0.0/10", "192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24", "198.18.0.0/15", "198.51.100.0/24",
 	"203.0.113.0/24", "240.0.0.0/4",

@@ -22,15 +22,16 @@ func memory(ctx context.Context, s *setup) {
 	server := s.startServer(ctx)
 	defer server.stop()
 	target := &serverTarget{setup: s, server: server}
-	// Connect a few clients first, so that memory which the server needs for any number of connections does not count.
+	// Connect a few clients first, so that the server's one-time allocations do not count as memory per connection.
+	// openSession connects the clients, and close disconnects them.
 	openSession(ctx, target, 10 /* clients */, 10 /* at a time */).close()
 	check(server.waitUntilIdle(ctx))
 	check(pause(ctx, memoryRest))
 	empty := server.processSize(ctx)
-	others := watchOtherLoad()
-	session := openSession(ctx, target, idleClients, defaultHandshakes)
+	others := watchOtherLoad() // measures the processor use of unrelated programs
+	session := openSession(ctx, target, idleClients, defaultHandshakes /* at a time */)
 	defer session.close()
-	early := server.processSize(ctx)
+	justConnected := server.processSize(ctx)
 	check(pause(ctx, memoryRest))
 	rested := server.processSize(ctx)
 	s.results.add(result{
@@ -40,7 +41,7 @@ func memory(ctx context.Context, s *setup) {
 	s.results.add(result{
 		name:  fmt.Sprintf("memory per idle connection, %d users: KiB", idleClients),
 		value: kibPerClient(rested.rss - empty.rss), base: bare, baseName: bareLoop, goal: atMost(2.5), otherCPUs: others.cpus(),
-		note: fmt.Sprintf("%.1f KiB right after connecting", kibPerClient(early.rss-empty.rss)),
+		note: fmt.Sprintf("%.1f KiB right after connecting", kibPerClient(justConnected.rss-empty.rss)),
 	})
 	s.results.add(result{
 		name:  fmt.Sprintf("goroutines per %d idle connections", idleClients),
@@ -56,7 +57,7 @@ func memory(ctx context.Context, s *setup) {
 // measureBareMemory returns the KiB that the bare loop needs for an idle connection.
 func measureBareMemory(ctx context.Context) float64 {
 	bare := childTarget{command: "floor"}.start(ctx)
-	empty, _ := rss(bare.pid())
+	empty, _ := rss(bare.pid()) // bytes of resident memory
 	session := connectClients(ctx, bare, idleClients, defaultHandshakes)
 	defer session.close() // also stops the bare loop
 	full, _ := rss(bare.pid())

@@ -20,7 +20,8 @@ import (
 // openJob opens the source that the command line names. It returns the job that imports the data of that source.
 type openJob func(ctx context.Context, command *cli.Command) (job importer.Job, closeSource func(), err error)
 
-// importCommand returns the command import, with a subcommand for each source.
+// importCommand returns the command import, with a subcommand for each source. The subcommands that newFileImport
+// creates read an exported file or folder, which is their only argument.
 func importCommand() *cli.Command {
 	return &cli.Command{
 		Name: "import", Usage: "copy the data of another chat server into this one, also while it runs", Action: admin.NoSubcommand,
@@ -58,8 +59,8 @@ func newImport(name, usage string, open openJob, flags ...cli.Flag) *cli.Command
 	serverSettings := command.Flags[len(importFlags):] // withConfig has appended them
 	for _, setting := range serverSettings {
 		for _, flag := range importFlags {
-			if text, ok := setting.(*cli.StringFlag); ok && text.Name == flag.Names()[0] {
-				text.Name = "server-" + text.Name
+			if stringSetting, ok := setting.(*cli.StringFlag); ok && stringSetting.Name == flag.Names()[0] {
+				stringSetting.Name = "server-" + stringSetting.Name
 			}
 		}
 	}
@@ -140,7 +141,7 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 			return target, nil, err
 		}
 	}
-	if os.Geteuid() == 0 { // root could write to the upload directory even if it belongs to another user
+	if os.Geteuid() == 0 { // in another user's upload directory, root would create files that the server cannot use
 		if err := requireOwnDirectory(cfg.blobConfig().Dir); err != nil {
 			return target, nil, err
 		}
@@ -168,7 +169,9 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 		return target, nil, err
 	}
 	opened = append(opened, target.DB.Close)
-	if server == nil { // a server with another data directory might use this database, and would not notice the import
+	if server == nil {
+		// No server uses this data directory, but one with another directory might use the same database. That server would
+		// not notice the import, so refuse to run in that case.
 		if err := refuseSecondServer(ctx, cfg, target.DB); err != nil {
 			return target, nil, err
 		}

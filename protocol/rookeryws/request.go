@@ -40,11 +40,11 @@ var (
 	ErrOp       = &Error{"op missing, empty or too long"}
 	ErrID       = &Error{"id is not an integer from 1 to 2^53-1"}
 	ErrN        = &Error{"n is not an integer from 0 to 2^53-1"}
-	ErrContent  = &Error{"d is not an object or misses the form of its op"}
+	ErrContent  = &Error{"d is not an object or misses the form of its op"} // or the fields of d do not fit the operation
 	ErrMode     = &Error{`mode is neither "all" nor "focused"`}
-	ErrFocus    = &Error{"focus names what is no channel"}
-	ErrLimit    = &Error{"too many channels"}
-	ErrAgain    = &Error{"hello was said before"}
+	ErrFocus    = &Error{"focus names what is no channel"} // the focus of a hello has an invalid channel id
+	ErrLimit    = &Error{"too many channels"}              // in a focus, or in the field "at" of a resume
+	ErrAgain    = &Error{"hello was said before"}          // a second hello on the same socket
 )
 
 // DecodeRequest decodes a text frame. An error is always an *Error. Only the name of the operation needs an allocation.
@@ -84,7 +84,7 @@ func DecodeRequest(b []byte) (Request, error) {
 // setField sets the field for a key of the frame. It ignores unknown keys. Both arguments are raw JSON, so key
 // includes its quotes.
 func (r *Request) setField(key, value []byte) error {
-	var ok bool
+	var ok bool // jsontext.Integer accepts only the numbers from 0 to 2^53-1
 	switch string(key) {
 	case `"op"`:
 		if r.Op, ok = jsontext.Unquote(value); !ok || r.Op == "" || len(r.Op) > MaxOp {

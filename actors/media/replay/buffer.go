@@ -54,19 +54,19 @@ func initName(number uint32) string { return fmt.Sprintf("init-%d.mp4", number) 
 func toDuration(ticks int64) time.Duration {
 	return time.Duration(ticks) * time.Second / fmp4.VideoRate // overflows after 28 hours, but recordings are shorter
 }
-func toTicks(d time.Duration) int64 { return int64(d) * 9 / 1e5 } // d*fmp4.VideoRate/time.Second would overflow
+func toTicks(d time.Duration) int64 { return int64(d) * 9 / 1e5 } // 90000/1e9 reduced to 9/1e5, to avoid an overflow
 
 // Buffer is the directory of a recording. It deletes segments that have expired.
 type Buffer struct {
 	dir     string
 	window  int64 // how much is kept, in 1/90000 s
-	hasOpus bool  // a Session records the screen with sound
+	hasOpus bool  // true if a Session fills the Buffer and records sound
 
 	mu        sync.Mutex
 	segments  []Segment
 	inits     map[uint32]*fmp4.Init // by number; nil if Recover found the file damaged, and then no segment refers to it
 	size      int64                 // bytes of all segments
-	lastShown shownRange            // what a viewer has seen last
+	lastShown shownRange            // the part of the recording that Info or Playlist last showed to the viewer
 }
 
 func newBuffer(dir string, window time.Duration) *Buffer {
@@ -82,7 +82,7 @@ type Info struct {
 }
 
 // Info returns a summary. Set forViewer if the viewer will see it. The Buffer then remembers where the recording starts now.
-// If the viewer later selects "0:10 to 0:30" for a clip, these times count from that start, even if it has expired since.
+// If the viewer later selects "0:10 to 0:30" for a clip, these times count from that start, even if its segment has expired.
 func (b *Buffer) Info(forViewer bool) Info {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -91,7 +91,7 @@ func (b *Buffer) Info(forViewer bool) Info {
 		return Info{}
 	}
 	first, last := b.segments[0], b.segments[n-1]
-	// While any segment of the viewer's last playlist still exists, times keep counting from the start of that playlist.
+	// If the viewer has loaded a playlist, keep the start of that playlist until all of its segments have expired.
 	viewerHasPlaylist := b.lastShown.byPlaylist && b.lastShown.lastSegment >= first.Number
 	if forViewer && !viewerHasPlaylist {
 		b.lastShown = shownRange{start: first.Start, lastSegment: last.Number}
@@ -154,8 +154,9 @@ func (b *Buffer) add(pending *pendingSegment) (Segment, error) {
 	return s, err
 }
 
-// audioChannels returns the number of channels for an initialisation segment. Opus always decodes to two. Without sound
-// it must be 0, because browsers show nothing of a recording that announces an audio track without samples.
+// audioChannels returns the number of channels for an initialisation segment. aac is the AAC decoder configuration, which
+// only Egress recordings have. Opus always decodes to two channels. Without sound the result must be 0, because browsers
+// show nothing of a recording that announces an audio track without samples.
 func (b *Buffer) audioChannels(aac []byte) int {
 	switch {
 	case len(aac) >= 2:
@@ -235,7 +236,7 @@ func (b *Buffer) deleteExpired() {
 		}
 		b.segments = b.segments[1:]
 		b.size -= first.Size
-		_ = os.Remove(filepath.Join(b.dir, first.Name())) // clips that are open can still read it
+		_ = os.Remove(filepath.Join(b.dir, first.Name())) // a reader that has already opened the file can still read it
 		if second.Init != first.Init {
 			delete(b.inits, first.Init)
 			_ = os.Remove(filepath.Join(b.dir, initName(first.Init)))

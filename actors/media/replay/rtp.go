@@ -24,7 +24,7 @@ func (c *rtpClock) extend(timestamp uint32) int64 {
 	if !c.started {
 		c.started, c.lastTimestamp, c.lastExtended = true, timestamp, int64(timestamp)
 	}
-	return c.lastExtended + int64(int32(timestamp-c.lastTimestamp))
+	return c.lastExtended + int64(int32(timestamp-c.lastTimestamp)) // the int32 is negative for an earlier timestamp
 }
 
 // advance is like extend, and also remembers the timestamp if it is the latest so far.
@@ -36,7 +36,7 @@ func (c *rtpClock) advance(timestamp uint32) int64 {
 	return extended
 }
 
-// report records a sender report: a timestamp and its wall-clock time.
+// report records a sender report: a timestamp and its wall-clock time. It ignores reports before the first packet.
 func (c *rtpClock) report(timestamp uint32, at time.Time) {
 	if c.started {
 		c.reported, c.reportTimestamp, c.reportTime = true, c.extend(timestamp), at
@@ -45,8 +45,8 @@ func (c *rtpClock) report(timestamp uint32, at time.Time) {
 
 // ntpTime decodes seconds since 1900 in the upper 32 bits, and fractions of a second in the lower ones.
 func ntpTime(ntp uint64) time.Time {
-	const from1900To1970 = 2208988800 // seconds
-	return time.Unix(int64(ntp>>32)-from1900To1970, int64((ntp&0xffffffff)*1e9>>32))
+	const from1900To1970 = 2208988800                                                // seconds
+	return time.Unix(int64(ntp>>32)-from1900To1970, int64((ntp&0xffffffff)*1e9>>32)) // from 1/2^32 s to nanoseconds
 }
 
 // senderTime returns the sender's wall-clock time of an extended timestamp. Call it only after report.
@@ -55,7 +55,7 @@ func (c *rtpClock) senderTime(extended int64) time.Time {
 }
 
 const (
-	maxReordered = 256     // a missing packet counts as lost when this many later ones have arrived
+	maxReordered = 256     // a missing packet is lost once this many packets wait for it, or one is this far ahead of it
 	restartJump  = 1 << 12 // a jump of this many sequence numbers means that the sender has restarted
 )
 
@@ -71,9 +71,9 @@ func (r *reorderBuffer) push(p *rtp.Packet, deliver func(p *rtp.Packet, lost boo
 	if !r.started {
 		r.started, r.next, r.held = true, p.SequenceNumber, map[uint16]*rtp.Packet{}
 	}
-	ahead := p.SequenceNumber - r.next // wraps around for an earlier packet
+	ahead := p.SequenceNumber - r.next // for an earlier packet, this wraps around to 1<<15 or more
 	switch {
-	case ahead >= 1<<15: // late or a duplicate. It is not a restart, because LiveKit never restarts at a lower number
+	case ahead >= 1<<15: // late or a duplicate. When LiveKit restarts the numbering, it never jumps backwards
 		return
 	case ahead >= restartJump:
 		r.next, r.held = p.SequenceNumber+1, map[uint16]*rtp.Packet{}

@@ -35,7 +35,7 @@ type Config struct {
 	MediaAddress net.IP
 	UDPPort      int // receives media; 0: DefaultUDPPort, or any free port if that is in use
 	TCPPort      int // receives media from browsers that can't use UDP; 0: such browsers can't take part in calls
-	// SignalAddress is the address of the API, which only nodes use; nil: loopback. The system chooses the port.
+	// SignalAddress is where nodes reach the child for signalling and its API; nil: loopback. The system chooses the port.
 	SignalAddress net.IP
 }
 
@@ -77,7 +77,7 @@ func orLoopback(ip net.IP) net.IP {
 	return ip
 }
 
-// freeMediaPort returns the UDP port on which the next child receives media. It fails if UDPPort is in use.
+// freeMediaPort returns the UDP port on which the next child receives media. See Config.UDPPort for the choice.
 func (c *Config) freeMediaPort() (int, error) {
 	wanted := cmp.Or(c.UDPPort, DefaultUDPPort)
 	port, err := probeUDPPort(c.mediaBindIP(), wanted)
@@ -105,10 +105,10 @@ func (c *Config) checkPorts() error {
 }
 
 func (c *Config) mediaBindIP() net.IP {
-	if c.MediaAddress.IsLoopback() {
+	if c.MediaAddress.IsLoopback() { // a nil address was already replaced with loopback
 		return c.MediaAddress
 	}
-	return net.IPv4zero
+	return net.IPv4zero // all addresses of this machine
 }
 
 // probeUDPPort checks that a port is free by binding it briefly, and returns it. For anyPort the system chooses a port.

@@ -27,12 +27,12 @@ type placeReader struct {
 	file  *file // the export that is being read
 	done  int64 // bytes of the files that were read before
 
-	addedUsers     map[string]bool // ids of users that were passed on
-	participants   map[string]bool // ids of users who have written or reacted, and so can read the place
-	recentMessages recentMessages
-	pins           pins
-	threads        map[string]threadNotice // notices "Started a thread" that are held back, by thread id
-	contents       contentCounts
+	addedUsers     map[string]bool         // ids of users that were passed on
+	participants   map[string]bool         // ids of users who have written or reacted, and so can read the place
+	recentMessages recentMessages          // the latest messages, which replies can quote
+	pins           pins                    // pinned messages, and the notices that say who pinned them
+	threads        map[string]threadNotice // notices "Started a thread" that wait for addThreadStarts, by thread id
+	contents       contentCounts           // how many messages are empty, and how many are not
 }
 
 // reader returns the importer.Part.Read function for a place.
@@ -63,7 +63,7 @@ func (r *placeReader) addLastRecords() error {
 	if err := r.addPins(); err != nil {
 		return err
 	}
-	r.reportUnreadable() // warns if nearly all messages were empty
+	r.reportUnreadable() // warns if nearly all messages are empty: the exporter was probably not allowed to read them
 	if r.place.isDirect() {
 		return r.addConversation()
 	}
@@ -81,6 +81,7 @@ func (r *placeReader) readFile(ctx context.Context) error {
 	counted := &countingReader{Reader: in}
 	var fatalErr error // stops the whole import, while an error of the splitter ends only this file
 	damaged := 0
+	// document calls skipField for each top-level field of the file, and the second function for each message.
 	skipField := func(string, []byte) (keepReading bool) { return true }
 	err = newSplitter(counted).document(skipField, func(raw []byte, problem error) error {
 		r.out.Progress(r.done + counted.n)
@@ -107,7 +108,7 @@ func (r *placeReader) readFile(ctx context.Context) error {
 	return nil
 }
 
-// incompleteReasons are the reports about files that cannot be read to their end, by the errors of splitter.document.
+// incompleteReasons maps each error of splitter.document to the report about the partly imported file.
 var incompleteReasons = map[error]string{
 	errTruncated:  "only its beginning could be imported: it ends too early, as after an interrupted export",
 	errDamaged:    "a part of it could not be imported: it is not valid JSON",
@@ -131,7 +132,7 @@ func (r *placeReader) decode(raw []byte) (*message, error) {
 	if !utf8.Valid(raw) {
 		if isWindows1252(raw) {
 			raw, _ = charmap.Windows1252.NewDecoder().Bytes(raw)
-		} else {
+		} else { // the JSON decoder below replaces the invalid bytes with U+FFFD
 			r.reportRepair(idOf(raw), "it has characters that are not valid UTF-8: they were replaced")
 		}
 	}
@@ -178,11 +179,12 @@ func idOf(raw []byte) string {
 // locationOf says where a message is in the export, for reports.
 func (r *placeReader) locationOf(id string) string {
 	name := shortPath(r.file.path)
+	previousID := r.recentMessages.last
 	switch {
-	case !isID(id) && r.recentMessages.last == "":
+	case !isID(id) && previousID == "":
 		return name + ": a message without id"
 	case !isID(id):
-		return name + ": a message without id, behind " + r.recentMessages.last
+		return name + ": a message without id, behind " + previousID
 	}
 	return name + ": message " + id
 }

@@ -49,13 +49,16 @@ func Emoji(name string) (character string, found bool) {
 // withoutSecondTone drops the second skin tone of an emoji with two people: "handshake::skin_tone_2_3" becomes
 // "handshake::skin_tone_2".
 func withoutSecondTone(name string) string {
-	if at := strings.LastIndex(name, "::skin_tone_"); at >= 0 && len(name) == at+len("::skin_tone_2_3") {
+	suffixStart := strings.LastIndex(name, "::skin_tone_")
+	hasTwoTones := suffixStart >= 0 && len(name[suffixStart:]) == len("::skin_tone_2_3")
+	if hasTwoTones {
 		return name[:len(name)-len("_3")]
 	}
 	return name
 }
 
-// withTone puts a skin tone after the first character of an emoji, in place of a variation selector.
+// withTone puts a skin tone after the first character of an emoji. If U+FE0F ("show as an emoji") follows that
+// character, the tone replaces it.
 func withTone(character, tone string) string {
 	runes := []rune(character)
 	return string(runes[0]) + tone + strings.TrimPrefix(string(runes[1:]), "\ufe0f")
@@ -70,6 +73,7 @@ func Reaction(name string) string {
 	return ":" + name + ":"
 }
 
+// emojiInText matches :wave:, :wave::skin-tone-3: and :handshake::skin-tone-2-3:. Group 1 omits the outer colons.
 var emojiInText = regexp.MustCompile(`:([\w+'-]{1,100}(?:::skin-tone-[2-6](?:-[2-6])?)?):`)
 
 // ReplaceEmoji replaces names such as :wave: with their characters. It does not recognise code, so the caller must pass

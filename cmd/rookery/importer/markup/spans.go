@@ -6,7 +6,8 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 )
 
-// SpanWriter collects the text of a message. It merges adjacent plain texts into one span.
+// SpanWriter collects the text of a message as spans. A span is either plain text or one mention. The writer
+// merges adjacent plain texts into one span.
 type SpanWriter struct {
 	spans []importer.Span
 	text  strings.Builder // plain text after the last span, which is not a span yet
@@ -17,7 +18,8 @@ func (w *SpanWriter) AddText(text string) { w.text.WriteString(text) }
 
 // Add adds a mention, or a span with only a text.
 func (w *SpanWriter) Add(span importer.Span) {
-	if isPlainText := span == (importer.Span{Text: span.Text}); isPlainText {
+	withoutMention := importer.Span{Text: span.Text}
+	if span == withoutMention {
 		w.AddText(span.Text)
 		return
 	}
@@ -38,7 +40,8 @@ func (w *SpanWriter) endText() {
 	}
 }
 
-// Plain joins the texts of spans. For a mention it uses Span.Text, the text to show if the mentioned record is unknown.
+// Plain joins the texts of spans. For a mention it uses Span.Text, the text to show if the mentioned user,
+// channel or group is unknown.
 func Plain(spans []importer.Span) string {
 	var b strings.Builder
 	for _, s := range spans {

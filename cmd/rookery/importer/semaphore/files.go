@@ -23,6 +23,7 @@ const (
 	maxPath        = 4096 // bytes in the path of a file on the old server
 )
 
+// files describes the table File. An unknown fileType becomes "OTHER", and a row with an unknown resourceType is refused.
 var files = table{name: "File", kind: importer.KindFile, into: persistence.ImportFiles, columns: []column{
 	{"filename", filename}, {"mimeType", mediaType},
 	{"fileType", oneOfOrFirst("OTHER", "IMAGE", "VIDEO", "AUDIO", "DOCUMENT")}, {"size", asIs}, {"checksum", asIs},
@@ -60,7 +61,8 @@ func mediaType(v value) *string {
 		kind, _, _ = strings.Cut(*v.text, ";")
 		kind = strings.TrimSpace(kind)
 	}
-	if len(kind) > maxName || strings.ContainsAny(kind, "\r\n") || !strings.Contains(kind, "/") {
+	isTooLong := len(kind) > maxName // the general limit for names
+	if isTooLong || strings.ContainsAny(kind, "\r\n") || !strings.Contains(kind, "/") {
 		v.change("its media type is not valid: replaced")
 		return new(protocol.TypeUnknown)
 	}
@@ -83,7 +85,7 @@ func (s *source) copyFiles(ctx context.Context, to *importer.Store) error {
 				to.LeaveOut(locationOf("File", values[0]), importer.KindFile, "it was deleted")
 				continue
 			}
-			if r := s.checkRow(files, to, values); r != nil {
+			if r := s.checkRow(files, to, values); r != nil { // nil: checkRow has refused and reported the row
 				batch.Rows = append(batch.Rows, r)
 			}
 		}
@@ -125,6 +127,7 @@ func (s *source) copyContents(ctx context.Context, to *importer.Store, rows []*i
 // isComplete is true, nothing is copied.
 func (s *source) copyContent(ctx context.Context, blobs *persistence.Blobs, r *importer.Row, isComplete bool) error {
 	oldPath, oldThumbnail, oldChecksum := r.Values[filePath], r.Values[fileThumbnail], r.Values[fileChecksum]
+	// First describe an empty file without a thumbnail. The real values follow when the copy has succeeded.
 	newPath := persistence.NewBlobPath()
 	r.Values[fileStorage], r.Values[filePath], r.Values[fileThumbnail] = new(blobs.NewFileStorageType()), &newPath, nil
 	r.Values[fileSize], r.Values[fileChecksum] = new("0"), new("")
@@ -147,7 +150,7 @@ func (s *source) copyContent(ctx context.Context, blobs *persistence.Blobs, r *i
 	if oldThumbnail == nil {
 		return nil
 	}
-	id, err := protocol.ParseID[struct{}](*r.Values[fileID])
+	id, err := protocol.ParseID[struct{}](*r.Values[fileID]) // an untyped id, converted to a FileID below
 	if err != nil {
 		return err
 	}
@@ -204,7 +207,8 @@ func (s *source) open(oldPath *string) (io.ReadCloser, error) {
 // has a ".." element.
 func relativeNames(oldPath string) func(yield func(string) bool) {
 	return func(yield func(string) bool) {
-		if strings.Contains("/"+strings.ReplaceAll(oldPath, `\`, "/")+"/", "/../") {
+		withSlashes := strings.ReplaceAll(oldPath, `\`, "/")
+		if strings.Contains("/"+withSlashes+"/", "/../") { // the added slashes also catch ".." at either end
 			return
 		}
 		rest := strings.TrimPrefix(path.Clean("/"+oldPath), "/")

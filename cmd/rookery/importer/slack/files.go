@@ -43,7 +43,8 @@ func (s *Source) addFiles(location string, c *conversation, list []file, record 
 // findUpload returns the path of the uploaded file with the given id, or "" if the export does not contain it. Programs
 // that add uploads to an export put them at __uploads/ID/NAME or at CONVERSATION/attachments/ID-NAME.
 func (s *Source) findUpload(c *conversation, id string) string {
-	return cmp.Or(s.firstFile(s.top+"__uploads/", id, "/"), s.firstFile(c.folder+"/attachments/", id, "-"))
+	uploads := s.top + "__uploads/" // s.top is the folder with the lists
+	return cmp.Or(s.firstFile(uploads, id, "/"), s.firstFile(c.folder+"/attachments/", id, "-"))
 }
 
 // plainID matches the ids that are safe to use in a path.
@@ -53,7 +54,7 @@ var plainID = regexp.MustCompile(`^\w{1,100}$`)
 func (s *Source) firstFile(folder, id, separator string) string {
 	if plainID.MatchString(id) {
 		for f := range s.files.WithPrefix(folder + id + separator) {
-			return f.Name
+			return f.Name // the first match is enough
 		}
 	}
 	return ""
@@ -64,8 +65,8 @@ func (s *Source) firstFile(folder, id, separator string) string {
 func linkTo(address, text string) string {
 	const tokenPrefix = "xoxe-" // of the tokens in exports
 	u, err := url.Parse(address)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || isSlackHost(u.Hostname()) ||
-		strings.Contains(address, tokenPrefix) {
+	isHTTP := err == nil && (u.Scheme == "http" || u.Scheme == "https")
+	if !isHTTP || isSlackHost(u.Hostname()) || strings.Contains(address, tokenPrefix) {
 		return text
 	}
 	return markdownLink(address, text)
