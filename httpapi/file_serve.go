@@ -28,7 +28,7 @@ var errManyDownloads = tooManyTransfers("Too many downloads at once, please retr
 
 // storedFile describes where a file's content is stored, and the response headers to send with it.
 type storedFile struct {
-	storage, path string // where persistence.Blobs has the content
+	storage, path string // the type of the storage, such as protocol.StorageLocal, and the path in it
 	size          int64  // -1: unknown
 	mimeType      string
 	tag           string // strong entity tag
@@ -45,7 +45,7 @@ func (s *Server) serveFile(x *exchange) error {
 	}
 	f := &grant.File
 	disposition := "attachment"
-	mimeType, inline := protocol.SentType(f.MimeType)
+	mimeType, inline := protocol.SentType(f.MimeType) // a safe type, and whether browsers may display the file
 	if inline {
 		disposition = "inline"
 	}
@@ -77,7 +77,7 @@ func (s *Server) serveThumbnail(x *exchange) error {
 // but existing clients expect other headers and errors.
 func (s *Server) sendFile(x *exchange, f storedFile) error {
 	h := x.w.Header()
-	allowEmbedding(h)
+	allowEmbedding(h)             // pages of other origins may show the file
 	r := x.r.Clone(x.r.Context()) // because its headers change below
 	if isCachedByClient(r, f.tag) {
 		h["Etag"], h["Cache-Control"] = []string{f.tag}, []string{f.cacheControl}
@@ -185,13 +185,13 @@ func (c *fileContent) close() error {
 	return c.err
 }
 
-// fileWriter receives the response of http.ServeContent. Writes fail if the client is too slow. If the response is an
-// error, fileWriter drops its body and the headers that describe the file.
+// fileWriter receives the response of http.ServeContent. If the response is an error, fileWriter drops its body and
+// the headers that describe the file.
 type fileWriter struct {
-	pacedWriter
-	response http.ResponseWriter
-	size     int64 // of the file
-	isError  bool  // the response is an error
+	pacedWriter // fails a write if the client is too slow
+	response    http.ResponseWriter
+	size        int64 // of the file
+	isError     bool  // the response is an error
 }
 
 func newFileWriter(x *exchange, size int64) *fileWriter {

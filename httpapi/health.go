@@ -16,7 +16,7 @@ const (
 	healthCacheTime = time.Second
 )
 
-// partStatus is the status of one HealthPart: "up" or "down".
+// partStatus is the status of one part that the server depends on, such as Postgres: "up" or "down".
 type partStatus struct {
 	Status string `json:"status"`
 }
@@ -83,7 +83,7 @@ func (s *Server) serveHealth(x *exchange) error {
 	return writeReply(x.w, x.r, status, r)
 }
 
-// instance returns the result of Config.Instance, at most healthCacheTime old.
+// instance returns the name of the instance and whether it needs setup. The result is at most healthCacheTime old.
 func (s *Server) instance(ctx context.Context) InstanceInfo {
 	if s.cfg.Instance == nil {
 		return InstanceInfo{}

@@ -21,7 +21,9 @@ const (
 type pendingConns struct {
 	requestTimeout time.Duration // the constant firstRequestTimeout, or more in tests
 	mu             sync.Mutex
-	accepted       map[net.Conn]time.Time // when each connection was accepted; zero once it has sent a request
+	// accepted has all pending connections. For a new connection, the value is the time when it was accepted. For a
+	// connection with a request, the value is zero, so that closeUnused leaves it open.
+	accepted map[net.Conn]time.Time
 }
 
 // connKey is the key of the connection in the context of its requests.
@@ -76,7 +78,8 @@ func (s *Server) Serve(l net.Listener) error {
 	s.serving.Add(1)
 	s.mu.Unlock()
 	defer s.serving.Done()
-	if err := s.http.Serve(l); !s.draining.Load() {
+	err := s.http.Serve(l)
+	if !s.draining.Load() {
 		return err
 	}
 	return http.ErrServerClosed // FinishRequests has closed the listener, for which http.Server returns another error
@@ -105,7 +108,7 @@ func (s *Server) FinishRequests(ctx context.Context) error {
 		_ = l.Close()
 	}
 	s.mu.Unlock()
-	s.serving.Wait() // from now on, s.pending has all connections
+	s.serving.Wait() // once every Serve has returned, no new connection can appear in s.pending
 	poll := time.NewTicker(pendingPoll)
 	defer poll.Stop()
 	for s.pending.closeUnused() > 0 {

@@ -10,7 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// importLock is the first part of the key of the advisory lock that an import holds ("impo" in ASCII). The second is 0.
+// importLock is "impo" in ASCII. An import holds the advisory lock whose key is the pair (importLock, 0).
 const importLock = 0x696d706f
 
 // importWait is how long StartImport waits for the lock. Postgres needs a moment to release a killed import's lock.
@@ -34,8 +34,8 @@ var (
 var ErrImportRuns = errors.New("another import is running: wait for its end, or stop it")
 
 // Import copies rows of another chat server into the database. It keeps timestamps and, if possible, IDs, and notifies
-// nobody. It does not touch rows that an earlier import has stored, even if they were changed or deleted here, except
-// to replace texts of messages that were edited on the other server, and to add missing pictures and contents of files.
+// nobody. It leaves the rows of earlier imports alone, even if they were changed or deleted here. There are two exceptions:
+// it replaces the texts of messages that were edited on the other server, and it adds missing pictures and file contents.
 //
 // An Import has its own connection, which holds a lock against a second import. It is not safe for concurrent use.
 type Import struct {
@@ -66,7 +66,7 @@ func (i *Import) start(ctx context.Context, origin string) error {
 	waitCtx, cancel := context.WithTimeout(ctx, importWait)
 	defer cancel()
 	err := awaitLock(waitCtx, i.conn, tryImportLock, importLock)
-	if waitCtx.Err() != nil && ctx.Err() == nil { // another process has the lock
+	if waitCtx.Err() != nil && ctx.Err() == nil { // importWait has passed, so another process has the lock
 		return ErrImportRuns
 	}
 	if err != nil {

@@ -41,7 +41,7 @@ func SizeOf(r Row) int {
 //
 //   - It must be safe to run again, because the answer to its COMMIT may be lost. So an INSERT ends with
 //     ON CONFLICT (id) DO NOTHING, and an UPDATE sets values instead of adding to them. The INSERT must name
-//     the key: otherwise it would hide violations of other unique keys.
+//     the column, (id): otherwise it would hide violations of other unique keys.
 //   - Rows of one owner are stored in the order of Enqueue. Rows of different owners must not depend on each other.
 type Statement struct {
 	Name string // for errors and logs
@@ -56,7 +56,7 @@ type Statement struct {
 
 // newStatement declares a statement whose SQL text TestPrepareAllQueries checks.
 func newStatement(s Statement) *Statement {
-	query(s.SQL)
+	query(s.SQL) // registers the text for the test
 	if s.Args == nil {
 		s.Args = Columns[Row]
 	}
@@ -76,12 +76,12 @@ func Column[R Row, T any](rows []Row, field func(R) T) []T {
 // so on. The rows are structs of one type, or pointers to them, whose fields are exported. A field that is a struct
 // itself becomes an argument for each of its fields: a protocol.Place becomes an array of channels and one of groups.
 func Columns[R any](rows []R) []any {
-	first := reflect.ValueOf(new(R)).Elem() // has the types of the fields if there are no rows
+	sample := reflect.ValueOf(new(R)).Elem() // supplies the types of the columns: the first row, or else a zero value
 	if len(rows) > 0 {
-		first = reflect.ValueOf(rows[0])
+		sample = reflect.ValueOf(rows[0])
 	}
 	var columns, fields []reflect.Value
-	for _, f := range appendFields(nil, reflect.Indirect(first)) {
+	for _, f := range appendFields(nil, reflect.Indirect(sample)) {
 		columns = append(columns, reflect.MakeSlice(reflect.SliceOf(f.Type()), len(rows), len(rows)))
 	}
 	for i, r := range rows {

@@ -10,7 +10,7 @@ import (
 )
 
 // PostClip sends a message with a clip, a video cut from the caller's recording of a call. The actor must first check that
-// t.Caller may write here. The message creates no notifications and no receipt: its author may be looking elsewhere.
+// t.Caller may write here. The message notifies nobody. The author may not be viewing this place, so their receipt stays as is.
 func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error) {
 	if err := s.rules.CheckExists(); err != nil {
 		return turn.Outcome{}, err
@@ -18,8 +18,9 @@ func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 	author := t.Caller.UserID
 	var clip *persistence.ClipToPost
 	return s.loadThenRun(loadJob{
-		queue:  queueKey{author: author},                         // the author's messages keep their order
-		caller: t.Caller, needs: protocol.MessageSend.Permission, // checked again after the load
+		queue:  queueKey{author: author}, // the author's messages keep their order
+		caller: t.Caller,
+		needs:  protocol.MessageSend.Permission, // this permission is checked again after the load
 		load: func(ctx context.Context) (err error) {
 			clip, err = s.storage.db.ClipToPost(ctx, m.Clip, author)
 			return err
@@ -28,10 +29,10 @@ func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 			if clip == nil { // it does not exist, or belongs to another user
 				return turn.Outcome{}, protocol.ErrNoClip
 			}
-			out, err := s.acceptDraft(t, &draft{
-				id: m.Message, spans: []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: new(clipText(clip))}},
-				files: []protocol.FileID{clip.File.ID}, automatic: true,
-			}, nil /* no parent */, loadedFiles{{Attachment: clip.File, Attachable: true}})
+			spans := []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: new(clipText(clip))}}
+			message := &draft{id: m.Message, spans: spans, files: []protocol.FileID{clip.File.ID}, automatic: true}
+			files := loadedFiles{{Attachment: clip.File, Attachable: true}}   // the author may attach their own clip
+			out, err := s.acceptDraft(t, message, nil /* no parent */, files) // checks the message and adds it
 			out.Reply = &protocol.ClipPosted{Message: m.Message}
 			return out, err
 		},
@@ -41,5 +42,5 @@ func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 // clipText returns the text of a message that shows a clip. Clients recognize the message by it.
 func clipText(c *persistence.ClipToPost) string {
 	const mib = 1 << 20
-	return fmt.Sprintf("Replay clip - %ds (%dMB)", c.Seconds, max(1, (c.File.Size+mib/2)/mib)) // rounded, at least 1 MB
+	return fmt.Sprintf("Replay clip - %ds (%dMB)", c.Seconds, max(1, (c.File.Size+mib/2)/mib)) // the nearest MB, at least 1
 }

@@ -27,7 +27,7 @@ func (d *Dispatcher) replayInfo(c command[protocol.None]) (info protocol.ReplayI
 	if err != nil || recording == nil {
 		return info, err
 	}
-	// ForViewer makes the recorder discard nothing for some minutes, so that the user can select a part for a clip.
+	// With ForViewer, the recorder keeps the existing video longer than usual, so that the user has time to choose a clip.
 	ask := &protocol.AskRecording{Session: recording.ID, ForViewer: true}
 	recorded, err := cluster.ReplyAs[protocol.Recording](d.cfg.Recorders.Ask(c, recording.Node, ask))
 	if err != nil { // for example because the node has left, or the recording is just starting
@@ -43,12 +43,13 @@ func describeReplay(row *persistence.Replay, recorded *protocol.Recording) proto
 	info := protocol.ReplayInfo{HasActiveSession: true, SessionID: &row.ID, TotalSegments: &recorded.Segments, TotalDuration: &seconds}
 	if recorded.Segments > 0 {
 		began := cmp.Or(recorded.Began, row.StartedAt)
-		info.BufferStart, info.BufferEnd = &began, new(cmp.Or(recorded.Ended, began+protocol.Instant(recorded.Duration)))
+		ended := cmp.Or(recorded.Ended, began+protocol.Instant(recorded.Duration))
+		info.BufferStart, info.BufferEnd = &began, &ended
 	}
 	return info
 }
 
-// locateReplay returns where a user's recording is. The HTTP server then serves its playlist or a segment.
+// locateReplay returns where a user's recording is. The HTTP server then serves the video from there.
 func (d *Dispatcher) locateReplay(ctx context.Context, user protocol.UserID) (protocol.ReplayLocation, error) {
 	recording, err := d.activeReplay(ctx, user, protocol.ErrNoReplayToShow)
 	if err != nil {
@@ -70,11 +71,11 @@ func (d *Dispatcher) locateLastMinutes(c command[protocol.StreamReplay]) (locati
 	return protocol.ReplayLocation{Session: recording.ID, Node: recording.Node, Last: time.Duration(minutes) * time.Minute}, nil
 }
 
-// activeReplay reads the row of a user's recording. If the user has no recording, it returns errNone.
-func (d *Dispatcher) activeReplay(ctx context.Context, user protocol.UserID, errNone *protocol.Error) (*persistence.Replay, error) {
+// activeReplay reads the row of a user's recording. If the user has no recording, it returns the given error.
+func (d *Dispatcher) activeReplay(ctx context.Context, user protocol.UserID, none *protocol.Error) (*persistence.Replay, error) {
 	recording, err := d.cfg.DB.ActiveReplay(ctx, user)
 	if err == nil && recording == nil {
-		return nil, errNone
+		return nil, none
 	}
 	return recording, err
 }
@@ -104,7 +105,7 @@ func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured 
 	}
 	requestedSeconds := part.Last.Seconds()
 	if part.Last == 0 { // the request has a start and an end instead
-		requestedSeconds = *c.Req.End - *c.Req.Start // part.From and part.To may have been capped
+		requestedSeconds = *c.Req.End - *c.Req.Start // not part.To - part.From, which are limited to maxReplaySeconds
 	}
 	captured = protocol.CapturedReplay{
 		ClipID: clip, Requested: int(math.Round(requestedSeconds)), FileID: made.File, Seconds: made.Seconds, Size: made.Size,
@@ -138,14 +139,14 @@ var errClipMaybeSent = protocol.Unavailable("The clip is in your library, but it
 // clipSendError converts an error of postClip into the error for the caller. If the channel or group refused the
 // message, the text says that the clip was not sent. After any other error, it is unknown whether the clip was sent.
 func (d *Dispatcher) clipSendError(clip protocol.AnyID, err error) error {
-	var known *protocol.Error
-	refused := errors.As(err, &known) && !known.Retryable() && known.Code != protocol.CodeInternal
+	var protocolErr *protocol.Error
+	refused := errors.As(err, &protocolErr) && !protocolErr.Retryable() && protocolErr.Code != protocol.CodeInternal
 	if !refused {
 		d.cfg.Log.Warn("the conversation did not confirm the message with a new clip; the clip is in the user's library",
 			"clip", clip.String(), "error", err)
 		return errClipMaybeSent
 	}
-	refusal := *known
+	refusal := *protocolErr
 	refusal.Message += " (the clip was not sent; it is in your library)"
 	return &refusal
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // failover is a running repair after the owner of a conversation has failed. It makes the messages that this node's
-// clients have received match the database. Meanwhile, new events of the conversation wait in the queue. Example:
+// clients have received match the database. Until it ends, new events of the conversation wait in the queue. Example:
 //
 //  1. The owner publishes messages 1 to 4 and fails. Node A receives all of them, node B only 1 and 2. The database has
 //     1 to 3.
@@ -82,20 +82,20 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 	report := &failoverReport{shard: s.ref, request: m}
 	if room := s.rooms.byTopic[m.event.Stream]; room != nil {
 		lastStoredSeq, nextOwnerEpoch := m.event.Seq, m.event.Epoch
-		if room.newest.Seq <= lastStoredSeq { // room.newest is the last message before those in room.recent
+		if room.newest.Seq <= lastStoredSeq { // room.newest is the newest message that is too old to be in room.recent
 			report.newest = room.newest
 		}
 		for _, d := range room.recent {
 			ev := d.frame.Event()
 			switch {
 			case ev.Epoch >= nextOwnerEpoch: // the next owner has published it
-			case ev.Seq <= lastStoredSeq: // stored, or not a message
+			case ev.Seq <= lastStoredSeq: // a stored message, or another kind of event (its Seq is 0)
 				report.newest = newerMessage(report.newest, ev)
 			case d.position > room.repairedUpTo: // not stored, and not withdrawn by an earlier failover
 				report.unstored = append(report.unstored, d)
 			}
 		}
-		room.repairedUpTo = s.rooms.lastPosition // a later failover must not withdraw them again: they may have been resent
+		room.repairedUpTo = s.rooms.lastPosition // later failovers must skip these messages, which may have been resent
 	}
 	ctx.Send(s.front, report)
 }
@@ -112,12 +112,13 @@ func (f *front) handleFailoverReport(m *failoverReport) {
 			f.sendRepair(m, e)
 		}
 	}
-	if m.newest.Seq != 0 && m.newest.Seq < m.request.event.Seq { // 0: it is not known what the clients have
+	receivedSeq, lastStoredSeq := m.newest.Seq, m.request.event.Seq
+	if receivedSeq != 0 && receivedSeq < lastStoredSeq { // with 0, the shard does not know what its clients have received
 		running.behind = append(running.behind, m)
 	}
 	running.unreported--
 	switch {
-	case running.unreported > 0:
+	case running.unreported > 0: // wait for the other shards
 	case len(running.behind) > 0:
 		f.fetchMissed(stream, running)
 	default:
@@ -159,14 +160,14 @@ func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 
 // fetchMissed asks the next owner for the messages that shards lack. The answer arrives as *missedMessages.
 func (f *front) fetchMissed(stream protocol.Topic, running *failover) {
-	oldest := slices.MinFunc(running.behind, func(a, b *failoverReport) int { return cmp.Compare(a.newest.Seq, b.newest.Seq) }).newest
+	mostBehind := slices.MinFunc(running.behind, func(a, b *failoverReport) int { return cmp.Compare(a.newest.Seq, b.newest.Seq) })
+	ask := &protocol.AskMissed{LastMessage: mostBehind.newest, LastChange: protocol.RevMark{Rev: -1}} // the last rev is unknown
 	root, self, node := f.ctx.ActorSystem().Root, f.ctx.Self(), f.relay.node
 	go func() {
 		ctx, cancel := context.WithTimeout(context.Background(), missedTimeout)
 		defer cancel()
 		answer := &missedMessages{stream: stream, failover: running}
 		if kind, id, ok := ownerOf(stream); ok {
-			ask := &protocol.AskMissed{LastMessage: oldest, LastChange: protocol.RevMark{Rev: -1}} // -1: not known
 			reply, err := node.Ask(ctx, string(kind), id, ask)
 			if err != nil {
 				f.relay.cfg.Log.Warn("relay could not fetch messages of a failed owner: some clients may miss them until they reload",

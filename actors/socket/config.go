@@ -14,13 +14,13 @@ import (
 // Config configures a Poller. The zero value works.
 type Config struct {
 	Tick            time.Duration // how long a socket collects events for one write; default 4 ms, negative: no delay
-	ImmediateWrites int           // events per second that sockets write without delay; default 25,000, negative: all
+	ImmediateWrites int           // events per second that sockets write without delay; default 25,000, negative: no limit
 	SendBuffer      int           // SO_SNDBUF in bytes; default 256 KiB, negative: the system's default
 	NoIOUring       bool          // write to each socket with a system call of its own, as systems without io_uring do
 
 	// Limits of the frames that wait for one socket. Beyond them, the poller closes the socket.
 	MaxQueueBytes int           // default 1 MiB
-	MaxReplyBytes int           // more bytes that may wait if they are replies to requests; default 8 MiB
+	MaxReplyBytes int           // extra room for replies to requests, on top of MaxQueueBytes; default 8 MiB
 	SlowAfter     time.Duration // how long the peer may read nothing while frames wait; default 15 s
 
 	MessageTimeout     time.Duration // how long a peer may take to complete a message; default 20 s
@@ -67,7 +67,7 @@ type Options struct {
 	Framing   Framing
 	Handler   Handler
 	Buffered  []byte // bytes after the upgrade request that the caller has already read from the connection
-	NoOffsets bool   // Socket.IO: leave out Event.Offset, for clients without connection state recovery
+	NoOffsets bool   // for Socket.IO clients that cannot resume a session: omit Event.Offset, the point to resume from
 }
 
 // Handler receives the messages of a socket. Its methods run one after the other for each socket, and must not block.

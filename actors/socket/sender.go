@@ -19,7 +19,7 @@ type Sender struct {
 func (w *Sender) Push(s *Socket, f *Frame, number, now int64) {
 	s.mu.Lock()
 	isQuiet := s.queue == nil && now-s.lastWrite >= int64(s.poller.cfg.Tick)
-	mustFlush := s.queueEvent(f, number, now, flushPromised) // the flag records that this Sender will flush
+	mustFlush := s.queueEvent(f, number, now, flushPromised) // if true, the socket now relies on this Sender to flush it
 	s.mu.Unlock()
 	switch {
 	case !mustFlush: // the socket is closing, blocked, or already waiting for a flush
@@ -81,7 +81,7 @@ func (s *Socket) beginFlush(now int64) (mustWrite bool) {
 // It is a token bucket (GCRA): each write moves spentUntil further into the future, by cost.
 type budget struct {
 	cost       int64        // one second divided by the allowed writes per second, in nanoseconds; 0 for no limit
-	spentUntil atomic.Int64 // Now() when the budget is full again
+	spentUntil atomic.Int64 // the time at which the budget will be full again
 }
 
 // budgetBurst is how far spentUntil may be in the future. At 25,000 writes per second, it allows 2,500 writes at once.
@@ -92,10 +92,10 @@ func (b *budget) take(now int64) bool {
 	if b.cost == 0 {
 		return true
 	}
-	spent := max(b.spentUntil.Load(), now)
-	if spent-now > int64(budgetBurst) {
+	fullAt := max(b.spentUntil.Load(), now)
+	if fullAt-now > int64(budgetBurst) {
 		return false
 	}
-	b.spentUntil.Store(spent + b.cost)
+	b.spentUntil.Store(fullAt + b.cost)
 	return true
 }

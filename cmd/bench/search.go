@@ -47,6 +47,7 @@ func searches(ctx context.Context, s *setup) {
 	frequent := sameQuery(word(0))
 	endOfOldestTenth := sentAt(searchMessages / 10).UTC().Format(time.RFC3339)
 	community := "/api/messages/search/community/" + s.community
+	// word takes a frequency rank. Factors such as 97 spread the successive queries over many ranks.
 	for _, k := range []struct {
 		name, path string
 		by         user
@@ -121,7 +122,7 @@ func word(rank int) string {
 	}
 }
 
-// sentAt returns when the n-th message was sent. There is one message per second.
+// sentAt returns a made-up time for the n-th message. The messages are one second apart, and the last one is sent now.
 func sentAt(n int) time.Time { return time.Now().Add(time.Duration(n-searchMessages) * time.Second) }
 
 // insertSearchMessages stores the messages to search. It returns the id of the private channel. Few
@@ -138,32 +139,34 @@ func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
 		must(db.Exec(ctx, "INSERT INTO channel (id, name, community_id, is_private) VALUES ($1, $2, $3, false)",
 			ids[i], fmt.Sprint("talk", i), s.community))
 	}
-	private = s.insertChannels(ctx, db, "closed", 1, func(int) []user { return s.users[:1] })[0]
+	onlyFirstUser := func(int) []user { return s.users[:1] }
+	privateChannels := s.insertChannels(ctx, db, "closed", 1 /* channel */, onlyFirstUser)
+	private = privateChannels[0]
 	must(db.Exec(ctx, "SET synchronous_commit = off"))
 	random := rand.New(rand.NewPCG(1, 2)) // the same texts in every run
-	seqs := map[string]int{}              // of the last message, by channel
+	lastSeq := map[string]int{}           // by channel id
 	columns := []string{"id", "channel_id", "seq", "author_id", "sent_at", "pending_attachments", "search_text", "spans"}
 	writeMessages := func(n int, channel func() string, suffix string) { // suffix ends each text
 		copyRows(ctx, db, "message", columns, n, func(i int) []any {
 			c := channel()
-			seqs[c]++
-			author := s.users[20+random.IntN(1000)] // never rareAuthor
-			if i == n/4 || i == n/2 || i == n-n/4 {
+			lastSeq[c]++
+			author := s.users[20+random.IntN(1000)] // one of 1000 users, never rareAuthor
+			if i == n/4 || i == n/2 || i == n-n/4 { // three evenly spaced messages
 				author = s.users[rareAuthor]
 			}
 			text := sentence(random) + suffix
-			id := protocol.NewID[anyRow]()
+			id := protocol.NewID[anyRow]() // a UUID for both the message and its only span; anyRow is just a marker type
 			spans := protocol.AppendSpans(nil, []protocol.Span{{
 				ID: protocol.AnyID(id), MessageID: protocol.MessageID(id), Type: protocol.SpanPlaintext, Text: &text,
 			}})
-			return []any{id.String(), c, seqs[c], author.id, sentAt(i), 0, text, string(spans)}
+			return []any{id.String(), c, lastSeq[c], author.id, sentAt(i), 0, text, string(spans)}
 		})
 	}
 	writeMessages(searchMessages, func() string {
 		if random.IntN(2) == 0 {
 			return ids[0]
 		}
-		return ids[int(math.Sqrt(random.Float64())*searchChannels)] // later channels have more messages
+		return ids[int(math.Sqrt(random.Float64())*searchChannels)] // the square root favours the later channels
 	}, "")
 	writeMessages(privateMessages, func() string { return private }, " confidential")
 	must(db.Exec(ctx, "VACUUM ANALYZE message, channel"))
@@ -197,7 +200,7 @@ func (s *setup) waitForIndex(ctx context.Context) {
 		const indexBatch = 64
 		const channels = searchChannels + senders + 10 // one private channel per sender, and a few others such as general
 		if remaining < indexBatch*channels {
-			if took := time.Since(start).Seconds(); took > 1 {
+			if took := time.Since(start).Seconds(); took > 1 { // a shorter time gives no meaningful rate
 				s.results.add(result{
 					name: "messages indexed a second, when there are many", value: float64(indexed-indexedAtStart) / took,
 					note: indexSize(ctx, db),

@@ -37,7 +37,7 @@ type roundResult struct {
 	received receiveReport
 }
 
-// cleanP99 is the highest p99 latency, in milliseconds, at which a rate counts as reached.
+// cleanP99 is the limit for the p99 latency of a clean round, in milliseconds.
 const cleanP99 = 250
 
 // clean reports whether each client has received every event once and in time, and none was disconnected.
@@ -58,7 +58,7 @@ type session struct {
 	idleSeconds    float64  // a round ends when no event has arrived for this time
 }
 
-// defaultHandshakes is the usual value for maxHandshakes.
+// defaultHandshakes is how many clients usually connect at the same time.
 const defaultHandshakes = 64
 
 // openSession starts a target and connects clients to it. maxHandshakes is the number of clients
@@ -108,7 +108,7 @@ func (s *session) runRound(ctx context.Context, load load) roundResult {
 
 // warmUp runs a short round, so that connections and caches are ready for the next one.
 func (s *session) warmUp(ctx context.Context, load load) {
-	load.Seconds = max(1, 2/load.Rate) // enough for two events, also at low rates
+	load.Seconds = max(1, 2/load.Rate) // Rate is in events per second, so this is long enough for two events
 	s.runRound(ctx, load)
 }
 
@@ -133,7 +133,7 @@ type runningChild struct {
 	childTarget
 	*process
 	address string
-	last    sendReport
+	last    sendReport // of the latest round
 }
 
 func (r *runningChild) addr() string                             { return r.address }

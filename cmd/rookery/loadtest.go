@@ -63,7 +63,7 @@ func askOwner(ctx context.Context, url string) (name, password string, err error
 	}
 	terminal := int(os.Stdin.Fd())
 	originalState, err := term.GetState(terminal)
-	if err != nil {
+	if err != nil { // standard input is not a terminal
 		return "", "", fmt.Errorf("without a terminal, the login of an owner must be in $%s and $%s",
 			ownerVariable, passwordVariable)
 	}

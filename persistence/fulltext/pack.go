@@ -11,7 +11,7 @@ import (
 const MaxTexts = 4096
 
 const (
-	// shardBytes is the target size of a shard, which holds some of the terms. Postgres stores rows of this size inline.
+	// shardBytes is the target size of a shard, which holds some of the terms. Postgres keeps a value this small in its row.
 	shardBytes = 1800
 	maxShards  = 1024
 	bitmapSize = MaxTexts / 8
@@ -58,7 +58,7 @@ func (b *Builder) Build() [][]byte {
 	packed := make([][]byte, len(shards))
 	for i := range shards {
 		s := &shards[i]
-		packed[i] = binary.AppendUvarint(make([]byte, 0, len(s.terms)+len(s.sets)+2), uint64(s.count))
+		packed[i] = binary.AppendUvarint(make([]byte, 0, len(s.terms)+len(s.sets)+2), uint64(s.count)) // 2 bytes for the count
 		packed[i] = append(append(packed[i], s.terms...), s.sets...)
 	}
 	return packed
@@ -145,7 +145,7 @@ func (s *Set) Pop() int {
 // Find returns the texts that have a term. packed is the shard that ShardOf returns for the term.
 func Find(packed []byte, t Term) (texts Set, err error) {
 	count, n := binary.Uvarint(packed)
-	if n <= 0 || count > uint64(len(packed)) {
+	if n <= 0 || count > uint64(len(packed)) { // a shard cannot have more terms than bytes
 		return texts, errCorrupt
 	}
 	rest := packed[n:]
@@ -157,7 +157,7 @@ func Find(packed []byte, t Term) (texts Set, err error) {
 		if n <= 0 {
 			return texts, errCorrupt
 		}
-		sizeAndKind, m := binary.Uvarint(rest[n:])
+		sizeAndKind, m := binary.Uvarint(rest[n:]) // 2 * size of the set, plus 1 for a bitmap
 		if m <= 0 {
 			return texts, errCorrupt
 		}

@@ -57,7 +57,7 @@ type ownerLevels struct {
 	highest       int // highest level so far; -1: none
 
 	statement *persistence.Statement // of the previous row, if it has stage 0; otherwise nil
-	keys      map[any]struct{}       // the keys that this owner already has in that row's execution
+	keys      map[any]struct{}       // keys of this owner's rows that share an execution with the previous row
 }
 
 // next returns the level of the owner's next row. A row of stage 0 gets a new level after all earlier rows. As an exception,
@@ -75,7 +75,7 @@ func (o *ownerLevels) next(row persistence.Row) int {
 	if isKeyed {
 		_, repeatsKey = o.keys[keyed.Key()]
 	}
-	if s != o.statement || repeatsKey {
+	if s != o.statement || repeatsKey { // the row cannot share the previous row's execution, so start a new level
 		o.highest++
 		o.statement, o.keys = s, nil
 		o.levelOfStage1 = o.highest + 1 // later inserts must run after this row

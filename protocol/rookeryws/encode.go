@@ -72,14 +72,14 @@ func appendFields(dst []byte, fields []protocol.FieldError) []byte {
 type Event struct {
 	Name   string
 	Stream string          // empty for none
-	Epoch  int64           // of Seq and Rev
+	Epoch  int64           // the epoch in which Seq and Rev were assigned
 	Seq    int64           // negative for none
 	Rev    int64           // 0 for none
 	D      json.RawMessage // valid JSON; nil omits "d"
 }
 
-// AppendEventHead appends the start of an event frame. It contains the event number of the
-// session, the only part that differs between receivers.
+// AppendEventHead appends the start of an event frame. n is the number of the event in the receiver's session.
+// The rest of the frame is the same for all receivers.
 func AppendEventHead(dst []byte, n int64) []byte {
 	dst = append(dst, `{"n":`...)
 	dst = strconv.AppendInt(dst, n, 10)

@@ -13,7 +13,7 @@ import (
 const (
 	minFreeBytes = 2 << 30 // enough for the write-ahead log of Postgres and a few uploads
 	minOpenFiles = 8192    // each client connection counts as an open file
-	maxExamined  = 100_000 // doctor checks the owner of at most this many files, so that it ends within seconds
+	maxExamined  = 100_000 // doctor checks the Unix user of at most this many files, so that it ends within seconds
 )
 
 // checkFiles checks that the server can read its own files, and that others cannot read its secrets.
@@ -38,14 +38,15 @@ func (e *examination) checkFiles(context.Context) {
 		e.ok(subject, "all belong to user %s", UserName(serverUID))
 	}
 	const groupAndOthers = 0o077 // permission bits
-	if info, err := os.Stat(e.Secrets); err == nil && info.Mode().Perm()&groupAndOthers != 0 {
-		e.problem("secrets", "chmod 600 "+e.Secrets, "other users of this machine may read the keys of all logins")
+	secretsFile := e.Secrets
+	if info, err := os.Stat(secretsFile); err == nil && info.Mode().Perm()&groupAndOthers != 0 {
+		e.problem("secrets", "chmod 600 "+secretsFile, "other users of this machine may read the keys of all logins")
 	}
 }
 
 // findForeignFile returns the first file in the data directory that does not belong to serverUID, or "" if there is
-// none. It skips the subdirectories of e.Postgres, the directory of the embedded Postgres, which may run as a different
-// user. It also skips lost+found, which the file system of a volume creates.
+// none. e.Postgres is the directory of the embedded Postgres. Its subdirectories are skipped, because Postgres may run as
+// a different user. The search also skips lost+found, which the file system of a volume creates.
 func (e *examination) findForeignFile(serverUID int) (foreign string, err error) {
 	examined := 0
 	err = filepath.WalkDir(e.Data, func(path string, entry fs.DirEntry, err error) error {
@@ -64,7 +65,8 @@ func (e *examination) findForeignFile(serverUID int) (foreign string, err error)
 		if info, err := entry.Info(); err == nil && uidOf(info) != serverUID {
 			foreign = path
 		}
-		if examined++; foreign != "" || examined == maxExamined {
+		examined++
+		if foreign != "" || examined == maxExamined {
 			return filepath.SkipAll
 		}
 		return nil
@@ -75,7 +77,7 @@ func (e *examination) findForeignFile(serverUID int) (foreign string, err error)
 // checkDisks checks the free space where the server stores data.
 func (e *examination) checkDisks(context.Context) {
 	const subject = "disk"
-	for _, dir := range []string{e.Data, e.Files} {
+	for _, dir := range []string{e.Data, e.Files} { // e.Files is a separate directory for uploads, or empty
 		var disk unix.Statfs_t
 		if dir == "" || unix.Statfs(dir, &disk) != nil {
 			continue // checkFiles reports a missing data directory

@@ -25,7 +25,7 @@ type line struct {
 	Post          *post          `json:"post"`
 	DirectChannel *directChannel `json:"direct_channel"`
 	DirectPost    *post          `json:"direct_post"`
-	Emoji         *struct{}      `json:"emoji"`
+	Emoji         *struct{}      `json:"emoji"` // a custom emoji; it is not imported, so its fields are not needed
 }
 
 type team struct {
@@ -96,7 +96,7 @@ type post struct {
 	Channel   archive.Text   `json:"channel"`
 	Members   []archive.Text `json:"channel_members"` // of a direct conversation
 	User      archive.Text   `json:"user"`
-	Type      archive.Text   `json:"type"` // of a notice: "system_..."; usually empty
+	Type      archive.Text   `json:"type"` // usually empty; begins with "system_" if the post is a notice
 	Message   archive.Text   `json:"message"`
 	Props     props          `json:"props"`
 	CreatedAt archive.Number `json:"create_at"` // Unix milliseconds, like all times in the export
@@ -134,7 +134,8 @@ func (p *props) UnmarshalJSON(data []byte) error {
 }
 
 // eachLine decodes the lines of the JSONL file and calls onLine for each, until onLine returns false or an error. It
-// reports damaged lines and its progress to out.
+// reports damaged lines and its progress to out. Each problem has a kind, which says what the report counts it as:
+// messages, exported files or lines.
 func (s *Source) eachLine(ctx context.Context, out importer.Output,
 	onLine func(location string, lineNumber int, l *line) (keepReading bool, err error)) error {
 	file, err := s.openJSONL()
@@ -142,7 +143,8 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 		return fmt.Errorf("%s: %w", s.jsonlPath, err)
 	}
 	defer func() { _ = file.Close() }()
-	for lines := archive.NewLines(file); ; {
+	lines := archive.NewLines(file)
+	for {
 		data, err := lines.Next()
 		location := fmt.Sprintf("%s: line %d", s.jsonlPath, lines.Count())
 		switch {
@@ -150,7 +152,7 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 			return ctx.Err()
 		case errors.Is(err, io.EOF):
 			return nil
-		case errors.Is(err, archive.ErrTooLong):
+		case errors.Is(err, archive.ErrTooLong): // the line is not decoded, so it is only assumed to be a message
 			out.LeaveOut(location, importer.KindMessage, err.Error())
 			continue
 		case err != nil:
@@ -166,7 +168,7 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 			continue
 		}
 		if wrongField != "" { // this field has a value of an unexpected type, so Decode has left it empty
-			out.Repaired(location+", "+wrongField, kindLine, archive.WrongType)
+			out.Repaired(location+", "+wrongField, kindLine, archive.WrongType) // reports it; the line is still used
 		}
 		if keepReading, err := onLine(location, lines.Count(), l); err != nil || !keepReading {
 			return err

@@ -54,8 +54,8 @@ func Open(ctx context.Context, cfg Config) (job importer.Job, closeSource func()
 	if err := s.connect(ctx); err != nil {
 		return job, nil, persistence.OneLine(err)
 	}
-	// The old server may still be receiving uploads. The files are listed after connect has taken its snapshot of the
-	// database, so that the list has the file of every row in the snapshot.
+	// The old server may still be receiving uploads. connect has taken a snapshot of the database, and only now does
+	// archive.Open list the files. In this order, the snapshot cannot refer to an upload that is newer than the list.
 	if cfg.Files != "" {
 		if s.files, err = archive.Open(cfg.Files); err != nil {
 			return job, nil, &FilesError{err}
@@ -118,7 +118,7 @@ func (s *source) readColumns(ctx context.Context) error {
 	})
 	if err == nil && (s.columns["User"] == nil || s.columns["Message"] == nil || s.columns["MessageSpan"] == nil) {
 		err = errNoTables
-		if s.columns["app_user"] != nil {
+		if s.columns["app_user"] != nil { // Rookery's table of users
 			err = errIsRookery
 		}
 	}
@@ -140,7 +140,7 @@ func (s *source) job(ctx context.Context) (importer.Job, error) {
 			return job, err
 		}
 	}
-	s.origin = "semaphore/" + instanceID[:min(len(instanceID), 100)] // an origin has at most 200 bytes
+	s.origin = "semaphore/" + instanceID[:min(len(instanceID), 100)] // stays well below the 200 bytes that an origin may have
 	job.Origin = s.origin
 	for _, step := range s.steps() {
 		if s.columns[step.table] == nil { // this version of Semaphore does not have the table
@@ -150,7 +150,7 @@ func (s *source) job(ctx context.Context) (importer.Job, error) {
 		if err := s.tx.QueryRow(ctx, `SELECT count(*) FROM `+quote(step.table)).Scan(&count); err != nil {
 			return job, err
 		}
-		if step.kind != "" {
+		if step.kind != "" { // only steps with a kind appear in the summary before the import
 			job.Found = append(job.Found, importer.Found{Kind: step.kind, Count: count})
 		}
 		job.Steps = append(job.Steps, importer.Step{Name: step.name, Size: count, Run: step.run, Repeats: step.repeats})
