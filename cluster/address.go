@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// chooseAddresses sets the address on which gossip listens, and the address at which other nodes reach it.
+// chooseAddresses sets the address on which gossip listens (g.bindHost), and the one at which other nodes reach it (g.host).
 func (g *membership) chooseAddresses() error {
 	cfg := &g.node.cfg
 	host, port, err := net.SplitHostPort(cfg.Listen)
@@ -35,7 +35,7 @@ func (g *membership) chooseAddresses() error {
 	}
 	listensOnAll := host == "" || net.ParseIP(host).IsUnspecified()
 	switch {
-	case g.host != "": // from Advertise
+	case g.host != "": // Advertise has named the host, so there is nothing to choose
 	case listensOnAll:
 		g.host, err = reachableAddress(g.node.ctx, cfg.Join)
 	default:
@@ -78,9 +78,9 @@ func (n *Node) GossipAddr() string {
 
 // splitAddress parses host:port, or a host alone with port 0. An IPv6 address needs brackets only if a port follows.
 func splitAddress(address string) (host string, port int, err error) {
-	ip := strings.Trim(address, "[]")
-	if net.ParseIP(ip) != nil || !strings.Contains(address, ":") {
-		return ip, 0, nil
+	unbracketed := strings.Trim(address, "[]")
+	if isHostAlone := net.ParseIP(unbracketed) != nil || !strings.Contains(address, ":"); isHostAlone {
+		return unbracketed, 0, nil
 	}
 	host, text, err := net.SplitHostPort(address)
 	if err != nil {

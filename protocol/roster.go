@@ -2,7 +2,8 @@ package protocol
 
 // GetRoster returns a part of a community's member list in the order in which clients show it:
 // first the members who are online, grouped by their highest role, then all others in one group.
-// Within a group, members are sorted by name. One answer has at most 100 rows.
+// Within a group, members are sorted by name. Limit is the number of rows; 100 is both its default and its maximum.
+// From highest to lowest, the roles are Community Admin, Moderator, the custom roles (oldest first) and Member.
 type GetRoster struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Offset      int         `query:"offset" json:"offset" rule:"queryOffset=0"`
@@ -18,7 +19,7 @@ type Roster struct {
 
 // RosterGroup is a heading in the list with the number of members below it.
 type RosterGroup struct {
-	RoleID *RoleID `json:"roleId"` // the highest role of these members; null: they have none, or are offline
+	RoleID *RoleID `json:"roleId"` // the highest role of these members; null for offline members and for those without a role
 	Name   *string `json:"name"`   // of the role
 	Online bool    `json:"online"`
 	Count  int     `json:"count"`

@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	// maxRefusedUsers bounds State.refusedUsers, the non-members for whom channels may have cached a refusal. When such
-	// a user joins, publishMember invalidates the refusal. If the list has dropped the user, the refusal lasts up to ten seconds.
+	// maxRefusedUsers bounds State.refusedUsers, the users whom channels may have cached as "not a member". When one of them
+	// joins, the channels must drop that entry. A user who no longer fits into refusedUsers waits up to 10 s for it to expire.
 	maxRefusedUsers = 4096
 	// invalidationTimeout is how long a channel may take to acknowledge. Another node may have to load it first.
 	invalidationTimeout = 15 * time.Second
@@ -23,8 +23,8 @@ var allUsers []protocol.UserID
 // answerAccess answers a channel that asks what a user may do in it, and records that the channel caches the answer.
 func (s *State) answerAccess(t turn.Turn, m *protocol.AskAccess) (turn.Outcome, error) {
 	access := s.access(t.Now, m)
-	if !access.Settings.Missing {
-		s.cachingChannels[m.Channel] = s.accessVersion
+	if channelExists := !access.Settings.Missing; channelExists {
+		s.cachingChannels[m.Channel] = s.accessVersion // the version of the answer; each invalidation raises accessVersion
 	}
 	if !access.Member { // the channel will cache a refusal
 		s.refusedUsers.Add(m.User, struct{}{})
@@ -32,6 +32,7 @@ func (s *State) answerAccess(t turn.Turn, m *protocol.AskAccess) (turn.Outcome, 
 	return turn.Outcome{Reply: &access}, nil
 }
 
+// access returns what the user m.User may do in the channel m.Channel, and the settings of that channel.
 func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Access {
 	access := protocol.Access{User: m.User, Version: s.accessVersion, Member: s.roster.has(m.User)}
 	if until := s.timeouts[m.User]; until > now {
@@ -64,7 +65,7 @@ type afterInvalidation func(t turn.Turn, err error) (turn.Outcome, error)
 
 // replyIfAcknowledged returns an afterInvalidation that replies with success, or fails with errUnacknowledged.
 func replyIfAcknowledged(success turn.Outcome) afterInvalidation {
-	return func(_ turn.Turn, err error) (turn.Outcome, error) { return success, err }
+	return func(_ turn.Turn, err error) (turn.Outcome, error) { return success, err } // the caller gets err if it is set
 }
 
 // invalidateAccess publishes the events, asks all channels that may have cached rights to drop the rights of the given

@@ -58,7 +58,7 @@ func NewServer(cfg Config) *Server {
 	s.loginFailures.init(newRateLimit(cfg.Limits.FailedLogins, time.Minute))
 	s.conns.init()
 	s.sessions.init()
-	sessionProps := actor.PropsFromProducer(func() actor.Actor { return &sessionActor{s} })
+	sessionProps := actor.PropsFromProducer(func() actor.Actor { return &sessionActor{s} }) // hands over sessions to resume
 	if _, err := cfg.Node.Spawn(sessionActorName, sessionProps); err != nil {
 		cfg.Log.Error("sessions of this node cannot continue on other sockets: their actor did not start", "error", err)
 	}
@@ -84,10 +84,11 @@ func (s *Server) runHeartbeats() {
 	defer heartbeat.Stop()
 	sweep := time.NewTicker(sweepInterval)
 	defer sweep.Stop()
-	for group := uint8(0); ; {
+	var group uint8 // the group that the next tick serves
+	for {
 		select {
 		case <-heartbeat.C:
-			for _, c := range s.conns.list(func(c *conn, _ bool) bool { return c.heartbeatGroup == group }) {
+			for _, c := range s.conns.list(func(c *conn, _ /* parked */ bool) bool { return c.heartbeatGroup == group }) {
 				c.post((*conn).onHeartbeatDue)
 			}
 			group = (group + 1) % heartbeatGroups

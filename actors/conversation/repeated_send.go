@@ -42,20 +42,20 @@ func (s *recentSends) add(m sentMessage) {
 
 // expire removes sends that are too old, and the oldest sends while there are more than limit.
 func (s *recentSends) expire(now protocol.Instant, limit int) {
-	n := 0
-	for n < len(s.list) && (len(s.list)-n > limit || s.list[n].at < now-sendsKeptFor) {
-		m := s.list[n]
+	keepFrom := now - sendsKeptFor
+	for len(s.list) > 0 && (len(s.list) > limit || s.list[0].at < keepFrom) {
+		m := s.list[0]
 		delete(s.byKey, sendKey{author: m.author, message: m.id})
 		delete(s.byKey, sendKey{author: m.author, nonce: m.nonce})
-		n++
+		s.list = s.list[1:]
 	}
-	s.list = s.list[n:]
 }
 
 // find returns the message that the author has already sent with this id or nonce.
 func (s *recentSends) find(author protocol.UserID, id protocol.MessageID, nonce string, now protocol.Instant) (first protocol.MessageID, ok bool) {
 	s.expire(now, maxSends)
-	if first, ok = s.byKey[sendKey{author: author, message: id}]; !ok && nonce != "" {
+	first, ok = s.byKey[sendKey{author: author, message: id}]
+	if !ok && nonce != "" {
 		first, ok = s.byKey[sendKey{author: author, nonce: nonce}]
 	}
 	return first, ok

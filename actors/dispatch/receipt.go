@@ -8,11 +8,11 @@ import (
 
 // markRead asks the user actor of the caller to move the read position forward to a message.
 func (d *Dispatcher) markRead(c command[protocol.MarkRead], g *protocol.ReadGrant) (_ any, err error) {
-	m := &protocol.AdvanceReadPosition{In: g.In, Message: c.Req.LastReadMessageID}
+	m := &protocol.AdvanceReadPosition{In: g.In, Message: c.Req.LastReadMessageID} // In is the channel or group
 	if m.Seq, m.SentAt, err = d.messagePosition(c, m.Message, g); err != nil {
 		return nil, err
 	}
-	m.ReadByWriting = g.UnstoredPosition.Seq >= m.Seq // the caller has sent this message or a later one
+	m.ReadByWriting = g.UnstoredPosition.Seq >= m.Seq // the caller sent this message or a later one, so others know it was read
 	return d.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), m)
 }
 

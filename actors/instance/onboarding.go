@@ -17,7 +17,7 @@ const setupTokenLifetime = 15 * time.Minute
 // onboardingStatus reports whether the instance needs its set-up. If so, the reply contains the set-up token, with
 // which anybody can perform the set-up. onboardingStatus creates the token if there is no valid one.
 func (s *State) onboardingStatus(t turn.Turn, _ protocol.GetOnboarding) (turn.Outcome, error) {
-	if !s.needsSetup() || s.setupToken(t.Now) != "" {
+	if !s.needsSetup() || s.setupToken(t.Now) != "" { // no token is needed, or there is a valid one
 		return s.statusReply(t), nil
 	}
 	token := protocol.NewRandomID[struct{}]().String() // not NewID, which contains the time: nobody may guess the token
@@ -25,7 +25,7 @@ func (s *State) onboardingStatus(t turn.Turn, _ protocol.GetOnboarding) (turn.Ou
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.PutSetupToken(ctx, t.Owner, token, until)
 	}, func(t turn.Turn) (turn.Outcome, error) {
-		s.rows.SetupToken, s.rows.SetupTokenExpires = token, until
+		s.rows.SetupToken, s.rows.SetupTokenExpires = token, until // s.rows is the actor's copy of what Postgres has
 		return s.statusReply(t), nil
 	})
 }
@@ -78,13 +78,12 @@ func newInstance(t turn.Turn, req protocol.SetupInstance) persistence.NewInstanc
 
 func firstCommunity(t turn.Turn, admin protocol.UserID, req protocol.SetupInstance) *persistence.NewCommunity {
 	id := protocol.CommunityID(protocol.NewID[struct{}]())
-	roles := rules.DefaultCommunityRoles(t.Now) // the first one is Community Admin
+	roles := rules.DefaultCommunityRoles(t.Now)                      // the first one is Community Admin
+	name := valueOr(nilIfEmpty(req.DefaultCommunityName), "General") // the default applies if the field is absent or empty
+	description := valueOr(nilIfEmpty(req.InstanceDescription), "Welcome to "+req.InstanceName+"!")
 	return &persistence.NewCommunity{
-		Community: protocol.Community{
-			ID: id, CreatedAt: t.Now, Name: valueOr(nilIfEmpty(req.DefaultCommunityName), "General"),
-			Description: new(valueOr(nilIfEmpty(req.InstanceDescription), "Welcome to "+req.InstanceName+"!")),
-		},
-		Founder: admin, Roles: roles, Admin: roles[0].ID,
+		Community: protocol.Community{ID: id, CreatedAt: t.Now, Name: name, Description: &description},
+		Founder:   admin, Roles: roles, Admin: roles[0].ID, // Admin is the role that the founder gets
 		Channels: []protocol.Channel{
 			newChannel(t, id, generalChannel, protocol.ChannelText, 0),
 			newChannel(t, id, "announcements", protocol.ChannelText, 1),

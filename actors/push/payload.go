@@ -19,7 +19,7 @@ const (
 type payload struct {
 	Title string `json:"title"`
 	Body  string `json:"body"`
-	Tag   string `json:"tag"`
+	Tag   string `json:"tag"` // the id of the notification; a browser shows only one notification per tag
 	Data  any    `json:"data"`
 }
 
@@ -52,10 +52,9 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	if delivery.ChannelName != nil {
 		notification.Title = "#" + shorten(*delivery.ChannelName, maxName)
 	}
-	switch action := actions[delivery.Type]; {
-	case action == "": // the type is not in actions: a special mention, such as @here
+	if action, hasAction := actions[delivery.Type]; !hasAction { // a special mention, such as @here
 		notification.Body = "You have a new notification"
-	case text == "":
+	} else if text == "" {
 		notification.Body = author + " " + action
 	}
 	return notification

@@ -33,7 +33,7 @@ func (s *Socket) abort(err error) {
 //  1. close queues the close frame after the waiting frames (closing). The reading goroutine calls OnClose (closeReported).
 //  2. After the last byte is written, the write side is shut down (writeShut).
 //  3. The socket waits until the peer closes the connection, or until Config.Linger has passed (abandoned).
-//     It does not wait if the peer's close frame came first (peerClosed).
+//     It does not wait if the peer's close frame came first. handleCloseFrame has then set the flag peerClosed.
 //  4. The reading goroutine closes the descriptor (released).
 //
 // The caller holds the mutex.
@@ -52,7 +52,7 @@ func (s *Socket) close(frame *Frame, err error) {
 	if !s.isAny(blocked) {
 		s.flush(now)
 	}
-	s.makeReaderCheckFlags()
+	s.makeReaderCheckFlags() // wakes the reading goroutine, so that it calls OnClose
 }
 
 // abandon closes the connection without waiting for the peer. It keeps an earlier error. The caller holds the mutex.
@@ -80,7 +80,7 @@ func (s *Socket) closeSlowReader() {
 		return
 	}
 	s.poller.slowReaders.Add(1)
-	s.queue.dropUnstarted(s.framing)
+	s.queue.dropUnstarted(s.framing) // keeps only a partly written frame, because the peer must receive its rest
 	s.close(closeFrame(rookeryws.CloseSlowReader, rookeryws.CloseReason(rookeryws.CloseSlowReader)), ErrSlowReader)
 }
 
@@ -150,7 +150,7 @@ func (s *Socket) reportClose() (mayRelease bool) {
 
 // freeMemory frees the memory of a socket after its descriptor was closed. It runs once, on the reading goroutine.
 func (s *Socket) freeMemory() {
-	s.releaseInbound()
+	s.releaseInbound() // returns the buffer for incomplete incoming messages to its pool
 	s.mu.Lock()
 	s.flags |= released
 	s.dropQueue()

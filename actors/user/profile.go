@@ -13,7 +13,7 @@ import (
 
 // updateProfile changes the public profile and publishes it to users who share a community or group with the user.
 func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Outcome, error) {
-	avatar, errAvatar := rules.PictureID(req.Avatar)
+	avatar, errAvatar := rules.PictureID(req.Avatar) // parses the id of the uploaded file
 	banner, errBanner := rules.PictureID(req.Banner)
 	if err := cmp.Or(errAvatar, errBanner); err != nil {
 		return turn.Outcome{}, err
@@ -22,8 +22,8 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 		DisplayName: req.DisplayName, Avatar: avatar, Banner: banner,
 		Bio: trimmed(req.Bio), Status: trimmed(req.Status), At: t.Now,
 	}
-	if name := change.DisplayName.Value; name != nil { // package dispatch has already refused an empty name
-		*name = strings.TrimSpace(*name)
+	if name := change.DisplayName.Value; name != nil { // the request sets a name
+		*name = strings.TrimSpace(*name) // package dispatch has already refused an empty name
 	}
 	return turn.QueryThen(func(ctx context.Context) (persistence.Profile, error) {
 		return s.db.ChangeProfile(ctx, s.id, change)
@@ -50,7 +50,7 @@ func (s *State) reloadProfile(turn.Turn, *protocol.ProfileChanged) (turn.Outcome
 	return turn.QueryThen(func(ctx context.Context) (persistence.UserRows, error) {
 		return s.db.User(ctx, s.id)
 	}, func(_ turn.Turn, rows persistence.UserRows) (turn.Outcome, error) {
-		if rows.User == nil {
+		if rows.User == nil { // there is no such user
 			return turn.Outcome{}, nil
 		}
 		s.setUser(*rows.User)
@@ -66,8 +66,8 @@ func (s *State) reloadProfile(turn.Turn, *protocol.ProfileChanged) (turn.Outcome
 
 // setUser replaces s.user by a row from Postgres. It keeps a newer LastSeen, which may not be stored yet.
 func (s *State) setUser(u protocol.PublicUser) {
-	if seen := s.user.LastSeen; seen != nil && (u.LastSeen == nil || *u.LastSeen < *seen) {
-		u.LastSeen = seen
+	if inMemory, stored := s.user.LastSeen, u.LastSeen; inMemory != nil && (stored == nil || *inMemory > *stored) {
+		u.LastSeen = inMemory
 	}
 	s.user = u
 }

@@ -30,12 +30,12 @@ const (
 
 // reconciliation compares the users of a call with the participants of the media server. It runs outside the actor.
 type reconciliation struct {
-	room      State // copy from the start of the reconciliation; authorize updates its timeouts
+	room      State // a copy of the actor's state at the start; the method authorize updates room.timeouts
 	thisNode  string
 	startedAt protocol.Instant
 	toRemove  []protocol.UserID
 
-	listed map[protocol.UserID]protocol.VoiceParticipant // each user's newest connection, or the stand-in of a claim
+	listed map[protocol.UserID]protocol.VoiceParticipant // each user's newest connection; a made-up one for a claim
 
 	// Result: the users in the call, in the order of joining, and their properties.
 	users        []protocol.VoiceUser
@@ -59,7 +59,7 @@ func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome
 	case s.place.IsZero(), !s.cfg.Media.Configured(): // there can be no call
 		return turn.Outcome{}
 	case s.reconciling:
-		s.repeat, s.toRemove = true, append(s.toRemove, toRemove...)
+		s.repeat, s.toRemove = true, append(s.toRemove, toRemove...) // for the next one, which repeat requests
 		return turn.Outcome{}
 	}
 	maps.DeleteFunc(s.claims, func(_ protocol.UserID, c claim) bool { return elapsed(t.Now, c.at) > claimLifetime })
@@ -97,8 +97,8 @@ func (r *reconciliation) run(ctx context.Context) error {
 			participants = append(participants, c.participant)
 		}
 	}
-	// A room is assigned to the node whose media server has the call. This node takes it if that node has left, or if the room
-	// has participants but no node: on an external media server, users can join with an old token after a call has ended.
+	// r.room.node is the node whose media server has the call. This node replaces one that has left the cluster. It also takes a
+	// room with participants but no node: on an external media server, users can join with an old token after a call has ended.
 	unassigned := r.outage == nil && r.room.node == "" && len(participants) > 0
 	if nodeLeft || unassigned {
 		if err := r.room.db.SetVoiceRoomNode(ctx, r.room.id, r.thisNode); err != nil {
@@ -122,7 +122,8 @@ func (r *reconciliation) run(ctx context.Context) error {
 	return r.store(ctx, joined)
 }
 
-// participants lists the people in the room. For an unassigned room it asks this node, whose media server might be external.
+// participants lists the people in the room. If the room has no node, an external media server may still have people in it,
+// so participants asks the media server that this node uses.
 func (r *reconciliation) participants(ctx context.Context) ([]protocol.VoiceParticipant, error) {
 	ctx, cancel := context.WithTimeout(ctx, participantTimeout)
 	defer cancel()
@@ -225,14 +226,14 @@ func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.
 		}
 		participant := r.listed[id]
 		r.connections[id], r.deafened[id] = participant.SID, parseDeafened(participant.Metadata)
-		hiddenUntil, isOldConnection := r.room.leaving[participant.SID] // the client has said that the user left
-		if isOldConnection && hiddenUntil > r.startedAt {
+		hiddenUntil, saidLeft := r.room.leaving[participant.SID] // the client has said that the user left this connection
+		if saidLeft && hiddenUntil > r.startedAt {
 			continue
 		}
 		u.JoinedAt = participant.JoinedAt
 		if i := indexOf(r.room.users, id); i >= 0 {
 			u.JoinedAt = r.room.users[i].JoinedAt
-		} else if onlyClaimed := r.noParticipants; !isOldConnection && !onlyClaimed {
+		} else if onlyClaimed := r.noParticipants; !saidLeft && !onlyClaimed {
 			joined = append(joined, id)
 		}
 		r.users = append(r.users, u)
@@ -309,7 +310,7 @@ func (s *State) handleTimer(t turn.Turn, m *reconcileTimer) (turn.Outcome, error
 // schedule schedules a reconciliation, unless an earlier one is scheduled, which will itself schedule the next one.
 func (s *State) schedule(now protocol.Instant, after time.Duration) []turn.Timer {
 	at := now + protocol.Instant(after.Milliseconds())
-	if s.nextAt != 0 && s.nextAt <= at {
+	if isScheduled := s.nextAt != 0; isScheduled && s.nextAt <= at {
 		return nil
 	}
 	s.nextAt = at
@@ -341,7 +342,8 @@ func (s *State) scheduleNext(t turn.Turn, completed *reconciliation) []turn.Time
 		after = min(after, missingTolerance)
 	}
 	// Reconcile Config.LeaveTime after a user left (another tab might still be connected), and when a timeout ends (to unmute).
-	for _, until := range slices.Concat(slices.Collect(maps.Values(s.leaving)), slices.Collect(maps.Values(s.timeouts))) {
+	deadlines := slices.Concat(slices.Collect(maps.Values(s.leaving)), slices.Collect(maps.Values(s.timeouts)))
+	for _, until := range deadlines {
 		after = min(after, time.Duration(max(until-t.Now, 0))*time.Millisecond)
 	}
 	return s.schedule(t.Now, after)

@@ -20,8 +20,9 @@ const (
 	historySeconds = 4    // duration of each measurement
 	newestMessages = 1000 // more than the server keeps in memory
 
-	// pagedMessages is how far the requests go back from the seq where a measurement starts. They must stay among the
-	// completeRows messages that have mentions, reactions and attachments, even after skipping newestMessages.
+	// pagedMessages is how far the requests go back from the seq where a measurement starts. They must read only messages
+	// with mentions, reactions and attachments. The channel has three ranges of such messages: at its start, in its middle
+	// and at its end. completeRows is the usable length of each. One measurement skips the newestMessages of the last range.
 	pagedMessages = completeRows - newestMessages
 )
 
@@ -57,7 +58,8 @@ func history(ctx context.Context, s *setup) {
 		got := s.measureRequests(ctx, server, fmt.Sprint("page-", p.top), s.pagePaths(p.top, pageSize))
 		s.results.add(s.pageResult(p.name, got, health, 0.3 /* minRatio */))
 	}
-	first, deep, end := uncached[1], uncached[2], uncached[3] // just older than the messages in memory, middle, oldest
+	const belowMemory, middle, farEnd = 1, 2, 3 // indexes in positions
+	first, deep, end := uncached[belowMemory], uncached[middle], uncached[farEnd]
 	s.results.add(result{
 		name:  "deep page against first page, both from Postgres (keyset): CPU ms of server and Postgres",
 		value: deep.cpu(), base: first.cpu(), baseName: "first page", goal: ratioAtMost(1.3),
@@ -70,7 +72,7 @@ func history(ctx context.Context, s *setup) {
 // pageResult compares pages with the health check, which does the least that a request can do. minRatio is the goal.
 func (s *setup) pageResult(name string, got, health requests, minRatio float64) result {
 	return result{
-		name:  fmt.Sprintf("%s, %d clients: requests/s", name, readers),
+		name:  fmt.Sprintf("%s, %d clients: requests/s", name, readers), // readers is the number of connections
 		value: got.perSecond(), base: health.perSecond(), baseName: "/healthz",
 		goal: ratioAtLeast(minRatio), otherCPUs: got.others, note: got.String(),
 	}
@@ -128,11 +130,11 @@ func pagePath(channel string, seq, size int) string {
 func (s *setup) uncachedPagePaths(top, size int) func(int) string {
 	var next atomic.Int64
 	return func(int) string {
-		below := next.Add(1) % pagedMessages
-		if below%pageSize == 0 { // pagePaths requests these pages, too
-			below = next.Add(1) % pagedMessages
+		offset := next.Add(1) % pagedMessages
+		if offset%pageSize == 0 { // skip this page: pagePaths requests it too, so the server may have cached it
+			offset = next.Add(1) % pagedMessages
 		}
-		return pagePath(s.historyChannel, top-int(below), size)
+		return pagePath(s.historyChannel, top-int(offset), size)
 	}
 }
 
@@ -171,7 +173,9 @@ func (s *setup) measureRequests(ctx context.Context, server *server, name string
 	others := watchOtherLoad()
 	before := server.cpuUsage()
 	q := s.sendRequests(ctx, conns, path, historySeconds*time.Second)
-	q.spent, q.total, q.others = server.cpuUsage().since(before), q.done+warm.done, others.cpus()
+	q.spent = server.cpuUsage().since(before)
+	q.total = q.done + warm.done
+	q.others = others.cpus()
 	waitForProfile()
 	return q
 }

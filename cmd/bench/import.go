@@ -36,18 +36,18 @@ const (
 // importing imports the history of a large community into a new, running server. It measures the speed and the memory
 // of the import.
 func importing(ctx context.Context, s *setup) {
-	target := &setup{binary: s.binary, dataDir: filepath.Join(s.dataDir, "import")}
-	check(os.Mkdir(target.dataDir, 0o711))
+	fresh := &setup{binary: s.binary, dataDir: filepath.Join(s.dataDir, "import")} // a data directory without the shared users
+	check(os.Mkdir(fresh.dataDir, 0o711))
 	export := filepath.Join(s.dataDir, "export.zip")
 	writeExport(export, s.messages)
-	server := target.startServer(ctx)
+	server := fresh.startServer(ctx)
 	defer server.stop()
-	must((client.API{Base: "http://" + server.addr}).Setup(ctx))
+	must((client.API{Base: "http://" + server.addr}).Setup(ctx)) // creates the first user and community
 	progress("import: %d messages", s.messages)
 	other, began := watchOtherLoad(), time.Now()
-	peak, cpu := runImport(ctx, s.binary, "import", "discord", export, "--data", target.dataDir)
+	peak, cpu := runImport(ctx, s.binary, "import", "discord", export, "--data", fresh.dataDir)
 	seconds, otherCPUs := time.Since(began).Seconds(), other.cpus()
-	stored := target.queryNumber(ctx, "SELECT count(*) FROM import_row WHERE kind = 'message'")
+	stored := fresh.queryNumber(ctx, "SELECT count(*) FROM import_row WHERE kind = 'message'")
 	if stored != s.messages {
 		fail("the import has stored %d of %d messages", stored, s.messages)
 	}
@@ -117,6 +117,7 @@ func writeChannel(w io.Writer, channel, messages int) {
 	separator := ""
 	for n := channel; n < messages; n += exportChannels {
 		id := firstMessageID + n*secondInIDs
+		sentAt := time.UnixMilli(int64(id>>22) + discordEpoch).UTC() // the time that the id contains
 		indexInChannel := n / exportChannels
 		author := indexInChannel % exportAuthors // the authors take turns
 		fmt.Fprintf(w, `%s
@@ -125,7 +126,7 @@ func writeChannel(w io.Writer, channel, messages int) {
       "content": "message %d says something of ordinary length, as people do",
       "author": {"id": "%d", "name": "author%d", "discriminator": "0000", "nickname": "Author %d", "color": null, "isBot": false, "roles": [], "avatarUrl": ""},
       "attachments": [], "embeds": [], "stickers": [], "reactions": [], "mentions": []
-    }`, separator, id, time.UnixMilli(int64(id>>22)+discordEpoch).UTC().Format(time.RFC3339Nano), n, firstAuthorID+author, author, author)
+    }`, separator, id, sentAt.Format(time.RFC3339Nano), n, firstAuthorID+author, author, author)
 		separator = ","
 	}
 	fmt.Fprint(w, "\n  ]\n}\n")

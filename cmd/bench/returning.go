@@ -29,7 +29,7 @@ type returningClients struct {
 type nativeSession struct {
 	token    string
 	lastSeen int    // number of the last event
-	position string // "epoch,seq" of the last message, from which the server resumes the channel
+	position string // the fields "ep" and "seq" of the last message, such as "3,42"; the server resumes the channel there
 	message  int    // number in the marker of the last message; 0: none yet
 	attempts int    // reconnection attempts since the connection broke; 0: the client receives messages
 }
@@ -68,14 +68,15 @@ func runReturning(ctx context.Context, args []string) {
 	_ = flags.Parse(args)
 	r.prepare(*tokens)
 	r.sessions = make([]nativeSession, r.clients)
-	r.onFrame, r.resume = r.remember, r.resumeField
+	r.onFrame = r.remember            // gets each frame from the server first
+	r.resume = r.resumeField          // adds a field to "hello", the first frame that a client sends
 	r.onClose = func(c *subscriber) { // until all clients are connected, redial at once: a busy server may refuse a login
 		r.forget(c)
 		check(r.dial(c.index, r.servers[c.index%len(r.servers)]))
 	}
 	r.connect(ctx)
 	r.onClose = r.retryLater
-	serveOrders(ctx, r.subscribers, r.awaitReturn)
+	serveOrders(ctx, r.subscribers, r.awaitReturn) // calls awaitReturn for each order from standard input
 }
 
 // awaitReturn waits until the clients of the failed server receive messages again.
@@ -116,9 +117,11 @@ func (r *returningClients) forget(c *subscriber) {
 // planRetry schedules a client's next attempt. The delay doubles from 250 ms up to 5 s, and varies randomly by ±50 %.
 func (r *returningClients) planRetry(client int) {
 	session := &r.sessions[client]
-	delay := min(5*time.Second, 250*time.Millisecond<<min(session.attempts, 5))
+	doublings := min(session.attempts, 5) // five already exceed 5 s; many more would overflow
+	delay := min(5*time.Second, 250*time.Millisecond<<doublings)
+	jitter := 0.5 + rand.Float64()
 	session.attempts++
-	r.retries = append(r.retries, retry{client, monotonic() + int64(float64(delay)*(0.5+rand.Float64()))})
+	r.retries = append(r.retries, retry{client, monotonic() + int64(float64(delay)*jitter)})
 }
 
 // retryDue makes the attempts that are due, each with the next server.
@@ -165,24 +168,24 @@ func (r *returningClients) remember(c *subscriber, p []byte, _ int64) bool {
 		}
 		return false
 	}
-	number := field(p, `{"n":`, ',')
-	if number == "" {
+	eventNumber := field(p, `{"n":`, ',')
+	if eventNumber == "" {
 		return false
 	}
-	_, _ = fmt.Sscan(number, &s.lastSeen)
-	n, _, isMessage := parseMarker(p)
+	_, _ = fmt.Sscan(eventNumber, &s.lastSeen)
+	messageNumber, _, isMessage := parseMarker(p)
 	if !isMessage || field(p, `"ch":"`, '"') != r.stream {
 		return true
 	}
 	s.position = field(p, `"ep":`, ',') + "," + field(p, `"seq":`, ',')
 	switch {
 	case s.message == 0: // the first one
-	case n <= s.message:
+	case messageNumber <= s.message:
 		r.report.Repeated++
 	default:
-		r.report.Lost += n - s.message - 1
+		r.report.Lost += messageNumber - s.message - 1
 	}
-	s.message = n
+	s.message = messageNumber
 	if s.attempts > 0 {
 		s.attempts = 0
 		r.away--

@@ -67,8 +67,9 @@ func (c *config) applyDomain() error {
 		return nil
 	}
 	_, port, err := net.SplitHostPort(h.httpsListen)
+	portNumber, portErr := strconv.ParseUint(port, 10, 16)
 	// Port 0 is refused: the system would choose a port only when the server listens, but the URL is needed now.
-	if n, portErr := strconv.ParseUint(port, 10, 16); err != nil || portErr != nil || n == 0 {
+	if err != nil || portErr != nil || portNumber == 0 {
 		return fmt.Errorf("--https-listen %q is not host:port", h.httpsListen)
 	}
 	c.publicURL = "https://" + net.JoinHostPort(name, port)
@@ -228,8 +229,8 @@ func (c *config) applyPublicURL(isSet func(name string) bool) error {
 // originOf returns the origin of a public URL as browsers write it: in lower case, without the default port.
 func originOf(text string) (string, error) {
 	u, err := url.Parse(text)
-	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil ||
-		u.RawQuery != "" || u.Fragment != "" {
+	isWebURL := err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Hostname() != ""
+	if !isWebURL || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
 		return "", fmt.Errorf("--public-url %q must look like https://chat.example.com", text)
 	}
 	if strings.Trim(u.Path, "/") != "" {

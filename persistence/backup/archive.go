@@ -25,7 +25,7 @@ type Archive struct {
 	file     *os.File
 	size     int64
 	progress Progress
-	rows     map[string]*rowSum // checksums of the rows by table, for Verify; nil before a successful Check
+	rows     map[string]*rowSum // the number and checksum of the rows of each table; nil before a successful Check
 }
 
 // Open opens an archive and reads its manifest. Check, Restore and Verify read the rest.
@@ -57,7 +57,7 @@ func (a *Archive) loadManifest() error {
 	if a.Manifest, err = readManifest(a.file); err != nil {
 		return fmt.Errorf("%s is damaged or not an archive of rookery backup: %w", a.file.Name(), err)
 	}
-	return a.checkRelease()
+	return a.checkRelease() // refuses a format or schema that is newer than this release
 }
 
 type entry struct {
@@ -82,7 +82,7 @@ func (a *Archive) read(ctx context.Context, step string, f func(entry) error) er
 	if _, err := a.file.Seek(0, io.SeekStart); err != nil {
 		return err
 	}
-	progress := &counter{ctx: ctx, report: a.progress, step: step, total: a.size}
+	progress := &counter{ctx: ctx, report: a.progress, step: step, total: a.size} // reports how many bytes were read
 	plain, err := decompress(io.TeeReader(a.file, progress))
 	if err != nil {
 		return err
@@ -141,7 +141,7 @@ func (c *checker) readEntry(e entry) error {
 	if strings.HasPrefix(e.name, checksumsFolder) {
 		return c.compareChecksums(e)
 	}
-	if c.pendingSums.Len() > 2*partSize { // a list is overdue: Create writes one about every partSize bytes
+	if c.pendingSums.Len() > 2*partSize { // a list is overdue: Create ends each list when it has grown to partSize bytes
 		return errors.New("there are no checksums")
 	}
 	sum := sha256.New()

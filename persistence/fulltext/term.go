@@ -28,8 +28,9 @@ func Tag(name string) Term {
 	hash := fnv.New64a()
 	_, _ = hash.Write([]byte(name)) // never fails
 	h := hash.Sum64()
-	const noCharacter = 0x1fffff // above Unicode, so no text has it; the other two arguments are 21 bits of the hash each
-	return termOf(rune(h>>43), rune(h>>22&0x1fffff), noCharacter)
+	const noCharacter = 0x1fffff                                 // above Unicode, so no text has it
+	top21Bits, next21Bits := rune(h>>43), rune((h>>22)&0x1fffff) // termOf takes 21 bits per argument
+	return termOf(top21Bits, next21Bits, noCharacter)
 }
 
 // AppendTerms appends the terms of a folded text to list. A term may occur several times.
@@ -95,7 +96,7 @@ func PiecesOf(part string) []int32 {
 	list := []int32{} // nil would be NULL in SQL
 	r := []rune(part)
 	for len(r) == 1 || len(r) == 2 {
-		r = slices.Insert(r, 0, edge) // as AppendPieces does for shorter pieces
+		r = slices.Insert(r, 0, edge) // pads to three characters, as AppendPieces does for shorter pieces
 	}
 	for i := range len(r) - 2 {
 		list = append(list, hashPiece(r[i], r[i+1], r[i+2]))

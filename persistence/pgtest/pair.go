@@ -34,10 +34,10 @@ func NewPair(t testing.TB) *Pair {
 	if err := os.WriteFile(hbaFile, []byte(rules), 0o644); err != nil { //nolint:gosec // Postgres runs as another user
 		t.Fatal(err)
 	}
-	settings := maps.Clone(fastSettings)
+	settings := maps.Clone(fastSettings) // the usual settings for tests, such as fsync=off
 	settings["hba_file"] = hbaFile
 	standbySettings := maps.Clone(settings)
-	// Commits wait for a standby. The primary still starts alone: package embedded creates the database without this setting.
+	// Commits wait for a standby. The start does not wait: package embedded creates the database without this setting.
 	settings["synchronous_standby_names"] = "*"
 
 	p := &Pair{t: t}

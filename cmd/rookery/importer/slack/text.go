@@ -26,7 +26,7 @@ func (s *Source) plainText(text string) string {
 // text that is not code in backticks.
 func (s *Source) convert(text string, convertMarks func(text string) string) []importer.Span {
 	w := &markup.SpanWriter{}
-	text = text[:min(len(text), markup.MaxText)]
+	text = text[:min(len(text), markup.MaxText)] // MaxText is more than a message can have
 	for piece, isCode := range markup.Pieces(text) {
 		if !isCode {
 			piece = convertMarks(piece)
@@ -126,7 +126,7 @@ func doubleMarks(text string) string {
 			case enclosesText && !isSpace(before) && !isWord(after): // a closing mark
 				doubled = append(doubled, opening, i)
 				delete(openedAt, c)
-			case !isWord(before) && !isSpace(after) && after != rune(c): // an opening mark
+			case !isWord(before) && !isSpace(after) && after != rune(c): // an opening mark; in **, only the second * can be one
 				openedAt[c] = i
 			}
 		}
@@ -135,8 +135,9 @@ func doubleMarks(text string) string {
 	var b strings.Builder
 	written := 0
 	for _, at := range doubled {
-		b.WriteString(text[written:at] + text[at:at+1])
-		written = at // so the mark is written a second time, with the text that follows it
+		mark := text[at : at+1]
+		b.WriteString(text[written:at] + mark + mark)
+		written = at + 1
 	}
 	return b.String() + text[written:]
 }
