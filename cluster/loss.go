@@ -26,7 +26,7 @@ const (
 
 // sentMessages counts the messages from this node to the named actors of another one.
 type sentMessages struct {
-	pair      uint64 // hash of the two nodes' current ids, the same on both nodes; sent as Envelope.Tally
+	pair      uint64 // hash of both node ids; sent as Envelope.Tally, so that the receiver finds its counter
 	count     atomic.Int64
 	confirmed atomic.Int64 // the value of count that the other node compared last
 }
@@ -41,7 +41,8 @@ type lossDetector struct {
 }
 
 // ignoreLosses prevents recoveries for lost messages from a former member. Such a node may have been paused and still
-// send messages, because it does not know that others own its actors now.
+// send messages, because it does not know that others own its actors now. Only s.pair is used: it is the same in both
+// directions, so it also selects the counter of received messages.
 func (l *lossDetector) ignoreLosses(s *sentMessages) {
 	const moreThanSent = math.MaxInt64 / 2 // so no message ever seems missing; halved, because later messages add to it
 	l.received.counter(s.pair).Store(moreThanSent)
@@ -104,10 +105,11 @@ func (n *Node) planRecovery() {
 // then, named actors of this node may have missed recent messages.
 func (n *Node) Recovering() bool { return n.lossDetector.openRecoveries.Load() > 0 }
 
-// OnLoss registers f to be called when messages to named actors of this node may have been lost. When this node rejoins
-// under a new ID, because the others had declared it dead, f is called twice: for the messages that were lost before,
-// and for those that were lost during the rejoin. This node has killed its activations by then, but its named actors
-// and client connections continue, so f must resend whatever other nodes have stored under the old ID.
+// OnLoss registers f to be called when messages to named actors of this node may have been lost.
+//
+// A node that was declared dead kills its activations and rejoins under a new ID. It calls f twice: for the messages that
+// were lost before the rejoin, and for those lost during it. Its named actors and client connections continue, so f must
+// resend whatever other nodes have stored under the old ID.
 func (n *Node) OnLoss(f func()) {
 	n.onLossMu.Lock()
 	defer n.onLossMu.Unlock()

@@ -66,8 +66,8 @@ func readLimited(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	if r.ContentLength > maxBody {
 		return nil, protocol.ErrTooLarge
 	}
-	// There is no need to clear this deadline: net/http does so at the end of the body. That matters, because net/http
-	// keeps reading to detect a disconnect, and a timeout there would cancel all requests on the connection.
+	// After the body, net/http keeps reading to detect a disconnect. A timeout in that read would cancel all requests on
+	// the connection. This deadline cannot cause one, because net/http clears it at the end of the body.
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTimeout)) // fails in tests without a connection
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	_, isTooLarge := errors.AsType[*http.MaxBytesError](err)
@@ -91,7 +91,8 @@ const discardedByServer = 256 << 10
 // clients and proxies would then report the reset instead of the response. For example, a client would miss the 401
 // that tells it to refresh its token.
 func discardBody(x *exchange) {
-	if x.r.ContentLength >= 0 && x.r.ContentLength <= discardedByServer {
+	isLengthKnown := x.r.ContentLength >= 0
+	if isLengthKnown && x.r.ContentLength <= discardedByServer {
 		return // net/http does it
 	}
 	rc := http.NewResponseController(x.w)

@@ -13,15 +13,15 @@ import (
 const subscriptionColumns = `s.id, s.user_id, s.endpoint, s.keys ->> 'p256dh', s.keys ->> 'auth', s.user_agent, s.created_at, s.updated_at`
 
 var (
-	// agreeVAPID stores keys for push services if there are none. It also stores the contact $3 if there is none.
+	// agreeVAPID stores a key pair (see VAPID) if there is none. With it, it stores the contact $3 unless one exists.
 	agreeVAPID = query(`
 		UPDATE instance_settings SET vapid_public_key = $1, vapid_private_key = $2, vapid_subject = coalesce(vapid_subject, nullif($3, ''))
 		WHERE vapid_public_key IS NULL OR vapid_private_key IS NULL`)
 	selectVAPID = query(`SELECT vapid_public_key, vapid_private_key, coalesce(vapid_subject, '') FROM instance_settings
 		WHERE vapid_public_key IS NOT NULL AND vapid_private_key IS NOT NULL`)
 
-	// upsertSubscription stores a subscription unless the session $8 has ended. Run lockAccountShared first, in the same
-	// transaction: otherwise the session could end concurrently, and the subscription would outlive it.
+	// upsertSubscription stores a subscription unless the session $8 has ended. First lock the user's row in the same
+	// transaction (lockAccountShared): otherwise the session could end concurrently, and the subscription would outlive it.
 	upsertSubscription = query(`
 		INSERT INTO push_subscription (id, user_id, endpoint, keys, user_agent, created_at, updated_at, session_id)
 		SELECT $1, u.id, $3, jsonb_build_object('p256dh', $4::text, 'auth', $5::text), $6, $7, $7, $8
@@ -36,6 +36,7 @@ var (
 
 	deleteSubscription = query(`DELETE FROM push_subscription WHERE endpoint = $1 AND user_id = $2`)
 
+	// When sessions end, these delete the subscriptions of the sessions $2, or all but those of the session $2.
 	endSubscriptions      = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id = ANY ($2::uuid[])`)
 	endOtherSubscriptions = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id IS DISTINCT FROM $2`)
 
@@ -44,7 +45,7 @@ var (
 
 	selectSubscriptions = query(`SELECT ` + subscriptionColumns + ` FROM push_subscription s WHERE s.user_id = $1 ORDER BY s.created_at, s.id`)
 
-	// selectDelivery returns a Delivery of the notification $1 to the subscription $2.
+	// selectDelivery returns a Delivery of the notification $1 to the subscription $2, if the user may still read it.
 	selectDelivery = query(`
 		WITH readable AS (
 			SELECT n.id AS id, n.user_id AS user_id, n.type, n.channel_id, n.direct_message_group_id, c.community_id, c.name,
@@ -99,7 +100,7 @@ func (db *DB) SubscribeToPushes(ctx context.Context, user protocol.UserID, sessi
 	b := &pgx.Batch{} // Postgres runs a batch as one transaction
 	b.Queue(lockAccountShared, user)
 	b.Queue(upsertSubscription, protocol.NewRandomID[anyRow](), user, s.Endpoint, s.Keys.P256DH, s.Keys.Auth, s.UserAgent, at, session).
-		QueryRow(func(row pgx.Row) error { return row.Scan(nil) }) // ErrNoRows if nothing was stored
+		QueryRow(func(row pgx.Row) error { return row.Scan(nil) }) // ignores the id; ErrNoRows if nothing was stored
 	b.Queue(trimSubscriptions, user, protocol.MaxSubscriptions)
 	err := db.pool.SendBatch(ctx, b).Close()
 	return translateError(ifNoRows(err, protocol.ErrUnauthorized), "store push subscription")

@@ -165,7 +165,7 @@ func readInstanceRights(ctx context.Context, q querier, user protocol.UserID) (r
 		if !r.ID.IsZero() {
 			rights.Roles = append(rights.Roles, r)
 		}
-		r = protocol.Role{} // otherwise the next row would overwrite the actions of this one
+		r = protocol.Role{} // otherwise the next scan could reuse the slice r.Actions, which the appended role shares
 		return nil
 	})
 	return rights, err
@@ -223,7 +223,7 @@ func (db *DB) CreateInstanceRole(ctx context.Context, owner Owner, r protocol.Ro
 
 // UpdateInstanceRole changes a role of the instance. The callback change gets the caller's rights and the stored role. It
 // modifies the role, or returns an error to refuse. UpdateInstanceRole returns the new role and at most limit of its holders,
-// so that their cached rights can be invalidated. If the list is full, there may be more holders.
+// so that their cached rights can be invalidated. If it returns limit holders, there may be more.
 func (db *DB) UpdateInstanceRole(
 	ctx context.Context, owner Owner, caller protocol.Caller, id protocol.RoleID, limit int, change func(InstanceRights, *protocol.Role) error,
 ) (updated protocol.Role, holders []protocol.UserID, err error) {

@@ -133,7 +133,7 @@ type AdvanceReadPosition struct {
 	Message       MessageID `json:"m"` // the last message that the user has read
 	Seq           int64     `json:"s"`
 	SentAt        Instant   `json:"t"`
-	ReadByWriting bool      `json:"k"` // the user sent this or a later message, so others know it was read and get no event
+	ReadByWriting bool      `json:"k"` // the user sent this or a later message; other members then need no read event
 }
 
 // MoveReadPositionBack asks a user actor to count a message and all later ones as unread, after MarkUnread.
@@ -151,7 +151,8 @@ type SendersHaveRead struct {
 	Users []UserID `json:"u"`
 }
 
-// Operations on read receipts.
+// Operations on read receipts. With LocatePlace, a request without channelId goes to the actor of its direct message group.
+// Socket.IO events with the same EventGroup share a rate limit.
 var (
 	ReceiptMark = DefineGranted[MarkRead, ReadGrant, Receipt](Operation{
 		Name: "receipt.mark", Method: "POST", Path: "/api/read-receipts/mark-read", Status: 200, Event: "markAsRead",
@@ -182,7 +183,7 @@ var (
 	})
 )
 
-// Payloads of readReceiptUpdated.
+// Payloads of the event "readReceiptUpdated".
 type (
 	// ReadReceiptUpdated is for the other devices of the user who has read.
 	ReadReceiptUpdated struct {

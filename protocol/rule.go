@@ -2,16 +2,17 @@ package protocol
 
 import "strings"
 
-// The tag rule lists the edge's checks of a request's field, separated by commas, in the order in which clients expect
-// the errors. Most names say what is checked. The others are:
+// The struct tag "rule", such as rule:"optional,uuid", lists the checks that the edge applies to a field of a request. They
+// are in the order in which clients expect the errors. Most names say what is checked. The others are:
 //
 //   - optional skips the checks if the field is missing or null, optionalBlank also if it is an empty text.
-//   - trim, nfc and name clean the text before the checks; see package names. numeric accepts numbers as text.
+//   - "trim", "nfc" and "name" clean the text before the checks; see package names. "numeric" accepts numbers as text.
 //   - pathUUID refuses a malformed id in the path. With pathID it counts as an id that does not exist.
-//   - queryInt=50 reads a number whose default is 50. queryOffset also allows 0. With queryWindow, the default is
-//     also the maximum. queryLimit has no default, so the client must send the number.
+//   - queryInt=50 reads a page size of at least 1, whose default is 50. queryLimit is the same without a default, so the
+//     client must send the number. With queryWindow=50, 50 is both the default and the maximum.
+//   - queryOffset=0 reads a number of at least 0, whose default is 0.
 //   - atMost is like max, but does not report values of a wrong type, because another rule of the field does.
-//   - whole demands an integer. strings demands that the named members of an object are strings.
+//   - "whole" demands an integer. "strings" demands that the named members of an object are strings.
 //   - nonempty accepts false and 0, but refuses a missing value, null and an empty text.
 //   - isoDate accepts ISO 8601, and jsDate the dates that JavaScript parses. endOfDay makes a date without a time mean the
 //     end of that day.

@@ -27,7 +27,7 @@ type memberWindow struct {
 	groups json.RawMessage // headings of a roster
 	online int             // members of the community that are online; -1: not sent yet
 
-	presencePoll // in a quiet community: the state for polling who is online
+	presencePoll // memberIDs and other state for polling who is online; only a quiet community needs it
 }
 
 var errWindow = protocol.BadRequest("A window names a community and up to 100 members")
@@ -86,7 +86,7 @@ func (c *conn) setWindow(r *rookeryws.Request) *request {
 
 // watchCommunities asks the relay to report changes of the communities with a window.
 func (c *conn) watchCommunities() {
-	if c.state != stateLive { // startSession calls it again
+	if c.state != stateLive { // not logged in; startSession calls watchCommunities again
 		return
 	}
 	var topics []protocol.Topic
@@ -136,7 +136,7 @@ func (c *conn) onWindowRead(window *memberWindow, result any, err error) {
 		}
 		return
 	}
-	if !window.isRoster() { // countOnline needs the ids; the rows of a roster already say who is online
+	if !window.isRoster() { // the rows of a list do not say who is online, so countOnline may have to ask for these members
 		window.memberIDs = memberIDsOf(rows)
 	}
 	isFirst := !window.opened
@@ -181,7 +181,7 @@ func (c *conn) sendChangedRows(window *memberWindow, rows []json.RawMessage, gro
 		Count       int                  `json:"count"` // rows in the window now
 		Rows        []changedRow         `json:"rows"`
 		Groups      json.RawMessage      `json:"groups,omitempty"` // only if changed
-	}{window.community, len(rows), []changedRow{}, nil} // [] in JSON, not null
+	}{CommunityID: window.community, Count: len(rows), Rows: []changedRow{} /* [] in JSON, not null */}
 	if !bytes.Equal(groups, window.groups) {
 		event.Groups = groups
 	}

@@ -29,12 +29,12 @@ func New() *turn.Kind[State] {
 		Load:      load,
 		FirstTurn: func(s *State, t turn.Turn) turn.Outcome { return s.conversation.Start(t) },
 		Authorize: (*State).authorize,
-		Redeliver: (*State).redeliver,
+		Redeliver: (*State).redeliver, // repeats a change of members until all nodes have acknowledged it
 		IdleAfter: 10 * time.Minute,
 	}
 	conversationOf := func(s *State) *conversation.State { return s.conversation }
-	conversation.Register(k, conversationOf)
-	conversation.RegisterGroup(k, conversationOf)
+	conversation.Register(k, conversationOf)      // handlers that channels have too
+	conversation.RegisterGroup(k, conversationOf) // handlers that only groups have
 	turn.On(k, protocol.SearchInGroup, func(s *State, _ turn.Turn, _ protocol.SearchGroup) (turn.Outcome, error) {
 		return s.conversation.Search(), nil
 	})
@@ -54,9 +54,9 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.DirectLeave, (*State).leaveGroup, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).joinOpenedGroup, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).removeDeletedAccount, turn.Structural)
-	turn.OnMessage(k, (*State).updateBlock, turn.Structural) // so that its reads of the block cannot finish out of order
+	turn.OnMessage(k, (*State).updateBlock, turn.Structural) // Structural, so that an older query cannot finish after a newer one
 	registerVoice(k)
-	turn.OnMessage(k, (*State).checkClipTarget)
+	turn.OnMessage(k, (*State).checkClipTarget) // a clip is a video that a user has cut from a recording of a call
 	turn.OnMessage(k, (*State).postClip, turn.WritesRows)
 	turn.On(k, protocol.MessagePin, refuse[protocol.PinMessage](errPin))
 	turn.On(k, protocol.MessageUnpin, refuse[protocol.UnpinMessage](errUnpin))
@@ -65,16 +65,16 @@ func New() *turn.Kind[State] {
 }
 
 func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-	id, err := protocol.ParseID[struct{}](t.Self.ID)
+	id, err := protocol.ParseID[struct{}](t.Self.ID) // the actor's id is the group's id
 	if err != nil {
 		return nil, err
 	}
-	g, messages, err := env.DB.GroupLog(ctx, protocol.GroupID(id), conversation.LoadScope(t.Now))
+	g, messages, err := env.DB.GroupLog(ctx, protocol.GroupID(id), conversation.LoadScope(t.Now)) // only the newest messages
 	if err != nil {
 		return nil, err
 	}
 	call := conversation.Call{VoiceRoom: protocol.AnyID(id), HasStarted: g != nil && g.HasCall}
 	s := &State{id: protocol.GroupID(id), db: env.DB, group: g, call: call}
-	s.conversation = conversation.New(env, t, protocol.InGroup(s.id), s, messages)
+	s.conversation = conversation.New(env, t, protocol.InGroup(s.id), s /* as conversation.Rules */, messages)
 	return s, nil
 }

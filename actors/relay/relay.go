@@ -26,7 +26,7 @@ type Config struct {
 	Log         *slog.Logger // default slog.Default()
 
 	// How long an event stays in memory for sessions that may resume. A negative value turns resumption off. The
-	// default, 205 s, is two minutes plus the time until the node notices a dead connection.
+	// default, 205 s, gives a client two minutes to return after the node has noticed that the connection is dead.
 	ResumeWindow time.Duration
 	// Memory limit for the events kept for resumption. Beyond it, the oldest events expire early. Default 64 MiB.
 	MaxHistoryBytes int
@@ -124,8 +124,8 @@ func (r *Relay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte,
 	})
 }
 
-// SetFocus sets the channels and the community that the client shows. If f.Only is set before Open, the session
-// enters focused mode (see focusState). All other sessions receive every event of their rooms, whatever the focus.
+// SetFocus sets the channels and the community that the client shows. A session enters focused mode if SetFocus is
+// called with f.Only before Open. All other sessions receive every event of their rooms, whatever the focus.
 func (r *Relay) SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus) {
 	r.onShard(caller, func(sh *shard) { sh.setFocus(s, &f) })
 }

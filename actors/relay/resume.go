@@ -14,10 +14,10 @@ type resumption struct {
 	missed      []protocol.MissedEvent // sent with the greeting; kept in case the client has to resume again
 	bytes       int                    // size of missed
 	lastNumber  int64                  // number of the last missed event
-	tooLarge    uint64                 // if missed was too large to keep: the shard's last position at that time; otherwise 0
+	tooLarge    uint64                 // the shard's last position when it dropped missed to save memory; otherwise 0
 
 	// What the session had received before. The shard skips these events. All are nil after Config.ResumeWindow.
-	marks map[markKey]uint64          // Serial.N by publishing actor
+	marks map[markKey]uint64          // serial of the last event, by publishing actor and topic
 	seqs  map[string]protocol.SeqMark // by stream
 	revs  map[string]protocol.RevMark // by stream
 
@@ -26,9 +26,9 @@ type resumption struct {
 	newest map[string]protocol.SeqMark
 }
 
-// markKey identifies the events of one actor that have the same first topic. Their serials increase.
+// markKey identifies the events of one actor whose lists of topics begin with the same topic. Their serials increase.
 type markKey struct {
-	from  uint64
+	from  uint64 // identifies the publishing actor
 	topic protocol.Topic
 }
 
@@ -38,7 +38,7 @@ func (r *resumption) received(d *delivery) bool {
 		return false
 	}
 	switch ev := d.frame.Event(); {
-	case d.repairEpoch != 0: // a failover sends a message that clients may lack, or withdraws one that was not stored
+	case d.repairEpoch != 0: // the next owner's epoch: a failover resends a message, or withdraws one that was not stored
 		stream := d.topics[0].String()
 		needsNoRepair := r.seqs[stream].Epoch >= d.repairEpoch // the session got its missed events from the next owner
 		hasMessage := ev.Seq != 0 && ev.Seq <= r.newest[stream].Seq
@@ -74,7 +74,7 @@ func (s *shard) dropMissed(r *resumption) {
 	if n := len(r.missed); n > 0 {
 		r.startOffset, r.missed = r.missed[n-1].Offset, nil
 	}
-	s.greetingBytes -= r.bytes
+	s.greetingBytes -= r.bytes // greetingBytes is the sum of resumption.bytes in this shard
 	r.bytes = 0
 }
 
@@ -124,7 +124,7 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSession) *p
 	var complete bool
 	switch {
 	case request.Native && sub.focus != nil:
-		s.sendDueUnread(sub, socket.Now()) // adds these events to the session
+		s.sendDueUnread(sub, socket.Now()) // sends the pending unread counts, so that they are among the missed events
 		taken.Events, complete = sub.focus.lastSent(sub.lastNumber - request.LastEvent)
 	case request.Native:
 		taken.Events, complete = sub.missedAfterNumber(request.LastEvent)
@@ -177,13 +177,13 @@ func (s *subscriber) missedAfterOffset(offset, node string, now int64) (list []p
 // findOffset works out what a Socket.IO client has missed after the event with an offset. That is ofGreeting, the rest of
 // the events that were sent with the greeting, followed by all events with positions greater than start.
 func (s *subscriber) findOffset(offset, node string) (ofGreeting []protocol.MissedEvent, start uint64, isKnown bool) {
-	position, tag, isValid := protocol.SplitOffset(offset)
-	isAfterSubscribe := isValid && tag == protocol.NodeTag(node) && position > s.startPosition
+	position, nodeTag, isValid := protocol.SplitOffset(offset)
+	isAfterSubscribe := isValid && nodeTag == protocol.NodeTag(node) && position > s.startPosition // newer than this subscriber
 	if r := s.resumption; r != nil {
 		if ofGreeting, found := r.after(offset); found { // checked first, because isAfterSubscribe can be true as well
 			return ofGreeting, s.startPosition, true
 		}
-		mayBeInDroppedGreeting := position <= r.tooLarge // then the client may lack the rest of the greeting
+		mayBeInDroppedGreeting := position <= r.tooLarge // if so, the client may lack events that dropMissed has freed
 		return nil, position, isAfterSubscribe && !mayBeInDroppedGreeting
 	}
 	if isAfterSubscribe {
@@ -240,7 +240,7 @@ func (s *shard) resume(sub *subscriber, taken *protocol.SessionTaken, now int64)
 	}
 	sub.resumption = resumed
 	for _, j := range sub.joined {
-		j.room.learnNewest(taken.Newest)
+		j.room.learnNewest(taken.Newest) // a failover needs to know the newest message that clients have
 	}
 	if sub.focus != nil {
 		sub.focus.restoreUnread(taken.Unshown, now)
@@ -261,7 +261,7 @@ func (s *shard) resume(sub *subscriber, taken *protocol.SessionTaken, now int64)
 		sub.socket.PushAll(frames, sub.lastNumber, now)
 	}
 	s.greetingBytes += resumed.bytes
-	if s.greetingBytes > s.relay.cfg.MaxHistoryBytes/s.relay.cfg.Shards {
+	if s.greetingBytes > s.relay.cfg.MaxHistoryBytes/s.relay.cfg.Shards { // this shard's share of the memory limit
 		s.dropMissed(resumed)
 		resumed.tooLarge = s.rooms.lastPosition
 	}

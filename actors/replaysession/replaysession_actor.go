@@ -14,8 +14,8 @@ import (
 type Recorders interface {
 	// Start makes a node record. Its errors may be *protocol.Error.
 	Start(ctx context.Context, node string, m *protocol.StartRecording) (*protocol.StartedRecording, error)
-	// Stop ends a recording and deletes its segments. If the recorder has already stopped, Stop returns protocol.ErrNoReplay
-	// if m.OnlyIfRunning is set, and otherwise nil. Any node can stop a recording of LiveKit Egress.
+	// Stop ends a recording and deletes its segments. A recorder that has already stopped is no error, unless
+	// m.OnlyIfRunning is set: then Stop returns protocol.ErrNoReplay. Any node can stop a recording of LiveKit Egress.
 	Stop(ctx context.Context, node string, m *protocol.StopRecording) error
 	// RecordingNode returns the node that must record a call whose media server belongs to mediaServerNode.
 	RecordingNode(mediaServerNode string) string
@@ -41,7 +41,7 @@ func New(cfg Config) *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name: protocol.KindReplay,
 		Load: func(_ context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-			id, err := protocol.ParseID[struct{}](t.Self.ID)
+			id, err := protocol.ParseID[struct{}](t.Self.ID) // the actor's id is the user's id
 			return &State{cfg: &cfg, db: env.DB, ask: env.Node.Ask, user: protocol.UserID(id)}, err
 		},
 		IdleAfter:      time.Minute,

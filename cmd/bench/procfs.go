@@ -21,7 +21,9 @@ const clockTicks = 100
 // clock (see clock_getcpuclockid), which is more precise than /proc.
 func cpuOf(pid int) float64 {
 	var ts unix.Timespec
-	clock := int32(^pid<<3 | 2) // the id of that clock, as clock_getcpuclockid calculates it
+	// Linux encodes the id of that clock as the inverted process id, followed by three bits for the kind of clock.
+	const schedulerClock = 2 // CPUCLOCK_SCHED
+	clock := int32((^pid)<<3 | schedulerClock)
 	check(unix.ClockGettime(clock, &ts))
 	return float64(ts.Nano()) / 1e9
 }
@@ -60,14 +62,16 @@ func processes() map[int]procStat {
 // treeCPU returns the processor time of a process and all its descendants in seconds, including those that have ended.
 func treeCPU(root int) float64 {
 	all := processes()
-	children := map[int][]int{}
+	childPIDs := map[int][]int{} // by parent
 	for pid, p := range all {
-		children[p.parent] = append(children[p.parent], pid)
+		childPIDs[p.parent] = append(childPIDs[p.parent], pid)
 	}
 	sum := 0.0
-	for todo := []int{root}; len(todo) > 0; {
-		pid := todo[len(todo)-1]
-		todo = append(todo[:len(todo)-1], children[pid]...)
+	stack := []int{root} // processes that are not counted yet
+	for len(stack) > 0 {
+		pid := stack[len(stack)-1]
+		stack = stack[:len(stack)-1]
+		stack = append(stack, childPIDs[pid]...)
 		sum += all[pid].own + all[pid].children
 	}
 	return sum
@@ -96,7 +100,7 @@ func machineCPU() float64 {
 	line, _, _ := strings.Cut(string(b), "\n")
 	sum := 0.0
 	for i, f := range strings.Fields(line) {
-		switch i { // cpu user nice system idle iowait irq softirq steal guest
+		switch i { // 0 "cpu", 1 user, 2 nice, 3 system, 4 idle, 5 iowait, 6 irq, 7 softirq, 8 steal, 9 guest
 		case 1, 2, 3, 6, 7, 8: // all but idle and iowait; user already includes guest
 			n, _ := strconv.ParseFloat(f, 64)
 			sum += n / clockTicks

@@ -67,7 +67,7 @@ type config struct {
 	mediaTCP           int           // port
 	voiceReconcile     time.Duration // how often the participants of a call are compared with the media server's list
 
-	replayMode             string // modeRecorder or modeEgress
+	replayMode             string // who records: this server (modeRecorder) or LiveKit Egress (modeEgress)
 	replaySegments         string // directory
 	replayOutput           string // the same directory as LiveKit Egress sees it
 	replaySegmentLength    time.Duration
@@ -186,6 +186,7 @@ func withConfig(command cli.Command, run func(ctx context.Context, c *config, co
 		if err := c.settings.Check(); err != nil {
 			return fmt.Errorf("%w, %w", err, errUsage)
 		}
+		// The public URL determines --cors-origin and --secure-cookies, unless the operator has set them.
 		if err := c.applyPublicURL(command.IsSet); err != nil {
 			return err
 		}
@@ -250,7 +251,7 @@ func (c *config) checkAddresses() error {
 	}
 	if c.databaseURL != "" {
 		u, err := url.Parse(c.databaseURL)
-		if err != nil || u.Scheme != "postgres" && u.Scheme != "postgresql" {
+		if err != nil || (u.Scheme != "postgres" && u.Scheme != "postgresql") {
 			return errors.New("--database-url must look like postgres://user:password@host:port/database")
 		}
 	}
@@ -297,7 +298,9 @@ func (c *config) checkCluster() error {
 	if c.join != "" && c.databaseURL == "" {
 		return errors.New("nodes of a cluster share one database: give all of them the same --database-url")
 	}
-	if (c.clusterCert == "") != (c.clusterKey == "") || (c.clusterCert == "") != (c.clusterCA == "") {
+	hasAllTLSFiles := c.clusterCert != "" && c.clusterKey != "" && c.clusterCA != ""
+	hasAnyTLSFile := c.clusterCert != "" || c.clusterKey != "" || c.clusterCA != ""
+	if hasAnyTLSFile && !hasAllTLSFiles {
 		return errors.New("--cluster-cert, --cluster-key and --cluster-ca belong together")
 	}
 	return nil

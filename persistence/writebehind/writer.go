@@ -20,8 +20,8 @@ import (
 type Config struct {
 	// MaxRows limits the rows that are queued or being stored. Default: 100,000.
 	MaxRows int
-	// DiskFull reports whether the database's disk is full. The Writer calls it after a failed attempt, because a Postgres
-	// that cannot write its log stops answering and so cannot report the cause. If nil, only the errors of Postgres count.
+	// DiskFull reports whether the database's disk is full. The Writer calls it after a failed attempt, because Postgres
+	// stops answering when it cannot write its write-ahead log. If nil, only an error from Postgres reveals a full disk.
 	DiskFull func() bool
 	// Log receives outages and refused rows. Nil: nothing is logged.
 	Log *slog.Logger
@@ -49,13 +49,13 @@ type Write struct {
 	Owner persistence.Owner
 	Rows  []persistence.Row
 	// CanUndo says that the owner undoes its change if the rows are refused. When the disk of the database is full, such a
-	// write fails at once, because somebody may wait for its result. Others wait until there is space.
+	// write fails at once, because somebody may wait for its result. Writes without CanUndo wait until there is space.
 	CanUndo bool
 	// Done receives the result, exactly once. It runs on a goroutine of the Writer and must not block. It may be nil.
 	// The result is one of these:
 	//
 	//   - nil: the rows are committed.
-	//   - persistence.ErrFenced: another activation owns the actor now. The rows are usually not stored, but an earlier
+	//   - persistence.ErrFenced: the owner has lost its lease. The rows are usually not stored, but an earlier
 	//     attempt, whose answer was lost, may have stored them.
 	//   - a retryable protocol.Error: the rows are not stored, because the Writer was closed or the disk is full.
 	//   - any other error: the rows are faulty and not stored. Later writes of the owner are not affected.
@@ -104,7 +104,7 @@ func (w *Writer) Enqueue(write Write) error {
 	for _, r := range write.Rows {
 		q.size += persistence.SizeOf(r)
 	}
-	rows, bytes := w.rows.Add(int64(q.countedRows())), w.bytes.Add(int64(q.size))
+	rows, bytes := w.rows.Add(int64(q.countedRows())), w.bytes.Add(int64(q.size)) // release undoes this if q is refused
 	var err error
 	switch {
 	case len(write.Rows) > w.cfg.MaxRows || q.size > w.cfg.MaxBytes:

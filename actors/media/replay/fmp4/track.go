@@ -23,7 +23,7 @@ type track struct {
 
 // box encodes a trak box. dataOffset is where the data of all tracks starts in the file.
 func (t *track) box(dataOffset int64) []byte {
-	handler, mediaHeader, volume := "vide", box(&mp4.Vmhd{FullBox: withFlags(1)}), int16(0) // the standard demands flag 1
+	handler, mediaHeader, volume := "vide", box(&mp4.Vmhd{FullBox: withFlags(1)}), int16(0) // a vmhd box must have flags 1
 	if t.channels > 0 {
 		handler, mediaHeader, volume = "soun", box(&mp4.Smhd{}), 0x100 // full volume
 	}
@@ -42,7 +42,7 @@ func (t *track) box(dataOffset int64) []byte {
 		}),
 		t.editList(),
 		box(&mp4.Mdia{},
-			box(&mp4.Mdhd{Timescale: t.rate, DurationV0: duration, Language: [3]byte{'u', 'n', 'd'}}),
+			box(&mp4.Mdhd{Timescale: t.rate, DurationV0: duration, Language: [3]byte{'u', 'n', 'd'}}), // und: undetermined
 			box(&mp4.Hdlr{HandlerType: [4]byte([]byte(handler))}),
 			box(&mp4.Minf{},
 				mediaHeader,
@@ -82,7 +82,7 @@ func (t *track) sampleDurations() []byte {
 	for i := range t.samples {
 		duration := t.samples[i].duration
 		if n := len(runs); n > 0 && runs[n-1] == duration {
-			runs[n-2]++
+			runs[n-2]++ // one more sample in the last pair
 		} else {
 			runs = append(runs, 1, duration)
 		}
@@ -116,11 +116,11 @@ func (t *track) samplesOfChunks() []byte {
 }
 
 func (t *track) sampleSizes() []byte {
-	list := []uint32{uint32(len(t.samples))}
+	list := []uint32{uint32(len(t.samples))} // in stsz, the count comes second, after a size that all samples have in common
 	for i := range t.samples {
 		list = append(list, uint32(len(t.samples[i].parameterSets))+t.samples[i].size)
 	}
-	return tableBox("stsz", noFlags, 0, list) // stsz has: the size of all samples (0: they differ), the count, the sizes
+	return tableBox("stsz", noFlags, 0 /* no common size */, list)
 }
 
 func (t *track) chunkOffsets(dataOffset int64) []byte {
@@ -148,13 +148,13 @@ func audioDescription(channels int, aac []byte) []byte {
 // elementaryStream encodes an esds box (ISO 14496-1, 7.2.6). The library would write the sizes of
 // descriptors in 4 bytes, which nodes of the previous release can't read.
 func elementaryStream(aac []byte) []byte {
-	// Each descriptor starts with its tag and the size of its content. The sizes below are in bytes.
+	// Each descriptor starts with its tag and the size of its content. Sizes are in bytes.
 	const (
-		aacObject, audioStream = 0x40, 0x15
-		header                 = 2  // tag and size of a descriptor
-		streamFields           = 3  // id and flags
-		decoderFields          = 13 // aacObject, audioStream, buffer size and bit rates
-		slConfigSize           = 1
+		aacObject, audioStream = 0x40, 0x15 // codes for the codec and for the type of stream
+		header                 = 2          // tag and size of a descriptor
+		streamFields           = 3          // id and flags
+		decoderFields          = 13         // aacObject, audioStream, buffer size and bit rates
+		slConfigSize           = 1          // content of the last descriptor, which configures the "sync layer"
 	)
 	aacSize := byte(len(aac))
 	decoderSize := decoderFields + header + aacSize
@@ -163,7 +163,7 @@ func elementaryStream(aac []byte) []byte {
 		[]byte{0, 0, 0, 0}, // version and flags
 		[]byte{mp4.ESDescrTag, streamSize, 0, 0, 0},
 		[]byte{mp4.DecoderConfigDescrTag, decoderSize, aacObject, audioStream},
-		make([]byte, decoderFields-2), // buffer size and bit rates are unknown
+		make([]byte, decoderFields-2), // the remaining decoderFields: buffer size and bit rates, which are unknown
 		[]byte{mp4.DecSpecificInfoTag, aacSize}, aac,
 		[]byte{mp4.SLConfigDescrTag, slConfigSize, 2}, // MP4 files must have the value 2
 	)

@@ -10,8 +10,8 @@ import (
 )
 
 // openFolder lists the files of a folder. It follows symbolic links to files, unless they lead out of the folder.
-func (a *Archive) openFolder(name string) error {
-	root, err := os.OpenRoot(name)
+func (a *Archive) openFolder(folder string) error {
+	root, err := os.OpenRoot(folder)
 	if err != nil {
 		return err
 	}
@@ -28,7 +28,7 @@ func (a *Archive) openFolder(name string) error {
 			return errTooManyFiles
 		}
 		if info, err := root.Stat(name); err == nil && info.Mode().IsRegular() {
-			a.add(File{Name: name, Size: info.Size(), diskName: name})
+			a.add(File{Name: name, Size: info.Size(), diskName: name}) // add normalises Name; diskName stays as it is
 		} else {
 			a.skip(name, NotRegular)
 		}
@@ -65,9 +65,9 @@ func OpenBeside(mainFile string, folders ...string) (*Beside, error) {
 
 // Open opens a file by its path. The error wraps fs.ErrNotExist if there is none.
 func (b *Beside) Open(name string) (io.ReadCloser, error) {
-	clean, reason := cleanName(name)
+	clean, refusal := cleanName(name) // refusal says why the name is not allowed, or is empty
 	folder, inside, _ := strings.Cut(clean, "/")
-	if root := b.folders[folder]; root != nil && reason == "" && inside != "" {
+	if root := b.folders[folder]; root != nil && refusal == "" && inside != "" {
 		return openRegular(root, inside)
 	}
 	return nil, &fs.PathError{Op: "open", Path: shorten(name), Err: fs.ErrNotExist}

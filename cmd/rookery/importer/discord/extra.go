@@ -12,6 +12,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// addFiles adds the attachments in a JSON array to c, which collects what one message shows. eachOf decodes the elements
+// up to a limit. Its third argument reports invalid or surplus elements.
 func (c *content) addFiles(list json.RawMessage) {
 	eachOf(list, maxAttachments, c.reader.invalidElementReporter(c.id, "an attachment"), func(a attachment) {
 		if a.URL != "" || a.FileName != "" {
@@ -26,6 +28,7 @@ func (c *content) addEmbeds(list json.RawMessage, text string) {
 		if exported.URL != "" && strings.Contains(text, exported.URL) {
 			return
 		}
+		// c.plain converts Markdown to plain text.
 		converted := protocol.Embed{
 			Author: exported.Author.Name, AuthorURL: exported.Author.URL, Title: c.plain(exported.Title), URL: exported.URL,
 			Description: c.plain(exported.Description), Color: markup.Color(exported.Color),
@@ -48,11 +51,12 @@ func (c *content) embedPicture(of importer.PictureOf, p *embedPicture) *protocol
 	if p == nil {
 		return nil
 	}
-	c.addPicture(of, len(c.extra.Embeds), "picture", p.URL)
+	embedIndex := len(c.extra.Embeds)
+	c.addPicture(of, embedIndex, "picture" /* file name */, p.URL)
 	return &protocol.EmbedPicture{URL: cmp.Or(p.CanonicalURL, p.URL)}
 }
 
-// instantOf returns nil for an unknown or impossible time.
+// instantOf returns nil for an unknown time, and for a time before 1980, which the core treats as impossible.
 func instantOf(t time.Time) *protocol.Instant {
 	if t.Year() < 1980 { // an unknown time has the year 1
 		return nil
@@ -60,7 +64,8 @@ func instantOf(t time.Time) *protocol.Instant {
 	return protocol.InstantOf(t).Ptr()
 }
 
-// addStickers adds stickers with their pictures, except animations in the format Lottie, which no client can show.
+// addStickers adds stickers with their pictures. A sticker in the animation format Lottie gets only its name, because no
+// client can show that format.
 func (c *content) addStickers(list json.RawMessage) {
 	eachOf(list, protocol.MaxStickers, c.reader.invalidElementReporter(c.id, "a sticker"), func(s sticker) {
 		if s.Format != "Lottie" {
@@ -90,8 +95,9 @@ func (c *content) addForwarded(f *forwarded, from *reference) string {
 func (c *content) describeExtra() string {
 	var described strings.Builder
 	if trimmed := rules.FitExtra(c.extra); trimmed != nil { // FitExtra applies the size limits; nil: the extra is empty
-		for _, s := range rules.AddFallback(protocol.MessageID{}, nil /* no other spans */, trimmed) {
-			described.WriteString(*s.Text)
+		// AddFallback appends the description to the spans (pieces of text) of a message. Here the message is empty.
+		for _, span := range rules.AddFallback(protocol.MessageID{}, nil /* no spans */, trimmed) {
+			described.WriteString(*span.Text)
 		}
 	}
 	return described.String()

@@ -22,10 +22,11 @@ func Pieces(text string) iter.Seq2[string, bool] {
 			}
 			at += next
 			length := countBackticks(text[at:])
-			end := -1
+			end := -1 // index after the closing backticks; -1: there are none
 			if !neverClosed[length] {
 				end = findCodeEnd(text, at+length, length)
-				neverClosed[length] = end < 0 && length > 2 // for one or two backticks, only this line was searched
+				searchedAllLines := length > 2
+				neverClosed[length] = end < 0 && searchedAllLines
 			}
 			if end < 0 {
 				at += length
@@ -54,8 +55,8 @@ func countBackticks(text string) int { return len(text) - len(strings.TrimLeft(t
 func findCodeEnd(text string, codeStart, backticks int) int {
 	limit := len(text)
 	if backticks <= 2 { // code within a line
-		if line := strings.IndexByte(text[codeStart:], '\n'); line >= 0 {
-			limit = codeStart + line
+		if restOfLine := strings.IndexByte(text[codeStart:], '\n'); restOfLine >= 0 {
+			limit = codeStart + restOfLine
 		}
 	}
 	for at := codeStart; at < limit; {

@@ -80,7 +80,7 @@ func (s *Source) openFiles() error {
 	if err != nil {
 		return err
 	}
-	for f := range a.WithPrefix("") {
+	for f := range a.WithPrefix("") { // all files
 		// Take the least deeply nested JSONL file, because deeper ones may be attachments.
 		isNearerToRoot := s.jsonlPath == "" || strings.Count(f.Name, "/") < strings.Count(s.jsonlPath, "/")
 		if isNearerToRoot && strings.EqualFold(path.Ext(f.Name), extension) {
@@ -106,7 +106,7 @@ func (s *Source) Close() error { return s.files.Close() }
 // Origin implements importer.Source. It identifies the server from which the export comes.
 func (s *Source) Origin() string {
 	server := cmp.Or(s.cfg.Server, "server")
-	server = server[:min(len(server), 100)]                // an origin has at most 200 bytes
+	server = server[:min(len(server), 100)]                // keeps the origin well below its limit of 200 bytes
 	return "mattermost/" + strings.ToValidUTF8(server, "") // the cut may have split a character
 }
 
@@ -147,7 +147,7 @@ func (s *Source) read(ctx context.Context, out importer.Output) error {
 		case l.DirectChannel != nil:
 			err = out.Add(location, conversation(l.DirectChannel.members()))
 		case l.DirectPost != nil:
-			// Some exports have no direct_channel for the conversation.
+			// Pass on the direct conversation first, because some exports have no DirectChannel line for it.
 			if err = out.Add(location, conversation(l.DirectPost.Members)); err == nil {
 				err = s.addThread(location, lineNumber, l.DirectPost, out)
 			}
