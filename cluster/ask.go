@@ -103,7 +103,7 @@ func (n *Node) askUntilAnswered(ctx context.Context, try func(context.Context) a
 				return n.decodeReply(result.encodedReply)
 			}
 			return result.reply, result.err
-		case statusFull: // too many asks wait for the actor, and another try would add one
+		case statusFull: // the actor or its node is overloaded, and retries would make that worse
 			return nil, failure
 		case statusUnknownKind:
 			return nil, protocol.ErrInternal
@@ -142,7 +142,7 @@ func (n *Node) askMember(ctx context.Context, m *Member, key actorKey, outgoing 
 	if m.isSelf {
 		pending := newPendingAsk()
 		if result := n.deliver(key, &receivedAsk{message: outgoing.value, localAsker: pending}); result != statusDone {
-			return askResult{status: result}
+			return askResult{status: result} // not delivered
 		}
 		return n.awaitAnswer(ctx, pending, nil) // no resend: this package answers even if the actor stops
 	}
@@ -168,7 +168,7 @@ func (n *Node) awaitAnswer(ctx context.Context, pending *pendingAsk, resend func
 		delivered()
 	}
 	delay := n.resendDelay
-	var resendDue <-chan time.Time
+	var resendDue <-chan time.Time // stays nil without resend, so select never chooses it
 	for {
 		if resend != nil {
 			resendDue = time.After(delay)
@@ -211,7 +211,7 @@ type pendingAsk struct {
 	result chan askResult // capacity 1
 
 	// Only if another node must answer:
-	request uint32
+	request uint32 // id that the answer refers to
 	address string // of the other node
 }
 

@@ -35,10 +35,12 @@ func cleanFilename(name string) string {
 		return name
 	}
 	stem, extension := name, ""
-	if dot := strings.LastIndexByte(name, '.'); dot > 0 && utf8.RuneCountInString(name[dot:]) <= maxExtension {
+	dot := strings.LastIndexByte(name, '.')
+	hasExtension := dot > 0 // a leading dot, as in ".profile", does not begin an extension
+	if hasExtension && utf8.RuneCountInString(name[dot:]) <= maxExtension {
 		stem, extension = name[:dot], name[dot:]
 	}
-	runes := []rune(stem)
+	runes := []rune(stem) // longer than excess, because the extension is shorter than MaxFilename
 	return string(runes[:len(runes)-excess]) + extension
 }
 

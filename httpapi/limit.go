@@ -19,8 +19,9 @@ type Limit struct {
 	Per  time.Duration
 }
 
-// limitsOf has the limits of each rate class; RateExempt has none. Existing clients rely on them. A hit is counted
-// against the limits of its class one after the other, until one refuses it.
+// limitsOf has the limits of each rate class. Every operation belongs to one class; the class RateExempt has no limits.
+// A hit is counted against the limits of its class one after the other, until one refuses it. Existing clients rely on
+// these numbers.
 var limitsOf = map[protocol.RateClass][]Limit{
 	protocol.RateDefault:  perSecondAndMinute(20, 500),
 	protocol.RateLogin:    perSecondAndMinute(4, 10),
@@ -51,12 +52,12 @@ func appliesOnlyToREST(class protocol.RateClass) bool {
 // browser tab refreshes its token, and a client that is refused must log in again.
 var refreshLimits = perSecondAndMinute(20, 60)
 
-// perSecondAndMinute returns limits for a second and a minute. The limit for 10 seconds is the same for all classes.
+// perSecondAndMinute returns three limits: the two given ones, and between them a fixed one of 100 hits in 10 seconds.
 func perSecondAndMinute(perSecond, perMinute int) []Limit {
 	return []Limit{{"short", perSecond, time.Second}, {"medium", 100, 10 * time.Second}, {"long", perMinute, time.Minute}}
 }
 
-// maxLimits is the greatest number of limits that one key has.
+// maxLimits is the greatest number of limits that one key has. A key names the hits that are counted together.
 const maxLimits = 3
 
 // bucket counts the hits of one key against one limit. Times are Unix milliseconds.
@@ -160,20 +161,20 @@ func (m *memoryLimiter) clear(_ context.Context, key string) {
 
 // evict removes one of evictSample random keys: the one whose windows and blocks end first.
 func (m *memoryLimiter) evict() {
-	firstKey, firstEnd, compared := "", int64(math.MaxInt64), 0
+	earliestKey, earliestEnd, compared := "", int64(math.MaxInt64), 0
 	for key, buckets := range m.keys { // in random order
 		end := int64(0) // of the last window or block of this key
 		for _, b := range buckets {
 			end = max(end, b.windowEnd, b.blockedUntil)
 		}
-		if end < firstEnd {
-			firstKey, firstEnd = key, end
+		if end < earliestEnd {
+			earliestKey, earliestEnd = key, end
 		}
 		if compared++; compared == evictSample {
 			break
 		}
 	}
-	delete(m.keys, firstKey)
+	delete(m.keys, earliestKey)
 }
 
 // limitHeaders are the header names of one limit in canonical form.

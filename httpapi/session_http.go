@@ -19,7 +19,8 @@ func (s *Server) loginHandler(op *protocol.Operation, run loginOperation) handle
 		if err != nil {
 			return err
 		}
-		if reply.ended != nil {
+		if reply.ended != nil { // the operation has ended sessions
+			// Close their sockets only after the response, because the client may need new tokens from it to reconnect.
 			defer s.publishSessionEnd(x.r.Context(), &x.operationCall, x.caller.UserID, *reply.ended)
 		}
 		s.setTokenCookies(x.w.Header(), reply)
@@ -62,8 +63,8 @@ func (s *Server) authenticateLogout(x *exchange) error {
 	return err
 }
 
-// callerOfExpiredToken returns the caller of the first access token with a valid signature, even if the token has
-// expired.
+// callerOfExpiredToken returns the caller that the request's access token names, even if the token has expired. The
+// cookies may hold several tokens. The first one with a valid signature counts.
 func (s *Server) callerOfExpiredToken(r *http.Request) (protocol.Caller, error) {
 	for _, token := range s.accessTokens(r) {
 		if caller, _, err := s.cfg.Auth.ReadAccess(token); err == nil {

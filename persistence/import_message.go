@@ -29,8 +29,8 @@ var (
 		return query(`SELECT seq, sent_at FROM message WHERE ` + column + ` = $1 ORDER BY seq DESC LIMIT 1`)
 	})
 
-	// selectImportState returns the ImportOutcome of each message of $2: ImportCounted (2) if the run $1 has stored it,
-	// ImportKnown (3) if it exists for another reason or was imported earlier, and ImportPending (0) if it is new.
+	// selectImportState returns an ImportOutcome for each message ID in $2: 2 (ImportCounted) if the run $1 has stored it,
+	// otherwise 3 (ImportKnown) if the message exists or another run has stored it, otherwise 0 (ImportPending).
 	selectImportState = query(`
 		SELECT CASE WHEN r.run_id = $1 THEN 2 WHEN r.run_id IS NOT NULL OR EXISTS (SELECT FROM message m WHERE m.id = u.id) THEN 3 ELSE 0 END
 		FROM unnest($2::uuid[]) WITH ORDINALITY AS u (id, n) LEFT JOIN import_row r ON r.kind = 'message' AND r.id = u.id ORDER BY u.n`)
@@ -43,6 +43,7 @@ var (
 		FROM message m LEFT JOIN app_user u ON u.id = m.author_id
 		WHERE m.id = $1 AND coalesce(m.channel_id, m.direct_message_group_id) = $2 AND m.deleted_at IS NULL`)
 
+	// insertImportedMentions stores the mentions ($2 to $5, from mentionArgs) of the messages whose IDs are in $1.
 	insertImportedMentions = query(`
 	WITH stored AS (SELECT unnest($1::uuid[]) AS id)` + insertMentions(`$2::uuid[], $3::uuid[], $4::uuid[], $5::text[]`, `stored`))
 
@@ -61,16 +62,17 @@ func (i *Import) TextToQuote(ctx context.Context, message protocol.MessageID, pl
 	return author, text, translateError(ifNoRows(err, nil), "read an answered message")
 }
 
-// InsertMessages stores messages, which must come in the order of their times within each place. If an earlier import
-// has stored a message, it only replaces the text, and only if the message was edited on the other server and not here.
-// It clears references to users and groups that do not exist. A reply to a message that does not exist in the same
-// place becomes an ordinary message. Call it only once in a transaction: a second call would take the leases again
-// outside of tx, and wait for tx, which has locked them. If it returns ErrFenced, call it again in a new transaction.
+// InsertMessages stores messages, which must come in the order of their times within each place. A message from an earlier
+// import only gets a new text, and only if it was edited on the other server and not here. References to users and groups
+// that do not exist are cleared. A reply to a message that does not exist in the same place becomes an ordinary message.
+// Call InsertMessages only once in a transaction. A second call would take the leases again outside of tx, and wait for
+// tx, which has locked them. ErrFenced means that an actor has taken a lease back: try again in a new transaction.
 func (i *Import) InsertMessages(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) error {
 	for _, m := range messages {
 		m.Outcome, m.Reason = ImportPending, "" // an earlier call may have set them
 	}
 	leases := map[protocol.Place]Owner{} // the leases taken so far
+	// If Postgres refuses a value, storeOrRefuse splits the list into parts, to leave out only the bad message.
 	return storeOrRefuse(ctx, tx, messages, func(ctx context.Context, tx pgx.Tx, part []*ImportMessage) error {
 		return i.insertMessages(ctx, tx, part, leases)
 	})
@@ -182,10 +184,9 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Import
 	for n, m := range messages {
 		rows[n] = &MessageRow{Message: &m.Message}
 	}
-	editedInRun := slices.DeleteFunc(slices.Clone(messages), func(m *ImportMessage) bool {
-		return m.EditedAt == nil || *m.EditedAt <= i.Started
-	})
-	for _, c := range []struct {
+	notEditedInRun := func(m *ImportMessage) bool { return m.EditedAt == nil || *m.EditedAt <= i.Started }
+	editedInRun := slices.DeleteFunc(slices.Clone(messages), notEditedInRun)
+	for _, c := range []struct { // one COPY for each entry
 		table   string
 		columns []string
 		rows    pgx.CopyFromSource
@@ -201,11 +202,11 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Import
 				rows[n].(*MessageRow).extra(),
 			}, nil
 		})},
-		// foreign_id stays empty: for Mattermost it would contain usernames, which must not outlive a deleted account.
+		// No foreign_id (the ID at the origin): those of Mattermost contain usernames, which must not outlive an account.
 		{"import_row", []string{"kind", "id", "run_id"}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
 			return []any{"message", messages[n].ID, i.run}, nil
 		})},
-		// Record edits made on the other server since this run began, so that a later import does not take them for edits here.
+		// Save the times of edits at the origin since this run began. A later import would mistake them for edits made here.
 		{"import_row", []string{"kind", "id", "run_id", "foreign_id"}, pgx.CopyFromSlice(len(editedInRun), func(n int) ([]any, error) {
 			return []any{importedText, editedInRun[n].ID, i.run, editedInRun[n].EditedAt.String()}, nil
 		})},

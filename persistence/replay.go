@@ -8,8 +8,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A replay is the recording of a user's screen share, from which the user can cut clips. Its table egress_session is
-// named after LiveKit Egress, a program that can make the recordings.
+// A replay is the recording of a user's screen share, from which the user can cut clips. Replays are in the table
+// egress_session, named after LiveKit Egress, a program that can record them. replayColumns lists the columns of a Replay.
 const replayColumns = `id, egress_id, user_id, channel_id, node, started_at`
 
 var (
@@ -35,7 +35,7 @@ var (
 	moveReplay           = query(`UPDATE egress_session SET node = $3 WHERE id = $1 AND node = $2 AND status = 'active'`)
 	selectNodesOfReplays = query(`SELECT id, node FROM egress_session WHERE id = ANY ($1) AND status = 'active'`)
 
-	// claimReplays sets the node, because the rows have its old name if it was renamed after the recordings began.
+	// claimReplays stores the node's name again, because the node may have been renamed since the recordings began.
 	claimReplays = query(`UPDATE egress_session SET node = $1 WHERE id = ANY ($2) AND status = 'active' RETURNING id`)
 )
 

@@ -8,6 +8,9 @@ const (
 
 // CreateDirect creates a direct message group with other users. If UserIDs names one other user and IsGroup is not true,
 // it returns the existing conversation of the two users, if they have one.
+//
+// The rule "name" cleans a name that other users will see. The rule "atMost" is like "max", but leaves it to another
+// rule, here "string", to report a value of the wrong type.
 type CreateDirect struct {
 	UserIDs []UserID `json:"userIds" rule:"arrayMax=50,eachUUID,array"`
 	Name    *string  `json:"name" rule:"optional,name,atMost=100,string"`
@@ -59,7 +62,7 @@ type DirectGroup struct {
 	ID          GroupID            `json:"id"`
 	Name        *string            `json:"name"`
 	Avatar      *FileID            `json:"avatar"`
-	IsGroup     bool               `json:"isGroup"`
+	IsGroup     bool               `json:"isGroup"` // false for a one-to-one conversation
 	CreatedAt   Instant            `json:"createdAt"`
 	Members     []DirectMember     `json:"members"`
 	LastMessage *LastDirectMessage `json:"lastMessage"`
@@ -91,7 +94,8 @@ type LastDirectMessage struct {
 	DirectMessageGroupID *GroupID  `json:"directMessageGroupId,omitempty"` // only in lists of groups
 }
 
-// GroupMembers is the payload of dmGroupUpdated: a group was opened, or its members, name or picture have changed.
+// GroupMembers is the payload of the event dmGroupUpdated: a user has created or reopened a group with CreateDirect, or
+// its members, name or picture have changed.
 type GroupMembers struct {
 	DirectMessageGroupID GroupID  `json:"directMessageGroupId"`
 	UserIDs              []UserID `json:"userIds"` // all members; a receiver who is not among them has left
@@ -104,8 +108,10 @@ type DirectGrant struct {
 	ID GroupID `json:"i"`
 }
 
-// Operations on direct messages. Members of a group have every permission there, and others have none.
+// Operations on direct messages. Members of a group have every permission there, and others have none. So any
+// Permission below, such as ActionDeleteMessage for leaving, only requires that the caller is a member.
 var (
+	// EventGroup is unrelated to direct message groups. It names the Socket.IO events that share a rate limit.
 	DirectSend = Define[SendMessage, Message](Operation{
 		Name: "dm.send", Event: "sendDirectMessage", EventGroup: MessageEvents, AckHasReply: true,
 		Home: KindDM, Key: "directMessageGroupId", Permission: ActionCreateMessage,

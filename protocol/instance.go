@@ -8,7 +8,7 @@ type InstanceSettings struct {
 	RegistrationMode         string  `json:"registrationMode" enum:"OPEN,INVITE_ONLY,CLOSED"`
 	CreatedAt                Instant `json:"createdAt"`
 	UpdatedAt                Instant `json:"updatedAt"`
-	DefaultStorageQuotaBytes int64   `json:"defaultStorageQuotaBytes"`
+	DefaultStorageQuotaBytes int64   `json:"defaultStorageQuotaBytes"` // the storage quota that each new user gets
 	MaxFileSizeBytes         int64   `json:"maxFileSizeBytes"`
 	VapidPublicKey           *string `json:"vapidPublicKey"` // for web push (RFC 8292); null: push is off
 	VapidSubject             *string `json:"vapidSubject"`   // URL or mail address of the operator

@@ -64,7 +64,7 @@ func (s *State) getChannelRoles(t turn.Turn, req protocol.GetChannelRoles) (turn
 	return s.replyRoles(req.UserID, protocol.RolesOfChannel, protocol.AnyID(req.ChannelID)), nil
 }
 
-// replyRoles replies with a member's roles, oldest first. The reply echoes the community or channel of the request.
+// replyRoles replies with a member's roles, oldest first. resourceType and resource are only copied into the reply.
 func (s *State) replyRoles(user protocol.UserID, resourceType string, resource protocol.AnyID) turn.Outcome {
 	reply := &protocol.UserRoles{UserID: user, ResourceID: &resource, ResourceType: resourceType, Roles: []protocol.Role{}}
 	for _, r := range s.roles {
@@ -124,7 +124,7 @@ func (s *State) checkCallerHasActions(t turn.Turn, actions []string) error {
 	return rules.CheckGrant(t.Caller.Owner, s.roster.actions(t.Caller.UserID), actions)
 }
 
-// refuseUnknownRole refuses a request about an unknown role. The error says whether the role exists elsewhere.
+// refuseUnknownRole refuses a request about an unknown role. If it exists elsewhere, the error adds "in this community".
 func (s *State) refuseUnknownRole(id protocol.RoleID) (turn.Outcome, error) {
 	exists := func(ctx context.Context) (bool, error) { return s.db.RoleExists(ctx, id) }
 	text := "Role with ID " + id.String() + " not found"
@@ -189,11 +189,12 @@ func (s *State) rolesChanged(
 	return out, err
 }
 
-// publishAndInvalidate publishes the events, and invalidates the users' cached rights unless changed is empty.
+// publishAndInvalidate publishes the events and replies with success. If the users have gained or lost any actions, the
+// reply waits until the channels have acknowledged that they dropped the users' cached rights.
 func (s *State) publishAndInvalidate(
-	t turn.Turn, users []protocol.UserID, changed protocol.ActionSet, success turn.Outcome, events ...protocol.Event,
+	t turn.Turn, users []protocol.UserID, gainedOrLost protocol.ActionSet, success turn.Outcome, events ...protocol.Event,
 ) (turn.Outcome, error) {
-	if changed == 0 {
+	if gainedOrLost == 0 {
 		success.Events = events
 		return success, nil
 	}
@@ -266,7 +267,7 @@ func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, 
 	roles := s.roster.rolesOf(req.UserID)
 	switch {
 	case !s.roster.has(req.UserID):
-		return s.refuseNonMember(req.UserID, errNotInCommunity)
+		return s.refuseNonMember(req.UserID, errNotInCommunity) // uses another error if the user does not exist at all
 	case slices.Contains(roles, role.ID):
 		return turn.Outcome{}, errRoleAssigned
 	case len(roles) >= maxRolesOfMember:

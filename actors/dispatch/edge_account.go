@@ -24,7 +24,7 @@ func (d *Dispatcher) createResetLink(c command[protocol.MakeResetLink]) (link pr
 	switch {
 	case err != nil:
 		return link, err
-	case user == c.Caller.UserID && !c.Caller.Operator: // Operator: the request comes from the server's command line
+	case user == c.Caller.UserID && !c.Caller.Operator: // on the server's command line, owners may reset their own
 		return link, protocol.Forbidden("Change your own password with the current one")
 	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || accountHasMorePermissions):
 		return link, protocol.ErrForbidden
@@ -40,7 +40,7 @@ func (d *Dispatcher) createResetLink(c command[protocol.MakeResetLink]) (link pr
 // newLinkToken returns a text with 256 random bits.
 func newLinkToken() string { return rand.Text() + rand.Text() }
 
-// createClaimLink creates a link with which a person can claim a placeholder. It does not check the permission:
+// createClaimLink creates a link with which a person can claim a placeholder. Check the permission before calling it:
 // requester must be an administrator of the community, or of the instance if community is zero.
 func (d *Dispatcher) createClaimLink(ctx context.Context, requester, placeholder protocol.UserID, community protocol.CommunityID) (protocol.ClaimLink, error) {
 	link := protocol.ClaimLink{Token: newLinkToken(), ExpiresAt: now() + protocol.Instant(claimLinkLifetime.Milliseconds())}
@@ -55,7 +55,7 @@ func (d *Dispatcher) createClaimLink(ctx context.Context, requester, placeholder
 func (d *Dispatcher) describeClaim(c command[protocol.GetClaim]) (protocol.Claim, error) {
 	claim, err := d.cfg.DB.Claim(c, c.Req.Token, now())
 	if claim.Avatar != nil {
-		claim.AvatarLink = &d.cfg.Files.Link(*claim.Avatar, claim.ID, time.Now()).URL
+		claim.AvatarLink = &d.cfg.Files.Link(*claim.Avatar, claim.ID /* the placeholder */, time.Now()).URL
 	}
 	return claim, err
 }

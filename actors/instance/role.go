@@ -9,7 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// If more than maxInvalidatedAccounts users have a changed role, the auth caches drop all accounts instead of only theirs.
+// When a role changes, the auth caches drop the accounts that have it. Above this number, they drop all accounts instead.
 const maxInvalidatedAccounts = 100
 
 var (
@@ -44,7 +44,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 		if req.Actions == nil {
 			return nil
 		}
-		if err := rules.CheckInstanceActions(*req.Actions, r.Actions); err != nil { // accepts the actions that r has already
+		if err := rules.CheckInstanceActions(*req.Actions, r.Actions); err != nil { // are the new ones valid for an instance role?
 			return err
 		}
 		before := r.Actions
@@ -57,7 +57,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 		r, holders, err = s.db.UpdateInstanceRole(ctx, t.Owner, t.Caller, req.RoleID, maxInvalidatedAccounts+1, change)
 		return holders, err
 	}, func(_ turn.Turn, holders []protocol.UserID) (turn.Outcome, error) {
-		if len(holders) > maxInvalidatedAccounts { // there may be more than the query has returned
+		if len(holders) > maxInvalidatedAccounts { // the query stops at one above the maximum, so there may be even more
 			holders = []protocol.UserID{protocol.Everybody}
 		}
 		return turn.Outcome{Reply: &r, InvalidateAccounts: holders}, nil
@@ -81,8 +81,8 @@ func checkRoleAssignment(callerRights persistence.InstanceRights, r protocol.Rol
 	return rules.CheckRoleAssignment(callerRights.IsOwner, callerRights.Roles, r)
 }
 
-// checkAccountChange returns an error unless the caller would be allowed to remove all rights of another user's
-// account. It returns errOwner if the account is an instance owner and the caller is not.
+// checkAccountChange returns an error unless the caller is allowed to remove every role that another user's
+// account has. It returns errOwner if the account is an instance owner and the caller is not.
 func checkAccountChange(callerRights, accountRights persistence.InstanceRights, errOwner error) error {
 	if accountRights.IsOwner && !callerRights.IsOwner {
 		return errOwner

@@ -20,6 +20,7 @@ type watched struct {
 	due        bool  // a notification is postponed until the shard's timer calls sendUpdates
 }
 
+// changesMemberList has the names of the events after which a member list may look different.
 var changesMemberList = map[string]bool{
 	"userOnline": true, "userOffline": true, "userProfileUpdated": true, "memberAddedToCommunity": true,
 	"userBanned": true, "userKicked": true, "userTimedOut": true, "timeoutRemoved": true,
@@ -48,8 +49,8 @@ func (s *shard) notifyWatcher(sub *subscriber, changed []protocol.Topic, now int
 	for i := range sub.watch {
 		w := &sub.watch[i]
 		switch {
-		case !slices.Contains(changed, w.topic):
-		case now-w.notifiedAt >= updateInterval:
+		case !slices.Contains(changed, w.topic): // this community has not changed
+		case now-w.notifiedAt >= updateInterval: // at least a second since the last notification
 			s.notify(sub, w, now)
 		default:
 			w.due = true
@@ -72,7 +73,7 @@ func (s *shard) notify(sub *subscriber, w *watched, now int64) {
 	s.root.Send(sub.conn, &protocol.MemberListChanged{Topic: w.topic})
 }
 
-// notifyOfLeaving notifies the watchers of each community that users leave in m. Leaving by choice publishes no event.
+// notifyOfLeaving notifies the watchers of each community that sockets leave, as no event reports a voluntary leave.
 func (f *front) notifyOfLeaving(m *protocol.MoveSockets) {
 	for _, t := range m.Leave {
 		if t.Kind != protocol.TopicKindCommunity {

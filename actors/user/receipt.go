@@ -18,9 +18,9 @@ const maxPositions = 64 // in State.unstoredPositions
 func (s *State) addPosition(place protocol.Place, read protocol.ReadPosition) {
 	i := slices.IndexFunc(s.unstoredPositions, func(p persistence.UnstoredReceipt) bool { return p.In == place })
 	switch {
-	case i >= 0 && s.unstoredPositions[i].Seq >= read.Seq:
+	case i >= 0 && s.unstoredPositions[i].Seq >= read.Seq: // the recorded position is at least as far
 		return
-	case i >= 0:
+	case i >= 0: // the new position replaces the recorded one
 		s.unstoredPositions = slices.Delete(s.unstoredPositions, i, i+1)
 	case len(s.unstoredPositions) >= maxPositions:
 		s.unstoredPositions = slices.Delete(s.unstoredPositions, 0, 1)
@@ -66,8 +66,8 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 	})
 }
 
-// markUnread marks a message and all later ones as unread, and notifies the user's devices. It uses m.UnstoredPosition
-// instead of s.unstoredPositions, because only the actor of the place knows exactly what Postgres does not have yet.
+// markUnread marks a message and all later ones as unread, and notifies the user's devices. It first stores the read position
+// that Postgres may lack. It takes that from m, not from s.unstoredPositions: only the actor of the place knows it exactly.
 func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -83,13 +83,13 @@ func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.
 // the event for the user's devices.
 func (s *State) publishRead(request *protocol.AdvanceReadPosition, stored persistence.AdvanceResult, event protocol.ReadReceiptUpdated) turn.Outcome {
 	out := turn.Outcome{Reply: &stored.Receipt}
-	// If notifications were marked as read, package notice publishes this event instead, after its events about them.
-	// The order matters: clients decrement a counter for each notification, and set it to 0 on this event.
+	// If notifications were marked as read, package notice publishes an event for each of them, and only then this event.
+	// The order matters: clients decrement a counter on each of those events, and set that counter to 0 on this one.
 	if stored.MarkedNotifications == 0 {
 		out.Events = append(out.Events, s.event("readReceiptUpdated", event))
 	}
-	// ReadByWriting means that the user sent this or a later message, so the other members know that it was read. They
-	// get no event then, because existing clients clear their own unread counters when they receive one.
+	// If the user sent this or a later message (ReadByWriting), the other members already know that it was read. The event
+	// would only do harm then: existing clients clear their own unread counters when they receive it.
 	isGroup := !request.In.Group.IsZero()
 	if isGroup && stored.Moved && !request.ReadByWriting {
 		reader := s.user
@@ -117,10 +117,10 @@ func (s *State) getFirstScreen(t turn.Turn, req protocol.GetStart) (turn.Outcome
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
-	var first protocol.CommunityID
-	_ = first.UnmarshalText([]byte(req.CommunityID)) // for an invalid id it stays zero: no community comes first
+	var shown protocol.CommunityID                   // the community that the client shows
+	_ = shown.UnmarshalText([]byte(req.CommunityID)) // an invalid id leaves it zero, which means none
 	positions := slices.Clone(s.unstoredPositions)   // they may be newer than the ones in Postgres
 	return turn.QueryThen(func(ctx context.Context) (*protocol.Start, error) {
-		return s.db.FirstScreen(ctx, s.id, t.Caller.Owner, first, positions, t.Now)
+		return s.db.FirstScreen(ctx, s.id, t.Caller.Owner, shown, positions, t.Now)
 	}, func(_ turn.Turn, start *protocol.Start) (turn.Outcome, error) { return turn.Outcome{Reply: start}, nil })
 }

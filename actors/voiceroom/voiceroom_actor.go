@@ -18,8 +18,8 @@ type Media interface {
 	Configured() bool
 	// IsUsable reports whether a node is in the cluster and its media server can be used.
 	IsUsable(node string) bool
-	// Participants lists the participants of a room, without recorders. The list is empty if the room does
-	// not exist. If the node is not usable (see IsUsable), it returns ErrNodeLost, unwrapped.
+	// Participants lists the participants of a room, without programs that record it. The list is empty if the room does
+	// not exist. If the node is not usable (see IsUsable), the error is ErrNodeLost itself: the actor compares it with ==.
 	Participants(ctx context.Context, node, room string) ([]protocol.VoiceParticipant, error)
 	// Remove disconnects a participant.
 	Remove(ctx context.Context, node, room, identity string) error
@@ -92,11 +92,11 @@ func New(cfg Config) *turn.Kind[State] {
 		Name: protocol.KindVoiceRoom,
 		Load: func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) { return load(ctx, &cfg, env, t) },
 		FirstTurn: func(s *State, t turn.Turn) turn.Outcome {
-			s.cfg.Calls.countChange(0 /* before */, len(s.users))
+			s.cfg.Calls.countChange(0 /* users before */, len(s.users)) // adds the call and its users to the node's counts
 			return s.reconcile(t)
 		},
 		LastTurn: func(s *State, _ turn.Turn) turn.Outcome {
-			s.cfg.Calls.countChange(len(s.users), 0 /* after */)
+			s.cfg.Calls.countChange(len(s.users), 0 /* users after */)
 			return turn.Outcome{}
 		},
 		MustStayInMemory: func(s *State) bool { return len(s.users) > 0 || s.reconciling },
@@ -137,7 +137,7 @@ func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State,
 	for i := range s.users {
 		u := &s.users[i]
 		u.IsServerMuted = s.muted[u.ID]
-		s.connections[u.ID] = u.ID.String() // until the media server lists the connection
+		s.connections[u.ID] = u.ID.String() // stands in for the SID until the media server lists the connection
 	}
 	return s, nil
 }

@@ -109,7 +109,8 @@ func Dial(ctx context.Context, addr string, options Options) (*Socket, error) {
 	return s, nil
 }
 
-// handshake connects to the main namespace of Socket.IO, and resumes a session if that is still valid.
+// handshake waits for the server's open packet, sends the token, and waits until the server accepts or refuses it. If
+// resume has a PID, it also asks the server to continue that session. The server may start a new one instead.
 func (s *Socket) handshake(token string, resume Session) error {
 	if err := s.conn.SetDeadline(time.Now().Add(30 * time.Second)); err != nil {
 		return err
@@ -135,7 +136,7 @@ func (s *Socket) handshake(token string, resume Session) error {
 		case err != nil:
 			return err
 		case bytes.HasPrefix(frame, []byte(packetConnect)):
-			if err := json.Unmarshal(frame[len(packetConnect):], &s.session); err != nil {
+			if err := json.Unmarshal(frame[len(packetConnect):], &s.session); err != nil { // sets PID
 				return fmt.Errorf("decode %q: %w", frame, err)
 			}
 			s.resumed = resume.PID != "" && s.session.PID == resume.PID
@@ -161,10 +162,11 @@ func (s *Socket) send(b []byte) error {
 
 // receive reads the next text frame. It also answers control frames of the websocket protocol.
 func (s *Socket) receive() ([]byte, error) {
-	b, _, err := wsutil.ReadServerData(struct {
+	bufferedConn := struct {
 		io.Reader
-		io.Writer
-	}{s.in, s.conn})
+		io.Writer // for the answers to control frames
+	}{s.in, s.conn}
+	b, _, err := wsutil.ReadServerData(bufferedConn)
 	return b, err
 }
 
@@ -207,7 +209,7 @@ func (s *Socket) handle(frame []byte) error {
 }
 
 // handleEvent decodes an event of the form ["name",payload,"offset"], calls onEvent, and remembers the offset for
-// Session. The payload and the offset are optional.
+// Session. An event may end after the name or after the payload. In a longer event, the last element is the offset.
 func (s *Socket) handleEvent(b []byte) error {
 	var event []json.RawMessage
 	var name string

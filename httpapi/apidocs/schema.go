@@ -37,9 +37,10 @@ func (s *schemas) of(t reflect.Type, isRequest bool) object {
 		return s.toMap(*special)
 	}
 	schema, err := s.reflector.Reflect(reflect.New(t).Elem().Interface(),
-		jsonschema.DefinitionsPrefix(componentPrefix), jsonschema.RootRef,
+		jsonschema.DefinitionsPrefix(componentPrefix),
+		jsonschema.RootRef, // if t is a named struct, the result is only a reference to its component
 		jsonschema.InterceptDefName(func(t reflect.Type, _ string) string { return componentName(t) }),
-		jsonschema.CollectDefinitions(s.collect),
+		jsonschema.CollectDefinitions(s.collect), // called with the schema of each named type
 		jsonschema.InterceptProp(func(p jsonschema.InterceptPropParams) error { return completeProperty(p, isRequest) }),
 	)
 	if err != nil && s.err == nil {
@@ -72,7 +73,7 @@ func (s *schemas) toMap(schema jsonschema.Schema) object {
 	return m
 }
 
-// componentName returns the name of a type's schema in the components.
+// componentName returns the name of a type's schema in the components. Usually that is the Go name followed by "Dto".
 func componentName(t reflect.Type) string {
 	return schemaName(invalidInNames.ReplaceAllString(dereference(t).Name(), "_"))
 }
@@ -152,7 +153,7 @@ func completeProperty(p jsonschema.InterceptPropParams, isRequest bool) error {
 	switch special := specialSchema(t); {
 	case t == rawJSON && p.Name == "spans":
 		*p.PropertySchema = spansSchema()
-	case t == rawJSON:
+	case t == rawJSON: // an object or null; special is the schema of an object
 		*p.PropertySchema, isNullable = *special, true
 	case p.Name == "actions": // a list of permissions, even where the Go type is []string
 		*p.PropertySchema = *specialSchema(reflect.TypeFor[protocol.ActionSet]())
@@ -229,7 +230,7 @@ func allowNull(s *jsonschema.Schema) {
 		null.WithType(jsonschema.Null.Type())
 		ref.Ref, s.Ref = s.Ref, nil
 		s.AnyOf = []jsonschema.SchemaOrBool{ref.ToSchemaOrBool(), null.ToSchemaOrBool()}
-	case s.Type != nil && s.Type.SimpleTypes != nil:
+	case s.Type != nil && s.Type.SimpleTypes != nil: // a single type: "string" becomes ["string", "null"]
 		s.Type = (&jsonschema.Type{}).WithSliceOfSimpleTypeValues(*s.Type.SimpleTypes, jsonschema.Null)
 		if s.Enum != nil {
 			s.Enum = append(slices.Clone(s.Enum), nil)
@@ -270,7 +271,7 @@ func applyRule(s *jsonschema.Schema, name, argument string) {
 		}
 	case "uuid", "pathUUID":
 		s.WithFormat("uuid")
-	case "eachUUID":
+	case "eachUUID": // sets the format in the schema of the array's elements, if there is such a schema
 		if s.Items != nil && s.Items.SchemaOrBool != nil && s.Items.SchemaOrBool.TypeObject != nil {
 			s.Items.SchemaOrBool.TypeObject.WithFormat("uuid")
 		}

@@ -83,7 +83,7 @@ func readManifest(archive io.Reader) (m Manifest, err error) {
 var omittedTables = []string{
 	"schema_migration",                                             // the migrations write it
 	"voice_room", "voice_member", "voice_ticket", "egress_session", // calls and recordings end with their server
-	"import_task", // archives do not have the uploaded exports, which owners can upload again
+	"import_task", // imports of uploaded files: archives lack these files, and owners can upload them again
 }
 
 // selectTables returns the tables of this database and their columns, without generated columns and without tables that

@@ -12,7 +12,7 @@ import (
 
 const (
 	firstPort = 22_000 // the embedded Postgres uses lower ones
-	lastPort  = 32_000 // Linux assigns ports from 32768 on, macOS from 49152 on
+	lastPort  = 32_000 // exclusive; Linux assigns ports from 32768 on, macOS from 49152 on
 
 	// portsPerCall is how many consecutive ports the caller of Addr may use. A node of a cluster needs two.
 	portsPerCall = 2
@@ -20,7 +20,7 @@ const (
 
 var (
 	mu sync.Mutex
-	// next is the port that Addr tries next. It begins at a random one, because other processes may call Addr, too.
+	// next is the port that Addr tries next. It begins at a random even port, because other processes may call Addr, too.
 	next = firstPort + portsPerCall*rand.IntN((lastPort-firstPort)/portsPerCall)
 )
 

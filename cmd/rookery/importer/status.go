@@ -15,8 +15,8 @@ type status struct {
 	onProgress func(share float64, remaining time.Duration) // Options.OnProgress; callers set either it or out
 	started    time.Time
 	updated    time.Time // the last time when progress was shown
-	total      int64     // sum of Step.Size of the steps that this process has to run
-	done       int64     // sum of Step.Size of the steps that this process has completed
+	total      int64     // work that this process has to do: the sum of Step.Size, which is roughly a number of rows
+	done       int64     // the part of total that belongs to completed steps
 }
 
 // Time between two updates. If the output is not a terminal, each update adds a line to a log, so updates are rarer.
@@ -44,7 +44,8 @@ func newStatus(options Options, steps []Step, earlier map[string]persistence.Imp
 	return s
 }
 
-// show shows how much of a step is done, unless the last update was a moment ago. It is cheap to call often.
+// show shows the progress of the whole import. stepDone is how much of step.Size the current step has done. show does
+// nothing if the last update was a moment ago, so it is cheap to call often.
 func (s *status) show(step Step, stepDone int64) {
 	interval := logInterval
 	if s.isTerminal || s.onProgress != nil {
@@ -55,7 +56,7 @@ func (s *status) show(step Step, stepDone int64) {
 	}
 	s.updated = time.Now()
 	done := s.done + min(stepDone, step.Size)
-	var remaining time.Duration
+	var remaining time.Duration // 0: too early for an estimate
 	if elapsed := time.Since(s.started); done > 0 && elapsed > time.Second {
 		remaining = time.Duration(float64(elapsed) * float64(s.total-done) / float64(done))
 	}

@@ -38,7 +38,7 @@ func (a *Archive) rescue(file *os.File, size int64) error {
 	for at := int64(0); at < size && len(contents) < maxFiles; {
 		name, content, flags, err := readLocalHeader(file, at)
 		if err != nil {
-			break // the list begins, or the file ends
+			break // no usable header follows, for example because the zip file ends here
 		}
 		sizeFollows := flags&hasDescriptor != 0
 		if remaining := size - content.at; sizeFollows || content.size > remaining {
@@ -69,7 +69,7 @@ func (a *Archive) rescue(file *os.File, size int64) error {
 		return errNotZip
 	}
 	a.Incomplete = true
-	a.skip(filepath.Base(file.Name()),
+	a.skip(filepath.Base(file.Name()), // reports the missing part under the name of the zip file itself
 		"the end of the zip file is missing: import the complete file later, which adds the rest")
 	a.close = file.Close
 	a.open = func(f File) (io.ReadCloser, error) {
@@ -95,14 +95,15 @@ func readLocalHeader(file io.ReaderAt, at int64) (name string, content packedFil
 	if string(header[:4]) != localHeader {
 		return "", content, 0, errNoHeader
 	}
+	const flagsAt, methodAt, packedSizeAt, nameSizeAt, extraSizeAt = 6, 8, 18, 26, 28 // offsets in the header
 	littleEndian := binary.LittleEndian
-	flags, content.method = littleEndian.Uint16(header[6:]), littleEndian.Uint16(header[8:])
-	nameSize, extraSize := int64(littleEndian.Uint16(header[26:])), int64(littleEndian.Uint16(header[28:]))
+	flags, content.method = littleEndian.Uint16(header[flagsAt:]), littleEndian.Uint16(header[methodAt:])
+	nameSize, extraSize := int64(littleEndian.Uint16(header[nameSizeAt:])), int64(littleEndian.Uint16(header[extraSizeAt:]))
 	rest := make([]byte, nameSize+extraSize)
 	if _, err := file.ReadAt(rest, at+localHeaderSize); err != nil {
 		return "", content, 0, err
 	}
-	content.at, content.size = at+localHeaderSize+nameSize+extraSize, int64(littleEndian.Uint32(header[18:]))
+	content.at, content.size = at+localHeaderSize+nameSize+extraSize, int64(littleEndian.Uint32(header[packedSizeAt:]))
 	// A file of more than 4 GB has its sizes in the Zip64 extra field. Its layout is: the tag 1 (2 bytes), the length of
 	// the field (2 bytes), the unpacked size (8 bytes), the packed size (8 bytes).
 	if extra := rest[nameSize:]; content.size == unknownSize && len(extra) >= 20 && littleEndian.Uint16(extra) == 1 {
@@ -120,7 +121,8 @@ func measure(file io.ReaderAt, content packedFile) (packed, unpacked int64, isBo
 	from := &countingReader{r: bufio.NewReaderSize(io.NewSectionReader(file, content.at, content.size), 1<<16)}
 	unpack := flate.NewReader(from)
 	for {
-		n, err := io.CopyN(io.Discard, unpack, minBomb+1) // +1, so that the first round can already detect a bomb
+		// Only files of more than minBomb bytes count as bombs. With +1, the first round can already detect one.
+		n, err := io.CopyN(io.Discard, unpack, minBomb+1)
 		unpacked += n
 		switch {
 		case unpacked > minBomb && unpacked/maxRatio > from.count: // large, and over maxRatio times its packed size
@@ -158,12 +160,13 @@ func (c *countingReader) ReadByte() (byte, error) {
 // sizes, and 4 more if it begins with the optional signature. descriptorSize picks the length after which the next
 // header begins.
 func descriptorSize(file io.ReaderAt, at int64) int64 {
-	var data [28]byte
+	const signatureSize = 4
+	var data [24 + signatureSize]byte // the longest descriptor, and the signature of the next header
 	n, _ := file.ReadAt(data[:], at)
-	hasSignature := string(data[:4]) == descriptor
+	hasSignature := string(data[:signatureSize]) == descriptor
 	for _, size := range []int{16, 24, 12, 20} {
 		includesSignature := size == 16 || size == 24
-		headerFollows := n >= size+4 && string(data[size:size+2]) == localHeader[:2] // every zip header begins with "PK"
+		headerFollows := n >= size+signatureSize && string(data[size:size+2]) == "PK" // all signatures begin with "PK"
 		if includesSignature == hasSignature && headerFollows {
 			return int64(size)
 		}
