@@ -30,13 +30,13 @@ const (
 	signalError    = "!error"    // the body is a protocol.Error
 )
 
-// statusSignals has, indexed by status, the signal that answers a failed ask. The entry of statusDone (0) is empty.
+// statusSignals maps the status of a failed ask, which says why it failed, to the signal that answers it. statusDone has none.
 var statusSignals = []string{
 	statusNotHere: "!moved", statusLost: "!lost", statusFull: "!full", statusUnknownKind: "!unknown",
 }
 
-// enqueue passes an envelope to remoting, which writes it to another node. It fails if the envelope is too large or the
-// peerQueue is full. The answer goes to replyTo, which is nil if none is expected. Answers and signals are urgent.
+// enqueue passes an envelope to remoting, which writes it to another node. It fails if the envelope is too large or too
+// many wait. Answers and signals are urgent, so more of them may wait. replyTo gets the answer; it is nil if none is expected.
 func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, replyTo *actor.PID, urgent bool) error {
 	const overhead = 64 // estimated bytes of the envelope's other fields
 	size := int64(len(env.Body) + len(env.Type) + len(env.Kind) + len(env.Id) + overhead)
@@ -94,7 +94,7 @@ func encodeError(err error) *wirepb.Envelope {
 
 type queuedEnvelope struct {
 	envelope *wirepb.Envelope
-	queue    *peerQueue
+	queue    *peerQueue // counts the envelope while it waits in remoting's queue
 	size     int64
 }
 

@@ -29,8 +29,8 @@ func isMember(userID string) string {
 	return `EXISTS (SELECT FROM membership m WHERE m.user_id = ` + userID + ` AND m.community_id = c.id)`
 }
 
-// mayInviteInto is an SQL condition: the user u may invite others into the community c. Instance owners always may, and
-// members if a role of the community or of the instance allows it.
+// mayInviteInto is an SQL condition: the user u may invite others into the community c. Instance owners always may.
+// A member may if one of their roles, in the community or in the instance, allows it.
 var mayInviteInto = `(u.role = 'OWNER' OR ` + isMember("u.id") + ` AND EXISTS (
 		SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id WHERE a.user_id = u.id
 			AND (a.community_id = c.id AND 'CREATE_INVITE' = ANY (r.actions)
@@ -167,7 +167,7 @@ func scanInvitedTo(row pgx.CollectableRow) (protocol.InviteCommunity, error) {
 // with the same ID returns the invite that the first one has stored.
 func (db *DB) CreateInvite(ctx context.Context, owner Owner, i protocol.Invite,
 	byInstanceOwner bool) (protocol.Invite, error) {
-	existingCode := ""
+	existingCode := "" // stays empty unless an earlier call has stored the invite
 	err := db.fencedTx(ctx, owner, "create invite", func(tx pgx.Tx) error {
 		if err := tx.QueryRow(ctx, selectInviteCode, i.ID).Scan(&existingCode); !errors.Is(err, pgx.ErrNoRows) {
 			return err // nil if the invite exists
@@ -195,7 +195,7 @@ func checkInvitedCommunities(ctx context.Context, tx pgx.Tx, i protocol.Invite, 
 	for n, c := range i.DefaultCommunities {
 		ids[n] = c.CommunityID
 	}
-	var found, memberOf int
+	var found, memberOf int // how many of the communities exist, and in how many the creator is a member
 	if err := tx.QueryRow(ctx, countInvitedCommunities, ids, i.CreatedByID).Scan(&found, &memberOf); err != nil {
 		return err
 	}
@@ -318,9 +318,9 @@ func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserI
 		communities = slices.DeleteFunc(all, func(c InvitedCommunity) bool { return c.Banned && !c.IsMember })
 		canJoin := slices.ContainsFunc(communities, func(c InvitedCommunity) bool { return !c.IsMember })
 		switch {
-		case len(communities) == 0 && len(all) > 0:
+		case len(communities) == 0 && len(all) > 0: // bans exclude all communities
 			return protocol.Forbidden("You are banned from this community")
-		case !canJoin || used:
+		case !canJoin || used: // success, but it does not count as a use
 			return nil
 		}
 		b := &pgx.Batch{}

@@ -30,9 +30,9 @@ var (
 	// lockForLogin locks the row of a user whose password was checked against the hash $2. It finds nothing if the user
 	// was banned or got a new password after the check.
 	//
-	// Transactions that add something to a session (a refresh token, a ticket for a call, a push subscription) lock the
-	// row with lockForLogin or the weaker lockAccountShared. Transactions that end sessions lock it with lockAccount,
-	// which excludes both. So nothing is added to a session while it ends.
+	// Transactions that add something to a session (a refresh token, a ticket to join a call, a push subscription) lock
+	// the row with lockForLogin, lockIfNotBanned or the weaker lockAccountShared. Transactions that end sessions lock it with
+	// lockAccount, which excludes all three. So nothing is added to a session while it ends.
 	lockForLogin = query(`
 		SELECT id FROM app_user WHERE id = $1 AND password_hash = $2 AND NOT banned FOR NO KEY UPDATE`)
 
@@ -70,7 +70,7 @@ var (
 			SELECT session_id FROM replaced_session WHERE user_id = $1 ORDER BY replaced_at DESC, session_id OFFSET $2)`)
 
 	// takeReplaced deletes and returns the replaced sessions whose successor is the session $2, except those in the list $3.
-	// It also takes those whose successor has ended: no entry in the user's list of sessions leads to them any more.
+	// It also takes those whose successor has ended, because the user can no longer end them by choosing that successor.
 	takeReplaced = query(`
 		DELETE FROM replaced_session r WHERE r.user_id = $1 AND r.session_id <> ALL ($3::uuid[]) AND (r.successor_id = $2
 			OR NOT EXISTS (SELECT FROM refresh_token t WHERE t.user_id = $1 AND t.family_id = r.successor_id))
@@ -133,6 +133,7 @@ var (
 	selectSessionByToken = query(`SELECT family_id FROM refresh_token WHERE id = $1 AND user_id = $2 AND token_hash = ANY ($3::bytea[])`)
 
 	// Consumed refresh tokens are kept to recognise theft, and replaced sessions because they may have open sockets.
+	// ipCutoff is the time $1 minus the interval, or minus the instance's retention period for logs if that is shorter.
 	sweepRefreshTokens = query(`DELETE FROM refresh_token WHERE expires_at < $1 OR consumed_at < ` + ipCutoff(`7 days`))
 	sweepReplaced      = query(`DELETE FROM replaced_session WHERE replaced_at < $1::timestamptz - interval '30 days'`)
 	sweepRevoked       = query(`DELETE FROM revoked_token WHERE expires_at < $1`)
@@ -153,7 +154,7 @@ type RefreshToken struct {
 	// Only for OpenSession:
 	Session         protocol.SessionID // the new session
 	ReplacedSession protocol.SessionID // the session that the browser had before; zero: none
-	Network         string             // from which the user logs in; becomes a known network (known_network.go)
+	Network         string             // the client's IPv4 address or IPv6 prefix, to remember it (known_network.go)
 }
 
 // OpenSession stores a new session after a login whose password was checked against hash. The session t.ReplacedSession
@@ -254,7 +255,7 @@ func (db *DB) SessionByToken(ctx context.Context, user protocol.UserID, token pr
 }
 
 // SweepSessions deletes expired refresh tokens, revocations, replaced sessions, reset links, known networks and tickets for
-// calls. Consumed refresh tokens and known networks have IP addresses, so the retention period for logs limits them too.
+// calls. Consumed refresh tokens and known networks have IP addresses, so they are kept at most as long as logs.
 func (db *DB) SweepSessions(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	for _, sweep := range []string{sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks} {
@@ -272,7 +273,7 @@ func nullIfEmpty(s string) *string {
 
 // selectEndedSessions returns users whose sessions were ended after $1, most recent first, each with a list of these
 // sessions. The lists can also contain IDs of single access tokens. A banned user also has a row with an empty list, which
-// means all sessions. That row comes first, so that clients get the error for a ban.
+// means all sessions. For equal times that row comes first, so that the user's sockets are closed with the error for a ban.
 var selectEndedSessions = query(`
 	SELECT user_id, sessions FROM (
 		SELECT id AS user_id, '{}'::uuid[] AS sessions, banned_at AS at FROM app_user WHERE banned AND banned_at > $1

@@ -38,7 +38,7 @@ type ListMembers struct {
 	// After is "<joinedAt>,<id>" of the last membership on the previous page, which is what the pattern checks. It is
 	// empty for the first page.
 	After string `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"`
-	Limit int    `query:"limit" json:"limit" rule:"queryWindow=1000"`
+	Limit int    `query:"limit" json:"limit" rule:"queryWindow=1000"` // 1000 is both the default and the maximum
 }
 
 // MaxMembers is the largest page of ListMembers.
@@ -128,13 +128,13 @@ var (
 	})
 )
 
-// MemberAdded is the payload of memberAddedToCommunity.
+// MemberAdded is the payload of the event memberAddedToCommunity.
 type MemberAdded struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
 }
 
-// RoleAssigned is the payload of roleAssigned.
+// RoleAssigned is the payload of the event roleAssigned.
 type RoleAssigned struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
@@ -142,7 +142,7 @@ type RoleAssigned struct {
 	RoleName    string      `json:"roleName"`
 }
 
-// UserKicked is the payload of userKicked.
+// UserKicked is the payload of the event userKicked.
 type UserKicked struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
@@ -178,7 +178,7 @@ func (m *MemberLeft) Topics() []Topic {
 	return topics
 }
 
-// ChannelOpened notifies a user actor that the user has gained access to a channel.
+// ChannelOpened notifies a user actor that the user has gained access to a channel. The user's sockets join its topic.
 type ChannelOpened struct {
 	Community CommunityID `json:"c"`
 	Channel   Channel     `json:"ch"`
@@ -199,9 +199,9 @@ type OwnerChanged struct {
 	Owner bool   `json:"o"` // whether the user is an instance owner now
 }
 
-// NotMember notifies a user actor that a community does not know the user as a member, although the actor has reported
-// the user as online there (MemberPresence). One of the two actors is out of date, so the user actor reads the
-// memberships from Postgres. If the user is a member after all, it sends ReloadMember to the community.
+// NotMember notifies a user actor that a community does not know the user as a member, although the user actor has
+// reported the user as online there (MemberPresence). One of the two actors is out of date, so the user actor reads the
+// memberships from Postgres. If the user is a member after all, the user actor sends ReloadMember to the community.
 type NotMember struct {
 	Community CommunityID `json:"c"`
 }

@@ -28,7 +28,7 @@ type readyEvent struct {
 
 type readyLimits struct {
 	FrameBytes    int   `json:"frameBytes"`
-	Frames        int   `json:"frames"` // in FrameWindowMs
+	Frames        int   `json:"frames"` // how many frames the client may send within FrameWindowMs
 	FrameWindowMs int64 `json:"frameWindowMs"`
 }
 
@@ -54,15 +54,16 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if l.toResume != nil {
-		reasons := map[protocol.SessionFate]rookeryws.ResetReason{
+	if resumeFailed := l.toResume != nil; resumeFailed {
+		knownReason := map[protocol.SessionFate]rookeryws.ResetReason{
 			protocol.SessionOverflow: rookeryws.ResetOverflow, protocol.SessionExpired: rookeryws.ResetExpired,
-		}
-		l.socket.Send(rookeryws.AppendReset(nil, cmp.Or(reasons[l.toResume.resetReason], rookeryws.ResetUnknown)))
+		}[l.toResume.resetReason]
+		l.socket.Send(rookeryws.AppendReset(nil, cmp.Or(knownReason, rookeryws.ResetUnknown)))
 	}
 	return rookeryws.AppendUnnumbered(nil, "ready", payload), nil
 }
 
+// overview asks the user actor for the user's communities and, unless the client has opted out, for unread counts.
 func (l *loginAttempt) overview(ctx context.Context) (*protocol.Overview, error) {
 	m := &protocol.AskOverview{Owner: l.caller.Owner, Unread: !l.withoutUnread} // Owner: the user owns the instance
 	id := l.caller.UserID.String()

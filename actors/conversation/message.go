@@ -35,10 +35,9 @@ func (s *State) messageGrant(id protocol.MessageID) turn.Outcome {
 
 // editMessage changes the text or the attachments of the caller's own message.
 func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome, error) {
-	wanted := valueOrZero(req.Attachments)
-	return s.withMessageAndFiles(t, req.ID, wanted, protocol.MessageEdit.Permission, func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) {
-		return s.edit(t, e, req, files)
-	})
+	fileIDs := valueOrZero(req.Attachments)
+	return s.withMessageAndFiles(t, req.ID, fileIDs, protocol.MessageEdit.Permission,
+		func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) { return s.edit(t, e, req, files) })
 }
 
 // edit does the work of editMessage after the message and any new attachments are loaded.
@@ -53,7 +52,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 		if err != nil {
 			return turn.Outcome{}, err
 		}
-		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // older clients show this text instead of embeds
+		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // keeps the spans that describe embeds to older clients
 		edited.Spans, edited.SearchText, edited.EditedAt = spans, rules.SearchText(spans), t.Now.Ptr()
 		rows = append(rows, &persistence.EditRow{ID: edited.ID, EditedAt: *edited.EditedAt, SearchText: edited.SearchText, Spans: edited.Spans})
 	}
@@ -64,7 +63,8 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 		}
 		rows = append(rows, attachmentRows...)
 	}
-	if err := rules.CheckNotEmpty(edited.Spans, len(edited.Attachments)+valueOrZero(edited.PendingAttachments)); err != nil {
+	filesToUpload := valueOrZero(edited.PendingAttachments)
+	if err := rules.CheckNotEmpty(edited.Spans, len(edited.Attachments)+filesToUpload); err != nil {
 		return turn.Outcome{}, err
 	}
 	if len(rows) > 0 {
@@ -72,7 +72,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 	}
 	return turn.Outcome{
 		Reply: e.msg, Rows: rows, ReplyWhenStored: true,
-		OnStored:  s.storage.wakeNotice, // users who are no longer mentioned lose their notification
+		OnStored:  s.storage.wakeNotice, // package notice withdraws notifications for removed mentions
 		Events:    s.updateEvents(t, e), // even if the request changes nothing
 		OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(edited.ID) },
 	}, nil
@@ -98,7 +98,7 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 	return s.withMessageAndParent(t, req.ID, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		switch {
 		case e == nil && s.rules.CheckStillAllowed(t.Caller, protocol.MessageDelete.Permission) != nil:
-			return turn.Outcome{}, protocol.ErrForbidden // non-members must not learn which messages exist
+			return turn.Outcome{}, protocol.ErrForbidden // even in a group, non-members must not learn which messages exist
 		case e == nil:
 			return turn.Outcome{}, errNoMessage
 		case !rules.CanDelete(t.Caller.UserID, e.msg.AuthorID, s.rules.ActionsOf(t.Caller)):
@@ -110,7 +110,7 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 			Rows: []persistence.Row{
 				&persistence.DeleteNoticesRow{Message: req.ID}, &persistence.DeleteMessageRow{ID: req.ID, At: t.Now}, s.keepSeqRow(t),
 			},
-			OnStored:  s.storage.wakeNotice, // notifications about the message are withdrawn
+			OnStored:  s.storage.wakeNotice, // package notice withdraws the notifications about the message
 			Events:    s.deletionEvents(t, e.msg),
 			OnRefused: stopActivation,
 		}, nil
@@ -130,10 +130,10 @@ func (s *State) keepSeqRow(t turn.Turn) persistence.Row {
 func (s *State) removeWithReplies(e *entry) {
 	id := e.msg.ID
 	s.removeEntry(id)
-	if isLoading := len(s.queues) > 0; isLoading {
+	if requestsWaitForPostgres := len(s.queues) > 0; requestsWaitForPostgres {
 		s.deletedDuringLoad[id] = struct{}{} // so that a running load from Postgres does not bring the message back
 	}
-	for _, other := range slices.Clone(s.notRecent) {
+	for _, other := range slices.Clone(s.notRecent) { // notRecent includes all thread replies that are in memory
 		if parent := other.msg.ParentMessageID; parent != nil && *parent == id {
 			s.removeEntry(other.msg.ID)
 		}

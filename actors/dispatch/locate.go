@@ -20,15 +20,15 @@ import (
 //	channel.list {"communityId": ...}    LocateDirect: the actor with this id
 //
 // For an unknown id there is no actor to check the caller's permission. So the caller gets ErrForbidden, which hides
-// whether the id exists, unless permitted can tell without an actor that they may use the operation.
+// whether the id exists. Exceptions are callers who need no such check (func permitted), and revealsUnknownIDs.
 func (d *Dispatcher) locate(ctx context.Context, p *plan, caller protocol.Caller, req decoded) (kind protocol.Kind, actor string, err error) {
 	kind = p.op.Home
-	switch p.op.Key {
-	case protocol.KeySingleton:
+	switch p.op.Key { // three special keys name no request field
+	case protocol.KeySingleton: // the only actor of its kind
 		return kind, protocol.InstanceKey, nil
 	case protocol.KeyCaller:
 		return kind, caller.UserID.String(), nil
-	case protocol.KeyNew:
+	case protocol.KeyNew: // the actor of the thing that the request creates
 		return kind, req.newID.String(), nil
 	}
 	key := req.key
@@ -77,16 +77,17 @@ var revealsUnknownIDs = map[string]bool{
 	protocol.NotificationOverrideDelete.Name: true,
 }
 
-// badIDError returns the error for a request whose key field is missing or malformed. fault may be nil.
+// badIDError returns the error for a request whose key field is missing or malformed. fault may be nil. Receipt operations
+// that accept a channel or a group show the error to every caller. Other operations hide it, as locate hides unknown ids.
 func (p *plan) badIDError(caller protocol.Caller, fault *protocol.Error) error {
-	if isReceipt := p.op.Locate == protocol.LocatePlace && p.op.Name != protocol.MessageSend.Name; isReceipt {
+	if p.op.Locate == protocol.LocatePlace && p.op.Name != protocol.MessageSend.Name { // only receipt operations match
 		return cmp.Or(fault, protocol.ErrOneContext) // the request must name either a channel or a group
 	}
-	if fault == nil { // the rules accept a missing key field, because the request may name a group instead
+	if fault == nil { // for example, message.send with neither a channel nor a group: its rules make both optional
 		name := p.fields[p.keyField].name
 		fault = protocol.Invalid([]protocol.FieldError{{Field: name, Rule: "isUuid", Message: name + " must be a UUID"}})
 	}
-	// Existing clients expect ReceiptPeers to tell every caller that an id is malformed, although it hides unknown ids.
+	// Existing clients expect ReceiptPeers to report a malformed id to every caller, although it hides unknown ids.
 	isVisible := revealsUnknownIDs[p.op.Name] || p.op.Name == protocol.ReceiptPeers.Name
 	return hideUnless(isVisible || permitted(p.op, caller), fault)
 }

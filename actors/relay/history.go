@@ -13,7 +13,7 @@ import (
 // methods of subscriber find out which events a subscriber has received.
 type history struct {
 	all       []*delivery // oldest first
-	unencoded int         // all[:unencoded] have dropped their encoded bytes, see encodedTime
+	unencoded int         // how many of the oldest events have dropped their encoded bytes, see encodedTime
 	bytes     int         // sum of delivery.size
 }
 
@@ -57,7 +57,7 @@ func (s *shard) expireDeliveries(now int64) {
 	for len(history.all) > 0 {
 		d := history.all[0]
 		if d.at >= now-int64(cfg.ResumeWindow) && history.bytes <= maxBytes && len(history.all) <= maxEvents {
-			break
+			break // the oldest event is recent enough, and the history is within both limits
 		}
 		history.all = withoutFirst(history.all)
 		history.unencoded = max(history.unencoded-1, 0)
@@ -91,7 +91,7 @@ func (r *room) expire(d *delivery) {
 // newerMessage returns the message of an event if it is newer than m, otherwise m. It compares the epochs first,
 // because the next owner uses the seqs of withdrawn messages again.
 func newerMessage(m protocol.SeqMark, ev socket.Event) protocol.SeqMark {
-	if isMessage := ev.Seq != 0; isMessage && (ev.Epoch > m.Epoch || ev.Epoch == m.Epoch && ev.Seq > m.Seq) {
+	if isMessage := ev.Seq != 0; isMessage && (ev.Epoch > m.Epoch || (ev.Epoch == m.Epoch && ev.Seq > m.Seq)) {
 		return protocol.SeqMark{Epoch: ev.Epoch, Seq: ev.Seq}
 	}
 	return m
@@ -131,8 +131,8 @@ func (s *shard) sweep() {
 	for _, sub := range s.rooms.subscribers {
 		sub.dropStays(oldest) // a stay records a period that the subscriber spent in a room
 		if r := sub.resumption; r != nil && r.at < now-int64(s.relay.cfg.ResumeWindow) {
-			s.dropMissed(r)                                        // the events that the client got when it resumed
-			r.marks, r.seqs, r.revs, r.newest = nil, nil, nil, nil // what it had received before, kept to skip duplicates
+			s.dropMissed(r)                                        // frees the events sent when the session resumed, long ago
+			r.marks, r.seqs, r.revs, r.newest = nil, nil, nil, nil // these served to skip events that it already had
 		}
 	}
 	s.startSweepTimer()

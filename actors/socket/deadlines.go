@@ -29,15 +29,15 @@ func (s *Socket) checkDeadlines(now int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.isAny(closing) {
-		if now >= s.lingerUntil && !s.isAny(abandoned|released) {
+		if hasWaitedEnoughForPeer := now >= s.lingerUntil; hasWaitedEnoughForPeer && !s.isAny(abandoned|released) {
 			s.abandon(nil) // no new error: the socket already has its reason for closing
 		}
 		return
 	}
-	incompleteSince := s.incompleteSince.Load()
+	messageStart := s.incompleteSince.Load()       // when the peer began a message that is still incomplete; 0: none
 	isReading := !s.isAny(paused | tooManyReplies) // otherwise the peer cannot complete its message
 	switch cfg := &s.poller.cfg; {
-	case isReading && incompleteSince != 0 && now >= incompleteSince+int64(cfg.MessageTimeout):
+	case isReading && messageStart != 0 && now >= messageStart+int64(cfg.MessageTimeout):
 		s.closeWithError(ErrSlowSender)
 	case s.isAny(blocked) && now >= s.queue.lastProgress+int64(cfg.SlowAfter):
 		s.closeSlowReader()
@@ -63,7 +63,7 @@ func (s *Socket) checkHeartbeat(now int64) {
 // setFirstPing chooses a random time for the first ping, so that sockets that connect together are not pinged together.
 func (s *Socket) setFirstPing(now int64) {
 	interval := int64(s.poller.cfg.PingInterval)
-	s.nextPing = now + interval/2 + rand.Int64N(interval/2+1)
+	s.nextPing = now + interval/2 + rand.Int64N(interval/2+1) // between half an interval and a whole one from now
 }
 
 // ping sends a ping, after the frames that wait. The caller holds the mutex.

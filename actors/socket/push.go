@@ -18,7 +18,7 @@ func (s *Socket) PushAll(list []*Frame, lastNumber, now int64) {
 	for i, f := range list {
 		s.queue.push(s.entryFor(f, firstNumber+int64(i)), s.framing)
 	}
-	s.queue.missedBytes += s.queue.bytes - before
+	s.queue.missedBytes += s.queue.bytes - before // raises the limit of the queue
 	s.lastWrite = now
 	if !s.isAny(blocked) {
 		s.flush(now)
@@ -33,21 +33,21 @@ func (s *Socket) PushLater(f *Frame, number, now int64) (mustFlush bool) {
 	return s.queueEvent(f, number, now, lateFlushPromised)
 }
 
-// queueEvent queues an event. If nothing else will write it in time, the caller must flush the socket, and the flag promise
-// records that: flushPromised (within a tick) or lateFlushPromised (see PushLater). The caller holds the mutex.
+// queueEvent queues an event. If nothing else will write it in time, it sets the flag promise and returns true. The caller
+// must then flush: within a tick for flushPromised, later for lateFlushPromised (see PushLater). The caller holds the mutex.
 func (s *Socket) queueEvent(f *Frame, number, now int64, promise flag) (mustFlush bool) {
 	if s.isAny(closing) {
 		return false
 	}
 	isOpen := s.enqueue(s.entryFor(f, number), now)
-	if !isOpen || s.isAny(blocked|flushPromised|promise) { // a promise to flush as soon, or sooner, covers this event too
+	if !isOpen || s.isAny(blocked|flushPromised|promise) { // a flush promised earlier writes this event in time
 		return false
 	}
 	s.flags |= promise
 	return true
 }
 
-// entryFor returns an event in the form that this socket's client expects, see Options.NoOffsets and UseReactionCounts.
+// entryFor adapts an event to this socket's client. It may remove the Socket.IO offset and shorten the user lists of reactions.
 func (s *Socket) entryFor(f *Frame, number int64) entry {
 	if s.isAny(withoutOffsets) {
 		f = f.withoutOffset()
@@ -73,9 +73,9 @@ func (s *Socket) send(op ws.OpCode, payload []byte, replyBytes int) {
 	if s.isAny(closing) {
 		return
 	}
-	if s.queue == nil {
-		s.writePrivate(op, payload, now)
-		s.countReply(replyBytes) // a part of the reply may wait now
+	if s.queue == nil { // no frames wait
+		s.writePrivate(op, payload, now) // writes at once, and queues what does not fit into the send buffer
+		s.countReply(replyBytes)         // has an effect only if a part was queued
 		return
 	}
 	s.countReply(replyBytes) // before enqueue checks the limit

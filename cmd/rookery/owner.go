@@ -14,32 +14,32 @@ import (
 // checkDataOwner returns an error if the server cannot use the data directory, or something that it needs in there,
 // because another system user owns it. This happens when root restores the data of a server that does not run as root.
 func checkDataOwner(cfg *config) error {
-	parts := []string{cfg.data, filepath.Join(cfg.data, secretsFile)}
+	paths := []string{cfg.data, filepath.Join(cfg.data, secretsFile)}
 	if cfg.databaseURL == "" {
 		postgres := filepath.Join(cfg.data, postgresDir)
 		inside, _ := filepath.Glob(filepath.Join(postgres, "*")) // fails only for a wrong pattern
-		parts = append(append(parts, postgres), inside...)
+		paths = append(append(paths, postgres), inside...)
 	}
-	return checkOwner(cfg.data, parts)
+	return checkOwner(cfg.data, paths)
 }
 
 // checkFilesOwner is like checkDataOwner, for the directory of uploaded files. It checks all folders, but only one file
 // in each, because checking all files would delay the start.
 func checkFilesOwner(cfg *config) error {
 	dir := cfg.blobConfig().Dir
-	parts := []string{dir}
+	paths := []string{dir}
 	folders, _ := filepath.Glob(filepath.Join(dir, "*"))
 	for _, folder := range folders {
-		parts = append(parts, folder)
+		paths = append(paths, folder)
 		if f, err := os.Open(folder); err == nil {
-			names, _ := f.Readdirnames(1) // an empty folder is fine
+			names, _ := f.Readdirnames(1) // at most one name; the error for an empty folder does not matter
 			_ = f.Close()
 			for _, name := range names {
-				parts = append(parts, filepath.Join(folder, name))
+				paths = append(paths, filepath.Join(folder, name))
 			}
 		}
 	}
-	return checkOwner(dir, parts)
+	return checkOwner(dir, paths)
 }
 
 // checkOwner returns an error for the first path that belongs to another system user and that this process cannot access.

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// maxSizeOffset is how many bytes are read to find the size of a picture.
+	// maxSizeOffset is how many bytes after the first maxHeader bytes may be read to find the size of a picture.
 	maxSizeOffset = 4 << 20
 	// maxHeader is how many bytes are searched for the orientation and for an animation.
 	maxHeader = 128 << 10
@@ -29,7 +29,8 @@ type header struct {
 	isAnimated    bool
 }
 
-// isSideways reports whether the picture is shown with its width and height exchanged.
+// isSideways reports whether the picture is shown with its width and height exchanged. That is the case for the EXIF
+// orientations 5 to 8.
 func (h header) isSideways() bool { return h.orientation >= firstSideways }
 
 // shownSize returns the width and height with which the picture is shown.
@@ -49,8 +50,8 @@ func Size(in io.Reader) (width, height int, err error) {
 }
 
 // readHeader reads the beginning of a picture. It fails if the format is not supported. Like browsers, it ignores the
-// orientation of a WebP, and that of a PNG if it comes after the pixels. It does not recognize animated WebP, which
-// image.Decode refuses.
+// orientation in a WebP file. In a PNG file, it ignores an orientation that is stored after the pixels. It does not set
+// isAnimated for an animated WebP, because image.Decode refuses such a file anyway.
 func readHeader(in io.Reader) (header, error) {
 	start, _ := io.ReadAll(io.LimitReader(in, maxHeader)) // a read error matters only if DecodeConfig needs more bytes
 	c, format, err := image.DecodeConfig(io.MultiReader(bytes.NewReader(start), io.LimitReader(in, maxSizeOffset)))

@@ -35,7 +35,7 @@ func New(t testing.TB) *persistence.DB {
 // Empty creates and opens a database without any tables. It is closed and dropped when the test ends.
 func Empty(t testing.TB) *persistence.DB {
 	t.Helper()
-	return open(t, cloneDatabase(t, "template1"))
+	return open(t, cloneDatabase(t, "template1")) // the default template of Postgres, which has no tables
 }
 
 // URL creates a database with the newest schema and returns its URL. It is dropped when the test ends.
@@ -115,7 +115,7 @@ func drop(ctx context.Context, c *pgx.Conn, name string) error {
 	for {
 		_, err := c.Exec(ctx, "DROP DATABASE "+name+" WITH (FORCE)")
 		if refused, ok := errors.AsType[*pgconn.PgError](err); !ok || refused.Code != insufficientPrivilege {
-			return err
+			return err // success, or an error that an autovacuum has not caused
 		}
 		select {
 		case <-tick.C:
@@ -133,7 +133,7 @@ var migratedTemplate = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	name := "template_" + sum
-	return name, withAdmin(func(ctx context.Context, c *pgx.Conn) error { // the end of the connection releases the lock
+	return name, withAdmin(func(ctx context.Context, c *pgx.Conn) error { // closing c releases the advisory lock below
 		if _, err := c.Exec(ctx, "SELECT pg_advisory_lock($1)", int64(templateLock)); err != nil {
 			return err
 		}

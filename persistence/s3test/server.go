@@ -35,7 +35,7 @@ func Start(t *testing.T) (url, dir string) {
 		t.Fatal(err)
 	}
 	cmd := exec.CommandContext(context.WithoutCancel(t.Context()), program, "--port", addr, "--access", "key",
-		"--secret", "secret", "--region", "us-east-1", "posix", data)
+		"--secret", "secret", "--region", "us-east-1", "posix", data) // posix: store objects as files in data
 	var log bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &log, &log
 	if err := cmd.Start(); err != nil {

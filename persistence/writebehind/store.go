@@ -34,7 +34,7 @@ func (l *lane) store(batch []queuedWrite) {
 			l.completeAll(batch, errClosing)
 			return
 		case errors.Is(err, errDiskFull):
-			batch = l.refuse(batch, isUndoable, errDiskFull)
+			batch = l.refuse(batch, isUndoable, errDiskFull) // writes that their owner cannot undo are retried
 		case len(batch) > 1:
 			// One write is faulty: find it by halving. The first half goes first, to keep the order of each owner.
 			l.store(batch[:len(batch)/2])
@@ -100,14 +100,14 @@ func (l *lane) commit(batch []queuedWrite) error {
 		return err
 	}
 	start, backoff, timeout := time.Now(), minBackoff, l.writer.cfg.FirstTimeout
-	defer l.failure.Store(nil)
+	defer l.failure.Store(nil) // clears the failure that the loop records
 	var lastLogged time.Time
 	for retries := 0; ; retries++ {
 		attemptStart := time.Now()
 		if err = l.conn.run(l.writer.ctx, t, timeout); err == nil {
 			l.writer.counters.countCommit(t, time.Since(attemptStart))
 			l.writer.diskFull.foundAt.Store(0) // the disk has space
-			if !lastLogged.IsZero() {
+			if outageWasLogged := !lastLogged.IsZero(); outageWasLogged {
 				l.writer.cfg.Log.Info("the database can be reached again and stores rows", "retries", retries)
 			}
 			return nil
@@ -115,7 +115,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 		if !l.conn.isRetryable(err) || l.writer.ctx.Err() != nil {
 			return err
 		}
-		if errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, errNoConnection) {
+		if errors.Is(err, context.DeadlineExceeded) && !errors.Is(err, errNoConnection) { // timed out after connecting
 			timeout = min(2*timeout, maxAttemptTimeout) // perhaps the transaction is so large that it needs more time
 		}
 		l.writer.counters.retries.Add(1)

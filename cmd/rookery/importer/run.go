@@ -178,19 +178,22 @@ func runSteps(ctx context.Context, target Target, run *persistence.Import, job J
 
 // runStep runs a step, or continues it, and stores that it is done.
 func (s *Store) runStep(ctx context.Context, step Step) error {
-	if !step.DeletesInput { // a continued step rereads all records and counts them again, except those that it has added
+	if !step.DeletesInput {
+		// After an interruption, the step reads all records again. Keep the counts of the records that it has added, because
+		// it does not add them twice. Reset the other counts, because it counts those records again.
 		s.report = s.report.restarted()
 	}
 	s.Progress(0) // shows the name of the step
 	if err := step.Run(ctx, s); err != nil {
 		return err
 	}
-	return s.Import.Store(ctx, func(pgx.Tx) error { return nil }, // nothing but the state of the step
-		func() persistence.ImportStep { return s.state(true /* done */) })
+	storeNothingElse := func(pgx.Tx) error { return nil }
+	completedStep := func() persistence.ImportStep { return s.state(true /* done */) }
+	return s.Import.Store(ctx, storeNothingElse, completedStep)
 }
 
-// UpdateSearch adds the imported messages to the search index, so that searches find them at once. It is the last step
-// of a job.
+// UpdateSearch adds the imported messages to the search index, so that searches find them at once. Jobs run it as an
+// additional step, after all messages are stored.
 func UpdateSearch(ctx context.Context, s *Store) error {
 	for {
 		hasMore, err := s.DB.IndexMessages(ctx, protocol.InstantOf(time.Now()))

@@ -11,10 +11,11 @@ import (
 )
 
 // Decode decodes a value in JSON. Fields with unexpected types stay empty, and wrongField is the name of the first one.
+// If the top-level value has the wrong type, Decode returns an error only if it was to be decoded into a struct.
 func Decode(data []byte, to any) (wrongField string, err error) {
 	err = json.Unmarshal(bytes.TrimPrefix(data, []byte("\ufeff")) /* a byte order mark */, to)
 	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		if mismatch.Field == "" && mismatch.Type.Kind() == reflect.Struct {
+		if isOutsideAnyField := mismatch.Field == ""; isOutsideAnyField && mismatch.Type.Kind() == reflect.Struct {
 			return "", errors.New("it is not an object in JSON")
 		}
 		return mismatch.Field, nil
@@ -29,8 +30,8 @@ func Decode(data []byte, to any) (wrongField string, err error) {
 // "1.50" into numbers, and Text keeps all their digits. null, an array or an object leaves the Text empty.
 type Text string
 
-// UnmarshalJSON implements json.Unmarshaler. It returns no error, because that would end the decoding of the whole
-// value.
+// UnmarshalJSON implements json.Unmarshaler. It accepts every JSON type, because an error would stop the decoding of the
+// surrounding object.
 func (t *Text) UnmarshalJSON(data []byte) error {
 	switch data[0] {
 	case '"':
@@ -46,8 +47,8 @@ func (t *Text) UnmarshalJSON(data []byte) error {
 // is 0.
 type Number int64
 
-// UnmarshalJSON implements json.Unmarshaler. It returns no error, because that would end the decoding of the whole
-// value.
+// UnmarshalJSON implements json.Unmarshaler. It accepts every JSON type, because an error would stop the decoding of the
+// surrounding object.
 func (n *Number) UnmarshalJSON(data []byte) error {
 	text := strings.Trim(string(data), `"`)
 	if whole, err := strconv.ParseInt(text, 10, 64); err == nil {

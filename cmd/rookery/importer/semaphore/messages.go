@@ -68,10 +68,11 @@ func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
 func (s *source) message(location string, values []*string) *importer.MessageRow {
 	m := &importer.MessageRow{Location: location}
 	get := func(column string) *string { return values[slices.Index(messageColumns, column)] }
-	checked := func(column string, c check) *string { // ignores a refusal, so c must never refuse
+	// checked runs the check c on a column and collects its notes in m.Changes. Nothing reads refused, so c must never refuse.
+	checked := func(column string, c check) *string {
 		return c(value{text: get(column), source: s, changes: &m.Changes, refused: new("")})
 	}
-	m.ID = protocol.MessageID(s.idOf(*get("id")))
+	m.ID = protocol.MessageID(s.idOf(*get("id"))) // idOf keeps a UUID, and derives one from any other text
 	if _, err := protocol.ParseID[struct{}](*get("id")); err != nil {
 		m.Changes = append(m.Changes, "its id is not a UUID: it got a new one")
 	}
@@ -127,7 +128,7 @@ func (s *source) sentAt(m *importer.MessageRow, text *string) protocol.Instant {
 	m.Changes = append(m.Changes, "its time is impossible: changed to the nearest possible one")
 	// The check endTime finds the nearest possible time. Its own note for the report is discarded, in favour of the one above.
 	unreported := value{text: text, source: s, changes: new([]string), refused: new("")}
-	if nearest := endTime(unreported); nearest != nil {
+	if nearest := endTime(unreported); nearest != nil { // nil only if text is NULL
 		return min(*parseCheckedTime(nearest), s.now)
 	}
 	return s.now
