@@ -16,11 +16,11 @@ import (
 
 // exchange is one HTTP request and its response.
 type exchange struct {
-	operationCall // route is nil for unknown paths and for upgrades to websockets
+	operationCall // its field route is nil for unknown paths and for upgrades to websockets
 
 	s        *Server
 	r        *http.Request
-	w        http.ResponseWriter // points to the field response
+	w        http.ResponseWriter // always &x.response
 	response responseRecorder
 	start    time.Time
 }
@@ -61,7 +61,7 @@ func (w *responseRecorder) Unwrap() http.ResponseWriter { return w.ResponseWrite
 func (x *exchange) fail(err error) {
 	clientErr, isClientErr := errors.AsType[*protocol.Error](err)
 	switch {
-	case isClientErr:
+	case isClientErr: // the client may see the error as it is
 	case isCanceled(err):
 		// The client has disconnected, so the status matters only for the log, where a 500 would look like a server
 		// fault.

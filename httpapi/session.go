@@ -36,8 +36,9 @@ type loginReply struct {
 	accessToken, refreshToken string
 	// clearAccess and clearRefresh make browsers delete the cookie.
 	clearAccess, clearRefresh bool
-	// ended names the caller's sessions that have ended; nil: none. Their sockets must be closed only after the reply
-	// is sent, because the client needs the new tokens to reconnect.
+	// ended names the caller's sessions that have ended; nil: none. A change of the password sets it: the old session
+	// ends and a new one starts. The old sockets must stay open until the reply is sent, because the client needs the
+	// new tokens to reconnect.
 	ended *protocol.EndSessions
 }
 
@@ -67,7 +68,8 @@ func (s *Server) login(ctx context.Context, c *operationCall) (*loginReply, erro
 		return nil, protocol.ErrUnauthorized
 	}
 	account, err := s.cfg.DB.LoginByUsername(ctx, username)
-	if err != nil && !isNotFound(err) { // for an unknown user the hash is empty, and no password matches
+	// An unknown user is no reason to return yet: account.Hash is then empty, so Verify below refuses every password.
+	if err != nil && !isNotFound(err) {
 		return nil, err
 	}
 	attempt, err := s.countLoginAttempt(ctx, c, username, account.ID)
@@ -95,8 +97,8 @@ func (s *Server) login(ctx context.Context, c *operationCall) (*loginReply, erro
 }
 
 // startSession starts a session for an account whose password was checked against account.Hash. It replaces the session
-// that the client had before. The refresh token in the request identifies that session. Device name and address could
-// not, because many clients have the same ones.
+// that the client had before. The refresh token in the request identifies that session. The device name and the IP
+// address would not be enough, because many clients share them.
 func (s *Server) startSession(
 	ctx context.Context, c *operationCall, account persistence.LoginRow,
 ) (*loginReply, error) {
@@ -109,8 +111,10 @@ func (s *Server) startSession(
 		return nil, err
 	}
 	row.Session = protocol.SessionID(protocol.NewRandomID[struct{}]())
-	row.Network = c.caller.Network() // OpenSession records it as known, which relaxes the limits for later logins
-	if len(previous) > 0 {           // of two refresh cookies, the first may be newer (see cookieValues)
+	// OpenSession remembers the network. Later logins of this user from the same network have less strict limits.
+	row.Network = c.caller.Network()
+	if len(previous) > 0 {
+		// A browser may send two refresh cookies (see cookieValues). Prefer the first, because it may be the newer one.
 		row.ReplacedSession = previous[0]
 	}
 	isStored, err := s.cfg.DB.OpenSession(ctx, row, account.Hash)
@@ -213,7 +217,7 @@ func (s *Server) tokenReply(
 		return nil, err
 	}
 	body := protocol.Tokens{AccessToken: accessToken}
-	if c.tokensInBody {
+	if c.tokensInBody { // the client has no cookies
 		body.RefreshToken = refreshToken
 	}
 	return &loginReply{body: body, accessToken: accessToken, refreshToken: refreshToken}, nil
@@ -227,10 +231,11 @@ func (s *Server) logout(ctx context.Context, c *operationCall) (*loginReply, err
 		return nil, err
 	}
 	sessions = append(sessions, c.caller.Session)
-	accessTokenIDs := []protocol.AnyID{c.caller.Token}
+	accessTokenIDs := []protocol.AnyID{c.caller.Token} // the id of the access token that authenticated this request
 	for _, token := range c.tokenCookies.access {
-		if owner, _, err := s.cfg.Auth.ReadAccess(token); err == nil && owner.UserID == user {
-			sessions, accessTokenIDs = append(sessions, owner.Session), append(accessTokenIDs, owner.Token)
+		if holder, _, err := s.cfg.Auth.ReadAccess(token); err == nil && holder.UserID == user {
+			sessions = append(sessions, holder.Session)
+			accessTokenIDs = append(accessTokenIDs, holder.Token)
 		}
 	}
 	now := protocol.InstantOf(s.now())
@@ -272,8 +277,8 @@ func (c *operationCall) refreshTokensToExchange() []string {
 	return tokens
 }
 
-// refreshingUser returns the user id of a valid refresh token in a request, or "". countCall counts the refreshes of
-// each user separately.
+// refreshingUser returns the user id of a valid refresh token in a request, or "". The rate limit needs the id to count
+// the refreshes of each user separately.
 func (s *Server) refreshingUser(c *operationCall) string {
 	for _, token := range c.refreshTokensToExchange() {
 		if user, _, err := s.cfg.Auth.ReadRefresh(token); err == nil {

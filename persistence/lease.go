@@ -19,7 +19,7 @@ type Owner struct {
 	Kind, ID string // of the actor
 	Epoch    int64  // from DB.TakeLease
 
-	// Change is the number of a change that other nodes must acknowledge, or 0 if no acknowledgement is needed. DB.Fenced
+	// Change identifies a change that other nodes must acknowledge. It is 0 if no acknowledgement is needed. DB.Fenced
 	// stores the number together with the change. AcknowledgedRows deletes the number after the acknowledgement.
 	Change int64
 
@@ -131,11 +131,11 @@ var ErrAlreadyDone = errors.New("the effect of this command is stored already")
 const commandRetention = `interval '10 minutes'`
 
 var (
-	// insertDoneCommand stores the number of a command for the activation with the epoch $4, and returns true if an
-	// earlier activation has stored it. One activation may store a command in several transactions, so only a row with a
-	// lower epoch counts. Actors without a lease, such as those of users, have epoch 0 and one transaction per command,
-	// so a row of any earlier transaction counts (done_at < now(): now() is the start of this transaction). The update
-	// changes nothing, but makes the statement return the row.
+	// insertDoneCommand stores the command number $3 with the epoch $4. It returns true if the command is a repeat:
+	//   - With a lease, the existing row must have a lower epoch: one activation may use several transactions for a command.
+	//   - Actors without a lease, such as those of users, have epoch 0 and one transaction per command. So any row from an
+	//     earlier transaction means a repeat. Its done_at is before now(), which is the start of this transaction.
+	// The update changes nothing, but makes the statement return the existing row.
 	insertDoneCommand = query(`
 		INSERT INTO done_command AS c (kind, id, command, epoch) VALUES ($1, $2, $3, $4)
 		ON CONFLICT (kind, id, command) DO UPDATE SET done_at = c.done_at RETURNING epoch < $4 OR $4 = 0 AND done_at < now()`)
@@ -222,9 +222,9 @@ func (db *DB) SweepLeases(ctx context.Context, now protocol.Instant) (more bool,
 var (
 	insertUnacknowledged = query(`INSERT INTO untold_change (kind, id, change) VALUES ($1, $2, $3)`)
 
-	// insertUnacknowledgedGroups records a change for each of the groups $1, which have new members. The actor of such a
-	// group might never have run. So the change gets the number 0, which actors never use, and the statement also inserts
-	// the lease to which the row refers.
+	// insertUnacknowledgedGroups records for each of the groups $1 that its actor must still publish new members. This
+	// change gets the number 0, which actors never use. Its row refers to the group's lease. The statement inserts that
+	// lease if it is missing, because the group's actor might never have run.
 	insertUnacknowledgedGroups = query(`
 		WITH lease AS (INSERT INTO actor_lease (kind, id, epoch, node) SELECT 'dm', id, 1, '' FROM unnest($1::uuid[]) AS id ON CONFLICT DO NOTHING)
 		INSERT INTO untold_change (kind, id, change) SELECT 'dm', id, 0 FROM unnest($1::uuid[]) AS id ON CONFLICT DO NOTHING`)
@@ -261,8 +261,8 @@ func (db *DB) UnacknowledgedChanges(ctx context.Context, kind, id string) ([]int
 	return listRows(ctx, db, "list unacknowledged changes of "+kind+" "+id, pgx.RowTo[int64], selectUnacknowledged, kind, id)
 }
 
-// ActorsWithUnacknowledged lists up to limit actors (their kinds and IDs) with unacknowledged changes. Some are running
-// and waiting for the acknowledgement. Others have crashed, and publish the changes again when they are loaded.
+// ActorsWithUnacknowledged lists up to limit actors with unacknowledged changes. A protocol.Origin names an actor. Some are
+// running and waiting for the acknowledgement. Others have crashed, and publish the changes again when they are loaded.
 func (db *DB) ActorsWithUnacknowledged(ctx context.Context, limit int) ([]protocol.Origin, error) {
 	return listRows(ctx, db, "list actors with unacknowledged changes", scanStruct[protocol.Origin], selectUnacknowledgedActors, limit)
 }

@@ -28,10 +28,10 @@ var (
 
 	selectReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL`)
 
-	// useReset marks a link as used, unless another request has used it. Whoever made the link could take over the account
-	// with it, so it works only while its maker still has the right to make it. An instance owner has that right for all
-	// accounts, but must already have been an owner when making the link (by_owner). Any other maker needs UPDATE_USER and
-	// every action that the account's instance roles allow, and cannot reset an owner's password.
+	// useReset marks a link as used, unless another request has used it. The maker of a link could take over the account,
+	// so the link works only while the maker is not banned and one of these conditions holds:
+	//   - The maker is an instance owner, and already was one when making the link (by_owner).
+	//   - The account is not an owner, and the maker has UPDATE_USER and every action that the account's instance roles allow.
 	useReset = query(`
 		UPDATE password_reset link SET used_at = $3 FROM app_user u, app_user maker
 		WHERE link.token_hash = $1 AND link.user_id = $2 AND link.used_at IS NULL AND link.expires_at > $3
@@ -47,7 +47,7 @@ func (db *DB) PasswordHash(ctx context.Context, user protocol.UserID) (string, e
 	return readRow(ctx, db, "read password hash of user "+user.String(), protocol.ErrUnauthorized, pgx.RowTo[string], selectPasswordHash, user)
 }
 
-// RenewPasswordHash replaces the hash old by a new hash of the same password. It does nothing if old is outdated.
+// RenewPasswordHash replaces the hash old by a new hash of the same password. It does nothing if another hash is stored.
 func (db *DB) RenewPasswordHash(ctx context.Context, user protocol.UserID, old, renewed string) error {
 	return db.exec(ctx, "renew password hash", renewPasswordHash, user, old, renewed)
 }
@@ -59,7 +59,7 @@ type PasswordChange struct {
 	NewHash     string             // of the new password
 	KeptSession protocol.SessionID // the session that stays logged in; zero: none
 	At          protocol.Instant
-	Network     string // only for ResetPassword: the client's network, which becomes a known one (known_network.go)
+	Network     string // only for ResetPassword: the client's network; stored as if the user had logged in from it
 }
 
 // ChangePassword stores a new password and ends all sessions except c.KeptSession. It returns false and changes nothing
@@ -121,7 +121,7 @@ func (db *DB) ResetPassword(ctx context.Context, owner Owner, tokenHash [32]byte
 		if err := tx.QueryRow(ctx, selectReset, tokenHash[:]).Scan(&c.User); err != nil {
 			return ifNoRows(err, errBadReset)
 		}
-		if err := tx.QueryRow(ctx, lockAccount, c.User).Scan(nil); err != nil {
+		if err := tx.QueryRow(ctx, lockAccount, c.User).Scan(nil); err != nil { // only locks the user's row
 			return ifNoRows(err, errBadReset)
 		}
 		if err := execOr(ctx, tx, errBadReset, useReset, tokenHash[:], c.User, c.At); err != nil {

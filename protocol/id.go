@@ -89,7 +89,9 @@ var idClock clock
 func (c *clock) next(id *[16]byte) {
 	_, _ = rand.Read(id[8:]) // never fails
 	c.mu.Lock()
-	stamp := max(uint64(time.Now().UnixMilli())<<counterBits, c.last+1)
+	now := uint64(time.Now().UnixMilli()) << counterBits // with a counter of 0
+	// If the time has not advanced, count up from the previous id. A full counter carries over into the milliseconds.
+	stamp := max(now, c.last+1)
 	c.last = stamp
 	c.mu.Unlock()
 	var ms [8]byte
@@ -174,7 +176,7 @@ func (id *ID[T]) UnmarshalBinary(b []byte) error {
 	return nil
 }
 
-// ScanUUID lets pgx read a uuid column. NULL, for which pgx passes zero bytes, becomes the zero ID.
+// ScanUUID lets pgx read a uuid column. NULL becomes the zero ID, because pgx then leaves all of v.Bytes at 0.
 func (id *ID[T]) ScanUUID(v pgtype.UUID) error {
 	*id = v.Bytes
 	return nil

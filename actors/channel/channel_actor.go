@@ -15,7 +15,7 @@ type State struct {
 	conversation *conversation.State
 	settings     protocol.ChannelSettings
 	access       accessCache       // what users may do in the channel
-	call         conversation.Call // the voice calls of the channel
+	call         conversation.Call // sends requests to the voice room, which has the same id as the channel
 }
 
 // New describes the actors of channels for package turn, with the handler of each operation and message. Package turn refuses
@@ -25,7 +25,7 @@ func New() *turn.Kind[State] {
 		Name:      protocol.KindChannel,
 		Leased:    true, // after another node has taken over the channel, Postgres refuses writes by this actor
 		Load:      load,
-		FirstTurn: func(s *State, t turn.Turn) turn.Outcome { return s.conversation.Start(t) },
+		FirstTurn: func(s *State, t turn.Turn) turn.Outcome { return s.conversation.Start(t) }, // cleans up after a crash
 		Authorize: (*State).authorize,
 		IdleAfter: 10 * time.Minute,
 	}
@@ -46,9 +46,9 @@ func newState(id protocol.ChannelID, settings protocol.ChannelSettings) *State {
 	return &State{id: id, settings: settings, access: access, call: conversation.Call{VoiceRoom: protocol.AnyID(id)}}
 }
 
-// load reads the settings, the newest messages, and whether a call has started in the channel.
+// load reads the settings, the newest messages (LoadScope says how many), and whether a call is running in the channel.
 func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-	id, err := protocol.ParseID[struct{}](t.Self.ID)
+	id, err := protocol.ParseID[struct{}](t.Self.ID) // t.Self is this actor; the type parameter has no meaning
 	if err != nil {
 		return nil, err
 	}

@@ -27,7 +27,7 @@ type Relay interface {
 	Unsubscribe(s *socket.Socket, caller *protocol.Caller)
 
 	// Open sends the greeting, then the missed events of a resumed session, then the events since Subscribe.
-	// For a new session, taken is nil. Open calls onSent, if not nil, after the greeting.
+	// taken is the result of TakeSession, or nil for a new session. Open calls onSent, if not nil, after the greeting.
 	Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SessionTaken, onSent func())
 	// Park keeps the events for the session of a closed socket.
 	Park(s *socket.Socket, caller *protocol.Caller)
@@ -66,8 +66,8 @@ type Config struct {
 	Poller *socket.Poller
 	Auth   Authenticate
 	Do     Do
-	// Issued reports whether this instance issued a token, which may have expired. Such tokens do not count as failed
-	// logins of their address: in the morning, all clients of an office return with expired tokens.
+	// Issued reports whether this instance issued a token, which may have expired. A login with such a token does not
+	// count toward Limits.FailedLogins: in the morning, all clients of an office return with expired tokens.
 	Issued   func(token string) bool
 	Accounts Accounts     // asked before every operation
 	Log      *slog.Logger // default slog.Default()
@@ -84,7 +84,7 @@ type Limits struct {
 	ResumeWindow   time.Duration // for a client to return to its session; default 2 min; negative: it cannot return
 
 	ParallelLogins     int           // default 512: high, because concurrent logins share SQL statements
-	Events             int           // that a user sends in EventWindow, for each protocol.EventGroup; default 50
+	Events             int           // per user in EventWindow; each protocol.EventGroup counts separately; default 50
 	EventWindow        time.Duration // default 10 s
 	Frames             int           // of a native connection in FrameWindow; default 120
 	FrameWindow        time.Duration // default 10 s

@@ -21,7 +21,7 @@ const (
 // community every presencePollInterval which members in the window are online.
 type presencePoll struct {
 	memberIDs     []protocol.UserID // members in the window
-	knownOnline   []protocol.UserID // members that the client shows as online; nil: it relies on events
+	knownOnline   []protocol.UserID // who was online at the last poll; nil until the first poll and when polling ends
 	pollScheduled bool
 }
 
@@ -30,17 +30,17 @@ type presenceCounted struct {
 	window        *memberWindow
 	online        int               // members of the community that are online; -1: unknown
 	quiet         bool              // the community publishes no presence events now
-	askedFor      []protocol.UserID // members of the window; nil: the connection did not ask for them
+	askedFor      []protocol.UserID // members whose presence the community has reported; nil: not asked, or no answer
 	onlineMembers []protocol.UserID // members in askedFor that are online; becomes knownOnline, so never nil
 }
 
 // countOnline asks the community how many members are online. If the community is quiet, it also asks which members of
 // the window are online. It asks that once more after the community stops being quiet; from then on, events take over.
 func (c *conn) countOnline(window *memberWindow) {
-	c.goroutines++
+	c.goroutines++ // keeps the actor alive until the goroutine below has posted its result
 	node, community, ctx := c.server.cfg.Node, window.community.String(), c.server.ctx
-	members := append([]protocol.UserID{}, window.memberIDs...) // never nil, see presenceCounted.askedFor
-	wasQuiet, isRoster := window.knownOnline != nil, window.isRoster()
+	members := append([]protocol.UserID{}, window.memberIDs...)        // never nil, see presenceCounted.askedFor
+	wasQuiet, isRoster := window.knownOnline != nil, window.isRoster() // only a poll of a quiet community sets knownOnline
 	counted := &presenceCounted{window: window, online: -1}
 	go func() {
 		ctx, cancel := context.WithTimeout(ctx, presenceTimeout)
@@ -51,7 +51,7 @@ func (c *conn) countOnline(window *memberWindow) {
 		if err != nil {
 			return
 		}
-		counted.online, counted.quiet = presence.Online, presence.TooManyOnline
+		counted.online, counted.quiet = presence.Online, presence.TooManyOnline // too many for presence events
 		reliesOnEvents := !counted.quiet && !wasQuiet
 		if isRoster || reliesOnEvents { // the client learns from the rows or from events who is online
 			return
@@ -84,7 +84,8 @@ func (c *conn) onPresenceCounted(counted *presenceCounted) {
 	if counted.askedFor != nil {
 		c.sendPresenceChanges(window, counted)
 	}
-	if counted.quiet || window.knownOnline != nil { // knownOnline keeps the polls going after a failed request
+	wasQuiet := window.knownOnline != nil // a failed request leaves counted.quiet false, but must not end the polls
+	if counted.quiet || wasQuiet {
 		c.schedulePresencePoll(window)
 	}
 }
@@ -133,8 +134,8 @@ func (c *conn) onPresencePollDue(window *memberWindow) {
 	window.pollScheduled = false
 	switch {
 	case c.state != stateLive || c.windows[window.community] != window: // the client has closed or moved the window
-	case (window.stale || window.isRoster()) && !window.reading:
-		c.rereadWindow(window)
+	case (window.stale || window.isRoster()) && !window.reading: // the rows may be outdated, and no read is running
+		c.rereadWindow(window) // also calls countOnline
 	default:
 		c.countOnline(window)
 	}

@@ -64,14 +64,14 @@ func (s *State) attachmentsChanged(t turn.Turn, e *entry, m *protocol.Message, r
 	}
 }
 
-// maxLastUploads limits the size of State.lastUpload. If a message is not in that map, expireUploads uses its SentAt.
+// maxLastUploads limits the map State.lastUpload, which has the time of the latest upload for each waiting message.
 const maxLastUploads = 1024
 
 // setPendingUploads sets how many uploads a message still waits for, and returns the row that stores the number.
 func (s *State) setPendingUploads(t turn.Turn, m *protocol.Message, n int) persistence.Row {
 	m.PendingAttachments = &n
 	if len(s.lastUpload) >= maxLastUploads {
-		clear(s.lastUpload)
+		clear(s.lastUpload) // expireUploads then measures the timeout from the time when a message was sent
 	}
 	s.lastUpload[m.ID] = t.Now
 	if n == 0 { // the message no longer waits
@@ -102,8 +102,8 @@ func (s *State) expireUploads(t turn.Turn, req *protocol.ExpireUploads) (turn.Ou
 // Files that the message already has keep their order, and new files follow. Wanted files that do not exist are
 // ignored: a client sends the ids of all files that it displays, and one of them may have been deleted in the meantime.
 func replaceAttachments(t turn.Turn, message *protocol.Message, wanted []protocol.FileID, files loadedFiles) ([]persistence.Row, error) {
-	isMissing := func(id protocol.FileID) bool { return files.index(id) < 0 }
-	added, err := files.attachments(slices.DeleteFunc(newFiles(message, wanted), isMissing))
+	existingNewFiles := slices.DeleteFunc(newFiles(message, wanted), func(id protocol.FileID) bool { return files.index(id) < 0 })
+	added, err := files.attachments(existingNewFiles)
 	if err != nil {
 		return nil, err
 	}
@@ -135,8 +135,8 @@ func newFiles(m *protocol.Message, wanted []protocol.FileID) []protocol.FileID {
 // loadedFiles holds those files of a request that were found in Postgres.
 type loadedFiles []persistence.StoredFile
 
-// withMessageAndFiles calls run with a message and the wanted files. If it has to load them, it rechecks the permission. e
-// is nil if there is no such message. files omits files that do not exist, and may be nil if the message has them all.
+// withMessageAndFiles calls run with a message (nil if there is none) and with those of the wanted files that exist.
+// If the message already has all wanted files, run may get nil files. After a load, the permission is checked again.
 func (s *State) withMessageAndFiles(
 	t turn.Turn, id protocol.MessageID, wanted []protocol.FileID, permission protocol.Action,
 	run func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error),
@@ -146,7 +146,7 @@ func (s *State) withMessageAndFiles(
 		return run(t, e, nil /* no new files */)
 	}
 	var files loadedFiles
-	var stored *persistence.MessageWithReactions
+	var stored *persistence.MessageWithReactions // findOrAdd uses it only if the message is not in memory
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: id}, caller: t.Caller, needs: permission,
 		isLoaded: func() bool { return hasAll(s.byID[id]) }, // an earlier request in the queue may have loaded everything

@@ -13,7 +13,8 @@ func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{Name: protocol.KindInstance, Leased: true}
 	k.Load = func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) { return load(ctx, env.DB, t) }
 	k.FirstTurn = func(*State, turn.Turn) turn.Outcome {
-		// The previous node may have failed. So resume its deletions, and close the sockets of the logins that it ended.
+		// The node that ran this actor before may have failed. These timers fire at once: findDeletions resumes unfinished
+		// deletions of accounts, and NodeLost closes the sockets of logins that have ended.
 		return turn.Outcome{Timers: []turn.Timer{{Msg: &findDeletions{}}, {Msg: &protocol.NodeLost{}}}}
 	}
 
@@ -34,7 +35,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.UserBan, (*State).banUser, turn.Structural)
 	turn.On(k, protocol.UserDelete, (*State).deleteAccount, turn.Structural)
 	turn.On(k, protocol.UserRole, (*State).setUserRole, turn.Structural)
-	turn.On(k, protocol.AccountDelete, (*State).leaveInstance, turn.Structural)
+	turn.On(k, protocol.AccountDelete, (*State).leaveInstance, turn.Structural) // deletes the caller's own account
 	turn.On(k, protocol.AccountReset, (*State).resetPassword, turn.Structural)
 	turn.On(k, protocol.SessionRevokeAll, (*State).revokeSessions, turn.Structural)
 	turn.OnMessage(k, (*State).closeReconnectedSockets) // a timer, after a ban or a deletion
@@ -42,7 +43,7 @@ func New() *turn.Kind[State] {
 	turn.OnMessage(k, (*State).findDeletions)
 	turn.OnMessage(k, (*State).notifyOfDeletionAgain)
 	turn.OnMessage(k, (*State).continueDeletion)
-	turn.On(k, protocol.UserErase, (*State).eraseUser, turn.Structural)
+	turn.On(k, protocol.UserErase, (*State).eraseUser, turn.Structural) // deletes an account together with its messages
 	turn.On(k, protocol.AccountErase, (*State).eraseOwnAccount, turn.Structural)
 	turn.OnMessage(k, (*State).messagesErased)
 

@@ -15,7 +15,7 @@ import (
 // createGroup creates a group with other users. With only one other user, it returns the existing one-to-one
 // conversation, if any. It replies when the sockets of all members are in the room of the group.
 func (s *State) createGroup(t turn.Turn, req protocol.CreateDirect) (turn.Outcome, error) {
-	if s.noAccount {
+	if s.noAccount { // the user of this actor does not exist
 		return turn.Outcome{}, errNoUser
 	}
 	members := rules.Distinct(append([]protocol.UserID{s.id}, req.UserIDs...))
@@ -23,8 +23,8 @@ func (s *State) createGroup(t turn.Turn, req protocol.CreateDirect) (turn.Outcom
 	if len(group.Members) > protocol.MaxGroupMembers {
 		return turn.Outcome{}, protocol.BadRequest(fmt.Sprintf("A DM group can have at most %d members", protocol.MaxGroupMembers))
 	}
-	group.IsGroup = len(group.Members) > 2
-	if req.IsGroup != nil { // a client may also ask for a group with only one other user
+	group.IsGroup = len(group.Members) > 2 // two members get a one-to-one conversation by default
+	if req.IsGroup != nil {                // a client may also ask for a group with only one other user
 		group.IsGroup = *req.IsGroup
 	}
 	return turn.QueryThen(func(ctx context.Context) (protocol.GroupID, error) {
@@ -43,15 +43,15 @@ func admitMembers(id protocol.GroupID, members []protocol.UserID) turn.Outcome {
 			if errors.Is(err, protocol.NotFound("")) { // the last member has just left the group; the client should retry
 				err = protocol.ErrUnavailable
 			}
-			return turn.Outcome{Reply: &protocol.DirectGrant{ID: id}}, err
+			return turn.Outcome{Reply: &protocol.DirectGrant{ID: id}}, err // the grant allows the caller to read the group
 		},
 	}
 }
 
-// notifyGroups tells two-person groups that one of their users has blocked or unblocked the other. It replies after they answer.
+// notifyGroups reports to two-person groups that one user has blocked or unblocked the other. It replies after they answer.
 func (s *State) notifyGroups(groups []protocol.GroupID, blocked bool) turn.Outcome {
 	success := turn.Outcome{Reply: &protocol.Success{Success: true}}
-	out := success // this reply is sent if there are no Asks
+	out := success // with no groups, out.Reply is sent at once; otherwise OnAnswers returns the reply
 	out.OnAnswers = func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 		if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
 			return turn.Outcome{}, protocol.Unavailable("The change is stored, but not confirmed everywhere yet, please retry")

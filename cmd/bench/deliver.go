@@ -61,7 +61,7 @@ func (r *runningServer) send(ctx context.Context, load load) {
 	}
 	r.startUsage = r.server.cpuUsage()
 	r.startedAt = time.Now()
-	start := monotonic()
+	start := monotonic()  // the same moment, on the clock with which the subscribers measure latency
 	var sent atomic.Int64 // messages that a connection has begun to send
 	together(len(r.conns), func(i int) {
 		for ctx.Err() == nil {
@@ -69,8 +69,10 @@ func (r *runningServer) send(ctx context.Context, load load) {
 			if n >= load.events() {
 				return
 			}
-			time.Sleep(time.Until(r.startedAt.Add(load.due(n))))
-			text := messageText(load.FirstEvent+n, load.Size, start+int64(load.due(n)))
+			dueAfter := load.due(n) // counted from the start of the round
+			time.Sleep(time.Until(r.startedAt.Add(dueAfter)))
+			number := load.FirstEvent + n // continues the numbers of the previous round
+			text := messageText(number, load.Size, start+int64(dueAfter))
 			postMessage(r.conns[i], r.setup.users[i].token, r.setup.generalChannel, "" /* no nonce */, text)
 		}
 	})
@@ -107,7 +109,7 @@ func (r *runningServer) collectReport(ctx context.Context) sendReport {
 		Seconds: time.Since(r.startedAt).Seconds(), CPU: spent.server, Postgres: spent.postgres,
 	}
 	r.waitForProfile()
-	report.Writes = r.server.stats(ctx).Sockets.Writes - r.startStats.Sockets.Writes
+	report.Writes = r.server.stats(ctx).Sockets.Writes - r.startStats.Sockets.Writes // write system calls
 	return report
 }
 
@@ -138,20 +140,22 @@ func (s *setup) measureFanout(ctx context.Context, conns int, goal goal) {
 	server := s.startServer(ctx)
 	defer server.stop()
 	load := load{Conns: conns, Rate: deliveryRate / float64(conns), Size: messageSize, Seconds: 12}
-	load.EventSize = s.eventSize(ctx, server, load.Size)
+	load.EventSize = s.eventSize(ctx, server, load.Size) // the floor pads its events to the size of the server's events
 	others := watchOtherLoad()
 	measured := runOnce(ctx, &serverTarget{setup: s, server: server, profileName: fmt.Sprint("fanout-", conns)}, load)
 	floor := runOnce(ctx, childTarget{command: "floor"}, load)
 	printRowHead()
 	printRow(floor, 1 /* ratio to itself */)
-	ratio := measured.sent.perMillion() / floor.sent.perMillion()
+	serverCPU, floorCPU := measured.sent.perMillion(), floor.sent.perMillion() // seconds per million deliveries
+	postgresCPU := measured.sent.Postgres / float64(measured.sent.Deliveries) * 1e6
+	ratio := serverCPU / floorCPU
 	printRow(measured, ratio)
 	s.results.add(result{
 		name:  fmt.Sprintf("fan-out, %d subscribers: server CPU s per million deliveries", conns),
-		value: measured.sent.perMillion(), base: floor.sent.perMillion(), baseName: bareLoop,
+		value: serverCPU, base: floorCPU, baseName: bareLoop,
 		goal: goal, otherCPUs: others.cpus(),
 		note: fmt.Sprintf("frames of %d B; Postgres %.2f s/M; p99 %.0f ms, lost %d", load.EventSize,
-			measured.sent.Postgres/float64(measured.sent.Deliveries)*1e6, measured.received.P99, measured.received.Lost),
+			postgresCPU, measured.received.P99, measured.received.Lost),
 	})
 }
 
@@ -166,7 +170,7 @@ func serverHighest(ctx context.Context, s *setup) {
 	progress("highest rate: floor")
 	floor := findHighestRate(ctx, childTarget{command: "floor"}, conns, load)
 	progress("highest rate: server")
-	load.Rate = 3 * floor.load.Rate // near the expected result, to find it sooner
+	load.Rate = 3 * floor.load.Rate // the server is expected to reach about this rate, so the search starts there
 	target := &serverTarget{setup: s, server: server, profileName: "highest"}
 	highest := findHighestRate(ctx, target, conns, load)
 	ratio := highest.load.Rate / floor.load.Rate

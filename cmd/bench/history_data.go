@@ -12,13 +12,13 @@ import (
 // historySize is the number of messages in the history channel.
 const historySize = 1_000_000
 
-// History pages are read at three positions: at the newest message, at middleSeq and at oldestSeq. Only the last
-// completeRows + largestPage messages before each position have mentions, reactions and attachments.
+// Measurements read pages backwards, starting at the newest message, at middleSeq or at oldestSeq. So only the messages
+// just before these three positions are complete: they have mentions, reactions and attachments.
 const (
-	completeRows = 8000 // messages before each position among which the measured pages begin
-	largestPage  = 100  // messages
+	completeRows = 8000 // a page begins at most this many messages before its position
+	largestPage  = 100  // a page reaches back this many more messages, which must be complete too
 	middleSeq    = historySize / 2
-	oldestSeq    = completeRows + largestPage
+	oldestSeq    = completeRows + largestPage // just enough room to read backwards
 )
 
 // The id of a message is computed from its seq n (historyID), so that the statements below need not read ids. The last
@@ -26,8 +26,8 @@ const (
 const (
 	historyID = `('00000000-0000-7000-8000-' || lpad(to_hex(n), 12, '0'))::uuid`
 
-	// $1 is the channel and $2 the author. The column search_text stays empty, because indexing a million texts takes
-	// minutes. Reading a page does not use the column.
+	// $1 is the channel and $2 the author. The messages are one second apart, and the last one is sent now.
+	// The column search_text stays empty, because indexing a million texts takes minutes. Reading a page does not use it.
 	insertHistoryMessages = `
 		INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments)
 		SELECT ` + historyID + `, $1, n, $2, now() - make_interval(secs => $4 - n), 0 FROM generate_series($3::bigint, $4::bigint) n`
@@ -84,18 +84,18 @@ func (s *setup) insertHistoryPart(ctx context.Context, url string, from, to int)
 	must(db.Exec(ctx, "SET synchronous_commit = off"))
 	must(db.Exec(ctx, insertHistoryMessages, s.historyChannel, s.users[0].id, from, to))
 	reactingUsers := []string{s.users[1].id, s.users[2].id}
-	for _, top := range []int{oldestSeq, middleSeq, historySize} {
-		if top < from || top > to {
+	for _, last := range []int{oldestSeq, middleSeq, historySize} {
+		if last < from || last > to { // this position is in the other part
 			continue
 		}
-		first := max(top-completeRows-largestPage, 1)
+		first := max(last-completeRows-largestPage, 1)
 		for _, statement := range []struct {
 			sql  string
 			args []any
 		}{
-			{insertSpans, []any{s.users[1].id, first, top}}, {insertMentions, []any{s.users[1].id, first, top}},
-			{insertReactions, []any{reactingUsers, first, top}},
-			{insertFiles, []any{first, top}}, {insertAttachments, []any{first, top}},
+			{insertSpans, []any{s.users[1].id, first, last}}, {insertMentions, []any{s.users[1].id, first, last}},
+			{insertReactions, []any{reactingUsers, first, last}},
+			{insertFiles, []any{first, last}}, {insertAttachments, []any{first, last}},
 		} {
 			must(db.Exec(ctx, statement.sql, statement.args...))
 		}

@@ -59,7 +59,8 @@ func heifBox(r *Reader) error {
 		return ErrFormat
 	}
 	if kind != "meta" {
-		r.offset, r.unchanged = r.offset+size, size
+		r.unchanged = size
+		r.offset += size // where the next box begins in the file
 		return nil
 	}
 	if size > maxHEIFIndex {
@@ -110,7 +111,7 @@ func findMetadata(index []byte) (inIndex, inFile []span, err error) {
 		case "iloc":
 			itemLocations = content
 		case "idat":
-			end := int64(len(index) - len(f.b))
+			end := int64(len(index) - len(f.b)) // the box ends where the unread bytes begin
 			itemData = span{end - int64(len(content)), end}
 		}
 	}
@@ -173,9 +174,12 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 	version := f.uint(1)
 	f.take(3)          // flags
 	sizes := f.uint(2) // four numbers of 4 bits each: the sizes in bytes of the fields below
-	offsetSize, lengthSize, baseSize, indexSize := int(sizes>>12), int(sizes>>8&15), int(sizes>>4&15), int(sizes&15)
+	offsetSize := int(sizes >> 12)
+	lengthSize := int(sizes >> 8 & 15)
+	baseSize := int(sizes >> 4 & 15)
+	extentIndexSize := int(sizes & 15) // of the field extent_index, which this function skips
 	if version == 0 {
-		indexSize = 0
+		extentIndexSize = 0
 	}
 	// Without lengths an extent may need no bytes at all, so a small index could list billions of them.
 	if version > 2 || lengthSize == 0 {
@@ -186,7 +190,8 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 		idSize = 4
 	}
 	var indexExtents, fileExtents []extent
-	for items := f.uint(idSize); items > 0 && !f.failed; items-- {
+	itemCount := f.uint(idSize) // the count has as many bytes as an id
+	for items := itemCount; items > 0 && !f.failed; items-- {
 		id, method := f.uint(idSize), uint64(relativeToFile)
 		if version > 0 {
 			method = f.uint(2) & 15
@@ -194,12 +199,12 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 		f.take(2) // reference to another file
 		base := f.uint(baseSize)
 		for extents := f.uint(2); extents > 0 && !f.failed; extents-- { // an item consists of one or more extents
-			f.take(indexSize)
+			f.take(extentIndexSize)
 			offset, length := base+f.uint(offsetSize), f.uint(lengthSize)
 			if offset > math.MaxInt64/2 || length > math.MaxInt64/2 {
 				return nil, nil, ErrFormat
 			}
-			e := extent{span{int64(offset), int64(offset + length)}, ids[id]} // #nosec G115 -- bounded
+			e := extent{span: span{int64(offset), int64(offset + length)}, isMetadata: ids[id]} // #nosec G115 -- bounded
 			switch {
 			case method == relativeToFile && e.to == 0: // an empty item: offset 0 is the box ftyp, so no data can be there
 			case method == relativeToFile:
@@ -219,8 +224,8 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 }
 
 // metadataSpans returns the spans of the extents that are metadata, ordered by offset. end is the end of their file or
-// box. A length of 0 means "up to the end", but such an extent is cut at the next one, so that no picture data is zeroed.
-// If the next extent begins at the same offset, nothing remains of it.
+// box. In the format, a length of 0 means "up to the end". metadataSpans lets such an extent end where the next one
+// begins, so that no picture data is zeroed. If both begin at the same offset, the first is empty and is left out.
 func metadataSpans(extents []extent, end int64) (metadata []span) {
 	slices.SortFunc(extents, func(a, b extent) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
 	for i, e := range extents {

@@ -19,7 +19,7 @@ type Bouncer struct {
 	t      testing.TB
 	config string // path of the configuration file
 	addr   string
-	url    url.URL
+	url    url.URL // of the database, with addr as its host
 	cmd    *exec.Cmd
 }
 
@@ -51,7 +51,7 @@ func (b *Bouncer) configure(target *url.URL, mode string) {
 	}
 	dir := pgtest.Dir(b.t)
 	b.config = filepath.Join(dir, "pgbouncer.ini")
-	users := filepath.Join(dir, "users.txt")
+	usersFile := filepath.Join(dir, "users.txt")
 	password, _ := target.User.Password()
 	config := fmt.Sprintf(`[databases]
 * = host=%s port=%s
@@ -63,12 +63,12 @@ auth_type = plain
 auth_file = %s
 pool_mode = %s
 default_pool_size = 50
-`, target.Hostname(), target.Port(), host, port, users, mode)
+`, target.Hostname(), target.Port(), host, port, usersFile, mode)
 	if os.Geteuid() == 0 { // PgBouncer refuses to run as root
 		config += "user = nobody\n"
 	}
-	user := fmt.Sprintf("%q %q\n", target.User.Username(), password)
-	for name, text := range map[string]string{b.config: config, users: user} {
+	credentials := fmt.Sprintf("%q %q\n", target.User.Username(), password)
+	for name, text := range map[string]string{b.config: config, usersFile: credentials} {
 		if err := os.WriteFile(name, []byte(text), 0o644); err != nil { //nolint:gosec // for the user nobody
 			b.t.Fatal(err)
 		}

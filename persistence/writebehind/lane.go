@@ -72,8 +72,8 @@ func (l *lane) wakeUp() {
 // run stores batches until the lane is closed and its queue is empty.
 //
 // Before it sends a batch it waits for as many rows as the last batch had: callers that wait for their results tend to
-// send their next rows together. It waits at most as long as the last transaction took, because a second transaction
-// would cost less than a longer wait, and at most maxBatchWait.
+// send their next rows together. It never waits longer than maxBatchWait. Nor does it wait longer than the last
+// transaction took, because a second transaction would then cost less than the wait.
 func (l *lane) run() {
 	defer close(l.done)
 	defer l.conn.close()
@@ -114,7 +114,8 @@ func (l *lane) awaitRows(minRows int, timeout <-chan time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.wakeAtRows = minRows
-	for expired := false; l.queuedRows < minRows && !l.closed && !expired; {
+	expired := false
+	for l.queuedRows < minRows && !l.closed && !expired {
 		l.mu.Unlock()
 		select {
 		case <-l.wake:
@@ -141,7 +142,7 @@ func (l *lane) takeBatch() []queuedWrite {
 	batch := l.queue[:writes]
 	l.queue = l.queue[writes:]
 	if len(l.queue) == 0 {
-		l.queue = nil
+		l.queue = nil // lets the array be freed once the batch is stored
 	}
 	l.queuedRows -= rows
 	return batch

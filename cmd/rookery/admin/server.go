@@ -39,7 +39,7 @@ type State struct {
 // Serve answers commands on a socket in a directory until stop is called. Only the user of this process can connect to
 // it, so Serve gives an owner's token to every caller.
 func Serve(ctx context.Context, dir string, cfg Config) (stop func(), err error) {
-	l, remove, err := listen(ctx, dir)
+	l, removeSocketFile, err := listen(ctx, dir)
 	if err != nil {
 		return nil, fmt.Errorf("listen for commands in %s: %w", dir, err)
 	}
@@ -67,7 +67,7 @@ func Serve(ctx context.Context, dir string, cfg Config) (stop func(), err error)
 		}
 	}()
 	return func() {
-		remove()
+		removeSocketFile()
 		_ = server.Close()
 	}, nil
 }
@@ -87,7 +87,8 @@ func FindServer(ctx context.Context, dataDir string) (*Server, error) {
 // Settings returns the settings of the server. DatabaseURL is always set.
 func (s *Server) Settings() Settings { return s.client.Settings }
 
-// Reload makes all nodes of the server load what a command has changed in the database. Clients reconnect.
+// Reload makes all nodes of the server load what a command has changed in the database. It also makes the connected
+// chat clients reconnect.
 func (s *Server) Reload(ctx context.Context) error {
 	if _, err := s.client.send(ctx, http.MethodPost, reloadPath, nil); err != nil {
 		return fmt.Errorf("the server still shows some old data until you restart it: %w", err)

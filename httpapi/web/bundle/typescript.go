@@ -28,7 +28,7 @@ func clientTypes() string {
 	w := &typeWriter{declarations: map[string]string{}, goTypes: map[string]reflect.Type{}}
 	var operations, events strings.Builder
 	for _, op := range protocol.Operations() {
-		if op.RESTOnly || op.Debug {
+		if op.RESTOnly || op.Debug { // RESTOnly: not available over the websocket
 			continue
 		}
 		reply := op.Body() // the type of the response body
@@ -74,7 +74,7 @@ var (
 )
 
 // reference returns the TypeScript expression for a Go type, such as "string" or "Message[]". It also declares the
-// named types that the expression uses. isRequest matters for structs: in requests, validation rules shape the fields.
+// named types that the expression uses. isRequest says whether the type is part of a request (see the method fields).
 func (w *typeWriter) reference(t reflect.Type, isRequest bool) string {
 	isID := t.Kind() == reflect.Array && t.Elem().Kind() == reflect.Uint8
 	switch {
@@ -138,8 +138,8 @@ func (w *typeWriter) declare(t reflect.Type, isRequest bool) string {
 	return name
 }
 
-// fields returns the TypeScript for the fields of a struct. In a request, the rules of a field say whether it is
-// optional and which values it may have.
+// fields returns the TypeScript for the fields of a struct. In a request, the validation rules of a field say whether
+// it is optional and which values it may have. They are in a tag such as rule:"optional,enum=all;mentions;none".
 func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 	for _, f := range reflect.VisibleFields(t) {
 		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
@@ -147,7 +147,8 @@ func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 			continue
 		}
 		fieldType, isNullable := f.Type, f.Type.Kind() == reflect.Pointer
-		if protocol.IsPatch(reflect.Zero(fieldType).Interface()) { // clients send only its value, or null
+		// A protocol.Patch wraps a field of an update request. Clients send the bare value, or null to remove the value.
+		if protocol.IsPatch(reflect.Zero(fieldType).Interface()) {
 			value, _ := fieldType.FieldByName("Value")
 			fieldType, isNullable = value.Type, true
 		}
@@ -172,7 +173,8 @@ func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 				definition = unionOf(values)
 			}
 		}
-		if isNullable && (isRequest || !isOptional) { // a reply omits an empty optional field, so it is never null
+		omitsNull := !isRequest && isOptional // a reply leaves out an optional field instead of sending null
+		if isNullable && !omitsNull {
 			definition += " | null"
 		}
 		if isOptional {

@@ -49,7 +49,7 @@ type (
 	user struct {
 		ID            string          `json:"id"`
 		Name          string          `json:"name"`
-		Discriminator string          `json:"discriminator"`
+		Discriminator string          `json:"discriminator"` // the 1234 in name#1234; 0000 for a webhook
 		Nickname      string          `json:"nickname"`
 		IsBot         bool            `json:"isBot"`
 		Roles         json.RawMessage `json:"roles"`
@@ -82,6 +82,7 @@ type (
 		Users json.RawMessage `json:"users"`
 	}
 
+	// reference names what a message refers to, such as the message that it replies to.
 	reference struct {
 		Type      string `json:"type"`
 		MessageID string `json:"messageId"`
@@ -96,6 +97,7 @@ type (
 		Stickers    json.RawMessage `json:"stickers"`
 	}
 
+	// interaction is the command of a user that a bot's message answers.
 	interaction struct {
 		Name string `json:"name"`
 		User user   `json:"user"`
@@ -165,7 +167,12 @@ func eachOf[T any](list json.RawMessage, limit int, onInvalid func(), f func(v T
 
 // isID returns whether a text is an id of Discord: a number with at most 19 digits that is not 0.
 func isID(id string) bool {
-	return id != "" && len(id) <= 19 && strings.Trim(id, "0123456789") == "" && strings.Trim(id, "0") != ""
+	if id == "" || len(id) > 19 {
+		return false
+	}
+	hasOnlyDigits := strings.Trim(id, "0123456789") == ""
+	hasOnlyZeros := strings.Trim(id, "0") == ""
+	return hasOnlyDigits && !hasOnlyZeros
 }
 
 // discordEpoch is the time of id 0, in milliseconds since 1970.
