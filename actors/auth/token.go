@@ -105,7 +105,7 @@ func (a *Authenticator) LoadImportedKeys(ctx context.Context) error {
 	return err
 }
 
-// ReadAccess reads an access token that may be expired or revoked. Use it to log out only, never to authorize.
+// ReadAccess reads an access token that may be expired or revoked. Never use it to authorize a request.
 func (a *Authenticator) ReadAccess(token string) (caller protocol.Caller, expires time.Time, err error) {
 	t, err := a.parseAccess(token, jwt.WithoutClaimsValidation())
 	return t.caller, t.expires, err

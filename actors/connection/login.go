@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/actors/socket"
-	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -49,12 +48,12 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 			Conn: protocol.ConnID(protocol.NewRandomID[struct{}]()), Address: c.handshake.address, Agent: c.handshake.userAgent,
 		},
 	}
-	workers.Go(func() {
+	go func() {
 		defer cancel()
 		l.err = l.run(ctx)
 		l.suspicious = l.err != nil && !retryable(l.err) && !l.server.cfg.Issued(l.token)
 		l.conn.post(func(c *conn) { c.onLoginDone(l) })
-	})
+	}()
 }
 
 // run logs in. If Limits.ParallelLogins logins are running already, it first waits for one of them to end.

@@ -8,7 +8,6 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
-	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -34,14 +33,14 @@ func (c *conn) refresh() {
 		roomsVersion: c.roomsVersion, idle: c.idle, parked: c.state == stateParked,
 		fullCheck: c.refreshCount%fullCheckEvery == 0,
 	}
-	workers.Go(func() {
+	go func() {
 		ctx, cancel := context.WithTimeout(t.server.ctx, loginTimeout)
 		defer cancel()
 		if t.err = t.checkAccount(ctx); t.err == nil {
 			t.err = t.syncRooms(ctx)
 		}
 		t.conn.post(func(c *conn) { c.onRefreshDone(t) })
-	})
+	}()
 }
 
 // refreshTask is a refresh that runs on a goroutine of its own and is then passed to onRefreshDone.

@@ -10,7 +10,6 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/actors/socket"
-	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -63,8 +62,7 @@ func NewServer(cfg Config) *Server {
 		cfg.Log.Error("sessions of this node cannot continue on other sockets: their actor did not start", "error", err)
 	}
 	smallMailbox := actor.WithMailbox(actor.UnboundedLockfree()) // takes less memory than the default
-	reuseGoroutines := actor.WithDispatcher(workers.Dispatcher)
-	s.props = actor.PropsFromProducer(func() actor.Actor { return &connActor{} }, smallMailbox, reuseGoroutines)
+	s.props = actor.PropsFromProducer(func() actor.Actor { return &connActor{} }, smallMailbox)
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.background.Go(s.runHeartbeats)
 	return s

@@ -136,6 +136,7 @@ type SessionStats struct {
 	RateLimited uint64 // events that were refused, because their user sent too many
 }
 
+// Sessions returns the statistics of this node's sessions.
 func (s *Server) Sessions() SessionStats {
 	stats := SessionStats{Users: s.quotas.countOnlineUsers(), RateLimited: s.quotas.refused.Load()}
 	s.sessions.mu.Lock()

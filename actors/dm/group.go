@@ -53,6 +53,7 @@ func refuse[Req any](err error) func(*State, turn.Turn, Req) (turn.Outcome, erro
 
 // Package conversation calls the following methods, which implement conversation.Rules.
 
+// CheckExists returns an error if the group was deleted or never existed.
 func (s *State) CheckExists() error {
 	if s.group == nil {
 		return errNoGroup

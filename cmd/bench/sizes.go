@@ -171,8 +171,8 @@ func (c *sizedCommunity) changeRole(ctx context.Context, round int) time.Duratio
 }
 
 func (c *sizedCommunity) searchMembers(ctx context.Context, round int) time.Duration {
-	// Users have names such as bench10042. The rounds search for bench10, bench11, and so on.
-	return c.call(ctx, c.member, "GET", fmt.Sprintf("/api/membership/community/%s/search?query=bench%d", c.id, 10+round), nil)
+	// Users have names such as bench01042. Each round searches for another thousand users that both communities have.
+	return c.call(ctx, c.member, "GET", fmt.Sprintf("/api/membership/community/%s/search?query=bench0%d", c.id, round), nil)
 }
 
 func (c *sizedCommunity) ban(ctx context.Context, round int) time.Duration {

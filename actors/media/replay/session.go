@@ -23,6 +23,7 @@ const (
 	maxPendingSegments    = 4 // if more segments wait for the disk, the recording fails with ErrSlow
 )
 
+// Reasons why a recording cannot start or has ended.
 var (
 	ErrNoTrack      = errors.New("the participant has no such track")
 	ErrNoScreen     = errors.New("the track is not a screen share")
