@@ -10,7 +10,7 @@ import (
 // Settings of the governor, which tunes Go's garbage collector. The collector runs when the heap has grown by GOGC
 // percent of the live heap.
 const (
-	lowGOGC           = 40  // saves memory
+	lowGOGC           = 25  // saves memory
 	highGOGC          = 200 // saves processor time
 	governPeriod      = 3 * time.Second
 	busyCollections   = 5  // the server counts as busy from this many garbage collections per period
