@@ -84,7 +84,7 @@ func (h *hostedActor) clusterProps(props *actor.Props) *actor.Props {
 // extendProps adds receiveMiddleware, the hostedActor in the actor's context, and what happens after a panic.
 func (n *Node) extendProps(props *actor.Props, onPanic actor.SupervisorStrategy) *actor.Props {
 	return props.Clone(
-		// Many actors share these Props, so a new actor finds its hostedActor in n.spawning, under its process name.
+		// Many actors share these Props, so they cannot hold the hostedActor. It waits in the map n.spawning until now.
 		actor.WithOnInit(func(ctx actor.Context) {
 			if h, ok := n.spawning.LoadAndDelete(ctx.Self().Id); ok {
 				ctx.Set(h.(*hostedActor))

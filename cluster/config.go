@@ -66,7 +66,7 @@ const (
 	previousOwnerTimeout = 1500 * time.Millisecond
 	handedOverTTL        = time.Second
 
-	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to compare their count of received messages with ours
+	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to confirm that all our messages have arrived
 
 	maxQueuedMessages = 16384    // messages that wait to be written to one other node
 	maxQueuedBytes    = 32 << 20 // total size of those messages

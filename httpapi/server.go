@@ -108,12 +108,13 @@ func (s *Server) addRoutes() {
 		}
 		r := &route{
 			name: op.Name, limits: limitsOf[op.Rate],
-			perNetwork:   op.Rate == protocol.RateCapture,                     // one network shares the limit for replay.capture
+			perNetwork:   op.Rate == protocol.RateCapture,                     // the users of a network share one rate limit
 			public:       op.Public || op.Name == protocol.SessionLogout.Name, // logout also works with an expired token
 			acceptsLinks: slices.Contains(linkedOperations, op.Name),          // a signed link can replace the token
 			rawBody:      op.Multipart != "" || op.Receives != "",             // the request contains a file
 		}
-		if r.login = s.findLoginOperation(op); r.login != nil {
+		r.login = s.findLoginOperation(op)
+		if r.login != nil {
 			r.handler = s.loginHandler(op, r.login)
 		} else if special := s.specialHandler(op); special != nil {
 			r.handler = special

@@ -9,7 +9,7 @@ import "github.com/rookery-chat/rookery/protocol"
 // A crashed owner may also have published messages that it never stored, and the next owner reuses their seqs. So a client
 // may have to reload the conversation. That depends on the epoch of the owner that published the last message it received:
 //   - FirstRevEpoch or later: no reload, because no owner has crashed since.
-//   - From ConfirmedEpoch until the last crash: reload only if the seq is above SeqAtStart. All other messages were stored.
+//   - From ConfirmedEpoch until the last crash: reload only if that message's seq is above SeqAtStart. The others were stored.
 //   - Before ConfirmedEpoch: always reload, because the seq may have been reused after an earlier crash.
 type ChangeMark struct {
 	Epoch          int64 // of the owner that stored the mark

@@ -95,7 +95,7 @@ func (db *DB) migrate(ctx context.Context, version int64) error {
 			return nil
 		}
 		pgErr, ok := errors.AsType[*pgconn.PgError](err)
-		if isLockTimeout := ok && pgErr.Code == codeLockTimeout; !isLockTimeout {
+		if !ok || pgErr.Code != codeLockTimeout { // only a lock timeout is worth another attempt
 			return OneLine(fmt.Errorf("migrate database: %w", err))
 		}
 		db.log.Warn("the migration waits until a long transaction ends, such as a backup")
@@ -179,7 +179,7 @@ func (db *DB) checkVersion(ctx context.Context, provider *goose.Provider) error 
 		return OneLine(fmt.Errorf("read which servers can use the schema: %w", err))
 	}
 	var oldest int64
-	if _, err := fmt.Sscanf(comment, compatibilityComment, &oldest); err == nil && own < oldest { // no comment: no minimum
+	if _, err := fmt.Sscanf(comment, compatibilityComment, &oldest); err == nil && own < oldest { // no SQL COMMENT: no limit
 		return fmt.Errorf("a newer Rookery has upgraded the database, and this one is too old for it: "+
 			"start a newer one, or restore a backup from before the upgrade "+
 			"(the schema is %d and needs a server of schema %d, this one has %d)", schema, oldest, own)

@@ -67,7 +67,7 @@ type SearchMembers struct {
 	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Query             string      `query:"query" json:"query" rule:"optional,string"`
 	Limit             int         `query:"limit" json:"limit" rule:"queryInt=10"`
-	ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // for the next page: the user id of the last row
+	ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // last user id of the previous page
 }
 
 // ListMemberships returns the memberships of a user. UserID must be the caller's own id.

@@ -145,7 +145,7 @@ type Operation struct {
 	Rate   RateClass
 	Status int // HTTP status of a success; 0: 201 for POST, 200 otherwise
 
-	ClientReply reflect.Type // what clients get if the owner's reply is only a grant; nil: the owner's reply
+	ClientReply reflect.Type // what clients get if the actor's reply is only a grant; nil: the actor's reply
 
 	Multipart string // name of the form field that contains the file; empty: the request is not multipart/form-data
 	Receives  string // media type of the request body if it is neither JSON nor a form: the handler reads it
@@ -235,6 +235,7 @@ var operations []*Operation // in the order in which Define was called
 // Define adds an operation to the API. Call it only to initialise package variables.
 func Define[Req, Rep any](o Operation) *Op[Req, Rep] {
 	if o.Permission != ActionNone {
+		// Take the first one that is not ResourceNone.
 		o.Resource = cmp.Or(o.Resource, resourceByLocator[o.Locate], resourceByHome[o.Home])
 	}
 	o.request = reflect.TypeFor[Req]()

@@ -104,9 +104,9 @@ func (r *Recorder) ViewChanged(self string, v cluster.View) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	// After being cut off, this node rejoins with a new id. Its first view may lack running nodes, so record no departures.
-	_, wasInPreviousView := r.members[self]
+	_, selfWasMember := r.members[self]
 	for id, m := range r.members {
-		if _, remains := members[id]; !remains && wasInPreviousView {
+		if _, remains := members[id]; !remains && selfWasMember {
 			r.stats.Departures = append(dropOldest(r.stats.Departures, maxDepartures), Departure{Node: m, At: now})
 		}
 	}

@@ -14,7 +14,7 @@ import (
 var errNotInCommunity = protocol.BadRequest("User is not a member of this community")
 
 // Only Postgres stores alias groups, so only a transaction can find the errors "unknown group" and "name taken". Clients expect
-// these to win over "not a member". So handlers pass that error to the transaction, which returns it if it finds neither.
+// these to win over "not a member". So handlers pass "not a member" to the transaction, which checks for the other two first.
 
 func (s *State) nonMembersError(users []protocol.UserID) error {
 	var ids []string

@@ -54,7 +54,8 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.DirectLeave, (*State).leaveGroup, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).joinOpenedGroup, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).removeDeletedAccount, turn.Structural)
-	turn.OnMessage(k, (*State).updateBlock, turn.Structural) // Structural, so that an older query cannot finish after a newer one
+	// updateBlock reads from Postgres whether a block applies. With Structural, an older read cannot finish after a newer one.
+	turn.OnMessage(k, (*State).updateBlock, turn.Structural)
 	registerVoice(k)
 	turn.OnMessage(k, (*State).checkClipTarget) // a clip is a video that a user has cut from a recording of a call
 	turn.OnMessage(k, (*State).postClip, turn.WritesRows)

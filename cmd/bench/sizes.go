@@ -171,7 +171,7 @@ func (c *sizedCommunity) changeRole(ctx context.Context, round int) time.Duratio
 }
 
 func (c *sizedCommunity) searchMembers(ctx context.Context, round int) time.Duration {
-	// Users have names such as bench01042. Each round searches for another thousand users that both communities have.
+	// Users have names such as bench01042. Round 0 searches for bench00, round 1 for bench01: 1,000 members in either community.
 	return c.call(ctx, c.member, "GET", fmt.Sprintf("/api/membership/community/%s/search?query=bench0%d", c.id, round), nil)
 }
 

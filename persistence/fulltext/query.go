@@ -95,7 +95,7 @@ func (w word) terms() (inner, edges []Term) {
 	if w.kind == dense {
 		return denseTerms([]rune(w.text)), nil
 	}
-	openStart := utf8.RuneCountInString(w.text) > 2
+	openStart := utf8.RuneCountInString(w.text) > 2 // a match may have other letters before w
 	parts := strings.Split(w.text, ".")
 	for i, part := range parts {
 		isFirst, isLast := i == 0, i == len(parts)-1
@@ -132,8 +132,8 @@ func wordTerms(word string, openStart, openEnd bool) (inner, edges []Term) {
 	}
 	for i := range len(chars) - 2 {
 		term := termOf(chars[i], chars[i+1], chars[i+2])
-		hasStart, hasEnd := chars[i] == edge, i == len(chars)-3
-		if openStart && hasStart || openEnd && hasEnd {
+		atWordStart, atWordEnd := chars[i] == edge, i == len(chars)-3
+		if openStart && atWordStart || openEnd && atWordEnd {
 			edges = append(edges, term)
 		} else {
 			inner = append(inner, term)

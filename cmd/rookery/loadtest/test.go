@@ -144,8 +144,8 @@ func (t *test) grow(ctx context.Context, add func(context.Context, int) error,
 	}
 }
 
-// nextUsers returns the number of users for the next round: 25 % more than in the last good round. While the latency is
-// below half of the limit, it adds 50 % to save time, because each round takes about half a minute.
+// nextUsers returns the number of users for the next round: 25 % more than in the last good round. While all latencies
+// are below half of the limit, it adds 50 % to save time, because each round takes about half a minute.
 func (t *test) nextUsers(good result) int {
 	more := good.users / 4
 	if good.worst() < t.cfg.MaxLatency/2 {
@@ -205,9 +205,9 @@ func (t *test) measure(ctx context.Context, users int) (result, error) {
 	if err := pause(ctx, max(minMeasureTime, 2*t.cfg.Interval)); err != nil {
 		return result{}, err
 	}
-	r := t.latencies.take(users) // the latencies since the previous take; users is only copied into r
-	t.print("%8d %12s %12s %12s", users, milliseconds(r.waits[arrival]), milliseconds(r.waits[storage]),
-		milliseconds(r.waits[history]))
+	r := t.latencies.take(users)                                                           // the latencies since the previous take; users is only copied into r
+	toDeliver, toStore, toLoadPage := r.waits[arrival], r.waits[storage], r.waits[history] // 99th percentiles
+	t.print("%8d %12s %12s %12s", users, milliseconds(toDeliver), milliseconds(toStore), milliseconds(toLoadPage))
 	return r, nil
 }
 

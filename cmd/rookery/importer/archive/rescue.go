@@ -121,7 +121,7 @@ func measure(file io.ReaderAt, content packedFile) (packed, unpacked int64, isBo
 	from := &countingReader{r: bufio.NewReaderSize(io.NewSectionReader(file, content.at, content.size), 1<<16)}
 	unpack := flate.NewReader(from)
 	for {
-		// Only files of more than minBomb bytes count as bombs. With +1, the first round can already detect one.
+		// A bomb unpacks to more than minBomb bytes, so unpack in steps of just over that size and check after each step.
 		n, err := io.CopyN(io.Discard, unpack, minBomb+1)
 		unpacked += n
 		switch {
@@ -171,5 +171,5 @@ func descriptorSize(file io.ReaderAt, at int64) int64 {
 			return int64(size)
 		}
 	}
-	return 16 // after the last file: no header follows
+	return 16 // no header follows, as after the last file, so the exact length does not matter
 }

@@ -45,7 +45,7 @@ func (s *source) columnList(table string, columns ...string) string {
 		switch {
 		case strings.HasPrefix(from, "("):
 			list[i] = from + "::text"
-		case s.columns[table][from]:
+		case s.columns[table][from]: // the source table has this column
 			list[i] = "t." + quote(from) + "::text"
 		default:
 			list[i] = "NULL::text"
@@ -66,7 +66,7 @@ func (s *source) selectTable(t table, extraColumns ...string) string {
 // copyTable returns the step that copies a table.
 func (s *source) copyTable(t table) func(context.Context, *importer.Store) error {
 	return func(ctx context.Context, to *importer.Store) (err error) {
-		// Checks of columns read hasOtherOwners: if this instance has its own owners, imported owners become ordinary users.
+		// If this instance has its own owners, imported owners become ordinary users. checkRow needs hasOtherOwners for that.
 		if s.hasOtherOwners, err = to.Import.HasOtherOwners(ctx); err != nil {
 			return err
 		}
