@@ -21,7 +21,7 @@ func (db *DB) MessagesAround(ctx context.Context, in protocol.Place, id protocol
 		seq  int64
 		text []byte // JSON
 	}
-	var row messageScan
+	var row messageScan // ForEachRow scans each row into it; row.m is the message
 	var list []message
 	page := &StoredPage{}
 	_, err := pgx.ForEachRow(rows, row.targets(), func() error {

@@ -9,7 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// An import replaces the text of a message that was edited on the other server, unless it was deleted or edited here.
+// If a message was edited on the other server, an import replaces its text, unless the message was deleted or edited here.
 // A message counts as edited here if its edited_at is later than the start of the run that stored its text. But a run that
 // starts at 10:00 can copy an edit made on the other server at 10:05. So when a run replaces a text, it saves the copied
 // edited_at in the column foreign_id of an import_row of the kind importedText. That edited_at does not count as an edit here.
@@ -51,7 +51,7 @@ func (i *Import) updateEdited(ctx context.Context, tx pgx.Tx, messages []*Import
 	if err != nil || len(edited) == 0 {
 		return err
 	}
-	if err := i.takeLeases(ctx, tx, edited, leases); err != nil { // so that no actor keeps their old texts in memory
+	if err := i.takeLeases(ctx, tx, edited, leases); err != nil { // from the actors, so that none keeps an old text in memory
 		return err
 	}
 	edited, err = i.findOutdated(ctx, tx, edited) // again, because users could edit them until the leases were taken
@@ -63,7 +63,7 @@ func (i *Import) updateEdited(ctx context.Context, tx pgx.Tx, messages []*Import
 		rows[n] = &EditRow{ID: m.ID, EditedAt: *m.EditedAt, SearchText: m.SearchText, Spans: m.Spans}
 		ids[n], extras[n] = m.ID, (&MessageRow{Message: &m.Message}).extra()
 		m.Outcome = ImportAdded
-		m.recordChange("it was edited on the other server since the last import: its text is replaced")
+		m.recordChange("it was edited on the other server since the last import: its text is replaced") // for the report
 	}
 	b := &pgx.Batch{}
 	b.Queue(updateMessages.SQL, updateMessages.Args(rows)...)

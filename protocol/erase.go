@@ -11,7 +11,7 @@ type EraseMessages struct {
 const MaxErased = 200
 
 // MessagesErased notifies the actor of the instance that all messages of an account are erased, so the account itself can
-// now be deleted. If this notification gets lost, the actor notices it later on its own.
+// now be deleted. If this notification gets lost, the actor finds the finished erasure later on its own.
 type MessagesErased struct {
 	User UserID `json:"u"`
 }

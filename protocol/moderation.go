@@ -114,7 +114,7 @@ type Timeout struct {
 type TimeoutStatus struct {
 	IsTimedOut bool     `json:"isTimedOut"`
 	ExpiresAt  *Instant `json:"expiresAt,omitempty"`
-	Reason     *string  `json:"reason,omitempty"` // only if the caller is the timed-out member
+	Reason     *string  `json:"reason,omitempty"` // the edge adds it, and only if the caller is the timed-out member
 }
 
 // ModerationEntry is an entry of the moderation log.

@@ -48,7 +48,7 @@ func (s *State) refuseModeration(user protocol.UserID, errRank error) (turn.Outc
 	return refuseDependingOn(isOwner, errRank, errNotMember)
 }
 
-// banMember removes a member from the community and its alias groups (lost.Aliases). The members and the banned user get an
+// banMember removes a member from the community and its alias groups. The members and the banned user get an
 // event. The user cannot join again until the ban ends. Bans are stored in Postgres, not in State.
 func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, error) {
 	if err := rules.CheckExpiry("expiresAt", req.ExpiresAt, t.Now); err != nil {
@@ -131,7 +131,7 @@ func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Out
 	})
 }
 
-// removeTimeout ends a timeout. Moderators cannot end their own timeouts.
+// removeTimeout ends a timeout. Moderators cannot end their own timeouts, unless they are instance owners.
 func (s *State) removeTimeout(t turn.Turn, req protocol.RemoveTimeout) (turn.Outcome, error) {
 	if req.UserID == t.Caller.UserID && !t.Caller.Owner && s.timeouts[req.UserID] > t.Now {
 		return turn.Outcome{}, errOwnTimeout

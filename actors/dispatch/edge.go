@@ -26,7 +26,8 @@ func (d *Dispatcher) addEdgeOperations() {
 
 	addEdgeOperation(d, protocol.AccountResetLink, d.createResetLink)
 	addEdgeOperation(d, protocol.PlaceholderLink, func(c command[protocol.MakeClaimLink]) (protocol.ClaimLink, error) {
-		return d.createClaimLink(c, c.Caller.UserID, c.Req.ID, protocol.CommunityID{} /* none: an instance administrator asks */)
+		var noCommunity protocol.CommunityID // the caller administers the whole instance
+		return d.createClaimLink(c, c.Caller.UserID, c.Req.ID, noCommunity)
 	})
 	addEdgeOperation(d, protocol.PlaceholderGet, d.describeClaim)
 	addCallerOperation(d, protocol.UserProfile, db.PublicUser)
@@ -77,7 +78,7 @@ func (d *Dispatcher) addEdgeOperations() {
 	addEdgeOperation(d, protocol.ConsoleGet, func(c command[protocol.None]) (protocol.Console, error) { return d.cfg.Console(c), nil })
 	addEdgeOperation(d, protocol.NodeList, func(c command[protocol.None]) ([]protocol.ClusterNode, error) { return d.cfg.Nodes.list(c), nil })
 	addEdgeOperation(d, protocol.NodeDrain, func(c command[protocol.DrainNode]) (protocol.Success, error) {
-		return protocol.Success{Success: true}, d.cfg.Nodes.drain(c, c.Req.ID)
+		return protocol.Success{Success: true}, d.cfg.Nodes.drain(c, c.Req.ID) // moves its actors and clients to other nodes
 	})
 	d.addImportOperations()
 	addEdgeOperation(d, protocol.SessionListOf, d.listSessionsOf)

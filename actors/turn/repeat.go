@@ -94,7 +94,7 @@ var successReplies = map[reflect.Type]any{
 // successReply returns the reply to a structural command whose effect a previous activation has stored. It returns
 // nil for all operations whose reply depends on the state.
 func (h *handler[S]) successReply() any {
-	if h.op == nil || !h.has(Structural) {
+	if h.op == nil || !h.has(Structural) { // op is nil for messages between actors
 		return nil
 	}
 	return successReplies[h.op.Reply()]

@@ -141,7 +141,7 @@ func (s *setup) measureFanout(ctx context.Context, conns int, goal goal) {
 	defer server.stop()
 	load := load{Conns: conns, Rate: deliveryRate / float64(conns), Size: messageSize, Seconds: 12}
 	load.EventSize = s.eventSize(ctx, server, load.Size) // the floor pads its events to the size of the server's events
-	others := watchOtherLoad()
+	others := watchOtherLoad()                           // measures the processor time of unrelated programs
 	measured := runOnce(ctx, &serverTarget{setup: s, server: server, profileName: fmt.Sprint("fanout-", conns)}, load)
 	floor := runOnce(ctx, childTarget{command: "floor"}, load)
 	printRowHead()

@@ -103,8 +103,8 @@ func (l *load) event(i int, start int64) []byte {
 	return payload(l.FirstEvent+i, l.Size, paddedSize, dueAt)
 }
 
-// eventOverhead is the number of bytes that Socket.IO adds to the payload, which stands between the two commas:
-// 42["newMessage",,"abcd.abcdefgh"]
+// eventOverhead is the number of bytes that Socket.IO adds around the payload. The last string is the point
+// from which a client can resume: 42["newMessage",PAYLOAD,"abcd.abcdefgh"]
 const eventOverhead = 33
 
 // payload returns the payload of event n, with a text of textSize bytes. It lengthens the text if the whole payload would

@@ -117,7 +117,7 @@ func (s *setup) createCommunities(ctx context.Context, n int) []joinedCommunity 
 
 // fillCommunities stores the memberships of the users, and unread messages in the communities of the user "all".
 func (s *setup) fillCommunities(ctx context.Context, few, all *joinedUser) {
-	server := s.startServer(ctx) // for its Postgres
+	server := s.startServer(ctx) // needed only because it starts Postgres
 	defer server.stop()          // this server would not see the new rows, so the caller starts another
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))

@@ -60,7 +60,7 @@ func (s *setup) mentionEverybody(ctx context.Context, db *pgx.Conn,
 		acks = append(acks, timeMessage(ctx, socket, body))
 		want := sent * (len(s.users) - 1) // each message so far notifies everybody but the author
 		for {
-			var unprocessed, notifications int // messages whose users are not notified yet, and stored notifications
+			var unprocessed, notifications int // the table notice lists the messages that still need notifications
 			check(db.QueryRow(ctx, "SELECT (SELECT count(*) FROM notice), (SELECT count(*) FROM notification)").
 				Scan(&unprocessed, &notifications))
 			if unprocessed == 0 && notifications >= want {

@@ -28,8 +28,8 @@ type returningClients struct {
 // nativeSession is what a client remembers to continue its session.
 type nativeSession struct {
 	token    string
-	lastSeen int    // number of the last event
-	position string // the fields "ep" and "seq" of the last message, such as "3,42"; the server resumes the channel there
+	lastSeen int    // the field "n" of the last event, which numbers the events of a session
+	position string // where to resume the channel: "ep" (epoch) and "seq" of the last message, such as "3,42"
 	message  int    // number in the marker of the last message; 0: none yet
 	attempts int    // reconnection attempts since the connection broke; 0: the client receives messages
 }
@@ -59,7 +59,7 @@ type returnReport struct {
 // runReturning is the command returning.
 func runReturning(ctx context.Context, args []string) {
 	r := &returningClients{subscribers: newSubscribers()}
-	r.mode, r.maxHandshakes = "native", 512
+	r.mode, r.maxHandshakes = "native", 512 // at most 512 clients connect at the same time
 	flags := flag.NewFlagSet("returning", flag.ExitOnError)
 	flags.StringVar(&r.addr, "addr", "", "host:port of the servers, separated by commas")
 	flags.IntVar(&r.clients, "conns", 1000, "connections")
@@ -82,7 +82,7 @@ func runReturning(ctx context.Context, args []string) {
 // awaitReturn waits until the clients of the failed server receive messages again.
 func (r *returningClients) awaitReturn(ctx context.Context, o returnOrder) {
 	r.report = returnReport{Event: "returned"}
-	writeLine(eventLine{"listening"})
+	writeLine(eventLine{"listening"}) // the parent process waits for this line before it stops the server
 	began := monotonic()
 	for r.broken < o.Clients || r.away > 0 {
 		r.poll(ctx)

@@ -98,7 +98,7 @@ func (s *senderClients) sendNext(c *subscriber) {
 	c.events++ // counts the messages that c has sent; the count is also the id of the ack
 	s.unacknowledged++
 	s.sentAt[c.index] = monotonic()
-	text := messageText(c.events, s.size, 0) // without the time of sending, which sentAt has
+	text := messageText(c.events, s.size, 0) // the marker needs no time, because latency is measured from sentAt
 	body := must(json.Marshal([]any{"sendMessage", client.MessageBody(s.channels[c.index], string(text))}))
 	s.send(c, ws.OpText, "42"+strconv.Itoa(c.events)+string(body)) // 42: an event in Socket.IO
 }
@@ -108,7 +108,7 @@ func (s *senderClients) sendNext(c *subscriber) {
 func (s *senderClients) handleReply(c *subscriber, p []byte, now int64) bool {
 	began := s.sentAt[c.index]
 	switch {
-	case began == 0:
+	case began == 0: // the client is not waiting for a reply
 		return false
 	case bytes.HasPrefix(p, []byte("43")): // an acknowledgement in Socket.IO
 		if now <= s.until {

@@ -57,7 +57,8 @@ func (s *server) openBlobs(ctx context.Context) (err error) {
 func (s *server) thumbnails() *jobs.Thumbnails {
 	t := &jobs.Thumbnails{Blobs: s.blobs, FFmpeg: jobs.FindFFmpeg()}
 	t.OnReady = func(_ context.Context, m persistence.PlacedMessage) {
-		s.node.Send(string(m.Place.Kind()), m.Place.ID().String(), &protocol.FileChanged{Message: m.ID})
+		actorKind, actorID := string(m.Place.Kind()), m.Place.ID().String()
+		s.node.Send(actorKind, actorID, &protocol.FileChanged{Message: m.ID})
 	}
 	if t.FFmpeg == "" {
 		s.log.Info("ffmpeg is not installed: videos get no thumbnails")

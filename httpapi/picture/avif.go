@@ -23,7 +23,7 @@ func avifConfig(r io.Reader) (c image.Config, err error) {
 	}
 	c.ColorModel = color.YCbCrModel
 	// The box "ipco" inside "iprp" has one box for each property of a picture, such as its size or rotation.
-	properties := fieldReader{b: findBox(findBox(index, "iprp"), "ipco")}
+	properties := fieldReader{b: findBox(findBox(index, "iprp"), "ipco")} // its method box reads the next box
 	isSideways := false
 	for properties.hasMore() {
 		switch kind, content := properties.box(); {

@@ -55,7 +55,7 @@ func (c *rtpClock) senderTime(extended int64) time.Time {
 }
 
 const (
-	maxReordered = 256     // a missing packet is lost once this many packets wait for it, or one is this far ahead of it
+	maxReordered = 256     // stop waiting for a missing packet when a packet is this far ahead, or this many are held
 	restartJump  = 1 << 12 // a jump of this many sequence numbers means that the sender has restarted
 )
 

@@ -16,7 +16,7 @@ type Token struct {
 	Name     string // the user's name, as the other participants see it
 	Room     string // id of the channel or group
 	Muted    bool   // the participant may not publish from the microphone
-	Ticket   string // ties the token to the user's login; Server.Participants reports it again; optional
+	Ticket   string // optional: a random id that becomes invalid when the user's login ends
 	Expires  time.Time
 }
 

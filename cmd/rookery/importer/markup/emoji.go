@@ -90,7 +90,7 @@ func ReplaceEmoji(text string) string {
 		}
 		start, end, name := found[0], found[1], text[found[2]:found[3]] // start and end include the colons
 		character, known := Emoji(name)
-		if !known { // the second colon may begin the next name
+		if !known { // the closing colon may begin the next name
 			b.WriteString(text[:end-1])
 			text = text[end-1:]
 			continue

@@ -134,8 +134,7 @@ func (p *props) UnmarshalJSON(data []byte) error {
 }
 
 // eachLine decodes the lines of the JSONL file and calls onLine for each, until onLine returns false or an error. It
-// reports damaged lines and its progress to out. Each problem has a kind, which says what the report counts it as:
-// messages, exported files or lines.
+// reports damaged lines and its progress to out.
 func (s *Source) eachLine(ctx context.Context, out importer.Output,
 	onLine func(location string, lineNumber int, l *line) (keepReading bool, err error)) error {
 	file, err := s.openJSONL()

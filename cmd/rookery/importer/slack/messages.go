@@ -107,7 +107,7 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	}
 	record.Author = author.Key
 	for _, r := range m.Reactions {
-		for _, user := range keys(r.Users) {
+		for _, user := range keys(r.Users) { // the non-empty ids, as importer.Keys
 			// The export has no times of reactions. The server sorts reactions by time, so each gets 1 ms more.
 			reaction := importer.Reaction{Emoji: markup.Reaction(string(r.Name)), User: user}
 			reaction.At = at.Add(time.Duration(len(record.Reactions)) * time.Millisecond)
