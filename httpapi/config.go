@@ -53,7 +53,7 @@ type Config struct {
 
 	NoRateLimits      bool                  // turns off all limits for requests and upgrades
 	Redis             redis.UniversalClient // makes all nodes count rate limits together; nil: each node counts on its own
-	SocketsPerAddress int                   // per client network on this node; 0 means 2,000, negative means unlimited
+	SocketsPerAddress int                   // most sockets of one client network on this node; 0: 2,000; negative: no limit
 
 	Health []HealthPart // what GET /api/health checks
 	// Ready returns an error while load balancers should send no requests to this node; nil: always ready.
@@ -78,9 +78,9 @@ type Authenticator interface {
 	// Authenticate returns the caller to whom an access token belongs.
 	Authenticate(ctx context.Context, token string) (protocol.Caller, error)
 	// ReadAccess verifies only the signature of an access token, which may have expired or been revoked.
-	ReadAccess(token string) (owner protocol.Caller, expires time.Time, err error)
+	ReadAccess(token string) (caller protocol.Caller, expires time.Time, err error)
 	// ReadRefresh verifies the signature and lifetime of a refresh token. Its session may have ended.
-	ReadRefresh(token string) (owner protocol.UserID, tokenID protocol.AnyID, err error)
+	ReadRefresh(token string) (user protocol.UserID, tokenID protocol.AnyID, err error)
 	IssueAccess(user protocol.UserID, username, role string, session protocol.SessionID) (token string, err error)
 	IssueRefresh(user protocol.UserID) (token string, tokenID protocol.AnyID, err error)
 	// Verify checks a password against a hash. No password matches an empty hash, but the check takes as long as with a

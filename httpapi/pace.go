@@ -15,7 +15,7 @@ const (
 	paceUnit      = 128 << 10 // bytes
 	timePer128KiB = 30 * time.Second
 	// crowdedFactor is how many times faster a client must send while the node runs as many uploads as it allows: 64
-	// KiB/s instead of 4. Otherwise a few very slow clients could block all other uploads for days.
+	// KiB/s instead of about 4.3. Otherwise a few very slow clients could block all other uploads for days.
 	crowdedFactor = 15
 )
 

@@ -59,8 +59,8 @@ var (
 
 	selectRegistrationMode = query(`SELECT registration_mode FROM instance_settings`)
 
-	// useClaim makes a link unusable: it overwrites the token hash $1 with $2, the hash of NewUser.ID. If the registration is
-	// retried, it has the same NewUser.ID and finds its account by that hash, until sweepClaims deletes the link.
+	// useClaim makes a link unusable: it overwrites the token hash $1 with $2, the hash of NewUser.ID. A retry of the
+	// registration request carries the same ID, and finds its account by that hash, until sweepClaims deletes the link.
 	useClaim = query(`UPDATE placeholder_claim SET token_hash = $2 WHERE token_hash = $1`)
 
 	sweepClaims = query(`DELETE FROM placeholder_claim WHERE expires_at < $1`)
@@ -78,7 +78,7 @@ var (
 			AND NOT EXISTS (SELECT FROM channel_membership own WHERE own.user_id = $2 AND own.channel_id = c.id)
 			AND NOT EXISTS (SELECT FROM app_user o WHERE o.id = $2 AND o.role = 'OWNER')`)
 
-	// The list that Import.CommunityClaims returns is kept in import_row. No import writes these rows, so their run_id is 0.
+	// import_row also holds the list that Import.CommunityClaims returns. These rows belong to no import, so run_id is 0.
 	recordCommunityClaim = query(`
 		INSERT INTO import_row (kind, id, run_id) VALUES ('placeholder claimed in community', $1, 0) ON CONFLICT DO NOTHING`)
 	selectCommunityClaims = query(`SELECT id FROM import_row WHERE kind = 'placeholder claimed in community'`)

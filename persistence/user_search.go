@@ -12,7 +12,7 @@ import (
 )
 
 // searchWindow is the maximum number of users with a matching name that a search reads. Without this limit, a search
-// would read all users if nearly all of them match and are members of the community that it leaves out.
+// would read all users if nearly all of them match but are left out as members of UserSearch.Community.
 const searchWindow = `10000`
 
 // byUsername is an SQL expression by which lists of users are sorted. An index has the same order.
@@ -36,8 +36,8 @@ var (
 		WHERE ` + byUsername + ` > CASE WHEN $1::uuid IS NULL THEN '' ELSE (SELECT username FROM app_user WHERE id = $1) END
 		ORDER BY ` + byUsername + ` LIMIT $2`)
 
-	// searchUsers leaves out the members of the community $6, so that the caller $7 can invite the other users. This
-	// reveals who is a member, so it does so only if the caller is a member too, or an instance owner ($8 is true).
+	// searchUsers leaves out the members of the community $6, so that the caller $7 can invite the other users. That
+	// would reveal the members to outsiders, so $6 is ignored unless the caller is a member or an instance owner ($8).
 	// It always leaves out placeholders, because clients search for people who can answer.
 	searchUsers = query(`
 		SELECT ` + publicUserColumns + ` FROM (

@@ -66,7 +66,7 @@ type changeLog struct {
 	//   - Rev: the rev of the newest change
 	//   - FirstRevEpoch (5): the epoch in which the revs started at 1
 	//   - SeqAtStart (11): the newest stored seq when FirstRevEpoch started
-	//   - ConfirmedEpoch (3): from ConfirmedEpoch on, no owner has crashed except the one just before FirstRevEpoch
+	//   - ConfirmedEpoch (3): from this epoch on, the only owner that crashed is the one just before FirstRevEpoch
 	mark persistence.ChangeMark
 
 	// The newest change that was evicted from the list.
@@ -96,7 +96,7 @@ func (c *changeLog) sawOnlyStored(seen protocol.SeqMark) bool {
 	if seen.Seq == 0 || seen.Epoch >= c.mark.FirstRevEpoch { // no message, or only from after the last crash
 		return true
 	}
-	mayPrecedeEarlierCrash := seen.Epoch < c.mark.ConfirmedEpoch    // what such a crash has lost is unknown
+	mayPrecedeEarlierCrash := seen.Epoch < c.mark.ConfirmedEpoch    // the log knows only what the last crash lost
 	return !mayPrecedeEarlierCrash && seen.Seq <= c.mark.SeqAtStart // the last crash lost no message up to SeqAtStart
 }
 

@@ -55,7 +55,7 @@ func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outco
 }
 
 // pinEvents returns the given pin or unpin event. For a thread reply it adds the event "updateThreadReply", because clients
-// ignore pin events where they show a thread. recordEvent also keeps the event for clients that reconnect.
+// do not apply pin events to the replies in a thread.
 func (s *State) pinEvents(t turn.Turn, e *entry, event protocol.Event) []protocol.Event {
 	if e.msg.ParentMessageID == nil {
 		return []protocol.Event{event}
@@ -116,7 +116,7 @@ func (s *State) replyNotFound(id protocol.MessageID) (turn.Outcome, error) {
 	})
 }
 
-// listPins replies with a grant to read the pins from Postgres. Its field Now matters only for bans and timeouts.
+// listPins replies with a grant to read the pins from Postgres. Other lists share the grant's type; pins do not use Now.
 func (s *State) listPins(t turn.Turn, _ protocol.ListPins) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}, ReplyWhenStored: true}, nil
 }

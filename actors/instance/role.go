@@ -44,12 +44,12 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 		if req.Actions == nil {
 			return nil
 		}
-		if err := rules.CheckInstanceActions(*req.Actions, r.Actions); err != nil { // are the new ones valid for an instance role?
+		before := r.Actions
+		if err := rules.CheckInstanceActions(*req.Actions, before); err != nil { // checks only the added actions
 			return err
 		}
-		before := r.Actions
 		r.Actions = rules.Distinct(*req.Actions)
-		changed := protocol.ParseActionSet(before) ^ protocol.ParseActionSet(r.Actions) // gained or lost
+		changed := protocol.ParseActionSet(before) ^ protocol.ParseActionSet(r.Actions) // gained or lost; the caller must hold them
 		return rules.CheckGrant(callerRights.IsOwner, callerRights.Actions(), changed.Names())
 	}
 	var r protocol.Role

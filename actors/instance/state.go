@@ -82,7 +82,7 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.UpdateInstance(ctx, t.Owner, change, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		rows := &s.rows        // a field that the request lacks keeps its value; Or is for fields that can be set to null
+		rows := &s.rows        // a field that the request lacks keeps its value; nullable fields use the method Or
 		rows.UpdatedAt = t.Now // as in Postgres
 		rows.Name = valueOr(change.Name, rows.Name)
 		rows.Description = change.Description.Or(rows.Description)

@@ -17,7 +17,7 @@ type shard struct {
 	front         *actor.PID
 	rooms         *rooms // the same as ref.rooms
 	history       history
-	greetingBytes int // total size of the missed events that the shard keeps after sending them to resumed sessions
+	greetingBytes int // size of the missed events that resumed sessions got after their greeting and the shard still keeps
 
 	self *actor.PID
 	root *actor.RootContext // sends messages to actors, also from the goroutines of timers
@@ -79,7 +79,7 @@ func (s *shard) handle(ctx actor.Context) {
 	case *delivery:
 		s.deliver(m)
 	case *protocol.MoveSockets:
-		defer s.ref.joinsHandled.Add(1) // so that the front knows that the subscribers are in their rooms
+		defer s.ref.joinsHandled.Add(1) // until this count catches up, the front sends this shard every event
 		s.rooms.move(m)
 	case *protocol.RemoveSockets:
 		for _, t := range m.Topics {
@@ -114,7 +114,7 @@ func (s *shard) deliver(d *delivery) {
 	span := trace.Continue(d.trace, "deliver")
 	now := socket.Now()
 	delivered := uint64(0)
-	changesMembers := changesMemberList[d.name]
+	changesMembers := changesMemberList[d.name] // whether a member list may look different after this event
 	s.rooms.eachSubscriber(d.topics, func(sub *subscriber) {
 		isExcepted := sub.connID == d.exceptConn || (d.exceptRoom.Kind != 0 && sub.isIn(d.exceptRoom))
 		if isExcepted || sub.resumption.received(d) { // received: an earlier socket of the session already got the event

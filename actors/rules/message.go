@@ -32,7 +32,7 @@ func CheckNotEmpty(spans []protocol.Span, fileCount int) error {
 	return errEmptyMessage
 }
 
-// CanEdit reports whether a user is the author of a message. author is nil for a deleted account. A zero user is nobody.
+// CanEdit reports whether a user is the author of a message. author is nil for a deleted account. A zero id never matches.
 func CanEdit(user protocol.UserID, author *protocol.UserID) bool {
 	return author != nil && !user.IsZero() && *author == user
 }

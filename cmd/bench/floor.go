@@ -147,7 +147,9 @@ func (f *floor) broadcast(ctx context.Context, load *load) sendReport {
 	report := sendReport{Event: "sent", Events: load.events()}
 	begin, cpuBefore, writesBefore := monotonic(), cpuSeconds(), f.writes
 	var frames []byte
-	for sent, nextTick := 0, begin; sent < report.Events; {
+	sent := 0         // number of events
+	nextTick := begin // the earliest time for the next write
+	for sent < report.Events {
 		check(ctx.Err())
 		nextEventDue := begin + int64(load.due(sent))
 		f.sleepUntil(max(nextTick, nextEventDue))

@@ -21,8 +21,8 @@ const (
 	newestMessages = 1000 // more than the server keeps in memory
 
 	// pagedMessages is how far the requests go back from the seq where a measurement starts. They must read only messages
-	// with mentions, reactions and attachments. The channel has three ranges of such messages: at its start, in its middle
-	// and at its end. completeRows is the usable length of each. One measurement skips the newestMessages of the last range.
+	// with mentions, reactions and attachments. Such messages reach back completeRows from each of three seqs: oldestSeq,
+	// middleSeq and historySize (the newest). One measurement starts newestMessages before historySize, so it has less room.
 	pagedMessages = completeRows - newestMessages
 )
 

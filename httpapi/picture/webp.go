@@ -52,7 +52,7 @@ func webpChunk(r *Reader) error {
 	switch {
 	case webpKeptChunks[kind]:
 		r.unchanged = size
-	case kind == "VP8X" && length > 0 && size > riffChunkHeader: // the byte with the flags is inside the chunk and the picture
+	case kind == "VP8X" && length > 0 && size > riffChunkHeader: // the chunk has its first byte, which holds the flags
 		return r.webpFlags(size)
 	case kind == "EXIF" && !r.hasOrientation:
 		return r.webpEXIF(size)
@@ -72,7 +72,7 @@ func (r *Reader) webpFlags(size int64) error {
 	r.out = append(r.out, b...)
 	r.out[riffChunkHeader] &^= webpXMPFlag
 	r.unchanged = size - riffChunkHeader - 1
-	return r.remove(riffChunkHeader + 1)
+	return r.remove(riffChunkHeader + 1) // r.out replaces these bytes
 }
 
 // webpEXIF replaces the content of the chunk EXIF by EXIF with the orientation only. The chunk

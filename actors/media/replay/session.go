@@ -40,7 +40,7 @@ func (e CodecError) Error() string {
 
 // Session is a recording that this process makes as a hidden participant of the room.
 type Session struct {
-	recording // has the Buffer; its function finish ends the recording by canceling the context s.ending
+	recording // has the Buffer. s.finish cancels the context s.ending; s.finished is closed after the last Event
 	source    Source
 	room      *lksdk.Room
 

@@ -55,7 +55,7 @@ func (e *examination) findForeignFile(serverUID int) (foreign string, err error)
 			return nil // the server deleted the file during the walk
 		case err != nil:
 			return err
-		case entry.IsDir() && filepath.Dir(path) == e.Postgres: // e.Postgres itself is checked: it belongs to the server
+		case entry.IsDir() && filepath.Dir(path) == e.Postgres: // a subdirectory; e.Postgres itself is still checked
 			return filepath.SkipDir
 		case path == e.Data: // may belong to root, as a Kubernetes volume does
 			return nil
