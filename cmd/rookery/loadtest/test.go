@@ -205,7 +205,8 @@ func (t *test) measure(ctx context.Context, users int) (result, error) {
 	if err := pause(ctx, max(minMeasureTime, 2*t.cfg.Interval)); err != nil {
 		return result{}, err
 	}
-	r := t.latencies.take(users)                                                           // the latencies since the previous take; users is only copied into r
+	r := t.latencies.take(users) // the latencies since the previous take; users is only copied into r
+
 	toDeliver, toStore, toLoadPage := r.waits[arrival], r.waits[storage], r.waits[history] // 99th percentiles
 	t.print("%8d %12s %12s %12s", users, milliseconds(toDeliver), milliseconds(toStore), milliseconds(toLoadPage))
 	return r, nil
