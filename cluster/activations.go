@@ -41,8 +41,8 @@ type activations struct {
 type activationsShard struct {
 	mu     sync.Mutex
 	actors map[actorKey]*hostedActor
-	// handedOver has the actors that this node has handed over to another node in the last handedOverTTL. It must not
-	// start them again, even if its view does not have the new owner yet.
+	// handedOver has the actors that this node has handed over to another node. This node must not start them again,
+	// although its view may not have the new owner yet. An entry lasts for handedOverTTL or until the topology changes.
 	handedOver map[actorKey]bool
 }
 
@@ -187,7 +187,7 @@ func (a *activations) releaseNotOwned(topo *topology) {
 }
 
 // handOver releases an actor because another node owns it now. It returns the released activation, or nil if the actor
-// was not running here. The actor does not start here again for handedOverTTL.
+// was not running here. The actor cannot start here again until handedOverTTL has passed or the topology changes.
 func (a *activations) handOver(key actorKey) *hostedActor {
 	shard := a.shard(key)
 	shard.mu.Lock()

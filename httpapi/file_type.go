@@ -133,7 +133,7 @@ func isDeclaredTypeBetter(declared, detected string, head []byte) bool {
 	switch {
 	case declared == "":
 		return false
-	case declared == protocol.TypeUnknown: // such as game.sav
+	case declared == protocol.TypeUnknown: // application/octet-stream, which a browser declares for a file such as game.sav
 		// If the content looks like text, keep the type unknown, so that browsers save the file.
 		return strings.HasPrefix(detected, "text/")
 	case detectedTypes[declared] != nil: // such as report.docx, whose content may look like any ZIP archive

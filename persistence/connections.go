@@ -22,8 +22,8 @@ const (
 	minConns = connsOutsidePool + 3
 )
 
-// limitConnections sets the size of the pool, pc.MaxConns. On entry, that field holds pool_max_conns of the URL, which limits
-// all connections of the process. So the pool gets that number minus connsOutsidePool, unless cfg.MaxConns sets its size.
+// limitConnections sets the size of the pool to cfg.MaxConns or, if that is 0, to the limit for the whole process minus
+// connsOutsidePool. That limit is pool_max_conns in the URL, which pgxpool has already parsed into pc.MaxConns.
 func limitConnections(pc *pgxpool.Config, cfg Config) error {
 	if cfg.MaxConns > 0 {
 		pc.MaxConns = int32(cfg.MaxConns)
@@ -103,7 +103,7 @@ func serverProcessOf(c *pgx.Conn) int32 {
 
 // checkPooler returns an error if a pooler between this process and Postgres may use another session for each
 // transaction. Leases, settings, prepared statements and the notifications of the job queue need one session for each
-// connection. With such a pooler, the same server process serves two open connections.
+// connection. The check recognizes such a pooler when the same server process serves two open connections.
 func checkPooler(ctx context.Context, pool *pgxpool.Pool) error {
 	if pool.Config().MaxConns < 2 { // the check needs two connections at the same time
 		return nil

@@ -194,7 +194,7 @@ func (db *DB) CheckWritable(ctx context.Context) error {
 	return nil
 }
 
-// Close stores what RecordSeen has collected, and closes the pool. Close the writebehind.Writer first.
+// Close stores the pending last_seen times of users, and closes the pool. Close the writebehind.Writer first.
 func (db *DB) Close() {
 	db.FlushSeen()
 	db.pool.Close()

@@ -51,7 +51,8 @@ var (
 			state = CASE WHEN (stored_parts + 1) * $3::bigint >= file_size THEN 'CHECKING' ELSE state END
 		WHERE id = $1 AND state = 'UPLOADING' AND stored_parts = $2`)
 
-	// startImport sets the state IMPORTING. If no check of the export has succeeded (found is NULL), it sets CHECKING instead.
+	// startImport sets the state IMPORTING, or CHECKING if the export has not passed its check yet. The column found holds
+	// the record counts from that check. Nothing changes while an import runs, or if an import from Semaphore has no URL.
 	startImport = query(`
 		UPDATE import_task SET state = CASE WHEN found IS NULL THEN 'CHECKING' ELSE 'IMPORTING' END, error = NULL, attempts = 0, changed_at = now(),
 			database_url = coalesce(nullif($2, ''), database_url), refresh_secret = coalesce(nullif($3, ''), refresh_secret)
@@ -227,7 +228,7 @@ type ImportClaim struct {
 	FileName string
 	FileSize int64
 	Parts    int    // number of uploaded parts
-	State    string // protocol.ImportChecking or ImportRunning
+	State    string // CHECKING or IMPORTING
 	Attempts int    // how often a worker has begun this work, including now
 
 	// Semaphore only. Never put them into a log or an error, because the URL contains a password.
@@ -253,7 +254,7 @@ func (db *DB) ReleaseImport(ctx context.Context, id, worker protocol.AnyID, dela
 // ImportTaskOutcome is how the work on an import has ended.
 type ImportTaskOutcome struct {
 	State  string                 // protocol.ImportReady, ImportDone or ImportFailed
-	Found  []protocol.ImportCount // nil: it stays as it is
+	Found  []protocol.ImportCount // how many records of each kind the export has; nil keeps the stored counts
 	Result *protocol.ImportResult
 	Error  *string
 }

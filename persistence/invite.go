@@ -49,8 +49,8 @@ var (
 )
 
 // selectInvitesWhere returns the query for the newest $2 invites that match an SQL condition on $1. The communities
-// into which an invite leads and its newest $3 uses are JSON, as clients get them. Invites whose creator may not create
-// them any more are shown as disabled.
+// into which an invite leads and its newest $3 uses are JSON, as clients get them. An invite is shown as disabled if
+// creatorMayInviteAnywhere is false.
 func selectInvitesWhere(condition string) string {
 	return query(`
 		SELECT i.id, i.code, i.created_by, i.max_uses, i.uses, i.valid_until, i.created_at, i.disabled OR NOT ` + creatorMayInviteAnywhere + `,
@@ -126,10 +126,10 @@ var (
 	deleteInvite     = query(`DELETE FROM instance_invite WHERE code = $1`)
 	lockInvite       = query(`SELECT created_by FROM instance_invite WHERE code = $1 FOR UPDATE`)
 
+	// selectLeadsElsewhere returns true unless the invite $1 exists and leads into the community $2.
 	selectLeadsElsewhere = query(`
 		SELECT NOT EXISTS (SELECT FROM instance_invite i JOIN instance_invite_default_community d ON d.invite_id = i.id
 			WHERE i.code = $1 AND d.community_id = $2)`)
-
 	selectHasInvites = query(`SELECT EXISTS (SELECT FROM instance_invite WHERE NOT disabled)`)
 )
 

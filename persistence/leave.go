@@ -67,7 +67,7 @@ var detachStatements = []string{
 	deleteRows("thread_subscriber", "user_id"),
 	deleteRows("read_receipt", "user_id"),
 	deleteRows("notification", "user_id"), // not withdrawn, because the user has no device to inform any more
-	withdrawBatch(`SELECT id FROM notification WHERE author_id = $1 LIMIT $2 FOR UPDATE SKIP LOCKED`), // those sent to others
+	withdrawBatch(`SELECT id FROM notification WHERE author_id = $1 LIMIT $2 FOR UPDATE SKIP LOCKED`), // caused by the user
 	query(`
 		UPDATE file f SET uploaded_by = NULL,
 			deleted_at = CASE WHEN ` + fileNotShown + ` THEN coalesce(f.deleted_at, now()) ELSE f.deleted_at END

@@ -100,8 +100,8 @@ func (db *DB) ThreadPage(ctx context.Context, g protocol.ThreadGrant) (*StoredPa
 	if g.Older {
 		sql, reverse = selectOlderReplies, true // this query returns the newest reply first
 	}
-	rows, _ := db.pool.Query(ctx, sql, g.Parent, g.Limit+1, g.Cursor, g.CursorID) // one more, for page.More
-	page, err := buildPage(rows, "replies", g.In, g.Limit, reverse)
+	rows, _ := db.pool.Query(ctx, sql, g.Parent, g.Limit+1, g.Cursor, g.CursorID) // an extra row reveals a next page
+	page, err := buildPage(rows, "replies" /* JSON field of the list */, g.In, g.Limit, reverse)
 	return page, translateError(err, "list replies to "+g.Parent.String())
 }
 

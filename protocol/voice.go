@@ -95,7 +95,7 @@ type (
 	}
 	// VoiceInfo contains the address of the media server.
 	VoiceInfo struct {
-		URL string `json:"url,omitempty"` // absent: clients reach the media server through this server, at the path SignalPath
+		URL string `json:"url,omitempty"` // absent: clients reach the media server through this server, at /socket.io/voice
 	}
 	// VoiceHealth says whether calls work.
 	VoiceHealth struct {

@@ -65,7 +65,7 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 
 // overview asks the user actor for the user's communities and, unless the client has opted out, for unread counts.
 func (l *loginAttempt) overview(ctx context.Context) (*protocol.Overview, error) {
-	m := &protocol.AskOverview{Owner: l.caller.Owner, Unread: !l.withoutUnread} // Owner: the user owns the instance
+	m := &protocol.AskOverview{Owner: l.caller.Owner, Unread: !l.withoutUnread} // caller.Owner: a server administrator
 	id := l.caller.UserID.String()
 	o, err := cluster.ReplyAs[protocol.Overview](l.server.cfg.Node.Ask(ctx, string(protocol.KindUser), id, m))
 	if err == nil && o.Communities == nil {
@@ -81,7 +81,7 @@ func (l *loginAttempt) groups(overview *protocol.Overview) []protocol.GroupOverv
 		withUnread[g.ID] = g
 	}
 	groups := []protocol.GroupOverview{}
-	for _, topic := range l.connected.Topics {
+	for _, topic := range l.connected.Topics { // the rooms of the user
 		if topic.Kind != protocol.TopicKindGroup {
 			continue
 		}

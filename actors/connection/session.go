@@ -31,7 +31,7 @@ type session struct {
 	caller   *protocol.Caller // as it was at the time of the login
 	socket   *socket.Socket   // the relay keeps the events under this socket
 	conn     *conn            // the client's current or last connection
-	takenBy  []protocol.AnyID // ids of the latest TakeSession requests that moved it; their late duplicates are refused
+	takenBy  []protocol.AnyID // ids of the latest requests that took over the session; a repeated request is refused
 }
 
 // sessions holds the sessions of this node.
@@ -188,7 +188,7 @@ func (c *conn) park() bool {
 	c.releaseAddress()                          // the edge stops counting the closed socket
 	c.releaseAddress = func() {}                // because conn.stop calls it, too
 	c.parkTimer = time.AfterFunc(c.server.cfg.Limits.ResumeWindow, func() { c.post((*conn).onSessionExpired) })
-	c.refresh() // renews the presence, so that the user appears offline
+	c.refresh() // updates the presence: a parked connection does not count as online
 	return true
 }
 

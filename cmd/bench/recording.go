@@ -102,6 +102,7 @@ type screen struct {
 func shareScreen(ctx context.Context, sending *sync.WaitGroup, api client.API, channel string) screen {
 	shared := screen{api: api}
 	var token struct{ Token, URL string }
+	// The server requires the field "identity", but does not use its value.
 	check(api.Call(ctx, "POST", "/api/livekit/token", map[string]string{"roomId": channel, "identity": "ignored"}, &token))
 	shared.room = must(lksdk.ConnectToRoomWithToken(token.URL, token.Token, lksdk.NewRoomCallback(),
 		lksdk.WithAutoSubscribe(false)))
@@ -110,8 +111,9 @@ func shareScreen(ctx context.Context, sending *sync.WaitGroup, api client.API, c
 		options := &lksdk.TrackPublicationOptions{Source: source, VideoWidth: 1920, VideoHeight: 1080}
 		return track, must(shared.room.LocalParticipant.PublishTrack(track, options)).SID()
 	}
-	video, videoID := publish(webrtc.MimeTypeH264, 90000, livekit.TrackSource_SCREEN_SHARE)
-	audio, audioID := publish(webrtc.MimeTypeOpus, 48000, livekit.TrackSource_SCREEN_SHARE_AUDIO)
+	const videoClockRate, audioClockRate = 90000, 48000 // ticks per second of the timestamps
+	video, videoID := publish(webrtc.MimeTypeH264, videoClockRate, livekit.TrackSource_SCREEN_SHARE)
+	audio, audioID := publish(webrtc.MimeTypeOpus, audioClockRate, livekit.TrackSource_SCREEN_SHARE_AUDIO)
 	shared.video, shared.audio = videoID, audioID
 	sending.Go(func() { sendSamples(ctx, video, frameTime, videoFrame) })
 	sending.Go(func() { sendSamples(ctx, audio, packetTime, audioPacket) })
@@ -145,7 +147,7 @@ func videoFrame(n int) []byte {
 func h264Slice(header byte, size int) []byte {
 	b := []byte{0, 0, 0, 1, header}
 	for range size / 8 {
-		v := rand.Uint64() | 0x0101010101010101
+		v := rand.Uint64() | 0x0101010101010101 // eight random bytes, each with its lowest bit set
 		b = append(b, byte(v), byte(v>>8), byte(v>>16), byte(v>>24), byte(v>>32), byte(v>>40), byte(v>>48), byte(v>>56))
 	}
 	return b

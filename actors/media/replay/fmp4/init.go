@@ -38,7 +38,7 @@ func (i *Init) Bytes() []byte {
 		defaults = append(defaults, box(&mp4.Trex{TrackID: t.number, DefaultSampleDescriptionIndex: 1}))
 	}
 	moov := movie(tracks, 0 /* duration */, 0 /* dataOffset */, box(&mp4.Mvex{}, defaults...)) // this segment has no samples
-	return append(rawBox("ftyp", []byte("iso6\x00\x00\x00\x00iso6mp41dashhlsf")), moov...)     // iso6, mp41, ...: standards
+	return append(rawBox("ftyp", []byte("iso6\x00\x00\x00\x00iso6mp41dashhlsf")), moov...)     // four letters per standard
 }
 
 // movie encodes a moov box with the tracks and extraBoxes. duration is in VideoRate. dataOffset is where the samples start.

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	// databaseWait is how long an import in the state IMPORTING retries to connect to the Semaphore database. If both
-	// machines were restarted, that database may come up later than this server.
+	// databaseWait is how long an import in the state IMPORTING (ImportRunning) retries to connect to Semaphore's database.
+	// If both machines were restarted, that database may come up later than this server.
 	databaseWait  = 2 * time.Minute
 	databasePause = 2 * time.Second // between two attempts to connect
 )
@@ -25,7 +25,7 @@ func (t *task) openDatabase(ctx context.Context, file string) (job importer.Job,
 	t.showPhase(phaseChecking) // this phase is short, so it reports no progress
 	database, err := semaphore.ParseURL(t.DatabaseURL)
 	if err != nil {
-		return job, nil, &failure{text: semaphore.Explain(err, nil) + "."}
+		return job, nil, &failure{text: semaphore.Explain(err, nil /* no database */) + "."}
 	}
 	var isAboutFiles bool // err concerns the zip file, not the database
 	began := time.Now()
