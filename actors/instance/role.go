@@ -49,7 +49,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 			return err
 		}
 		r.Actions = rules.Distinct(*req.Actions)
-		changed := protocol.ParseActionSet(before) ^ protocol.ParseActionSet(r.Actions) // gained or lost; the caller must hold them
+		changed := protocol.ParseActionSet(before) ^ protocol.ParseActionSet(r.Actions) // gained or lost
 		return rules.CheckGrant(callerRights.IsOwner, callerRights.Actions(), changed.Names())
 	}
 	var r protocol.Role
