@@ -107,9 +107,9 @@ func (n *Node) askUntilAnswered(ctx context.Context, try func(context.Context) a
 			return nil, failure
 		case statusUnknownKind:
 			return nil, protocol.ErrInternal
-		case statusLost: // try again
+		case statusLost: // the actor stopped, or its node did not respond; try again
 			failure = protocol.ErrDeadline // because the actor may have handled the message
-		case statusNotHere: // try again
+		case statusNotHere: // the actor is not on the node that was asked; try again
 		}
 		n.counters.retries.Add(1)
 		select {
@@ -142,7 +142,7 @@ func (n *Node) askMember(ctx context.Context, m *Member, key actorKey, outgoing 
 	if m.isSelf {
 		pending := newPendingAsk()
 		if result := n.deliver(key, &receivedAsk{message: outgoing.value, localAsker: pending}); result != statusDone {
-			return askResult{status: result} // not delivered
+			return askResult{status: result} // not delivered; for deliver, statusDone only means "delivered"
 		}
 		return n.awaitAnswer(ctx, pending, nil) // no resend: this package answers even if the actor stops
 	}

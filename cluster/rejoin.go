@@ -77,10 +77,10 @@ func (v *View) winsAgainst(notice deadNotice) bool {
 
 // rejoin joins again under a new id:
 //
-//  1. While joining is true, this node owns no actors. It kills its activations without letting them save their state,
+//  1. This node stops owning actors (g.joining). It kills its activations without letting them save their state,
 //     because other nodes have newer activations of the same actors.
-//  2. While rejoining is true, gossip restarts. The view stays, so that named actors can still reach the others.
-//  3. When all nodes are admitted, joining ends as for a new node, and this node owns actors again.
+//  2. Gossip restarts (g.rejoining). The view is frozen during the restart, so that named actors can still reach the others.
+//  3. Like a new node, this node waits until all nodes are admitted. Then it owns actors again.
 //
 // The OnLoss functions run twice. They run after step 2, so that clients recover from lost messages without waiting for
 // step 3. They run again after step 3, because more messages may have been lost in between.
@@ -95,7 +95,7 @@ func (g *membership) rejoin(ctx context.Context) {
 	}
 	g.id, g.joining = shortuuid.New(), true
 	g.mu.Unlock()
-	g.updateView()
+	g.updateView() // in the new view, this node owns no actors
 	n.activations.killAll()
 
 	g.mu.Lock()
@@ -115,7 +115,7 @@ func (g *membership) rejoin(ctx context.Context) {
 	n.activations.closed.Store(g.draining) // allow new activations again, unless the node is draining
 	g.mu.Unlock()
 	n.callOnLoss()
-	g.updateView()
+	g.updateView() // catch up on the changes that happened while the view was frozen
 	go func() {
 		if err := g.finishJoining(ctx); err != nil { // fails only when the node is stopping
 			return
@@ -151,8 +151,8 @@ func (g *membership) restartGossip(ctx context.Context) bool {
 	}
 }
 
-// reportLossTo makes the members with these ids call their OnLoss functions. This node had declared them dead although
-// they were alive, so they missed what its actors sent. Members detect a loss by comparing message counts with the sender.
+// reportLossTo makes the members with these ids call their OnLoss functions. This node had wrongly declared them dead,
+// so they missed messages of its actors. A member detects a loss if it has received fewer messages than the sender counted.
 func (n *Node) reportLossTo(ids map[string]bool) {
 	for _, m := range n.topology.Load().view.Members {
 		if ids[m.ID] {

@@ -6,8 +6,8 @@ import (
 	"io"
 )
 
-// maxHeaderLine is the longest line in which control characters are removed: a file name of 255
-// characters fits in any encoding.
+// maxHeaderLine is the size in bytes of the longest header line that is cleaned. That is enough for a file name of 255
+// characters, however it is encoded.
 const maxHeaderLine = 16 << 10
 
 // partHeaderCleaner reads a multipart body and removes control characters from the headers of its parts. File names may

@@ -36,7 +36,7 @@ var (
 		SELECT c.community_id, sum(u.unread)::int, sum(u.mentions)::int
 		FROM unnest($1::uuid[], $2::int[], $3::int[]) AS u (id, unread, mentions) JOIN channel c ON c.id = u.id GROUP BY 1`)
 
-	// selectStartCalls returns the channel or the group of each running call that the user $1 may see.
+	// selectStartCalls returns the channel or the group of each running call that the user $1 may see. $2: as in hasAction.
 	selectStartCalls = query(`
 		SELECT r.id, NULL::uuid FROM voice_room r JOIN (` + readableChannels(isInstanceOwnerArg) + `) AS readable ON readable.id = r.id
 		UNION ALL
@@ -118,7 +118,7 @@ func (db *DB) fillCommunities(
 	if !tooMany {
 		return nil
 	}
-	sums, err := db.sumByCommunity(ctx, unread) // after an error the loop is harmless: the caller discards s
+	sums, err := db.sumByCommunity(ctx, unread) // err is returned below; the caller then discards s
 	for i := range s.Communities {
 		if c := &s.Communities[i]; len(c.Channels) == 0 {
 			c.Channels, c.Unread, c.Mentions = nil, sums[c.ID].Unread, sums[c.ID].Mentions

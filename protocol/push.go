@@ -30,7 +30,7 @@ type PushSubscription struct {
 	UpdatedAt Instant          `json:"updatedAt"`
 }
 
-// DebugSubscriptions lists the caller's own subscriptions. It answers NotificationSubscriptions, which is for instance owners.
+// DebugSubscriptions lists the caller's own subscriptions. Only instance owners can request it.
 type DebugSubscriptions struct {
 	Subscriptions []PushSubscription `json:"subscriptions"`
 	Count         int                `json:"count"`

@@ -71,7 +71,7 @@ func (s *State) nonReaders() []protocol.UserID {
 // removeNonReaders makes the sockets of all members who may not read leave the rooms of all channels.
 func (s *State) removeNonReaders() []protocol.MoveSockets {
 	nonReaders := s.nonReaders()
-	if len(nonReaders) == 0 { // an empty list would mean all members
+	if len(nonReaders) == 0 { // an empty MoveSockets.Only would select all members
 		return nil
 	}
 	return []protocol.MoveSockets{{
@@ -93,7 +93,7 @@ func (s *State) addReadersToRooms() (list []protocol.MoveSockets) {
 				m.Only = append(m.Only, u)
 			}
 		}
-		if len(m.Only) > 0 { // an empty list would mean all members
+		if len(m.Only) > 0 { // an empty MoveSockets.Only would select all members
 			list = append(list, m)
 		}
 	}
@@ -121,7 +121,7 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 		return s.db.DeletedChannels(ctx, s.id) // their actors may have missed the deletion
 	}, func(t turn.Turn, deleted []protocol.ChannelID) (turn.Outcome, error) {
 		channels := slices.Concat(deleted, s.channelIDs())
-		// Readers are added last, because former members who are still in the community's room would be added, too.
+		// Add readers only after removeOutsiders. Otherwise former members still in the community's room would be added, too.
 		afterChannelsAnswered := func(_ turn.Turn, err error) (turn.Outcome, error) {
 			return turn.Outcome{MoveSockets: s.addReadersToRooms()}, err
 		}

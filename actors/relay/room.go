@@ -17,7 +17,7 @@ type room struct {
 	recent       []*delivery      // latest events of the topic, oldest first, see history.go
 	expiredUpTo  uint64           // position of the last event that was removed from recent
 	newest       protocol.SeqMark // epoch and seq of the newest message that is too old to be in recent; zero: not known
-	repairedUpTo uint64           // lastPosition at the last failover; later failovers withdraw no message up to this position
+	repairedUpTo uint64           // position at the last failover; later failovers withdraw only messages after it
 }
 
 // member is an entry in a room, and joinedRoom the matching entry in the subscriber. Each has the index of the other,
@@ -74,7 +74,7 @@ func (rs *rooms) join(s *subscriber, r *room) {
 }
 
 // leave removes a subscriber from the room of s.joined[i]. The last room of s.joined moves to index i.
-// s.endedStays records from which position to which the subscriber was in the room.
+// s.endedStays records the positions at which the subscriber joined and left.
 func (rs *rooms) leave(s *subscriber, i uint32) {
 	left := s.joined[i]
 	s.endedStays = append(s.endedStays, stay{room: left.room, after: left.after, upTo: rs.lastPosition})

@@ -25,7 +25,7 @@ func nextTurn(msg any) turn.Timer { return turn.Timer{Msg: msg} }
 
 // goOnline makes the user online, because a client has connected. The returned timer publishes the change.
 func (s *State) goOnline() []turn.Timer {
-	s.online, s.gracePeriodEnd, s.offlineWhenSettled = true, 0, false // cancels both ways of going offline later
+	s.online, s.gracePeriodEnd, s.offlineWhenSettled = true, 0, false // pending timers no longer make the user offline
 	if s.publishedOnline {
 		return nil
 	}
@@ -42,7 +42,7 @@ func (s *State) startGracePeriodIfNoClient(t turn.Turn) []turn.Timer {
 		if s.offlineWhenSettled || s.isSettled(t.Now) {
 			return nil
 		}
-		// An earlier activation may have published the user as online. If no client connects, settleTimer corrects that.
+		// An earlier activation may have published the user as online. Correct that once this activation is settled.
 		s.offlineWhenSettled = true
 		sinceLoad := time.Duration(t.Now-s.loadedAt) * time.Millisecond
 		return []turn.Timer{{After: deadAfter - sinceLoad, Msg: &settleTimer{}}}
@@ -124,8 +124,8 @@ func (s *State) presenceReported(online bool, communities []protocol.CommunityID
 	if !mustPublish {
 		return s.endPublishing(turn.Outcome{})
 	}
-	// A deleted account must skip the Commit below: closeDeletedAccount adds CloseSockets to the outcome, and package turn
-	// ignores that field in an outcome with a Commit. The actor that deletes the account notifies the user's groups instead.
+	// For a deleted account, the handler closeDeletedAccount may add CloseSockets to our result. Package turn ignores that
+	// field next to a Commit, so skip the Commit below. The actor that deletes the account notifies the user's groups instead.
 	if s.noAccount {
 		return s.endPublishing(s.presenceEvent(online, topics))
 	}

@@ -59,7 +59,7 @@ func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome
 	case s.place.IsZero(), !s.cfg.Media.Configured(): // there can be no call
 		return turn.Outcome{}
 	case s.reconciling:
-		s.repeat, s.toRemove = true, append(s.toRemove, toRemove...) // for the next one, which repeat requests
+		s.repeat, s.toRemove = true, append(s.toRemove, toRemove...) // scheduleNext sees s.repeat and starts another one
 		return turn.Outcome{}
 	}
 	maps.DeleteFunc(s.claims, func(_ protocol.UserID, c claim) bool { return elapsed(t.Now, c.at) > claimLifetime })
@@ -97,7 +97,7 @@ func (r *reconciliation) run(ctx context.Context) error {
 			participants = append(participants, c.participant)
 		}
 	}
-	// r.room.node is the node whose media server has the call. This node replaces one that has left the cluster. It also takes a
+	// The call is on the media server of r.room.node. If that node has left the cluster, r.thisNode takes over. It also takes a
 	// room with participants but no node: on an external media server, users can join with an old token after a call has ended.
 	unassigned := r.outage == nil && r.room.node == "" && len(participants) > 0
 	if nodeLeft || unassigned {
@@ -260,7 +260,8 @@ func (r *reconciliation) keepMissing() {
 // isStillShown reports whether clients should still see a user whom the media server has stopped listing.
 func (r *reconciliation) isStillShown(missingSince protocol.Instant) bool {
 	if r.outage != nil {
-		return elapsed(r.startedAt, cmp.Or(r.room.outageSince, r.startedAt)) <= r.room.cfg.OutageTolerance
+		outageStart := cmp.Or(r.room.outageSince, r.startedAt) // outageSince is 0 if the outage has only just begun
+		return elapsed(r.startedAt, outageStart) <= r.room.cfg.OutageTolerance
 	}
 	sinceOutage := elapsed(r.startedAt, r.room.lastOutage) // negative after the clock was set back
 	isReconnecting := sinceOutage >= 0 && sinceOutage < r.room.cfg.ReconnectTime
@@ -332,10 +333,10 @@ func (s *State) scheduleNext(t turn.Turn, completed *reconciliation) []turn.Time
 	case s.emptySince == 0: // the call has just become empty
 		s.emptySince = t.Now
 	case elapsed(t.Now, s.emptySince) > s.cfg.EmptyTime:
-		if s.node == "" { // endCall has already ended the call
+		if s.node == "" { // the call has ended already, so it has no media server
 			return nil
 		}
-		return []turn.Timer{{Msg: &protocol.EndVoice{}}}
+		return []turn.Timer{{Msg: &protocol.EndVoice{}}} // fires at once and ends the call
 	}
 	after := s.cfg.ReconcileInterval
 	if len(s.missingSince) > 0 {

@@ -168,6 +168,7 @@ func (c *simulatedCluster) publish(ctx context.Context, eventsPerNode int) {
 	for i, n := range c.nodes {
 		ids[i] = n.ID()
 	}
+	// Size is the size of the text in bytes, and EventSize that of the whole event.
 	sample := load{Rate: 1, Size: messageSize, EventSize: 2 * messageSize}
 	likeMessage := sample.event(0 /* number */, 0 /* start time */) // only its size matters
 	event := &protocol.Fanout{Event: protocol.Event{

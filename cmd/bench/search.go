@@ -43,7 +43,7 @@ func searches(ctx context.Context, s *setup) {
 	check(server.waitUntilIdle(ctx))
 	conn := dialHTTP(ctx, server.addr)
 	defer conn.close()
-	outsider, insider := s.users[1], s.users[0]
+	outsider, insider := s.users[1], s.users[0] // only insider may read the private channel
 	frequent := sameQuery(word(0))
 	endOfOldestTenth := sentAt(searchMessages / 10).UTC().Format(time.RFC3339)
 	community := "/api/messages/search/community/" + s.community
@@ -128,7 +128,7 @@ func sentAt(n int) time.Time { return time.Now().Add(time.Duration(n-searchMessa
 // insertSearchMessages stores the messages to search. It returns the id of the private channel. Few
 // words are frequent and many are rare, as in real texts (Zipf's law).
 func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
-	server := s.startServer(ctx) // for its Postgres
+	server := s.startServer(ctx) // only because it starts Postgres
 	defer server.stop()          // the server sees the new channels only after a restart
 	began := time.Now()
 	db := s.connectDatabase(ctx)

@@ -118,7 +118,8 @@ func (t *transport) broadcast(ctx context.Context, sockets []*socket.Socket, loa
 			for _, s := range sockets {
 				sender.Push(s, f, int64(i), at)
 			}
-			framesWait = sender.WriteQuiet() // writes at once to quiet sockets; busy ones wait for WriteRest
+			// A socket is quiet if no event was written to it for a tick. The other sockets wait for WriteRest.
+			framesWait = sender.WriteQuiet()
 		}
 		if now = time.Now(); !now.Before(nextTick) {
 			sender.WriteRest()

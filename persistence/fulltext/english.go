@@ -59,8 +59,9 @@ func stemOf(word string) stem {
 			continue
 		}
 		n := len(rest)
-		if endsDoubled := rest[n-1] == rest[n-2]; endsDoubled && n > minStem && ending != "s" && ending != "e" {
-			rest = rest[:n-1] // "planned" loses its second n; "skills" keeps both l, because its ending is "s"
+		doubledByEnding := rest[n-1] == rest[n-2] && ending != "s" && ending != "e" // as in "planned", but not in "skills"
+		if doubledByEnding && n > minStem {
+			rest = rest[:n-1]
 		}
 		return stem{text: rest}
 	}

@@ -12,7 +12,7 @@ type execution struct {
 	rows      []persistence.Row
 }
 
-// plan merges the rows of a batch into few executions. It keeps the order of each owner, but sorts inserts by stage.
+// plan merges the rows of a batch into few executions. Each owner's rows stay in order, but inserts are sorted by stage.
 //
 // It gives each row a level. Levels run one after the other; within a level all rows of a statement share an execution.
 // Example, with inserts of messages m (stage 1) and replies r (stage 2), and an update u (stage 0):

@@ -94,7 +94,7 @@ func listUsers(ctx context.Context, h *Host, command *cli.Command) error {
 		request.Role = protocol.RoleOwner
 	}
 	if command.Bool("banned") {
-		request.Banned = "true"
+		request.Banned = "true" // a query parameter, hence a string
 	}
 	users := []protocol.AdminUser{}
 	for {

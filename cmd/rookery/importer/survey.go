@@ -41,9 +41,11 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 		job.Found = append(job.Found, Found{kind, found.counts[kind]})
 	}
 	messages := found.counts[KindMessage]
-	// The unit of Size is the work of reading one record. Storing a message costs about 2 units, and indexing it about 0.1.
-	// After an interruption both steps run again even if they were complete (Repeats), because the import may be
-	// continued with a newer export, which has more messages. Stored messages are deleted from the spool (DeletesInput).
+	// The last two steps store and index the messages.
+	// Size: one unit is the work of reading one record. Storing a message costs about 2 units, and indexing it about 0.1.
+	// Repeats: the step runs again after an interruption even if it was complete, because the import may be continued with
+	// a newer export, which has more messages.
+	// DeletesInput: the step deletes stored messages from the spool.
 	job.Steps = append(job.Steps,
 		Step{Name: "messages", Size: 2 * messages, Run: storeMessages(source), DeletesInput: true, Repeats: true},
 		Step{Name: "search index", Size: messages / 10, Run: UpdateSearch, Repeats: true})
