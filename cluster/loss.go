@@ -26,7 +26,7 @@ const (
 
 // sentMessages counts the messages from this node to the named actors of another one.
 type sentMessages struct {
-	pair      uint64 // hash of both node ids; sent as Envelope.Tally, so that the receiver finds its counter
+	pair      uint64 // hash of both node ids, equal on both nodes; sent in the field Tally to select the receiver's counter
 	count     atomic.Int64
 	confirmed atomic.Int64 // the value of count that the other node compared last
 }
@@ -41,8 +41,8 @@ type lossDetector struct {
 }
 
 // ignoreLosses prevents recoveries for lost messages from a former member. Such a node may have been paused and still
-// send messages, because it does not know that others own its actors now. Only s.pair is used: it is the same in both
-// directions, so it also selects the counter of received messages.
+// send messages, because it does not know that others own its actors now. s is that member's Member.sent. It is needed
+// only for s.pair, which is the key of the member's counter in l.received.
 func (l *lossDetector) ignoreLosses(s *sentMessages) {
 	const moreThanSent = math.MaxInt64 / 2 // so no message ever seems missing; halved, because later messages add to it
 	l.received.counter(s.pair).Store(moreThanSent)
@@ -109,7 +109,7 @@ func (n *Node) Recovering() bool { return n.lossDetector.openRecoveries.Load() >
 //
 // A node that was declared dead kills its activations and rejoins under a new ID. It calls f twice: for the messages that
 // were lost before the rejoin, and for those lost during it. Its named actors and client connections continue, so f must
-// resend whatever other nodes have stored under the old ID.
+// resend whatever other nodes have stored under the old ID. For example, user actors store the node ID of each socket.
 func (n *Node) OnLoss(f func()) {
 	n.onLossMu.Lock()
 	defer n.onLossMu.Unlock()

@@ -4,7 +4,7 @@ package protocol
 type Role struct {
 	ID        RoleID   `json:"id"`
 	Name      string   `json:"name"`
-	Actions   []string `json:"actions"` // such as READ_MESSAGE; without actions that this release does not know
+	Actions   []string `json:"actions"` // such as READ_MESSAGE; actions that this release does not know are left out
 	CreatedAt Instant  `json:"createdAt"`
 	IsDefault bool     `json:"isDefault"` // the server has created the role, and it cannot be deleted
 }

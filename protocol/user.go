@@ -132,8 +132,9 @@ type Connect struct {
 	Parked bool `json:"p"`
 }
 
-// Connected lists the topics that a socket must join. The list can change while the socket is joining them. If a change
-// is possible, the socket's node sends SyncTopics. If Version or Checksum differs in the answer, the socket joins the new topics.
+// Connected lists the topics that a socket must join. The list can change while the socket is joining them. If the
+// socket may have missed such a change, its node sends SyncTopics. If Version or Checksum differs in the answer, the
+// socket joins the new topics.
 type Connected struct {
 	User     PublicUser `json:"u"`
 	Topics   []Topic    `json:"t"`

@@ -261,7 +261,7 @@ func (r *roster) groupsOfRoleSets(headings []protocol.Role, noRole int) map[*rol
 // rolesByRank returns the roles in the order of the headings: Community Admin, Moderator, custom roles by age, Member.
 func (s *State) rolesByRank() []protocol.Role {
 	sortKey := func(r protocol.Role) int {
-		if r.IsDefault && r.Name == rules.RoleMember { // last, although custom roles have the same rank
+		if r.IsDefault && r.Name == rules.RoleMember { // Member comes last, although it has the rank of a custom role
 			return 1
 		}
 		return -rules.Rank(r) // never positive; the highest rank comes first

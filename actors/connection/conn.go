@@ -64,7 +64,7 @@ type conn struct {
 	roomsVersion    int64            // version of the rooms that the socket has joined
 
 	// Native protocol only.
-	frameBucket int64 // limits the rate of the client's frames: the time when their token bucket is full again
+	frameBucket int64 // rate limit for the client's frames: when its token bucket will be full again, by socket.Now
 	windows     map[protocol.CommunityID]*memberWindow
 }
 
@@ -178,7 +178,7 @@ func (c *conn) onSocketClosed(err error) {
 
 // onGreetingSent runs the requests that came before the greeting was sent.
 func (c *conn) onGreetingSent() {
-	if c.handshake == nil { // already done: if the socket closes during the login, onLoginDone may call this method early
+	if c.handshake == nil { // already done: onLoginDone calls this method itself if the socket broke while resuming
 		return
 	}
 	early := c.handshake.earlyRequests

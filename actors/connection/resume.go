@@ -103,6 +103,7 @@ func (a *sessionActor) Receive(ctx actor.Context) {
 		reply(&protocol.SessionTaken{Fate: fate}, nil) // nil: no error
 		return
 	}
+	// The relay unsubscribes the old socket, and calls the function with the events that the client has missed.
 	a.server.cfg.Relay.TakeSession(s.socket, s.caller, m, func(taken *protocol.SessionTaken) {
 		taken.SocketID = s.socketID
 		ids := append(slices.Clone(s.takenBy), m.RequestID)       // the requests that have taken this session
@@ -120,7 +121,7 @@ func (t *sessions) take(m *protocol.TakeSession) (*session, protocol.SessionFate
 	defer t.mu.Unlock()
 	s := t.byKey[m.Key]
 	if s == nil {
-		if user, expired := t.expired.Get(m.Key); expired && user == m.User {
+		if user, expired := t.expired.Get(m.Key); expired && user == m.User { // t.expired has recently expired sessions
 			return nil, protocol.SessionExpired
 		}
 		return nil, protocol.SessionUnknown

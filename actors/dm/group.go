@@ -103,7 +103,7 @@ func (s *State) updateBlock(_ turn.Turn, m *protocol.PairBlocked) (turn.Outcome,
 		return s.db.IsGroupBlocked(ctx, s.id)
 	}, func(_ turn.Turn, blocked bool) (turn.Outcome, error) {
 		s.group.Blocked = blocked
-		return s.call.WithPermissionCheck(turn.Outcome{}), nil
+		return s.call.WithPermissionCheck(turn.Outcome{}), nil // the voice room rechecks who may stay in the call
 	})
 }
 
@@ -132,7 +132,7 @@ func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcom
 	})
 }
 
-// getGroup allows the caller's node to read the group from Postgres. It replies once the actor's pending rows are stored.
+// getGroup allows the caller's node to read the group from Postgres. It replies once this actor's queued writes are done.
 func (s *State) getGroup(turn.Turn, protocol.GetDirect) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.DirectGrant{ID: s.id}, ReplyWhenStored: true}, nil
 }
@@ -263,8 +263,8 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	return s.call.WithPermissionCheck(s.publishMembers(out)), nil
 }
 
-// removeDeletedAccount updates the messages of a deleted account. If m.SentToAll is set, that is all: every conversation
-// in memory gets such an m. Otherwise m was sent only to the user's groups, and the user also stops being a member.
+// removeDeletedAccount updates the messages of a deleted account. If m was sent only to the user's groups, it also ends
+// the user's membership. It does not if m.SentToAll is set, which means that m went to every conversation in memory.
 func (s *State) removeDeletedAccount(t turn.Turn, m *protocol.AuthorDeleted) (turn.Outcome, error) {
 	out, err := s.conversation.RemoveDeletedAuthor(t, m)
 	switch {

@@ -28,7 +28,7 @@ type Config struct {
 	Log             *slog.Logger
 }
 
-// State is the actor of a user. The recording itself is in Postgres.
+// State is the state of the actor that owns one user's recording. The recording itself is in Postgres.
 type State struct {
 	cfg  *Config
 	db   *persistence.DB

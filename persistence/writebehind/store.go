@@ -21,7 +21,7 @@ const (
 
 // store stores the batch and completes every write of it. While the database cannot be reached, it retries.
 func (l *lane) store(batch []queuedWrite) {
-	for referenceRetries := 0; len(batch) > 0; {
+	for referenceRetries := 0; len(batch) > 0; { // every case that does not return retries what is left of the batch
 		err := l.commit(batch)
 		lostLeases := persistence.LostLeases(err)
 		switch {
@@ -106,7 +106,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 		attemptStart := time.Now()
 		if err = l.conn.run(l.writer.ctx, t, timeout); err == nil {
 			l.writer.counters.countCommit(t, time.Since(attemptStart))
-			l.writer.diskFull.foundAt.Store(0) // the disk has space
+			l.writer.diskFull.foundAt.Store(0) // forget that the disk was full
 			if outageWasLogged := !lastLogged.IsZero(); outageWasLogged {
 				l.writer.cfg.Log.Info("the database can be reached again and stores rows", "retries", retries)
 			}

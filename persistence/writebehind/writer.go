@@ -34,7 +34,7 @@ type Config struct {
 }
 
 func (c Config) withDefaults(poolSize int) Config {
-	c.Lanes = cmp.Or(c.Lanes, min(4, max(2, runtime.GOMAXPROCS(0)))) // not more, because fewer lanes make larger batches
+	c.Lanes = cmp.Or(c.Lanes, min(4, max(2, runtime.GOMAXPROCS(0)))) // default: 2 to 4; more lanes make smaller batches
 	c.Lanes = max(1, min(c.Lanes, poolSize/2))                       // the other half of the pool is for reads
 	c.MaxBatchRows = cmp.Or(c.MaxBatchRows, 1000)
 	c.MaxRows = cmp.Or(c.MaxRows, 100_000)

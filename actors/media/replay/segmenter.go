@@ -29,7 +29,7 @@ const (
 // pendingSegment is a segment that has not been written to disk yet.
 type pendingSegment struct {
 	params        *fmp4.Parameters
-	aac           []byte // the AAC decoder configuration, if LiveKit Egress records sound
+	aac           []byte // AAC decoder configuration; set only for segments from LiveKit Egress, not by the segmenter
 	video, audio  fmp4.TrackRun
 	discontinuous bool // it follows a pause
 	began         time.Time

@@ -31,7 +31,8 @@ var recordTables = []*persistence.ImportTable{
 
 // recordWriter turns the records of a part into rows. It implements Output.
 type recordWriter struct {
-	*Store
+	*Store // stores rows and counts them for the report
+
 	ctx    context.Context //nolint:containedctx // Output.Add has none, and a recordWriter lives only for one step
 	source Source
 	now    protocol.Instant // when the step began; a later time in a record is treated as impossible
@@ -52,7 +53,7 @@ type recordWriter struct {
 	pendingBytes   int                          // size of these messages
 
 	seen             map[protocol.AnyID]bool // ids of rows that need not be stored again
-	avatarHasContent map[protocol.AnyID]bool // by file id: whether the picture of a message's own avatar was found
+	avatarHasContent map[protocol.AnyID]bool // by file id: whether a picture that replaces the author's avatar was found
 
 	// toRecords converts the progress that a source reports, for example in bytes, into an estimated number of records.
 	toRecords func(done int64) int64
@@ -137,7 +138,7 @@ func (w *recordWriter) Add(location string, r Record) error {
 	case Member:
 		w.addMember(location, r)
 	case ChannelMember:
-		w.addChannelMember(location, r.Channel, w.idOf("app_user", r.User))
+		w.addChannelMember(location, r.Channel, w.idOf("app_user", r.User)) // the placeholder's id, even if it is claimed
 	case AliasGroup:
 		w.addAliasGroup(location, r)
 	case Conversation:

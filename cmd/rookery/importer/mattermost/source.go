@@ -68,7 +68,7 @@ func (s *Source) openFiles() error {
 		return err
 	}
 	if info.Mode().IsRegular() && strings.EqualFold(filepath.Ext(s.cfg.Path), extension) {
-		beside, err := archive.OpenBeside(s.cfg.Path, attachmentFolders...)
+		beside, err := archive.OpenBeside(s.cfg.Path, attachmentFolders...) // opens these folders next to the JSONL file
 		if err != nil {
 			return err
 		}
@@ -143,7 +143,7 @@ func (s *Source) read(ctx context.Context, out importer.Output) error {
 		case l.Bot != nil:
 			err = s.addBot(location, l.Bot, out)
 		case l.Post != nil:
-			err = s.addThread(location, lineNumber, l.Post, out)
+			err = s.addThread(location, lineNumber, l.Post, out) // the post and its replies
 		case l.DirectChannel != nil:
 			err = out.Add(location, conversation(l.DirectChannel.members()))
 		case l.DirectPost != nil:

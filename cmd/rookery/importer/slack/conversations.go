@@ -92,8 +92,10 @@ func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 	// Channels come before direct conversations, and active ones before archived ones. The general channel comes before
 	// the other channels, which are sorted by name.
 	slices.SortStableFunc(w.conversations, func(a, b *conversation) int {
-		return cmp.Or(toInt(a.isDirect)-toInt(b.isDirect), toInt(a.isArchived)-toInt(b.isArchived),
-			toInt(b.isGeneral)-toInt(a.isGeneral), strings.Compare(a.name, b.name))
+		directLast := toInt(a.isDirect) - toInt(b.isDirect)
+		archivedLast := toInt(a.isArchived) - toInt(b.isArchived)
+		generalFirst := toInt(b.isGeneral) - toInt(a.isGeneral)
+		return cmp.Or(directLast, archivedLast, generalFirst, strings.Compare(a.name, b.name))
 	})
 	takenFolders := map[string]bool{}
 	for i, c := range w.conversations {

@@ -132,6 +132,7 @@ func (s *Source) readPeople(ctx context.Context, out importer.Output) error {
 			return err
 		}
 	}
+	// No list contains Slackbot, so its location is "Slack" instead of a file name.
 	if err := out.Add("Slack", importer.User{Key: slackbot, Username: "slackbot", DisplayName: "Slackbot"}); err != nil {
 		return err
 	}
@@ -144,7 +145,7 @@ func (s *Source) readPeople(ctx context.Context, out importer.Output) error {
 				return nil
 			}
 			for _, w := range s.workspaces {
-				if w.folder+"users.json" == name {
+				if w.folder+"users.json" == name { // only the workspace's own list makes a user a member
 					return s.addMember(location, w, u, out)
 				}
 			}

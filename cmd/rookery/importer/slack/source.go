@@ -100,6 +100,7 @@ func (s *Source) findWorkspaces(cfg Config) {
 	}
 }
 
+// hasConversations reports whether folder contains one of the four lists of conversations, such as channels.json.
 func (s *Source) hasConversations(folder string) bool {
 	return slices.ContainsFunc(conversationLists, func(l conversationList) bool {
 		_, found := s.files.Find(folder + l.file)
