@@ -41,12 +41,12 @@ type membership struct {
 
 	updating sync.Mutex // held during updateView, because calls of setView must not overlap
 
-	mu             sync.Mutex // guards the following fields
-	gossipBindPort int        // 0 until the system has chosen it
-	id             string     // of this node
-	delegate       *gossipDelegate
-	joinProgress   joinProgress // how far this node has come in joining the seeds
-	joining        bool         // until finishJoining returns; this node must not own actors yet
+	mu             sync.Mutex      // guards the following fields
+	gossipBindPort int             // 0 until the system has chosen it
+	id             string          // of this node
+	delegate       *gossipDelegate // records which nodes are alive according to gossip
+	joinProgress   joinProgress    // how far this node has come in joining the seeds
+	joining        bool            // until finishJoining returns; this node must not own actors yet
 	draining       bool
 	stopped        bool                 // shutdown was called; the view does not change any more
 	rejoining      bool                 // gossip is restarting under a new id; the view does not change

@@ -51,7 +51,7 @@ func (f *failover) configure(pc *pgxpool.Config) {
 	pc.ConnConfig.DialFunc = f.dial
 	// After a failover, a server in the URL may have become a read-only standby, where all writes fail. So ValidateConnect
 	// refuses new connections to a standby, and OnPgError closes an open connection when it turns out to be read-only.
-	if pc.ConnConfig.ValidateConnect == nil { // no target_session_attrs in the URL asks for a certain kind of server
+	if pc.ConnConfig.ValidateConnect == nil { // nil unless the URL asks for a certain kind of server (target_session_attrs)
 		pc.ConnConfig.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsPrimary
 	}
 	pc.ConnConfig.OnPgError = func(_ *pgconn.PgConn, err *pgconn.PgError) (keepConnection bool) {

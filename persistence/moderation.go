@@ -52,7 +52,7 @@ func (db *DB) moderate(ctx context.Context, owner Owner, act ModerationAct, b *p
 	b.Queue(insertModerationEntry, protocol.NewID[anyRow]() /* sorted by time */, act.Community, act.Moderator, act.Target,
 		act.Action, act.Reason, act.Metadata, act.At)
 	return db.fencedTx(ctx, owner, "moderate "+act.Action, func(tx pgx.Tx) error {
-		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil { // a nil error never refuses
+		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil { // only if ErrIfOwner is set
 			return err
 		}
 		return tx.SendBatch(ctx, b).Close()
@@ -136,7 +136,7 @@ func selectRestrictions(table, condition string) string {
 }
 
 // joinedUserColumns returns the columns of a protocol.PublicUser from a table of a LEFT JOIN. If there is no such user,
-// the columns are null, except those of Go types that cannot be null: these are empty or false.
+// the columns are null. Only username, role and placeholder are empty or false instead: their Go fields cannot hold null.
 func joinedUserColumns(table string) string {
 	username, role, placeholder := table+".username", table+".role", table+".placeholder"
 	return strings.NewReplacer(username, "coalesce("+username+", '')", role, "coalesce("+role+", '')",

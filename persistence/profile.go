@@ -24,8 +24,8 @@ var (
 	selectGroupIDs = query(`SELECT group_id FROM direct_message_group_member WHERE user_id = $1 ORDER BY group_id`)
 )
 
-// ProfileChange has the new values of a profile. A Patch changes its field only if Given is true. A nil Value then removes
-// the old value. If the display name is removed, the username becomes the display name.
+// ProfileChange has the new values of a profile. A field changes only if its Patch.Given is true. If Patch.Value is nil,
+// that change removes the old value. If the display name is removed, the username becomes the display name.
 type ProfileChange struct {
 	DisplayName protocol.Patch[string]
 	Avatar      protocol.Patch[protocol.FileID]

@@ -13,7 +13,7 @@ import (
 const subscriptionColumns = `s.id, s.user_id, s.endpoint, s.keys ->> 'p256dh', s.keys ->> 'auth', s.user_agent, s.created_at, s.updated_at`
 
 var (
-	// agreeVAPID stores a key pair (see VAPID) if there is none. With it, it stores the contact $3 unless one exists.
+	// agreeVAPID does nothing if a key pair (see VAPID) exists. Otherwise it stores the keys, and the contact $3 if none is set.
 	agreeVAPID = query(`
 		UPDATE instance_settings SET vapid_public_key = $1, vapid_private_key = $2, vapid_subject = coalesce(vapid_subject, nullif($3, ''))
 		WHERE vapid_public_key IS NULL OR vapid_private_key IS NULL`)
@@ -40,7 +40,7 @@ var (
 	endSubscriptions      = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id = ANY ($2::uuid[])`)
 	endOtherSubscriptions = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id IS DISTINCT FROM $2`)
 
-	// deleteDeadSubscription deletes nothing if the browser has subscribed again with another endpoint.
+	// deleteDeadSubscription deletes a subscription that the push service has reported as invalid.
 	deleteDeadSubscription = query(`DELETE FROM push_subscription WHERE id = $1 AND endpoint = $2`)
 
 	selectSubscriptions = query(`SELECT ` + subscriptionColumns + ` FROM push_subscription s WHERE s.user_id = $1 ORDER BY s.created_at, s.id`)

@@ -105,7 +105,7 @@ func (db *DB) RolesInChannel(ctx context.Context, user protocol.UserID, channel 
 // RoleHolders lists at most limit users who have a role, sorted by ID.
 func (db *DB) RoleHolders(ctx context.Context, role protocol.RoleID, after protocol.UserID, limit int) ([]protocol.RoleHolder, error) {
 	return listRows(ctx, db, "list users of role "+role.String(), scanStruct[protocol.RoleHolder], selectRoleHolders,
-		role, zeroNotNull(protocol.AnyID(after)), limit)
+		role, zeroNotNull(protocol.AnyID(after)), limit) // for the first page: no ID is greater than NULL
 }
 
 var (

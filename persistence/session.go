@@ -32,7 +32,7 @@ var (
 	//
 	// Transactions that add something to a session (a refresh token, a ticket to join a call, a push subscription) lock
 	// the row with lockForLogin, lockIfNotBanned or the weaker lockAccountShared. Transactions that end sessions lock it with
-	// lockAccount, which excludes all three. So nothing is added to a session while it ends.
+	// lockAccount, which conflicts with all three. So nothing is added to a session while it ends.
 	lockForLogin = query(`
 		SELECT id FROM app_user WHERE id = $1 AND password_hash = $2 AND NOT banned FOR NO KEY UPDATE`)
 
@@ -133,7 +133,7 @@ var (
 	selectSessionByToken = query(`SELECT family_id FROM refresh_token WHERE id = $1 AND user_id = $2 AND token_hash = ANY ($3::bytea[])`)
 
 	// Consumed refresh tokens are kept to recognise theft, and replaced sessions because they may have open sockets.
-	// ipCutoff is the time $1 minus the interval, or minus the instance's retention period for logs if that is shorter.
+	// ipCutoff gives the time 7 days before $1, or a later time if the instance keeps its logs for fewer days.
 	sweepRefreshTokens = query(`DELETE FROM refresh_token WHERE expires_at < $1 OR consumed_at < ` + ipCutoff(`7 days`))
 	sweepReplaced      = query(`DELETE FROM replaced_session WHERE replaced_at < $1::timestamptz - interval '30 days'`)
 	sweepRevoked       = query(`DELETE FROM revoked_token WHERE expires_at < $1`)
@@ -227,7 +227,7 @@ func rotateUsedToken(ctx context.Context, tx pgx.Tx, old protocol.AnyID, oldHash
 		return r, err
 	}
 	r.Stolen = true
-	return r, revokeSessions(ctx, tx, next.User, []protocol.SessionID{r.Session}, next.At)
+	return r, revokeSessions(ctx, tx, next.User, []protocol.SessionID{r.Session}, next.At) // we hold the same lock as lockAccount
 }
 
 // LoginSession is a valid login session.

@@ -204,8 +204,8 @@ func (db *DB) VoiceTicket(
 		return id, protocol.ErrUnauthorized
 	}
 	const maxTicketsPerUser = 500
-	expires := protocol.InstantOf(now.Time().Add(protocol.MaxVoiceTTL * time.Second))
-	b := &pgx.Batch{} // Postgres runs a batch as one transaction
+	expires := protocol.InstantOf(now.Time().Add(protocol.MaxVoiceTTL * time.Second)) // longest life of a media server token
+	b := &pgx.Batch{}                                                                 // Postgres runs a batch as one transaction
 	b.Queue(lockAccountShared, user)
 	b.Queue(insertVoiceTicket, id, user, room, session, expires).QueryRow(func(row pgx.Row) error { return row.Scan(&id) })
 	b.Queue(trimVoiceTickets, user, maxTicketsPerUser) // above this number, deletes the tickets that expire first

@@ -132,7 +132,7 @@ func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outc
 	if m.Deleted {
 		s.markDeleted()
 	}
-	return s.call.WithPermissionCheck(turn.Outcome{Reply: &protocol.Done{}}), nil
+	return s.call.WithPermissionCheck(turn.Outcome{Reply: &protocol.Done{}}), nil // adds the message to the voice room
 }
 
 func (s *State) markDeleted() {

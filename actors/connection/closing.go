@@ -41,7 +41,7 @@ func (c *conn) onLoginRevoked(reason string, hasNewLogin bool) {
 	}
 	c.endSession()
 	switch {
-	case c.state == stateClosing && c.closeAfterRequests == nil: // the socket is already being closed
+	case c.state == stateClosing && c.closeAfterRequests == nil: // the socket is closing and does not wait for requests
 	case c.requests.isRunning(&protocol.AccountPassword.Operation):
 		// This client is changing the password, and needs the new tokens in the reply. The actor sends the
 		// frame in closeAfterRequests only when all requests are answered.

@@ -20,7 +20,7 @@ import (
 type barrier struct {
 	round       uint64          // number of the round
 	unconfirmed map[string]bool // true for the ids of nodes that have not confirmed; nil when no round is running
-	thisRound   []*takeSession  // requests that wait for this round; a failover can keep them here after the round
+	thisRound   []*takeSession  // requests that wait for this round, and then until no failover holds events back
 	nextRound   []*takeSession  // requests that wait for the next round
 
 	sockets map[*socket.Socket]bool // the old sockets of the waiting sessions; each stays subscribed until its session is taken
@@ -35,7 +35,7 @@ type barrierTimeout struct{ round uint64 }
 // takeSession forwards a request for a session to the shard that has its socket. If the session moves to another node,
 // the request waits for the barrier first.
 func (f *front) takeSession(m *takeSession) {
-	if m.request.Node == "" || m.request.Node == f.relay.node.ID() { // the new socket is on this node too
+	if m.request.Node == "" || m.request.Node == f.relay.node.ID() { // the client has reconnected to this node
 		f.sendToShardOf(m.user, m)
 		return
 	}

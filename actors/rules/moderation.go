@@ -27,7 +27,7 @@ func CheckExpiry(field string, until *protocol.Instant, now protocol.Instant) er
 	if until == nil || *until > now {
 		return nil
 	}
-	return invalid(field, "minDate", field+" must be in the future")
+	return invalid(field, "minDate", field+" must be in the future") // "minDate" names the rule that the field breaks
 }
 
 // ExemptFromSlowmode reports whether a user may ignore slow mode. actions are the permissions of that user.

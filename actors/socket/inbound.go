@@ -21,7 +21,7 @@ type inbound struct {
 	payloadLeft int64     // bytes of this frame that have not arrived
 	fragmented  bool      // this frame is not the final one of the message
 	message     []byte    // payload of the message so far
-	counted     int64     // memory of message that countIncomplete has added to the total of all sockets
+	counted     int64     // bytes that message has added to the memory total of all sockets (countIncomplete)
 
 	stash []byte // unprocessed bytes, which wait because the socket is paused
 }
@@ -283,7 +283,7 @@ func (s *Socket) deliver(message []byte) error {
 	if !utf8.Valid(message) {
 		return ErrUTF8
 	}
-	if s.framing == SocketIO && len(message) > 0 && message[0] == '3' { // Engine.IO pong
+	if s.framing == SocketIO && len(message) > 0 && message[0] == '3' { // Socket.IO clients send "3" as their pong
 		s.recordPong()
 		return nil
 	}

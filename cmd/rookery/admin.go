@@ -23,6 +23,7 @@ import (
 
 // adminCommands returns the commands of package admin. Each of them accepts all settings of the server.
 func adminCommands() []*cli.Command {
+	// admin.Commands calls configure for each command. The action of a command calls Host.Start if it needs a temporary server.
 	configure := func(command cli.Command, action admin.Action) *cli.Command {
 		run := func(ctx context.Context, c *config, command *cli.Command) error {
 			host := &admin.Host{

@@ -49,7 +49,7 @@ func readBoxHeader(in io.ReadSeeker) (kind string, size, end int64, err error) {
 	if err != nil {
 		return "", 0, 0, ErrFormat
 	}
-	b := make([]byte, longBoxHeader)
+	b := make([]byte, longBoxHeader) // 16 bytes; a normal header fills only the first 8 (boxHeader)
 	if _, err := io.ReadFull(in, b[:boxHeader]); err != nil {
 		return "", 0, 0, eofToFormat(err)
 	}

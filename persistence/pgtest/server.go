@@ -35,7 +35,7 @@ var fastSettings = map[string]string{
 	"autovacuum_vacuum_cost_delay": "0",
 }
 
-// serversDir contains the directories of all servers of this test binary. The script reaper deletes it after the binary ends.
+// serversDir contains the directories of all servers of this test binary. After the binary ends, a script (reaper) deletes it.
 type serversDir struct {
 	path string
 

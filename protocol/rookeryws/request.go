@@ -40,7 +40,7 @@ var (
 	ErrOp       = &Error{"op missing, empty or too long"}
 	ErrID       = &Error{"id is not an integer from 1 to 2^53-1"}
 	ErrN        = &Error{"n is not an integer from 0 to 2^53-1"}
-	ErrContent  = &Error{"d is not an object or misses the form of its op"} // or the fields of d do not fit the operation
+	ErrContent  = &Error{"d is not an object or misses the form of its op"} // d is no object, or its fields do not fit the op
 	ErrMode     = &Error{`mode is neither "all" nor "focused"`}
 	ErrFocus    = &Error{"focus names what is no channel"} // the focus of a hello has an invalid channel id
 	ErrLimit    = &Error{"too many channels"}              // in a focus, or in the field "at" of a resume
@@ -84,14 +84,14 @@ func DecodeRequest(b []byte) (Request, error) {
 // setField sets the field for a key of the frame. It ignores unknown keys. Both arguments are raw JSON, so key
 // includes its quotes.
 func (r *Request) setField(key, value []byte) error {
-	var ok bool // jsontext.Integer accepts only the numbers from 0 to 2^53-1
+	var ok bool
 	switch string(key) {
 	case `"op"`:
 		if r.Op, ok = jsontext.Unquote(value); !ok || r.Op == "" || len(r.Op) > MaxOp {
 			return ErrOp
 		}
 	case `"id"`:
-		if r.ID, ok = jsontext.Integer(value); !ok || r.ID == 0 {
+		if r.ID, ok = jsontext.Integer(value); !ok || r.ID == 0 { // Integer accepts only the numbers from 0 to 2^53-1
 			return ErrID
 		}
 	case `"n"`:

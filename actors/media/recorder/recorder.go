@@ -129,7 +129,7 @@ func (r *Recorder) handlerOf(msg any) func() (any, error) {
 	switch m := msg.(type) {
 	case *protocol.StartRecording:
 		return func() (any, error) { return r.start(m) }
-	case *protocol.EgressEnded: // ignored: only the previous release sends it, and replay.Egress polls for the end
+	case *protocol.EgressEnded: // ignored: only the previous release sends it, and replay.Egress polls for a recording's end
 		return func() (any, error) { return &protocol.Done{}, nil }
 	case *protocol.StopRecording:
 		return func() (any, error) { return &protocol.Done{}, r.stop(m) }
@@ -258,7 +258,7 @@ func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 // sendReport reports to the user's actor that a recording is ready or has ended. If it has ended, sendReport deletes it.
 func (r *Recorder) sendReport(report *protocol.RecorderReport) {
 	rec := r.findRunning(report.Session)
-	if rec == nil { // the actor has stopped the recording itself
+	if rec == nil { // the user's actor has stopped the recording itself
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), sendReportTimeout)

@@ -29,8 +29,8 @@ const (
 // resume prepares to continue after the segments that an earlier process has imported into the Buffer.
 func (e *Egress) resume() error {
 	if n := len(e.Buffer.segments); n > 0 {
-		e.converter = newTransportConverter(e.Buffer.segments[n-1].end())
-		e.converter.afterGap = true // the converter treats the time between the two processes as a gap
+		e.converter = newTransportConverter(e.Buffer.segments[n-1].end()) // converts MPEG-TS to segments of the Buffer
+		e.converter.afterGap = true                                       // the time between the processes is a gap
 	}
 	names, _, err := e.listedSegments()
 	if err != nil {

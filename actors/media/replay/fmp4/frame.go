@@ -66,11 +66,11 @@ type Depacketizer struct {
 	MaxSize int // of a frame, in bytes; a larger frame counts as lost
 
 	frame          Frame
-	packet         codecs.H264Packet
-	size           int  // bytes of the current frame's payloads
-	started        bool // a payload of the current frame has arrived
-	damaged        bool // the current frame is incomplete or too large
-	packetsMissing bool // packets were lost just before the next payload
+	packet         codecs.H264Packet // unpacks payloads, and collects the fragments of a NAL unit
+	size           int               // bytes of the current frame's payloads
+	started        bool              // a payload of the current frame has arrived
+	damaged        bool              // the current frame is incomplete or too large
+	packetsMissing bool              // packets were lost just before the next payload
 }
 
 // Push adds a payload. It returns the frame that ended before this payload, if any, and whether a frame was lost.

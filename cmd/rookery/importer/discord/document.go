@@ -184,7 +184,7 @@ func timeOf(id string) time.Time {
 	return time.UnixMilli(int64(numberOf(id)>>22) + discordEpoch).UTC()
 }
 
-// numberOf returns an id as a number. Later records have higher ones.
+// numberOf returns an id as a number. What Discord has created later has a higher number.
 func numberOf(id string) uint64 {
 	n, _ := strconv.ParseUint(id, 10, 64) // 0 if there is no id
 	return n
