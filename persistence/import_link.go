@@ -61,7 +61,7 @@ var (
 			SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
 			WHERE i.kind = 'app_user' AND i.id = u.id AND r.origin = (SELECT origin FROM import_run WHERE id = $1)))`)
 
-	// deleteUnusedRoles is for FreeRoleNames. It keeps the role named $1[i] if a role with the ID $2[i] was imported before.
+	// deleteUnusedRoles is for FreeRoleNames. It skips the name $1[i] if the role to import, $2[i], was already imported.
 	deleteUnusedRoles = query(`
 		DELETE FROM role r USING unnest($1::text[], $2::uuid[]) AS n (name, id)
 		WHERE r.community_id IS NULL AND r.name = n.name AND r.id <> n.id AND NOT EXISTS (SELECT FROM role_assignment a WHERE a.role_id = r.id)
@@ -203,8 +203,8 @@ func (i *Import) PinMessages(ctx context.Context, tx pgx.Tx, list []ImportedPin)
 // importedKeyPrefix begins the names of the keys with which other servers have signed refresh tokens.
 const importedKeyPrefix = "imported-refresh-key/"
 
-// StoreRefreshKey makes this server accept the refresh tokens that another server has signed with key, until their
-// logins end. Only tokens whose login was imported are valid.
+// StoreRefreshKey makes this server accept the refresh tokens that another server has signed with key. The key expires
+// at the time until. Only tokens whose login was imported are valid.
 func (i *Import) StoreRefreshKey(ctx context.Context, tx pgx.Tx, key string, until protocol.Instant) error {
 	name := importedKeyPrefix + fmt.Sprintf("%x", sha256.Sum256([]byte(key)))
 	_, err := tx.Exec(ctx, storeImportedKey, name, key, until)
@@ -216,8 +216,8 @@ func (db *DB) ImportedRefreshKeys(ctx context.Context) ([]string, error) {
 	return listRows(ctx, db, "read keys of imported logins", pgx.RowTo[string], selectImportedKeys)
 }
 
-// ImportedTokenHash returns what the table refresh_token stores as the hash of an imported token: a hash of its ID. The other
-// server's hashes are not imported, because all tokens of a user match them. So only the signature authenticates the token.
+// ImportedTokenHash hashes the ID of an imported token for the table refresh_token, so only the signature authenticates the
+// token. The other server's hashes are useless: they cover only the first 72 bytes, which all tokens of a user share.
 func ImportedTokenHash(token protocol.AnyID) [sha256.Size]byte {
 	return sha256.Sum256([]byte("imported refresh token " + token.String()))
 }

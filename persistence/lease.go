@@ -192,7 +192,7 @@ func (db *DB) TakeLease(ctx context.Context, kind, id, node string) (epoch int64
 
 const (
 	// leaseRetention is how old a lease must be before SweepLeases deletes it. An actor takes its lease before it
-	// creates its user, community or channel, so a young lease may belong to something that is being created.
+	// creates its community or channel, so a young lease may belong to something that is being created.
 	leaseRetention = 24 * time.Hour
 
 	// sweepBatch is the largest number of rows that one step of a clean-up deletes.
@@ -222,9 +222,9 @@ func (db *DB) SweepLeases(ctx context.Context, now protocol.Instant) (more bool,
 var (
 	insertUnacknowledged = query(`INSERT INTO untold_change (kind, id, change) VALUES ($1, $2, $3)`)
 
-	// insertUnacknowledgedGroups records for each of the groups $1 that its actor must still publish new members. This
-	// change gets the number 0, which actors never use. Its row refers to the group's lease. The statement inserts that
-	// lease if it is missing, because the group's actor might never have run.
+	// insertUnacknowledgedGroups records for each of the groups $1 that its actor must still announce the new members. The
+	// change gets the number 0, which cannot collide with an Owner.Change. The row refers to the group's lease, so the
+	// statement inserts the lease if it is missing: the group's actor might never have run.
 	insertUnacknowledgedGroups = query(`
 		WITH lease AS (INSERT INTO actor_lease (kind, id, epoch, node) SELECT 'dm', id, 1, '' FROM unnest($1::uuid[]) AS id ON CONFLICT DO NOTHING)
 		INSERT INTO untold_change (kind, id, change) SELECT 'dm', id, 0 FROM unnest($1::uuid[]) AS id ON CONFLICT DO NOTHING`)

@@ -23,8 +23,8 @@ const acquaintances = `
 	UNION SELECT $1`
 
 var (
-	// selectPresenceAudience returns, for each user of an array, the topics of the user's groups and of up to $2 friends. In the
-	// text, $1 is one user; forEachUser makes it an array. The numbers are protocol.TopicKinds: 4 is a group, 1 is a user.
+	// selectPresenceAudience returns the topics of the groups of the user $1, and of up to $2 friends. forEachUser rewrites
+	// the query for an array of users. The numbers are protocol.TopicKinds: 4 is a group, 1 is a user.
 	selectPresenceAudience = query(forEachUser(`
 		SELECT 4, group_id FROM direct_message_group_member WHERE user_id = $1
 		UNION ALL (SELECT 1, friend FROM ` + friendships + ` LIMIT $2)`))

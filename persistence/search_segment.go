@@ -154,8 +154,9 @@ func (s *search) readCandidates(ctx context.Context, batch []segment) error {
 		for message := range next {
 			conversations, seqs = append(conversations, message.conversation), append(seqs, message.seq)
 		}
-		rows, _ := s.tx.Query(ctx, s.sql.candidates, append(slices.Clone(s.filters), conversations, seqs)...) // addHits returns the error
-		if err := s.addHits(rows, next); err != nil {
+		args := append(slices.Clone(s.filters), conversations, seqs) // s.filters are $1 to $5, such as the author
+		rows, _ := s.tx.Query(ctx, s.sql.candidates, args...)
+		if err := s.addHits(rows, next); err != nil { // keeps the best matches; also returns an error of Query
 			return err
 		}
 	}

@@ -34,7 +34,7 @@ var (
 	lockInstance = query(`SELECT registration_mode, default_storage_quota_bytes FROM instance_settings FOR NO KEY UPDATE`)
 
 	// selectRegistered finds the user that an earlier attempt of a registration has stored. $1 is NewUser.ID. If that
-	// attempt claimed a placeholder, the user has another ID, and the claim's token_hash is now $2, the hash of NewUser.ID.
+	// attempt claimed a placeholder, the user has another ID. The attempt then stored $2, the hash of NewUser.ID, in the claim.
 	selectRegistered = query(`SELECT id FROM app_user WHERE id = $1 UNION ALL SELECT user_id FROM placeholder_claim WHERE token_hash = $2`)
 
 	// insertUser stores a new user. The first one becomes an owner of the instance.
@@ -66,7 +66,7 @@ var (
 		SELECT gen_random_uuid(), m.user_id, r.community_id, r.id
 		FROM membership m JOIN role r ON r.community_id = m.community_id AND r.name = $2 WHERE m.user_id = $1`)
 
-	// enterInvitedChannels makes the new user $1 a member of the public channels with the name $3.
+	// enterInvitedChannels makes the new user $1 a member of the public channels with the name $3, at the time $2.
 	enterInvitedChannels = query(`
 		INSERT INTO channel_membership (id, joined_at, user_id, channel_id)
 		SELECT gen_random_uuid(), $2, m.user_id, c.id
@@ -163,9 +163,8 @@ func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Regis
 // storage quota of new users.
 func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int64, r *Registered) error {
 	var invite protocol.InviteID
-	// With open registration an invite is optional. It is then also valid if its creator may invite only into a community.
-	isOpen := mode == RegistrationOpen
-	if n.InviteCode != "" || !isOpen {
+	// With open registration an invite is optional. If there is one, its creator needs only the right to invite to a community.
+	if isOpen := mode == RegistrationOpen; n.InviteCode != "" || !isOpen {
 		if err := tx.QueryRow(ctx, redeemInvite, n.InviteCode, n.At, isOpen).Scan(&invite); err != nil {
 			return ifNoRows(err, errNoSuchInvite)
 		}

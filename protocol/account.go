@@ -1,6 +1,6 @@
 package protocol
 
-// ChangePassword replaces the caller's password and ends all other logins.
+// ChangePassword replaces the caller's password and ends all logins of the caller. The reply has the tokens of a new login.
 type ChangePassword struct {
 	CurrentPassword string `json:"currentPassword" rule:"string,nonempty"`
 	NewPassword     string `json:"newPassword" rule:"nfc,max=128,min=8,string"`

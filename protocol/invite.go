@@ -109,7 +109,7 @@ type DeleteCommunityInvite struct {
 	Code        string      `path:"code" json:"code" rule:"trim"`
 }
 
-// InvitesGrant means that the caller may create invites to the community. The edge then reads the caller's invites.
+// InvitesGrant means that the caller may list their own invites to the community. The edge then reads them.
 type InvitesGrant struct{}
 
 // AdmitMember asks a community to accept a user who has an invite. The answer is *Membership.

@@ -56,7 +56,7 @@ func (a *Authenticator) actorProps() *actor.Props {
 				a.accounts.invalidate(m.User)
 			}
 			cluster.Reply(ctx, &protocol.Done{})
-		case *protocol.DropCachedPages: // pages of messages; sent to this actor only because every node has it
+		case *protocol.DropCachedPages: // cached message lists; this actor handles it only because it runs on every node
 			a.cfg.DB.DropCachedPages()
 		}
 	})

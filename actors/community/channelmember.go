@@ -56,7 +56,7 @@ func (s *State) channelMemberAdded(m protocol.ChannelMembership) turn.Outcome {
 	case !exists || !s.canAccess(c, m.UserID): // the channel was deleted, or the user removed, in the meantime
 		return turn.Outcome{Reply: &m}
 	case s.canRead(m.UserID):
-		return s.joinPrivateChannel(m.UserID, c, &m)
+		return s.joinPrivateChannel(m.UserID, c, &m /* reply */) // also sends channelCreated
 	}
 	payload := protocol.ChannelChanged{CommunityID: s.id, Channel: c}
 	e := turn.NewEvent("channelCreated", payload, protocol.UserTopic(m.UserID))
@@ -137,8 +137,8 @@ func (s *State) endChannelMembership(t turn.Turn, user protocol.UserID, c protoc
 		return s.db.RemoveChannelMember(ctx, t.Owner, c.ID, user)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		delete(s.privateMembers[c.ID], user)
-		next := func(_ turn.Turn, err error) (turn.Outcome, error) { return s.channelMemberRemoved(c.ID, user, err) }
-		out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{user}, next)
+		afterInvalidating := func(_ turn.Turn, err error) (turn.Outcome, error) { return s.channelMemberRemoved(c.ID, user, err) }
+		out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{user}, afterInvalidating)
 		room := []protocol.Topic{protocol.ChannelTopic(c.ID)}
 		out.MoveSockets = []protocol.MoveSockets{{SocketsOf: protocol.UserTopic(user), Leave: room}}
 		return out, err
@@ -198,7 +198,7 @@ func (s *State) channelMadePrivate(t turn.Turn, c protocol.Channel, members []pr
 		}
 	}
 	deleted := s.eventForMembers("channelDeleted", protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID})
-	deleted.Without = room // not for the sockets that remain in the room
+	deleted.Without = room // the sockets that remain in the room do not get this event
 	// In this order, because the clients of observers get both events: they remove the channel and then add it again.
 	events := []protocol.Event{deleted, s.channelEvent("channelUpdated", c)}
 	afterInvalidating := replyIfAcknowledged(turn.Outcome{Reply: &c}) // only the reply waits for the channel, not the events

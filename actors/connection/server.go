@@ -68,15 +68,15 @@ func NewServer(cfg Config) *Server {
 	return s
 }
 
-// Close refuses new connections and stops the server. The sockets stay open until Config.Poller is closed.
+// Close refuses new connections and stops the server. Sockets stay open until their epoll loop (Config.Poller) is closed.
 func (s *Server) Close() {
 	s.conns.close()
 	s.cancel()
 	s.background.Wait()
 }
 
-// runHeartbeats calls onHeartbeatDue for each connection once per Limits.Heartbeat. The connections are in groups, and
-// each tick serves the next group. runHeartbeats also frees unused rate limit counters.
+// runHeartbeats prompts each connection to check its login and renew its presence, once per Limits.Heartbeat. To spread
+// the work, each tick serves only one group of connections. runHeartbeats also frees unused rate limit counters.
 func (s *Server) runHeartbeats() {
 	heartbeat := time.NewTicker(max(s.cfg.Limits.Heartbeat/heartbeatGroups, time.Millisecond))
 	defer heartbeat.Stop()

@@ -36,7 +36,8 @@ func isUUID(v value) bool {
 	}
 	version, variant := id[6]>>4, id[8]>>6 // the first 4 bits of byte 6, and the first 2 bits of byte 8
 	isStandard := version >= 1 && version <= 8 && variant == 0b10
-	return isStandard || id.IsZero() || bytes.Count(id[:], []byte{0xff}) == len(id) // the last case: all digits are f
+	isAllF := bytes.Count(id[:], []byte{0xff}) == len(id)
+	return isStandard || id.IsZero() || isAllF
 }
 
 // isID reports whether a value has the form of a UUID, with any hexadecimal digits.

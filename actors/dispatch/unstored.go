@@ -19,7 +19,7 @@ func (d *Dispatcher) UnstoredPlaces(ctx context.Context, user protocol.UserID) (
 	var lastMessages []protocol.MessageID
 	for _, place := range d.recent.Keys() {
 		id, _ := d.recent.Peek(place)
-		if !mayBeUnstored(id) { // the timestamp in the id is more than a few seconds old
+		if !mayBeUnstored(id) { // a message counts as stored once the timestamp in its id is a few seconds old
 			d.recent.Remove(place)
 			continue
 		}
@@ -42,7 +42,7 @@ func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller, 
 		waited = true
 		request := protocol.GetUnread{ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr()}
 		asks.Go(func() {
-			// GetUnread is sent only because the actor replies once its messages are stored. An error just means outdated data.
+			// The actor replies to GetUnread once its messages are stored. If the request fails, the caller may miss them.
 			_, _ = askPlace(ctx, d.cfg.Cluster, place, &protocol.Command[protocol.GetUnread]{Caller: caller, Req: request})
 		})
 	}

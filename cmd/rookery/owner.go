@@ -45,7 +45,7 @@ func checkFilesOwner(cfg *config) error {
 // checkOwner returns an error for the first path that belongs to another system user and that this process cannot access.
 // The error tells the operator to run chown on dir.
 func checkOwner(dir string, paths []string) error {
-	const read, readWriteEnter = 4, 7 // as in chmod
+	const read, readWriteEnter = 4, 7 // the permission bits r-- and rwx
 	for _, path := range paths {
 		info, err := os.Stat(path)
 		if err != nil {

@@ -16,10 +16,10 @@ import (
 )
 
 const (
-	// maxSizeOffset is how many bytes after the first maxHeader bytes may be read to find the size of a picture.
-	maxSizeOffset = 4 << 20
 	// maxHeader is how many bytes are searched for the orientation and for an animation.
 	maxHeader = 128 << 10
+	// maxSizeOffset is how many further bytes may be read to find the width and height.
+	maxSizeOffset = 4 << 20
 )
 
 // header is what the beginning of a picture says about it.

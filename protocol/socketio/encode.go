@@ -36,8 +36,8 @@ func AppendOpen(dst []byte, o Open) []byte {
 }
 
 // AppendConnect appends the packet that accepts a CONNECT to the main namespace, which a client uses unless it names
-// another. sid is the id of the Socket.IO socket, and pid is the secret id of the session. If pid is empty, the client
-// does not use connection state recovery.
+// another. sid is the id of the Socket.IO socket, and pid is the secret id of the session. An empty pid is left out,
+// which turns off connection state recovery for this client.
 func AppendConnect(dst []byte, sid, pid string) []byte {
 	dst = append(dst, `40{"sid":`...)
 	dst = jsontext.AppendString(dst, sid)

@@ -12,10 +12,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// addFiles adds the attachments in a JSON array to c, which collects what one message shows. eachOf decodes the elements
-// up to a limit. Its third argument reports invalid or surplus elements.
+// addFiles adds the attachments in a JSON array to c, which collects what one message shows.
 func (c *content) addFiles(list json.RawMessage) {
-	eachOf(list, maxAttachments, c.reader.invalidElementReporter(c.id, "an attachment"), func(a attachment) {
+	onInvalid := c.reader.invalidElementReporter(c.id, "an attachment")
+	// eachOf decodes the elements up to the limit. It calls onInvalid for an invalid element, and if there are too many.
+	eachOf(list, maxAttachments, onInvalid, func(a attachment) {
 		if a.URL != "" || a.FileName != "" {
 			c.addFile(a.ID, a.FileName, a.URL)
 		}
@@ -47,12 +48,12 @@ func (c *content) addEmbeds(list json.RawMessage, text string) {
 
 // embedPicture adds a picture of the embed that addEmbeds is about to append. It returns the link of the picture, which
 // clients show if the picture was not downloaded.
-func (c *content) embedPicture(of importer.PictureOf, p *embedPicture) *protocol.EmbedPicture {
+func (c *content) embedPicture(kind importer.PictureOf, p *embedPicture) *protocol.EmbedPicture {
 	if p == nil {
 		return nil
 	}
 	embedIndex := len(c.extra.Embeds)
-	c.addPicture(of, embedIndex, "picture" /* file name */, p.URL)
+	c.addPicture(kind, embedIndex, "picture" /* file name */, p.URL)
 	return &protocol.EmbedPicture{URL: cmp.Or(p.CanonicalURL, p.URL)}
 }
 

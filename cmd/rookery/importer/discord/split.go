@@ -138,7 +138,7 @@ func (s *splitter) document(onField func(name string, value []byte) (keepReading
 // messages reads the elements of the array of messages, and its end.
 func (s *splitter) messages(onMessage func(raw []byte, problem error) error) error {
 	for s.fill() {
-		start := len(s.rest) - len(bytes.TrimLeft(s.rest, separators))
+		start := len(s.rest) - len(bytes.TrimLeft(s.rest, separators)) // index of the first byte that is not a separator
 		if start == len(s.rest) {
 			s.skip(start)
 			continue
@@ -179,7 +179,9 @@ func (s *splitter) skipToNextMessage() {
 	for s.messagePrefix != nil && s.fill() {
 		if s.lineStart {
 			indent := s.messagePrefix[:len(s.messagePrefix)-len("{")]
-			if bytes.HasPrefix(s.rest, s.messagePrefix) || !bytes.HasPrefix(s.rest, indent) /* the array ends */ {
+			beginsMessage := bytes.HasPrefix(s.rest, s.messagePrefix)
+			endsArray := !bytes.HasPrefix(s.rest, indent) // the line is indented less than a message
+			if beginsMessage || endsArray {
 				return
 			}
 		}
