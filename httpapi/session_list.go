@@ -55,7 +55,7 @@ func (s *Server) revokeSession(ctx context.Context, c *operationCall) (*loginRep
 	if err != nil {
 		return nil, err
 	}
-	// A login replaces the client's previous session, but the access tokens of that session still work. So EndSession
+	// When a client logs in again, its new session replaces the previous one, whose access tokens still work. So EndSession
 	// also ends the sessions that the chosen session has replaced, except those in keep.
 	keep := []protocol.SessionID{current, c.caller.Session} // the sessions that this request uses
 	ended, err := s.cfg.DB.EndSession(ctx, user, session, keep, now)

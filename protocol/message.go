@@ -272,7 +272,7 @@ type (
 // which sockets belong to the conversation.
 type Typing struct {
 	User   UserID `json:"u"`
-	Conn   ConnID `json:"c"`
+	Conn   ConnID `json:"c"` // the socket on which the user types; it does not get the event userTyping
 	Active bool   `json:"a"` // the user has started typing; false: the user has stopped
 }
 

@@ -40,7 +40,7 @@ type State struct {
 	cachingChannels map[protocol.ChannelID]int64              // the accessVersion at which each channel last asked for rights
 	refusedUsers    *simplelru.LRU[protocol.UserID, struct{}] // non-members for whom a channel may have cached a refusal
 
-	// User actors report who is online. Until they do, members who were recently online count as reported at loadedAt.
+	// User actors report who is online. A new activation has no reports yet, so it counts recently online members as online.
 	online   map[protocol.UserID]protocol.Instant // when each online member was last reported
 	loadedAt protocol.Instant                     // when this activation loaded the community
 

@@ -17,7 +17,7 @@ var (
 func (s *State) sendReply(t turn.Turn, req protocol.SendThreadReply) (turn.Outcome, error) {
 	draft := &draft{
 		id: req.ID, nonce: req.Nonce, parent: req.ParentMessageID, spans: req.Spans, files: req.Attachments,
-		pendingUploads: valueOrZero(req.PendingAttachments), needs: protocol.ThreadReply.Permission,
+		pendingUploads: valueOrZero(req.PendingAttachments), needs: protocol.ThreadReply.Permission, // required of the author
 	}
 	if len(draft.spans)+len(draft.files)+draft.pendingUploads == 0 {
 		return turn.Outcome{}, errEmptyReply

@@ -94,7 +94,7 @@ func compileRules(field, tag string, t reflect.Type) *ruleSet {
 			set.queryUUID = true
 		case "queryInt": // a page size up to maxLimit; the argument is the default
 			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), min: 1, max: maxLimit}
-		case "queryLimit": // the same without a default; strict means that the client must send a number
+		case "queryLimit": // the same without a default; strict: a missing or non-numeric value is an error
 			set.queryInt = &intQuery{strict: true, min: 1, max: maxLimit}
 		case "queryOffset": // the argument is the default
 			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), max: math.MaxInt32}
@@ -173,7 +173,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	case "arrayMax":
 		limit := atoi(field, arg)
 		return rule{name: "arrayMaxSize", message: field + " must contain no more than " + arg + " elements",
-			passes: func(v value) bool { return arrayLength(v) <= limit }}
+			passes: func(v value) bool { return arrayLength(v) <= limit }} // the length is 0 if v is not an array
 	case "uuid":
 		return rule{name: "isUuid", message: field + " must be a UUID", passes: isUUID}
 	case "eachUUID":

@@ -53,7 +53,8 @@ func (a *activation[S]) serve(r request) {
 		t.Caller = cmd.By()
 		repliesOnlySuccess := h.successReply() != nil // a structural command whose reply contains no data
 		if h.has(RunsOnce) || repliesOnlySuccess {
-			t.Owner.Command = int64(cmd.CommandID()) // t.Owner goes to Postgres with the change, so a repeat is detected
+			// t.Owner identifies this activation in each transaction. Postgres stores its Command, to detect repeats.
+			t.Owner.Command = int64(cmd.CommandID())
 		}
 		// A command can remove its own caller's permission, so authorize may refuse the repeat of a successful command.
 		// successIfStored turns that refusal into success if it finds the command in Postgres.
@@ -89,7 +90,7 @@ func (a *activation[S]) handleStructural(h *handler[S], t Turn, r request) {
 	span, reply := a.startSpan(r.msg, a.successIfStored(h, t.Owner, replyToAllRepeats))
 	out, err := h.run(a.state, t, r.msg)
 	out.span = span
-	if h.has(NeedsAcknowledgement) && out.Commit != nil { // wrap both, to send a stored change again if the reply is an error
+	if h.has(NeedsAcknowledgement) && out.Commit != nil { // if Commit succeeds but the reply is an error, resend the change
 		out.Commit, reply = a.finishDeliveryAfterReply(t.Owner.Change, out.Commit, reply)
 	}
 	a.perform(out, err, structural, reply)

@@ -87,8 +87,9 @@ func (s *setup) addUsers(ctx context.Context, n int) {
 	if len(s.users) >= n {
 		return
 	}
+	// The server is started only because it runs Postgres. It sees the new members only after a restart.
 	server := s.startServer(ctx)
-	defer server.stop() // the server sees the new members only after a restart
+	defer server.stop()
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))
 	s.insertMembers(ctx, db, n-len(s.users))

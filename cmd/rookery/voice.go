@@ -91,7 +91,7 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	}
 	cfg.Command = []string{executable, "sfu"}
 	if cfg.Key == "" || cfg.Secret == "" {
-		cfg.Key, cfg.Secret = mediaKey, keys.Voice
+		cfg.Key, cfg.Secret = mediaKey, keys.Voice // keys.Voice is this server's own secret for its media server
 	}
 	if cfg.MediaAddress.IsLoopback() && s.cfg.trustProxy != "" { // --trust-proxy suggests clients on other machines
 		s.log.Warn("calls work only for browsers on this machine: set --media-address to its public address", "address",

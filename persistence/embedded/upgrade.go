@@ -72,7 +72,7 @@ func (c *cluster) upgrade(ctx context.Context, newest binaries) (*process, error
 			return p, nil
 		}
 	}
-	c.binaries = oldBinaries
+	c.binaries = oldBinaries // the new server is not running: go back to the old version and the old data
 	return nil, errors.Join(err, os.RemoveAll(c.data), os.Rename(oldData, c.data))
 }
 
@@ -91,7 +91,8 @@ func (c *cluster) copyInto(ctx context.Context, next *cluster) error {
 	} else if checksums && next.binaries.version < 18 {
 		extraArgs = append(extraArgs, "--data-checksums")
 	}
-	if err := next.initdb(ctx, next.data, []string{ctype} /* only the old LC_CTYPE will do */, extraArgs...); err != nil {
+	allowedCtypes := []string{ctype} // no fallback, because pg_upgrade requires the same LC_CTYPE in both clusters
+	if err := next.initdb(ctx, next.data, allowedCtypes, extraArgs...); err != nil {
 		return err
 	}
 	return c.runUpgrade(ctx, next)

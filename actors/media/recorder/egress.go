@@ -77,8 +77,8 @@ func (r *Recorder) stopImport(id protocol.AnyID) {
 	if rec == nil {
 		return
 	}
-	<-rec.started // wait until the start has succeeded or failed
-	if rec.backend != nil {
+	<-rec.started           // wait until the start has succeeded or failed
+	if rec.backend != nil { // the replay.Egress that runs the import; nil if the start has failed
 		rec.backend.Release() // stops only the import
 	}
 }

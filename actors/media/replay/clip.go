@@ -39,7 +39,7 @@ func (b *Buffer) Capture(r Range) (*fmp4.Clip, error) {
 			fmp4.CloseSources(sources)
 			return nil, err
 		}
-		sources = append(sources, fmp4.ClipSource{Init: b.inits[s.Init], Index: index}) // Init: the initialisation segment
+		sources = append(sources, fmp4.ClipSource{Init: b.inits[s.Init], Index: index}) // b.inits: initialisation segments
 	}
 	clip, err := fmp4.NewClip(sources, from, to)
 	if err != nil {

@@ -39,7 +39,7 @@ func (t *text) addMarkdown(content string) {
 		if next < 0 {
 			break
 		}
-		atStart := next == 0 // no plain text comes before the character in this round
+		atStart := next == 0 // the character begins the message, or directly follows what the last iteration consumed
 		previous, _ := utf8.DecodeLastRuneInString(content[:next])
 		t.AddText(content[:next])
 		content = content[next:]
@@ -198,7 +198,7 @@ func (t *text) addChannel(id string) {
 	case p.parent != "" || p.isDirect(): // only a thread has a parent
 		t.AddText("#" + p.channel.Name)
 	default:
-		t.Add(importer.Span{Text: "#" + p.channel.Name, Channel: p.destination()})
+		t.Add(importer.Span{Text: "#" + p.channel.Name, Channel: p.destination()}) // destination: the channel's id
 	}
 }
 
