@@ -108,8 +108,8 @@ func Replier(ctx actor.Context) func(value any, err error) {
 const answerMemory = 2 * time.Second
 
 // askFilter recognizes repeated asks of other nodes. The asking node resends an ask, with the same id, until it gets the
-// answer. The filter drops these copies until answerMemory after the actor has answered. So if the answer gets lost, a later
-// copy passes, and the actor handles the ask again.
+// answer. The filter drops these copies while the ask is unanswered, and then for the duration answerMemory. So if the
+// answer gets lost, a later copy passes, and the actor handles the ask again.
 // A new try after an answer such as statusNotHere has a new id, so the filter lets it pass.
 type askFilter struct {
 	mu         sync.Mutex

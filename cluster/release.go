@@ -55,7 +55,7 @@ func (h *hostedActor) kill() {
 	if isLate {
 		h.node.log.Warn("an actor did not stop in time and was killed; its last changes may not be stored", "actor", h.name())
 	}
-	// statusNotHere makes the askers try again. pid is nil if the actor has stopped, or is still starting: then spawn stops it.
+	// statusNotHere makes the askers try again. pid is nil if the actor has stopped or is starting; h.spawn stops a starting one.
 	if pid := h.removeAndAnswerAsks(askResult{status: statusNotHere}); pid != nil {
 		h.node.system.Root.Stop(pid)
 	}
@@ -155,7 +155,7 @@ func (n *Node) runFlushRound() {
 	r.mu.Lock()
 	r.next = nil // later callers need another round
 	r.mu.Unlock()
-	// The signal counts only the messages to the member's named actors, so send it even if that count has not changed.
-	// Messages to virtual actors use the same connection, so a member that confirms the signal has received them too.
+	// compareCounts signals how many messages were sent to a member's named actors, and waits for the confirmation. That also
+	// confirms the uncounted messages to virtual actors, which use the same connection. So select every member.
 	n.compareCounts(func(*Member) bool { return true })
 }

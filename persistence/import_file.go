@@ -55,7 +55,7 @@ func (i *Import) addContents(ctx context.Context, tx pgx.Tx, rows []*ImportRow) 
 		return fmt.Errorf("add contents of files: %w", err)
 	}
 	for _, r := range rows {
-		isFromEarlierImport := r.Outcome == ImportKnown // files that this run has stored were already counted as added
+		isFromEarlierImport := r.Outcome == ImportKnown // the other existing files were stored and counted by this run
 		if isFromEarlierImport && slices.Contains(changed, *r.Values[0] /* ID */) {
 			r.Outcome = ImportAdded
 			r.recordChange("only its name was here: its content is added")

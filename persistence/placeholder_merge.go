@@ -102,7 +102,7 @@ var (
 // because waiting for them could cause a deadlock.
 var moveStatements = []string{
 	// The search index has the author of each message, so search_changed lists the messages to be indexed again. DO UPDATE
-	// only locks an existing entry of that list. Otherwise an indexing job could read the old author and delete the entry.
+	// only locks an existing entry. Without that lock, an indexing job could read the old author and delete the entry.
 	query(`
 		WITH moved AS (
 			UPDATE message SET author_id = $3
@@ -187,7 +187,7 @@ func (db *DB) BeginMerge(
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err
 		}
-		_, err = tx.Exec(ctx, insertUnacknowledgedGroups, begun.Groups) // so that their actors publish the new members
+		_, err = tx.Exec(ctx, insertUnacknowledgedGroups, begun.Groups) // records that their actors must publish the new members
 		return err
 	})
 	return begun, err

@@ -12,9 +12,9 @@ import (
 // Channels, groups, communities and long threads are only marked as deleted at first. PurgeDeleted deletes their rows
 // later, in steps that are small enough not to slow down other users. Clips of screen shares stay in users' libraries.
 //
-// Two tables list such threads by their first message. buried_thread has the deleted ones with over 500 replies or over 1000
-// notifications: PurgeDeleted deletes the whole thread. removed_thread has those with over 500 replies that a moderator has
-// removed: the messages stay as a record, and PurgeDeleted deletes only their notifications and files.
+// Two tables list long threads by their first message. buried_thread has deleted threads with over 500 replies or over 1000
+// notifications: PurgeDeleted deletes the whole thread. removed_thread has threads that a moderator has removed, if they have
+// over 500 replies: the messages stay as a record, and PurgeDeleted deletes only their notifications and files.
 
 // purge has the statements that delete one kind of object, such as channels, after it was marked as deleted. In them, $1 is
 // the ID of the object, and $2 the maximum number of rows for one step.
@@ -92,8 +92,8 @@ var (
 	selectRepliesToPurge     = query(threadReplies + ` ORDER BY seq DESC LIMIT $2`)
 	purgeThreadNotifications = withdrawBatch(`SELECT id FROM notification WHERE message_id = $1 LIMIT $2`)
 
-	// purgeMessageFiles marks the files of messages as deleted, except clips, and detaches them. Otherwise the foreign
-	// key would delete their rows, and FileSweeper would not know which bytes it has to delete.
+	// purgeMessageFiles marks the files of messages as deleted, except clips, and detaches them. The foreign key
+	// would delete the rows of attached files with their messages, and FileSweeper would not know which bytes to delete.
 	purgeMessageFiles = query(`
 		UPDATE file SET deleted_at = coalesce(deleted_at, now()), message_id = NULL
 		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT unnest($1::uuid[])`) + `)`)

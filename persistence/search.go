@@ -31,7 +31,7 @@ import (
 const (
 	maxSearches       = 4      // at the same time on a node
 	maxUnindexedRows  = 65_536 // messages to read that are not in the index yet, shared equally by the conversations
-	minUnindexedRows  = 4096   // minimum share of a conversation; it may raise the total, but only to 2*maxUnindexedRows
+	minUnindexedRows  = 4096   // minimum share; with many conversations, the total may rise to 2*maxUnindexedRows
 	maxChangedRows    = 20_000 // messages to read that have changed since they were indexed
 	maxCandidateRows  = 30_000 // candidates to read
 	candidatesPerRead = 128    // candidates of each segment that one query reads
@@ -170,7 +170,7 @@ func (s *search) addHits(rows pgx.Rows, sources map[messageKey]*candidates) erro
 	var text string
 	_, err := pgx.ForEachRow(rows, []any{&h.conversation, &h.seq, &h.id, &h.sentAt, &text}, func() error {
 		if source := sources[h.messageKey]; source != nil {
-			// Candidates are read newest first, so no unread one is newer than this one. source.newest records that bound.
+			// Candidates are read newest first, so the remaining ones are no newer. source.newest records that bound.
 			source.newest = min(source.newest, h.sentAt)
 		}
 		if _, known := s.isHit[h.messageKey]; known { // a changed message may also be a candidate

@@ -6,7 +6,7 @@ import "strings"
 // are in the order in which clients expect the errors. Most names say what is checked. The others are:
 //
 //   - optional skips the checks if the field is missing or null, optionalBlank also if it is an empty text.
-//   - "trim", "nfc" and "name" clean the text before the checks; see package names. "numeric" accepts numbers as text.
+//   - "trim", "nfc" and "name" clean the text before the checks; see protocol/names. "numeric" accepts numbers as text.
 //   - pathUUID refuses a malformed id in the path. With pathID it counts as an id that does not exist.
 //   - queryInt=50 reads a page size of at least 1, whose default is 50. queryLimit is the same without a default, so the
 //     client must send the number. With queryWindow=50, 50 is both the default and the maximum.

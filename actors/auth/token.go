@@ -45,8 +45,8 @@ func (a *Authenticator) IssueAccess(
 // operatorLifetime is the lifetime of the tokens of IssueOperator, longer than any command takes.
 const operatorLifetime = 15 * time.Minute
 
-// IssueOperator returns an access token for commands that are run on this machine. The token acts as owner, an administrator
-// of the server. Unlike a normal token, it may reset the owner's password. Nobody logs in to get it, so its session id is random.
+// IssueOperator returns an access token for commands that are run on this machine. They act as the given instance owner.
+// Unlike a normal token, this one may reset that owner's password. Nobody logs in to get it, so its session id is random.
 func (a *Authenticator) IssueOperator(owner protocol.UserID, username string) (string, error) {
 	return sign(a.cfg.AccessSecret, accessClaims{
 		Username: username, Role: protocol.RoleOwner, Session: protocol.NewRandomID[struct{}]().String(), Operator: true,

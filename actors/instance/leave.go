@@ -19,7 +19,7 @@ import (
 //	deleteUser           closes the account: nobody can log in to it any more
 //	deleteClosedAccount  closes Ada's sockets
 //	removeTraces         removes her name from messages for 5 s; then the administrator gets the reply
-//	continueDeletion     repeats the two steps above until no traces remain; then the account is deleted
+//	continueDeletion     repeats the previous two steps until removeTraces finds no more and deletes the account
 //	notifyOfDeletion     notifies Ada's communities and groups, and all conversations in memory
 //	finishDeletion       stores that all communities and groups were notified
 //
@@ -160,7 +160,7 @@ func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.Form
 		Timers:          []turn.Timer{closeReconnectedLater(user, reasonDeleted)},
 	}
 	for _, kind := range []protocol.Kind{protocol.KindChannel, protocol.KindDM} {
-		// Without an ID, the message goes to all conversations in memory. With SentToAll, they change only their messages.
+		// Without an ID, the message goes to all conversations in memory. With SentToAll, they update messages, not members.
 		final.Messages = append(final.Messages, turn.Message{Kind: kind, Msg: &protocol.AuthorDeleted{User: user, SentToAll: true}})
 	}
 	for _, c := range clips {

@@ -56,7 +56,7 @@ func (f *front) Receive(ctx actor.Context) {
 	case *reset:
 		f.reset()
 
-	// From the owners of topics, and from package notice.
+	// From the owners of topics, and from package notice, which creates notifications.
 	case *protocol.Fanout:
 		f.handlePublished(m)
 	case *protocol.MoveSockets, *protocol.RemoveSockets:

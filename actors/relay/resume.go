@@ -14,7 +14,7 @@ type resumption struct {
 	missed      []protocol.MissedEvent // sent with the greeting; kept in case the client has to resume again
 	bytes       int                    // size of missed
 	lastNumber  int64                  // number of the last missed event
-	tooLarge    uint64                 // the shard's last position when it dropped missed to save memory; otherwise 0
+	tooLarge    uint64                 // if the shard dropped missed to save memory, its newest position then; else 0
 
 	// What the session had received before. The shard skips these events. All are nil after Config.ResumeWindow.
 	marks map[markKey]uint64          // serial of the last event, by publishing actor and topic
@@ -53,7 +53,7 @@ func (r *resumption) received(d *delivery) bool {
 			return true
 		}
 	}
-	return d.serial.From != 0 && d.serial.N <= r.marks[markKey{d.serial.From, d.topics[0]}] // 0: no serial
+	return d.serial.From != 0 && d.serial.N <= r.marks[markKey{d.serial.From, d.topics[0]}] // From is 0 without a serial
 }
 
 // after returns the missed events after an offset. found is false when the offset is not among them.
@@ -249,7 +249,7 @@ func (s *shard) resume(sub *subscriber, taken *protocol.SessionTaken, now int64)
 	frames := make([]*socket.Frame, len(taken.Events))
 	for i := range taken.Events {
 		e := &taken.Events[i]
-		resumed.bytes += deliveryOverhead + len(e.Payload)
+		resumed.bytes += deliveryOverhead + len(e.Payload) // estimates the memory that the event needs
 		frames[i] = socket.NewFrame(socket.Event{
 			Name: e.Name, Payload: e.Payload, Stream: e.Stream, Epoch: e.Epoch, Seq: e.Seq, Rev: e.Rev, Offset: e.Offset,
 		})

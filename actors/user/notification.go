@@ -8,7 +8,7 @@ import (
 )
 
 // publishNotificationsRead publishes to the user's devices that notifications were read. Only nodes of the previous
-// release send NotificationsRead. In this release, package notice publishes the events instead.
+// release send NotificationsRead. In this release, package notice, which creates notifications, publishes the events.
 func (s *State) publishNotificationsRead(_ turn.Turn, m *protocol.NotificationsRead) (turn.Outcome, error) {
 	var out turn.Outcome
 	for _, id := range m.IDs {

@@ -35,7 +35,8 @@ func WriteSegment(w io.Writer, sequence uint32, video, audio TrackRun) (size int
 		index = box(&mp4.Moof{}, box(&mp4.Mfhd{SequenceNumber: sequence}),
 			video.box(videoTrack, dataOffset), audio.box(audioTrack, dataOffset+videoSize))
 	}
-	header := slices.Concat(rawBox("styp", []byte("msdh\x00\x00\x00\x00msdhmsix")), index, boxHeader("mdat", videoSize+audioSize))
+	styp := rawBox("styp", []byte("msdh\x00\x00\x00\x00msdhmsix")) // main standard, its version (0), compatible standards
+	header := slices.Concat(styp, index, boxHeader("mdat", videoSize+audioSize))
 	out := bufio.NewWriter(w) // Flush returns the first error of Write
 	_, _ = out.Write(header)
 	for _, s := range slices.Concat(video.Samples, audio.Samples) {
