@@ -20,7 +20,7 @@ var (
 	releaseExport = query(`DELETE FROM account_export WHERE user_id = $1 AND run = $2`)
 )
 
-// exportPart is one file of an export: a JSON object per row.
+// exportPart is one file of an export, which is a download of a user's own data. The file has a JSON object per row.
 type exportPart struct {
 	file string
 	sql  string // $1 is the user

@@ -41,8 +41,8 @@ func (db *DB) MessagePage(ctx context.Context, in protocol.Place, g protocol.Pag
 	return page, translateError(err, "list messages of "+in.String())
 }
 
-// pageQuery returns the query for a page and its arguments. The page begins next to the message g.CursorID (queries
-// after and before) or next to the seq g.Cursor (newer and older). If both are zero, it begins at one end of the history.
+// pageQuery returns the query for a page and its arguments. The page begins next to the message g.CursorID, or else
+// next to the seq g.Cursor. If both are zero, it begins at one end of the history.
 // The query returns one message more than the page has room for, to show whether there is a next page.
 func pageQuery(in protocol.Place, g protocol.PageGrant) (string, []any) {
 	q, id, limit := messageQueries.of(in), in.ID(), g.Limit+1

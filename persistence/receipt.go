@@ -72,7 +72,7 @@ var selectReceipt = forChannelsAndGroups(func(column string) string {
 })
 
 // updateNotificationsRead marks the notifications of the users $1 in the place $2 as read, up to each user's read receipt.
-// Mentions in thread replies become read wherever the receipt is: receipts do not cover replies, but these mentions count
+// All mentions in thread replies become read, too, because receipts do not cover replies, but these mentions count
 // as unread mentions of the place. THREAD_REPLY notifications stay unread. Imported notifications without a message become
 // read. The statement also stores an event for the users' devices, which includes $3: the new receipt as JSON, or null. It
 // locks rows in the order of their IDs, so that two such statements cannot deadlock.
@@ -112,8 +112,9 @@ type AdvanceResult struct {
 
 // AdvanceReceipt moves the read receipt of a user forward. If the stored receipt is newer, it stays.
 //
-// If marking the notifications as read fails, AdvanceReceipt only logs the error, and the next call marks them. After a returned
-// error, the caller would not publish the new receipt. A retry would find Moved false, and not inform a group's other members.
+// If marking the notifications as read fails, AdvanceReceipt only logs the error, and the next call marks them. If it returned
+// the error, the caller would not publish the new receipt. Nor would a retry: it would find Moved false, so the other members
+// of a group would not get the receipt.
 func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (AdvanceResult, error) {
 	r, err := db.moveReceipt(ctx, progress)
 	if err != nil || !progress.MarkNotifications {
@@ -227,7 +228,7 @@ var (
 // LastRead returns the last message that a user has read in a place, or the zero ID. unstored is the user's newest read
 // receipt, which may not have reached the database yet, or zero.
 func (db *DB) LastRead(ctx context.Context, user protocol.UserID, in protocol.Place, unstored protocol.ReadPosition) (protocol.MessageID, error) {
-	const maxScanned = scannedPerUnread * protocol.MaxUnread // as many messages as UnreadIn reads at most
+	const maxScanned = scannedPerUnread * protocol.MaxUnread // the same limit as for counting unread messages
 	return readValue[protocol.MessageID](ctx, db, "look up last read message", selectLastRead.of(in),
 		user, in.ID(), unstored.Message, unstored.Seq, maxScanned)
 }

@@ -9,7 +9,7 @@ import (
 // isOwnerOfInstance is an SQL condition: the user of the membership m is an instance owner.
 const isOwnerOfInstance = `m.user_id IN (SELECT id FROM app_user WHERE role = 'OWNER')`
 
-// selectTopics returns topicRows for the users $1 (usersArg). The numbers are protocol.TopicKinds: 2 community, 3 channel,
+// selectTopics returns topicRows for usersArg, the array $1. The numbers are protocol.TopicKinds: 2 community, 3 channel,
 // 4 group of direct messages, 5 alias group. Public channels are returned once per community, not once per user.
 var selectTopics = query(`
 	WITH joined AS MATERIALIZED (
@@ -50,7 +50,7 @@ func (db *DB) Topics(ctx context.Context, id protocol.UserID) ([]protocol.Topic,
 func (db *DB) readTopics(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]protocol.Topic, error) {
 	rowsOf := make(map[protocol.AnyID][]topicRow, len(users)) // by user; the rows of public channels by community
 	var row topicRow
-	err := db.forEachJoinedRow(ctx, selectTopics, []any{users}, fieldsOf(&row), func() {
+	err := db.forEachJoinedRow(ctx, selectTopics, []any{users}, fieldsOf(&row), func() { // called after each scan into row
 		rowsOf[row.Of] = append(rowsOf[row.Of], row)
 	})
 	topicsOf := make(map[protocol.UserID][]protocol.Topic, len(users))

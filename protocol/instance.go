@@ -23,6 +23,9 @@ type InstanceSettings struct {
 type GetInstanceSettings struct{}
 
 // UpdateInstanceSettings changes the settings of the instance. Absent fields keep their value.
+//
+// The rule numeric accepts a number that is sent as text, and whole demands an integer. atMost is like max, but leaves it to
+// another rule to report a value of the wrong type.
 type UpdateInstanceSettings struct {
 	Name                     *string       `json:"name" rule:"optional,name,max=100,string"`
 	Description              Patch[string] `json:"description" rule:"optional,max=500,string"`

@@ -49,7 +49,7 @@ type UpdateProfile struct {
 }
 
 // Operations on profiles. RatePerItem and RateBurst are the rate limits for requests that a client repeats often, for
-// example for each user that it shows.
+// example for each user that it shows. Their limits are the same, but RateBurst applies only to REST.
 var (
 	UserProfile = Define[None, PublicUser](Operation{
 		Name: "user.profile", Method: "GET", Path: "/api/users/profile", Home: KindEdge,

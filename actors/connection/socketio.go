@@ -70,7 +70,7 @@ func (c *conn) onConnect(packet *socketio.Packet) {
 	}
 	token := auth.Token
 	if token == "" {
-		token = c.handshake.authorization
+		token = c.handshake.authorization // a header of the HTTP request that opened the socket
 	}
 	c.logIn(token, socketIOResumeRequest(auth.PID, auth.Offset))
 }
@@ -109,7 +109,7 @@ func (socketIO) loginFailed(c *conn, err error) {
 		return
 	}
 	c.socket.Send(socketio.AppendConnectError(nil, "", authFailed))
-	if c.failedLogins >= maxFailedLogins {
+	if c.failedLogins >= maxFailedLogins { // the count already includes this failure
 		c.close(0, "") // code 0 sends an empty close frame
 	}
 }
@@ -163,7 +163,7 @@ func (c *conn) eventRequest(packet *socketio.Packet) *request {
 	return &request{op: op, body: packet.Payload, id: packet.AckID, wantsReply: packet.HasAck}
 }
 
-// isForGroup reports whether a message is for a direct message group. The event sendMessage refuses those.
+// isForGroup reports whether a message names a direct message group and no channel. The event sendMessage refuses those.
 func isForGroup(payload json.RawMessage) bool {
 	if !bytes.Contains(payload, []byte(`"directMessageGroupId"`)) {
 		return false
@@ -240,7 +240,7 @@ func (c *conn) sendAckError(id int64, e *protocol.Error) {
 }
 
 // closeRevoked sends DISCONNECT when a login is revoked. Clients reconnect once, get AUTH_FAILED, and renew the token or log out.
-func (socketIO) closeRevoked(c *conn, _ string, _ bool) {
+func (socketIO) closeRevoked(c *conn, _ /* reason */ string, _ /* hasNewLogin */ bool) {
 	if c.caller != nil { // nil: the client is not logged in and does not expect a DISCONNECT
 		c.socket.Send([]byte(socketio.DisconnectPacket))
 	}

@@ -17,7 +17,7 @@ import (
 type loadJob struct {
 	queue  queueKey
 	caller protocol.Caller
-	needs  protocol.Action // permission that is checked again after the load, in case it was revoked; zero: none is needed
+	needs  protocol.Action // permission to check again after the load, in case it was revoked; ActionNone (zero): none
 
 	isLoaded    func() bool                             // reports whether load can be skipped; may be nil
 	load        func(ctx context.Context) error         // runs outside of turns, so it must not touch mutable state

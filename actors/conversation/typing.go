@@ -19,7 +19,7 @@ type typingState struct {
 // publishTyping publishes that a user has started or stopped typing, to all sockets except the sender's. It ignores
 // users who may not write. The relay has already checked that the socket is subscribed to the conversation.
 func (s *State) publishTyping(t turn.Turn, m *protocol.Typing) (turn.Outcome, error) {
-	t.Caller.UserID = m.User // CheckChange checks whether t.Caller may write
+	t.Caller.UserID = m.User // CheckChange checks whether t.Caller may write, but the relay names the user in m
 	if s.isDeleted() || s.rules.CheckChange(t) != nil {
 		return turn.Outcome{}, nil //nolint:nilerr // nobody waits for a reply
 	}

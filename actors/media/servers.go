@@ -59,7 +59,7 @@ func (s *Servers) Join(n *cluster.Node) error {
 			starting, cancel := context.WithTimeout(context.Background(), startTimeout)
 			defer cancel()
 			url, err := s.ownURL(starting, ask.LeaveIdle)
-			reply(&protocol.MediaServerAddress{URL: url, Idle: errors.Is(err, errIdle)}, nil) // an empty URL reports a failure
+			reply(&protocol.MediaServerAddress{URL: url, Idle: errors.Is(err, errIdle)}, nil) // no URL and not idle: a failure
 		}()
 	}))
 	return err
@@ -185,7 +185,7 @@ func (s *Servers) StartRoomActors(ctx context.Context) {
 		return
 	}
 	for _, id := range rooms {
-		if _, self := s.node.Owner(string(protocol.KindVoiceRoom), id.String()); self {
+		if _, belongsHere := s.node.Owner(string(protocol.KindVoiceRoom), id.String()); belongsHere {
 			s.node.Send(string(protocol.KindVoiceRoom), id.String(), &protocol.AskVoice{}) // any message starts the actor
 		}
 	}

@@ -17,7 +17,8 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 )
 
-// version is set by the linker to the newest Git tag. If it is not, as with go install, run sets it to the module version.
+// version is the newest Git tag, set by the linker. In builds without that step, such as go install, run sets it to the
+// module version.
 var version = "dev"
 
 // errUsage marks a mistake in the command line. An error that wraps it ends the process with exit code 2.

@@ -15,7 +15,7 @@ const maxBatchWait = 5 * time.Millisecond
 // queuedWrite is a write whose result is not known yet.
 type queuedWrite struct {
 	Write
-	size int // sum of persistence.SizeOf
+	size int // bytes: the sum of persistence.SizeOf for its rows
 }
 
 // countedRows is the number of rows that count toward the limits. An empty write counts as one, because it uses memory too.

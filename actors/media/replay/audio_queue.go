@@ -51,7 +51,7 @@ func (q *audioQueue) add(timestamp uint32, data []byte, now time.Time) {
 	if len(q.packets) >= maxAudioQueue { // no video arrives, so no segment takes the packets
 		q.packets = slices.Clone(q.packets[maxAudioQueue/2:]) // drops the older half
 	}
-	extended := q.clock.advance(timestamp)
+	extended := q.clock.advance(timestamp) // the timestamp in 64 bits, so that it does not wrap around
 	if n := len(q.packets); n > 0 && extended <= q.packets[n-1].time {
 		return
 	}
@@ -103,7 +103,7 @@ func (q *audioQueue) take(segmentStart, segmentEnd, videoStart int64, video *rtp
 	lastPosition := int64(0)
 	for _, p := range q.packets {
 		position := p.time - q.startTimestamp
-		if position >= end || len(track.Samples) >= maxSamples {
+		if position >= end || len(track.Samples) >= maxSamples { // a sample is one packet in a segment
 			break
 		}
 		taken++

@@ -105,7 +105,7 @@ func (c *Config) checkPorts() error {
 }
 
 func (c *Config) mediaBindIP() net.IP {
-	if c.MediaAddress.IsLoopback() { // a nil address was already replaced with loopback
+	if c.MediaAddress.IsLoopback() { // Start has already replaced a nil address with loopback
 		return c.MediaAddress
 	}
 	return net.IPv4zero // all addresses of this machine

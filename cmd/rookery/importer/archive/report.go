@@ -14,7 +14,8 @@ import (
 // KindExport counts files of an export that cannot be read, or not to their end.
 const KindExport importer.Kind = "exported files"
 
-// WrongType is the text for Output.Repaired when a JSON field has an unexpected type. Decode leaves such a field empty.
+// WrongType is the text that reports a JSON field of an unexpected type. Decode leaves such a field empty. Pass the text to
+// Output.Repaired, which reports records that are imported incompletely.
 const WrongType = "a field has another type than expected: left out"
 
 // ReadList reads the JSON array in the named file, and calls onElement for every element. It reports what it cannot

@@ -53,7 +53,8 @@ func (c *content) addAll(m *message) bool {
 // replies.
 func (c *content) addHeading(m *message) {
 	p := c.reader.place
-	beginsThread := p.parent != "" && m.ID == p.channel.ID // a thread has the id of its first message
+	isInThread := p.parent != ""
+	beginsThread := isInThread && m.ID == p.channel.ID // a thread has the id of its first message
 	// A thread whose parent channel has no export counts as a forum post.
 	if beginsThread && c.reader.places[p.parent] == nil {
 		c.text.AddText(threadTitle(p) + "\n")
@@ -123,7 +124,7 @@ const (
 
 // recentMessages are the messages of a place that can be quoted.
 type recentMessages struct {
-	last   string // id of the message that was added last
+	last   string // id of the message that was added last; reports use it to locate a message without an id
 	quotes map[string]quotable
 	ids    []string // the keys of quotes, as a ring buffer
 	next   int      // index in ids of the oldest message, which the next one replaces

@@ -136,6 +136,7 @@ func sentAt(m *message) time.Time {
 
 // mentions passes on the mentioned users and returns their names.
 func (r *placeReader) mentions(location string, m *message) (list []mentioned, err error) {
+	// eachOf decodes a JSON array, and calls its last argument for each element, up to the limit.
 	eachOf(m.Mentions, maxMentions, r.invalidElementReporter(m.ID, "a mention"), func(u user) {
 		if err != nil || !isID(u.ID) {
 			return
@@ -183,7 +184,7 @@ type contentCounts struct{ filled, empty int }
 
 func (c *contentCounts) add(messageType string, hasContent bool) {
 	switch {
-	case messageType != "Default" && messageType != "Reply": // not counted: a bot can read notices without any permission
+	case messageType != "Default" && messageType != "Reply": // not counted: the exporting bot can always read notices
 	case hasContent:
 		c.filled++
 	default:
