@@ -47,8 +47,8 @@ func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
 		return // nodes of the previous release send this before the real answer
 	}
 	result := askResult{encodedReply: env}
-	// A failed ask is answered with a signal such as "!full", whose index in statusSignals is the status. Index 0 is not a
-	// failure: that entry is "", which is also the Type of a nil reply.
+	// A failed ask is answered with a signal such as "!full", whose index in statusSignals is the status.
+	// Index 0 is statusDone. Its entry is "", which matches the Type of a nil reply, so it must not count as a failure.
 	if i := slices.Index(statusSignals, env.Type); i > 0 {
 		result = askResult{status: status(i)}
 	}
@@ -58,7 +58,7 @@ func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
 // handleMessage delivers a message to its actor, or handles a signal. sender is nil if no answer is expected.
 func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID) {
 	n := e.node
-	if env.Node != n.topology.Load().self().idHash { // the message is for a former node at this address
+	if env.Node != n.topology.Load().self().idHash { // the sender addressed another node id: a former node at this address
 		n.sendAnswer(sender, askResult{status: statusNotHere})
 		return
 	}

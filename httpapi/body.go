@@ -66,8 +66,8 @@ func readLimited(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	if r.ContentLength > maxBody {
 		return nil, protocol.ErrTooLarge
 	}
-	// After the body, net/http keeps reading to detect a disconnect. A timeout in that read would cancel all requests on
-	// the connection. This deadline cannot cause one, because net/http clears it at the end of the body.
+	// The deadline applies only to the body, because net/http clears it at the end of the body. That matters because net/http
+	// then keeps reading to detect a disconnect, and a timeout in that read would cancel all requests on the connection.
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTimeout)) // fails in tests without a connection
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	_, isTooLarge := errors.AsType[*http.MaxBytesError](err)
@@ -89,7 +89,7 @@ const discardedByServer = 256 << 10
 // discardBody must be called after an error response was written. It flushes the response, and then reads the rest of
 // the request's body for at most bodyTimeout. Without this, net/http would reset the connection after a long body. Many
 // clients and proxies would then report the reset instead of the response. For example, a client would miss the 401
-// that tells it to refresh its token.
+// that makes it refresh its token.
 func discardBody(x *exchange) {
 	isLengthKnown := x.r.ContentLength >= 0
 	if isLengthKnown && x.r.ContentLength <= discardedByServer {

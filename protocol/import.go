@@ -110,7 +110,7 @@ type (
 	// any part but the one that it expects next. Import.ReceivedParts in the reply is the number of that part.
 	SendImportPart struct {
 		ID     AnyID `path:"id" json:"id" rule:"pathUUID"`
-		Number int   `query:"number" json:"number" rule:"queryOffset=0"` // from 0, which the rule queryOffset allows
+		Number int   `query:"number" json:"number" rule:"queryOffset=0"` // of the part; the first is 0, which is the default
 	}
 	// StartImport starts an import whose export was checked, or one that has failed.
 	StartImport struct {

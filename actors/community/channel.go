@@ -65,7 +65,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	switch {
 	case !c.IsPrivate:
 		out.MoveSockets = s.addReadersToPublicRooms(c.ID)
-	case s.canRead(creator): // may read messages; false, for example, for an instance owner who is not a member
+	case s.canRead(creator): // the creator has the right to read messages
 		out = s.joinPrivateChannel(creator, c, out.Reply)
 	}
 	out.Events = []protocol.Event{s.channelEvent("channelCreated", c)}
@@ -183,7 +183,7 @@ func (s *State) channelUpdated(
 	}
 	success, event := turn.Outcome{Reply: &updated}, s.channelEvent("channelUpdated", updated)
 	if updated.SlowmodeSeconds != old.SlowmodeSeconds {
-		// The channel's actor caches the slow mode. Send it the new settings, and reply when it has acknowledged them.
+		// The channel's actor caches the slow mode. invalidateAccessIn sends it the new value before the caller gets the reply.
 		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, replyIfAcknowledged(success), event)
 	}
 	success.Events = []protocol.Event{event}

@@ -10,7 +10,7 @@ import (
 
 // New describes the actors of communities for package turn, with handlers for clients (On) and for actors (OnMessage).
 //   - turn.Structural: these handlers run one at a time, and store a change before they apply it.
-//   - turn.NeedsAcknowledgement: if the change is stored but the handler fails or the node crashes, redeliver runs.
+//   - turn.NeedsAcknowledgement: if the change is stored but not acknowledged, redeliver invalidates all cached rights.
 //   - turn.RunsOnce: a retry must not repeat the change, so its transaction fails with persistence.ErrAlreadyDone.
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{

@@ -16,7 +16,7 @@ const (
 // seconds, so that clients can resume them on other nodes. Drain returns after that, or when ctx ends.
 func (s *Server) Drain(ctx context.Context) error {
 	s.conns.close()                      // only refuses new connections
-	toHandOver := s.sessions.notParked() // their clients will connect to other nodes
+	toHandOver := s.sessions.notParked() // the sessions of connected clients, which will move to other nodes
 	conns := s.conns.list(isOpen)
 	batchSize := (len(conns) + drainBatches - 1) / drainBatches // rounded up
 	for i, c := range conns {

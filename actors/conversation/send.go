@@ -82,8 +82,8 @@ func (s *State) acceptWithParent(t turn.Turn, draft *draft, files loadedFiles) (
 // acceptDraft checks a draft and adds it as a message. Clients rely on the order of the checks: first the content, then
 // whether a moderator has forbidden the author to write (a timeout), then slow mode. parent is nil if there is none.
 func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files loadedFiles) (turn.Outcome, error) {
-	if first, ok := s.recentSends.find(t.Caller.UserID, draft.id, draft.nonce, t.Now); ok {
-		return s.replyToRepeat(first), nil
+	if sentID, isRepeat := s.recentSends.find(t.Caller.UserID, draft.id, draft.nonce, t.Now); isRepeat {
+		return s.replyToRepeat(sentID), nil
 	}
 	if !rules.Storable(draft.nonce) {
 		return turn.Outcome{}, errBadNonce
@@ -115,7 +115,7 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 	}
 	if row := s.noticeFilter.row(m); row != nil {
 		out.Rows = append(out.Rows, row)
-		out.OnStored = s.storage.wakeNotice
+		out.OnStored = s.storage.wakeNotice // wakes package notice, which creates the notifications
 	}
 	if parent == nil { // the author has read everything up to m; the author of a reply may have read only the thread
 		s.addReceipt(m, &out)

@@ -20,8 +20,8 @@ func (d *Dispatcher) listInvites(c command[protocol.None]) ([]protocol.Invite, e
 // to. Only members may read a community's avatar, so AvatarLink is a signed link in the name of the invite's creator.
 func (d *Dispatcher) publicInvite(c command[protocol.GetInvite]) (protocol.Invite, error) {
 	invite, err := d.cfg.DB.InvitePublic(c, c.Req.Code)
-	isValid := invite.IsOpen(now()) // after an error the invite is empty, so the loop does nothing
-	for i := range invite.DefaultCommunities {
+	isValid := invite.IsOpen(now())            // not disabled, expired or used up
+	for i := range invite.DefaultCommunities { // empty after an error
 		community := invite.DefaultCommunities[i].Community
 		if !isValid {
 			invite.DefaultCommunities[i].Community = nil

@@ -15,7 +15,7 @@ type command[Req any] struct {
 	*protocol.Command[Req]
 }
 
-// handler is a finisher, which completes reply, or an edge operation, which ignores it. cmd is a *protocol.Command[Req].
+// handler is a finisher or an edge operation. cmd is a *protocol.Command[Req]. Only finishers use reply, the actor's reply.
 type handler func(ctx context.Context, cmd, reply any) (any, error)
 
 func addEdgeOperation[Req, Rep any](d *Dispatcher, op *protocol.Op[Req, Rep], f func(command[Req]) (Rep, error)) {

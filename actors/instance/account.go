@@ -64,7 +64,7 @@ func (s *State) closeReconnectedSockets(_ turn.Turn, m *closeReconnectedSockets)
 }
 
 // setUserRole makes a user an instance owner, or an ordinary user again. When the caller gets the reply, all nodes use
-// the new role. The user's actor notifies the communities later.
+// the new role. The user's communities learn of it later, from the user's actor.
 func (s *State) setUserRole(t turn.Turn, req protocol.SetUserRole) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (protocol.AdminUser, error) {
 		return s.db.SetUserRole(ctx, t.Owner, t.Caller.UserID, req.ID, req.Role)
@@ -76,8 +76,8 @@ func (s *State) setUserRole(t turn.Turn, req protocol.SetUserRole) (turn.Outcome
 	})
 }
 
-// endedSessionWindow is how far back closeEndedSessions searches. That handler may run minutes after a node has failed,
-// because the cluster must first detect the failure, and Postgres may be unavailable.
+// endedSessionWindow is how far back closeEndedSessions looks for ended logins. That handler may run minutes after a node
+// has failed, because the cluster must first detect the failure, and Postgres may be unavailable.
 const endedSessionWindow = protocol.Instant(10 * time.Minute / time.Millisecond)
 
 // revokeSessions ends all logins of a user and closes the user's sockets, before the caller gets the reply.

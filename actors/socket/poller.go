@@ -34,7 +34,7 @@ type Poller struct {
 // NewPoller starts a poller.
 func NewPoller(cfg Config) (*Poller, error) {
 	p := &Poller{cfg: cfg.withDefaults(), sockets: map[*Socket]struct{}{}, quit: make(chan struct{})}
-	if p.cfg.Tick > 0 && p.cfg.ImmediateWrites > 0 { // otherwise all writes are immediate
+	if p.cfg.Tick > 0 && p.cfg.ImmediateWrites > 0 { // otherwise the budget does not limit immediate writes
 		p.budget.cost = int64(time.Second) / int64(p.cfg.ImmediateWrites) // nanoseconds per immediate write
 	}
 	if err := p.startLoops(); err != nil {

@@ -45,8 +45,8 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.OnMessage(k, (*State).endSessions)
 	turn.OnMessage(k, (*State).closeDeletedAccount)
 	turn.On(k, protocol.AccountPassword, (*State).changePassword, turn.Structural)
-	turn.OnMessage(k, (*State).sweepSockets)
-	turn.OnMessage(k, (*State).settle)
+	turn.OnMessage(k, (*State).sweepSockets) // a timer
+	turn.OnMessage(k, (*State).settle)       // a timer
 
 	turn.On(k, protocol.ProfileUpdate, (*State).updateProfile, turn.Structural)
 	turn.OnMessage(k, (*State).reloadProfile, turn.Structural)

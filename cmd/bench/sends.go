@@ -25,19 +25,19 @@ func sends(ctx context.Context, s *setup) {
 	progress("sends: %d senders", senders)
 	server := s.startServer(ctx)
 	defer server.stop()
-	others := watchOtherLoad()
+	otherPrograms := watchOtherLoad() // measures how many processors unrelated programs use
 	report, spent := s.measureSends(ctx, server)
 	rate := float64(report.Acked) / report.Seconds
 	msPerSend := func(seconds float64) float64 { return seconds / float64(report.Acked) * 1e3 }
 	note := fmt.Sprintf("p50 %.1f ms, p99 %.1f ms, refused %d; CPU ms per send: server %.3f, Postgres %.3f, clients %.3f",
 		report.P50, report.P99, report.Refused, msPerSend(spent.server), msPerSend(spent.postgres), msPerSend(report.CPU))
-	othersWhileSending := others.cpus()
-	others = watchOtherLoad()
+	othersWhileSending := otherPrograms.cpus()
+	otherPrograms = watchOtherLoad()
 	base, cost := s.measureInserts(ctx, server)
 	s.results.add(result{
 		name: fmt.Sprintf("durable sends/s, %d senders, %d channels", senders, senders), value: rate,
 		base: base, baseName: fmt.Sprintf("transactions that INSERT one such row, %d connections", senders),
-		goal: ratioAtLeast(2), otherCPUs: max(othersWhileSending, others.cpus()),
+		goal: ratioAtLeast(2), otherCPUs: max(othersWhileSending, otherPrograms.cpus()),
 		note: fmt.Sprintf("%s; INSERT: Postgres %.3f, client %.3f", note, cost.postgres*1e3, cost.bench*1e3),
 	})
 }

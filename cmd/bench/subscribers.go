@@ -64,7 +64,7 @@ type subscriber struct {
 	index    int      // 0 for the client that connected first, 1 for the next
 	upgraded bool     // the HTTP upgrade is done
 	ready    bool     // the handshake is done
-	events   int      // received in this round; of a sender: messages that it has sent
+	events   int      // received in this round; in the command senders: messages sent
 	seen     []uint64 // a bit for each event of the round
 }
 
@@ -278,8 +278,9 @@ func (s *subscribers) handleFrame(c *subscriber, op ws.OpCode, p []byte, now int
 	}
 }
 
-// continueHandshake answers a packet of the Socket.IO handshake. The server acknowledges
-// presenceOnline after it has handled subscribeAll. So the client receives all events from then on.
+// continueHandshake answers a packet of the Socket.IO handshake. The digits at the start of a packet are its type.
+// After the login, the client sends the requests subscribeAll and presenceOnline. The server acknowledges the second
+// request after it has handled the first. So the client receives all events from then on.
 func (s *subscribers) continueHandshake(c *subscriber, p string) {
 	switch {
 	case p == "2": // ping

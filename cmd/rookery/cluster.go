@@ -37,7 +37,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 		return err
 	}
 	s.monitor.activity = activity.New() // counts what actors do
-	// env holds what all actors on this node share.
+	// env holds what all actors on this node share. Actors call WakeNotice to wake the notice service.
 	env := &turn.Env{DB: s.db, Writer: s.writer, Log: s.log, WakeNotice: s.onMessagesStored, Observer: s.monitor.activity}
 	s.node, err = cluster.Start(ctx, cluster.Config{
 		Log:       s.log,

@@ -95,7 +95,8 @@ func affectsNeighbours(before []rune, r rune, after []rune) bool {
 }
 
 // usesJoiners reports whether r belongs to a script in which joiners may change how words look, such as Arabic and the
-// scripts of India. As an approximation, it accepts all scripts from Arabic onwards, except the common ones listed below.
+// scripts of India. As an approximation, it accepts all letters and marks from code point U+0600 onwards, except those
+// of the common scripts listed below.
 func usesJoiners(r rune) bool {
 	const arabic = 0x600 // the first character of the Arabic script; no script before it uses joiners
 	return r >= arabic && (unicode.IsLetter(r) || unicode.IsMark(r)) && !unicode.In(r, unicode.Variation_Selector,

@@ -26,7 +26,7 @@ const (
 // cleanName removes invisible characters from a name, and shortens it to limit characters. If nothing remains, it
 // returns fallback. If it shortens the name, it appends a note for the report to changes.
 func cleanName(name string, limit int, fallback string, changes *[]string) *string {
-	clean := names.Clean(storableText(name))
+	clean := names.Clean(storableText(name)) // storableText removes NUL bytes and replaces invalid UTF-8
 	if runes := []rune(clean); len(runes) > limit {
 		clean = strings.TrimSpace(string(runes[:limit]))
 		*changes = append(*changes, "its name is too long: shortened")

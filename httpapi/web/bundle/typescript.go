@@ -28,7 +28,7 @@ func clientTypes() string {
 	w := &typeWriter{declarations: map[string]string{}, goTypes: map[string]reflect.Type{}}
 	var operations, events strings.Builder
 	for _, op := range protocol.Operations() {
-		if op.RESTOnly || op.Debug { // RESTOnly: not available over the websocket
+		if op.RESTOnly || op.Debug { // RESTOnly: not available over the websocket; Debug: only for debugging
 			continue
 		}
 		reply := op.Body() // the type of the response body

@@ -118,7 +118,7 @@ func (t *track) samplesOfChunks() []byte {
 func (t *track) sampleSizes() []byte {
 	list := []uint32{uint32(len(t.samples))} // in stsz, the count comes second, after a size that all samples have in common
 	for i := range t.samples {
-		list = append(list, uint32(len(t.samples[i].parameterSets))+t.samples[i].size)
+		list = append(list, uint32(len(t.samples[i].parameterSets))+t.samples[i].size) // the file has both in one sample
 	}
 	return tableBox("stsz", noFlags, 0 /* no common size */, list)
 }
