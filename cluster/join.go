@@ -123,7 +123,7 @@ func (g *membership) admitAfterHello(m Member) {
 		result := n.requestSignal(ctx, &m, &wirepb.Envelope{Type: signalHello})
 		g.mu.Lock()
 		giveUp := g.stopped || !g.delegate.isAlive(m.ID)
-		if result.status == statusDone || giveUp {
+		if answered := result.status == statusDone; answered || giveUp {
 			if giveUp {
 				delete(g.admitted, m.ID) // the entry was false, which means "waiting for its answer"
 			} else {

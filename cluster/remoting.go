@@ -83,7 +83,7 @@ func (n *Node) remoteConfig(port int) *remote.Config {
 		remote.WithServerOptions(
 			server,
 			grpc.MaxRecvMsgSize(maxGRPCMessage),
-			// Finds a dead connection within 8 seconds, and accepts that clients also send a ping every 5 seconds.
+			// Pings find a dead connection within 8 seconds. MinTime must be below the clients' ping interval of 5 seconds.
 			grpc.KeepaliveParams(keepalive.ServerParameters{Time: 5 * time.Second, Timeout: 3 * time.Second}),
 			grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: 2 * time.Second, PermitWithoutStream: true}),
 		),
@@ -96,7 +96,7 @@ func (n *Node) remoteConfig(port int) *remote.Config {
 			grpc.WithStreamInterceptor(n.connectionEnds.interceptStream),
 		),
 	)
-	config.MaxRetryCount = 1 // remoting sleeps for two seconds after each failed attempt, while messages wait
+	config.MaxRetryCount = 1 // one attempt to connect: remoting sleeps for two seconds after each failure, while messages wait
 	return config
 }
 

@@ -32,9 +32,9 @@ type userSlots struct {
 	uses  int           // transfers that run or wait for any slot; at 0 the userSlots is deleted
 }
 
-func newTransferSlots(all, perUser int, refusal error) *transferSlots {
+func newTransferSlots(perNode, perUser int, refusal error) *transferSlots {
 	users := map[protocol.UserID]*userSlots{}
-	return &transferSlots{taken: make(chan struct{}, all), perUser: perUser, refusal: refusal, users: users}
+	return &transferSlots{taken: make(chan struct{}, perNode), perUser: perUser, refusal: refusal, users: users}
 }
 
 // acquire waits for a slot of the user and then for one of the node. The caller must call release after the transfer.

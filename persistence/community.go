@@ -177,7 +177,7 @@ func sameFile(a, b *protocol.FileID) bool {
 }
 
 // checkPicture locks the file of a new picture (nil: none). It returns NotFound unless user has uploaded the file for the
-// given purpose, such as protocol.FileGroupAvatar ("": any purpose). community is zero for pictures of users and groups.
+// given purpose, such as protocol.FileGroupAvatar ("": any purpose). community is zero for users, groups and new communities.
 func checkPicture(ctx context.Context, tx pgx.Tx, file *protocol.FileID, user protocol.UserID, purpose string,
 	community protocol.CommunityID) error {
 	if file == nil {

@@ -35,8 +35,8 @@ var (
 		SELECT CASE WHEN r.run_id = $1 THEN 2 WHEN r.run_id IS NOT NULL OR EXISTS (SELECT FROM message m WHERE m.id = u.id) THEN 3 ELSE 0 END
 		FROM unnest($2::uuid[]) WITH ORDINALITY AS u (id, n) LEFT JOIN import_row r ON r.kind = 'message' AND r.id = u.id ORDER BY u.n`)
 
-	// selectQuoted returns the author and the text of the message $1 in the channel or group $2. If the column
-	// extra has a name, clients show it in place of the author's name.
+	// selectQuoted returns the author and the text of the message $1 in the channel or group $2. If the JSON in the
+	// column extra has a field "name", clients show that in place of the author's name.
 	selectQuoted = query(`
 		SELECT coalesce(m.extra->>'name', u.display_name, u.username, ''),
 			coalesce((SELECT string_agg(s->>'text', '' ORDER BY n) FROM json_array_elements(m.spans) WITH ORDINALITY AS e (s, n)), '')
@@ -206,7 +206,8 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Import
 		{"import_row", []string{"kind", "id", "run_id"}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
 			return []any{"message", messages[n].ID, i.run}, nil
 		})},
-		// Save the times of edits at the origin since this run began. A later import would mistake them for edits made here.
+		// For edits at the origin since this run began, save the time in foreign_id. Otherwise a later import would mistake
+		// them for edits made here.
 		{"import_row", []string{"kind", "id", "run_id", "foreign_id"}, pgx.CopyFromSlice(len(editedInRun), func(n int) ([]any, error) {
 			return []any{importedText, editedInRun[n].ID, i.run, editedInRun[n].EditedAt.String()}, nil
 		})},

@@ -55,7 +55,7 @@ var (
 		), event AS (` + storeNoLongerUnread(`changed`) + `)
 		SELECT count(*) FROM changed`)
 
-	// withdrawBatch makes a statement that withdraws the selected rows. withdrawNotifications makes WITH clauses for this.
+	// withdrawBatch makes a statement that deletes the selected notifications and updates the unread count on the devices.
 	deleteNotification = withdrawBatch(`SELECT id FROM notification WHERE id = $1 AND user_id = $2`)
 
 	insertTestNotification = query(`

@@ -65,8 +65,8 @@ var (
 			(SELECT array_agg(f.file_type) FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id)
 		FROM ` + messagesInRange)
 
-	// selectSegmentEnd finds the first message whose predecessors from seq $2 on have $4 bytes of text. It returns the seq
-	// before that message, or $3 if there is no such message.
+	// selectSegmentEnd adds up the text sizes of the messages from seq $2 on. It returns the seq just before the first
+	// message that no longer fits because the sum has reached $4 bytes, or $3 if all messages fit.
 	selectSegmentEnd = query(`
 		SELECT coalesce(min(seq) - 1, $3) FROM (
 			SELECT seq, sum(octet_length(search_text)) OVER (ORDER BY seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS text_before
@@ -101,7 +101,7 @@ var (
 	selectSegmentLastSeq = query(`SELECT last_seq FROM search_segment WHERE context_id = $1 AND first_seq = $2`)
 
 	// sweepSearch deletes up to $1 rows of deleted conversations from each table. search_state is last, because the
-	// others read it.
+	// first two statements find their rows through it.
 	sweepSearch = []string{
 		query(`DELETE FROM search_shard WHERE (context_id, first_seq, shard) IN (
 			SELECT s.context_id, s.first_seq, s.shard FROM search_state entry JOIN search_shard s ON s.context_id = entry.context_id
@@ -259,7 +259,7 @@ func buildSegment(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last
 // IndexMessages does one step of the indexing. more reports whether there may be more to do. Several nodes may call it
 // at the same time. A step is the first of these that is necessary:
 //
-//  1. Store the names for the user search that nodes of an earlier release have left out (FoldMissingNames).
+//  1. Store folded names, which the user search needs, for users who have none. Nodes of an earlier release omit them.
 //  2. Index new messages.
 //  3. Build a segment again that has many or old changes, or that an earlier version has built.
 func (db *DB) IndexMessages(ctx context.Context, now protocol.Instant) (more bool, err error) {

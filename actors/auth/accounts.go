@@ -16,7 +16,7 @@ import (
 const (
 	// accountLifetime is how long a loaded account is used before it is loaded again.
 	accountLifetime = 10 * time.Second
-	// maxAccounts limits the cache, which keeps up to twice this number (see type recent). An account takes about 300 bytes.
+	// maxAccounts limits each of the two generations (newer and older entries) of the cache. An account takes about 300 bytes.
 	maxAccounts = 1 << 16
 	// revisionCounters is the number of counters in accounts.revisions. Users share counters, so invalidating one user
 	// also invalidates 1/4096 of all other users. That is harmless: their accounts are just loaded again.

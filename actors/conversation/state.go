@@ -33,7 +33,7 @@ type State struct {
 
 	// Users.
 	recentSends     recentSends                                       // to recognize repeated requests
-	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // time of the last non-reply, even without slow mode
+	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // for slow mode, even while it is off; ignores replies
 	typing          map[protocol.UserID]typingState
 	pendingReceipts map[protocol.UserID]protocol.ReadPosition // newest message of each sender, until storeReceipts runs
 
@@ -45,7 +45,7 @@ type State struct {
 	storage storage                    // reads from Postgres what is not in memory
 	// Messages deleted while a load was running. The load may still return them or their replies, which must be ignored.
 	deletedDuringLoad map[protocol.MessageID]struct{}
-	erasures          erasures // limits the events about messages that eraseMessages deletes
+	erasures          erasures // limits the events about messages that a background job deletes
 }
 
 // entry is a message in memory. Never change msg or reactions in place: replies, rows and events point to them.
@@ -100,7 +100,7 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 		s.addEntry(&entry{msg: &m.Message, reactions: m.UserReactions})
 	}
 	if stored.HasOlderMessages && len(stored.Messages) > 0 {
-		s.recent.evictedSeq = stored.Messages[0].Seq - 1 // everything older counts as evicted
+		s.recent.evictedSeq = stored.Messages[0].Seq - 1 // treat older messages as if they had been dropped from recent
 	}
 	// Thread replies are not loaded, so any seq that is missing from stored.Messages may be a reply. Find the highest such
 	// seq: a client that reconnects with an older seq may lack that reply, and must fetch everything again.
@@ -165,7 +165,7 @@ func (s *State) removeEntry(id protocol.MessageID) {
 	s.notRecent = slices.DeleteFunc(s.notRecent, func(other *entry) bool { return other == e })
 }
 
-// topic identifies the sockets that receive the events. It is also Event.Stream: the conversation of an event's Seq and Rev.
+// topic identifies the sockets that receive the events. As Event.Stream, it also names this conversation.
 func (s *State) topic() protocol.Topic { return s.place.Topic() }
 
 // recordEvent creates an event and adds it to the change log, from which reconnecting clients get what they missed.

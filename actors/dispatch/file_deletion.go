@@ -38,7 +38,8 @@ func (d *Dispatcher) publishFileDeletion(ctx context.Context, file protocol.File
 
 // publishDeletionPage notifies the actors for the page after deletion.After, then advances deletion.After and stores it.
 func (d *Dispatcher) publishDeletionPage(ctx context.Context, deletion *persistence.UnpublishedFileDeletion) (isLast bool, err error) {
-	shownIn, err := d.cfg.DB.MessagesWithFile(ctx, deletion.ID, deletion.After, protocol.MaxMessagesInFilesDeleted) // one page
+	const pageSize = protocol.MaxMessagesInFilesDeleted
+	shownIn, err := d.cfg.DB.MessagesWithFile(ctx, deletion.ID, deletion.After, pageSize)
 	if err != nil {
 		return false, err
 	}
@@ -52,7 +53,7 @@ func (d *Dispatcher) publishDeletionPage(ctx context.Context, deletion *persiste
 			return false, fmt.Errorf("notify %s of a deleted file: %w", place, err)
 		}
 	}
-	if len(shownIn) < protocol.MaxMessagesInFilesDeleted {
+	if len(shownIn) < pageSize {
 		return true, d.cfg.DB.RecordPublishedFileDeletion(ctx, deletion.ID, nil) // nil: all messages are done
 	}
 	deletion.After = shownIn[len(shownIn)-1].ID

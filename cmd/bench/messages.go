@@ -29,7 +29,7 @@ const (
 //	$3, $4  the first and the last n
 //	$5      the final number of messages; message n was sent $5 - n seconds ago
 //	$6      the texts, which are used in turn
-//	$7      how many messages clients have sent to each channel; the new seqs are higher by this number
+//	$7      how many messages earlier measurements have sent to each channel; these took seqs, which the new rows must skip
 const insertMessages = `
 	INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments, search_text, spans)
 	SELECT id, ($1::uuid[])[1 + n % cardinality($1)], 1 + n / cardinality($1) + $7, $2, now() - make_interval(secs => $5 - n), 0, text,
@@ -61,7 +61,7 @@ func messageCounts(ctx context.Context, s *setup) {
 	for i, step := range messageSteps {
 		s.compareSizes(ctx, fmt.Sprintf("%s, with %d messages", step.name, m.count), baseName, few[i], many[i])
 	}
-	m.measurePartitioning(ctx) // how long senders wait while the table of messages is divided
+	m.measurePartitioning(ctx) // partitions the Postgres table of messages, and measures how long that delays a sender
 }
 
 // messageSteps are the requests to measure. Each step runs once per channel: round is the index of the channel.
@@ -77,7 +77,7 @@ var messageSteps = []struct {
 		m.get(ctx, pagePath(m.channels[round], beforeSeq, pageSize))
 	}},
 	{"the first page", func(m *storedMessages, ctx context.Context, round int) {
-		const beforeSeq = pageSize + 1
+		const beforeSeq = pageSize + 1 // the oldest messages of the channel
 		m.get(ctx, pagePath(m.channels[round], beforeSeq, pageSize))
 	}},
 	{"a search for a word of one message", func(m *storedMessages, ctx context.Context, round int) {

@@ -39,14 +39,14 @@ func (r *Recorder) Recover(ctx context.Context) error {
 	for _, path := range oldDownloads {
 		_ = os.Remove(path) // if this fails, the next start tries again
 	}
-	if r.cfg.Egress != nil { // LiveKit Egress records, into a directory of all nodes: leave it to TakeOverRecordings and Expire
+	if r.cfg.Egress != nil { // all nodes share the directory of LiveKit Egress; TakeOverRecordings and Expire handle it
 		return nil
 	}
 	ids, err := r.recordingsOnDisk()
 	if err != nil || len(ids) == 0 {
 		return err
 	}
-	active, err := r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // also stores this node's new id in the active rows
+	active, err := r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // returns those that have not ended, and assigns them to this node
 	if err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func (r *Recorder) sweep() error {
 		if slices.Contains(active, id) {
 			continue
 		}
-		if r.cfg.Egress != nil && r.findRunning(id) == nil { // not running here and ended by Egress: only files remain
+		if r.cfg.Egress != nil && r.findRunning(id) == nil { // this node is not running it, so there is nothing to stop
 			r.deleteDirectory(id)
 		} else if err := r.stop(&protocol.StopRecording{Session: id}); err != nil { // stop also deletes the directory
 			return err

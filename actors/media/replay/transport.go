@@ -47,7 +47,7 @@ func newTransportConverter(position int64) *transportConverter {
 	c := &transportConverter{}
 	const unlimited = time.Hour // the segmenter must never cut by itself: each MPEG-TS segment becomes exactly one segment
 	c.segmenter = newSegmenter(unlimited, func(p pendingSegment) { c.converted = append(c.converted, p) })
-	c.segmenter.end = position
+	c.segmenter.end = position // the next segment starts where the previous one ended
 	c.segmenter.audio.packetDuration = func([]byte) uint32 { return aacPacketSamples }
 	return c
 }
@@ -60,7 +60,7 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 	}
 	s := c.segmenter
 	gap := content.start - c.lastFrame
-	clockRestarted := s.end > 0 && (gap <= 0 || gap > maxFrameGap) // s.end is 0 before the first segment
+	clockRestarted := s.end > 0 && (gap <= 0 || gap > maxFrameGap) // s.end is 0 while the recording has no segment
 	if c.afterGap || clockRestarted {
 		s.afterPause, s.audio.packets = true, nil // drop the queued audio, which is from before the gap
 	}

@@ -124,7 +124,7 @@ func (s *Server) Launch(t testing.TB) {
 				listening <- true
 			}
 		}
-		listening <- false
+		listening <- false // the server has ended; Launch reads this only if the server never listened
 	}()
 	if !<-listening {
 		t.Fatalf("the server ended: %v", s.cmd.Wait())

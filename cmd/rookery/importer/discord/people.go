@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	maxRemembered = 100_000 // users and roles in memory; forgotten users are passed on again, which does no harm
+	maxRemembered = 100_000 // entries in each map of users or roles; forgotten users are passed on again, which does no harm
 	maxRoles      = 500     // of a user
 )
 
@@ -99,7 +99,7 @@ func (r *placeReader) addConversation() error {
 	if r.place.channel.Type == "DirectGroupTextChat" {
 		c.Name = r.place.channel.Name
 	}
-	if len(c.Members) == 1 { // the other user never wrote or reacted, but the conversation usually has their name
+	if len(c.Members) == 1 { // the other user never wrote or reacted; the channel is usually named after that user
 		silent := importer.User{Key: "silent/" + c.Key, Username: r.place.channel.Name}
 		if err := r.out.Add(location, silent); err != nil {
 			return err

@@ -17,7 +17,8 @@ import (
 //
 // Each entry of columns is a column of the source, or an SQL expression in parentheses, with its check. The entries fill
 // the columns of persistence.ImportLogins in order: user_id, family_id, token_hash, and so on. A family is all tokens of
-// one login. The check foreignKey converts an id, and pastTime replaces a missing or impossible time by that of the import.
+// one login. The check foreignKey converts an id to a UUID. The check pastTime replaces a missing, impossible or future
+// time by the time of the import.
 var logins = table{name: "RefreshToken", kind: kindLogin, into: persistence.ImportLogins, columns: []column{
 	{"userId", foreignKey}, {`(coalesce(t."familyId", t.id))`, foreignKey}, {`(t.id)`, tokenHash},
 	{"createdAt", pastTime}, {"expiresAt", unexpiredEndTime}, {"lastUsedAt", pastTime},

@@ -73,11 +73,11 @@ func (t *task) copyPart(ctx context.Context, dst io.Writer, number int) error {
 		defer part.Close()
 		_, err = io.CopyN(dst, part, size)
 	}
-	// CopyN returns io.EOF itself if the stored part is too short.
+	// A plain io.EOF from CopyN means that the stored part is too short. A wrapped one means a lost connection.
 	switch {
 	case err == nil:
 		return nil
-	case errors.Is(err, persistence.ErrNoBlob), err == io.EOF: //nolint:errorlint // a wrapped EOF is a lost connection
+	case errors.Is(err, persistence.ErrNoBlob), err == io.EOF: //nolint:errorlint // only a plain EOF must match
 		return &failure{"A part of the uploaded export is missing in the storage of files. Delete this import, and upload " +
 			"the export again.", err}
 	}

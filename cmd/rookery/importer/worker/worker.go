@@ -99,7 +99,7 @@ func (w *Worker) run(ctx context.Context) {
 func (w *Worker) carryOut(ctx context.Context, claim *persistence.ImportClaim) {
 	log := w.Log.With("import", claim.ID, "file", claim.FileName)
 	t := &task{Worker: w, ImportClaim: claim, log: log}
-	claimCtx, stopExtending := t.extendClaim(ctx) // claimCtx ends early if this worker loses the claim
+	claimCtx, stopExtending := t.extendClaim(ctx) // claimCtx ends at shutdown, or if this worker loses the claim
 	outcome, err := t.try(claimCtx)
 	hadClaim := claimCtx.Err() == nil // read this first, because stopExtending cancels claimCtx
 	stopExtending()
