@@ -65,7 +65,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	switch {
 	case !c.IsPrivate:
 		out.MoveSockets = s.addReadersToPublicRooms(c.ID)
-	case s.canRead(creator): // the creator has the right to read messages
+	case s.canRead(creator): // the creator may read messages; an instance owner who is not a member may not
 		out = s.joinPrivateChannel(creator, c, out.Reply)
 	}
 	out.Events = []protocol.Event{s.channelEvent("channelCreated", c)}
