@@ -32,7 +32,7 @@ func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
 }
 
 // storeImportPart writes the body of a request to the storage. grant.Size is the size that the part must have, or 0 if
-// the server expects another part. In that case storeImportPart reads and discards the body, because a client might not
+// the server expects a different part. In that case storeImportPart reads and discards the body, because a client might not
 // notice a reply before it has sent everything.
 func (s *Server) storeImportPart(x *exchange, grant *protocol.ImportPartGrant) error {
 	isLengthKnown := x.r.ContentLength >= 0

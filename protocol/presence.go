@@ -31,7 +31,8 @@ type Presences struct {
 // AskOnline asks a user actor whether its user is online. The answer is *IsOnline.
 type AskOnline struct{}
 
-// AskOnlineCount asks a community how many of its members are online. The answer is *PresenceAnswer, in its field Online.
+// AskOnlineCount asks a community how many of its members are online. The answer is *PresenceAnswer, whose field Online
+// holds the count.
 type AskOnlineCount struct{}
 
 // MemberListChanged notifies a connection of a change in the member list that its client shows. It is only sent

@@ -5,7 +5,7 @@ const MaxSearchOffset = 1000
 
 // Searches for text in messages. Relevance decides only which page a message is on: the first page has the best matches.
 // Each page is then sorted by time, the newest message first. Offset is the number of messages on earlier pages. A blank
-// query finds nothing.
+// query finds nothing. The rule optionalBlank skips the checks of a filter that is missing, null or empty.
 type (
 	// SearchChannel searches the messages of a channel.
 	SearchChannel struct {

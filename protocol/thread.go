@@ -60,7 +60,7 @@ type ThreadGrant struct {
 	Limit    int       `json:"i"` // largest number of replies
 	Older    bool      `json:"o"` // the page contains the replies before Cursor; false: those after Cursor
 	Cursor   int64     `json:"c"` // seq of a reply; 0: the page contains the oldest replies, or the newest ones if Older is set
-	CursorID MessageID `json:"a"` // instead of Cursor, the id of a reply that the client has sent as its token
+	CursorID MessageID `json:"a"` // if set, the seq of this reply replaces Cursor; the client sent the id as its token
 }
 
 // Operations on threads. Replies are messages, so MessageEdit and MessageDelete also work for them.

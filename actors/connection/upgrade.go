@@ -109,7 +109,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 		return
 	}
 	c.handshake.timer = time.AfterFunc(options.loginTimeout, func() { c.post((*conn).onLoginTimedOut) })
-	// Only clients that can resume understand the offsets of Socket.IO events.
+	// Hand the socket to the epoll loop. Socket.IO events get offsets only if the client can resume (see supportsRecovery).
 	sock, err := s.cfg.Poller.Add(tcp, socket.Options{
 		Framing: options.framing, Handler: c, Buffered: early, NoOffsets: !options.codec.canResume(),
 	})

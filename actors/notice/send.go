@@ -42,13 +42,13 @@ func (s *Service) sendStep() (more bool) {
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
 	defer cancel()
 	more, err := s.cfg.DB.SendNotificationEvents(ctx, s.sendEvents)
-	if err != nil && s.stepContext.Err() == nil && !persistence.IsUnreachable(err) { // ignores a shutdown; workers log outages
+	if err != nil && s.stepContext.Err() == nil && !persistence.IsUnreachable(err) { // the workers already log outages
 		s.cfg.Log.Warn("cannot send notification events; they will be sent later", "error", err)
 	}
 	return more
 }
 
-// prepareEvents runs at startup. Nodes of the previous release withdraw notifications without events, so it creates those.
+// prepareEvents runs at startup. It creates the missing events for notifications that nodes of the previous release withdrew.
 // If this is the only node, it then drops all events, because every client must reconnect and fetch its counts anyway.
 func (s *Service) prepareEvents() {
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
@@ -73,7 +73,7 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 		for items := range slices.Chunk(e.NoLongerUnread, persistence.NoticeBatch) { // read, dismissed or deleted notifications
 			s.cfg.Node.SendToNodes(nodes, relayName, &protocol.NotificationsWithdrawn{Items: items})
 		}
-		if e.Receipt != nil && len(e.NoLongerUnread) > 0 { // receiptEvent takes the user from a notification
+		if e.Receipt != nil && len(e.NoLongerUnread) > 0 { // receiptEvent needs a notification to find the user
 			s.cfg.Node.SendToNodes(nodes, relayName, receiptEvent(e))
 		}
 	}

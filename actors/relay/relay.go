@@ -26,7 +26,7 @@ type Config struct {
 	Log         *slog.Logger // default slog.Default()
 
 	// How long an event stays in memory for sessions that may resume. A negative value turns resumption off. The
-	// default, 205 s, gives a client two minutes to return after the node has noticed that the connection is dead.
+	// default, 205 s, is 85 s for the node to notice a dead connection, plus two minutes for the client to return.
 	ResumeWindow time.Duration
 	// Memory limit for the events kept for resumption. Beyond it, the oldest events expire early. Default 64 MiB.
 	MaxHistoryBytes int
@@ -76,7 +76,7 @@ func Start(node *cluster.Node, cfg Config) (*Relay, error) {
 		return nil, fmt.Errorf("start relay: %w", err)
 	}
 	r.front = front
-	node.OnLoss(func() { r.post(&reset{}) })
+	node.OnLoss(func() { r.post(&reset{}) }) // runs when messages from other nodes may have been lost
 	return r, nil
 }
 
@@ -125,7 +125,7 @@ func (r *Relay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte,
 }
 
 // SetFocus sets the channels and the community that the client shows. A session enters focused mode if SetFocus is
-// called with f.Only before Open. All other sessions receive every event of their rooms, whatever the focus.
+// called before Open and f.Only is true. All other sessions receive every event of their rooms, whatever the focus.
 func (r *Relay) SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus) {
 	r.onShard(caller, func(sh *shard) { sh.setFocus(s, &f) })
 }

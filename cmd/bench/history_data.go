@@ -13,10 +13,10 @@ import (
 const historySize = 1_000_000
 
 // Measurements read pages backwards, starting at the newest message, at middleSeq or at oldestSeq. So only the messages
-// just before these three positions are complete: they have mentions, reactions and attachments.
+// just before these three seqs are complete: they have mentions, reactions and attachments.
 const (
-	completeRows = 8000 // a page begins at most this many messages before its position
-	largestPage  = 100  // a page reaches back this many more messages, which must be complete too
+	completeRows = 8000 // a page begins at most this many messages before one of the three seqs
+	largestPage  = 100  // messages in the largest page; those of the earliest page must be complete too
 	middleSeq    = historySize / 2
 	oldestSeq    = completeRows + largestPage // just enough room to read backwards
 )
@@ -26,7 +26,7 @@ const (
 const (
 	historyID = `('00000000-0000-7000-8000-' || lpad(to_hex(n), 12, '0'))::uuid`
 
-	// $1 is the channel and $2 the author. The messages are one second apart, and the last one is sent now.
+	// $1 is the channel and $2 the author. The messages of one execution are one second apart, and its last one is sent now.
 	// The column search_text stays empty, because indexing a million texts takes minutes. Reading a page does not use it.
 	insertHistoryMessages = `
 		INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments)
@@ -85,7 +85,7 @@ func (s *setup) insertHistoryPart(ctx context.Context, url string, from, to int)
 	must(db.Exec(ctx, insertHistoryMessages, s.historyChannel, s.users[0].id, from, to))
 	reactingUsers := []string{s.users[1].id, s.users[2].id}
 	for _, last := range []int{oldestSeq, middleSeq, historySize} {
-		if last < from || last > to { // this position is in the other part
+		if last < from || last > to { // this seq is in the other part
 			continue
 		}
 		first := max(last-completeRows-largestPage, 1)

@@ -60,7 +60,7 @@ const (
 		WHERE contype = 'f' AND confrelid = 'message'::regclass AND NOT convalidated`
 )
 
-// lockAttempts is how often a statement may fail to get its locks.
+// lockAttempts is how many times execWithLocks tries a statement before it gives up.
 const lockAttempts = 60
 
 // measurePartitioning divides the table of messages while a user sends messages, and measures how long the sends wait.
@@ -68,7 +68,7 @@ const lockAttempts = 60
 func (m *storedMessages) measurePartitioning(ctx context.Context) {
 	server := m.startServer(ctx)
 	defer server.stop()
-	m.connectReader(ctx, server)
+	m.connectReader(ctx, server) // opens m.socket
 	defer m.socket.Close()
 	db := m.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))

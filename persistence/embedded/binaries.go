@@ -140,7 +140,7 @@ func readBinaries(ctx context.Context, dir string) (binaries, error) {
 // Installed returns the major version of Postgres that Start would run for the data in dir, or an error that says what
 // to install. It changes nothing.
 func Installed(ctx context.Context, dir string) (version int, err error) {
-	if version, err = dataVersion(filepath.Join(dir, dataFolder)); err != nil {
+	if version, err = dataVersion(filepath.Join(dir, dataFolder)); err != nil { // anyVersion if there is no data yet
 		return 0, err
 	}
 	b, err := findBinaries(ctx, version, binaryDirs())

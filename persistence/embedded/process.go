@@ -95,8 +95,8 @@ func spawn(cmd *exec.Cmd) (*process, error) {
 	started := make(chan error, 1)
 	go func() {
 		runtime.LockOSThread()
-		// If the goroutine ended without unlocking, Go would end the thread. Linux would then kill the other processes that
-		// this thread has started.
+		// The thread may have started other processes before it was locked. If the goroutine ended without unlocking, Go
+		// would end the thread, and Linux would kill those processes.
 		defer runtime.UnlockOSThread()
 		if err := cmd.Start(); err != nil {
 			started <- err
@@ -206,8 +206,8 @@ func isRunning(pid int) bool {
 }
 
 // isServer reports whether the process is a Postgres that uses the data directory of the cluster. The command line may
-// have another name for the directory (on Linux, a path below /proc/self/fd/3). So isServer also compares the working
-// directory: Postgres always works in its data directory.
+// have another name for the directory (on Linux, the path of an inherited file descriptor). So isServer also compares
+// the working directory: Postgres always works in its data directory.
 func (c *cluster) isServer(ctx context.Context, pid int) bool {
 	args, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", pid))
 	if err != nil {

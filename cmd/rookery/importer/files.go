@@ -43,6 +43,7 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 	shortKey := f.Key[:min(len(f.Key), maxKey)]
 	r.ForeignID = storableText(string(shortKey)) // the file's id at the origin, without bytes that Postgres refuses
 	nameWithoutFolders := f.Name[strings.LastIndexAny(f.Name, `/\`)+1:]
+	// cleanName removes invisible characters and shortens the name. r.Changes collects the notes for the report.
 	name := cleanName(nameWithoutFolders, maxFilename, "file" /* if the name is empty */, &r.Changes)
 	id := meta.id.String()
 	complete, err := w.Import.CompleteFiles(w.ctx, []string{id})
@@ -139,7 +140,7 @@ func (w *recordWriter) addFile(location string, f File, meta fileMetadata) (hasC
 		return false, err
 	}
 	w.rows[persistence.ImportFiles] = append(w.rows[persistence.ImportFiles], r)
-	w.pendingCount++
+	w.pendingCount++ // rows and messages that wait for the flush
 	return true, nil
 }
 
@@ -223,10 +224,10 @@ func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage
 			return nil
 		}
 		key := cmp.Or(f.Key, Key(strconv.Itoa(i)))
-		id, message := w.idOf("file", m.Key, key), new(stored.ID.String())
+		id, messageID := w.idOf("file", m.Key, key), new(stored.ID.String())
 		r, hasContent, err := w.importFile(entry.Location, f, fileMetadata{
 			id: id, resource: protocol.FileAttachment, uploader: w.optionalID("app_user", m.Author), uploadedAt: stored.SentAt,
-			message: message,
+			message: messageID,
 		})
 		if err != nil {
 			return err
@@ -241,7 +242,7 @@ func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage
 		files.Rows = append(files.Rows, r)
 		a := &Row{Location: entry.Location, Kind: kindAttachment}
 		// The id, and then the columns of persistence.ImportAttachments.
-		a.Values = []*string{new(w.idOf("message_attachment", m.Key, key).String()), message, new(id.String()),
+		a.Values = []*string{new(w.idOf("message_attachment", m.Key, key).String()), messageID, new(id.String()),
 			new(strconv.Itoa(i))}
 		attachments.Rows = append(attachments.Rows, a)
 	}

@@ -162,7 +162,7 @@ func newVideoTrack(sources []ClipSource, video []clipSample, from, to int64) *tr
 		for i := range video {
 			if s := &video[i]; s.isKey {
 				params := t.descriptions[s.description-1]
-				s.parameterSets, _ = h264.AVCC(slices.Concat(params.SPS, params.PPS)).Marshal() // never fails
+				s.parameterSets, _ = h264.AVCC(slices.Concat(params.SPS, params.PPS)).Marshal() // prefixes lengths; never fails
 			}
 		}
 	}

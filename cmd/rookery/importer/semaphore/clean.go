@@ -45,7 +45,7 @@ const (
 // idOf converts an id of the source to a UUID. The source stores ids as texts, so an id may not be a UUID. In that case
 // idOf derives a UUID from a hash, so that the same text always gets the same id.
 func (s *source) idOf(text string) protocol.AnyID {
-	if id, err := protocol.ParseID[struct{}](text); err == nil {
+	if id, err := protocol.ParseID[struct{}](text); err == nil { // text is a UUID; the type parameter has no meaning
 		return protocol.AnyID(id)
 	}
 	sum := sha256.Sum256([]byte(s.origin + "\x00" + text)) // origin identifies the old server
@@ -333,7 +333,7 @@ func email(v value) *string {
 	if v.text == nil {
 		return nil
 	}
-	isAllVisible := strings.ReplaceAll(names.Clean(*v.text), " ", "") == *v.text
+	isAllVisible := strings.ReplaceAll(names.Clean(*v.text), " ", "") == *v.text // Clean removes invisible characters
 	hasNameBeforeAt := strings.IndexByte(*v.text, '@') > 0
 	if !hasNameBeforeAt || len(*v.text) > maxEmail || !isAllVisible {
 		v.change("its e-mail address is not valid: left empty")
