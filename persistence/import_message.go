@@ -206,8 +206,7 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Import
 		{"import_row", []string{"kind", "id", "run_id"}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
 			return []any{"message", messages[n].ID, i.run}, nil
 		})},
-		// For edits at the origin since this run began, save the time in foreign_id. Otherwise a later import would mistake
-		// them for edits made here.
+		// foreign_id gets the time of an edit at the origin during this run, so later imports do not take it for an edit here.
 		{"import_row", []string{"kind", "id", "run_id", "foreign_id"}, pgx.CopyFromSlice(len(editedInRun), func(n int) ([]any, error) {
 			return []any{importedText, editedInRun[n].ID, i.run, editedInRun[n].EditedAt.String()}, nil
 		})},
