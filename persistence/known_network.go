@@ -22,7 +22,7 @@ var (
 			SELECT network FROM login_place WHERE user_id = $1 ORDER BY used_at DESC, network OFFSET $2)`)
 
 	deleteNetworks     = query(`DELETE FROM login_place WHERE user_id = $1`)
-	sweepNetworks      = query(`DELETE FROM login_place WHERE used_at < ` + ipCutoff(`90 days`)) // at most 90 days are kept
+	sweepNetworks      = query(`DELETE FROM login_place WHERE used_at < ` + ipCutoff(`90 days`)) // or a shorter log retention
 	selectNetworkKnown = query(`SELECT EXISTS (SELECT FROM login_place WHERE user_id = $1 AND network = $2)`)
 )
 

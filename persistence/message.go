@@ -37,7 +37,7 @@ const attachmentText = `'{"id":"' || f.id || '","filename":' || to_json(f.filena
 type logQueries struct {
 	// Pages with at most $2 messages.
 	recent        string // the newest messages
-	older, newer  string // the messages just before or just after the seq $3; newer with the seq 0 gives the oldest page
+	older, newer  string // the messages just before or just after the seq $3; the oldest page comes after the seq 0
 	before, after string // the messages just before or just after the message with the ID $3
 
 	around  string // the page around a message, for MessagesAround
@@ -135,7 +135,7 @@ type Log struct {
 	LastSeq          int64                  // the largest seq that was ever used; 0: none
 	RecentSends      []RecentSend           // oldest first
 	LastSends        []LastSend             // only for channels with slow mode
-	Mark             ChangeMark             // lets the actor continue the numbering of edits; zero: none is stored
+	Mark             ChangeMark             // has the number of the last change, such as an edit; zero: none is stored
 }
 
 // LogScope limits how much of a conversation is loaded into a Log.

@@ -39,7 +39,7 @@ var (
 		SELECT resource_type, coalesce(sum(size), 0)::bigint, count(*) FROM file WHERE deleted_at IS NULL
 		GROUP BY resource_type ORDER BY resource_type`)
 
-	// selectStorageLimits returns the defaults of the table (50 GiB and 500 MiB) if the settings have no row yet.
+	// selectStorageLimits uses max to get a row even if the table is empty. The row then has the defaults, 50 GiB and 500 MiB.
 	selectStorageLimits = query(`
 		SELECT coalesce(max(default_storage_quota_bytes), 53687091200), coalesce(max(max_file_size_bytes), 524288000) FROM instance_settings`)
 
@@ -84,7 +84,7 @@ func (db *DB) UsersByStorage(ctx context.Context, q protocol.ListStorage) (l pro
 	return l, translateError(err, "list storage of users")
 }
 
-// InstanceStorage adds up what all users store. It is slow: it reads all users and files. It omits s.Server (the machine).
+// InstanceStorage adds up what all users store. It is slow: it reads all users and files. It leaves the field Server empty.
 func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, err error) {
 	users := &s.UserStorageDistribution // numbers of users by the part of the quota that they have used
 	b := &pgx.Batch{}

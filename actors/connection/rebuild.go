@@ -32,7 +32,7 @@ type ownerAnswer struct {
 //
 // The session begins with a gap event, which lists the streams that the client must load again. Example: the client has seen
 // message 41 of channel A, and has lost access to channel B. It gets a gap event that names B, then the messages of A from 42
-// on. The gap event always sets OtherData, which warns that the client may also have missed events outside its named streams.
+// on. The gap event always sets OtherData: the client may also have missed other events, such as those of communities.
 //
 // It returns nil if the client named no conversation that it may read.
 func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTaken {
@@ -40,8 +40,8 @@ func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTake
 	if asked == 0 {
 		return nil
 	}
-	notAskedStreams := slices.AppendSeq([]string{}, maps.Keys(notAsked)) // not nil, which would be null in JSON
-	gap := protocol.Gap{Messages: notAskedStreams, Changes: []string{}, OtherData: true}
+	notAskedStreams := slices.AppendSeq([]string{}, maps.Keys(notAsked))                 // not nil, which would be null in JSON
+	gap := protocol.Gap{Messages: notAskedStreams, Changes: []string{}, OtherData: true} // both lists hold streams
 	taken := &protocol.SessionTaken{
 		Fate: protocol.SessionResumed, Seqs: map[string]protocol.SeqMark{}, Revs: map[string]protocol.RevMark{},
 		Events: make([]protocol.MissedEvent, 1), // reserved for the gap event, which is set at the end

@@ -136,7 +136,7 @@ func newFiles(m *protocol.Message, wanted []protocol.FileID) []protocol.FileID {
 type loadedFiles []persistence.StoredFile
 
 // withMessageAndFiles calls run with a message (nil if there is none) and with those of the wanted files that exist.
-// If the message already has all wanted files, run may get nil files. After a load, the permission is checked again.
+// If the message has them all already, files may be nil. After a read from Postgres, it checks the permission again.
 func (s *State) withMessageAndFiles(
 	t turn.Turn, id protocol.MessageID, wanted []protocol.FileID, permission protocol.Action,
 	run func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error),
@@ -146,7 +146,7 @@ func (s *State) withMessageAndFiles(
 		return run(t, e, nil /* no new files */)
 	}
 	var files loadedFiles
-	var stored *persistence.MessageWithReactions // findOrAdd uses it only if the message is not in memory
+	var stored *persistence.MessageWithReactions // from Postgres; findOrAdd prefers the message in memory, if any
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: id}, caller: t.Caller, needs: permission,
 		isLoaded: func() bool { return hasAll(s.byID[id]) }, // an earlier request in the queue may have loaded everything

@@ -21,7 +21,7 @@ func (s *State) listMessages(t turn.Turn, req protocol.ListMessages) (turn.Outco
 // direction is "newer", otherwise towards older ones. It starts after the position in token; without a token it starts at
 // the oldest or newest message. If token is the id of a message that is not in memory, the caller's node reads the page.
 func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outcome, error) {
-	// The reply is this grant. While grant.Page is nil, the other fields tell the caller's node which page to read.
+	// grant.Page is the page as JSON. The other fields say which page to read, here or on the caller's node.
 	grant := protocol.PageGrant{Limit: max(1, min(limit, protocol.MaxPage)), Newer: direction == "newer"}
 	kind, cursor, id := protocol.ReadToken(s.place, token)
 	switch kind {

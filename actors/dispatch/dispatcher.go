@@ -44,7 +44,7 @@ type Config struct {
 	Voice     Voice                                  // issues tokens for calls
 	Push      Pusher                                 // nil: web push is disabled
 	Recorders Recorders                              // record the shared screens of calls
-	Nodes     *NodeDirectory                         // nil: there are no nodes, as in most tests
+	Nodes     *NodeDirectory                         // sends requests to all nodes; nil: to none, as in most tests
 	Console   func(context.Context) protocol.Console // describes what the cluster does at the moment
 
 	// Semaphore is another chat server, whose data can be imported. CheckSemaphore connects to its database at a URL
@@ -71,7 +71,7 @@ type Dispatcher struct {
 	communities *lru.Cache[protocol.CommunityID, protocol.CommunityID]
 	groups      *lru.Cache[protocol.GroupID, protocol.GroupID]
 
-	recent *lru.Cache[protocol.Place, protocol.MessageID] // the last message that the relay delivered, see UnstoredPlaces
+	recent *lru.Cache[protocol.Place, protocol.MessageID] // each place's last message that this node delivered to clients
 
 	storeTimeout time.Duration // how long requests wait for an unstored message, see retryWhileUnstored
 }

@@ -88,7 +88,7 @@ func fitPicture(p *protocol.EmbedPicture) *protocol.EmbedPicture {
 	return &fitted
 }
 
-// fitURL returns text without surrounding white space, or "" if it is too long or is not an http or https link.
+// fitURL returns text without surrounding white space, or "" unless it is an http(s) link that fits and Postgres can store.
 func fitURL(text string) string {
 	text = strings.TrimSpace(text)
 	u, err := url.Parse(text)

@@ -100,7 +100,7 @@ func CheckRoleAssignment(isInstanceOwner bool, callerRoles []protocol.Role, role
 	actions := actionsOf(callerRoles...)
 	isInstanceAdmin := func(r protocol.Role) bool { return r.IsDefault && r.Name == RoleInstanceAdmin }
 	if role.IsDefault && slices.ContainsFunc(callerRoles, isInstanceAdmin) {
-		defaults := DefaultInstanceRoles(0) // only for the names and actions
+		defaults := DefaultInstanceRoles(0) // 0: the time of creation does not matter here
 		originalAdmin := defaults[0]
 		for _, original := range defaults {
 			if original.Name == role.Name {

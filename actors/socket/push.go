@@ -33,8 +33,8 @@ func (s *Socket) PushLater(f *Frame, number, now int64) (mustFlush bool) {
 	return s.queueEvent(f, number, now, lateFlushPromised)
 }
 
-// queueEvent queues an event. If nothing else will write it in time, it sets the flag promise and returns true. The caller
-// must then flush: within a tick for flushPromised, later for lateFlushPromised (see PushLater). The caller holds the mutex.
+// queueEvent queues an event. The caller holds the mutex. If nothing else will write the event in time, the caller must
+// flush. promise says when: within a tick (flushPromised) or later (lateFlushPromised, see PushLater).
 func (s *Socket) queueEvent(f *Frame, number, now int64, promise flag) (mustFlush bool) {
 	if s.isAny(closing) {
 		return false
@@ -47,7 +47,7 @@ func (s *Socket) queueEvent(f *Frame, number, now int64, promise flag) (mustFlus
 	return true
 }
 
-// entryFor adapts an event to this socket's client. It may remove the Socket.IO offset and shorten the user lists of reactions.
+// entryFor adapts an event to the client. It may remove the offset (Socket.IO's event id) and shorten reactions' user lists.
 func (s *Socket) entryFor(f *Frame, number int64) entry {
 	if s.isAny(withoutOffsets) {
 		f = f.withoutOffset()

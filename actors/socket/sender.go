@@ -78,7 +78,7 @@ func (s *Socket) beginFlush(now int64) (mustWrite bool) {
 // all sockets takes longer than a tick. Without the budget, the next event would find every socket quiet again, and no
 // write would ever combine several frames.
 //
-// It is a token bucket (GCRA): each write moves spentUntil further into the future, by cost.
+// It works like a token bucket: each write moves spentUntil further into the future, by cost.
 type budget struct {
 	cost       int64        // one second divided by the allowed writes per second, in nanoseconds; 0 for no limit
 	spentUntil atomic.Int64 // the time at which the budget will be full again

@@ -72,7 +72,7 @@ func (s *State) setUser(u protocol.PublicUser) {
 	s.user = u
 }
 
-// trimmed removes white space at both ends. If nothing remains, the field becomes null.
+// trimmed removes white space around the new value of a field. If nothing remains, the result sets the field to null.
 func trimmed(p protocol.Patch[string]) protocol.Patch[string] {
 	if p.Value == nil {
 		return p

@@ -11,7 +11,7 @@ import (
 )
 
 // authorize returns the profiles of those users who may be in the call. Postgres knows the valid accounts and tickets,
-// and the actor of the channel or group knows who may join. tickets[i] belongs to users[i]. If the slice is nil, no ticket is
+// and the actor of the channel or group knows who may join. tickets[i] belongs to users[i]. If tickets is nil, no ticket is
 // checked. authorize reads only fields of the state that never change, so any goroutine may call it.
 func (s *State) authorize(
 	ctx context.Context, users []protocol.UserID, tickets []protocol.AnyID,

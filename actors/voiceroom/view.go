@@ -69,8 +69,9 @@ func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.V
 	if !completed.noParticipants { // the media server lists at least one participant, so claims are obsolete
 		clear(s.claims)
 	}
-	// Compare with startedAt, not t.Now. If a timeout ended during the reconciliation, the media server still mutes the user.
-	// That timeout must stay in s.timeouts: it triggers another reconciliation, which unmutes the user.
+	// Drop expired timeouts and entries of s.leaving (see isLeaving). Compare with startedAt, not t.Now: if a timeout
+	// ended during the reconciliation, the media server still mutes the user. That timeout must stay in s.timeouts: it triggers
+	// another reconciliation, which unmutes the user.
 	maps.DeleteFunc(s.timeouts, func(_ protocol.UserID, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.leaving, func(_ string, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.deafened, func(u protocol.UserID, d deafening) bool {

@@ -45,7 +45,7 @@ func pngChunk(r *Reader) error {
 	}
 	size := int64(length) + pngChunkOverhead
 	switch {
-	case kind == "IEND":
+	case kind == "IEND": // the last chunk of the picture; all data after it is removed
 		r.unchanged, r.next = size, removeRest
 		return nil
 	case pngKeptChunks[kind]:

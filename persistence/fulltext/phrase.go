@@ -36,7 +36,7 @@ func (p phrase) terms() (terms []Term) {
 			terms = append(terms, denseTerms([]rune(r.text))...)
 			continue
 		}
-		required, _ := wordTerms(r.text, false /* openStart */, false /* openEnd */) // a phrase matches whole words only
+		required, _ := wordTerms(r.text, false /* letters may precede */, false /* letters may follow */) // whole words only
 		terms = append(terms, required...)
 	}
 	return terms

@@ -18,7 +18,7 @@ import (
 
 func (s *Server) roomService(api string) *lksdk.RoomServiceClient {
 	if s.ExternalURL() == "" { // a server of the cluster
-		bypassProxy(api)
+		bypassProxy(api) // from now on, requests to this host skip the HTTP proxy
 	}
 	return lksdk.NewRoomServiceClient(api, s.cfg.Key, s.cfg.Secret)
 }

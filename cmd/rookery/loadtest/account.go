@@ -21,7 +21,7 @@ const (
 type account struct {
 	name      string
 	id        string
-	api       load.API // has no token; call adds the current one
+	api       load.API // has the password but no token; call adds the current token
 	onLimited func()   // called when a rate limit refuses a request
 
 	mu    sync.Mutex

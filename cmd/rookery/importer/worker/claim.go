@@ -26,7 +26,8 @@ func (t *task) extendClaim(ctx context.Context) (claimCtx context.Context, stop 
 		defer close(stopped)
 		ticker := time.NewTicker(extendInterval)
 		defer ticker.Stop()
-		for lastExtended := time.Now(); ; {
+		lastExtended := time.Now()
+		for {
 			select {
 			case <-stopping:
 				return

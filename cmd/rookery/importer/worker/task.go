@@ -116,14 +116,16 @@ func (t *task) copyRecords(ctx context.Context, job importer.Job) (result protoc
 // already, or is temporary, so that a retry can succeed.
 func (t *task) explain(err error) error {
 	_, isExplained := errors.AsType[*failure](err)
-	_, isAboutFile := errors.AsType[*fs.PathError](err) // IsUnreachable would mistake a file error for a network error
+	_, isAboutFile := errors.AsType[*fs.PathError](err)
 	switch {
 	case err == nil, isExplained:
 		return err
 	case errors.Is(err, syscall.ENOSPC), persistence.IsDiskFull(err):
 		return &failure{"The server has no disk space left. Free some, and start the import again: it continues.", err}
-	case errors.Is(err, context.Canceled), persistence.IsUnreachable(err) && !isAboutFile, isBusyBucket(err): // temporary
-		return err
+	case errors.Is(err, context.Canceled),
+		persistence.IsUnreachable(err) && !isAboutFile, // IsUnreachable mistakes a file error for a network error
+		isBusyBucket(err):
+		return err // temporary
 	}
 	return &failure{fmt.Sprintf("The import has stopped: %s. Start it again to continue.", err), err}
 }
