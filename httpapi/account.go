@@ -12,7 +12,7 @@ func (s *Server) changePassword(ctx context.Context, c *operationCall) (*loginRe
 	if _, err := s.perform(ctx, c, &protocol.AccountPassword.Operation); err != nil {
 		return nil, err
 	}
-	// The operation has closed the sockets of the user's other sessions. end is the message that closes those of this session.
+	// The operation has closed the sockets of the user's other sessions. This message will close those of the caller's session.
 	end := sessionEnd("Password has been changed", c.caller.Session)
 	reply, err := s.startSessionAfterChange(ctx, c)
 	if err != nil { // there is no new session, but the password has changed and the old session has ended
@@ -40,7 +40,7 @@ func (s *Server) startSessionAfterChange(ctx context.Context, c *operationCall) 
 		return nil, err
 	}
 	password, _ := bodyFields(c.body)["newPassword"].(string)
-	isCorrect, _ /* isOutdated */, err := s.cfg.Auth.Verify(ctx, account.Hash, password)
+	isCorrect, _ /* hash is outdated */, err := s.cfg.Auth.Verify(ctx, account.Hash, password)
 	switch {
 	case err != nil:
 		return nil, err

@@ -53,7 +53,7 @@ func (u *upload) receive() (err error) {
 	}
 	// body.budget is how many more bytes the client may send. Reading beyond it fails with errBudget.
 	// Reading also fails if the client is too slow.
-	body, resetDeadlines := u.s.receiveBody(u.x, maxPartHeaders)
+	body, resetDeadlines := u.s.receiveBody(u.x, maxPartHeaders /* the first budget */)
 	defer resetDeadlines()
 	defer func() {
 		if err != nil { // the connection cannot be used again, because the body was not read to its end
@@ -162,7 +162,7 @@ func (u *upload) receiveContent(part *multipart.Part) error {
 	if stripped := picture.Strip(detectedTypeName(head), content); stripped != nil { // package picture supports this type
 		content = stripped
 	}
-	buffered := bufio.NewWriterSize(storageWriter{u}, writeSize)
+	buffered := bufio.NewWriterSize(storageWriter{u}, writeSize) // writes through upload.Write, below
 	if _, err = buffered.ReadFrom(content); err == nil {
 		err = buffered.Flush()
 	}

@@ -55,7 +55,7 @@ func checkRefused(refused []string, declared string, head []byte) error {
 	if len(refused) == 0 {
 		return nil
 	}
-	detected := detectType(head) // a value of package mimetype; detectedTypeName returns its name
+	detected := detectType(head) // the same type as detectedTypeName(head), but as a *mimetype.MIME
 	types := []string{declared, detectedTypeName(head), storedType(declared, head)}
 	if slices.Contains(windowsPrograms, declared) || detected.Is(windowsPrograms[0]) {
 		types = append(types, windowsPrograms...) // the operator may have refused any of these names

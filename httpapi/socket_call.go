@@ -34,7 +34,7 @@ func (s *Server) Call(
 		tokensInBody: true, // sockets have no cookies
 	}
 	c.address, _ = netip.ParseAddr(caller.Address) // the zero value if unknown
-	rateLimits, hit := s.countCall(ctx, c)
+	rateLimits, hit := s.countCall(ctx, c)         // counts the call against the rate limits of its route
 	if err := hit.errorIfRefused(rateLimits); err != nil {
 		return nil, err
 	}

@@ -22,7 +22,7 @@ type (
 		Audio       *string   `json:"audioTrackId" rule:"optional,string"`
 		Participant *string   `json:"participantIdentity" rule:"optional,string"` // ignored
 	}
-	// GetReplaySegment returns a segment of the caller's recording, or the initialisation section that players need first.
+	// GetReplaySegment returns a segment of the caller's recording, or the initialisation segment that players need first.
 	GetReplaySegment struct {
 		Name string `path:"segmentFile" json:"segmentFile" rule:"string"`
 	}
@@ -49,7 +49,8 @@ type (
 	ReplayLocation struct {
 		Session AnyID  `json:"s"` // id of the recording
 		Node    string `json:"n"` // the node whose recorder has the recording
-		// Last is set only for StreamReplay, which downloads the end of the recording. It is the length of that part.
+		// Last is how much of the end of the recording to download, such as the last 5 minutes. Only the answer to the
+		// request StreamReplay sets it.
 		Last time.Duration `json:"l,omitempty"`
 	}
 )

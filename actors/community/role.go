@@ -124,7 +124,7 @@ func (s *State) checkCallerHasActions(t turn.Turn, actions []string) error {
 	return rules.CheckGrant(t.Caller.Owner, s.roster.actions(t.Caller.UserID), actions)
 }
 
-// refuseUnknownRole refuses a request about an unknown role. If it exists elsewhere, the error adds "in this community".
+// refuseUnknownRole refuses a request about an unknown role. If another community has the role, the error text differs.
 func (s *State) refuseUnknownRole(id protocol.RoleID) (turn.Outcome, error) {
 	exists := func(ctx context.Context) (bool, error) { return s.db.RoleExists(ctx, id) }
 	text := "Role with ID " + id.String() + " not found"

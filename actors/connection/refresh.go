@@ -50,12 +50,12 @@ type refreshTask struct {
 	conn            *conn // the goroutine may use only conn.post and conn.pid
 	caller          *protocol.Caller
 	accountRevision uint32
-	roomsVersion    int64 // of the rooms that are joined
+	roomsVersion    int64 // version of the rooms that the socket has joined
 	idle            bool  // the user is away from the keyboard
 	parked          bool
 	fullCheck       bool // see fullCheckEvery
 
-	// Results. The refresh also updates caller, accountRevision and roomsVersion above.
+	// The refresh sets these fields. It also updates caller, accountRevision and roomsVersion above.
 	accountChanged bool
 	err            error // ErrUnauthorized: the login was revoked
 }

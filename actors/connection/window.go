@@ -27,7 +27,7 @@ type memberWindow struct {
 	groups json.RawMessage // headings of a roster
 	online int             // members of the community that are online; -1: not sent yet
 
-	presencePoll // memberIDs and other state for polling who is online; only a quiet community needs it
+	presencePoll // state for polling who is online in a quiet community; its field memberIDs lists the window's members
 }
 
 var errWindow = protocol.BadRequest("A window names a community and up to 100 members")
@@ -61,7 +61,7 @@ func (o *windowOptions) rowsOperation() (op *protocol.Operation, body json.RawMe
 // setWindow opens, moves or closes a window. It returns the request that reads the rows, or nil if it has already replied.
 func (c *conn) setWindow(r *rookeryws.Request) *request {
 	var options windowOptions
-	switch err := json.Unmarshal(r.D, &options); {
+	switch err := json.Unmarshal(r.D, &options); { // r.D is the body of the request
 	case err != nil || !options.valid():
 		c.replyError(r.ID, errWindow)
 		return nil
@@ -112,7 +112,7 @@ func (c *conn) onCommunityChanged(m *protocol.MemberListChanged) {
 func (c *conn) rereadWindow(window *memberWindow) {
 	window.stale, window.reading = false, true
 	c.countOnline(window)
-	c.runAfterGreeting(&request{op: window.operation, body: window.body, window: window, internal: true})
+	c.runAfterGreeting(&request{op: window.operation, body: window.body, window: window, internal: true /* no reply */})
 }
 
 // onWindowRead handles the result of the window's operation. The first result answers the client's own request, and
@@ -136,7 +136,7 @@ func (c *conn) onWindowRead(window *memberWindow, result any, err error) {
 		}
 		return
 	}
-	if !window.isRoster() { // the rows of a list do not say who is online, so countOnline may have to ask for these members
+	if !window.isRoster() { // rows of a list have no presence, so countOnline may have to ask which members are online
 		window.memberIDs = memberIDsOf(rows)
 	}
 	isFirst := !window.opened

@@ -24,7 +24,7 @@ func (d *Dispatcher) createResetLink(c command[protocol.MakeResetLink]) (link pr
 	switch {
 	case err != nil:
 		return link, err
-	case user == c.Caller.UserID && !c.Caller.Operator: // on the server's command line, owners may reset their own
+	case user == c.Caller.UserID && !c.Caller.Operator: // Operator: the request comes from the server's command line
 		return link, protocol.Forbidden("Change your own password with the current one")
 	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || accountHasMorePermissions):
 		return link, protocol.ErrForbidden

@@ -43,7 +43,7 @@ func setterOf(t reflect.Type) setter {
 	case reflect.Int, reflect.Int64:
 		return func(dst reflect.Value, v value) bool {
 			dst.SetInt(int64(v.Num))
-			return isInteger(v, maxSafeInteger)
+			return isInteger(v, maxSafeInteger) // the limit is the largest integer that JavaScript represents exactly
 		}
 	case reflect.Float64:
 		return func(dst reflect.Value, v value) bool {
@@ -80,7 +80,7 @@ func setInstant(dst reflect.Value, v value) bool {
 	return ok
 }
 
-// setSpans stores the spans of a message, which spanFailures has checked.
+// setSpans stores the spans of a message. They have been validated already.
 func setSpans(dst reflect.Value, v value) bool {
 	spans := []protocol.SpanInput{}
 	v.ForEach(func(_, element value) bool {

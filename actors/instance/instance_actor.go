@@ -14,7 +14,7 @@ func New() *turn.Kind[State] {
 	k.Load = func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) { return load(ctx, env.DB, t) }
 	k.FirstTurn = func(*State, turn.Turn) turn.Outcome {
 		// The node that ran this actor before may have failed. These timers fire at once: findDeletions resumes unfinished
-		// deletions of accounts, and NodeLost closes the sockets of logins that have ended.
+		// deletions of accounts, and NodeLost closes the sockets of ended logins, which that node may have left open.
 		return turn.Outcome{Timers: []turn.Timer{{Msg: &findDeletions{}}, {Msg: &protocol.NodeLost{}}}}
 	}
 
@@ -45,7 +45,7 @@ func New() *turn.Kind[State] {
 	turn.OnMessage(k, (*State).continueDeletion)
 	turn.On(k, protocol.UserErase, (*State).eraseUser, turn.Structural) // deletes an account together with its messages
 	turn.On(k, protocol.AccountErase, (*State).eraseOwnAccount, turn.Structural)
-	turn.OnMessage(k, (*State).messagesErased)
+	turn.OnMessage(k, (*State).messagesErased) // deletes the account once a job has deleted its messages
 
 	turn.On(k, protocol.PlaceholderClaim, (*State).claimPlaceholder, turn.Structural)
 	turn.OnMessage(k, (*State).continueMerge)

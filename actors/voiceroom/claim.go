@@ -30,7 +30,7 @@ func (s *State) handleReport(t turn.Turn, report *protocol.VoiceReport) (turn.Ou
 		for claimant := range s.claims {
 			s.markLeaving(t, claimant)
 		}
-	case !isUser: // no participant, or one that belongs to another application
+	case !isUser: // the report names no participant, or one that belongs to another application
 	case report.HasJoined && s.isUnconfirmed(user):
 		s.addClaim(t, user, report.Participant.Metadata)
 	case report.HasLeft && claimed:
@@ -51,7 +51,7 @@ func (s *State) addClaim(t turn.Turn, user protocol.UserID, metadata string) {
 	c.participant.Metadata = cmp.Or(metadata, c.participant.Metadata)
 	c.at = t.Now
 	s.claims[user] = c
-	delete(s.leaving, c.participant.SID)
+	delete(s.leaving, c.participant.SID) // undoes markLeaving, which hides a user who left
 }
 
 // markLeaving removes the claim of a user who left, and hides the user for Config.LeaveTime. It marks both the real connection

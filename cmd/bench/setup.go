@@ -47,7 +47,7 @@ type setup struct {
 	emptyChannels   []string     // ids of channels without members, which only bench writes to
 	historyChannel  string       // id of the channel with the long history
 	hasHistory      bool         // the long history is stored
-	generalMessages int          // counts and numbers the messages that failover.go sends to generalChannel
+	generalMessages int          // how many messages failover.go has sent to generalChannel; used to number them
 	messages        int          // the flag --messages: how many the measurements "import" and "messages" store
 	results         *resultTable // of the build that is being measured
 }

@@ -30,7 +30,7 @@ type Config struct {
 	Version    string // of the server
 	Operations []*protocol.Operation
 	Entries    []Entry
-	// Limits returns the limits of a rate class as text, which is empty if there are none.
+	// Limits describes the rate limits of a class of operations. It returns "" if the class has none.
 	Limits func(protocol.RateClass) string
 }
 
@@ -44,7 +44,7 @@ type document struct {
 	cfg     Config
 	schemas *schemas
 	paths   map[string]object // descriptions of routes, by path and method
-	tags    map[string]bool   // set of the tags that the routes use
+	tags    map[string]bool   // set of the OpenAPI tags, such as "User", by which the page groups the routes
 }
 
 // Document returns the OpenAPI 3.1 document. It fails if a type cannot be described.

@@ -19,7 +19,7 @@ import (
 // Restore fills an empty database, and stores the files in blobs. It refuses a damaged archive and a database with data
 // before it changes anything. If it is interrupted, the database stays empty, and Restore can begin again.
 func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persistence.Blobs) error {
-	if err := RequireEmpty(ctx, db); err != nil { // a.load, below, checks this too, but only after it has changed the schema
+	if err := RequireEmpty(ctx, db); err != nil { // a.load checks this too, but only after it has changed the schema
 		return err
 	}
 	if err := a.Check(ctx); err != nil { // reads the whole archive to find damage

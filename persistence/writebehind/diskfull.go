@@ -49,7 +49,7 @@ func (l *lane) refuseQueued() {
 	for _, q := range queue {
 		if !q.CanUndo {
 			l.queue = append(l.queue, q)
-			l.queuedRows += q.countedRows()
+			l.queuedRows += q.countedRows() // the number of its rows, but at least 1
 		}
 	}
 	l.mu.Unlock()

@@ -33,9 +33,9 @@ type Egress struct {
 	api *lksdk.EgressClient
 
 	// The following fields are used by ResumeEgress, and then only by run.
-	converter      *transportConverter
-	imported       map[string]bool // names of imported and skipped segments
-	failedAttempts int             // consecutive attempts to import a segment that have failed
+	converter      *transportConverter // converts MPEG-TS segments to segments of the Buffer
+	imported       map[string]bool     // names of imported and skipped segments
+	failedAttempts int                 // consecutive attempts to import a segment that have failed
 }
 
 // StartEgress makes LiveKit Egress record. A goroutine of the recording calls notify, which must not block.
@@ -58,7 +58,7 @@ func StartEgress(ctx context.Context, cfg Config, src Source, notify func(Event)
 	return e, nil
 }
 
-// ResumeEgress continues to import a recording whose process has ended. LiveKit Egress has recorded in the meantime.
+// ResumeEgress continues an import that an earlier server process began. LiveKit Egress has kept recording since then.
 func ResumeEgress(cfg Config, id string, notify func(Event)) (*Egress, error) {
 	b, err := Recover(cfg.Dir)
 	if err != nil {
@@ -66,7 +66,7 @@ func ResumeEgress(cfg Config, id string, notify func(Event)) (*Egress, error) {
 	}
 	e := newEgress(cfg, b, notify)
 	e.ID = id
-	if err := e.resume(); err != nil {
+	if err := e.resume(); err != nil { // finds out which segments are imported already
 		return nil, err
 	}
 	go e.run()
@@ -106,12 +106,12 @@ func StopEgress(cfg *Config, id string) error {
 
 // Release stops the import without an event. It returns false: LiveKit Egress keeps recording, for another process to import.
 func (e *Egress) Release() (ended bool) {
-	e.finish(errDetached)
+	e.finish(errDetached) // not a failure: this error suppresses the event
 	<-e.finished
 	return false
 }
 
-// run regularly imports new segments until the recording ends. If that fails, it ends the recording.
+// run regularly imports new segments until the recording ends. If an import fails, run ends the recording.
 func (e *Egress) run() {
 	defer e.sendEnd()
 	tick := time.NewTicker(importInterval)

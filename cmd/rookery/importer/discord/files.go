@@ -107,6 +107,7 @@ func (e *Export) addMedia(folder, name string) {
 	}
 }
 
+// skip records why a file is left out. It records at most maxFiles files.
 func (e *Export) skip(name, reason string) {
 	if len(e.skipped) < maxFiles {
 		e.skipped = append(e.skipped, archive.Skipped{Name: name, Reason: reason})
@@ -147,7 +148,8 @@ func (e *Export) readHeader(entry archive.File) (*file, error) {
 		return !hasGuild || !hasChannel || !hasMessages
 	}
 	skipMessage := func([]byte, error) error { return nil }
-	// document calls readField for each top-level field. Damaged JSON does not matter here if the three fields are found.
+	// The splitter calls readField for each top-level field. Damaged JSON does not matter here, as long as the guild, the
+	// channel and the messages are found.
 	err = newSplitter(in).document(readField, skipMessage)
 	switch {
 	case errors.Is(err, errUnreadable):
