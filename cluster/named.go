@@ -34,7 +34,7 @@ func (n *Node) Spawn(name string, props *actor.Props) (*actor.PID, error) {
 	n.namedActors.actors[name] = h
 	n.namedActors.mu.Unlock()
 	if err := h.spawn(props, name); err != nil {
-		h.removeAndAnswerAsks(askResult{status: statusNotHere}) // asks may have arrived already
+		h.removeAndAnswerAsks(askResult{status: statusNotHere}) // asks that have arrived already will try again
 		return nil, err
 	}
 	return h.pid, nil

@@ -235,7 +235,7 @@ func (n *Node) setView(v *View) {
 	}
 	for i := range v.Members {
 		m := &v.Members[i]
-		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // identifies the two nodes; both get the same value
+		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // selects m's counter for this node's messages
 		if before := old.view.find(m.ID); before != nil && old.view.self == v.self {
 			m.sent = before.sent // continue to count, because both nodes have the same ids as before
 		}

@@ -42,7 +42,7 @@ type BlobConfig struct {
 // StorageAzure or StorageGCS. Blobs is safe for concurrent use.
 type Blobs struct {
 	newType string                  // storage type of new files
-	buckets map[string]*blob.Bucket // by storage type: the directory and, if there is one, the bucket for new files
+	buckets map[string]*blob.Bucket // by storage type: the directory, opened as a Bucket, and the bucket of the URL, if any
 	dir     string                  // path of the directory
 }
 

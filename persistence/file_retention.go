@@ -17,7 +17,7 @@ const (
 
 // isUnused is an SQL condition: at the time $2, the upload f is not an attachment or a picture, and is too old to be attached.
 //   - The 26 hours exceed attachWindow, because the row that attaches a file may still be in the write-behind queue.
-//   - Users keep emoji and clips in a library, so both count as used. An imported clip (replay_clip) may have any resource_type.
+//   - Users keep emoji and clips, so their types are not listed. An imported clip may have any type, so replay_clip is checked.
 //   - Files of an unfinished import count as used, because the rows that refer to them are stored later.
 const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - interval '26 hours'
 	AND f.resource_type IN (

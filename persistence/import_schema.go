@@ -8,7 +8,8 @@ import (
 // The tables into which an import copies rows, ordered so that each row exists before other rows refer to it. Messages
 // are stored by Import.InsertMessages. The second argument of newImportTable is a function that resolves a conflict with
 // an existing row, for example by changing a name that is taken. If it is nil, a conflicting row is refused.
-// A reference is a foreign key. Its last argument says what the row that it refers to must satisfy (see referenceKind).
+// A reference is a foreign key. If the row that it refers to is missing, mayBeMissing stores null, while mustExist and
+// mustExistIfSet refuse the imported row. mustExistIfSet accepts a null reference. referenceKind explains the other kinds.
 var (
 	ImportUsers = newImportTable("app_user", freeUsername,
 		column("username", "text"), column("email", "text"), column("verified", "boolean"), column("password_hash", "text"), column("role", "text"),
@@ -184,9 +185,9 @@ func freeName(separator string) func(*ImportTable, *ImportRow, int) string {
 	}
 }
 
-// uniqueSuffix returns number as text. In the last two of maxVariants attempts, it returns the end of the row's ID instead.
+// uniqueSuffix returns number as text. A row gets maxVariants attempts; in the last two, the suffix is the end of its ID.
 func (r *ImportRow) uniqueSuffix(attempt, number int) string {
-	if id := *r.Values[0]; attempt >= maxVariants-1 { // the first column of every table is the ID
+	if id := *r.Values[0]; attempt >= maxVariants-1 { // newImportTable adds the ID as the first column
 		return id[strings.LastIndexByte(id, '-')+1:]
 	}
 	return strconv.Itoa(number)

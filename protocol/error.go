@@ -23,7 +23,7 @@ const (
 	CodeSlowMode       Code = "slow_mode"       // the user must wait for Error.RetryAfter before writing here again
 	CodeTimedOut       Code = "timed_out"       // a moderator forbids the user to write; Error.RetryAfter says how long
 	CodeUnavailable    Code = "unavailable"     // an actor moves to another node, Postgres is down or a queue is full: retry
-	CodeDeadline       Code = "deadline"        // no answer in time: retry; a message with the same Nonce is stored only once
+	CodeDeadline       Code = "deadline"        // no answer in time: retry; SendMessage.Nonce prevents a duplicate message
 	CodeInternal       Code = "internal"        // a fault of the server
 	CodeUnknownRoute   Code = "unknown_route"   // no such path
 	CodeMalformed      Code = "malformed"       // the body is not JSON

@@ -13,7 +13,7 @@ import (
 const (
 	// presenceTimeout bounds the requests of countOnline.
 	presenceTimeout = 5 * time.Second
-	// presencePollInterval is the time between two polls. Each costs the community one lookup per row.
+	// presencePollInterval is the time between two polls. Each costs the community one lookup per member in the window.
 	presencePollInterval = 2 * time.Second
 )
 
@@ -35,11 +35,11 @@ type presenceCounted struct {
 }
 
 // countOnline asks the community how many members are online. If the community is quiet, it also asks which members of
-// the window are online. It asks that once more after the community stops being quiet; from then on, events take over.
+// the window are online. When the community stops being quiet, it asks for them one last time; then events take over.
 func (c *conn) countOnline(window *memberWindow) {
 	c.goroutines++ // keeps the actor alive until the goroutine below has posted its result
 	node, community, ctx := c.server.cfg.Node, window.community.String(), c.server.ctx
-	members := append([]protocol.UserID{}, window.memberIDs...)        // never nil, see presenceCounted.askedFor
+	members := append([]protocol.UserID{}, window.memberIDs...)        // never nil: in askedFor, nil means "not asked"
 	wasQuiet, isRoster := window.knownOnline != nil, window.isRoster() // only a poll of a quiet community sets knownOnline
 	counted := &presenceCounted{window: window, online: -1}
 	go func() {

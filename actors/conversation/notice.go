@@ -57,7 +57,7 @@ func (s *State) turnOnNoticeFilter(t turn.Turn, _ *protocol.OnlyMentionsNotify) 
 	return turn.Outcome{}, nil
 }
 
-// An override is a user's notification level for this channel. These handlers only allow package dispatch to read or write it.
+// An override is a user's notification level for this channel. These handlers return a grant; dispatch does the read or write.
 
 func (s *State) getOverride(turn.Turn, protocol.GetChannelOverride) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.OverrideGrant{Channel: s.place.Channel}}, nil

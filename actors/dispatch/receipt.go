@@ -12,7 +12,7 @@ func (d *Dispatcher) markRead(c command[protocol.MarkRead], g *protocol.ReadGran
 	if m.Seq, m.SentAt, err = d.messagePosition(c, m.Message, g); err != nil {
 		return nil, err
 	}
-	m.ReadByWriting = g.UnstoredPosition.Seq >= m.Seq // the caller sent this message or a later one, so others know it was read
+	m.ReadByWriting = g.UnstoredPosition.Seq >= m.Seq // the caller sent this or a later message, so others need no read event
 	return d.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), m)
 }
 

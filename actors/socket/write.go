@@ -26,7 +26,7 @@ func (s *Socket) enqueue(e entry, now int64) (open bool) {
 	}
 	s.queue.push(e, s.framing)
 	switch {
-	case !s.isAny(blocked) && s.queue.bytes > s.poller.cfg.MaxQueueBytes/2: // isAny tests flags of the socket
+	case !s.isAny(blocked) && s.queue.bytes > s.poller.cfg.MaxQueueBytes/2:
 		s.flush(now)
 	case s.isAny(blocked) && s.queueExceedsLimits():
 		s.closeSlowReader()

@@ -141,7 +141,7 @@ func (c *checker) readEntry(e entry) error {
 	if strings.HasPrefix(e.name, checksumsFolder) {
 		return c.compareChecksums(e)
 	}
-	if c.pendingSums.Len() > 2*partSize { // a list is overdue: Create ends each list when it has grown to partSize bytes
+	if c.pendingSums.Len() > 2*partSize { // a list is overdue: Create ends each list at about partSize bytes (4 MiB)
 		return errors.New("there are no checksums")
 	}
 	sum := sha256.New()

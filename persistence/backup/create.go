@@ -99,7 +99,7 @@ func (c *creator) addDatabase(ctx context.Context, tx pgx.Tx) error {
 		progress.total += t.Rows
 	}
 	for _, t := range c.summary.Tables {
-		parts := &partWriter{folder: databaseFolder + t.Name + "/", suffix: ".copy", store: c.archive.add}
+		parts := &partWriter{folder: databaseFolder + t.Name + "/", suffix: ".copy", store: c.archive.add} // 000001.copy, ...
 		_, err := tx.Conn().PgConn().CopyTo(ctx, &rowCounter{parts, progress}, t.copySQL("TO STDOUT"))
 		if err == nil {
 			err = parts.flush()

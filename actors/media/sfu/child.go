@@ -58,7 +58,7 @@ func (s *Server) runChild(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	udpPort, err := s.cfg.freeMediaPort() // checked for each child: another process might have taken the port
+	udpPort, err := s.cfg.freeMediaPort() // finds an unused port; another process may have taken that of the last child
 	if err != nil {
 		return err
 	}

@@ -73,7 +73,7 @@ func build(client string) (map[string][]byte, error) {
 	}
 	for name := range files {
 		if strings.HasSuffix(name, ".css") && "/"+name != placeholders["main.css"] {
-			delete(files, name) // main.css contains these styles too, see allStyles
+			delete(files, name) // not needed: all styles are in main.css (allStyles) or in scripts (lateStyles)
 		}
 	}
 	// Move the service worker to /worker.js. It must be at the root, because it controls only the pages below its own

@@ -70,7 +70,7 @@ func (r *placeReader) addLastRecords() error {
 	return nil
 }
 
-// readFile reads one file. It returns an error only if the import must stop.
+// readFile reads one file. It reports what it skips to out.LeaveOut, and returns an error only if the import must stop.
 func (r *placeReader) readFile(ctx context.Context) error {
 	in, err := r.archive.Open(r.file.path)
 	if err != nil {
@@ -81,7 +81,7 @@ func (r *placeReader) readFile(ctx context.Context) error {
 	counted := &countingReader{Reader: in}
 	var fatalErr error // stops the whole import, while an error of the splitter ends only this file
 	damaged := 0
-	// document calls skipField for each top-level field of the file, and the second function for each message.
+	// The splitter calls skipField for each top-level field of the file, and the second function for each message.
 	skipField := func(string, []byte) (keepReading bool) { return true }
 	err = newSplitter(counted).document(skipField, func(raw []byte, problem error) error {
 		r.out.Progress(r.done + counted.n)
