@@ -147,8 +147,8 @@ var (
 	selectAdminUser = query(`SELECT ` + adminUserColumns + ` FROM app_user u WHERE u.id = $1`)
 
 	// selectAdminUsers returns up to $4 accounts after the account $5, filtered by ban ($6), role ($7) and a search text.
-	// nameArgs turns the text into $1 to $3. The indexed column name_parts has hashes of substrings of the names and the e-mail
-	// address. Accounts from earlier releases may have neither name_parts nor folded_name.
+	// nameArgs turns the text into $1 to $3; an empty text makes $1 '%%'. The indexed column name_parts has hashes of substrings
+	// of the names and the e-mail address. Accounts from earlier releases may have neither name_parts nor folded_name.
 	selectAdminUsers = query(`
 		SELECT ` + adminUserColumns + ` FROM app_user u
 		WHERE ($5::uuid IS NULL OR (u.created_at, u.id) < (SELECT created_at, id FROM app_user WHERE id = $5))

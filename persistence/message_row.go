@@ -56,7 +56,7 @@ var insertAnyMessages = `
 func anyMessageArgs(rows []Row) []any {
 	args := append(messageArgs(rows), Column(rows, func(r *MessageRow) *protocol.MessageID { return r.Message.ParentMessageID }),
 		Column(rows, (*MessageRow).extra))
-	return append(args, mentionArgs(rows, (*MessageRow).spans)...)
+	return append(args, mentionArgs(rows, (*MessageRow).spans)...) // $14 to $17, for the rows of the table message_mention
 }
 
 // messageArgs returns the arguments $1 to $11 of the statements that insert messages.
@@ -114,7 +114,7 @@ type EditRow struct {
 }
 
 // updateMessages replaces the text and the mentions of messages. The DELETE does not see the mentions that the same
-// statement inserts, so these stay. Later ReviewNotifications deletes the notifications of users no longer mentioned.
+// statement inserts, so these stay. "reviewed" makes ReviewNotifications delete notifications of users no longer mentioned.
 var updateMessages = newStatement(Statement{
 	Name: "edit messages",
 	SQL: `
@@ -165,6 +165,7 @@ type DeleteMessageRow struct {
 // Files must lose their reference to the message first. Otherwise the foreign key would delete their rows, and no job
 // would find the bytes to delete. A file stays if another message shows it, because two conversations may attach the
 // same file at the same time. Clips stay in the library of the user who has cut them from a screen share.
+// "unindexed" makes a job remove the words of the deleted messages from the search index.
 var deleteMessages = newStatement(Statement{
 	Name: "delete messages",
 	SQL: `

@@ -76,7 +76,7 @@ type Origin struct {
 // Fanout carries one event to the relay of a node.
 type Fanout struct {
 	Event
-	Origin Origin `json:"o"`           // relays of the previous release send Prune (see below) to this actor, unless it is zero
+	Origin Origin `json:"o"`           // where relays of the previous release send Prune (see below); zero: they send none
 	Serial Serial `json:"l"`           // identifies the event on all nodes
 	Trace  string `json:"r,omitempty"` // the parent of the relay's tracing span; empty: the request is not traced
 }

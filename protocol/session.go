@@ -102,7 +102,7 @@ var (
 // AccountChanged asks a node to drop a user's account from its cache, because the user's role, bans or logins
 // have changed. The answer is *Done.
 type AccountChanged struct {
-	User UserID `json:"u"` // Everybody: drop all accounts from the cache
+	User UserID `json:"u"` // if User is Everybody (see below), the node drops all accounts
 	From string `json:"f"` // the node that made the change; only nodes of the previous release read it
 }
 

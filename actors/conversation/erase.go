@@ -55,9 +55,9 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, stored storedMes
 	wasIdle := s.erasures.published == 0 // no interval is running
 	for _, id := range req.Messages {
 		wasInMemory := s.byID[id] != nil
-		if e := s.findOrAdd(id, stored[id]); e != nil {
+		if e := s.findOrAdd(id, stored[id]); e != nil { // adds the loaded copy to memory if the message is not there
 			if req.Expired && (e.msg.Pinned || e.msg.ReplyCount > 0) {
-				continue // the retention period does not apply to such messages
+				continue // Expired: the retention period has ended, but it does not apply to such messages
 			}
 			s.removeWithReplies(e)
 			if wasInMemory || s.erasures.published < maxErasureEvents {

@@ -48,7 +48,7 @@ type unread struct {
 }
 
 // recordSent keeps an event until the client acknowledges it. Beyond the limits it drops the oldest events, but never
-// the last one, which may have any size. A client that has missed a dropped event cannot resume.
+// the newest one, which may have any size. A client that has missed a dropped event cannot resume.
 func (fs *focusState) recordSent(f *socket.Frame) {
 	fs.sent = append(fs.sent, f)
 	fs.sentBytes += len(f.Event().Payload)
@@ -196,7 +196,7 @@ func (s *shard) sendUnread(sub *subscriber, channel protocol.Topic, u *unread, n
 	if err != nil {
 		panic(err) // plain numbers always encode
 	}
-	event := socket.Event{Name: "unread", Payload: payload, Stream: channel.String(), Seq: -1} // -1: the event has no seq
+	event := socket.Event{Name: "unread", Payload: payload, Stream: channel.String(), Seq: -1} // no seq: sockets use -1, not 0
 	s.push(sub, socket.NewFrame(event), now)
 }
 

@@ -12,7 +12,7 @@ import (
 const redeliverAfter = 20 * time.Second
 
 // finishDeliveryAfterReply wraps the Commit and the reply function of a change (given by its number) that others must
-// acknowledge. If Commit succeeds, finishDelivery runs after the reply. An error reply then means a missing acknowledgement.
+// acknowledge. If Commit succeeds, finishDelivery runs after the reply. If the reply is an error, somebody has not acknowledged.
 func (a *activation[S]) finishDeliveryAfterReply(
 	change int64, commit func(context.Context) (Continuation, error), reply replyFunc,
 ) (func(context.Context) (Continuation, error), replyFunc) {
@@ -54,8 +54,8 @@ func (a *activation[S]) finishDelivery(changes []int64, err error) {
 	}
 }
 
-// redeliver runs Kind.Redeliver, which covers all unacknowledged changes. onResult gets these changes, and an error if
-// an actor or node has not acknowledged them.
+// redeliver runs Kind.Redeliver, which sends the whole current state and thus all unacknowledged changes. onResult gets
+// these changes, and an error if an actor or node has not acknowledged them.
 func (a *activation[S]) redeliver(onResult func(changes []int64, err error)) {
 	changes := a.unacknowledged
 	a.unacknowledged = nil

@@ -16,7 +16,7 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 		return turn.Outcome{}, errNoUser
 	}
 	change := persistence.PasswordChange{User: s.id, OldHash: req.VerifiedHash, NewHash: req.Hash, At: t.Now}
-	if !req.EndOwnLogin { // the sender is a node of the previous release, which issues no new tokens: keep the caller's login
+	if !req.EndOwnLogin { // false only from nodes of the previous release. They issue no new tokens, so the caller's login stays
 		change.KeptSession = t.Caller.Session
 	}
 	return turn.QueryThen(func(ctx context.Context) (bool, error) {

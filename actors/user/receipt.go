@@ -66,8 +66,8 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 	})
 }
 
-// markUnread marks a message and all later ones as unread, and notifies the user's devices. It first stores the read position
-// that Postgres may lack. It takes that from m, not from s.unstoredPositions: only the actor of the place knows it exactly.
+// markUnread marks a message and all later ones as unread, and notifies the user's devices. It first stores m.UnstoredPosition,
+// which Postgres may lack. It ignores s.unstoredPositions, because only the actor of the place knows the exact position.
 func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -83,8 +83,8 @@ func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.
 // the event for the user's devices.
 func (s *State) publishRead(request *protocol.AdvanceReadPosition, stored persistence.AdvanceResult, event protocol.ReadReceiptUpdated) turn.Outcome {
 	out := turn.Outcome{Reply: &stored.Receipt}
-	// If notifications were marked as read, package notice publishes an event for each of them, and only then this event.
-	// The order matters: clients decrement a counter on each of those events, and set that counter to 0 on this one.
+	// If notifications were marked as read, package notice publishes readReceiptUpdated instead, after one event for each of them.
+	// The order matters: clients decrement a counter for each notification, and set that counter to 0 on readReceiptUpdated.
 	if stored.MarkedNotifications == 0 {
 		out.Events = append(out.Events, s.event("readReceiptUpdated", event))
 	}

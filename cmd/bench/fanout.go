@@ -68,10 +68,10 @@ const (
 	rateAccuracy = 1.1 // the search ends when lowest missed rate / highest reached rate is at most this
 )
 
-// findHighestRate finds the highest rate of events at which none is lost and the p99 latency is below cleanP99. It
-// starts with the rate of the load.
+// findHighestRate finds the highest rate of events at which a round is clean: every client stays connected and gets each
+// event once, and the p99 latency is below cleanP99 milliseconds. The search starts with the rate of the load.
 func findHighestRate(ctx context.Context, t target, conns int, load load) (best roundResult) {
-	var open *session // nil: none
+	var open *session // the target with its connected clients; nil: the next attempt opens a new session
 	defer func() {
 		if open != nil {
 			open.close()

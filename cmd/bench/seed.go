@@ -117,7 +117,7 @@ func (s *setup) eventSize(ctx context.Context, server *server, size int) int {
 	author := s.users[len(s.users)-1] // the author's socket receives the event, too
 	socket := must(client.Dial(ctx, server.addr, client.Options{Token: author.token, OnEvent: onEvent}))
 	defer socket.Close()
-	must(socket.SendMessage(ctx, s.generalChannel, string(messageText(0, size, monotonic()))))
+	must(socket.SendMessage(ctx, s.generalChannel, string(messageText(0 /* number */, size, monotonic()))))
 	select {
 	case length := <-lengths:
 		return length

@@ -150,7 +150,7 @@ func metadataItems(infos []byte) (ids map[uint64]bool, err error) {
 			ids[id] = true
 		}
 	}
-	if f.failed && len(infos) > 0 {
+	if f.failed && len(infos) > 0 { // without a box iinf, infos is empty: the reads fail, but that is no error
 		return nil, ErrFormat
 	}
 	return ids, nil
@@ -194,7 +194,7 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 	for items := itemCount; items > 0 && !f.failed; items-- {
 		id, method := f.uint(idSize), uint64(relativeToFile)
 		if version > 0 {
-			method = f.uint(2) & 15
+			method = f.uint(2) & 15 // the construction method is in the lowest 4 bits
 		}
 		f.take(2) // reference to another file
 		base := f.uint(baseSize)
