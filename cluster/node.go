@@ -37,7 +37,7 @@ type Node struct {
 	pendingAsks    *pendingAsks   // asks of this node that wait for other nodes
 	askFilter      *askFilter     // drops repeated asks of other nodes
 	peerQueues     *peerQueues    // limits the messages that wait for each other node
-	flushRounds    flushRounds    // shares the requests with which Node.flush asks whether all messages have arrived
+	flushRounds    flushRounds    // lets concurrent calls of flush wait for the same confirmations from other nodes
 	lossDetector   lossDetector   // notices lost messages to named actors
 	connectionEnds connectionEnds // keeps a new connection open when the previous one ends
 	counters       counters
@@ -127,7 +127,7 @@ func (n *Node) listen(ctx context.Context) error {
 	}
 	n.membership = gossip
 	if gossip.gossipBindPort != 0 { // a fixed port: test it here, because memberlist's error would not wrap syscall.EADDRINUSE
-		if _, err := freePort(ctx, gossip.bindHost, gossip.gossipBindPort); err != nil {
+		if _, err := freePort(ctx, gossip.bindHost, gossip.gossipBindPort); err != nil { // fails if the port is in use
 			return fmt.Errorf("cluster: listen for gossip: %w", err)
 		}
 	}

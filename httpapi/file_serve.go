@@ -39,7 +39,7 @@ type storedFile struct {
 
 // serveFile sends the content of a file, scaled if the request asks for it.
 func (s *Server) serveFile(x *exchange) error {
-	grant, err := performAs[protocol.FileGrant](x, &protocol.FileGet.Operation)
+	grant, err := performAs[protocol.FileGrant](x, &protocol.FileGet.Operation) // runs the operation and returns its reply
 	if err != nil {
 		return err
 	}

@@ -102,7 +102,7 @@ func (i *Import) Steps(ctx context.Context) ([]ImportStep, error) {
 	return list, translateError(err, "read steps of the import")
 }
 
-// Store runs f, then calls report, and stores the returned step as the progress, all in one transaction.
+// Store writes rows and the progress in one transaction: first f writes the rows, then report returns the progress.
 func (i *Import) Store(ctx context.Context, f func(tx pgx.Tx) error, report func() ImportStep) error {
 	err := pgx.BeginFunc(ctx, i.conn, func(tx pgx.Tx) error {
 		if err := f(tx); err != nil {

@@ -107,7 +107,7 @@ func (j *joinedRead[K, V]) answer(calls []*joinedCall[K, V]) {
 	}
 }
 
-// usersArg is the argument $1, the user IDs of a joined read. The subquery hides the number of users from the planner,
+// usersArg is the argument $1, the user IDs of a joinedRead. The subquery hides the number of users from the planner,
 // so Postgres reuses one plan. Planning each call would take longer than running the query.
 const usersArg = `(SELECT $1::uuid[])::uuid[]` // without the second cast, = ANY would expect a set of rows
 
@@ -121,7 +121,7 @@ func forEachUser(sql string) string {
 // plan the first five executions, too, and after a restart that would take longer than the executions themselves.
 var useGenericPlan = query(`SELECT set_config('plan_cache_mode', 'force_generic_plan', true)`)
 
-// forEachJoinedRow runs the statement of a joined read. It scans each row into the pointers in columns, and calls onRow.
+// forEachJoinedRow runs the statement of a joinedRead. It scans each row into the pointers in columns, and calls onRow.
 func (db *DB) forEachJoinedRow(ctx context.Context, sql string, args, columns []any, onRow func()) error {
 	b := &pgx.Batch{} // Postgres runs a batch as one transaction
 	b.Queue(useGenericPlan)

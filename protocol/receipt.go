@@ -133,7 +133,7 @@ type AdvanceReadPosition struct {
 	Message       MessageID `json:"m"` // the last message that the user has read
 	Seq           int64     `json:"s"`
 	SentAt        Instant   `json:"t"`
-	ReadByWriting bool      `json:"k"` // the user sent this or a later message; other members then need no read event
+	ReadByWriting bool      `json:"k"` // the user sent this or a later message, so the other members know that it was read
 }
 
 // MoveReadPositionBack asks a user actor to count a message and all later ones as unread, after MarkUnread.

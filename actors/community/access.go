@@ -11,7 +11,7 @@ import (
 
 const (
 	// maxRefusedUsers bounds State.refusedUsers, the users whom channels may have cached as "not a member". When one of them
-	// joins, the channels must drop that entry. A user who no longer fits into refusedUsers waits up to 10 s for it to expire.
+	// joins, the channels must drop that entry. If the user was evicted from refusedUsers, the entry stays for up to 10 s.
 	maxRefusedUsers = 4096
 	// invalidationTimeout is how long a channel may take to acknowledge. Another node may have to load it first.
 	invalidationTimeout = 15 * time.Second

@@ -84,7 +84,7 @@ type Limits struct {
 	ResumeWindow   time.Duration // for a client to return to its session; default 2 min; negative: it cannot return
 
 	ParallelLogins     int           // default 512: high, because concurrent logins share SQL statements
-	Events             int           // per user in EventWindow; each protocol.EventGroup counts separately; default 50
+	Events             int           // per user in EventWindow, for each group of requests (protocol.EventGroup); default 50
 	EventWindow        time.Duration // default 10 s
 	Frames             int           // of a native connection in FrameWindow; default 120
 	FrameWindow        time.Duration // default 10 s

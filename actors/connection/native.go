@@ -274,7 +274,7 @@ func (native) closeRevoked(c *conn, reason string, hasNewLogin bool) {
 	c.close(code, reason)
 }
 
-func (native) closeReplaced(c *conn) { c.closeWithStandardReason(rookeryws.CloseReplaced) }
+func (native) closeReplaced(c *conn) { c.closeWithStandardReason(rookeryws.CloseReplaced) } // resumed on another socket
 
 func (native) drainFrame(jitter float64) closeFrame {
 	reconnectAfter := time.Duration(jitter * float64(drainSpread)) // jitter is a random number from 0 to 1

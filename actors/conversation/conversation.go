@@ -104,7 +104,7 @@ func ifExists[Req any](handle func(*State, turn.Turn, Req) (turn.Outcome, error)
 	}
 }
 
-// LoadScope says how much to read from Postgres for New. The list of recently sent messages reveals repeated requests.
+// LoadScope says how much to read from Postgres for New. Recent sends are read to recognize a client's retries.
 func LoadScope(now protocol.Instant) persistence.LogScope {
 	return persistence.LogScope{
 		MaxMessages: maxRecent, MaxRecentSends: maxSends, RecentSendsSince: now - sendsKeptFor, Now: now,
@@ -125,7 +125,7 @@ func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *
 // relays. They then withdraw the messages that the crashed owner published but did not store.
 func (s *State) Start(t turn.Turn) turn.Outcome {
 	// An owner continues the revs of the previous owner. It begins at rev 1 only if it is the first owner or follows a crash.
-	countsRevsFromOne := s.changes.mark.FirstRevEpoch == t.Owner.Epoch
+	countsRevsFromOne := s.changes.mark.FirstRevEpoch == t.Owner.Epoch // FirstRevEpoch: of the owner that began at rev 1
 	isAfterCrash := countsRevsFromOne && t.Owner.Epoch > 1
 	if s.isDeleted() || !isAfterCrash {
 		return turn.Outcome{}
@@ -136,7 +136,7 @@ func (s *State) Start(t turn.Turn) turn.Outcome {
 }
 
 // stop is the last turn of an activation. It calls the handlers of timers early, to store pending receipts and publish delayed
-// events about reactions and erased messages. It also stores the ChangeMark, from which the next owner continues the revs.
+// events about reactions and erased messages. It also stores the last rev (in a ChangeMark), where the next owner continues.
 func (s *State) stop(t turn.Turn) turn.Outcome {
 	out, _ := s.storeReceipts(t, &receiptTimer{}) // never returns an error
 	for id := range s.throttled {

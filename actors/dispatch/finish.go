@@ -91,7 +91,7 @@ func (d *Dispatcher) addFinishers() {
 	})
 	addFinisher(d, protocol.PinList, func(c command[protocol.ListPins], _ *protocol.TimedGrant) ([]protocol.PinnedMessage, error) {
 		return readPage(c.Req.ContinuationToken, func(after protocol.MessageID) ([]protocol.PinnedMessage, error) {
-			return db.Pins(c, c.Req.ChannelID, after, protocol.MaxModerated)
+			return db.Pins(c, c.Req.ChannelID, after, protocol.MaxModerated) // the page size of bans, timeouts and pins
 		})
 	})
 	addFinisher(d, protocol.AliasList, func(c command[protocol.ListAliases], _ *protocol.AliasGrant) ([]protocol.AliasSummary, error) {
@@ -194,8 +194,8 @@ func (d *Dispatcher) finishGroup(ctx context.Context, _, reply any) (any, error)
 	return toReply(d.cfg.DB.DirectGroup(ctx, grant.ID))
 }
 
-// finishFirstScreen completes the data for a client's first screen, most of which the user actor has read from Postgres. It
-// has the unread counts read again if messages were unstored. It adds the users in each call, and the server's time and version.
+// finishFirstScreen completes the user actor's data for a client's first screen. If messages are unstored, it waits and asks
+// again, so that the unread counts include them. It adds the users in each voice call, and the server's time and version.
 func (d *Dispatcher) finishFirstScreen(ctx context.Context, cmd, reply any) (any, error) {
 	start, err := cluster.ReplyAs[protocol.Start](d.finishUnreadCounts(ctx, cmd, reply))
 	if err != nil {

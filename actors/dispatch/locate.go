@@ -20,9 +20,10 @@ import (
 //	channel.list {"communityId": ...}    LocateDirect: the actor with this id
 //
 // For an unknown id there is no actor to check the caller's permission. So the caller gets ErrForbidden, which hides
-// whether the id exists. Exceptions are callers who need no such check (func permitted), and revealsUnknownIDs.
+// whether the id exists. Callers who need no such check get the real error. So do all callers of the operations in
+// revealsUnknownIDs.
 func (d *Dispatcher) locate(ctx context.Context, p *plan, caller protocol.Caller, req decoded) (kind protocol.Kind, actor string, err error) {
-	kind = p.op.Home
+	kind = p.op.Home  // the kind of actor that normally handles the operation
 	switch p.op.Key { // three special keys name no request field
 	case protocol.KeySingleton: // the only actor of its kind
 		return kind, protocol.InstanceKey, nil

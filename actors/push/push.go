@@ -36,7 +36,7 @@ const (
 	recordSize = 2048
 
 	// While a user seems active, Deliver asks to be retried after activeRetryDelay, until the notification is older than
-	// activeWindow. The window is longer than 85 s, because the socket of a closed or frozen page takes that long to time out.
+	// activeWindow. The window outlasts the socket of a closed or frozen page: 25 s until a ping, plus 60 s for the answer.
 	activeRetryDelay = 30 * time.Second
 	activeWindow     = 2 * time.Minute
 )

@@ -84,7 +84,7 @@ func (r *room) expire(d *delivery) {
 	if len(r.recent) > 0 && r.recent[0] == d {
 		r.recent = withoutFirst(r.recent)
 		r.expiredUpTo = d.position
-		r.newest = newerMessage(r.newest, d.frame.Event()) // newestMessage needs it once r.recent has no message
+		r.newest = newerMessage(r.newest, d.frame.Event()) // r.newest is the newest message that has left r.recent
 	}
 }
 
@@ -131,8 +131,8 @@ func (s *shard) sweep() {
 	for _, sub := range s.rooms.subscribers {
 		sub.dropStays(oldest) // a stay records a period that the subscriber spent in a room
 		if r := sub.resumption; r != nil && r.at < now-int64(s.relay.cfg.ResumeWindow) {
-			s.dropMissed(r)                                        // frees the events sent when the session resumed, long ago
-			r.marks, r.seqs, r.revs, r.newest = nil, nil, nil, nil // these served to skip events that it already had
+			s.dropMissed(r)                                        // the session resumed long ago: free its missed events
+			r.marks, r.seqs, r.revs, r.newest = nil, nil, nil, nil // these served to skip events that the client already had
 		}
 	}
 	s.startSweepTimer()

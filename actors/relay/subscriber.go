@@ -150,7 +150,7 @@ func (s *subscriber) serialMarks() []protocol.SerialMark {
 	marks := map[markKey]uint64{}
 	if r := s.resumption; r != nil { // keep the marks of the session's earlier sockets
 		for k, n := range r.marks {
-			if n != notificationSerial { // skip notifications: each counts as a separate publisher, so their marks would pile up
+			if n != notificationSerial { // this value means a notification. Each has its own key, so their marks would pile up
 				marks[k] = n
 			}
 		}

@@ -12,7 +12,7 @@ const relayName = "relay"
 
 // publish sends the events and messages of an outcome, except for MessagesWhenStored, which wait until its rows are stored.
 func (a *activation[S]) publish(out Outcome) {
-	if out.InvalidatePages { // every node must drop its cached pages of chat messages
+	if out.InvalidatePages { // drops cached pages of chat messages; the auth actor does it because it runs on every node
 		a.env.Node.SendToNodes(a.env.Node.View().IDs(), auth.ActorName, &protocol.DropCachedPages{})
 	}
 	if len(out.Events)+len(out.MoveSockets)+len(out.RemoveSockets)+len(out.CloseSockets) > 0 {
@@ -26,7 +26,7 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 	traceParent := out.span.AsParent() // links the events to the trace of the request
 	var nodes []string
 	if a.kind.EventNodes != nil && !out.ToAllNodes {
-		nodes = a.kind.EventNodes(a.state, a.newTurn().Now)
+		nodes = a.kind.EventNodes(a.state, a.newTurn().Now) // only the nodes that need this actor's events
 	} else {
 		nodes = a.env.Node.View().IDs()
 	}

@@ -98,7 +98,7 @@ func (r *Reader) jpegAppSegment(marker byte, size int) error {
 	case marker == markerAPP0 && size >= jfifSize && bytes.HasPrefix(body, jfifHeader):
 		// A segment is 0xff, the marker, its size in two bytes, and the body.
 		r.out = append([]byte{0xff, marker, 0, jfifSize}, body[:jfifSize-2]...)
-		r.out[len(r.out)-2], r.out[len(r.out)-1] = 0, 0 // width and height of the thumbnail, which is removed
+		r.out[len(r.out)-2], r.out[len(r.out)-1] = 0, 0 // the last two bytes are the width and height of the removed thumbnail
 	case marker == markerAPP1 && bytes.HasPrefix(body, exifHeader):
 		orientation := r.orientationToKeep(body[len(exifHeader):]) // 0 if there is none to keep, as in an upright picture
 		if orientation != 0 {

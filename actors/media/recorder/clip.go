@@ -55,7 +55,7 @@ func checkCutLimits[T any](cuts map[protocol.UserID]T, user protocol.UserID) err
 
 // newClip cuts a part from a recording. The caller closes the clip.
 func (r *Recorder) newClip(session protocol.AnyID, part protocol.ReplayRange) (*fmp4.Clip, error) {
-	b, err := r.buffer(session)
+	b, err := r.buffer(session) // the segments of the recording
 	if err != nil {
 		return nil, err
 	}

@@ -68,7 +68,7 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 	go serveSTUN(stunSocket)
 	conf.RTC.STUNServers = []string{stunAddress} // if the list is empty, LiveKit names servers of third parties
 	if slices.ContainsFunc(conf.Room.EnabledCodecs, func(c config.CodecSpec) bool { return strings.EqualFold(c.Mime, mimeH264) }) {
-		restrictVP8() // not in tests that disable H.264, because all their clients need VP8
+		restrictVP8() // some tests disable H.264; all their clients then need VP8
 	}
 	config.InitLoggerFromConfig(&conf.Logging)
 	node, err := routing.NewLocalNode(conf)
