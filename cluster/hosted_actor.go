@@ -113,12 +113,12 @@ func (h *hostedActor) accept(message any) (mailbox *actor.PID, result status) {
 	return h.pid, statusDone
 }
 
-// send gives each message its own envelope, because receiveMiddleware overwrites envelope.Message, for example to decode it.
+// send gives each message its own envelope, because the receiving side overwrites envelope.Message, for example to decode it.
 func (h *hostedActor) send(mailbox *actor.PID, message any) {
 	h.node.system.Root.Send(mailbox, &actor.MessageEnvelope{Message: message})
 }
 
-// spawn starts the actor under its name in protoactor-go, processName, and sends it the backlog. A released actor never starts.
+// spawn starts the actor and sends it the backlog. A released actor never starts. processName is its name in protoactor-go.
 func (h *hostedActor) spawn(props *actor.Props, processName string) error {
 	h.mu.Lock()
 	stillStarting := h.state == stateStarting
@@ -128,7 +128,7 @@ func (h *hostedActor) spawn(props *actor.Props, processName string) error {
 	}
 	h.node.spawning.Store(processName, h) // the new actor looks h up by its process name and stores it in its context
 	defer h.node.spawning.Delete(processName)
-	pid, err := h.node.system.Root.SpawnNamed(h.clusterProps(props), processName)
+	pid, err := h.node.system.Root.SpawnNamed(h.clusterProps(props), processName) // props plus this package's hooks
 	if err != nil {
 		return fmt.Errorf("spawn %s: %w", processName, err)
 	}

@@ -22,7 +22,7 @@ func endpointOf(address string) *actor.PID { return actor.NewPID(address, endpoi
 const (
 	// Requests:
 	signalHello     = "!hello"   // tests whether remoting works
-	signalRelease   = "!release" // the sender owns this actor now; answered when the actor has stopped
+	signalRelease   = "!release" // the sender now owns the actor named in the envelope; answered when that actor has stopped
 	signalSentCount = "!told"    // the body is the number of messages sent to the receiver's named actors
 
 	// Answers to an ask:
@@ -30,7 +30,7 @@ const (
 	signalError    = "!error"    // the body is a protocol.Error
 )
 
-// statusSignals maps the status of a failed ask, which says why it failed, to the signal that answers it. statusDone has none.
+// statusSignals has the signal that answers a failed ask, indexed by the reason for the failure. statusDone has no signal.
 var statusSignals = []string{
 	statusNotHere: "!moved", statusLost: "!lost", statusFull: "!full", statusUnknownKind: "!unknown",
 }

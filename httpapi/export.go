@@ -26,7 +26,7 @@ var (
 // exportAccount sends all stored data of the caller as a ZIP archive. It streams the archive while it reads the data,
 // so after an error the client receives only a part of the archive.
 func (s *Server) exportAccount(x *exchange) error {
-	release, err := s.exports.acquire(x.r.Context(), x.caller.UserID) // enforces maxExports
+	release, err := s.exports.acquire(x.r.Context(), x.caller.UserID) // waits for one of the node's maxExports slots
 	if err != nil {
 		return err
 	}

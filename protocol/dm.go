@@ -9,8 +9,8 @@ const (
 // CreateDirect creates a direct message group with other users. If UserIDs names one other user and IsGroup is not true,
 // it returns the existing conversation of the two users, if they have one.
 //
-// The rule "name" cleans a name that other users will see. The rule "atMost" is like "max", but leaves it to another
-// rule, here "string", to report a value of the wrong type.
+// The rule "name" removes invisible characters and extra spaces. The rule "atMost" limits the length, as "max" does,
+// but ignores a value of the wrong type. The rule "string" reports such a value.
 type CreateDirect struct {
 	UserIDs []UserID `json:"userIds" rule:"arrayMax=50,eachUUID,array"`
 	Name    *string  `json:"name" rule:"optional,name,atMost=100,string"`

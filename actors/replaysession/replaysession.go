@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	maxRechecks    = 6                      // how often awaitUser repeats its first check
+	maxRechecks    = 6                      // how many times awaitUser repeats its first check
 	callCheckPause = 250 * time.Millisecond // between two checks of awaitUser
 )
 
@@ -84,12 +84,12 @@ func (s *State) checkAndChooseNode(ctx context.Context, recording *persistence.R
 	if err := s.awaitUser(ctx, recording.Channel); err != nil {
 		return err
 	}
-	// The request names no user, so the room checks no rights. awaitUser has already found the user in the call.
+	// With AskVoiceNode.User set, the room would check whether the user may join. But the user is already in the call.
 	voiceNode, err := cluster.ReplyAs[protocol.VoiceNode](s.askRoom(ctx, recording.Channel, &protocol.AskVoiceNode{}))
 	if err != nil {
 		return err
 	}
-	recording.Node = s.cfg.Recorders.RecordingNode(voiceNode.ID)
+	recording.Node = s.cfg.Recorders.RecordingNode(voiceNode.ID) // that node, or this one if that one has left the cluster
 	return nil
 }
 

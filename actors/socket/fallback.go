@@ -74,8 +74,8 @@ func (t *fallback) awaitReading(s *Socket) bool {
 func (t *fallback) closeConn(s *Socket, buf []byte) {
 	mayRelease := s.reportClose() // calls OnClose; true if the closing handshake has ended or was abandoned
 	s.mu.Lock()
-	linger := time.Duration(s.lingerUntil - Now())
-	if !s.isAny(abandoned) { // an abandoned socket must not wait
+	linger := time.Duration(s.lingerUntil - Now()) // what remains of Config.Linger
+	if !s.isAny(abandoned) {                       // an abandoned socket must not wait
 		_ = t.conn.SetReadDeadline(time.Now().Add(linger))
 	}
 	s.mu.Unlock()
@@ -93,7 +93,8 @@ func (t *fallback) closeConn(s *Socket, buf []byte) {
 // makeReaderCheckFlags makes the reading goroutine check the socket's flags. It interrupts a Read only if that
 // goroutine has to call OnClose or close the connection. The caller holds the mutex.
 func (t *fallback) makeReaderCheckFlags(s *Socket) {
-	if onCloseWasCalled := s.isAny(closeReported); s.isAny(closing) && (!onCloseWasCalled || s.mayRelease()) {
+	mustCallOnClose := !s.isAny(closeReported)
+	if s.isAny(closing) && (mustCallOnClose || s.mayRelease()) { // mayRelease: the closing handshake has ended or was abandoned
 		_ = t.conn.SetReadDeadline(alreadyPast)
 	}
 	select {
@@ -126,19 +127,19 @@ func (t *fallback) write(s *Socket) {
 	}
 }
 
-// takeFrames moves frames from the queue to b, which is empty. If no frame waits, it removes the flag blocked, so that
-// the next frame starts a new writing goroutine.
+// takeFrames moves frames from the queue to b, which is empty. It returns nil if no frame waits or the socket is abandoned.
+// Then it also removes the flag blocked, so that the next frame starts a new writing goroutine.
 func (t *fallback) takeFrames(s *Socket, b []byte) []byte {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.queue.entries) == 0 || s.isAny(abandoned) {
 		s.flags &^= blocked
-		s.onQueueWritten()
+		s.onQueueWritten() // drops the queue, with any unwritten frames, and sets writeShut if the socket is closing
 		return nil
 	}
 	var buf [maxNativeHead]byte
 	for _, e := range s.queue.entries {
-		head, body := e.segments(s.framing, buf[:0])
+		head, body := e.segments(s.framing, buf[:0]) // the bytes of the frame; only a native event has a head
 		if b = append(append(b, head...), body...); len(b) >= fallbackWriteSize {
 			break
 		}
@@ -148,7 +149,7 @@ func (t *fallback) takeFrames(s *Socket, b []byte) []byte {
 }
 
 // closeWrite shuts down the write side after the last frame of a closing socket. That can block on the network, so it
-// happens here, without the mutex, and Socket.shutWrite only sets the flag writeShut.
+// happens here, without the mutex. For a fallback socket, the flag writeShut therefore only requests the shutdown.
 func (t *fallback) closeWrite(s *Socket) {
 	s.mu.Lock()
 	wroteLast := s.isAny(writeShut) && !s.isAny(abandoned)

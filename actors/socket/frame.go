@@ -87,7 +87,7 @@ func (f *Frame) withoutOffset() *Frame {
 // which would shorten every list named "userIds", even one that belongs to no reaction.
 var reactionStart = []byte(`{"emoji":`)
 
-// withReactionCounts returns the event with the number of users per reaction, and the ids of the first ten only.
+// withReactionCounts returns the event with the number of users per reaction, and the ids of only its first ten users.
 func (f *Frame) withReactionCounts() *Frame {
 	return cached(&f.reactionsCounted, func() *Frame {
 		if !bytes.Contains(f.event.Payload, reactionStart) {

@@ -35,6 +35,7 @@ func openArgument(ctx context.Context, command *cli.Command) (job importer.Job, 
 		return job, nil, fmt.Errorf("name one export: %s, %w", command.ArgsUsage, errUsage)
 	}
 	// A subcommand has only one of the flags --name, --server and --public; the other two read as zero values.
+	// An ImportClaim is the database record of an import. Here it only carries these options to openExport.
 	options := &persistence.ImportClaim{Name: cmp.Or(command.String("name"), command.String("server")),
 		Public: command.Bool("public")}
 	source, err := openExport(ctx, command.Name, options, command.Args().First())

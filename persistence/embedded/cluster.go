@@ -67,8 +67,8 @@ type cluster struct {
 	log       *slog.Logger
 }
 
-// openCluster opens or creates the cluster in a directory, without starting the server. Keep openDir open while the cluster
-// is used, because the programs of Postgres may inherit it. settings replace or complement defaultSettings.
+// openCluster opens or creates the cluster in a directory, without starting the server. settings override defaultSettings.
+// Keep openDir open while the cluster is used: through it, Postgres can reach its files without access to the parent directories.
 func openCluster(
 	ctx context.Context, openDir *os.File, settings map[string]string, log *slog.Logger,
 ) (*cluster, error) {

@@ -67,7 +67,7 @@ func (s *Store) Do(ctx context.Context, f func(tx pgx.Tx) error, rows ...Rows) e
 	return s.Import.Store(ctx, f, func() persistence.ImportStep {
 		for _, list := range rows {
 			for _, r := range list.Rows {
-				s.count(r.Location, r.Kind, r.Outcome, r.Reason, r.Changes) // the insertion has set the last three
+				s.count(r.Location, r.Kind, r.Outcome, r.Reason, r.Changes) // f has set Outcome, Reason and Changes
 			}
 		}
 		return s.state(false /* not done */)
@@ -119,7 +119,7 @@ func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutc
 		c.Known++
 	case persistence.ImportRefused:
 		s.LeaveOut(location, kind, why)
-	case persistence.ImportCounted: // this import has already counted the record
+	case persistence.ImportCounted: // this import has already stored and counted the record, perhaps before an interruption
 	case persistence.ImportPending: // cannot happen; report it anyway, so that the totals add up
 		s.LeaveOut(location, kind, "it was not processed")
 	}

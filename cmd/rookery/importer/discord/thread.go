@@ -32,8 +32,9 @@ func (r *placeReader) holdThreadNotice(location string, about *reference, m impo
 		return false
 	}
 	thread := r.places[about.ChannelID]
-	isReadingThread := r.place.parent != "" // parent is the id of the channel into which a thread is imported
-	isThreadOfThisChannel := thread != nil && thread.parent == string(r.place.destination())
+	isReadingThread := r.place.parent != ""      // parent is the id of the channel into which a thread is imported
+	thisChannel := string(r.place.destination()) // the channel that gets the messages that are being read
+	isThreadOfThisChannel := thread != nil && thread.parent == thisChannel
 	if isReadingThread || !isThreadOfThisChannel {
 		return false
 	}
@@ -47,7 +48,7 @@ func (r *placeReader) holdThreadNotice(location string, about *reference, m impo
 // these are the notices that were held back. After a thread was read, it is a message with the name of the thread.
 func (r *placeReader) addThreadStarts() error {
 	for _, id := range slices.Sorted(maps.Keys(r.threads)) {
-		if r.places[id].hasFirstMessage {
+		if r.places[id].hasFirstMessage { // an export has the real first message, so no substitute is needed
 			continue
 		}
 		r.places[id].hasNotice = true

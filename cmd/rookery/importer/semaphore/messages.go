@@ -68,7 +68,7 @@ func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
 func (s *source) message(location string, values []*string) *importer.MessageRow {
 	m := &importer.MessageRow{Location: location}
 	get := func(column string) *string { return values[slices.Index(messageColumns, column)] }
-	// checked runs the check c on a column and collects its notes in m.Changes. Nothing reads refused, so c must never refuse.
+	// checked runs the check c on a column and collects its notes in m.Changes. c must never refuse the row: that is ignored.
 	checked := func(column string, c check) *string {
 		return c(value{text: get(column), source: s, changes: &m.Changes, refused: new("")})
 	}
@@ -126,7 +126,8 @@ func (s *source) sentAt(m *importer.MessageRow, text *string) protocol.Instant {
 		}
 	}
 	m.Changes = append(m.Changes, "its time is impossible: changed to the nearest possible one")
-	// The check endTime finds the nearest possible time. Its own note for the report is discarded, in favour of the one above.
+	// The check endTime is meant for times at which something ends, but it also finds the nearest possible time.
+	// Its own note for the report is discarded, in favour of the one above.
 	unreported := value{text: text, source: s, changes: new([]string), refused: new("")}
 	if nearest := endTime(unreported); nearest != nil { // nil only if text is NULL
 		return min(*parseCheckedTime(nearest), s.now)
