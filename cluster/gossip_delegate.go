@@ -25,7 +25,7 @@ type gossipMeta struct {
 }
 
 // gossipDelegate receives the events of one memberlist instance: it is its Delegate and EventDelegate. memberlist holds
-// locks while it calls these methods, so they only record what happened. They copy nodes, which memberlist changes later.
+// locks while it calls these methods, so they only record what happened. They copy each Node, as memberlist changes it later.
 type gossipDelegate struct {
 	membership *membership
 

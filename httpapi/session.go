@@ -114,7 +114,7 @@ func (s *Server) startSession(
 	// OpenSession remembers the network. Later logins of this user from the same network have less strict limits.
 	row.Network = c.caller.Network()
 	if len(previous) > 0 {
-		// A browser may send two refresh cookies (see cookieValues). Prefer the first, because it may be the newer one.
+		// A browser may send the refresh cookie under two names (see cookieValues). The first value may be the newer one.
 		row.ReplacedSession = previous[0]
 	}
 	isStored, err := s.cfg.DB.OpenSession(ctx, row, account.Hash)
@@ -139,7 +139,7 @@ func (s *Server) renewPasswordHash(ctx context.Context, c *operationCall, accoun
 	}
 }
 
-// refresh exchanges a refresh token for new tokens. A browser may send two refresh cookies (see cookieNames), and the
+// refresh exchanges a refresh token for new tokens. A browser may send two refresh cookies (see cookieValues), and the
 // first may belong to another instance on the same host name. So if the first is not accepted, refresh tries the second.
 func (s *Server) refresh(ctx context.Context, c *operationCall) (*loginReply, error) {
 	err := error(errNoRefreshToken)

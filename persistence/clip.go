@@ -31,7 +31,7 @@ type NewClip struct {
 
 // InsertClip stores a clip, private at first. It returns protocol.ErrQuota if the clip exceeds the user's quota.
 func (db *DB) InsertClip(ctx context.Context, c NewClip) error {
-	f := protocol.File{ // UserID lets the user always read the file; a job measures width and height later
+	f := protocol.File{ // the user in UserID may always read the file. A job measures width and height later
 		ID: c.File, Filename: c.Filename, MimeType: "video/mp4", FileType: "VIDEO", Size: c.Size, Checksum: c.Checksum,
 		UploadedByID: &c.User, UploadedAt: c.At, ResourceType: protocol.FileClip, UserID: &c.User, StorageType: c.Storage,
 	}

@@ -69,7 +69,7 @@ type Machine struct {
 // Requests about storage.
 type (
 	// ListStorage returns the users who use at least MinPercentUsed of their quota, those with the highest percentage first.
-	// It leaves out the first Skip users, and returns at most Take. The rule queryOffset is like queryInt, but allows 0.
+	// It leaves out the first Skip users, and returns at most Take. Skip and MinPercentUsed may be 0, but Take may not.
 	ListStorage struct {
 		Skip           int `query:"skip" json:"skip" rule:"queryOffset=0"`
 		Take           int `query:"take" json:"take" rule:"queryInt=20"`

@@ -31,7 +31,7 @@ func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (tu
 	}
 	reportedAt, wasOnline := s.online[report.User]
 	// When the community loads, it estimates s.online from Postgres. The estimate may differ from what clients show. So the
-	// first report of each member counts as a change. Offline members have no entry, so any early report may be their first.
+	// first report of each member counts as a change. Offline members have no entry, so all their early reports count.
 	var changed bool
 	if report.Online {
 		s.online[report.User] = t.Now
@@ -39,7 +39,7 @@ func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (tu
 		changed = !wasOnline || isFirstReport
 	} else {
 		delete(s.online, report.User)
-		isEarlyReport := t.Now-s.loadedAt < milliseconds(presenceStaleAfter)
+		isEarlyReport := t.Now-s.loadedAt < milliseconds(presenceStaleAfter) // it may be the member's first
 		changed = wasOnline || isEarlyReport
 	}
 	answer := s.countOnline()

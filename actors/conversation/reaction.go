@@ -36,7 +36,7 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 			s.setReactions(e, append(slices.Clip(e.reactions), added)) // Clip forces a copy: the old list must not change
 		}
 		out, isThrottled := s.reactionsChanged(e, rows, added.Emoji)
-		if !isThrottled {
+		if !isThrottled { // recordEvent creates the event, and also keeps it for clients that reconnect
 			out.Events = []protocol.Event{s.recordEvent(t, "reactionAdded", encode(protocol.ReactionAdded{
 				MessageID: e.msg.ID, Reaction: e.msg.Reactions[indexEmoji(e.msg.Reactions, req.Emoji)],
 				ChannelID: s.channel, DirectMessageGroupID: s.group, ParentMessageID: e.msg.ParentMessageID,
@@ -75,7 +75,7 @@ func (s *State) checkReact(t turn.Turn, e *entry, id protocol.MessageID) error {
 	if e == nil { // only instance owners get "not found"; all others get "forbidden"
 		return hideNotFound(t.Caller, protocol.NotFound("Message "+id.String()+" not found"))
 	}
-	return s.rules.CheckChange(t)
+	return s.rules.CheckChange(t) // the channel or group decides whether the caller may change anything now
 }
 
 func (s *State) setReactions(e *entry, reactions []protocol.Reacted) {

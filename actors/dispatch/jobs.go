@@ -44,7 +44,7 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 		j.finished, j.current = protocol.Place{}, protocol.Place{} // the next run starts with the first place again
 		return false, nil
 	}
-	hasExpired := func(p persistence.ExpiringPlace) bool { return p.Before != nil } // nil: no message is too old
+	hasExpired := func(p persistence.ExpiringPlace) bool { return p.Before != nil } // messages older than Before have expired
 	next := slices.IndexFunc(list, hasExpired)
 	if next < 0 {
 		j.finished = list[len(list)-1].Place
@@ -131,7 +131,7 @@ func (j *Jobs) ExpireUploads(ctx context.Context, now protocol.Instant) (more bo
 
 // LoadUnacknowledged loads those actors of this node that have an unacknowledged change. Nodes must acknowledge a change
 // such as revoked access, but a node failure can prevent that. An actor publishes the change again when it is loaded.
-// Every node calls this method periodically. Otherwise the user could keep the access until somebody happens to use the actor.
+// Every node calls this method periodically. Otherwise revoked access could last until somebody happens to use the actor.
 func (j *Jobs) LoadUnacknowledged(ctx context.Context) {
 	list, err := j.DB.ActorsWithUnacknowledged(ctx, maxLoadedActors)
 	if err != nil {

@@ -82,7 +82,7 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 	report := &failoverReport{shard: s.ref, request: m}
 	if room := s.rooms.byTopic[m.event.Stream]; room != nil {
 		lastStoredSeq, nextOwnerEpoch := m.event.Seq, m.event.Epoch
-		if room.newest.Seq <= lastStoredSeq { // room.newest is the newest message that is too old to be in room.recent
+		if room.newest.Seq <= lastStoredSeq { // room.newest is the last message that has dropped out of room.recent
 			report.newest = room.newest
 		}
 		for _, d := range room.recent {
@@ -95,7 +95,7 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 				report.unstored = append(report.unstored, d)
 			}
 		}
-		room.repairedUpTo = s.rooms.lastPosition // later failovers must skip these messages, which may have been resent
+		room.repairedUpTo = s.rooms.lastPosition // withdraw each message only once, because its author may resend it
 	}
 	ctx.Send(s.front, report)
 }
@@ -161,7 +161,7 @@ func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 // fetchMissed asks the next owner for the messages that shards lack. The answer arrives as *missedMessages.
 func (f *front) fetchMissed(stream protocol.Topic, running *failover) {
 	mostBehind := slices.MinFunc(running.behind, func(a, b *failoverReport) int { return cmp.Compare(a.newest.Seq, b.newest.Seq) })
-	ask := &protocol.AskMissed{LastMessage: mostBehind.newest, LastChange: protocol.RevMark{Rev: -1}} // the last rev is unknown
+	ask := &protocol.AskMissed{LastMessage: mostBehind.newest, LastChange: protocol.RevMark{Rev: -1}} // Rev -1 means unknown
 	root, self, node := f.ctx.ActorSystem().Root, f.ctx.Self(), f.relay.node
 	go func() {
 		ctx, cancel := context.WithTimeout(context.Background(), missedTimeout)

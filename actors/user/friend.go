@@ -8,7 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Existing clients compare the texts of conflicts.
+// Existing clients compare the texts of Conflict errors.
 var (
 	errNoRequest  = protocol.NotFound("Friend request not found")
 	errNotPending = protocol.Conflict("Friend request is not pending")
@@ -131,7 +131,7 @@ func (s *State) changeBlock(
 		}
 		return s.db.GroupsAffectedByBlock(ctx, s.id, other)
 	}, func(_ turn.Turn, groups []protocol.GroupID) (turn.Outcome, error) {
-		out := s.notifyGroups(groups, blocked)
+		out := s.notifyGroups(groups, blocked) // has no Events yet; replies with Success once all groups have answered
 		out.ToAllNodes = true
 		if ended != nil {
 			out.Events = friendshipEvents(*ended, isDeleted)

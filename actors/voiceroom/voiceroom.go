@@ -58,7 +58,7 @@ func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, bui
 			}
 			s.node = t.Node
 		}
-		return turn.Outcome{Reply: buildReply(), Timers: s.schedule(t.Now, s.cfg.ReconcileInterval)}, nil
+		return turn.Outcome{Reply: buildReply(), Timers: s.schedule(t.Now, s.cfg.ReconcileInterval)}, nil // to reconcile
 	})
 }
 
@@ -70,7 +70,7 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 		if _, claimed := s.claims[hint.User]; !connected && !claimed {
 			return turn.Outcome{}, nil
 		}
-		s.markLeaving(t, hint.User)
+		s.markLeaving(t, hint.User) // hides the user for Config.LeaveTime
 		return s.reconcile(t), nil
 	}
 	if hint.HasJoined && s.isUnconfirmed(hint.User) { // the client says it has joined, but the media server does not

@@ -19,8 +19,8 @@ import (
 	client "github.com/rookery-chat/rookery/cmd/load"
 )
 
-// The export has as many channels and authors as a large community. A Discord id contains its creation time, in
-// milliseconds, above its lowest 22 bits.
+// The export has as many channels and authors as a large community. Its ids are made up, but have Discord's format:
+// id>>22 is the time of creation, in milliseconds since discordEpoch.
 const (
 	exportChannels = 50
 	exportAuthors  = 1000

@@ -120,8 +120,8 @@ type Message struct {
 	// ReplyTo is the message to which this one replies outside of a thread; empty: none. The core puts a quote of that
 	// message in front of Text.
 	//
-	// The core reads the quoted text from the database, which lacks the last few hundred messages that the source has
-	// added. To quote one of those, the source leaves ReplyTo empty, and itself begins Text with the result of Quote.
+	// The core stores messages in batches of a few hundred, and can quote only messages of earlier batches. To quote a
+	// more recent one, the source leaves ReplyTo empty, and itself begins Text with the result of Quote.
 	ReplyTo   Key
 	Reactions []Reaction
 	Files     []File

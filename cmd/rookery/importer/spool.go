@@ -38,7 +38,8 @@ var pinChannel = protocol.AnyID(bytes.Repeat([]byte{0xff}, 16))
 // addMessage adds a message to the spool. A time before 1980 or in the future is impossible, and is changed.
 func (w *recordWriter) addMessage(location string, m Message) (err error) {
 	entry := spooled{Location: printable(location), Message: &m}
-	place := w.idOf("channel", m.Channel) // channel or direct conversation
+	// place is the id of the channel or direct conversation. idOf derives an id from the name of a table and a key.
+	place := w.idOf("channel", m.Channel)
 	if m.Channel == "" {
 		place = w.idOf("direct_message_group", m.Conversation)
 	}
@@ -153,7 +154,7 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 		if p := entry.Pin; p != nil {
 			pin := persistence.ImportedPin{Message: protocol.MessageID(w.idOf("message", p.Message)), At: instantOrZero(p.At)}
 			if p.User != "" {
-				pin.By = w.userOf(p.User)
+				pin.By = w.userOf(p.User) // the placeholder, or the account that has claimed it
 			}
 			pins = append(pins, pin)
 			pinRows.Rows = append(pinRows.Rows, &Row{Location: entry.Location, Kind: KindPin})
@@ -168,7 +169,7 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 		messages = append(messages, w.convertMessage(entry, stored))
 		reactions.Rows = append(reactions.Rows, w.reactionRows(entry, stored)...)
 	}
-	return w.InsertMessages(w.ctx, messages, func(tx pgx.Tx) error {
+	return w.InsertMessages(w.ctx, messages, func(tx pgx.Tx) error { // runs after the messages are inserted
 		for _, rows := range []Rows{files, attachments, reactions} {
 			if err := w.InsertIn(w.ctx, tx, rows); err != nil {
 				return err

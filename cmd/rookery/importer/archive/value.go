@@ -11,7 +11,7 @@ import (
 )
 
 // Decode decodes a value in JSON. Fields with unexpected types stay empty, and wrongField is the name of the first one.
-// If the top-level value has the wrong type, Decode returns an error only if it was to be decoded into a struct.
+// A wrong type outside of any field is ignored too, unless a struct was expected there: then Decode returns an error.
 func Decode(data []byte, to any) (wrongField string, err error) {
 	err = json.Unmarshal(bytes.TrimPrefix(data, []byte("\ufeff")) /* a byte order mark */, to)
 	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {

@@ -20,8 +20,9 @@ type place struct {
 	// direct conversation of its own.
 	parent string
 
-	hasFirstMessage bool // for a thread: an export has the message on which the thread was started
-	hasNotice       bool // for a thread without that message: the notice "Started a thread" became its first message
+	// Only for threads. The first message of a thread is the message on which somebody started the thread.
+	hasFirstMessage bool // an export contains the first message
+	hasNotice       bool // the first message is missing, and the notice "Started a thread" stands in for it
 }
 
 // The exporter writes the type of a channel as a name, or as a number if it does not know the type. The numbers 10, 11
@@ -110,14 +111,15 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 		if _, known := paths[c.Key]; known { // p is a thread of a channel that was added
 			continue
 		}
-		// Threads come last, so if p has a parent here, that parent has no export, as with a forum. Then c stands in for
-		// the parent. The export of a thread has the parent's name in the field Category.
+		// Threads come last, so a parent that was not added yet has no export, as with a forum. Then c, which already
+		// has the parent's key, stands in for the parent.
 		if p.parent != "" {
-			c.Name, c.Topic, c.Category = p.channel.Category, "", "" // the parent's topic and category are unknown
+			parentName := p.channel.Category // the export of a thread names its channel in this field
+			c.Name, c.Topic = parentName, "" // the parent's topic is unknown
 		}
 		paths[c.Key] = p.path
 		if p.isThread() {
-			c.Category = "" // the CategoryID of a thread is its channel
+			c.Category = "" // unknown, because the CategoryID of a thread is its channel
 		} else if c.Category != "" && !categories[c.Category] {
 			categories[c.Category] = true
 			category := importer.Category{Key: c.Category, Community: c.Community, Name: p.channel.Category}

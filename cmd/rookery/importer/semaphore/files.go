@@ -72,8 +72,8 @@ func mediaType(v value) *string {
 // copyFiles is the step that copies the rows of the table File, and the contents of the files. It leaves out files that
 // users have deleted.
 func (s *source) copyFiles(ctx context.Context, to *importer.Store) error {
-	if s.files != nil {
-		for _, f := range s.files.Skipped { // entries of the folder or zip file that cannot be read
+	if s.files != nil { // the folder or zip file with the old server's uploads, if one was given
+		for _, f := range s.files.Skipped { // entries that cannot be read
 			to.LeaveOut(f.Name, archive.KindExport, f.Reason)
 		}
 	}

@@ -95,8 +95,8 @@ func (s *source) steps() []step {
 const oldestFirst = `t."createdAt", t.id`
 
 // The lists below describe the source tables. In each entry, name is the table in the source, and into is the table here.
-// Each column is a pair of a source column and its check. If two rows conflict, the one that comes first in order wins.
-// The optional function before runs ahead of each batch of inserts.
+// Each column is a pair of a source column and its check. The field order is an SQL ORDER BY list: if two rows
+// conflict, the first one wins. The optional function before runs ahead of each batch of inserts.
 
 var people = []table{
 	// This server stores usernames in lower case. If the source has both anna and Anna, anna comes first and keeps the name.
