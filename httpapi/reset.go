@@ -36,7 +36,8 @@ func (s *Server) serveResetPage(x *exchange) error {
 	if err := resetPage.ExecuteTemplate(&form, "form", view); err != nil {
 		return err
 	}
-	noScriptHTML, allowedAddresses := form.Bytes(), s.cfg.WebConnects // the client may connect to these other servers
+	noScriptHTML := form.Bytes()
+	allowedAddresses := s.cfg.WebConnects // other servers to which the web client may connect
 	s.cfg.Web.ServePage(x.w, x.r, noScriptHTML, allowedAddresses)
 	return nil
 }

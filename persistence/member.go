@@ -133,7 +133,7 @@ func (db *DB) AddMember(ctx context.Context, owner Owner, n NewMember) (isInstan
 		switch {
 		case err != nil:
 			return ifNoRows(err, protocol.NotFound("User or community not found"))
-		case placeholder: // once a placeholder is in two communities, neither of them may make the link with which it is claimed
+		case placeholder: // refused, because no community may make a claim link for a placeholder that is in two communities
 			return errPlaceholder
 		case banned:
 			return protocol.Forbidden("You are banned from this community")
@@ -200,7 +200,7 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 	return r, translateError(err, "read member "+user.String()+" of "+community.String())
 }
 
-// selectMemberOrder returns one row with two lists: all members by display name (or else username), and those online after $2.
+// selectMemberOrder returns one row with two lists: all members by display name (or else username), and those seen after $2.
 // The column folded_name holds "username\ndisplay name" as folded names. It may be NULL in rows from earlier releases.
 var selectMemberOrder = query(`
 	SELECT coalesce(array_agg(u.id ORDER BY coalesce(nullif(split_part(u.folded_name, E'\n', 2), ''),

@@ -76,9 +76,9 @@ func (db *DB) ChangePassword(ctx context.Context, c PasswordChange) (ok bool, er
 	return ok, translateError(err, "change password")
 }
 
-// revokeOldAccess deletes everything that a thief of the old password may have created: reset links, known networks,
-// push subscriptions, and all sessions except c.KeptSession. The transaction must have locked the row of the user, so
-// that no login with the old password succeeds at the same time.
+// revokeOldAccess deletes everything that a thief of the old password may have created: reset links, push subscriptions,
+// known networks (exempt from the limit on failed logins), and all sessions except c.KeptSession. The transaction must have
+// locked the row of the user, so that no login with the old password succeeds at the same time.
 func revokeOldAccess(ctx context.Context, tx pgx.Tx, c PasswordChange) error {
 	b := &pgx.Batch{}
 	b.Queue(deleteResets, c.User)

@@ -205,5 +205,5 @@ func (id ID[T]) Time() time.Time {
 	return time.UnixMilli(int64(binary.BigEndian.Uint64(ms[:]))).UTC()
 }
 
-// Format makes package fmt print ids as text for every verb. Otherwise %v would print 16 numbers.
+// Format makes package fmt print ids as text for every verb. Otherwise verbs such as %d would print 16 numbers.
 func (id ID[T]) Format(f fmt.State, _ rune) { _, _ = f.Write(id.append(nil)) }

@@ -349,7 +349,7 @@ type OnlineMembers struct {
 	Incomplete bool     `json:"f"` // more members may be online; only nodes of the previous release set this
 }
 
-// OnlyMentionsNotify notifies a channel that no user has LevelAll there. For the next 30 seconds, the server does not
+// OnlyMentionsNotify informs a channel that no user has LevelAll there. For the next 30 seconds, the server does not
 // look for users to notify of the channel's messages, except for thread replies and messages with a mention.
 type OnlyMentionsNotify struct{}
 

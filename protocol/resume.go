@@ -80,7 +80,7 @@ type SessionTaken struct {
 	StartOffset string        `json:"o"` // Socket.IO: offset of the event before the first of Events
 	Events      []MissedEvent `json:"e"`
 	LastEvent   int64         `json:"n"` // native protocol: number of the last event in Events
-	// Marks has the last event that the session has received from each actor. The new node skips events up to these.
+	// Marks has the last event that the session has received, for each actor and topic. The new node skips events up to these.
 	Marks []SerialMark `json:"m"`
 	// Seqs is set if the missed events were fetched with AskMissed. For each stream it has the last message that the
 	// answer covered. The new node skips messages up to that one.

@@ -20,7 +20,7 @@ func (s *State) getCommunity(turn.Turn, protocol.GetCommunity) (turn.Outcome, er
 
 // createCommunity stores a new community and makes the caller its first member and admin.
 func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn.Outcome, error) {
-	if exists := !s.missing; exists { // if the caller is a member, the request is a retry
+	if !s.missing { // the community exists already; if the caller is a member, the request is a retry
 		if !s.roster.has(t.Caller.UserID) {
 			return turn.Outcome{}, protocol.ErrForbidden
 		}

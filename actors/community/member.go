@@ -69,7 +69,7 @@ func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) 
 }
 
 // publishMember publishes a new member with the event roleAssigned, adds the member's sockets to the rooms of the
-// community, and replies. Channels may have cached that the user is not a member (refusedUsers). They drop that entry first.
+// community, and replies. If channels may have cached the user as "not a member", the sockets join after that is invalidated.
 func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
 	role, _ := s.roleNamed(rules.RoleMember) // zero if the community has no such role
 	e := s.roleAssignedEvent(user, role)
@@ -221,7 +221,7 @@ func (s *State) removeMember(t turn.Turn, req protocol.RemoveMember) (turn.Outco
 	}
 	payload := protocol.UserKicked{CommunityID: s.id, UserID: req.UserID, ModeratorID: t.Caller.UserID}
 	e := s.eventForMembersAnd(req.UserID, "userKicked", payload)
-	return s.endMembership(t, req.UserID, errKickRank /* if the member is an instance owner */, e)
+	return s.endMembership(t, req.UserID, errKickRank /* instance owners cannot be removed */, e)
 }
 
 // leaveCommunity removes the caller. The last admin cannot leave, because nobody could manage the community any more.

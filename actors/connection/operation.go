@@ -45,7 +45,7 @@ func (s *Server) runRequest(r *request) {
 			r.conn.post((*conn).startRunnableRequests)
 		}
 	})
-	caller, revision, err := s.cfg.Accounts.Recheck(ctx, *r.caller, r.accountRevision)
+	caller, revision, err := s.cfg.Accounts.Recheck(ctx, *r.caller, r.accountRevision) // caller has the current rights
 	if err != nil {
 		r.err = err
 	} else {

@@ -11,8 +11,8 @@ import (
 
 var errNoMessage = protocol.NotFound("Message not found")
 
-// hideNotFound returns the error for an operation on a message that does not exist. Only instance owners get notFound.
-// Everybody else gets "forbidden", the same error as for a message that they may not read.
+// hideNotFound returns the error for a missing message in operations on threads and reactions. Only instance owners get
+// notFound. Everybody else gets "forbidden", the same error as for a message that they may not read.
 func hideNotFound(c protocol.Caller, notFound error) error {
 	if c.Owner {
 		return notFound
@@ -52,7 +52,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 		if err != nil {
 			return turn.Outcome{}, err
 		}
-		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // keeps the spans that describe embeds to older clients
+		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // keeps the text that older clients show for, say, a sticker
 		edited.Spans, edited.SearchText, edited.EditedAt = spans, rules.SearchText(spans), t.Now.Ptr()
 		rows = append(rows, &persistence.EditRow{ID: edited.ID, EditedAt: *edited.EditedAt, SearchText: edited.SearchText, Spans: edited.Spans})
 	}
@@ -96,12 +96,13 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 		needs = protocol.ActionNone
 	}
 	return s.withMessageAndParent(t, req.ID, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-		switch {
-		case e == nil && s.rules.CheckStillAllowed(t.Caller, protocol.MessageDelete.Permission) != nil:
-			return turn.Outcome{}, protocol.ErrForbidden // even in a group, non-members must not learn which messages exist
-		case e == nil:
+		if e == nil { // check the permission even in a group, because non-members must not learn which messages exist
+			if s.rules.CheckStillAllowed(t.Caller, protocol.MessageDelete.Permission) != nil {
+				return turn.Outcome{}, protocol.ErrForbidden
+			}
 			return turn.Outcome{}, errNoMessage
-		case !rules.CanDelete(t.Caller.UserID, e.msg.AuthorID, s.rules.ActionsOf(t.Caller)):
+		}
+		if !rules.CanDelete(t.Caller.UserID, e.msg.AuthorID, s.rules.ActionsOf(t.Caller)) {
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
 		s.removeWithReplies(e)
@@ -120,8 +121,8 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 // stopActivation runs when Postgres refuses a deletion. The next activation loads the messages again.
 func stopActivation(turn.Turn, error) turn.Outcome { return turn.Outcome{Stop: true} }
 
-// keepSeqRow returns the row that accompanies every deletion. If the newest message was deleted, the row stores an
-// empty placeholder with that seq, so that the next owner does not reuse the seq. Otherwise the row has no effect.
+// keepSeqRow returns the row that accompanies every deletion. If Postgres has no message with the last seq any more,
+// the row stores an empty one, so that the next owner does not reuse the seq. Otherwise the row has no effect.
 func (s *State) keepSeqRow(t turn.Turn) persistence.Row {
 	return &persistence.KeepSeqRow{ID: newMessageID(), In: s.place, Seq: s.lastSeq, At: t.Now}
 }

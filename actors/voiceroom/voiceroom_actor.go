@@ -85,7 +85,7 @@ type State struct {
 	emptySince  protocol.Instant // when the last user left; 0: somebody is in the call or about to join
 }
 
-// New describes the voice room actor to package turn, with the handler of each message. Structural handlers run one at a time.
+// New describes the voice room actor to package turn. A Structural handler waits until the slow work of the previous one is done.
 func New(cfg Config) *turn.Kind[State] {
 	cfg.setDefaults()
 	k := &turn.Kind[State]{

@@ -18,8 +18,8 @@ import (
 const (
 	moveTimeout    = 25 * time.Second // for clients to continue their sessions on other nodes
 	drainTimeout   = 10 * time.Second // for each of: HTTP responses to begin, actors to move, jobs and imports to stop
-	requestTimeout = 3 * time.Second  // for HTTP responses to finish; clients can resume a download that is cut off
-	closeTimeout   = 20 * time.Second // for the rows that wait for Postgres
+	requestTimeout = 3 * time.Second  // for HTTP responses to finish (clients can resume downloads), and monitoring to stop
+	closeTimeout   = 20 * time.Second // for storing the queued rows and leaving the cluster, together
 )
 
 // stop ends everything in this order: new work, running requests, actors, then the writer that stores what actors have
@@ -109,7 +109,7 @@ func (s *server) undoFailedStart() {
 var errSlowDrain = protocol.Unavailable("Some clients or actors did not move in time. They move when the server " +
 	"stops; its log says more")
 
-// localNode returns the functions with which this node answers requests from other nodes.
+// localNode returns the functions with which this node answers requests from any node, including itself.
 func (s *server) localNode() dispatch.LocalNode {
 	return dispatch.LocalNode{
 		Load: func() protocol.NodeLoad {

@@ -7,7 +7,7 @@ import (
 	"syscall"
 )
 
-// dieWithParent makes the kernel send SIGINT to a child process when the thread that started the child ends (see spawn).
+// dieWithParent makes the kernel send SIGINT to a child when its parent thread ends. The function spawn keeps that thread alive.
 func dieWithParent(attr *syscall.SysProcAttr) { attr.Pdeathsig = syscall.SIGINT }
 
 // shareDir lets a program that runs as another user reach the files in dir without access to dir's parents, such as /root.

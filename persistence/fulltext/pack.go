@@ -11,7 +11,7 @@ import (
 const MaxTexts = 4096
 
 const (
-	// shardBytes is the target size of a shard, which holds some of the terms. Postgres keeps a value this small in its row.
+	// shardBytes is the target size of a shard, which holds some of the terms. Postgres stores such small values inline.
 	shardBytes = 1800
 	maxShards  = 1024
 	bitmapSize = MaxTexts / 8

@@ -18,7 +18,7 @@ func (r *Recorder) findRunning(id protocol.AnyID) *recording {
 	return r.running[id]
 }
 
-// buffer returns the segments of a recording of this node. It returns protocol.ErrNoReplay while the recording starts.
+// buffer returns the segments of a recording, or protocol.ErrNoReplay if it is not on this node or is still starting.
 func (r *Recorder) buffer(id protocol.AnyID) (*replay.Buffer, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

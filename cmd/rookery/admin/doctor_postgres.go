@@ -17,8 +17,8 @@ const (
 	maxClockDifference = time.Second
 )
 
-// checkPostgres checks the database, and the keys for web push (VAPID keys). The operator sets these keys in e.Push, or else
-// the server generates them and stores them in the database.
+// checkPostgres checks the database, and the keys for web push (VAPID keys). e.Push has the keys if the operator has set them.
+// Otherwise the server generates them and stores them in the database.
 func (e *examination) checkPostgres(ctx context.Context) {
 	const subject = "postgres"
 	if e.DatabaseURL == "" { // a running server always reports a URL, so this is a stopped server with embedded Postgres

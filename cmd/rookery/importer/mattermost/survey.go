@@ -52,7 +52,8 @@ func (s *Source) readSurvey(ctx context.Context) error {
 			s.known.channels[channelKey(l.Channel.Team, l.Channel.Name)] = c
 			channels = append(channels, c)
 		}
-		return l.Post == nil && l.DirectPost == nil, nil
+		isMessage := l.Post != nil || l.DirectPost != nil
+		return !isMessage, nil
 	})
 	if err == nil && !isExport {
 		err = errNotExport
