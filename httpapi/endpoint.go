@@ -30,7 +30,7 @@ func (s *Server) runHandler(x *exchange) (err error) {
 		return s.serveWeb(x) // a page or file of the web client, or else the error for an unknown route
 	}
 	if x.route.rawBody { // an upload needs more time than the default timeouts of the http.Server allow
-		rc := http.NewResponseController(x.w)                         // its methods fail in tests without a connection
+		rc := http.NewResponseController(x.w)                         // errors are ignored: some tests have no connection
 		_ = rc.SetReadDeadline(time.Now().Add(s.uploadTimePer128KiB)) // the handler extends it while it reads
 		_ = rc.SetWriteDeadline(time.Time{})                          // no deadline
 	}
@@ -78,7 +78,7 @@ func (s *Server) performHTTP(x *exchange, op *protocol.Operation) (any, error) {
 	ctx := x.r.Context()
 	switch op {
 	case &protocol.VoiceTokenGet.Operation, &protocol.VoiceTokenGroup.Operation, &protocol.VoiceInfoGet.Operation:
-		// The replies contain the address at which the client has reached this server: Peer.Origin.
+		// The replies contain the URL for calls, which may be built from Origin: the address at which the client reached us.
 		ctx = protocol.WithPeer(ctx, protocol.Peer{Address: x.caller.Address, Agent: x.caller.Agent, Origin: s.origin(x.r)})
 	}
 	return s.perform(ctx, &x.operationCall, op)

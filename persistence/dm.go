@@ -128,7 +128,7 @@ type NewGroup struct {
 	Creator protocol.UserID
 	Members []protocol.UserID // including the creator
 	Name    *string
-	IsGroup bool // as the client has sent it; false does not always mean one-to-one (see NewGroup.pair)
+	IsGroup bool // false means one-to-one only if there are exactly two Members
 	At      protocol.Instant
 }
 
@@ -144,7 +144,7 @@ func (n NewGroup) pair() (a, b protocol.UserID) {
 // OpenGroup stores a group with its members and returns its ID. If two users already have a one-to-one conversation, it
 // returns the ID of the existing one. A repeated call changes nothing.
 //
-// The transaction locks the users, so that no block between them can be stored before it ends. It also records the new
+// The transaction locks the users, so that none of them can block another before it ends. It also records the new
 // group as an unacknowledged change, so that the group's actor notifies the members even if the caller crashes.
 func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {

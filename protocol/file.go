@@ -132,6 +132,7 @@ type SignedURL struct {
 
 // Operations on files. FileGet, FileThumbnail and FileMetadataGet also accept a signed link instead of a token.
 // Multipart names the form field that contains the file. Serves is the media type of a response that is not JSON.
+// RESTOnly operations are not available over sockets.
 var (
 	FileUpload = DefineGranted[UploadFile, UploadGrant, File](Operation{
 		Name: "file.upload", Method: "POST", Path: "/api/file-upload", RESTOnly: true, Home: KindEdge, Multipart: "file",

@@ -22,7 +22,7 @@ type loginAttempt struct {
 
 	// Set while the login runs.
 	err             error
-	suspicious      bool // the token is invalid, and this instance never issued it
+	suspicious      bool // this instance never issued the token, so the failure counts against the client's IP address
 	registered      bool // register was called; even if it failed, the user actor and the relay may know the connection
 	caller          *protocol.Caller
 	accountRevision uint32                 // of the caller's account
@@ -40,7 +40,7 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 	c.goroutines++ // keeps the actor running until onLoginDone
 	ctx, cancel := context.WithCancel(c.server.ctx)
 	c.handshake.cancelLogin, c.handshake.toResume = cancel, toResume
-	c.handshake.timer.Reset(c.server.cfg.Limits.ConnectTimeout) // limits the whole login, with the wait for other logins
+	c.handshake.timer.Reset(c.server.cfg.Limits.ConnectTimeout) // covers the wait for other logins and the login itself
 	l := &loginAttempt{
 		server: c.server, codec: c.codec, socket: c.socket, conn: c, token: strings.TrimPrefix(token, "Bearer "),
 		toResume: toResume, withoutUnread: c.handshake.withoutUnread,
@@ -136,8 +136,8 @@ func (c *conn) onLoginDone(l *loginAttempt) {
 	if l.registered {
 		c.registered, c.caller, c.accountRevision = true, l.caller, l.accountRevision
 	}
-	if l.err == nil && c.state == stateLoggingIn { // otherwise the connection does not become live
-		c.eventQuota = c.server.quotas.acquire(l.caller.UserID)
+	if l.err == nil && c.state == stateLoggingIn {
+		c.eventQuota = c.server.quotas.acquire(l.caller.UserID) // counts this connection; nil if the user has too many
 		if c.eventQuota == nil {
 			l.err = errTooManyConnections
 		}
@@ -177,14 +177,14 @@ func (c *conn) startSession(l *loginAttempt) {
 	c.stopLoginTimer()
 	c.roomsVersion = l.connected.Version
 	c.refreshedAt = socket.Now()
-	c.refreshCount = l.caller.Conn[0] // a random start, so that connections reload their accounts in different refreshes
+	c.refreshCount = l.caller.Conn[0] // every 16th refresh reloads the account; a random start spreads out these reloads
 	if c.server.keepsSessions() && c.codec.canResume() {
 		c.session = &session{
 			key: l.sessionKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(),
 			caller: l.caller, socket: c.socket, conn: c,
 		}
 		if l.resumed != nil {
-			c.session.socketID, c.session.takenBy = l.resumed.SocketID, l.resumed.RequestIDs // ids of earlier handovers
+			c.session.socketID, c.session.takenBy = l.resumed.SocketID, l.resumed.RequestIDs // requests that resumed it
 		}
 		c.server.sessions.add(c.session)
 	}

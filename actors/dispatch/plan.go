@@ -92,7 +92,7 @@ func (p *plan) compile(request reflect.Type) {
 		if protocol.Key(name) == p.op.Key {
 			p.keyField = len(p.fields)
 		}
-		if p.op.Locate == protocol.LocatePlace && name == "directMessageGroupId" {
+		if p.op.Locate == protocol.LocatePlace && name == "directMessageGroupId" { // LocatePlace: a channel id or a group id
 			p.groupField = len(p.fields)
 		}
 		p.byName[name] = len(p.fields)
@@ -215,8 +215,8 @@ func (f *field) convert(v value, all *faults) (converted value, ok bool) {
 	if f.rules.nfc {
 		v.Str = norm.NFC.String(v.Str)
 	}
-	if f.rules.visibleName {
-		v.Str = cmp.Or(names.Clean(v.Str), v.Str) // ruleSet.failures reports a name without visible characters
+	if f.rules.visibleName { // Clean removes invisible characters and extra spaces
+		v.Str = cmp.Or(names.Clean(v.Str), v.Str) // if nothing is left, keep the text; ruleSet.failures refuses it
 	}
 	switch {
 	case strings.IndexByte(v.Str, 0) >= 0:
@@ -236,7 +236,7 @@ func (f *field) convert(v value, all *faults) (converted value, ok bool) {
 			all.parameter = protocol.ErrBadQueryInt
 		}
 		return value{Type: gjson.Number, Num: n}, true
-	case f.rules.numeric:
+	case f.rules.numeric: // a number may be sent as text, such as "12"
 		return parseNumericText(v), true
 	case f.rules.endOfDay: // a date without a time means the end of that day
 		return endOfDay(v), true

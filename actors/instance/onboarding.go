@@ -72,7 +72,8 @@ func newInstance(t turn.Turn, req protocol.SetupInstance) persistence.NewInstanc
 	}
 	instance.Community = firstCommunity(t, admin, req)
 	instance.Welcome = welcomeText(req.InstanceName)
-	instance.Invite.DefaultCommunities = []protocol.InviteCommunity{rules.InviteInto(instance.Invite.ID, instance.Community.Community.ID)}
+	joinedWithInvite := rules.InviteInto(instance.Invite.ID, instance.Community.Community.ID)
+	instance.Invite.DefaultCommunities = []protocol.InviteCommunity{joinedWithInvite} // invited users join this community
 	return instance
 }
 

@@ -17,8 +17,8 @@ import (
 
 const (
 	workers = 2
-	// pollInterval is the minimum time between an idle worker's polls. Polling is needed because another node may have
-	// stored work and died before it woke its own workers.
+	// pollInterval is how long an idle worker sleeps at least, unless it is woken. It then polls, because another node may
+	// have stored work and died before it woke its own workers.
 	pollInterval = 5 * time.Second
 	stepTimeout  = 30 * time.Second
 	askTimeout   = 3 * time.Second // timeout of a request to a community
@@ -160,8 +160,8 @@ func (s *Service) notifyUsers(ctx context.Context) bool {
 	return true
 }
 
-// handleResult wakes the sender if there are new notifications. Some messages notify only users with the level "all".
-// If the channel of such a message has none of these users, it is asked to store no NoticeRow for such messages for a while.
+// handleResult wakes the sender if there are new notifications. If the message was only for users with the level "all"
+// and its channel has none, handleResult asks the channel to store no NoticeRow for messages without mentions for a while.
 func (s *Service) handleResult(r *persistence.NotifyStepResult) {
 	// n.Deleted means that the message, its author or its channel was deleted.
 	if n := &r.Notice; n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers && !n.Deleted {

@@ -54,7 +54,7 @@ func (s *shard) notifyWatcher(sub *subscriber, changed []protocol.Topic, now int
 			s.notify(sub, w, now)
 		default:
 			w.due = true
-			s.updateLater(sub)
+			s.updateLater(sub) // starts the shard's timer, unless it is running
 		}
 	}
 }
@@ -73,7 +73,7 @@ func (s *shard) notify(sub *subscriber, w *watched, now int64) {
 	s.root.Send(sub.conn, &protocol.MemberListChanged{Topic: w.topic})
 }
 
-// notifyOfLeaving notifies the watchers of each community that sockets leave, as no event reports a voluntary leave.
+// notifyOfLeaving notifies the watchers of the communities in m.Leave. No event reports that a member has left by choice.
 func (f *front) notifyOfLeaving(m *protocol.MoveSockets) {
 	for _, t := range m.Leave {
 		if t.Kind != protocol.TopicKindCommunity {

@@ -5,7 +5,7 @@ import "github.com/rookery-chat/rookery/protocol"
 // PictureID parses the id of a picture in a request. An empty text removes the picture, as null does. An invalid id
 // gets the same error as a missing file.
 func PictureID(text protocol.Patch[string]) (protocol.Patch[protocol.FileID], error) {
-	picture := protocol.Patch[protocol.FileID]{Given: text.Given} // an omitted field is not Given; omitted or null has no Value
+	picture := protocol.Patch[protocol.FileID]{Given: text.Given} // Given: the request has the field, even as null
 	if text.Value == nil || *text.Value == "" {
 		return picture, nil
 	}

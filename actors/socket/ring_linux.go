@@ -19,7 +19,7 @@ type ring struct {
 	fd       int
 	layout   ringParams
 	queues   []byte // shared memory: head and tail of both queues, the completions, and the submission queue's slots
-	requests []byte // shared memory: an array of the struct submission; each slot holds an index into it
+	requests []byte // shared memory: a submission struct for each request; the slots in queues hold indexes into this array
 
 	sends [maxSocketsPerCall]ringSend
 }

@@ -27,7 +27,7 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 	case args.Len() != 1 || args.First() == "verify":
 		return fmt.Errorf("backup needs one file, or - for standard output, or verify and a file, %w", errUsage)
 	}
-	if !hasDatabase(cfg) {
+	if !hasDatabase(cfg) { // neither --database-url nor an embedded Postgres in the data directory
 		return fmt.Errorf("there is no database in %s: name the directory with --data, or the database with --database-url",
 			cfg.data)
 	}

@@ -86,7 +86,7 @@ type boundStatement struct {
 // it would allocate new buffers for each batch.
 func (c *laneConn) bind(ctx context.Context, q *pgx.QueuedQuery) (s boundStatement, err error) {
 	conn := c.conn.Conn()
-	if s.description, err = conn.Prepare(ctx, q.SQL /* name */, q.SQL); err != nil {
+	if s.description, err = conn.Prepare(ctx, q.SQL, q.SQL); err != nil { // the SQL text is also the statement's name
 		return s, err
 	}
 	if len(q.Arguments) != len(s.description.ParamOIDs) {

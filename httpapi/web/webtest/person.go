@@ -190,6 +190,7 @@ func (p *Person) Open(path string) {
 // Go opens a path within the client without loading the page again.
 func (p *Person) Go(path string) {
 	p.t.Helper()
+	// pushState only changes the URL. The event popstate makes the client show the page for it.
 	Eval[bool](p, fmt.Sprintf(`history.pushState(null, "", %q), dispatchEvent(new PopStateEvent("popstate"))`, path))
 }
 

@@ -45,7 +45,7 @@ func (a *Archive) openZip(name string, size int64) error {
 		_ = file.Close()
 		return err
 	}
-	limited.remaining = -1 // the limit is only for the list, which was read
+	limited.remaining = -1 // the limit is only for the list of files, which zip.NewReader has read
 	a.close = file.Close
 	a.open = func(f File) (io.ReadCloser, error) {
 		from := r.File[f.index]
@@ -95,7 +95,7 @@ type limitedReaderAt struct {
 func (r *limitedReaderAt) ReadAt(b []byte, at int64) (int, error) {
 	if r.remaining >= 0 {
 		if r.remaining -= int64(len(b)); r.remaining < 0 {
-			r.remaining = 0
+			r.remaining = 0 // a negative value would lift the limit
 			return 0, errLongList
 		}
 	}
