@@ -156,7 +156,7 @@ func (u *upload) store(f *protocol.File) error {
 			return err
 		}
 	}
-	if err := u.complete(); err != nil {
+	if err := u.complete(); err != nil { // closes the writer, which finishes the file in the storage
 		return err
 	}
 	if err := u.checkPicture(f); err != nil {

@@ -59,7 +59,7 @@ type ImportOutcome int
 const (
 	ImportPending ImportOutcome = iota // it was not processed yet
 	ImportAdded
-	ImportCounted // this run has stored and counted it before, maybe before an interruption
+	ImportCounted // this run has already stored it and counted it in its report, maybe before an interruption
 	ImportKnown   // it was already there, or an earlier import has stored it
 	ImportRefused // Reason says why
 )
@@ -203,7 +203,7 @@ func (i *Import) Insert(ctx context.Context, tx pgx.Tx, t *ImportTable, rows []*
 const reasonConflict = "there is already one like it"
 
 // maxVariants limits the attempts to store a row that conflicts with others, for instance by its name. The last two
-// attempts make the name unique with a part of the row's ID. Users need two: one with their e-mail address, one without.
+// attempts make the name unique with a part of the row's ID. For a user, one keeps the e-mail address and one omits it.
 const maxVariants = 201
 
 // insertVariants stores a row in a different form if it conflicts with another row and the table has variants.

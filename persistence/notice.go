@@ -246,7 +246,8 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindO
 		if err != nil {
 			return err
 		}
-		if err := storeNewNotificationEvent(ctx, tx, &r); err != nil || enqueue == nil || len(toPush) == 0 {
+		err = storeNewNotificationEvent(ctx, tx, &r) // the event informs the users' devices of r.Items
+		if err != nil || enqueue == nil || len(toPush) == 0 {
 			return err // nil if the event was stored and there is nothing to push
 		}
 		return pushNotifications(ctx, tx, toPush, enqueue)

@@ -61,8 +61,8 @@ func lastReadMessage(message, seq, column, place, limit string) string {
 }
 
 // channelsSince returns a query: some channels, with the time since which the user $1 can read them. That is the later of
-// two times: when the user joined the community, and when the user got access to the channel. A user gets access to a private
-// channel when they enter it or when it becomes public (opened_at). from is a FROM clause with the channels as c.
+// two times: when the user joined the community, and when the user got access to the channel. If the channel is or was private,
+// access began when the user entered it or when it became public (opened_at). from is a FROM clause with the channels as c.
 func channelsSince(from string) string {
 	return `
 	SELECT c.id, greatest(joined.joined_at, CASE
@@ -254,7 +254,8 @@ var (
 		WHERE m.user_id = $1 AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id`)
 
 	// selectOverviewsUnread adds up the unread messages and mentions of all channels of each community. Its arguments
-	// come from unreadArgs, and "counted" has the columns of protocol.Unread.
+	// come from unreadArgs, and "counted" has the columns of protocol.Unread. The argument $1 is a list of users:
+	// forEachUser runs the query for each of them, and replaces $1 in the text with that user.
 	selectOverviewsUnread = query(forEachUser(`
 		SELECT c.id, c.name, coalesce(u.unread, 0)::int, coalesce(u.mentions, 0)::int
 		FROM membership m JOIN community c ON c.id = m.community_id

@@ -32,7 +32,7 @@ type CapturedReplay struct {
 	Requested int        `json:"requestedDurationSeconds"` // length that the client asked for, which can be longer than the recording
 	Size      int64      `json:"sizeBytes"`
 	URL       string     `json:"downloadUrl"`         // without the prefix /api
-	MessageID *MessageID `json:"messageId,omitempty"` // of the message that shows the clip; absent when the clip went to the library
+	MessageID *MessageID `json:"messageId,omitempty"` // of the message that shows the clip; absent if the clip was not posted
 }
 
 // Messages to the recorder of the node that has the recording.

@@ -8,7 +8,7 @@ import (
 // registerVoice registers the handlers of the operations about calls, which send requests to the voice room.
 func registerVoice(k *turn.Kind[State]) {
 	turn.On(k, protocol.VoiceTokenGroup, func(s *State, t turn.Turn, _ protocol.GetGroupVoiceToken) (turn.Outcome, error) {
-		if err := s.CheckChange(t); err != nil { // a block prevents calls, as it prevents messages
+		if err := s.CheckChange(t); err != nil { // fails if one of two members blocks the other
 			return turn.Outcome{}, err
 		}
 		return s.call.RequestVoiceGrant(t), nil // the reply allows the caller to join the call
@@ -32,7 +32,7 @@ func registerVoice(k *turn.Kind[State]) {
 	turn.OnMessage(k, (*State).checkVoice)
 }
 
-// declineCall publishes to the members that the caller declines the call. Without a call it does nothing.
+// declineCall publishes to the members that the caller declines the call. It does nothing if no call can be running.
 func (s *State) declineCall(t turn.Turn, _ protocol.DeclineGroupCall) (turn.Outcome, error) {
 	out := turn.Outcome{Reply: &protocol.None{}}
 	if s.call.HasStarted {
@@ -44,7 +44,7 @@ func (s *State) declineCall(t turn.Turn, _ protocol.DeclineGroupCall) (turn.Outc
 
 // checkVoice answers the voice room, which asks which of m.Users are allowed in the call.
 func (s *State) checkVoice(_ turn.Turn, m *protocol.CheckVoice) (turn.Outcome, error) {
-	s.call.HasStarted = true // the voice room exists, so notify it from now on when members leave or block each other
+	s.call.HasStarted = true // a call may be running, so notify the voice room when members leave or block each other
 	allowed := &protocol.VoiceAllowed{}
 	for _, u := range m.Users {
 		if s.isMember(u) && !s.isBlocked() {

@@ -32,7 +32,7 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 		}
 		out := turn.AskThen(asks, turn.Outcome{Reply: &protocol.Success{Success: true}})
 		out.Timers = []turn.Timer{{After: 0, Msg: &continueMerge{begun.Merge}}}
-		for _, g := range begun.Groups { // with MergedInto, AuthorDeleted makes a group reload its members
+		for _, g := range begun.Groups { // AuthorDeleted also announces merges; here it makes a group reload its members
 			out.Messages = append(out.Messages, turn.Message{
 				Kind: protocol.KindDM, ID: g.String(), Msg: &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into},
 			})
@@ -53,7 +53,7 @@ func (s *State) continueMerge(t turn.Turn, m *continueMerge) (turn.Outcome, erro
 		if more {
 			return turn.Outcome{Timers: []turn.Timer{{Msg: m}}}, nil
 		}
-		out := s.deleteClosedAccount(t, m.Placeholder, noReply) // FinishMerge has closed this account
+		out := s.deleteClosedAccount(t, m.Placeholder, noReply) // closed: FinishMerge has marked it for deletion
 		out.InvalidatePages = true                              // cached pages of messages show the placeholder as the author
 		// A turn.Message without an ID goes to all actors of its kind that are in memory. A conversation that misses it
 		// shows the placeholder's messages without an author until the conversation is loaded again.

@@ -60,7 +60,7 @@ func (a *activation[S]) store(out Outcome, reply replyFunc) {
 	if value == nil {
 		value = &protocol.Done{}
 	}
-	awaitsEarlierRows := out.ReplyWhenStored && a.pendingWork.Load() > 0 // counts unfinished writes, Commits, etc.
+	awaitsEarlierRows := out.ReplyWhenStored && a.pendingWork.Load() > 0 // pendingWork: unfinished writes, Commits, Asks
 	if len(out.Rows) == 0 && !awaitsEarlierRows {
 		a.send(out.MessagesWhenStored)
 		reply(value, nil)

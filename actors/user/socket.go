@@ -113,7 +113,7 @@ func (s *State) disconnect(t turn.Turn, m *protocol.Disconnect) (turn.Outcome, e
 	return turn.Outcome{Timers: s.startGracePeriodIfNoClient(t)}, nil
 }
 
-// settleTimer fires when the activation becomes settled. The actor starts it only when it sets offlineWhenSettled.
+// settleTimer fires when the activation becomes settled. It runs only if publishing "offline" must wait until then.
 type settleTimer struct{}
 
 // isSettled reports whether all sockets of the user have had time to register with this activation.
@@ -123,7 +123,7 @@ func (s *State) isSettled(now protocol.Instant) bool {
 
 // settle publishes that the user is offline, unless a client has connected since the timer was started.
 func (s *State) settle(turn.Turn, *settleTimer) (turn.Outcome, error) {
-	if !s.offlineWhenSettled { // a connecting client has cleared it
+	if !s.offlineWhenSettled { // a client has connected, which cancels the plan to publish "offline"
 		return turn.Outcome{}, nil
 	}
 	s.offlineWhenSettled = false

@@ -51,7 +51,7 @@ type Runner struct {
 	thumbnails *Thumbnails
 }
 
-// Start starts a Runner. Migrate must have run before. ctx bounds only the start.
+// Start starts a Runner. Migrate must have run before. The Runner keeps working after ctx ends, until Stop is called.
 func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	rc := riverConfig(cfg)
@@ -83,7 +83,6 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	if err != nil {
 		return nil, fmt.Errorf("configure scheduled work: %w", err)
 	}
-	// The work must not end with ctx, but when Stop is called.
 	if err := client.Start(context.WithoutCancel(ctx)); err != nil {
 		return nil, fmt.Errorf("start scheduled work: %w", err)
 	}

@@ -51,8 +51,8 @@ func (r *Recorder) Ask(ctx context.Context, node string, msg any) (any, error) {
 	}
 	timeout := readTimeout
 	switch msg.(type) {
-	case *protocol.OpenReplay, *protocol.MakeClip: // a clip copies media; on a node of the previous release, so does a download
-		timeout = cutTimeout
+	case *protocol.OpenReplay, *protocol.MakeClip:
+		timeout = cutTimeout // longer: MakeClip copies media, and so does OpenReplay (a download) in the previous release
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

@@ -25,7 +25,7 @@ func Pieces(text string) iter.Seq2[string, bool] {
 			end := -1 // index after the closing backticks; -1: there are none
 			if !neverClosed[length] {
 				end = findCodeEnd(text, at+length, length)
-				searchedAllLines := length > 2
+				searchedAllLines := length > 2 // for one or two backticks, findCodeEnd searches only the current line
 				neverClosed[length] = end < 0 && searchedAllLines
 			}
 			if end < 0 {
