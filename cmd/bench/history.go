@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -78,32 +79,31 @@ func (s *setup) pageResult(name string, got, health requests, minRatio float64) 
 	}
 }
 
-// measureQueries compares the number of database transactions for a large page with that for a
-// small one. Postgres counts each query outside of a transaction as one.
+// measureQueries compares the number of statements for a large page with that for a small page.
 func (s *setup) measureQueries(ctx context.Context, server *server) {
-	var perPage [2]float64
-	for i, size := range []int{10, largestPage} {
-		before := s.countTransactions(ctx)
-		got := s.measureRequests(ctx, server, "queries", s.uncachedPagePaths(middleSeq, size))
-		after := s.countTransactions(ctx)
-		perPage[i] = float64(after-before) / float64(got.total)
-	}
 	s.results.add(result{
-		name:  "queries per page: 100 messages against 10",
-		value: perPage[1], base: perPage[0], baseName: "page of 10", goal: ratioAtMost(1.1),
-		note: "pg_stat_database.xact_commit, includes other queries of the server",
+		name:  "statements per page: 100 messages against 10",
+		value: s.countStatements(ctx, server, largestPage), base: s.countStatements(ctx, server, 10), baseName: "page of 10",
+		goal: ratioAtMost(1.1),
 	})
 }
 
-// countTransactions returns how many transactions the database has executed so far.
-func (s *setup) countTransactions(ctx context.Context) int {
-	check(pause(ctx, statsDelay))
-	return s.queryNumber(ctx, "SELECT xact_commit FROM pg_stat_database WHERE datname = current_database()")
+// countStatements returns how many statements the server needs to read a page of messages from Postgres. Background
+// jobs add statements to some of the counts, so the lowest of several counts is the right one.
+func (s *setup) countStatements(ctx context.Context, server *server, size int) float64 {
+	conn := dialHTTP(ctx, server.addr)
+	defer conn.close()
+	pathOfRequest := s.uncachedPagePaths(middleSeq, size)
+	counts := make([]float64, 20)
+	for i := range counts {
+		before := server.stats(ctx).Database.Uses
+		if status, body := conn.do(conn.request(http.MethodGet, pathOfRequest(i), s.users[0].token, nil)); status != http.StatusOK {
+			fail("status %d: %.200s", status, body)
+		}
+		counts[i] = server.stats(ctx).Database.Uses - before
+	}
+	return slices.Min(counts)
 }
-
-// statsDelay is a little longer than an idle Postgres session may keep its statistics before it
-// publishes them (PGSTAT_IDLE_INTERVAL).
-const statsDelay = 11 * time.Second
 
 // pagePaths returns a function that returns the path of the i-th request: a page of messages before the seq top, or the
 // newest page if top is 0. The server answers most requests from its cache, because the paths repeat.
@@ -141,7 +141,6 @@ func (s *setup) uncachedPagePaths(top, size int) func(int) string {
 // requests is the result of one kind of request.
 type requests struct {
 	done     int // number of measured requests
-	total    int // done plus the warm-up requests
 	seconds  float64
 	bytes    int      // size of the last response
 	p50, p99 float64  // latency in ms
@@ -168,13 +167,12 @@ func (s *setup) measureRequests(ctx context.Context, server *server, name string
 		conns[i] = dialHTTP(ctx, server.addr)
 		defer conns[i].close()
 	}
-	warm := s.sendRequests(ctx, conns, path, 500*time.Millisecond)
+	s.sendRequests(ctx, conns, path, 500*time.Millisecond) // warms up
 	waitForProfile := server.startCPUProfile(ctx, name, historySeconds)
 	others := watchOtherLoad()
 	before := server.cpuUsage()
 	q := s.sendRequests(ctx, conns, path, historySeconds*time.Second)
 	q.spent = server.cpuUsage().since(before)
-	q.total = q.done + warm.done
 	q.others = others.cpus()
 	waitForProfile()
 	return q

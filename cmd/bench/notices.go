@@ -85,3 +85,13 @@ func medianMs(list []time.Duration) float64 {
 	slices.Sort(list)
 	return float64(list[len(list)/2]) / float64(time.Millisecond)
 }
+
+// countTransactions returns how many transactions the database has executed so far.
+func (s *setup) countTransactions(ctx context.Context) int {
+	check(pause(ctx, statsDelay))
+	return s.queryNumber(ctx, "SELECT xact_commit FROM pg_stat_database WHERE datname = current_database()")
+}
+
+// statsDelay is a little longer than an idle Postgres session may keep its statistics before it
+// publishes them (PGSTAT_IDLE_INTERVAL).
+const statsDelay = 11 * time.Second
