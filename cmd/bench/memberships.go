@@ -37,10 +37,10 @@ const (
 		SELECT gen_random_uuid(), $2, community_id, id FROM role WHERE community_id = ANY ($1) AND name = 'Member'
 		ON CONFLICT DO NOTHING`
 
-	// insertUnread adds $3 messages by the author $2 to each room.
+	// insertUnread adds $3 messages by the author $2 to each room. The first 13 characters of an id are its time, here 1970.
 	insertUnread = `
 		INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments)
-		SELECT gen_random_uuid(), c.id, n, $2, now(), 0 FROM channel c, generate_series(1, $3) n
+		SELECT ('00000002-0000' || substr(gen_random_uuid()::text, 14))::uuid, c.id, n, $2, now(), 0 FROM channel c, generate_series(1, $3) n
 		WHERE c.community_id = ANY ($1) AND c.name LIKE 'room%'`
 )
 
