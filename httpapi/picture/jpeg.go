@@ -35,7 +35,7 @@ func jpegStart(r *Reader) error {
 
 // jpegSegment handles a marker and its segment. It removes bytes before the marker, because decoders ignore them.
 func jpegSegment(r *Reader) error {
-	marker, previous := byte(0), byte(0)
+	var marker, previous byte
 	for found := false; !found; {
 		previous = marker
 		var err error
