@@ -132,7 +132,7 @@ func requiredFields(op string) (names []string) {
 func TestManualListsEvents(t *testing.T) {
 	t.Parallel()
 	text := manual(t)
-	_, table, _ := strings.Cut(text, "what has a ? may be absent:")
+	_, table, _ := strings.Cut(text, "a field with a ? may be absent:")
 	table, _, _ = strings.Cut(table, "# Windows")
 	table = regexp.MustCompile(`,\n\t {9,}`).ReplaceAllString(table, ", ") // joins lists of fields that take two lines
 	described := map[string]string{}                                       // fields by the name of the event
