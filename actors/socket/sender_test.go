@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"runtime/debug"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -77,6 +79,9 @@ func TestFlushMixedSockets(t *testing.T) {
 }
 
 func TestFanoutDoesNotAllocate(t *testing.T) {
+	if build, _ := debug.ReadBuildInfo(); slices.Contains(build.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
+		t.Skip("with the race detector, sync.Pool drops entries at random")
+	}
 	const sockets, rounds = 3 * maxSocketsPerCall, 20
 	writeMethods(t, Config{Tick: -1}, func(t *testing.T, p *Poller) {
 		conns := make([]testConn, sockets)
