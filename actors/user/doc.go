@@ -13,7 +13,7 @@
 // Commit or Asks runs in a new turn without a Caller, and returns the next Outcome. Messages are sent to other actors
 // and not answered. Timers are sent to this actor. Events go to the nodes with sockets of the user, or to all nodes if
 // ToAllNodes is set. A handler marked Structural waits until the previous such handler and its Commit have finished.
-// Turn.Owner tells Postgres which actor and command is writing. Caller.Owner is unrelated: the user owns the instance.
+// Turn.Owner identifies the writing actor and command to Postgres. Caller.Owner is unrelated: the user owns the instance.
 //
 // # Terms
 //

@@ -43,7 +43,7 @@ func checkFilesOwner(cfg *config) error {
 }
 
 // checkOwner returns an error for the first path that belongs to another system user and that this process cannot access.
-// The error tells the operator to run chown on dir.
+// The error asks the operator to run chown on dir.
 func checkOwner(dir string, paths []string) error {
 	const read, readWriteEnter = 4, 7 // the permission bits r-- and rwx
 	for _, path := range paths {

@@ -92,7 +92,7 @@ func findBinaries(ctx context.Context, version int, dirs []string) (binaries, er
 // has all versions of Postgres, whereas the distribution ships only one.
 const debianArchive = "/usr/share/postgresql-common/pgdg/apt.postgresql.org.sh"
 
-// installAdvice tells the operator how to get the given version of Postgres. installed must be in ascending order.
+// installAdvice explains how to get the given version of Postgres. installed must be in ascending order.
 func installAdvice(version int, installed []int) string {
 	command := ""
 	if _, err := exec.LookPath("apt-get"); err == nil {
