@@ -14,7 +14,26 @@ func Clean(name string) string { return strings.Join(strings.Fields(Readable(nam
 // Readable removes invisible characters from a text, and replaces each space-like character, such
 // as a line break, with a space. The result is empty when no visible character remains.
 func Readable(text string) string {
-	runes := []rune(norm.NFC.String(strings.ToValidUTF8(text, "\uFFFD")))
+	text = norm.NFC.String(strings.ToValidUTF8(text, "\uFFFD"))
+	// Removing a character can bring accents together, and normalisation then composes or reorders them. That can give a
+	// joiner a new neighbour, next to which it has no effect. So both steps repeat until the text no longer changes.
+	for {
+		cleaned := norm.NFC.String(removeInvisible(text))
+		if cleaned == text {
+			break
+		}
+		text = cleaned
+	}
+	if !Visible(text) {
+		return ""
+	}
+	return text
+}
+
+// removeInvisible removes the characters that have no effect on how a text looks, and replaces each space-like
+// character with a space.
+func removeInvisible(text string) string {
+	runes := []rune(text)
 	kept := make([]rune, 0, len(runes))
 	for i, r := range runes {
 		switch {
@@ -27,10 +46,7 @@ func Readable(text string) string {
 		}
 		kept = append(kept, r)
 	}
-	if !Visible(string(kept)) {
-		return ""
-	}
-	return norm.NFC.String(string(kept)) // removing characters may have brought a letter and its accent together
+	return string(kept)
 }
 
 // Visible reports whether a text contains a visible character.

@@ -1,6 +1,7 @@
 package names_test
 
 import (
+	"strings"
 	"testing"
 	"unicode"
 
@@ -39,6 +40,9 @@ func TestClean(t *testing.T) {
 		"\xff":          "\ufffd",
 		"東京":            "東京",
 		"안녕":            "안녕",
+
+		// Without the zero-width space, the accent moves between the virama and the non-joiner.
+		"\u1161\u0301\u200b\u094d\u200c": "\u1161\u094d\u0301",
 	} {
 		if got := names.Clean(name); got != want {
 			t.Errorf("Clean(%+q) = %+q, want %+q", name, got, want)
@@ -55,7 +59,9 @@ func TestCleanIsStable(t *testing.T) {
 	t.Parallel()
 	runes := rapid.OneOf(rapid.Rune(), rapid.SampledFrom([]rune(" \n\u0301\u0308\u200b\u200c\u200d\u202e\ufe0f\u094d\U000e0067\U000e007f🏴👩💻🏽aueبक가ᅡ")))
 	rapid.Check(t, func(t *rapid.T) {
-		name := names.Clean(rapid.StringOfN(runes, 0, 12, -1).Draw(t, "name"))
+		// Repetition makes runs of more than 30 accents, which normalisation divides with an invisible character.
+		repeated := strings.Repeat(rapid.StringOfN(runes, 0, 4, -1).Draw(t, "repeated"), rapid.IntRange(0, 40).Draw(t, "times"))
+		name := names.Clean(rapid.StringOfN(runes, 0, 12, -1).Draw(t, "start") + repeated)
 		if again := names.Clean(name); again != name {
 			t.Fatalf("Clean(%+q) = %+q, want no change", name, again)
 		}
