@@ -90,7 +90,7 @@ var (
 //	           the unread count is at least 1, even if none of the marked messages counts
 //	last_read  the unread mark, or else the newer of the stored and the unstored receipt; messages after its seq are unread
 //	earlier    the newest message from before the user could read there; only later messages count. Postgres searches for it
-//	           only if the user has not read the place since getting access
+//	           only if the user has not read the place since getting access, or has read only some of the older messages
 //	messages   the number of unread messages, without replies, own messages and messages of blocked users
 //	mentions   the number of unread notifications of mentions and of direct messages, which count as mentions, too
 //
@@ -117,7 +117,9 @@ func countUnreadIn(column, places string) string {
 		SELECT seq FROM (
 			SELECT seq, sent_at FROM message m WHERE m.` + column + ` = place.id AND m.seq > last_read.seq ORDER BY m.seq DESC LIMIT $7
 		) AS newest
-		WHERE place.since > coalesce(last_read.at, '-infinity') AND sent_at < place.since ORDER BY seq DESC LIMIT 1
+		WHERE sent_at < place.since AND (place.since > coalesce(last_read.at, '-infinity') OR marked.unread IS NOT TRUE AND place.since > (
+			SELECT sent_at FROM message m WHERE m.` + column + ` = place.id AND m.seq > last_read.seq ORDER BY m.seq LIMIT 1))
+		ORDER BY seq DESC LIMIT 1
 	) AS earlier ON true
 	CROSS JOIN LATERAL (
 		SELECT count(*)::int AS unread FROM (

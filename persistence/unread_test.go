@@ -366,3 +366,33 @@ func TestOverviewsOfManyUsers(t *testing.T) {
 	}
 	calls.Wait()
 }
+
+// Messages from before a user joined do not count, even after the user has read one of them. The user can still mark
+// them as unread.
+func TestUnreadBeforeJoining(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	in := protocol.InChannel(r.channel)
+	ids := make([]protocol.MessageID, 6)
+	for seq := int64(1); seq <= 5; seq++ {
+		m := r.message(seq, "x")
+		r.mustStore(&persistence.MessageRow{Message: m})
+		ids[seq] = m.ID
+	}
+	r.exec(`UPDATE membership SET joined_at = (SELECT sent_at FROM message WHERE seq = 4) WHERE user_id = $1`, r.me)
+	for _, step := range []struct {
+		read   int64
+		unread int
+	}{{1, 2}, {2, 2}, {3, 2}, {4, 1}, {5, 0}} {
+		progress := persistence.ReadProgress{User: r.me, In: in, Message: ids[step.read], Seq: step.read, SentAt: 1, At: 1_800_000_000_000}
+		if _, err := r.db.AdvanceReceipt(t.Context(), progress); err != nil {
+			t.Fatal(err)
+		}
+		if list := r.unread(); len(list) != 1 || list[0].UnreadCount != step.unread {
+			t.Errorf("after reading message %d: %+v, want %d unread", step.read, list, step.unread)
+		}
+	}
+	if u, err := r.db.MarkUnread(t.Context(), r.me, in, 2, protocol.ReadPosition{}); err != nil || u.UnreadCount != 4 {
+		t.Errorf("marked from message 2 on: %+v, %v, want 4 unread", u, err)
+	}
+}
