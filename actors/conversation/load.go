@@ -3,6 +3,7 @@ package conversation
 import (
 	"context"
 	"log/slog"
+	"slices"
 
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
@@ -24,7 +25,7 @@ type loadJob struct {
 	run         func(t turn.Turn) (turn.Outcome, error) // handles the request in a turn, after the load
 	onLoadError func(t turn.Turn) turn.Outcome          // runs instead of run when load failed; nil: the request fails
 
-	done chan struct{} // closed when the job has run; set by loadThenRun
+	isFirst chan struct{} // closed when all earlier jobs of the queue have ended; set by loadThenRun
 }
 
 // queueKey identifies a queue of jobs. One of the fields is set.
@@ -34,17 +35,16 @@ type queueKey struct {
 }
 
 // loadThenRun appends a job to its queue. The returned outcome runs the job after all earlier jobs of the queue. If the wait
-// times out, the job fails like a failed load. The next job then starts, although an earlier job may still be loading.
+// times out, the job fails like a failed load.
 func (s *State) loadThenRun(j loadJob) turn.Outcome {
-	previousDone := s.queues[j.queue] // the done channel of the queue's last job; nil if the queue is empty
-	j.done = make(chan struct{})
-	s.queues[j.queue] = j.done
-	if previousDone == nil {
+	j.isFirst = make(chan struct{})
+	s.queues[j.queue] = append(s.queues[j.queue], j.isFirst)
+	if len(s.queues[j.queue]) == 1 {
 		return s.loadData(j) // no need to ask isLoaded: the handler has just found that data is missing
 	}
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		select {
-		case <-previousDone:
+		case <-j.isFirst:
 		case <-ctx.Done():
 			return func(t turn.Turn) (turn.Outcome, error) { return s.runJob(t, j, ctx.Err()) }, nil
 		}
@@ -64,13 +64,10 @@ func (s *State) loadData(j loadJob) turn.Outcome {
 	}}
 }
 
-// runJob runs a job whose load has ended, and then releases the next job of the queue.
+// runJob runs a job whose load has ended, or fails it if loadErr is not nil.
 func (s *State) runJob(t turn.Turn, j loadJob, loadErr error) (turn.Outcome, error) {
-	if isLast := s.queues[j.queue] == j.done; isLast {
-		delete(s.queues, j.queue)
-	}
+	s.leaveQueue(j)
 	defer func() {
-		close(j.done)
 		if len(s.queues) == 0 { // only running loads need the ids of deleted messages (see wasDeleted)
 			clear(s.deletedDuringLoad)
 		}
@@ -87,6 +84,20 @@ func (s *State) runJob(t turn.Turn, j loadJob, loadErr error) (turn.Outcome, err
 		return turn.Outcome{}, err
 	}
 	return j.run(t)
+}
+
+// leaveQueue removes a job from its queue. If it was the first, the next job continues in a later turn.
+func (s *State) leaveQueue(j loadJob) {
+	queue := s.queues[j.queue]
+	switch position := slices.Index(queue, j.isFirst); {
+	case len(queue) == 1:
+		delete(s.queues, j.queue)
+	case position == 0:
+		close(queue[1])
+		s.queues[j.queue] = queue[1:]
+	default: // its wait has timed out
+		s.queues[j.queue] = slices.Delete(queue, position, position+1)
+	}
 }
 
 // checkStillAllowed checks after a load that the caller still has a permission, and that the conversation still exists.

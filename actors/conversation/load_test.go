@@ -66,6 +66,41 @@ func TestLoadError(t *testing.T) {
 	}
 }
 
+// A request whose wait times out leaves its queue. Later requests still wait for the earlier ones.
+func TestTimeoutKeepsQueue(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv := env.newChannel(t)
+	alice := env.users[0]
+	old := conv.send(alice, "old")
+	conv.sendUntilEvicted(alice)
+	cancelled, cancel := context.WithCancel(t.Context())
+	cancel()
+	startEdit := func(s string) turn.Outcome {
+		t.Helper()
+		out, err := conv.state.editMessage(conv.turn(by(alice)), protocol.EditMessage{ID: old.ID, Spans: new(text(s))})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return out
+	}
+	first, second := startEdit("first"), startEdit("second")
+	if _, err := conv.perform(conv.commit(cancelled, second)); !errors.Is(err, protocol.ErrUnavailable) {
+		t.Errorf("second edit: %v", err)
+	}
+	if len(conv.state.queues) != 1 {
+		t.Fatal("the queue has ended, although the first edit still loads")
+	}
+	for _, edit := range []turn.Outcome{first, startEdit("third")} {
+		if _, err := conv.perform(conv.commit(t.Context(), edit)); err != nil {
+			t.Error(err)
+		}
+	}
+	if m := conv.storedMessage(old.ID); *m.SearchText != "third" || len(conv.state.queues) != 0 {
+		t.Errorf("stored %+v, and %d queues remain", m, len(conv.state.queues))
+	}
+}
+
 // A message with a file waits until the file is loaded. The author's next message must not overtake it.
 func TestSendsOfAnAuthorKeepTheirOrder(t *testing.T) {
 	t.Parallel()

@@ -41,8 +41,8 @@ type State struct {
 	noticeFilter noticeFilter                               // decides which messages get a notice
 	throttled    map[protocol.MessageID]*throttledReactions // messages whose reaction events are rate limited
 
-	queues  map[queueKey]chan struct{} // queues of requests that wait for Postgres; the chan closes when the last one ends
-	storage storage                    // reads from Postgres what is not in memory
+	queues  map[queueKey][]chan struct{} // requests that wait for Postgres, each as its loadJob.isFirst; no queue is empty
+	storage storage                      // reads from Postgres what is not in memory
 	// Messages deleted while a load was running. The load may still return them or their replies, which must be ignored.
 	deletedDuringLoad map[protocol.MessageID]struct{}
 	erasures          erasures // limits the events about messages that a background job deletes
@@ -91,7 +91,7 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 		typing:            map[protocol.UserID]typingState{},
 		lastUpload:        map[protocol.MessageID]protocol.Instant{},
 		throttled:         map[protocol.MessageID]*throttledReactions{},
-		queues:            map[queueKey]chan struct{}{},
+		queues:            map[queueKey][]chan struct{}{},
 		deletedDuringLoad: map[protocol.MessageID]struct{}{},
 		recentSends:       newRecentSends(),
 		pendingReceipts:   map[protocol.UserID]protocol.ReadPosition{},
