@@ -88,11 +88,22 @@ func (r *Recorder) deleteDirectory(id protocol.AnyID) {
 	}
 }
 
-// sweep deletes recordings on this disk whose rows have ended.
+// sweep stops and deletes the recordings of this node whose rows have ended.
 func (r *Recorder) sweep() error {
 	ids, err := r.recordingsOnDisk() // before reading the rows, so that a new directory is never seen without its row
-	if err != nil || len(ids) == 0 {
+	if err != nil {
 		return err
+	}
+	// A running recording may have no directory: nodes share that of LiveKit Egress, and another node may have swept first.
+	r.mu.Lock()
+	for id := range r.running {
+		if !slices.Contains(ids, id) {
+			ids = append(ids, id)
+		}
+	}
+	r.mu.Unlock()
+	if len(ids) == 0 {
+		return nil
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), readTimeout)
 	defer cancel()
