@@ -67,7 +67,7 @@ func (e *examination) checkCluster(ctx context.Context) {
 		e.ok(subject, "the cluster has %d nodes", len(e.nodes))
 	case len(e.Join) == 0:
 		e.ok(subject, "this server is the only node")
-	case e.server != nil:
+	case len(e.nodes) == 1:
 		e.note(subject, remedy, "this node is alone, although --join names others")
 	case !anyAnswers(ctx, e.Join):
 		e.note(subject, remedy, "no node of --join answers")

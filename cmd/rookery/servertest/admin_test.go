@@ -290,6 +290,15 @@ func TestDoctor(t *testing.T) {
 	}
 }
 
+// An instance without an owner does not list its nodes. Doctor must not conclude that the node is alone.
+func TestDoctorInNewCluster(t *testing.T) {
+	t.Parallel()
+	nodes := startCluster(t, pgtest.URL(t), 2)
+	if out := nodes[1].succeed("doctor"); !strings.Contains(out, "no owner yet") || !strings.Contains(out, "a node of --join answers") {
+		t.Error(out)
+	}
+}
+
 // filesIn lists all files below a directory with their sizes and times.
 func filesIn(t *testing.T, dir string) (list []string) {
 	t.Helper()
