@@ -104,25 +104,33 @@ func TestDamageCostsOneMessage(t *testing.T) {
 		starts[i] = strings.Index(whole, `{`+"\n"+`      "id": "`+id)
 	}
 	starts[len(ids)] = strings.Index(whole, `"messageCount"`) - len("\n  ],\n  ")
-	rapid.Check(t, func(t *rapid.T) {
-		damaged := rapid.IntRange(0, len(ids)-1).Draw(t, "message")
-		at := rapid.IntRange(starts[damaged]+1, starts[damaged+1]-len(",\n    ")-1).Draw(t, "at")
-		text := []byte(whole)
-		text[at] = rapid.Byte().Draw(t, "byte")
-		found := map[string]bool{}
-		err := newSplitter(bytes.NewReader(text)).document(func(string, []byte) bool { return true }, func(raw []byte, problem error) error {
-			var m message
-			if problem == nil && json.Unmarshal(raw, &m) == nil {
-				found[m.ID] = true
-			}
-			return nil
-		})
-		for i, id := range ids {
-			if i != damaged && !found[id] {
-				t.Fatalf("message %d is lost too: %v\n%s", i, err, text)
+	for damaged := range ids {
+		for at := starts[damaged] + 1; at < starts[damaged+1]-len(",\n    "); at++ {
+			for _, replacement := range []byte("{}[]\",:\\\n x\x00") { // all bytes that the splitter distinguishes
+				text := []byte(whole)
+				text[at] = replacement
+				found, err := readableMessages(text)
+				for i, id := range ids {
+					if i != damaged && !found[id] {
+						t.Fatalf("message %d is lost too: %v\n%s", i, err, text)
+					}
+				}
 			}
 		}
+	}
+}
+
+// readableMessages returns the ids of the messages that the splitter finds in a document.
+func readableMessages(document []byte) (map[string]bool, error) {
+	found := map[string]bool{}
+	err := newSplitter(bytes.NewReader(document)).document(func(string, []byte) bool { return true }, func(raw []byte, problem error) error {
+		var m message
+		if problem == nil && json.Unmarshal(raw, &m) == nil {
+			found[m.ID] = true
+		}
+		return nil
 	})
+	return found, err
 }
 
 // TestMarkdownKeepsText: text without marks stays as it is, and no text is lost or invalid.

@@ -143,11 +143,11 @@ func (s *splitter) messages(onMessage func(raw []byte, problem error) error) err
 			s.skip(start)
 			continue
 		}
-		switch s.rest[start] {
-		case ']':
+		switch first := s.rest[start]; {
+		case first == ']' && s.endsMessages(start):
 			s.skip(start + 1)
 			return nil
-		case '{':
+		case first == '{':
 			isIndented := s.lineStart && start > 0
 			if s.messagePrefix == nil && isIndented { // the first indented message shows how all of them begin
 				s.messagePrefix = bytes.Clone(s.rest[:start+1])
@@ -159,7 +159,7 @@ func (s *splitter) messages(onMessage func(raw []byte, problem error) error) err
 			}
 		default: // an element of another type, or what is left of a damaged message
 			s.skip(start)
-			if c := s.rest[0]; c == '}' || c == ':' { // no value begins with these
+			if first == '}' || first == ']' || first == ':' { // no value begins with these
 				s.skip(1)
 			} else if _, err := s.readValue(maxField); errors.Is(err, errTruncated) {
 				return err
@@ -171,6 +171,20 @@ func (s *splitter) messages(onMessage func(raw []byte, problem error) error) err
 		}
 	}
 	return s.endError()
+}
+
+// endsMessages reports whether the closing bracket at s.rest[index] ends the array of messages. If not, it is what is
+// left of a damaged message.
+func (s *splitter) endsMessages(index int) bool {
+	switch {
+	case s.messagePrefix == nil:
+		return true
+	case s.lineStart: // brackets inside of a message are indented further than the message
+		return index < len(s.messagePrefix)
+	default: // it follows the last message on the same line, in a file that somebody has reformatted
+		endsLine := len(bytes.Trim(s.rest[index+1:], separators+"}")) == 0
+		return endsLine && json.Valid(s.value)
+	}
 }
 
 // skipToNextMessage skips damaged lines, up to the next message or the end of the array. It does nothing if the
