@@ -10,6 +10,8 @@ CGO := $(if $(filter Darwin,$(shell uname)),1,0)
 # As the server is built, so that nothing is compiled twice.
 test check soak: export CGO_ENABLED := $(CGO)
 test check soak: export GOFLAGS := -trimpath
+# Property tests check the same cases in each run, so that a commit passes or fails for its own sake. soak draws new ones.
+test check: export RAPID_SEED ?= 1
 # The linter's cache names files by their folder, so each checkout has its own.
 check: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 # These tests take longest, or mostly wait, so they start first, and all others run beside them. The first ones restart
@@ -63,7 +65,8 @@ fuzz: ## fuzz every decoder for 20 seconds each
 		echo "$$p $$f"; go test -run '^$$' -fuzz "^$$f$$" -fuzztime 20s $$p || exit 1; done; done
 
 .PHONY: soak
-soak: postgres redis node chromium nspawn build ## the fault and load tests at full length
+soak: postgres redis node chromium nspawn build ## the fault and load tests at full length, and property tests with new cases
+	RAPID_CHECKS=3000 go test -timeout 20m -count=1 $$(git grep -l 'rapid\.Check' '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|')
 	ROOKERY_TEST_SOAK=1 go test -timeout 90m -count=1 -parallel 1 -v ./cmd/rookery/servertest ./deploy/package ./actors/community ./persistence -run 'Test(Package|LargeCommunity|NotifyLargeCommunity|UnreadSize|Kill|Outage|Cluster|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Rolling|Failover|Upgrade)'
 
 .PHONY: bench
