@@ -18,7 +18,7 @@ var ErrMoving = errors.New("cluster: the actor is moving")
 
 // askResult is the result of one try of an ask. Only one of reply, err and encodedReply is set.
 type askResult struct {
-	status       status
+	status       status // statusDone if not set
 	reply        any
 	err          error            // of the actor, or why another try cannot succeed
 	encodedReply *wirepb.Envelope // the reply or the error of an actor on another node
@@ -59,13 +59,13 @@ func (a *receivedAsk) answer(result askResult) {
 	if a.localAsker != nil {
 		a.localAsker.answer(result)
 	} else {
-		n := a.actor.node
-		n.sendAnswer(a.remoteAsker, result)
-		n.askFilter.recordAnswered(a)
+		a.actor.node.sendAnswer(a.remoteAsker, result)
+		a.actor.node.askFilter.recordAnswered(a)
 	}
 	a.actor.removeAnswered(a)
 }
 
+// reply answers the ask with the value or the error of the actor.
 func (a *receivedAsk) reply(value any, err error) {
 	switch {
 	case err == nil:
@@ -128,8 +128,8 @@ func (a *receivedAsk) id() askID { return askID{a.remoteAsker.Address, a.remoteA
 func (f *askFilter) recordReceived(ask *receivedAsk) (isNew bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	at, isKnown := f.answeredAt[ask.id()]
-	if isUnanswered := at.IsZero(); isKnown && (isUnanswered || time.Since(at) <= answerMemory) {
+	answeredAt, isKnown := f.answeredAt[ask.id()]
+	if isKnown && (answeredAt.IsZero() || time.Since(answeredAt) <= answerMemory) { // unanswered, or just answered
 		return false
 	}
 	f.answeredAt[ask.id()] = time.Time{}

@@ -31,8 +31,8 @@ var limitsOf = map[protocol.RateClass][]Limit{
 	protocol.RateInvite:   perSecondAndMinute(5, 20),
 	protocol.RatePassword: perSecondAndMinute(2, 5),
 	protocol.RateReset:    perSecondAndMinute(3, 10),
-	protocol.RatePerItem:  burstLimits, // unlike RateBurst, this class also limits calls over sockets
-	protocol.RateBurst:    burstLimits,
+	protocol.RatePerItem:  burstLimits, // for calls over REST and over sockets
+	protocol.RateBurst:    burstLimits, // only for calls over REST
 	protocol.RateExport:   {{"short", 1, time.Second}, {"medium", 3, time.Minute}, {"long", 10, time.Hour}},
 	// The "short" limit of RateCapture is never reached. It exists because clients see it in headers.
 	protocol.RateCapture: {{"short", 100, 10 * time.Second}, {"medium", 3, time.Minute}, {"long", 15, time.Hour}},
@@ -57,10 +57,11 @@ func perSecondAndMinute(perSecond, perMinute int) []Limit {
 	return []Limit{{"short", perSecond, time.Second}, {"medium", 100, 10 * time.Second}, {"long", perMinute, time.Minute}}
 }
 
-// maxLimits is the greatest number of limits that one key has. A key names the hits that are counted together.
+// maxLimits is the greatest number of limits that a hit is counted against.
 const maxLimits = 3
 
-// bucket counts the hits of one key against one limit. Times are Unix milliseconds.
+// bucket counts the hits of one key against one limit. Hits with the same key are counted together, such as all calls
+// of one operation by one user. Times are Unix milliseconds.
 type bucket struct {
 	hits         int
 	windowEnd    int64
@@ -81,8 +82,7 @@ type limitState struct {
 	resetIn   int64 // milliseconds until the window or the block ends
 }
 
-// limiter counts hits. Hits with the same key are counted together. For example, all calls of one operation by one user
-// share a key.
+// limiter counts hits by key.
 type limiter interface {
 	// hit counts a hit of a key against each of the limits. now is in Unix milliseconds.
 	hit(ctx context.Context, key string, limits []Limit, now int64) hitResult
@@ -108,7 +108,8 @@ func hitBuckets(buckets *[maxLimits]bucket, limits []Limit, now int64) hitResult
 	for i, l := range limits {
 		b := &buckets[i]
 		if b.blockedUntil > now {
-			r.refusedBy, r.states[i] = i, limitState{0, b.blockedUntil - now}
+			r.refusedBy = i
+			r.states[i] = limitState{remaining: 0, resetIn: b.blockedUntil - now}
 			return r
 		}
 		if b.blockedUntil != 0 || b.windowEnd <= now { // the block or the window has ended
@@ -116,10 +117,11 @@ func hitBuckets(buckets *[maxLimits]bucket, limits []Limit, now int64) hitResult
 		}
 		if b.hits++; b.hits > l.Max {
 			b.blockedUntil = now + l.Per.Milliseconds()
-			r.refusedBy, r.states[i] = i, limitState{0, b.blockedUntil - now}
+			r.refusedBy = i
+			r.states[i] = limitState{remaining: 0, resetIn: b.blockedUntil - now}
 			return r
 		}
-		r.states[i] = limitState{l.Max - b.hits, b.windowEnd - now}
+		r.states[i] = limitState{remaining: l.Max - b.hits, resetIn: b.windowEnd - now}
 	}
 	return r
 }
@@ -202,14 +204,6 @@ func (r *hitResult) setHeaders(h http.Header, limits []Limit) {
 	}
 }
 
-// errorIfRefused returns a *limitError if the hit was refused, else nil.
-func (r *hitResult) errorIfRefused(limits []Limit) error {
-	if r.refusedBy == notRefused {
-		return nil
-	}
-	return &limitError{refusal: rateLimited(r.retryAfter()), limit: limits[r.refusedBy].Name}
-}
-
 // retryAfter returns how long the client must wait. The hit must have been refused.
 func (r *hitResult) retryAfter() time.Duration {
 	return time.Duration(secondsRoundedUp(r.states[r.refusedBy].resetIn)) * time.Second
@@ -233,6 +227,14 @@ type limitError struct {
 
 func (e *limitError) Error() string { return e.refusal.Error() }
 func (e *limitError) Unwrap() error { return e.refusal }
+
+// errorIfRefused returns a *limitError if the hit was refused, else nil.
+func (r *hitResult) errorIfRefused(limits []Limit) error {
+	if r.refusedBy == notRefused {
+		return nil
+	}
+	return &limitError{refusal: rateLimited(r.retryAfter()), limit: limits[r.refusedBy].Name}
+}
 
 // setHeaders sets Retry-After for the exceeded limit. It also removes the X-RateLimit headers. These are already set if
 // the route's limits accepted the request and a later limit, such as the one for login attempts, refused it.

@@ -41,9 +41,9 @@ type BlobConfig struct {
 // row of a file has the path of its bytes and their storage type: protocol.StorageLocal (the directory), StorageS3,
 // StorageAzure or StorageGCS. Blobs is safe for concurrent use.
 type Blobs struct {
-	newType string                  // storage type of new files
-	buckets map[string]*blob.Bucket // by storage type: the directory, opened as a Bucket, and the bucket of the URL, if any
-	dir     string                  // path of the directory
+	typeOfNewFiles string                  // a storage type
+	buckets        map[string]*blob.Bucket // by storage type; the directory is opened as a Bucket, too
+	dir            string                  // path of the directory
 }
 
 // storageTypes has the storage type for each scheme of a bucket URL.
@@ -76,12 +76,12 @@ func OpenBlobs(ctx context.Context, cfg BlobConfig) (*Blobs, error) {
 	}
 	buckets := map[string]*blob.Bucket{protocol.StorageLocal: local}
 	if storageType != protocol.StorageLocal {
-		disableChecksums(bucketURL)
+		skipOptionalChecksums(bucketURL)
 		if buckets[storageType], err = blob.OpenBucket(ctx, bucketURL.String()); err != nil {
 			return nil, errors.Join(fmt.Errorf("open bucket: %w", err), local.Close())
 		}
 	}
-	return &Blobs{newType: storageType, buckets: buckets, dir: dir}, nil
+	return &Blobs{typeOfNewFiles: storageType, buckets: buckets, dir: dir}, nil
 }
 
 func openDir(dir string) (*blob.Bucket, error) {
@@ -95,10 +95,10 @@ func openDir(dir string) (*blob.Bucket, error) {
 	return b, nil
 }
 
-// disableChecksums changes the URL of an S3 bucket so that the client sends CRC32 checksums only where the protocol
-// requires them. By default Amazon's library always sends them, but some S3-compatible servers refuse them. The URL stays
-// unchanged for Amazon's own servers, for other kinds of buckets, and where the operator has configured checksums.
-func disableChecksums(bucket *url.URL) {
+// skipOptionalChecksums changes the URL of an S3 bucket so that the client sends only required checksums. By default
+// Amazon's library always sends checksums, but some S3-compatible servers refuse them. The URL stays unchanged for
+// Amazon's own servers, for other kinds of buckets, and where the operator has configured checksums.
+func skipOptionalChecksums(bucket *url.URL) {
 	q := bucket.Query()
 	isAmazon := !q.Has("endpoint") && os.Getenv("AWS_ENDPOINT_URL") == "" && os.Getenv("AWS_ENDPOINT_URL_S3") == ""
 	if bucket.Scheme != "s3" || isAmazon {
@@ -116,14 +116,14 @@ func disableChecksums(bucket *url.URL) {
 }
 
 // NewFileStorageType returns the storage type in which this server stores new files.
-func (b *Blobs) NewFileStorageType() string { return b.newType }
+func (b *Blobs) NewFileStorageType() string { return b.typeOfNewFiles }
 
 // StorageTypes returns all storage types that this server can read.
 func (b *Blobs) StorageTypes() []string { return slices.Sorted(maps.Keys(b.buckets)) }
 
 // CheckAccess returns an error if the bucket for new files does not exist or cannot be reached.
 func (b *Blobs) CheckAccess(ctx context.Context) error {
-	ok, err := b.buckets[b.newType].IsAccessible(ctx)
+	ok, err := b.buckets[b.typeOfNewFiles].IsAccessible(ctx)
 	switch {
 	case err != nil:
 		return OneLine(fmt.Errorf("reach bucket: %w", err))
@@ -144,7 +144,7 @@ func (b *Blobs) Close() error {
 
 // NewBlobPath returns a random path, which nobody can guess, in one of 256 folders.
 func NewBlobPath() string {
-	name := randomHex(16)
+	name := randomHex(16 /* bytes */)
 	return name[:2] + "/" + name[2:]
 }
 
@@ -259,8 +259,7 @@ const (
 	blobReadAttempts = 4           // how often one read is tried if the connection to the storage breaks
 )
 
-// Open returns a reader for a blob, which begins at offset. size is the size of the whole blob. Open returns ErrNoBlob
-// if there is no such blob.
+// Open returns a reader that begins at offset, or ErrNoBlob if there is no such blob. size is that of the whole blob.
 func (b *Blobs) Open(ctx context.Context, storageType, path string, offset, size int64) (*BlobReader, error) {
 	bucket := b.buckets[storageType]
 	if bucket == nil {

@@ -6,17 +6,18 @@ import "github.com/rookery-chat/rookery/protocol"
 // an edit, gets a number, its rev. A client that reconnects asks for the changes after the last rev that it received.
 // An owner stores a mark when it shuts down. An owner that crashes stores none, so the next owner restarts at rev 1.
 //
-// A crashed owner may also have published messages that it never stored, and the next owner reuses their seqs. So a client
-// may have to reload the conversation. That depends on the epoch of the owner that published the last message it received:
-//   - FirstRevEpoch or later: no reload, because no owner has crashed since.
-//   - From ConfirmedEpoch until the last crash: reload only if that message's seq is above SeqAtStart. The others were stored.
-//   - Before ConfirmedEpoch: always reload, because the seq may have been reused after an earlier crash.
+// A crashed owner may also have published messages that it never stored. The next owner reuses their seqs, so a client
+// with such a message must reload the conversation. Example: the owners with the epochs 2 and 4 crashed, and owner 5 found
+// 11 stored messages. Then ConfirmedEpoch is 3, FirstRevEpoch is 5 and SeqAtStart is 11. If a client's last message is
+//   - from owner 5 or later, the client does not reload;
+//   - from owner 3 or 4, it reloads only if the seq is above 11;
+//   - from owner 1 or 2, it always reloads, because the mark does not say what the first crash lost.
 type ChangeMark struct {
 	Epoch          int64 // of the owner that stored the mark
 	Rev            int64 // number of the last change
 	FirstRevEpoch  int64 // the epoch that began with rev 1: the first one, or the one after the last crash
 	SeqAtStart     int64 // seq of the newest stored message when the owner with FirstRevEpoch started
-	ConfirmedEpoch int64 // no owner from this epoch on has crashed, except the one just before FirstRevEpoch
+	ConfirmedEpoch int64 // from this epoch on, the last crash is the only one
 }
 
 // ChangeMarkRow stores the mark of a conversation.

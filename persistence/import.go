@@ -10,7 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// importLock is "impo" in ASCII. An import holds the advisory lock whose key is the pair (importLock, 0).
+// importLock is the key of the advisory lock that a running import holds. It is "impo" in ASCII.
 const importLock = 0x696d706f
 
 // importWait is how long StartImport waits for the lock. Postgres needs a moment to release a killed import's lock.
@@ -24,8 +24,7 @@ var (
 	finishRun           = query(`UPDATE import_run SET finished_at = now() WHERE id = $1`)
 
 	selectImportSteps = query(`SELECT name, done, report FROM import_part WHERE run_id = $1`)
-
-	putImportStep = query(`
+	putImportStep     = query(`
 		INSERT INTO import_part (run_id, name, done, report) VALUES ($1, $2, $3, $4)
 		ON CONFLICT (run_id, name) DO UPDATE SET done = excluded.done, report = excluded.report`)
 )
@@ -61,12 +60,12 @@ func (db *DB) StartImport(ctx context.Context, origin string) (*Import, error) {
 	return i, nil
 }
 
-// start takes importLock, and finds or stores the run.
+// start takes the advisory lock, and finds or stores the run.
 func (i *Import) start(ctx context.Context, origin string) error {
 	waitCtx, cancel := context.WithTimeout(ctx, importWait)
 	defer cancel()
-	err := awaitLock(waitCtx, i.conn, tryImportLock, importLock)
-	if waitCtx.Err() != nil && ctx.Err() == nil { // importWait has passed, so another process has the lock
+	err := awaitLock(waitCtx, i.conn, tryImportLock, importLock) // repeats the query until it gets the lock
+	if waitCtx.Err() != nil && ctx.Err() == nil {                // importWait has passed, so another process has the lock
 		return ErrImportRuns
 	}
 	if err != nil {
@@ -102,15 +101,15 @@ func (i *Import) Steps(ctx context.Context) ([]ImportStep, error) {
 	return list, translateError(err, "read steps of the import")
 }
 
-// Store writes rows and the progress in one transaction: first f writes the rows, then report returns the progress.
-func (i *Import) Store(ctx context.Context, f func(tx pgx.Tx) error, report func() ImportStep) error {
+// Store writes rows and the progress in one transaction. It calls progress after writeRows.
+func (i *Import) Store(ctx context.Context, writeRows func(tx pgx.Tx) error, progress func() ImportStep) error {
 	err := pgx.BeginFunc(ctx, i.conn, func(tx pgx.Tx) error {
-		if err := f(tx); err != nil {
+		if err := writeRows(tx); err != nil {
 			return err
 		}
-		s := report()
-		_, err := tx.Exec(ctx, putImportStep, i.run, s.Name, s.Done, s.Report)
+		step := progress()
+		_, err := tx.Exec(ctx, putImportStep, i.run, step.Name, step.Done, step.Report)
 		return err
 	})
-	return OneLine(err) // errors of f already name the failed operation
+	return OneLine(err) // errors of writeRows already name the failed operation
 }

@@ -14,10 +14,10 @@ type OnboardingStatus struct {
 }
 
 // SetupInstance creates the first instance owner and, by default, a first community. Anybody may call it until the
-// instance is set up. The SetupToken keeps web pages of other sites from calling it: a browser does not let them read
-// the token from OnboardingStatus.
+// instance is set up. The caller must first get the SetupToken with GetOnboarding. This keeps out web pages of other
+// sites, because a browser does not let them read that reply.
 //
-// The rule nfc normalises the encoding of accented letters. The rule name removes invisible characters and extra spaces.
+// In the tags, "nfc" normalises the encoding of accented letters, and "name" removes invisible characters and extra spaces.
 type SetupInstance struct {
 	AdminUsername          string  `json:"adminUsername" rule:"trim,max=32,min=3,string,nonempty"`
 	AdminPassword          string  `json:"adminPassword" rule:"nfc,min=8,string,nonempty"`

@@ -1,7 +1,6 @@
 package connection
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"time"
@@ -36,7 +35,7 @@ type readyLimits struct {
 // greeting first sends the event "reset" itself.
 func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 	token := sessionPrefix + l.server.sessionToken(l.sessionKey)
-	if l.resumed != nil {
+	if l.resumed != nil { // the client continues its session, and gets the Events that it has missed
 		return rookeryws.AppendResumed(nil, token, len(l.resumed.Events)), nil
 	}
 	overview, err := l.overview(ctx)
@@ -54,24 +53,28 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if resumeFailed := l.toResume != nil; resumeFailed {
-		knownReason := map[protocol.SessionFate]rookeryws.ResetReason{
-			protocol.SessionOverflow: rookeryws.ResetOverflow, protocol.SessionExpired: rookeryws.ResetExpired,
-		}[l.toResume.resetReason]
-		l.socket.Send(rookeryws.AppendReset(nil, cmp.Or(knownReason, rookeryws.ResetUnknown)))
+	if l.toResume != nil { // the client asked for a session, but did not get it
+		reason := rookeryws.ResetUnknown
+		switch l.toResume.resetReason {
+		case protocol.SessionOverflow:
+			reason = rookeryws.ResetOverflow
+		case protocol.SessionExpired:
+			reason = rookeryws.ResetExpired
+		}
+		l.socket.Send(rookeryws.AppendReset(nil, reason))
 	}
 	return rookeryws.AppendUnnumbered(nil, "ready", payload), nil
 }
 
 // overview asks the user actor for the user's communities and, unless the client has opted out, for unread counts.
 func (l *loginAttempt) overview(ctx context.Context) (*protocol.Overview, error) {
-	m := &protocol.AskOverview{Owner: l.caller.Owner, Unread: !l.withoutUnread} // caller.Owner: a server administrator
-	id := l.caller.UserID.String()
-	o, err := cluster.ReplyAs[protocol.Overview](l.server.cfg.Node.Ask(ctx, string(protocol.KindUser), id, m))
-	if err == nil && o.Communities == nil {
-		o.Communities = []protocol.CommunityOverview{} // [] in JSON, not null
+	ask := &protocol.AskOverview{Owner: l.caller.Owner, Unread: !l.withoutUnread} // Owner: the user administers the server
+	userID := l.caller.UserID.String()
+	overview, err := cluster.ReplyAs[protocol.Overview](l.server.cfg.Node.Ask(ctx, string(protocol.KindUser), userID, ask))
+	if err == nil && overview.Communities == nil {
+		overview.Communities = []protocol.CommunityOverview{} // [] in JSON, not null
 	}
-	return o, err
+	return overview, err
 }
 
 // groups returns all direct message groups of the user. The overview contains only groups with unread messages.

@@ -17,15 +17,15 @@ func (s *State) listMessages(t turn.Turn, req protocol.ListMessages) (turn.Outco
 	return s.List(t, req.Limit, req.ContinuationToken, req.Direction)
 }
 
-// List replies with a page of messages from memory, the cache or Postgres. The page runs towards newer messages if
+// List replies with a page of messages from memory or Postgres. The page runs towards newer messages if
 // direction is "newer", otherwise towards older ones. It starts after the position in token; without a token it starts at
 // the oldest or newest message. If token is the id of a message that is not in memory, the caller's node reads the page.
 func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outcome, error) {
-	// grant.Page is the page as JSON. The other fields say which page to read, here or on the caller's node.
+	// The grant first describes the wanted page. grant.Page then gets its JSON, or stays nil if the caller's node reads it.
 	grant := protocol.PageGrant{Limit: max(1, min(limit, protocol.MaxPage)), Newer: direction == "newer"}
-	kind, cursor, id := protocol.ReadToken(s.place, token)
+	kind, cursor, messageID := protocol.ReadToken(s.place, token)
 	switch kind {
-	case protocol.TokenNone: // most requests are for the first page, which s.firstPage caches until a recent message changes
+	case protocol.TokenNone: // most requests are for the first page, which s.firstPage keeps until a recent message changes
 		if p := s.firstPage; p != nil && p.Limit == grant.Limit && p.Newer == grant.Newer {
 			return turn.Outcome{Reply: p}, nil
 		}
@@ -35,9 +35,9 @@ func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outc
 	case protocol.TokenCursor: // the token contains a seq
 		grant.Cursor = cursor.Seq
 	case protocol.TokenMessage: // the token is a message id
-		e := s.byID[id]
+		e := s.byID[messageID]
 		if e == nil {
-			grant.CursorID = id
+			grant.CursorID = messageID
 			return turn.Outcome{Reply: &grant, ReplyWhenStored: true}, nil
 		}
 		grant.Cursor = e.msg.Seq
@@ -51,16 +51,15 @@ func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outc
 	return turn.Outcome{Reply: &grant}, nil
 }
 
+// storedPage replies with a page from Postgres, or with the cached result of an earlier read.
 func (s *State) storedPage(t turn.Turn, grant protocol.PageGrant) turn.Outcome {
 	if grant.Page = s.storage.pageCache.Get(grant); grant.Page != nil {
 		return turn.Outcome{Reply: &grant}
 	}
-	return s.readPage(t, pageRead{
-		read: func(ctx context.Context) (*persistence.StoredPage, error) {
-			return s.storage.db.MessagePage(ctx, s.place, grant)
-		},
-		cacheAs: &grant,
-	})
+	read := func(ctx context.Context) (*persistence.StoredPage, error) {
+		return s.storage.db.MessagePage(ctx, s.place, grant)
+	}
+	return s.readPage(t, pageRead{read: read, cacheAs: &grant})
 }
 
 type pageRead struct {
@@ -76,9 +75,9 @@ func (s *State) readPage(t turn.Turn, request pageRead) turn.Outcome {
 		if err := s.storage.flush(ctx); err != nil { // waits until the queued rows are stored
 			return nil, err
 		}
-		page, err := request.read(ctx)
+		page, readErr := request.read(ctx)
 		request.reads++
-		return func(turn.Turn) (turn.Outcome, error) { // the later turn; skipped if err is not nil
+		return func(turn.Turn) (turn.Outcome, error) { // the later turn; skipped if readErr is not nil
 			if err := s.checkStillAllowed(t.Caller, protocol.MessageList.Permission); err != nil {
 				return turn.Outcome{}, err
 			}
@@ -92,7 +91,7 @@ func (s *State) readPage(t turn.Turn, request pageRead) turn.Outcome {
 				s.storage.pageCache.Put(*request.cacheAs, page, beforeRead)
 			}
 			return turn.Outcome{Reply: &protocol.PageGrant{Page: page.Text}}, nil
-		}, err
+		}, readErr
 	}}
 }
 
@@ -123,8 +122,8 @@ func (s *State) pageFromMemory(grant protocol.PageGrant) []byte {
 	return nil
 }
 
-// encodePage returns a page as JSON, newest message first. The next page starts after nextSeq; 0 means that there is none.
-func (s *State) encodePage(list []*entry, nextSeq int64) []byte {
+// encodePage returns a page as JSON, newest message first. The next page starts after cursor, a seq; 0: no next page.
+func (s *State) encodePage(list []*entry, cursor int64) []byte {
 	size := 96 // estimated bytes of JSON around the messages
 	for _, e := range list {
 		size += len(e.encoded()) + len(",")
@@ -137,8 +136,8 @@ func (s *State) encodePage(list []*entry, nextSeq int64) []byte {
 		}
 	}
 	page = append(page, ']')
-	if nextSeq != 0 {
-		page = append(page, `,"continuationToken":"`+protocol.Cursor{In: s.place, Seq: nextSeq}.Token()+`"`...)
+	if cursor != 0 {
+		page = append(page, `,"continuationToken":"`+protocol.Cursor{In: s.place, Seq: cursor}.Token()+`"`...)
 	}
 	return append(page, '}')
 }
@@ -155,11 +154,10 @@ func (s *State) Around(t turn.Turn, message protocol.MessageID, limit int) (turn
 			return turn.Outcome{Reply: &protocol.PageGrant{Page: page}}, nil
 		}
 	}
-	return s.readPage(t, pageRead{
-		read: func(ctx context.Context) (*persistence.StoredPage, error) {
-			return s.storage.db.MessagesAround(ctx, s.place, message, half)
-		},
-	}), nil
+	read := func(ctx context.Context) (*persistence.StoredPage, error) {
+		return s.storage.db.MessagesAround(ctx, s.place, message, half)
+	}
+	return s.readPage(t, pageRead{read: read}), nil
 }
 
 // aroundFromMemory encodes a page with up to half messages on each side of the recent message e. It returns nil if the
@@ -178,7 +176,7 @@ func (s *State) aroundFromMemory(e *entry, half int) []byte {
 	if to < len(list) {
 		page.Newer = list[to-1].msg.Seq
 	}
-	for i := to - 1; i >= from; i-- {
+	for i := to - 1; i >= from; i-- { // newest first
 		page.Add(list[i].encoded())
 	}
 	return page.Text()

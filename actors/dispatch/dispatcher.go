@@ -71,7 +71,7 @@ type Dispatcher struct {
 	communities *lru.Cache[protocol.CommunityID, protocol.CommunityID]
 	groups      *lru.Cache[protocol.GroupID, protocol.GroupID]
 
-	recent *lru.Cache[protocol.Place, protocol.MessageID] // each place's last message that this node delivered to clients
+	recent *lru.Cache[protocol.Place, protocol.MessageID] // the last delivered message of each place; it may be unstored
 
 	storeTimeout time.Duration // how long requests wait for an unstored message, see retryWhileUnstored
 }
@@ -100,8 +100,8 @@ func newCache[K comparable, V any](size int) *lru.Cache[K, V] {
 	return cache
 }
 
-// RememberMessage caches the place of a message. The relay calls it for every message that it delivers to clients of
-// this node, even before the message is stored. topic is the channel or group to which the message was published.
+// RememberMessage caches the place of a message. It is called for every message that this node delivers to its
+// clients, even before the message is stored. topic is the channel or group to which the message was published.
 func (d *Dispatcher) RememberMessage(id protocol.MessageID, topic protocol.Topic) {
 	var place protocol.Place
 	switch topic.Kind {
@@ -175,7 +175,7 @@ func (d *Dispatcher) run(ctx context.Context, op *protocol.Operation, caller pro
 	if err != nil {
 		return nil, err
 	}
-	cmd := req.command.Interface()                    // the *protocol.Command in this reflect.Value
+	cmd := req.command.Interface()                    // a *protocol.Command[Req]
 	if err := d.hashPasswords(ctx, cmd); err != nil { // here, because hashing is too slow for an actor
 		return nil, err
 	}

@@ -16,7 +16,7 @@ var (
 	errUnpin      = protocol.Forbidden("Cannot unpin direct messages")
 	errModerate   = protocol.Forbidden("Cannot delete direct messages as moderator")
 	errPairUpdate = protocol.Forbidden("A 1:1 DM has no name and no picture")
-	errPair       = protocol.Forbidden("Cannot add members to a 1:1 DM")
+	errPairAdd    = protocol.Forbidden("Cannot add members to a 1:1 DM")
 	errTooLarge   = protocol.Conflict(fmt.Sprintf("A DM group can have at most %d members", protocol.MaxGroupMembers))
 )
 
@@ -24,7 +24,7 @@ var (
 // delete their own messages, so authorize lets everybody delete, and package conversation refuses all but the author.
 // An instance owner who is not a member is refused, too. Owners do not expect that, so the error gives the reason.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
-	deletesMessage := s.group != nil && op == &protocol.MessageDelete.Operation
+	deletesMessage := s.group != nil && op == &protocol.MessageDelete.Operation // s.group is nil if the group does not exist
 	verdict := turn.Verdict{Allowed: s.isMember(t.Caller.UserID) || deletesMessage}
 	if verdict.Allowed || !t.Caller.Owner {
 		return verdict
@@ -152,11 +152,13 @@ func (s *State) joinOpenedGroup(t turn.Turn, m *protocol.GroupOpened) (turn.Outc
 	}
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.ReturnToGroup(ctx, t.Owner, s.id, returning, t.Now)
-	}, func(turn.Turn) (turn.Outcome, error) { return s.membersAdded(returning, s.joinRoom(m.Users)), nil })
+	}, func(turn.Turn) (turn.Outcome, error) {
+		return s.applyAddedMembers(returning, s.joinRoom(m.Users)), nil
+	})
 }
 
-// membersAdded updates the state after new members were stored, and adds an event with all members to an outcome.
-func (s *State) membersAdded(added []protocol.UserID, out turn.Outcome) turn.Outcome {
+// applyAddedMembers adds stored new members to the state, and adds an event with all members to out.
+func (s *State) applyAddedMembers(added []protocol.UserID, out turn.Outcome) turn.Outcome {
 	s.group.Members = slices.Concat(s.group.Members, added)
 	return s.publishMembers(out)
 }
@@ -177,10 +179,12 @@ func (s *State) nonMembers(users []protocol.UserID) []protocol.UserID {
 	return list
 }
 
+func (s *State) roomTopics() []protocol.Topic { return []protocol.Topic{protocol.GroupTopic(s.id)} }
+
 func (s *State) joinRoom(users []protocol.UserID) turn.Outcome {
 	out := turn.Outcome{MoveSockets: make([]protocol.MoveSockets, len(users))}
 	for i, u := range users {
-		out.MoveSockets[i] = protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: []protocol.Topic{protocol.GroupTopic(s.id)}}
+		out.MoveSockets[i] = protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: s.roomTopics()}
 	}
 	return out
 }
@@ -190,7 +194,7 @@ func (s *State) addMembers(t turn.Turn, req protocol.AddDirectMembers) (turn.Out
 	added := s.nonMembers(req.UserIDs)
 	switch {
 	case !s.group.IsGroup:
-		return turn.Outcome{}, errPair
+		return turn.Outcome{}, errPairAdd
 	case s.isBlocked(): // with a third member the block would have no effect
 		return turn.Outcome{}, protocol.ErrForbidden
 	case len(added) == 0:
@@ -203,7 +207,7 @@ func (s *State) addMembers(t turn.Turn, req protocol.AddDirectMembers) (turn.Out
 	}, func(turn.Turn) (turn.Outcome, error) {
 		out := s.joinRoom(added)
 		out.Reply = &protocol.DirectGrant{ID: s.id}
-		return s.membersAdded(added, out), nil
+		return s.applyAddedMembers(added, out), nil
 	})
 }
 
@@ -225,7 +229,7 @@ func (s *State) leaveGroup(t turn.Turn, _ protocol.LeaveDirect) (turn.Outcome, e
 // removeMember removes a user from the state and the user's sockets from the room, and publishes the remaining members.
 // If none remain, the group no longer exists. If two remain, updateBlock reads whether one blocks the other.
 func (s *State) removeMember(user protocol.UserID) turn.Outcome {
-	out := turn.Outcome{MoveSockets: []protocol.MoveSockets{{SocketsOf: protocol.UserTopic(user), Leave: []protocol.Topic{protocol.GroupTopic(s.id)}}}}
+	out := turn.Outcome{MoveSockets: []protocol.MoveSockets{{SocketsOf: protocol.UserTopic(user), Leave: s.roomTopics()}}}
 	if s.group != nil {
 		members := slices.Clone(s.group.Members) // messages to other actors may still refer to the old slice
 		s.group.Members = slices.DeleteFunc(members, func(u protocol.UserID) bool { return u == user })
@@ -234,7 +238,7 @@ func (s *State) removeMember(user protocol.UserID) turn.Outcome {
 			s.group = nil
 			s.conversation.Clear()
 		case 2:
-			out.Timers = []turn.Timer{{Msg: &protocol.PairBlocked{}}} // only triggers updateBlock, at once and in a new turn
+			out.Timers = []turn.Timer{{Msg: &protocol.PairBlocked{}}} // no delay: runs updateBlock in a new turn
 		}
 	}
 	return s.call.WithPermissionCheck(s.publishMembers(out, protocol.UserTopic(user)))
@@ -247,7 +251,7 @@ func (s *State) publishMembers(out turn.Outcome, alsoTo ...protocol.Topic) turn.
 		event.UserIDs = append(event.UserIDs, s.group.Members...)
 		event.Name, event.Avatar = s.group.Name, s.group.Avatar
 	}
-	out.Events = append(out.Events, turn.NewEvent("dmGroupUpdated", event, append([]protocol.Topic{protocol.GroupTopic(s.id)}, alsoTo...)...))
+	out.Events = append(out.Events, turn.NewEvent("dmGroupUpdated", event, append(s.roomTopics(), alsoTo...)...))
 	return out
 }
 
@@ -259,12 +263,12 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 		members = s.group.Members
 	}
 	out := s.joinRoom(members)
-	out.RemoveSockets = []protocol.RemoveSockets{{Topics: []protocol.Topic{protocol.GroupTopic(s.id)}, Keep: members}}
+	out.RemoveSockets = []protocol.RemoveSockets{{Topics: s.roomTopics(), Keep: members}}
 	return s.call.WithPermissionCheck(s.publishMembers(out)), nil
 }
 
-// removeDeletedAccount updates the messages of a deleted account. If m was sent only to the user's groups, it also ends
-// the user's membership. It does not if m.SentToAll is set, which means that m went to every conversation in memory.
+// removeDeletedAccount updates the messages of a deleted account. One copy of m goes to every conversation in memory
+// (m.SentToAll). Another goes only to the user's groups, and also ends the user's membership.
 func (s *State) removeDeletedAccount(t turn.Turn, m *protocol.AuthorDeleted) (turn.Outcome, error) {
 	out, err := s.conversation.RemoveDeletedAuthor(t, m)
 	switch {

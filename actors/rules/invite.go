@@ -15,7 +15,7 @@ const inviteCodeBytes = 9
 // have expired already, or if MaxUses is too large.
 func NewInvite(req protocol.CreateInvite, creator protocol.UserID, now protocol.Instant) (protocol.Invite, error) {
 	if req.MaxUses != nil && *req.MaxUses > math.MaxInt32 { // the column in Postgres has 32 bits
-		return protocol.Invite{}, invalid("maxUses", "max", "maxUses must not be greater than 2147483647")
+		return protocol.Invite{}, invalid("maxUses", "max" /* broken rule */, "maxUses must not be greater than 2147483647")
 	}
 	if err := CheckExpiry("validUntil", req.ValidUntil, now); err != nil {
 		return protocol.Invite{}, err

@@ -31,7 +31,8 @@ type floor struct {
 
 // floorConn is the connection of a client.
 type floorConn struct {
-	frameReader
+	frameReader // splits the received bytes into the HTTP head (readHead) and websocket frames (eachFrame)
+
 	fd       int
 	upgraded bool // the HTTP upgrade is done
 }
@@ -66,7 +67,7 @@ func (f *floor) listen(ctx context.Context) {
 	f.epoll = must(unix.EpollCreate1(unix.EPOLL_CLOEXEC))
 	check(unix.SetNonblock(f.listener, true))
 	f.addToEpoll(f.listener)
-	writeLine(listeningLine{"listening", l.Addr().String()})
+	writeLine(listeningLine{Event: "listening", Addr: l.Addr().String()})
 }
 
 func (f *floor) addToEpoll(fd int) {
@@ -116,7 +117,7 @@ func (f *floor) read(c *floorConn) {
 	b := f.buf[:n]
 	if !c.upgraded {
 		head, after := c.readHead(b)
-		if head == nil {
+		if head == nil { // not complete yet
 			return
 		}
 		// In Socket.IO the server speaks first, with the packet "open".
@@ -147,13 +148,13 @@ func (f *floor) broadcast(ctx context.Context, load *load) sendReport {
 	report := sendReport{Event: "sent", Events: load.events()}
 	begin, cpuBefore, writesBefore := monotonic(), cpuSeconds(), f.writes
 	var frames []byte
-	sent := 0         // number of events
+	next := 0         // number of the first event that is not sent yet
 	nextTick := begin // the earliest time for the next write
-	for sent < report.Events {
+	for next < report.Events {
 		check(ctx.Err())
-		nextEventDue := begin + int64(load.due(sent))
+		nextEventDue := begin + int64(load.due(next))
 		f.sleepUntil(max(nextTick, nextEventDue))
-		frames, sent = f.appendDue(frames[:0], load, sent, begin)
+		frames, next = f.appendDue(frames[:0], load, next, begin)
 		nextTick = monotonic() + int64(f.tick)
 		for _, fd := range f.ready {
 			f.write(fd, frames)

@@ -7,6 +7,9 @@ import (
 	"io"
 )
 
+// An AVIF file consists of boxes. The header of a box has four bytes for the size of the whole box, and four for its
+// type, such as "meta". The content follows, and may consist of further boxes.
+
 // init makes image.DecodeConfig recognize AVIF. Decoding it is not supported.
 func init() {
 	decode := func(io.Reader) (image.Image, error) { return nil, image.ErrFormat }
@@ -23,10 +26,10 @@ func avifConfig(r io.Reader) (c image.Config, err error) {
 	}
 	c.ColorModel = color.YCbCrModel
 	// The box "ipco" inside "iprp" has one box for each property of a picture, such as its size or rotation.
-	properties := fieldReader{b: findBox(findBox(index, "iprp"), "ipco")} // its method box reads the next box
+	properties := fieldReader{b: findBox(findBox(index, "iprp"), "ipco")}
 	isSideways := false
 	for properties.hasMore() {
-		switch kind, content := properties.box(); {
+		switch kind, content := properties.box(); { // reads the next box
 		case kind == "ispe" && len(content) >= 12: // size of a picture: version and flags, width, height
 			c.Width = max(c.Width, int(binary.BigEndian.Uint32(content[4:])))
 			c.Height = max(c.Height, int(binary.BigEndian.Uint32(content[8:])))
@@ -43,26 +46,25 @@ func avifConfig(r io.Reader) (c image.Config, err error) {
 	return c, nil
 }
 
-// readIndex skips all boxes before the index of a file, and returns the boxes in the index. See heif.go for boxes.
+// readIndex skips all boxes before the index of a file, and returns the boxes in the index.
 func readIndex(r io.Reader) ([]byte, error) {
 	for {
 		header := make([]byte, boxHeader)
 		if _, err := io.ReadFull(r, header); err != nil {
 			return nil, ErrFormat
 		}
-		// The header has four bytes for the size of the whole box, then four for its type.
-		size := int64(binary.BigEndian.Uint32(header)) - boxHeader // of the content only
+		contentSize := int64(binary.BigEndian.Uint32(header)) - int64(len(header))
 		kind := string(header[4:])
 		switch {
-		case size < 0, kind == "meta" && size > maxHEIFIndex:
+		case contentSize < 0, kind == "meta" && contentSize > maxHEIFIndex:
 			return nil, ErrFormat
 		case kind != "meta":
-			if _, err := io.CopyN(io.Discard, r, size); err != nil {
+			if _, err := io.CopyN(io.Discard, r, contentSize); err != nil {
 				return nil, ErrFormat
 			}
 			continue
 		}
-		index, err := io.ReadAll(io.LimitReader(r, size))
+		index, err := io.ReadAll(io.LimitReader(r, contentSize))
 		if err != nil || len(index) < 4 {
 			return nil, ErrFormat
 		}

@@ -15,8 +15,8 @@ func Fold(s string) string {
 	if isASCII(s) {
 		return strings.ToLower(s)
 	}
-	s = norm.NFKD.String(s) // separates letters and accents
-	b := make([]byte, 0, len(s)+8)
+	s = norm.NFKD.String(s)        // separates letters and accents
+	b := make([]byte, 0, len(s)+8) // some spare room: a few letters get longer in lower case
 	for _, r := range s {
 		if r < utf8.RuneSelf {
 			b = append(b, byte(unicode.ToLower(r)))
@@ -99,16 +99,11 @@ func kindOf(r rune) charKind {
 		return separator
 	case r == 'ー' || r == '々': // Unicode assigns these to no script
 		return dense
-	case r < 0xe00: // fast path: Thai, the first dense script in Unicode, begins at U+0E00
-		if unicode.IsLetter(r) || unicode.IsNumber(r) || unicode.IsMark(r) {
-			return letter
-		}
-	case unicode.In(r, denseScripts...):
+	case r >= 0xe00 && unicode.In(r, denseScripts...): // the comparison saves time: no dense script begins before U+0E00
 		return dense
 	case unicode.IsLetter(r), unicode.IsNumber(r), unicode.IsMark(r):
 		return letter
-	}
-	if unicode.Is(unicode.So, r) { // symbols, such as emoji
+	case unicode.Is(unicode.So, r): // symbols, such as emoji
 		return dense
 	}
 	return separator
@@ -121,18 +116,19 @@ type run struct {
 	start int // byte offset in the text
 }
 
+// runsOf yields the runs of a text. For "hi, 世界ok" they are "hi", "世界" and "ok".
 func runsOf(text string) iter.Seq[run] {
 	return func(yield func(run) bool) {
-		start, kind := 0, separator
+		start, kind := 0, separator // of the current run
 		for i, r := range text {
-			next := kindOf(r)
-			if next == kind {
+			newKind := kindOf(r)
+			if newKind == kind {
 				continue
 			}
 			if kind != separator && !yield(run{text[start:i], kind, start}) {
 				return
 			}
-			start, kind = i, next
+			start, kind = i, newKind
 		}
 		if kind != separator {
 			yield(run{text[start:], kind, start})

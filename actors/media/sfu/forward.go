@@ -22,15 +22,15 @@ func (s *Server) Forwarder(locate func(context.Context, *Token) (string, error))
 			http.Error(w, "invalid token", http.StatusUnauthorized)
 			return
 		}
-		release := protocol.PeerOf(r.Context()).CountSocket() // counts towards the WebSocket limit of the client's address
-		defer release()
-		api, err := locate(r.Context(), &token)
-		if errors.Is(err, protocol.ErrForbidden) {
+		stopCounting := protocol.PeerOf(r.Context()).CountSocket() // each client address may have only so many WebSockets
+		defer stopCounting()
+		apiURL, locateErr := locate(r.Context(), &token)
+		if errors.Is(locateErr, protocol.ErrForbidden) {
 			http.Error(w, "you may not be in this call", http.StatusForbidden)
 			return
 		}
-		target, parseErr := url.Parse(api)
-		if err = errors.Join(err, parseErr); err != nil {
+		target, parseErr := url.Parse(apiURL)
+		if err := errors.Join(locateErr, parseErr); err != nil {
 			s.log.Warn("a client can't join a call", "room", token.Room, "error", err)
 			http.Error(w, "voice is not available", http.StatusServiceUnavailable)
 			return

@@ -17,13 +17,12 @@ const (
 	maxClockDifference = time.Second
 )
 
-// checkPostgres checks the database, and the keys for web push (VAPID keys). e.Push has the keys if the operator has set them.
-// Otherwise the server generates them and stores them in the database.
+// checkPostgres checks the database, and the keys for web push (VAPID keys), which may be stored there.
 func (e *examination) checkPostgres(ctx context.Context) {
 	const subject = "postgres"
-	if e.DatabaseURL == "" { // a running server always reports a URL, so this is a stopped server with embedded Postgres
+	if e.DatabaseURL == "" { // the embedded Postgres has a URL only while the server runs
 		e.checkStoppedPostgres(ctx)
-		e.checkPush(e.Push)
+		e.checkPush(e.Push) // the keys that the operator has set, if any
 		return
 	}
 	ctx, cancel := context.WithTimeout(ctx, postgresTimeout)
@@ -49,7 +48,7 @@ func (e *examination) checkPostgres(ctx context.Context) {
 		e.ok("clock", "that of Postgres agrees with this machine's")
 	}
 	keys := e.Push
-	if keys.PublicKey == "" {
+	if keys.PublicKey == "" { // the operator has set no keys, so the server generates and stores its own
 		keys, _ = db.VAPID(ctx) // a new database has none
 	}
 	e.checkPush(keys)
@@ -121,7 +120,7 @@ func (e *examination) checkPush(keys persistence.VAPID) {
 		e.problem(subject, "set both keys of one pair, or neither", "%v", err)
 		return
 	}
-	// A VAPID subject is the URL or e-mail address at which push services can contact the operator.
+	// Push services contact the operator at a URL or e-mail address. VAPID calls this contact "subject".
 	contact := push.FirstValidSubject(e.Push.Subject, e.PublicURL, keys.Subject)
 	if contact == push.DefaultSubject { // the fallback if none of the three is valid
 		e.note(subject, "set --public-url or --vapid-subject",

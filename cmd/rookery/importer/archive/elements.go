@@ -96,7 +96,7 @@ func (e *Elements) read(c byte) ([]byte, error) {
 			depth--
 		}
 		if !inString && depth <= 0 {
-			// An object ends with its closing brace. Any other value ends before the next comma or closing bracket.
+			// An object ends with its closing brace, even if no comma follows. Any other value ends before a "," or "]".
 			if c == '}' {
 				break
 			}

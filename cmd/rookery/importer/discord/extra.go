@@ -14,8 +14,8 @@ import (
 
 // addFiles adds the attachments in a JSON array to c, which collects what one message shows.
 func (c *content) addFiles(list json.RawMessage) {
+	// eachOf decodes up to maxAttachments elements. onInvalid reports damaged or surplus ones under c.id, the message's id.
 	onInvalid := c.reader.invalidElementReporter(c.id, "an attachment")
-	// eachOf decodes the elements up to the limit. It calls onInvalid for an invalid element, and if there are too many.
 	eachOf(list, maxAttachments, onInvalid, func(a attachment) {
 		if a.URL != "" || a.FileName != "" {
 			c.addFile(a.ID, a.FileName, a.URL)
@@ -34,8 +34,8 @@ func (c *content) addEmbeds(list json.RawMessage, text string) {
 			Author: exported.Author.Name, AuthorURL: exported.Author.URL, Title: c.plain(exported.Title), URL: exported.URL,
 			Description: c.plain(exported.Description), Color: markup.Color(exported.Color),
 			Footer: exported.Footer.Text, Time: instantOf(parseTime(exported.Timestamp)),
-			Image:     c.embedPicture(importer.EmbedImage, exported.Image),
-			Thumbnail: c.embedPicture(importer.EmbedThumbnail, exported.Thumbnail),
+			Image:     c.addEmbedPicture(importer.EmbedImage, exported.Image),
+			Thumbnail: c.addEmbedPicture(importer.EmbedThumbnail, exported.Thumbnail),
 		}
 		onInvalid := c.reader.invalidElementReporter(c.id, "a field of an embed")
 		eachOf(exported.Fields, protocol.MaxEmbedFields, onInvalid, func(f embedField) {
@@ -46,9 +46,9 @@ func (c *content) addEmbeds(list json.RawMessage, text string) {
 	})
 }
 
-// embedPicture adds a picture of the embed that addEmbeds is about to append. It returns the link of the picture, which
-// clients show if the picture was not downloaded.
-func (c *content) embedPicture(kind importer.PictureOf, p *embedPicture) *protocol.EmbedPicture {
+// addEmbedPicture adds a picture of the embed that addEmbeds is about to append. The result holds the picture's URL,
+// which clients use if the picture was not downloaded.
+func (c *content) addEmbedPicture(kind importer.PictureOf, p *embedPicture) *protocol.EmbedPicture {
 	if p == nil {
 		return nil
 	}
@@ -76,7 +76,7 @@ func (c *content) addStickers(list json.RawMessage) {
 	})
 }
 
-// addForwarded adds the content of a message that was forwarded from elsewhere, and returns its text.
+// addForwarded adds the content of a message that was forwarded from elsewhere, and returns its plain text.
 func (c *content) addForwarded(f *forwarded, from *reference) string {
 	c.extra.Forwarded = &protocol.Forwarded{SentAt: instantOf(parseTime(f.Timestamp))}
 	if from != nil {
@@ -84,11 +84,11 @@ func (c *content) addForwarded(f *forwarded, from *reference) string {
 			c.extra.Forwarded.From = "#" + p.channel.Name
 		}
 	}
-	text := c.addMarkdown(f.Content)
+	plainText := c.addMarkdown(f.Content)
 	c.addFiles(f.Attachments)
 	c.addEmbeds(f.Embeds, f.Content)
 	c.addStickers(f.Stickers)
-	return text
+	return plainText
 }
 
 // describeExtra describes the embeds, the stickers and the origin of a forwarded message in words, or returns "" if

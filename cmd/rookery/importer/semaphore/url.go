@@ -57,7 +57,7 @@ func ParseURL(text string) (*pgx.ConnConfig, error) {
 func Check(ctx context.Context, database *pgx.ConnConfig) error {
 	s := &source{cfg: Config{Database: database}, columns: map[string]map[string]bool{}}
 	defer s.close()
-	return s.connect(ctx)
+	return s.connect(ctx) // also fills s.columns, and checks that the tables are those of Semaphore
 }
 
 // Place returns "host:port/name" of a database, to show to users.
@@ -78,7 +78,7 @@ func Explain(err error, database *pgx.ConnConfig) string {
 		return fmt.Sprintf("The database %s refuses this: %s", Place(database), refused.Message)
 	case errors.Is(err, errURL), errors.Is(err, errNoTables), errors.Is(err, errIsRookery):
 		text := err.Error()
-		return strings.ToUpper(text[:1]) + text[1:]
+		return strings.ToUpper(text[:1]) + text[1:] // a sentence begins with a capital letter
 	case persistence.IsUnreachable(err), errors.Is(err, context.DeadlineExceeded):
 		return "No Postgres answers at " + addressOf(database)
 	}
