@@ -16,7 +16,7 @@ import (
 func newActorSystem(log *slog.Logger) *actor.ActorSystem {
 	config := actor.NewConfig()
 	config.LoggerFactory = func(*actor.ActorSystem) *slog.Logger {
-		return slog.New(protoactorLog{log.Handler()}).With("lib", "protoactor")
+		return slog.New(protoactorLog{log.Handler()}).With("lib", "protoactor") // logs only warnings and errors
 	}
 	config.DeadLetterRequestLogging = false // this package counts what it drops
 	system := actor.NewActorSystemWithConfig(config)
@@ -25,8 +25,8 @@ func newActorSystem(log *slog.Logger) *actor.ActorSystem {
 }
 
 // registryBuckets is the number of buckets in the process registry, where protoactor-go looks up actors ("processes") by name.
-// Each bucket has 32 maps, each with its own lock. With the default of 1,024 buckets, most of 10,000 actors would each get a map,
-// which takes more memory than a mailbox. The registry is read only on the first use of a PID, so 16 * 32 locks are enough.
+// A bucket has 32 maps, each with a lock. The default of 1,024 buckets spreads 10,000 actors so thinly that most are alone in
+// a map, which takes more memory than a mailbox. Only the first use of a PID reads the registry, so 16 * 32 locks are enough.
 const registryBuckets = 16
 
 // compactProcessRegistry gives a new actor system a registry with fewer buckets, and copies the existing processes into it.
@@ -64,11 +64,11 @@ func (s *loggingStrategy) HandleFailure(system *actor.ActorSystem, supervisor ac
 	s.next.HandleFailure(system, supervisor, child, rs, reason, message)
 }
 
-// extendedProps are the Props from Kind.Props or Spawn, and a copy with the additions of extendProps.
+// extendedProps is a cache entry: an argument of extendProps and its result.
 type extendedProps struct{ original, extended *actor.Props }
 
-// clusterProps returns the Props with the additions of extendProps. Extended Props need more memory than most actors. So
-// each kind caches its last result in lastProps, and activations with the same Props share that result.
+// clusterProps is extendProps with a cache, because extended Props need more memory than most actors. Each kind keeps its
+// last result in lastProps, so activations with the same Props share it.
 func (h *hostedActor) clusterProps(props *actor.Props) *actor.Props {
 	if h.kind == nil { // a named actor
 		return h.node.extendProps(props, h.node.restartOnPanic)
@@ -84,10 +84,10 @@ func (h *hostedActor) clusterProps(props *actor.Props) *actor.Props {
 // extendProps adds receiveMiddleware, the hostedActor in the actor's context, and what happens after a panic.
 func (n *Node) extendProps(props *actor.Props, onPanic actor.SupervisorStrategy) *actor.Props {
 	return props.Clone(
-		// Many actors share these Props, so they cannot hold the hostedActor. It waits in the map n.spawning until now.
+		// Many actors share these Props, so they cannot hold the hostedActor. Each new actor takes its own from n.spawning.
 		actor.WithOnInit(func(ctx actor.Context) {
 			if h, ok := n.spawning.LoadAndDelete(ctx.Self().Id); ok {
-				ctx.Set(h.(*hostedActor))
+				ctx.Set(h.(*hostedActor)) // under the key hostedActorExtension
 			}
 		}),
 		actor.WithReceiverMiddleware(receiveMiddleware),

@@ -17,11 +17,11 @@ import (
 // chooseAddresses sets the address on which gossip listens (g.bindHost), and the one at which other nodes reach it (g.host).
 func (g *membership) chooseAddresses() error {
 	cfg := &g.node.cfg
-	host, port, err := net.SplitHostPort(cfg.Listen)
+	listenHost, listenPort, err := net.SplitHostPort(cfg.Listen)
 	if err != nil {
 		return fmt.Errorf("cluster: Listen must be host:port: %w", err)
 	}
-	if g.gossipBindPort, err = parsePort(port); err != nil {
+	if g.gossipBindPort, err = parsePort(listenPort); err != nil {
 		return fmt.Errorf("cluster: Listen: %w", err)
 	}
 	if g.host, g.advertisedGossipPort, err = splitAddress(cfg.Advertise); err != nil {
@@ -30,16 +30,16 @@ func (g *membership) chooseAddresses() error {
 	if g.advertisedGossipPort != 0 && g.gossipBindPort == 0 {
 		return errors.New("cluster: Advertise has a port, so Listen must have a port other than 0")
 	}
-	if g.bindHost, err = resolveHost(g.node.ctx, host); err != nil {
+	if g.bindHost, err = resolveHost(g.node.ctx, listenHost); err != nil {
 		return err
 	}
-	listensOnAll := host == "" || net.ParseIP(host).IsUnspecified()
+	listensOnAll := listenHost == "" || net.ParseIP(listenHost).IsUnspecified()
 	switch {
 	case g.host != "": // Advertise has named the host, so there is nothing to choose
 	case listensOnAll:
 		g.host, err = reachableAddress(g.node.ctx, cfg.Join)
 	default:
-		g.host = host
+		g.host = listenHost
 		g.warnIfUnreachable()
 	}
 	return err
@@ -110,16 +110,16 @@ func resolveHost(ctx context.Context, host string) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("cluster: find the address of %s: %w", host, err)
 	}
-	rank := func(ip net.IP) (n int) { // the lowest is best
+	penalty := func(ip net.IP) (n int) {
 		if ip.IsLoopback() {
-			n += 2
+			n += 10
 		}
-		if ip.To4() == nil {
+		if isIPv6 := ip.To4() == nil; isIPv6 {
 			n++
 		}
 		return n
 	}
-	return slices.MinFunc(ips, func(a, b net.IP) int { return rank(a) - rank(b) }).String(), nil
+	return slices.MinFunc(ips, func(a, b net.IP) int { return penalty(a) - penalty(b) }).String(), nil
 }
 
 // reachableAddress returns the address at which other nodes reach a node that listens on all addresses of the machine.
@@ -190,16 +190,14 @@ var internalDevice = regexp.MustCompile(`^(docker|br-|veth|virbr|podman|cni|flan
 // bestAddress returns the private address that other machines are most likely to reach, or nil. Devices with a default
 // route rank first and container devices last. Within the same rank it prefers IPv4.
 func bestAddress(list []interfaceAddress, hasDefaultRoute map[string]bool) net.IP {
-	rank := func(a interfaceAddress) (n int) { // the lowest is best
-		switch {
-		case hasDefaultRoute[a.device]:
-			n = 0 // steps of 2 leave room for the IPv6 penalty below
-		case internalDevice.MatchString(a.device):
-			n = 4
-		default:
-			n = 2
+	penalty := func(a interfaceAddress) (n int) {
+		if !hasDefaultRoute[a.device] {
+			n += 10
+			if internalDevice.MatchString(a.device) {
+				n += 10
+			}
 		}
-		if a.ip.To4() == nil {
+		if isIPv6 := a.ip.To4() == nil; isIPv6 {
 			n++
 		}
 		return n
@@ -208,7 +206,7 @@ func bestAddress(list []interfaceAddress, hasDefaultRoute map[string]bool) net.I
 	if len(private) == 0 {
 		return nil
 	}
-	return slices.MinFunc(private, func(a, b interfaceAddress) int { return rank(a) - rank(b) }).ip
+	return slices.MinFunc(private, func(a, b interfaceAddress) int { return penalty(a) - penalty(b) }).ip
 }
 
 // defaultRouteDevices returns the network devices that have a default route for IPv4. It finds them only on Linux.
@@ -218,7 +216,7 @@ func defaultRouteDevices() map[string]bool {
 	routes, _ := os.ReadFile("/proc/net/route")
 	for line := range strings.Lines(string(routes)) {
 		if f := strings.Fields(line); len(f) > mask && f[destination] == "00000000" && f[mask] == "00000000" {
-			devices[f[device]] = true
+			devices[f[device]] = true // the route is 0.0.0.0/0, which the table has in hexadecimal
 		}
 	}
 	return devices

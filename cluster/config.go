@@ -60,11 +60,10 @@ const (
 	defaultResendDelay = time.Second     // until an unanswered ask is sent to the other node again
 	releaseTimeout     = 2 * time.Second // for an activation to save its state and stop
 
-	// Before a node starts an actor, it asks the members that owned it within previousOwnerWindow to stop it, and waits
-	// for at most previousOwnerTimeout. These members refuse to start the actor again for handedOverTTL.
-	previousOwnerWindow  = 15 * time.Second
-	previousOwnerTimeout = 1500 * time.Millisecond
-	handedOverTTL        = time.Second
+	// Before a node starts an actor, it asks the actor's previous owners to stop it.
+	previousOwnerWindow  = 15 * time.Second        // how long a member counts as a previous owner
+	previousOwnerTimeout = 1500 * time.Millisecond // how long the node waits for their answers
+	handedOverTTL        = time.Second             // how long they refuse to start the actor again
 
 	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to confirm that all our messages have arrived
 
@@ -73,9 +72,10 @@ const (
 	maxMessage        = 16 << 20 // bytes of one encoded message
 	maxGRPCMessage    = 80 << 20 // bytes; must hold a whole queue, which answers and signals can fill to 2*maxQueuedBytes
 	maxUnansweredAsks = 1 << 16  // to one actor
-	maxBacklog        = 1 << 16  // messages that wait for one actor to start; for asks, only maxUnansweredAsks applies
+	maxBacklog        = 1 << 16  // messages that wait for one actor to start; asks are accepted beyond this limit
 )
 
+// withDefaults returns c with its defaults filled in, or an error if c is invalid.
 func (c Config) withDefaults() (Config, error) {
 	if c.Log == nil {
 		c.Log = slog.Default()
@@ -92,9 +92,7 @@ func (c Config) withDefaults() (Config, error) {
 		}
 		seen[k.Name] = true
 	}
-	switch len(c.Secret) {
-	case 0, 16, 24, 32:
-	default:
+	if n := len(c.Secret); n != 0 && n != 16 && n != 24 && n != 32 {
 		return c, errors.New("cluster: Secret must have 16, 24 or 32 bytes")
 	}
 	if c.Listen == "" && len(c.Join) > 0 {

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// protoactorLog is a log handler for protoactor-go. It passes warnings and errors on, without the messages that actors
-// received, because those are private.
+// protoactorLog is a log handler for protoactor-go. It passes on only warnings and errors. It removes their attribute
+// "message", which holds what an actor has received and is therefore private.
 type protoactorLog struct{ slog.Handler }
 
 func (h protoactorLog) Enabled(ctx context.Context, l slog.Level) bool {
@@ -19,7 +19,7 @@ func (h protoactorLog) Enabled(ctx context.Context, l slog.Level) bool {
 func (h protoactorLog) Handle(ctx context.Context, r slog.Record) error {
 	out := slog.NewRecord(r.Time, min(r.Level, slog.LevelWarn), r.Message, r.PC)
 	r.Attrs(func(a slog.Attr) bool {
-		if a.Key != "message" { // this attribute holds the message that an actor received
+		if a.Key != "message" {
 			out.AddAttrs(a)
 		}
 		return true

@@ -16,7 +16,7 @@ import (
 
 const (
 	viewDelay          = 20 * time.Millisecond  // gossip events within this time are merged into one new view
-	reopenInterval     = 200 * time.Millisecond // between attempts to open gossip again
+	reopenInterval     = 200 * time.Millisecond // between attempts to open gossip during a rejoin
 	contactInterval    = 3 * time.Second        // between attempts to reach former members
 	lostAddressTTL     = 10 * time.Minute       // how long the node tries to reach a former member
 	announceTimeout    = 500 * time.Millisecond // for other nodes to learn that this one joins or leaves
@@ -52,7 +52,7 @@ type membership struct {
 	rejoining      bool                 // gossip is restarting under a new id; the view does not change
 	lastView       map[string]bool      // ids of the members in the last view
 	declaredDead   map[string]bool      // ids that this node never admits again
-	admitted       map[string]bool      // by node id; true: has answered over remoting; false: not yet; absent: not asked
+	admitted       map[string]bool      // node ids that were asked over remoting; true once the node has answered
 	lastSeen       map[string]time.Time // gossip address -> when gossip last had a node there
 }
 
@@ -75,7 +75,7 @@ func (g *membership) selfMember() Member {
 	}
 }
 
-// start joins the cluster and returns when the members that it found are admitted.
+// start opens gossip, contacts the seeds, and waits a limited time until the nodes that it found are admitted.
 func (g *membership) start(ctx context.Context) error {
 	if err := g.openGossip(); err != nil {
 		return err
@@ -239,24 +239,23 @@ func (g *membership) updateView() {
 func (g *membership) admittedMembers() []Member {
 	var members []Member
 	alive := map[string]bool{}
-	for _, m := range g.delegate.aliveMembers() { // memberlist's Name is the node id
-		alive[m.Name] = true
-		var meta gossipMeta
-		if m.Name == g.id || g.declaredDead[m.Name] || json.Unmarshal(m.Meta, &meta) != nil {
+	for _, peer := range g.delegate.aliveMembers() {
+		id := peer.Name // memberlist's Name is the node id
+		alive[id] = true
+		var meta gossipMeta // how the peer describes itself
+		if id == g.id || g.declaredDead[id] || json.Unmarshal(peer.Meta, &meta) != nil {
 			continue
 		}
 		if meta.Host == g.host && meta.Port == g.advertisedRemotingPort { // this node under a former id
 			continue
 		}
-		member := Member{
-			ID: m.Name, Name: meta.Name, Host: meta.Host, Port: meta.Port, Draining: meta.Draining, kinds: meta.Kinds,
-		}
-		isAdmitted, isContacted := g.admitted[m.Name]
+		member := Member{ID: id, Name: meta.Name, Host: meta.Host, Port: meta.Port, Draining: meta.Draining, kinds: meta.Kinds}
+		hasAnswered, wasAsked := g.admitted[id]
 		switch {
-		case isAdmitted:
+		case hasAnswered:
 			members = append(members, member)
-		case !isContacted:
-			g.admitted[m.Name] = false
+		case !wasAsked:
+			g.admitted[id] = false
 			go g.admitAfterHello(member)
 		}
 	}

@@ -19,11 +19,11 @@ import (
 	"google.golang.org/grpc/keepalive"
 )
 
-// startRemoting starts remoting on the first free port above the gossip port, and records the port to advertise. If
-// Config.Advertise has a port, only the gossip port + 1 is tried, because other nodes expect remoting there.
+// startRemoting starts remoting on the first free port above the one on which gossip listens, and records the port to
+// advertise. If Config.Advertise has a port, it tries only the next port, because other nodes expect remoting there.
 func (n *Node) startRemoting() error {
-	g := n.membership
-	isPortMapped := g.advertisedGossipPort != 0 // other nodes connect through NAT or a published container port
+	m := n.membership
+	isPortMapped := m.advertisedGossipPort != 0 // other nodes connect through NAT or a published container port
 	portsToTry := 64
 	if isPortMapped {
 		portsToTry = 1
@@ -31,16 +31,16 @@ func (n *Node) startRemoting() error {
 	var err error
 	for offset := 1; offset <= portsToTry; offset++ {
 		listenPort := 0 // the system chooses one
-		if g.gossipBindPort != 0 {
-			listenPort = g.gossipBindPort + offset
+		if m.gossipBindPort != 0 {
+			listenPort = m.gossipBindPort + offset
 		}
 		// Remoting accepts a port, not a listener. If another process takes the port after this check, startOnPort fails.
-		if listenPort, err = freePort(n.ctx, g.bindHost, listenPort); err != nil {
+		if listenPort, err = freePort(n.ctx, m.bindHost, listenPort); err != nil {
 			continue
 		}
-		g.advertisedRemotingPort = listenPort
+		m.advertisedRemotingPort = listenPort
 		if isPortMapped {
-			g.advertisedRemotingPort = g.advertisedGossipPort + 1
+			m.advertisedRemotingPort = m.advertisedGossipPort + 1
 		}
 		if err = n.startOnPort(listenPort); err == nil {
 			return nil
@@ -61,8 +61,8 @@ func freePort(ctx context.Context, host string, port int) (int, error) {
 
 func (n *Node) startOnPort(port int) (err error) {
 	defer func() {
-		if r := recover(); r != nil {
-			err = fmt.Errorf("%v", r)
+		if cause := recover(); cause != nil {
+			err = fmt.Errorf("%v", cause)
 		}
 	}()
 	r := remote.NewRemote(n.system, n.remoteConfig(port))
@@ -73,11 +73,11 @@ func (n *Node) startOnPort(port int) (err error) {
 
 // remoteConfig configures remoting to listen on the given port. Other nodes connect to the advertised port.
 func (n *Node) remoteConfig(port int) *remote.Config {
-	g := n.membership
+	m := n.membership
 	server, client := n.credentials()
-	bracketedHost := strings.TrimSuffix(net.JoinHostPort(g.bindHost, ""), ":") // "::1" becomes "[::1]"; remoting appends the port
+	bracketedHost := strings.TrimSuffix(net.JoinHostPort(m.bindHost, ""), ":") // "::1" becomes "[::1]"; remoting appends the port
 	config := remote.Configure(bracketedHost, port,
-		remote.WithAdvertisedHost(net.JoinHostPort(g.host, strconv.Itoa(g.advertisedRemotingPort))),
+		remote.WithAdvertisedHost(net.JoinHostPort(m.host, strconv.Itoa(m.advertisedRemotingPort))),
 		remote.WithEndpointWriterBatchSize(200),  // messages that are written together
 		remote.WithEndpointWriterQueueSize(1024), // at first; the queue grows, and peerQueues limit it
 		remote.WithServerOptions(
@@ -100,7 +100,7 @@ func (n *Node) remoteConfig(port int) *remote.Config {
 	return config
 }
 
-// credentials returns the TLS settings for both directions, or none without Config.TLS. Each side needs a certificate.
+// credentials returns the options for mutual TLS, or for unencrypted connections if Config.TLS is nil.
 func (n *Node) credentials() (grpc.ServerOption, grpc.DialOption) {
 	if n.cfg.TLS == nil {
 		return grpc.Creds(insecure.NewCredentials()), grpc.WithTransportCredentials(insecure.NewCredentials())
@@ -118,9 +118,9 @@ func (n *Node) credentials() (grpc.ServerOption, grpc.DialOption) {
 
 // connectionEnds keeps the failure of one connection from also closing later connections to the same address.
 //
-// When a gRPC stream to an address fails, remoting publishes an EndpointTerminatedEvent. On this event it closes the
-// connection that it has to the address at this time, and drops the messages in its queue. If this is already the next
-// connection, the stream of the next connection fails too, which publishes another event, and so on.
+// When the gRPC stream of connection A fails, remoting publishes an EndpointTerminatedEvent for A's address. The event
+// closes the present connection to that address and drops its queued messages. By then this may be a new connection, B.
+// So the stream of B fails too, its event closes connection C, and so on.
 //
 // connectionEnds therefore counts the events of each address. If a stream fails and the count has changed since the
 // stream began, the stream returns io.EOF instead of the error. Remoting publishes no event for io.EOF.

@@ -8,16 +8,17 @@ import (
 )
 
 // counterMap has a counter for each key. It is safe for concurrent use.
-type counterMap struct{ counters sync.Map }
+type counterMap struct{ byKey sync.Map }
 
 func (m *counterMap) counter(key any) *atomic.Int64 {
-	c, ok := m.counters.Load(key)
+	c, ok := m.byKey.Load(key)
 	if !ok {
-		c, _ = m.counters.LoadOrStore(key, &atomic.Int64{})
+		c, _ = m.byKey.LoadOrStore(key, &atomic.Int64{})
 	}
 	return c.(*atomic.Int64)
 }
 
+// counters are the values from which a node makes its Stats.
 type counters struct {
 	asks, retries, dropped, rejoins atomic.Int64
 
@@ -32,7 +33,7 @@ type Stats struct {
 	Dropped     int64              // messages that had no receiver, found the queue to a node full, or could not be encoded
 	Rejoins     int64              // how often this node was declared dead and joined again
 	Activations map[string]int64   // by kind
-	MailboxWait histogram.Snapshot // nanoseconds that one in 16 asks waited in the mailbox of its actor
+	MailboxWait histogram.Snapshot // how long asks waited in mailboxes, in nanoseconds; every 16th ask is measured
 }
 
 // Stats returns the present statistics.

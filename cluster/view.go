@@ -16,12 +16,12 @@ import (
 type Member struct {
 	ID       string
 	Name     string // Config.Name; empty for nodes of the previous release
-	Host     string // of remoting; empty for a single node
-	Port     int    // of remoting
+	Host     string // host for remoting; empty for a single node
+	Port     int    // port for remoting
 	Draining bool   // owns no actors, because it is about to leave or has not joined completely
 
 	isSelf   bool          // the member is this node
-	kinds    []string      // of actors that the node can run
+	kinds    []string      // kinds of actors that the node can run
 	idHash   uint64        // hash of ID; used to choose owners and to address envelopes
 	endpoint *actor.PID    // the node's inbound endpoint
 	sent     *sentMessages // counts messages to the node's named actors; set by setView
@@ -171,15 +171,13 @@ func (t *topology) owns(key actorKey) bool {
 
 func (t *topology) self() *Member { return t.view.find(t.view.self) }
 
-// previousOwners returns the other members that may still run the actor: those that owned it at most previousOwnerWindow ago.
-func (t *topology) previousOwners(key actorKey) []*Member {
-	var owners []*Member
+// previousOwners returns the other members that may still run the actor, because they owned it in the last few seconds.
+func (t *topology) previousOwners(key actorKey) (owners []*Member) {
 	add := func(previous *Member) {
 		if previous == nil || previous.ID == t.view.self {
 			return
 		}
-		m := t.view.find(previous.ID) // nil if it left
-		if m != nil && !slices.Contains(owners, m) {
+		if m := t.view.find(previous.ID); m != nil && !slices.Contains(owners, m) { // m is nil if it has left
 			owners = append(owners, m)
 		}
 	}
@@ -218,8 +216,7 @@ func (t *topology) next(v *View, now time.Time) *topology {
 		return &topology{view: v, joinedAt: now}
 	}
 	next := &topology{view: v, joinedAt: t.joinedAt}
-	wasAlone := len(t.view.Members) == 1
-	if wasAlone && len(v.Members) > 1 {
+	if wasAlone := len(t.view.Members) == 1; wasAlone && len(v.Members) > 1 {
 		next.joinedAt = now
 	}
 	former := append(slices.Clip(t.former), formerView{t.view, now}) // Clip: append must not change t.former
@@ -235,7 +232,7 @@ func (n *Node) setView(v *View) {
 	}
 	for i := range v.Members {
 		m := &v.Members[i]
-		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // selects m's counter for this node's messages
+		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // pair identifies the two nodes, on both sides
 		if before := old.view.find(m.ID); before != nil && old.view.self == v.self {
 			m.sent = before.sent // continue to count, because both nodes have the same ids as before
 		}

@@ -30,7 +30,7 @@ type tokenCookies struct {
 	access, refresh []string
 }
 
-// perform checks and runs an operation with Config.Do, which asks the actor that owns the data.
+// perform passes a call to Config.Do, which validates the input and asks the actor that owns the data.
 func (s *Server) perform(ctx context.Context, c *operationCall, op *protocol.Operation) (any, error) {
 	ctx = protocol.WithRequestID(ctx, c.requestID)
 	return s.cfg.Do(ctx, op, c.caller, protocol.Input{Path: c.params, Query: c.query, Body: c.body})
@@ -45,10 +45,10 @@ func (s *Server) countCall(ctx context.Context, c *operationCall) (limits []Limi
 		return nil, hitResult{refusedBy: notRefused}
 	}
 	key := protocol.NetworkOf(c.address)
-	switch {
-	case !c.caller.Anonymous() && !c.route.perNetwork:
+	countsPerUser := !c.caller.Anonymous() && !c.route.perNetwork
+	if countsPerUser {
 		key = c.caller.UserID.String()
-	case c.route.name == protocol.SessionRefresh.Name: // anonymous, because the access token may have expired
+	} else if c.route.name == protocol.SessionRefresh.Name { // its caller is anonymous: the access token may have expired
 		if user := s.refreshingUser(c); user != "" { // the request has a valid refresh token of this user
 			// Count per network and user, because everybody in an office shares one network and might refresh at once.
 			// refreshLimits are high, because every browser tab refreshes its token.

@@ -17,7 +17,7 @@ import (
 // needs Auth, DB, Do, EndSockets, Blobs and Recorders.
 type Config struct {
 	Operations []*protocol.Operation // the operations to serve; nil: all
-	Debug      bool                  // also serves the operations that are marked as Debug
+	Debug      bool                  // also serves the operations for debugging
 	Auth       Authenticator         // checks tokens and passwords
 	DB         *persistence.DB       // stores sessions and files
 	// Do runs an operation. It returns a *protocol.Error for every failure that the client may see.
@@ -29,9 +29,8 @@ type Config struct {
 	// protocol.Peer, which describes the client. If a function is nil, its path is not served.
 	SocketIO func(w http.ResponseWriter, r *http.Request)
 	NativeWS func(w http.ResponseWriter, r *http.Request)
-	// Signal serves the signaling of voice calls: requests for /rtc. Clients may prefix the path with
-	// protocol.SignalPath, which the server removes. The context of the request has a protocol.Peer. If Signal is nil,
-	// these paths are not served.
+	// Signal serves /rtc, where clients set up voice calls. It also gets requests for /socket.io/voice/rtc, with the
+	// path shortened to /rtc. The context of the request has a protocol.Peer. If Signal is nil, neither path is served.
 	Signal http.HandlerFunc
 	Routes []Route // served besides the operations
 
@@ -53,7 +52,7 @@ type Config struct {
 
 	NoRateLimits      bool                  // turns off all limits for requests and upgrades
 	Redis             redis.UniversalClient // makes all nodes count rate limits together; nil: each node counts on its own
-	SocketsPerAddress int                   // most sockets of one client network on this node; 0: 2,000; negative: no limit
+	SocketsPerAddress int                   // limit per client network on this node; default 2,000, negative: no limit
 
 	Health []HealthPart // what GET /api/health checks
 	// Ready returns an error while load balancers should send no requests to this node; nil: always ready.
@@ -77,7 +76,7 @@ type Config struct {
 type Authenticator interface {
 	// Authenticate returns the caller to whom an access token belongs.
 	Authenticate(ctx context.Context, token string) (protocol.Caller, error)
-	// ReadAccess verifies only the signature of an access token, which may have expired or been revoked.
+	// ReadAccess verifies only the signature of an access token. It accepts expired and revoked tokens.
 	ReadAccess(token string) (caller protocol.Caller, expires time.Time, err error)
 	// ReadRefresh verifies the signature and lifetime of a refresh token. Its session may have ended.
 	ReadRefresh(token string) (user protocol.UserID, tokenID protocol.AnyID, err error)

@@ -27,7 +27,8 @@ func (s *Server) cookieNames(plain string) []string {
 // setCookies sets a cookie under each of its names. It does not use http.SetCookie, because existing clients expect the
 // attributes in a different order.
 func (s *Server) setCookies(h http.Header, plain, value string, age time.Duration, sameSite string) {
-	expires, secure := s.now().Add(age).UTC().Format(http.TimeFormat), ""
+	expires := s.now().Add(age).UTC().Format(http.TimeFormat)
+	secure := ""
 	if s.cfg.SecureCookies {
 		secure = "; Secure"
 	}

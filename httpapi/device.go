@@ -13,13 +13,14 @@ type agentName struct{ substring, name string }
 // The order matters, because the first match wins and a User-Agent names several browsers. For example, the User-Agent
 // of Edge also contains "chrome".
 var (
-	desktopSystems = []agentName{{"windows", " (Windows)"}, {"mac", " (macOS)"}, {"linux", " (Linux)"}}
-	browsers       = []agentName{
+	browsers = []agentName{
 		{"edg/", "Edge"}, {"chrome", "Chrome"}, {"firefox", "Firefox"}, {"safari", "Safari"},
 		{"opera", "Opera"}, {"opr", "Opera"},
 	}
 	systems         = []agentName{{"windows", "Windows"}, {"mac os", "macOS"}, {"linux", "Linux"}, {"cros", "Chrome OS"}}
 	androidBrowsers = []agentName{{"chrome", "Chrome on Android"}, {"firefox", "Firefox on Android"}}
+
+	desktopClientSuffixes = []agentName{{"windows", " (Windows)"}, {"mac", " (macOS)"}, {"linux", " (Linux)"}}
 )
 
 // deviceName returns the name of a client in the list of sessions, for example "Firefox on Linux". Existing clients
@@ -30,7 +31,7 @@ func deviceName(agent string) string {
 	case a == "":
 		return "Unknown Device"
 	case strings.Contains(a, "electron"):
-		return "Semaphore Chat Desktop" + findName(a, desktopSystems, "")
+		return "Semaphore Chat Desktop" + findName(a, desktopClientSuffixes, "")
 	case strings.Contains(a, "iphone"):
 		return "Safari on iPhone"
 	case strings.Contains(a, "ipad"):

@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	documentPath = "/api/openapi.json"
-	docsPath     = "/api-docs"
+	documentPath = "/api/openapi.json" // the OpenAPI document
+	docsPath     = "/api-docs"         // the HTML page that shows it
 )
 
 // apiDocs is the API documentation. The server builds it on the first request for it, because building takes longer
@@ -26,6 +26,7 @@ type apiDocs struct {
 // newAPIDocs describes all operations. It panics if that fails, because the operations are compiled in, so a failure is
 // a programming error.
 func newAPIDocs(cfg Config) *apiDocs {
+	healthReply := reflect.TypeFor[report]()
 	var d apiDocs
 	var err error
 	d.document, err = apidocs.Document(apidocs.Config{
@@ -34,7 +35,7 @@ func newAPIDocs(cfg Config) *apiDocs {
 		Entries: []apidocs.Entry{
 			{Method: "GET", Path: "/api", ID: "AppController_getHello", Summary: "Hello", Type: "text/html"},
 			{Method: "GET", Path: "/api/health", ID: "HealthController_check", Summary: "Health of the parts",
-				Reply: reflect.TypeFor[report](), OtherStatuses: []int{http.StatusServiceUnavailable}},
+				Reply: healthReply, OtherStatuses: []int{http.StatusServiceUnavailable}},
 			{Method: "GET", Path: documentPath, ID: "AppController_getDocument", Summary: "This document",
 				Type: "application/json"},
 		},
@@ -57,11 +58,13 @@ func describeLimits(class protocol.RateClass) string {
 	return strings.Join(parts, ", ")
 }
 
+// serveDocument serves the OpenAPI document.
 func (s *Server) serveDocument(x *exchange) error {
 	writeJSON(x.w, x.r, http.StatusOK, s.docs().document)
 	return nil
 }
 
+// serveDocs serves the HTML page that shows the OpenAPI document.
 func (s *Server) serveDocs(x *exchange) error {
 	return writePage(x, http.StatusOK, s.docs().page, s.docs().policy, "no-cache")
 }

@@ -49,11 +49,11 @@ func (s *Server) runHandler(x *exchange) (err error) {
 		return err
 	}
 	x.caller.Address, x.caller.Agent = addressText(x.address), x.r.UserAgent()
-	limits, result := s.countCall(x.r.Context(), &x.operationCall) // counts a hit against the rate limits of the route
-	if err := result.errorIfRefused(limits); err != nil {
+	limits, hit := s.countCall(x.r.Context(), &x.operationCall) // counts a hit against the rate limits of the route
+	if err := hit.errorIfRefused(limits); err != nil {
 		return err
 	}
-	result.setHeaders(x.w.Header(), limits)
+	hit.setHeaders(x.w.Header(), limits)
 	return x.route.handler(x)
 }
 
@@ -78,7 +78,7 @@ func (s *Server) performHTTP(x *exchange, op *protocol.Operation) (any, error) {
 	ctx := x.r.Context()
 	switch op {
 	case &protocol.VoiceTokenGet.Operation, &protocol.VoiceTokenGroup.Operation, &protocol.VoiceInfoGet.Operation:
-		// The replies contain the URL for calls, which may be built from Origin: the address at which the client reached us.
+		// These replies contain the URL for voice and video. It may be built from Origin, where the client reached us.
 		ctx = protocol.WithPeer(ctx, protocol.Peer{Address: x.caller.Address, Agent: x.caller.Agent, Origin: s.origin(x.r)})
 	}
 	return s.perform(ctx, &x.operationCall, op)

@@ -63,8 +63,8 @@ func (x *exchange) fail(err error) {
 	switch {
 	case isClientErr: // the client may see the error as it is
 	case isCanceled(err):
-		// The client has disconnected, so the status matters only for the log, where a 500 would look like a server
-		// fault.
+		// The client has disconnected and reads no response. ErrDeadline only keeps the status 500 out of the log, where it
+		// would look like a fault of the server.
 		clientErr = protocol.ErrDeadline
 	case persistence.IsUnreachable(err):
 		x.log(slog.LevelWarn, "request failed because Postgres or the file storage is unreachable", err)
@@ -126,8 +126,8 @@ const (
 // requestIDOf returns the id that a proxy gave the request, or a new one.
 func requestIDOf(r *http.Request) string {
 	id := r.Header.Get("X-Request-Id")
-	hasOtherCharacters := strings.Trim(id, requestIDCharacters) != "" // Trim stops at the first other character
-	if id == "" || len(id) > maxRequestID || hasOtherCharacters {
+	isForbidden := func(c rune) bool { return !strings.ContainsRune(requestIDCharacters, c) }
+	if id == "" || len(id) > maxRequestID || strings.ContainsFunc(id, isForbidden) {
 		return newRequestID()
 	}
 	return id

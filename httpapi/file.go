@@ -41,26 +41,25 @@ func (s *Server) authenticateFile(x *exchange) (protocol.Caller, error) {
 }
 
 // authenticateLink returns the user for whom a link was signed. It does not check whether this user may
-// read the file: the operation does that, as for any other caller.
+// read the file: the operation does that, as for any other caller. expires is a Unix time in seconds.
 func (s *Server) authenticateLink(x *exchange, signature, expires, userID string) (protocol.Caller, error) {
-	var caller protocol.Caller
 	if signature == "" || expires == "" || userID == "" {
-		return caller, errLinkIncomplete
+		return protocol.Caller{}, errLinkIncomplete
 	}
 	expiresAt, err := strconv.ParseInt(expires, 10, 64)
 	if err != nil {
-		return caller, errLinkMalformed
+		return protocol.Caller{}, errLinkMalformed
 	}
 	fileID := x.params["id"]
 	signer := s.cfg.Files
 	if s.now().Unix() > expiresAt || !signer.Verify(signature, fileID, userID, expires) {
-		return caller, errLinkInvalid
+		return protocol.Caller{}, errLinkInvalid
 	}
 	user, err := protocol.ParseID[struct{}](userID)
 	if err != nil {
-		return caller, errLinkUser
+		return protocol.Caller{}, errLinkUser
 	}
-	caller.UserID = protocol.UserID(user)
+	caller := protocol.Caller{UserID: protocol.UserID(user)}
 	account, err := s.cfg.DB.AccountState(x.r.Context(), caller.UserID, protocol.InstantOf(s.now()))
 	switch {
 	case isNotFound(err):

@@ -45,11 +45,14 @@ func cleanFilename(name string) string {
 }
 
 // contentDisposition returns the Content-Disposition of a file (RFC 6266). kind is "inline" or
-// "attachment". The result contains the name twice: quoted for old clients, and encoded for all others.
+// "attachment". The result contains the name twice: quoted for old clients, and encoded for all others:
+//
+//	inline; filename="a b.txt"; filename*=UTF-8''a%20b.txt
 func contentDisposition(kind, name string) string {
 	var quoted, encoded strings.Builder
 	for _, r := range name {
-		if r == '"' || r == '\\' || r < ' ' || r == 0x7f {
+		isASCIIControl := r < ' ' || r == 0x7f
+		if r == '"' || r == '\\' || isASCIIControl {
 			quoted.WriteByte('_')
 		} else {
 			quoted.WriteRune(r)

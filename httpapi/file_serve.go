@@ -16,7 +16,7 @@ import (
 
 const (
 	// userDownloads and nodeDownloads are how many downloads can run at the same time on a node, per user and in total.
-	// Further downloads wait instead of failing, because a page with many pictures requests all of them at once.
+	// Further downloads wait for a free slot, because a page with many pictures requests all of them at once.
 	userDownloads = 64
 	nodeDownloads = 8192
 
@@ -24,6 +24,7 @@ const (
 	thumbnailCacheControl = "private, max-age=86400" // a day, as existing clients expect
 )
 
+// errManyDownloads refuses a download that has waited too long for a slot.
 var errManyDownloads = tooManyTransfers("Too many downloads at once, please retry")
 
 // storedFile describes where a file's content is stored, and the response headers to send with it.
@@ -90,7 +91,7 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 	}
 	defer release()
 	// normalizeRange removes a Range header that must be ignored, and returns the offset of the first requested range.
-	// The offset can be wrong if f.size is unknown. That does no harm: http.ServeContent seeks to the right one itself.
+	// Opening the file there only saves a seek. So it does no harm that the offset can be wrong if f.size is unknown.
 	start := normalizeRange(r, f.size)
 	content, err := s.openFile(x, &f, start)
 	if err != nil {
@@ -107,10 +108,11 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 	r.Header.Del("If-None-Match")     // isCachedByClient has checked it
 	r.Header.Del("If-Modified-Since") // files have no modification times here
 	r.Header.Del("If-Unmodified-Since")
-	http.ServeContent(newFileWriter(x, f.size), r, "", time.Time{}, content)
-	if err := content.close(); err != nil && x.r.Context().Err() == nil {
-		x.log(slog.LevelWarn, "the storage failed and the client received only a part of a file", err)
-		abortResponse()
+	http.ServeContent(newFileWriter(x, f.size), r, "" /* no name */, time.Time{} /* no modification time */, content)
+	readErr := content.close()
+	if isClientConnected := x.r.Context().Err() == nil; readErr != nil && isClientConnected {
+		x.log(slog.LevelWarn, "the storage failed and the client received only a part of a file", readErr)
+		abortResponse() // closes the connection, so that the client does not take the part for the whole file
 	}
 	return nil
 }

@@ -14,10 +14,10 @@ import (
 // head. Package mimetype reads no more than this.
 const sniffLength = 3072
 
-// detectedTypes maps a type that a client declares to the detected types that confirm it. Package mimetype detects the
+// confirmingTypes maps a type that a client declares to the detected types that confirm it. Package mimetype detects the
 // type from the content. An entry also includes the types that mimetype derives from it, such as office documents from
 // application/zip. If a declared type is missing here, the content cannot confirm it.
-var detectedTypes = map[string][]string{
+var confirmingTypes = map[string][]string{
 	"image/jpeg": {"image/jpeg"}, "image/png": {"image/png"}, "image/gif": {"image/gif"}, "image/bmp": {"image/bmp"},
 	"image/webp": {"image/webp"}, "image/svg+xml": {"image/svg+xml"},
 
@@ -93,7 +93,8 @@ func detectType(head []byte) *mimetype.MIME {
 	return detected
 }
 
-// detectedTypeName returns the canonical name of the type that detectType detects, or protocol.TypeUnknown.
+// detectedTypeName returns the canonical name of the type that detectType detects. For unrecognized content that is
+// protocol.TypeUnknown: application/octet-stream.
 func detectedTypeName(head []byte) string {
 	name, _, _ := strings.Cut(detectType(head).String(), ";")
 	return canonicalType(name)
@@ -119,8 +120,9 @@ func storedType(declared string, head []byte) string {
 	if isDeclaredTypeBetter(declared, chosen, head) {
 		chosen = declared
 	}
-	sentType, _ := protocol.SentType(chosen)   // the Content-Type of a download; TypeUnknown if chosen is not known to be safe
-	if isMedia(chosen) && sentType != chosen { // browsers cannot show it
+	downloadType, _ := protocol.SentType(chosen)
+	isSupported := downloadType == chosen // downloads of all other types are sent as TypeUnknown
+	if isMedia(chosen) && !isSupported {
 		return protocol.TypeUnknown
 	}
 	return chosen
@@ -133,10 +135,10 @@ func isDeclaredTypeBetter(declared, detected string, head []byte) bool {
 	switch {
 	case declared == "":
 		return false
-	case declared == protocol.TypeUnknown: // application/octet-stream, which a browser declares for a file such as game.sav
+	case declared == protocol.TypeUnknown: // a browser declares this for a file such as game.sav
 		// If the content looks like text, keep the type unknown, so that browsers save the file.
 		return strings.HasPrefix(detected, "text/")
-	case detectedTypes[declared] != nil: // such as report.docx, whose content may look like any ZIP archive
+	case confirmingTypes[declared] != nil: // such as report.docx, whose content may look like any ZIP archive
 		return matchesContent(declared, head)
 	default: // such as notes.md: the content cannot confirm the declared type
 		claimsToBeMedia := isMedia(declared)
@@ -150,17 +152,18 @@ func isMedia(mimeType string) bool {
 	return main == "image" || main == "video" || main == "audio"
 }
 
-// matchesContent reports whether a declared type fits the content of a file. The type must be a key of detectedTypes.
+// matchesContent reports whether a declared type fits the content of a file. The type must be a key of confirmingTypes.
 //
 // Package mimetype does not recognize some valid files: logs with control characters, text in some encodings, and some
 // recordings of sound or video. So unrecognized content matches every type except audio/mpeg and pictures. This is safe,
 // because the server forbids browsers to detect types themselves (nosniff).
 func matchesContent(declared string, head []byte) bool {
-	accepted := detectedTypes[declared]
+	accepted := confirmingTypes[declared]
 	detected := mimetype.Detect(head)
-	isPicture, isDeclaredPicture := strings.HasPrefix(detected.String(), "image/"), strings.HasPrefix(declared, "image/")
+	isDetectedPicture := strings.HasPrefix(detected.String(), "image/")
+	isDeclaredPicture := strings.HasPrefix(declared, "image/")
 	isDeclaredVideoOrAudio := isMedia(declared) && !isDeclaredPicture
-	if isPicture && isDeclaredVideoOrAudio {
+	if isDetectedPicture && isDeclaredVideoOrAudio {
 		return false // a HEIC picture would otherwise pass as a video, because mimetype derives HEIC from MP4
 	}
 	if isDerivedFrom(detected, accepted) {

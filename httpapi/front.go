@@ -51,9 +51,8 @@ func writePage(x *exchange, status int, page []byte, policy, cacheControl string
 	return err
 }
 
-// serveClient serves the HTML page of the web client. The page also contains the description of the server
-// from the front page, for curl and browsers without scripts. The page may connect to this server and to the addresses
-// in Config.WebConnects.
+// serveClient serves the HTML page of the web client. It inserts a description of the server, for curl and for browsers
+// without scripts. The page may connect to this server and to the addresses in Config.WebConnects.
 func (s *Server) serveClient(x *exchange) error {
 	about, err := s.renderFront(x, "about")
 	if err != nil {

@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// A client must send or receive long bodies at a rate of at least 128 KiB (paceUnit) in 30 seconds, which is about 4
-// KiB/s. A pacedReader or pacedWriter tracks how far the client lags behind this rate. Time spent waiting for the
-// client increases the lag, and transferred bytes reduce it, but not below zero. When the lag reaches timePer128KiB,
-// the client is too slow. Time that the server spends on its own work does not count.
+// A client must send or receive long bodies at a rate of at least 128 KiB (paceUnit) in 30 seconds, about 4.3 KiB/s.
+// A pacedReader or pacedWriter tracks how far the client lags behind this rate. Time spent waiting for the client
+// increases the lag, and transferred bytes reduce it, but not below zero. Time that the server spends on its own work does
+// not count. The allowed lag is also 30 seconds: a client that reaches it is too slow.
 const (
 	paceUnit      = 128 << 10 // bytes
 	timePer128KiB = 30 * time.Second
@@ -29,9 +29,9 @@ type pacedReader struct {
 	budget        int64         // bytes that may still be read; the caller sets it again for each part of a multipart body
 	timePer128KiB time.Duration // the constant of this name, or less in tests
 	isCrowded     func() bool   // reports whether the client must be faster by crowdedFactor
-	// usedShare is the client's lag as a fraction of the allowed lag, from 0 to 1. It is a fraction and not a duration,
+	// lagShare is the client's lag as a fraction of the allowed lag, from 0 to 1. It is a fraction and not a duration,
 	// because the allowed lag changes with isCrowded.
-	usedShare float64
+	lagShare float64
 }
 
 // receiveBody returns a reader for a long body of which the client may send budget bytes. The caller must call end
@@ -56,29 +56,29 @@ func (p *pacedReader) Read(b []byte) (int, error) {
 		allowedLag /= crowdedFactor
 	}
 	start := time.Now()
-	timeLeft := time.Duration((1 - p.usedShare) * allowedLag)
+	timeLeft := time.Duration((1 - p.lagShare) * allowedLag)
 	_ = p.rc.SetReadDeadline(start.Add(timeLeft)) // fails in tests without a connection
 	n, err := p.r.Read(b[:min(int64(len(b)), p.budget)])
 	p.budget -= int64(n)
 	spentShare := float64(time.Since(start)) / allowedLag
 	earnedShare := float64(n) / paceUnit // paceUnit bytes make up for the whole allowed lag
-	p.usedShare = max(p.usedShare+spentShare-earnedShare, 0)
+	p.lagShare = max(p.lagShare+spentShare-earnedShare, 0)
 	return n, err
 }
 
 // pacedWriter sends a long response to a client. A write fails if the client is too slow. Callers must write at most
 // paceUnit bytes at once, because each write has to finish within timePer128KiB.
 type pacedWriter struct {
-	w        io.Writer
-	rc       *http.ResponseController
-	usedTime time.Duration // the client's lag
+	w   io.Writer
+	rc  *http.ResponseController
+	lag time.Duration // how far the client is behind the required rate
 }
 
 func (p *pacedWriter) Write(b []byte) (int, error) {
 	start := time.Now()
-	_ = p.rc.SetWriteDeadline(start.Add(timePer128KiB - p.usedTime)) // fails in tests without a connection
+	_ = p.rc.SetWriteDeadline(start.Add(timePer128KiB - p.lag)) // fails in tests without a connection
 	n, err := p.w.Write(b)
 	earnedTime := timePer128KiB * time.Duration(n) / paceUnit
-	p.usedTime = max(p.usedTime+time.Since(start)-earnedTime, 0)
+	p.lag = max(p.lag+time.Since(start)-earnedTime, 0)
 	return n, err
 }

@@ -27,10 +27,10 @@ type partHeaderCleaner struct {
 	started   bool   // the first delimiter was read
 	inHeaders bool   // the next bytes are headers of a part, not content
 
-	// Pending output. Read returns the cleaned line first, then the unchanged bytes, then the error.
-	cleaned   []byte // a header line that was already read from r
-	unchanged int    // how many bytes to pass on from r as they are
-	err       error
+	// Pending output. Read returns the header line first, then the unchanged bytes, then the error.
+	headerLine []byte // already read from r
+	unchanged  int    // how many bytes to pass on from r as they are
+	err        error
 }
 
 func newPartHeaderCleaner(r io.Reader, boundary string) *partHeaderCleaner {
@@ -43,9 +43,9 @@ func (c *partHeaderCleaner) Read(p []byte) (int, error) {
 	}
 	for {
 		switch {
-		case len(c.cleaned) > 0:
-			n := copy(p, c.cleaned)
-			c.cleaned = c.cleaned[n:]
+		case len(c.headerLine) > 0:
+			n := copy(p, c.headerLine)
+			c.headerLine = c.headerLine[n:]
 			return n, nil
 		case c.unchanged > 0:
 			n, err := c.r.Read(p[:min(len(p), c.unchanged)])
@@ -54,18 +54,20 @@ func (c *partHeaderCleaner) Read(p []byte) (int, error) {
 		case c.err != nil:
 			return 0, c.err
 		case !c.started:
-			c.readFirstDelimiter()
+			c.prepareFirstDelimiter()
 		case c.inHeaders:
-			c.readHeaderLine()
+			c.prepareHeaderLine()
 		default:
-			c.readContent()
+			c.prepareContent()
 		}
 	}
 }
 
-// readFirstDelimiter lets the delimiter at the beginning of the body pass unchanged. If the body begins with anything
+// The following methods set the pending output, which Read then returns.
+
+// prepareFirstDelimiter lets the delimiter at the beginning of the body pass unchanged. If the body begins with anything
 // else, those bytes are treated as content.
-func (c *partHeaderCleaner) readFirstDelimiter() {
+func (c *partHeaderCleaner) prepareFirstDelimiter() {
 	c.started = true
 	first := c.delimiter[len("\r\n"):]
 	if b, _ := c.r.Peek(len(first)); bytes.Equal(b, first) { // if Peek fails, the next read reports the error
@@ -73,12 +75,11 @@ func (c *partHeaderCleaner) readFirstDelimiter() {
 	}
 }
 
-// readHeaderLine cleans one line. An empty line ends the headers.
-func (c *partHeaderCleaner) readHeaderLine() {
+// prepareHeaderLine cleans one line. An empty line ends the headers.
+func (c *partHeaderCleaner) prepareHeaderLine() {
 	line, err := c.r.ReadSlice('\n')
 	if err != nil { // the body ends, or the line is too long; in both cases the bytes pass unchanged
-		// The bytes were already read from r, so only c.cleaned can pass them on.
-		c.cleaned, c.inHeaders = bytes.Clone(line), false
+		c.headerLine, c.inHeaders = bytes.Clone(line), false
 		if err != bufio.ErrBufferFull { //nolint:errorlint // never wrapped
 			c.err = err
 		}
@@ -96,11 +97,11 @@ func (c *partHeaderCleaner) readHeaderLine() {
 	}
 	c.inHeaders = len(cleaned) > 0
 	cleaned = append(cleaned, lineBreak...)
-	c.cleaned = cleaned
+	c.headerLine = cleaned
 }
 
-// readContent lets the buffered content pass unchanged, up to the end of the next delimiter.
-func (c *partHeaderCleaner) readContent() {
+// prepareContent lets the buffered content pass unchanged, up to the end of the next delimiter.
+func (c *partHeaderCleaner) prepareContent() {
 	b, err := c.r.Peek(len(c.delimiter))
 	if err != nil { // the rest is too short for another delimiter
 		c.unchanged, c.err = len(b), err

@@ -41,10 +41,12 @@ func isTypeOrSubtype(s string) bool {
 	return s != ""
 }
 
-// windowsPrograms are the types that browsers and operators use for Windows programs. Package mimetype, the library
-// that detects the type of a file from its content, knows only the first one.
+// detectedWindowsProgram is the type that package mimetype detects from the content of a Windows program.
+const detectedWindowsProgram = "application/vnd.microsoft.portable-executable"
+
+// windowsPrograms are the types that browsers and operators use for Windows programs.
 var windowsPrograms = []string{
-	"application/vnd.microsoft.portable-executable", "application/x-msdownload", "application/x-msdos-program",
+	detectedWindowsProgram, "application/x-msdownload", "application/x-msdos-program",
 	"application/x-ms-dos-executable", "application/x-dosexec", "application/x-exe", "application/exe",
 }
 
@@ -55,21 +57,21 @@ func checkRefused(refused []string, declared string, head []byte) error {
 	if len(refused) == 0 {
 		return nil
 	}
-	detected := detectType(head) // the same type as detectedTypeName(head), but as a *mimetype.MIME
-	types := []string{declared, detectedTypeName(head), storedType(declared, head)}
-	if slices.Contains(windowsPrograms, declared) || detected.Is(windowsPrograms[0]) {
-		types = append(types, windowsPrograms...) // the operator may have refused any of these names
+	detected, detectedName := detectType(head), detectedTypeName(head)
+	fileTypes := []string{declared, detectedName, storedType(declared, head)}
+	if slices.Contains(windowsPrograms, declared) || detected.Is(detectedWindowsProgram) {
+		fileTypes = append(fileTypes, windowsPrograms...) // the operator may have refused any of these names
 	}
-	for _, r := range refused {
-		prefix, isWildcard := strings.CutSuffix(r, "*")
-		canonical := canonicalType(r) // if a type has several names, the one that this server stores
-		for _, t := range types {
-			if t == canonical || (isWildcard && strings.HasPrefix(t, prefix)) {
-				return protocol.ErrTypeRefused(r)
+	for _, refusedType := range refused {
+		prefix, isWildcard := strings.CutSuffix(refusedType, "*")
+		canonical := canonicalType(refusedType) // if a type has several names, the one that this server stores
+		for _, fileType := range fileTypes {
+			if fileType == canonical || (isWildcard && strings.HasPrefix(fileType, prefix)) {
+				return protocol.ErrTypeRefused(refusedType)
 			}
 		}
-		if detected.Is(r) { // package mimetype knows alternative names of types that canonicalType does not
-			return protocol.ErrTypeRefused(r)
+		if detected.Is(refusedType) { // package mimetype knows alternative names of types that canonicalType does not
+			return protocol.ErrTypeRefused(refusedType)
 		}
 	}
 	return nil

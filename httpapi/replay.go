@@ -16,9 +16,10 @@ import (
 )
 
 // Recorders sends messages to the recorders of the nodes. A recorder keeps the last minutes of a user's screen share,
-// from which the user can make clips. The files of a recording exist only on the node that made it. The operations for
-// recordings return a protocol.ReplayLocation, which names that node and the recording. Its field Session is the id of
-// the recording, not of a login.
+// from which the user can make clips. The files of a recording exist only on the node that made it.
+//
+// So each handler below first performs an operation that locates the caller's recording, and then asks that node's
+// recorder. In these replies and messages, Session is the id of the recording, not of a login.
 type Recorders interface {
 	Ask(ctx context.Context, node string, msg any) (any, error)
 }
@@ -37,14 +38,17 @@ const (
 // existing clients expect the error "not found" for them, not "malformed name".
 var segmentNames = regexp.MustCompile(`^[\w-]+\.(?:ts|m4s|mp4)$`)
 
-// askRecorder sends a message to the recorder of a node and returns the answer. If the recording has just
-// ended, it returns ErrNoReplayToShow.
+// askRecorder sends a message to the recorder of a node and returns the answer.
+//
+// Three errors say that there is no recording. They differ only in their texts, which clients expect: the recorder returns
+// ErrNoReplay, a preview needs ErrNoReplayToShow, and a download needs ErrNoReplayToCut. askRecorder turns the first
+// into the second.
 func askRecorder[T any](x *exchange, node string, msg any) (*T, error) {
 	reply, err := x.s.cfg.Recorders.Ask(x.r.Context(), node, msg)
 	clientErr, isClientErr := errors.AsType[*protocol.Error](err)
 	switch {
 	case isClientErr && clientErr.Message == protocol.ErrNoReplay.Message: // errors.Is does not compare messages
-		return nil, protocol.ErrNoReplayToShow // the same error, but with the text that clients expect for a preview
+		return nil, protocol.ErrNoReplayToShow
 	case err != nil:
 		return nil, err
 	}
@@ -58,7 +62,7 @@ func askRecorder[T any](x *exchange, node string, msg any) (*T, error) {
 // servePlaylist sends the playlist with which clients preview a recording. It lists the recording's segments, which
 // are short video files.
 func (s *Server) servePlaylist(x *exchange) error {
-	recording, err := performAs[protocol.ReplayLocation](x, &protocol.ReplayPlaylist.Operation) // runs the operation
+	recording, err := performAs[protocol.ReplayLocation](x, &protocol.ReplayPlaylist.Operation)
 	if err != nil {
 		return err
 	}
@@ -99,10 +103,11 @@ func (s *Server) serveSegment(x *exchange) error {
 		return err
 	}
 	segment.size = first.Size
+	mediaType := protocol.ReplaySegment.Serves
 	h := x.w.Header()
-	h["Content-Type"], h["Cache-Control"] = []string{protocol.ReplaySegment.Serves}, []string{segmentCacheControl}
+	h["Content-Type"], h["Cache-Control"] = []string{mediaType}, []string{segmentCacheControl}
 	r := x.r.Clone(x.r.Context())       // because normalizeRange changes its headers
-	_ = normalizeRange(r, segment.size) // removes a Range header that must be ignored
+	normalizeRange(r, segment.size)     // removes a Range header that must be ignored
 	w := newFileWriter(x, segment.size) // its writes fail if the client is too slow
 	http.ServeContent(w, r, "", time.Time{}, segment.content())
 	if err := segment.failure(); err != nil && x.r.Context().Err() == nil {
@@ -133,12 +138,13 @@ func (s *Server) downloadReplay(x *exchange) error {
 	})
 	switch {
 	case errors.Is(err, protocol.ErrNoReplayToShow): // compares only the code, so this includes all NotFound errors
-		return protocol.ErrNoReplayToCut // has the text that clients expect after a download
+		return protocol.ErrNoReplayToCut
 	case err != nil:
 		return err
 	}
+	mediaType := protocol.ReplayStream.Serves
 	h := x.w.Header()
-	h["Content-Type"], h["Cache-Control"] = []string{protocol.ReplayStream.Serves}, []string{"no-store"}
+	h["Content-Type"], h["Cache-Control"] = []string{mediaType}, []string{"no-store"}
 	h["Content-Length"] = []string{strconv.FormatInt(opened.Size, 10)}
 	h["Content-Disposition"] = []string{`attachment; filename="replay-` + strconv.FormatInt(s.now().UnixMilli(), 10) + `.mp4"`}
 	x.w.WriteHeader(http.StatusOK)
@@ -180,7 +186,7 @@ func (f *recordingFile) failure() error {
 	return f.err
 }
 
-// load reads the part that starts at an offset into memory.
+// load reads the part that starts at an offset into memory. The caller must hold f.mu, unless nobody else has f yet.
 func (f *recordingFile) load(offset int64) (*protocol.ReplayPart, error) {
 	part, err := f.read(offset)
 	if err != nil {

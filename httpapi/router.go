@@ -64,9 +64,6 @@ func (rt *router) add(method, pattern string, r *route) {
 	n.routes[method] = r
 }
 
-// maxSegments limits the memory for the segments of a path that a client sends. No pattern has so many.
-const maxSegments = 16
-
 // splitPath returns the segments of a path. One trailing slash is ignored.
 func splitPath(path string) []string {
 	path = strings.TrimPrefix(path, "/")
@@ -76,6 +73,9 @@ func splitPath(path string) []string {
 	}
 	return strings.Split(path, "/")
 }
+
+// maxSegments limits the memory for the segments of a path that a client sends. No pattern has so many.
+const maxSegments = 16
 
 // find returns the route for a method and a URL-escaped path, or nil if there is none. It also returns the path
 // parameters, unescaped. A GET route also serves HEAD.
@@ -97,8 +97,8 @@ func (rt *router) find(method, path string) (*route, map[string]string) {
 	return r, params
 }
 
-// find matches the remaining segments of a path below n. The slice values holds the path parameters matched so far, and
-// find returns it with the remaining ones appended.
+// find returns the route below n that matches segments, or nil. It appends the segments that match parameters to values,
+// and returns that slice. It tries the literal child first, and the parameter child if that leads to no route.
 func (n *node) find(method string, segments, values []string) (*route, []string) {
 	if len(segments) == 0 {
 		return n.routes[method], values

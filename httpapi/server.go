@@ -29,11 +29,11 @@ type Server struct {
 	now          func() time.Time
 	origins      map[string]bool // Config.CORSOrigins
 	router       router
-	routesByName map[string]*route // by name of the operation, for calls that arrive over sockets
-	limiter      limiter           // nil: no rate limits
-	responses    responseCounts    // for statistics
-	refusals     atomic.Uint64     // how often the limiter refused something
-	sockets      *socketCounts
+	routesByName map[string]*route    // by name of the operation, for calls that arrive over sockets
+	limiter      limiter              // nil: no rate limits
+	responses    responseCounts       // for statistics
+	refusals     atomic.Uint64        // how often a rate limit was exceeded
+	sockets      *socketCounts        // open sockets by network
 	health       cached[report]       // result of checkHealth
 	cachedInfo   cached[InstanceInfo] // result of Config.Instance
 	docs         func() *apiDocs      // returns the API documentation; nil: it is not served
@@ -103,12 +103,12 @@ func New(cfg Config) *Server {
 // addRoutes registers the operations, the pages of the server itself and Config.Routes.
 func (s *Server) addRoutes() {
 	for _, op := range s.cfg.Operations {
-		if op.Method == "" || op.Debug && !s.cfg.Debug { // without a REST route, or not enabled
+		if op.Method == "" || (op.Debug && !s.cfg.Debug) { // without a REST route, or not enabled
 			continue
 		}
 		r := &route{
 			name: op.Name, limits: limitsOf[op.Rate],
-			perNetwork:   op.Rate == protocol.RateCapture,                     // the users of a network share one rate limit
+			perNetwork:   op.Rate == protocol.RateCapture,                     // clips are limited per network, not per user
 			public:       op.Public || op.Name == protocol.SessionLogout.Name, // logout also works with an expired token
 			acceptsLinks: slices.Contains(linkedOperations, op.Name),          // a signed link can replace the token
 			rawBody:      op.Multipart != "" || op.Receives != "",             // the request contains a file
@@ -141,11 +141,12 @@ func (s *Server) addRoutes() {
 		addPage(documentPath, limitsOf[protocol.RateDefault], s.serveDocument)
 		addPage(docsPath, nil, s.serveDocs)
 	}
-	for _, r := range s.cfg.Routes {
-		s.router.add(r.Method, r.Path, &route{
-			name: r.Method + " " + r.Path, limits: limitsOf[r.Rate], public: true, rawBody: r.RawBody,
+	for _, extra := range s.cfg.Routes {
+		s.router.add(extra.Method, extra.Path, &route{
+			name: extra.Method + " " + extra.Path, limits: limitsOf[extra.Rate], public: true, rawBody: extra.RawBody,
 			handler: func(x *exchange) error {
-				r.Handler(x.w, x.r.WithContext(protocol.WithRequestID(x.r.Context(), x.requestID)))
+				ctx := protocol.WithRequestID(x.r.Context(), x.requestID)
+				extra.Handler(x.w, x.r.WithContext(ctx))
 				return nil
 			},
 		})

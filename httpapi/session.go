@@ -36,9 +36,8 @@ type loginReply struct {
 	accessToken, refreshToken string
 	// clearAccess and clearRefresh make browsers delete the cookie.
 	clearAccess, clearRefresh bool
-	// ended names the caller's sessions that have ended; nil: none. A change of the password sets it: the old session
-	// ends and a new one starts. The old sockets must stay open until the reply is sent, because the client needs the
-	// new tokens to reconnect.
+	// ended names the sessions whose sockets must be closed after the reply is sent; nil: none. A change of the password
+	// sets it, because the client needs the new tokens in the reply to reconnect.
 	ended *protocol.EndSessions
 }
 
@@ -114,7 +113,7 @@ func (s *Server) startSession(
 	// OpenSession remembers the network. Later logins of this user from the same network have less strict limits.
 	row.Network = c.caller.Network()
 	if len(previous) > 0 {
-		// A browser may send the refresh cookie under two names (see cookieValues). The first value may be the newer one.
+		// A browser may send two refresh cookies (see cookieValues). Prefer the first, because it may be newer.
 		row.ReplacedSession = previous[0]
 	}
 	isStored, err := s.cfg.DB.OpenSession(ctx, row, account.Hash)
@@ -142,15 +141,16 @@ func (s *Server) renewPasswordHash(ctx context.Context, c *operationCall, accoun
 // refresh exchanges a refresh token for new tokens. A browser may send two refresh cookies (see cookieValues), and the
 // first may belong to another instance on the same host name. So if the first is not accepted, refresh tries the second.
 func (s *Server) refresh(ctx context.Context, c *operationCall) (*loginReply, error) {
-	err := error(errNoRefreshToken)
+	var lastRefusal error = errNoRefreshToken
 	for _, token := range c.refreshTokensToExchange() {
-		var reply *loginReply
-		reply, err = s.exchangeRefreshToken(ctx, c, token)
-		if err != errBadRefresh && err != errNoUser { //nolint:errorlint // errors.Is compares only codes
+		reply, err := s.exchangeRefreshToken(ctx, c, token)
+		tryNext := err == errBadRefresh || err == errNoUser //nolint:errorlint // errors.Is compares only codes
+		if !tryNext {
 			return reply, err
 		}
+		lastRefusal = err
 	}
-	return nil, err
+	return nil, lastRefusal
 }
 
 // exchangeRefreshToken invalidates a refresh token and issues new tokens for its session.
@@ -168,11 +168,11 @@ func (s *Server) exchangeRefreshToken(ctx context.Context, c *operationCall, tok
 	case account.Banned:
 		return nil, errBanned
 	}
-	row, newToken, err := s.newRefreshToken(c, user)
+	newRow, newToken, err := s.newRefreshToken(c, user)
 	if err != nil {
 		return nil, err
 	}
-	rotation, err := s.cfg.DB.RotateSession(ctx, tokenID, sha256.Sum256([]byte(token)), row)
+	rotation, err := s.cfg.DB.RotateSession(ctx, tokenID, sha256.Sum256([]byte(token)), newRow)
 	switch {
 	case err != nil:
 		return nil, err
@@ -251,9 +251,8 @@ func (s *Server) logout(ctx context.Context, c *operationCall) (*loginReply, err
 }
 
 // refreshTokens returns the refresh tokens in the cookies of a request or, if there are none, the one in its body.
-// The result sent reports whether the client sent any. If the body's refreshToken is not a string, sent is true but
-// tokens is empty.
-func (c *operationCall) refreshTokens() (tokens []string, sent bool) {
+// If the body's refreshToken is not a string, tokens is empty but wasSent is true.
+func (c *operationCall) refreshTokens() (tokens []string, wasSent bool) {
 	if len(c.tokenCookies.refresh) > 0 {
 		return c.tokenCookies.refresh, true
 	}

@@ -15,7 +15,7 @@ import (
 // sockets too, and Call enforces them. It is false for RESTOnly operations, which sockets cannot call at all.
 func (s *Server) HandlesSocketCall(op *protocol.Operation) bool {
 	route := s.routesByName[op.Name]
-	hasStrictLimits := !appliesOnlyToREST(op.Rate)
+	hasStrictLimits := !appliesOnlyToREST(op.Rate) // sockets skip the ordinary limits, because they have their own
 	return route != nil && !op.RESTOnly && (route.login != nil || hasStrictLimits)
 }
 
@@ -26,7 +26,7 @@ func (s *Server) Call(
 	ctx context.Context, op *protocol.Operation, caller protocol.Caller, body json.RawMessage,
 ) (any, error) {
 	route := s.routesByName[op.Name]
-	if op.Public { // the call is anonymous, as over REST, where such an operation needs no token
+	if op.Public { // as over REST, the call is anonymous: forget the user, and keep only what describes the connection
 		caller = protocol.Caller{Conn: caller.Conn, Address: caller.Address, Agent: caller.Agent}
 	}
 	c := &operationCall{
@@ -34,8 +34,8 @@ func (s *Server) Call(
 		tokensInBody: true, // sockets have no cookies
 	}
 	c.address, _ = netip.ParseAddr(caller.Address) // the zero value if unknown
-	rateLimits, hit := s.countCall(ctx, c)         // counts the call against the rate limits of its route
-	if err := hit.errorIfRefused(rateLimits); err != nil {
+	routeLimits, verdict := s.countCall(ctx, c)    // counts the call against the rate limits of its route
+	if err := verdict.errorIfRefused(routeLimits); err != nil {
 		return nil, err
 	}
 	reply, err := s.performForSocket(ctx, c, op)

@@ -16,9 +16,10 @@ func tooManyTransfers(text string) *protocol.Error {
 	return &protocol.Error{Code: protocol.CodeRateLimited, Message: text, RetryAfter: 5 * time.Second}
 }
 
-// transferSlots limits how many uploads, downloads or exports run at the same time on this node.
+// transferSlots limits how many uploads, downloads or exports run at the same time on this node. A transfer needs two
+// slots: one of its user and one of the node. It takes a slot by sending to the channel taken.
 type transferSlots struct {
-	taken   chan struct{} // has one element for each running transfer of any user
+	taken   chan struct{} // one element for each taken slot of the node
 	perUser int
 	refusal error // returned if there is no free slot within slotTimeout
 
@@ -28,8 +29,8 @@ type transferSlots struct {
 
 // userSlots limits the transfers of one user.
 type userSlots struct {
-	taken chan struct{} // has one element for each of the user's transfers that runs or waits for a slot of the node
-	uses  int           // transfers that run or wait for any slot; at 0 the userSlots is deleted
+	taken chan struct{} // one element for each taken slot of the user
+	uses  int           // reference count: the user's transfers that run or wait; at 0 the userSlots is deleted
 }
 
 func newTransferSlots(perNode, perUser int, refusal error) *transferSlots {

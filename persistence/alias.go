@@ -12,6 +12,8 @@ import (
 
 var (
 	selectCommunityOfAlias = query(`SELECT community_id FROM alias_group WHERE id = $1`)
+	hasAtLeastNAliases     = query(`SELECT count(*) >= $2 FROM alias_group WHERE community_id = $1`)
+	hasMoreThanNMembers    = query(`SELECT count(*) > $2 FROM alias_group_member WHERE alias_group_id = $1`)
 
 	selectAliases = query(`
 		SELECT g.id, g.name, g.community_id, (SELECT count(*) FROM alias_group_member a WHERE a.alias_group_id = g.id)
@@ -22,17 +24,14 @@ var (
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id
 		FROM alias_group_member a JOIN app_user u ON u.id = a.user_id WHERE a.alias_group_id = $1 ORDER BY ` + byUsername)
 
-	lockAlias         = query(`SELECT id FROM alias_group WHERE id = $1 AND community_id = $2 FOR UPDATE`)
-	selectAliasTaken  = query(`SELECT EXISTS (SELECT FROM alias_group WHERE community_id = $1 AND name = $2 AND id <> $3)`)
-	selectAliasesFull = query(`SELECT count(*) >= $2 FROM alias_group WHERE community_id = $1`)
-	insertAlias       = query(`INSERT INTO alias_group (id, name, community_id, created_at) VALUES ($1, $2, $3, $4)`)
-	renameAlias       = query(`UPDATE alias_group SET name = $2 WHERE id = $1`)
-	deleteAlias       = query(`DELETE FROM alias_group WHERE id = $1`)
+	lockAlias        = query(`SELECT id FROM alias_group WHERE id = $1 AND community_id = $2 FOR UPDATE`)
+	selectAliasTaken = query(`SELECT EXISTS (SELECT FROM alias_group WHERE community_id = $1 AND name = $2 AND id <> $3)`)
+	insertAlias      = query(`INSERT INTO alias_group (id, name, community_id, created_at) VALUES ($1, $2, $3, $4)`)
+	renameAlias      = query(`UPDATE alias_group SET name = $2 WHERE id = $1`)
+	deleteAlias      = query(`DELETE FROM alias_group WHERE id = $1`)
 
-	// removeAliasMentions removes the mentions of the group $1 from at most $2 messages.
-	removeAliasMentions = removeMentions("alias_id" /* column */, "aliasId" /* field in the JSON of the message */)
-
-	selectAliasTooLarge = query(`SELECT count(*) > $2 FROM alias_group_member WHERE alias_group_id = $1`)
+	// removeAliasMentions removes the mentions of the alias group $1 from at most $2 messages.
+	removeAliasMentions = removeMentions("alias_id" /* column of message_mention */, "aliasId" /* JSON field of a span */)
 
 	// insertAliasMembers returns only the users who were not members before.
 	insertAliasMembers = query(`
@@ -121,7 +120,7 @@ func checkNewAlias(ctx context.Context, tx pgx.Tx, g protocol.AliasGroup, errMem
 		return errMembers
 	}
 	errFull := protocol.Conflict("The community has as many alias groups as it can have")
-	return refuseIf(ctx, tx, errFull, selectAliasesFull, g.CommunityID, protocol.MaxAliasGroups)
+	return refuseIf(ctx, tx, errFull, hasAtLeastNAliases, g.CommunityID, protocol.MaxAliasGroups)
 }
 
 // changeAlias locks an alias group of the community and runs change in the same transaction, or returns NotFound.
@@ -153,9 +152,9 @@ func (db *DB) RenameAlias(ctx context.Context, owner Owner, community protocol.C
 
 // DeleteAlias deletes an alias group.
 //
-// First it removes the mentions in batches of rowsPerBatch messages, one transaction each. Otherwise all these messages
-// would stay locked until the end, and nobody could edit them or mention the group. The last transaction deletes the
-// group, and triggers remove the mentions that were added in the meantime.
+// First it repeats removeAliasMentions for rowsPerBatch messages at a time, one transaction each. Otherwise these
+// messages would stay locked until the end, and nobody could edit them or mention the group. The last transaction
+// deletes the group, and triggers remove the mentions that were added in the meantime.
 func (db *DB) DeleteAlias(ctx context.Context, owner Owner, community protocol.CommunityID,
 	id protocol.AliasGroupID) error {
 	onlyCheck := func(pgx.Tx) error { return nil }
@@ -193,7 +192,7 @@ func (db *DB) AddAliasMember(ctx context.Context, owner Owner, community protoco
 		}
 		// The count includes the new member. Returning errFull rolls back the insert.
 		errFull := protocol.Conflict("The group has as many members as it can have")
-		return refuseIf(ctx, tx, errFull, selectAliasTooLarge, id, protocol.MaxAliasMembers)
+		return refuseIf(ctx, tx, errFull, hasMoreThanNMembers, id, protocol.MaxAliasMembers)
 	})
 }
 

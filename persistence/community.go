@@ -10,7 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// isPicture is an SQL condition: a community or a group of direct messages shows the file f as its picture.
+// isPicture is an SQL condition: the file f is the picture of a community or a group. It ignores pictures of users.
 const isPicture = `(EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.avatar_file_id = f.id)
 	OR EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.banner_file_id = f.id)
 	OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND g.avatar_file_id = f.id))`
@@ -34,16 +34,17 @@ var (
 	// updateCommunity sets the avatar only if $4 is true, and the banner only if $6 is true. An unchanged picture must
 	// not be written back, because its file may have been deleted since the actor read the ID.
 	updateCommunity = query(`
-		UPDATE community SET name = $2, description = $3, avatar_file_id = CASE WHEN $4 THEN $5 ELSE avatar_file_id END,
-			banner_file_id = CASE WHEN $6 THEN $7 ELSE banner_file_id END, message_retention_days = $8, log_retention_days = $9,
-			file_retention_days = $10
+		UPDATE community SET name = $2, description = $3,
+			avatar_file_id = CASE WHEN $4 THEN $5 ELSE avatar_file_id END,
+			banner_file_id = CASE WHEN $6 THEN $7 ELSE banner_file_id END,
+			message_retention_days = $8, log_retention_days = $9, file_retention_days = $10
 		WHERE id = $1`)
 
 	// lockPicture finds and locks the file $1 if the user $2 has uploaded it for the purpose $3, and for the community $4
 	// or for no particular community. An empty purpose allows all files of the user.
 	lockPicture = query(`
 		SELECT id FROM file WHERE id = $1 AND uploaded_by = $2 AND deleted_at IS NULL
-			AND ($3 = '' OR resource_type = $3 AND (community_id IS NULL OR community_id = $4)) FOR SHARE`)
+			AND ($3 = '' OR (resource_type = $3 AND (community_id IS NULL OR community_id = $4))) FOR SHARE`)
 
 	markUnusedPicturesDeleted = query(`
 		UPDATE file f SET deleted_at = $2 WHERE f.id = ANY ($1) AND f.deleted_at IS NULL AND NOT ` + isPicture)
@@ -61,7 +62,7 @@ type CommunityRows struct {
 	Community       *protocol.Community // nil: there is no such community
 	Channels        []protocol.Channel  // in the order in which clients show them
 	Members         []MemberGroup
-	Order           MemberOrder // in which clients show the members
+	Order           MemberOrder // for sorting the members: by name, and by who was online recently
 	PrivateChannels []PrivateChannel
 	Roles           []protocol.Role   // oldest first
 	Owners          []protocol.UserID // members who are owners of the instance
@@ -93,7 +94,7 @@ func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protoc
 	b := &pgx.Batch{}
 	queueFirst(b, &r.Community, scanStruct[protocol.Community], selectCommunity, id)
 	queueList(b, &r.Members, scanStruct[MemberGroup], selectMemberGroups, id)
-	queueRow(b, &r.Order, selectMemberOrder, id, onlineIfSeenAfter(now)) // also lists who was online recently
+	queueRow(b, &r.Order, selectMemberOrder, id, onlineIfSeenAfter(now))
 	queueList(b, &r.Channels, scanStruct[protocol.Channel], selectChannels, id)
 	queueList(b, &r.PrivateChannels, scanStruct[PrivateChannel], selectPrivateChannels, id)
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRoles, id)
@@ -140,33 +141,34 @@ func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) 
 	for _, r := range created.Roles {
 		b.Queue(insertRole, r.ID, r.Name, c.ID, r.IsDefault, r.Actions, r.CreatedAt)
 	}
-	b.Queue(insertAssignment, protocol.NewRandomID[anyRow](), created.Founder, c.ID, created.Admin)
+	b.Queue(insertAssignment, protocol.NewRandomID[anyRow](), created.Founder, c.ID, created.Admin) // assigns the role
 	return tx.SendBatch(ctx, b).Close()
 }
 
-// anyRow is the type parameter for new IDs of rows that have no ID type of their own. Most of these IDs are random. IDs
-// by which rows are sorted must be ascending, so they are from protocol.NewID.
+// anyRow is the type parameter for new IDs of rows that have no ID type of their own. Use protocol.NewID, whose IDs
+// ascend, if the rows are sorted by ID, and otherwise protocol.NewRandomID.
 type anyRow struct{}
 
 // UpdateCommunity stores the new state of a community. A new avatar or banner must have been uploaded as such by user.
 // Old pictures that nothing shows any more are marked as deleted. It returns a conflict if the name is taken.
 func (db *DB) UpdateCommunity(ctx context.Context, owner Owner, old, updated protocol.Community, user protocol.UserID,
 	now protocol.Instant) error {
-	newAvatar, newBanner := !sameFile(old.Avatar, updated.Avatar), !sameFile(old.Banner, updated.Banner)
+	avatarChanged, bannerChanged := !sameFile(old.Avatar, updated.Avatar), !sameFile(old.Banner, updated.Banner)
 	return db.fencedTx(ctx, owner, "update community", func(tx pgx.Tx) error {
-		if newAvatar {
+		if avatarChanged {
 			if err := checkPicture(ctx, tx, updated.Avatar, user, protocol.FileCommunityAvatar, updated.ID); err != nil {
 				return err
 			}
 		}
-		if newBanner {
+		if bannerChanged {
 			if err := checkPicture(ctx, tx, updated.Banner, user, protocol.FileCommunityBanner, updated.ID); err != nil {
 				return err
 			}
 		}
 		b := &pgx.Batch{}
-		b.Queue(updateCommunity, updated.ID, updated.Name, updated.Description, newAvatar, updated.Avatar, newBanner,
-			updated.Banner, updated.MessageRetentionDays, updated.LogRetentionDays, updated.FileRetentionDays)
+		b.Queue(updateCommunity, updated.ID, updated.Name, updated.Description,
+			avatarChanged, updated.Avatar, bannerChanged, updated.Banner,
+			updated.MessageRetentionDays, updated.LogRetentionDays, updated.FileRetentionDays)
 		b.Queue(markUnusedPicturesDeleted, []*protocol.FileID{old.Avatar, old.Banner}, now)
 		return tx.SendBatch(ctx, b).Close()
 	})
@@ -176,8 +178,9 @@ func sameFile(a, b *protocol.FileID) bool {
 	return a == b || a != nil && b != nil && *a == *b
 }
 
-// checkPicture locks the file of a new picture (nil: none). It returns NotFound unless user has uploaded the file for the
-// given purpose, such as protocol.FileGroupAvatar ("": any purpose). community is zero for users, groups and new communities.
+// checkPicture locks the file of a new picture, if there is one. It returns NotFound unless user has uploaded the file for
+// the given purpose, such as protocol.FileGroupAvatar. An empty purpose allows any file of the user. community is the
+// community that gets the picture; it is zero for users, groups and new communities.
 func checkPicture(ctx context.Context, tx pgx.Tx, file *protocol.FileID, user protocol.UserID, purpose string,
 	community protocol.CommunityID) error {
 	if file == nil {
@@ -219,7 +222,7 @@ func (db *DB) ExistingCommunity(ctx context.Context, id protocol.CommunityID) (p
 // Subqueries for a community c.
 const (
 	countMembers  = `(SELECT count(*) FROM membership m WHERE m.community_id = c.id)`
-	countChannels = `(SELECT count(*) FROM channel h WHERE h.community_id = c.id AND h.deleted_at IS NULL)`
+	countChannels = `(SELECT count(*) FROM channel ch WHERE ch.community_id = c.id AND ch.deleted_at IS NULL)`
 )
 
 var (
@@ -235,14 +238,14 @@ var (
 		FROM (
 			SELECT * FROM community c
 			WHERE c.deleted_at IS NULL AND ($1::uuid[] IS NULL OR c.id = ANY ($1))
-				AND ($2::uuid IS NULL OR (c.created_at, c.id) < (SELECT l.created_at, l.id FROM community l WHERE l.id = $2))
+				AND ($2::uuid IS NULL OR (c.created_at, c.id) < (SELECT created_at, id FROM community WHERE id = $2))
 			ORDER BY c.created_at DESC, c.id DESC LIMIT $3
 		) AS c ORDER BY c.created_at DESC, c.id DESC`)
 
 	selectCommunityDetail = query(`
 		SELECT ` + communityColumns + `, ` + countMembers + `, ` + countChannels + `,
-			(SELECT count(*) FROM channel h JOIN message s ON s.channel_id = h.id
-				WHERE h.community_id = c.id AND h.deleted_at IS NULL AND s.deleted_at IS NULL)
+			(SELECT count(*) FROM channel ch JOIN message m ON m.channel_id = ch.id
+				WHERE ch.community_id = c.id AND ch.deleted_at IS NULL AND m.deleted_at IS NULL)
 		FROM community c WHERE c.id = $1 AND c.deleted_at IS NULL`)
 )
 

@@ -22,8 +22,8 @@ const (
 	minConns = connsOutsidePool + 3
 )
 
-// limitConnections sets the size of the pool to cfg.MaxConns or, if that is 0, to the limit for the whole process minus
-// connsOutsidePool. That limit is pool_max_conns in the URL, which pgxpool has already parsed into pc.MaxConns.
+// limitConnections sets pc.MaxConns, the size of the pool, to cfg.MaxConns. If that is 0, the size follows from the URL:
+// pool_max_conns=20 limits the whole process, and leaves 18 for the pool. pgxpool has already parsed the 20 into pc.
 func limitConnections(pc *pgxpool.Config, cfg Config) error {
 	if cfg.MaxConns > 0 {
 		pc.MaxConns = int32(cfg.MaxConns)
@@ -46,9 +46,9 @@ func (db *DB) Connections() int { return int(db.pool.Config().MaxConns) + connsO
 // pingAfterIdle is the idle time after which a connection is pinged before its next use. It is pgxpool's default.
 const pingAfterIdle = time.Second
 
-// pingBrokenConns handles a restart of Postgres, which breaks all connections. When the pool finds a broken connection, it
-// records the time. Every connection that has been idle since before that time is pinged before its next use. So only one
-// statement fails, instead of one on each connection.
+// pingBrokenConns configures the pool for restarts of Postgres, which break all connections. Once the pool has found a
+// broken connection, it pings each connection that was idle at that time before using it again. So only one statement
+// fails, instead of one on each connection.
 func (db *DB) pingBrokenConns(pc *pgxpool.Config) {
 	pc.BeforeClose = func(c *pgx.Conn) {
 		if c.IsClosed() { // an error has closed it; a working connection is still open at this point
@@ -66,7 +66,7 @@ var endSession = query(`
 	SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity
 	WHERE pid = $1 AND application_name = $2 AND pid <> pg_backend_pid()`)
 
-// ServerSession identifies Postgres's end of a connection (not a login), even behind a connection pooler such as PgBouncer.
+// ServerSession identifies the Postgres session that serves a connection, even behind a pooler such as PgBouncer.
 type ServerSession struct {
 	process int32  // ID of the server process, as in pg_stat_activity.pid
 	name    string // application_name, which is different for each connection

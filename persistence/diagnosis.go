@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// selectDiagnosis takes the lowest of the limits that Postgres has for connections. A limit of -1 means none.
+// selectDiagnosis has a column for each field of Diagnosis, in the same order. A connection limit of -1 means none.
 var selectDiagnosis = query(`
 	SELECT current_setting('server_version'),
 		coalesce(has_schema_privilege(current_schema(), 'CREATE'), false),

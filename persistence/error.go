@@ -75,12 +75,10 @@ func IsUnreachable(err error) bool {
 	if pe, ok := errors.AsType[*pgconn.PgError](err); ok {
 		return isTransientCode(pe)
 	}
-	if _, ok := errors.AsType[*pgconn.ConnectError](err); ok {
-		return true
-	}
+	_, cannotConnect := errors.AsType[*pgconn.ConnectError](err)
 	_, isNetwork := errors.AsType[net.Error](err)
-	return isNetwork || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
-		errors.Is(err, pgconn.ErrConnClosed) || errors.Is(err, ErrCommitUnknown)
+	return cannotConnect || isNetwork || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
+		errors.Is(err, pgconn.ErrConnClosed) || errors.Is(err, ErrCommitUnknown) // the connection broke during COMMIT
 }
 
 // isTransientCode reports whether the same transaction can succeed later. It decides by the SQLSTATE of the error.

@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	// claimExport reserves account $1 for export $2. $3 is the current time, $4 the expiry. It replaces only an expired claim.
+	// claimExport reserves the account $1 for the export $2 until $4. It replaces only a claim that expired before $3 (now).
 	claimExport = query(`
 		INSERT INTO account_export (user_id, run, until) VALUES ($1, $2, $4)
 		ON CONFLICT (user_id) DO UPDATE SET run = excluded.run, until = excluded.until WHERE account_export.until < $3`)
@@ -116,10 +116,10 @@ var exportParts = []exportPart{
 }
 
 // ClaimExport prevents other exports of an account while the caller writes one. export is a random ID for that export.
-// The claim ends with ReleaseExport, or when limit has passed. claimed is false if another export has a claim.
+// The claim ends with ReleaseExport, or when ttl has passed. claimed is false if another export has a claim.
 func (db *DB) ClaimExport(ctx context.Context, user protocol.UserID, export protocol.AnyID, now protocol.Instant,
-	limit time.Duration) (claimed bool, err error) {
-	return db.hasChanged(ctx, "claim export", claimExport, user, export, now, protocol.InstantOf(now.Time().Add(limit)))
+	ttl time.Duration) (claimed bool, err error) {
+	return db.hasChanged(ctx, "claim export", claimExport, user, export, now, protocol.InstantOf(now.Time().Add(ttl)))
 }
 
 // ReleaseExport ends the claim of an export, so that another one of the account can begin.

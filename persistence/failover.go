@@ -26,7 +26,7 @@ const (
 	// skipSilentFor is how long the dialer skips a server that did not answer, if another server accepts connections.
 	skipSilentFor = 10 * time.Second
 
-	codeReadOnly = "25006" // SQLSTATE
+	codeReadOnly = "25006" // the error code of Postgres for a write in a read-only transaction
 )
 
 // failover lets new connections find the server that accepts writes after another one has taken over.
@@ -55,7 +55,8 @@ func (f *failover) configure(pc *pgxpool.Config) {
 		pc.ConnConfig.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsPrimary
 	}
 	pc.ConnConfig.OnPgError = func(_ *pgconn.PgConn, err *pgconn.PgError) (keepConnection bool) {
-		return !strings.EqualFold(err.Severity, "FATAL") && err.Code != codeReadOnly
+		sessionHasEnded := strings.EqualFold(err.Severity, "FATAL")
+		return !sessionHasEnded && err.Code != codeReadOnly
 	}
 }
 

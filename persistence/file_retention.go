@@ -28,11 +28,12 @@ const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - in
 	AND NOT EXISTS (SELECT FROM app_user u WHERE u.banner_file_id = f.id)
 	AND NOT EXISTS (SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
 		WHERE i.kind = 'file' AND i.id = f.id AND r.finished_at IS NULL)
-	AND NOT ` + isPicture + `)`
+	AND NOT ` + isPicture + `)` // isPicture covers only communities and groups
 
 // isExpired is an SQL condition: at the time $2 the file f has outlived its retention period, which can be shorter than
 // that of messages. The shortest of the periods of the instance, the community and the channel counts. If several
 // messages show a file, it must have expired in all of them. Clips, and files of pinned messages, never expire.
+// The inner coalesce keeps a file if no period is set. The outer one keeps a file that no message shows.
 const isExpired = `(f.deleted_at IS NULL AND f.resource_type = 'MESSAGE_ATTACHMENT'
 	AND NOT EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id)
 	AND coalesce((
@@ -62,11 +63,11 @@ type fileSweep struct {
 }
 
 func newFileSweep(condition string) fileSweep {
-	// recordUnpublishedDeletion notes in the row that an event must still be sent to those who can see the file in a message.
 	return fileSweep{
 		selectNext: query(`
 			SELECT f.id, f.uploaded_by, ` + condition + `
 			FROM (SELECT * FROM file WHERE id > $1 ORDER BY id LIMIT $3) AS f ORDER BY f.id`),
+		// If messages show a file, recordUnpublishedDeletion notes that their readers have yet to be told.
 		markDeleted: query(`
 			UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = ANY ($1) AND ` + condition),
 	}
@@ -100,17 +101,20 @@ func (db *DB) sweepFiles(ctx context.Context, s fileSweep, now protocol.Instant,
 		MayDelete bool
 	}
 	checked, err := collect(ctx, db.pool, scanStruct[checkedFile], s.selectNext, zeroNotNull(protocol.AnyID(after)), now, filesPerStep)
+	if err != nil {
+		return last, err
+	}
 	var files []protocol.FileID     // to delete
 	var uploaders []protocol.UserID // of these files
-	for _, f := range checked {     // empty if collect has failed
+	for _, f := range checked {
 		if f.MayDelete {
 			files, uploaders = append(files, f.ID), append(uploaders, f.Uploader)
 		}
 	}
-	if err == nil && len(files) > 0 {
+	if len(files) > 0 {
 		err = db.markFilesDeleted(ctx, s.markDeleted, files, uploaders, now)
 	}
-	if len(checked) == filesPerStep {
+	if len(checked) == filesPerStep { // more files may follow
 		last = checked[filesPerStep-1].ID
 	}
 	return last, err

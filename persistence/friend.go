@@ -17,7 +17,7 @@ const friendshipColumns = `f.id, f.user_a_id, f.user_b_id, f.created_at, f.statu
 const isBetweenUsers = `least(f.user_a_id, f.user_b_id) = least($1::uuid, $2::uuid)
 	AND greatest(f.user_a_id, f.user_b_id) = greatest($1::uuid, $2::uuid)`
 
-// friendships is a table for FROM: the friends of $1, whether they sent the request or $1 did.
+// friendships is a subquery with a row for each friend of $1: f.id is the friendship's ID, and f.friend the friend's.
 const friendships = `(
 	SELECT id, user_b_id AS friend FROM friendship WHERE user_a_id = $1 AND status = 'ACCEPTED'
 	UNION ALL
@@ -136,14 +136,13 @@ type FriendChange struct {
 	Conflict       *protocol.Error                  // error if the status is not RequiredStatus
 }
 
-// ChangeFriendship accepts or deletes a friendship and returns it. owner.Command, the number of the client's
-// command, serves to recognise a repeat. A repeated acceptance returns the friendship, and a repeated deletion returns
-// ErrAlreadyDone. The owner's lease is not checked, because the friendship is locked instead.
+// ChangeFriendship accepts or deletes a friendship and returns it. If the owner's command was already done, an acceptance
+// returns the friendship again, and a deletion returns ErrAlreadyDone. It locks the friendship instead of checking the lease.
 func (db *DB) ChangeFriendship(ctx context.Context, owner Owner, id protocol.FriendshipID,
 	c FriendChange) (protocol.Friendship, error) {
 	var changed protocol.Friendship
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
-		if err := storeCommand(ctx, tx, owner); err != nil { // stores owner.Command; ErrAlreadyDone for a repeat
+		if err := storeCommand(ctx, tx, owner); err != nil { // ErrAlreadyDone for a repeated command
 			return err
 		}
 		f, err := firstOf(ctx, tx, scanStruct[protocol.Friendship], lockFriendshipByID, id)
@@ -183,26 +182,26 @@ var (
 		SELECT ` + publicUserColumns + ` FROM user_block x JOIN app_user u ON u.id = x.blocked_id
 		WHERE x.blocker_id = $1 ORDER BY ` + byUsername + ` LIMIT $2`)
 
-	// selectGroupBlocked returns whether a block applies to the group $1, so that nobody can write there. A block between
-	// two users applies to their one-to-one conversation (pair_low and pair_high are its users, even if one of them has
-	// left it), and to groups with only these two members.
+	// selectGroupBlocked returns whether a block applies to the group $1. A block between two users applies to groups with
+	// only these two members, and to their one-to-one conversation (of pair_low and pair_high), even if one has left it.
 	selectGroupBlocked = query(`
 		SELECT EXISTS (SELECT FROM direct_message_group g
-				JOIN user_block b ON b.blocker_id = g.pair_low AND b.blocked_id = g.pair_high
-					OR b.blocker_id = g.pair_high AND b.blocked_id = g.pair_low
+				JOIN user_block b ON (b.blocker_id = g.pair_low AND b.blocked_id = g.pair_high)
+					OR (b.blocker_id = g.pair_high AND b.blocked_id = g.pair_low)
 				WHERE g.id = $1)
-			OR (SELECT count(*) FROM direct_message_group_member WHERE group_id = $1) = 2
-				AND EXISTS (SELECT FROM direct_message_group_member x JOIN direct_message_group_member y ON y.group_id = x.group_id
-					JOIN user_block b ON b.blocker_id = x.user_id AND b.blocked_id = y.user_id WHERE x.group_id = $1)`)
+			OR ((SELECT count(*) FROM direct_message_group_member WHERE group_id = $1) = 2
+				AND EXISTS (SELECT FROM direct_message_group_member m1
+					JOIN direct_message_group_member m2 ON m2.group_id = m1.group_id
+					JOIN user_block b ON b.blocker_id = m1.user_id AND b.blocked_id = m2.user_id WHERE m1.group_id = $1))`)
 
 	// selectAffectedGroups returns the groups to which a block between $1 and $2 would apply, as in selectGroupBlocked.
 	selectAffectedGroups = query(`
 		SELECT id FROM direct_message_group
 		WHERE pair_low = least($1::uuid, $2::uuid) AND pair_high = greatest($1::uuid, $2::uuid) AND deleted_at IS NULL
 		UNION
-		SELECT m.group_id FROM direct_message_group_member m
-		JOIN direct_message_group_member o ON o.group_id = m.group_id AND o.user_id = $2
-		WHERE m.user_id = $1 AND (SELECT count(*) FROM direct_message_group_member a WHERE a.group_id = m.group_id) = 2`)
+		SELECT m1.group_id FROM direct_message_group_member m1
+		JOIN direct_message_group_member m2 ON m2.group_id = m1.group_id AND m2.user_id = $2
+		WHERE m1.user_id = $1 AND (SELECT count(*) FROM direct_message_group_member WHERE group_id = m1.group_id) = 2`)
 
 	selectIsBlocked = query(`SELECT EXISTS (SELECT FROM user_block WHERE blocker_id = $1 AND blocked_id = $2)`)
 )

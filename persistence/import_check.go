@@ -18,13 +18,13 @@ var (
 		WITH users AS (SELECT id FROM app_user WHERE id = ANY ($1) ORDER BY id FOR KEY SHARE),
 			aliases AS (SELECT id FROM alias_group WHERE id = ANY ($1) ORDER BY id FOR KEY SHARE),
 			channels AS (SELECT id FROM channel WHERE id = ANY ($1) ORDER BY id FOR KEY SHARE),
-			conversations AS (
+			dm_groups AS (
 				SELECT id FROM direct_message_group g WHERE id = ANY ($1) AND ` + isImported("direct_message_group", "g.id") + ` ORDER BY id FOR KEY SHARE)
 		SELECT 'user', id FROM users
 		UNION ALL SELECT 'author', id FROM users WHERE ` + isImported("app_user", "users.id") + `
 		UNION ALL SELECT 'alias', id FROM aliases
 		UNION ALL SELECT 'channel', id FROM channels
-		UNION ALL SELECT 'group', id FROM conversations`)
+		UNION ALL SELECT 'group', id FROM dm_groups`)
 
 	selectImportParents = query(`SELECT id, coalesce(channel_id, direct_message_group_id), parent_message_id FROM message WHERE id = ANY ($1)`)
 )
@@ -52,10 +52,12 @@ func readReferences(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) (
 	var ids []protocol.AnyID
 	var parents []protocol.MessageID
 	for _, m := range messages {
-		ids = appendID(appendID(appendID(ids, m.AuthorID), m.PinnedBy), m.DeletedBy) // appends those that are not nil
-		ids = appendID(appendID(ids, m.ChannelID), m.DirectMessageGroupID)
+		ids = appendIfSet(ids, m.AuthorID, m.PinnedBy, m.DeletedBy)
+		ids = appendIfSet(ids, m.ChannelID)
+		ids = appendIfSet(ids, m.DirectMessageGroupID)
 		for _, s := range m.Spans {
-			ids = appendID(appendID(ids, s.UserID), s.AliasID)
+			ids = appendIfSet(ids, s.UserID)
+			ids = appendIfSet(ids, s.AliasID)
 		}
 		if m.ParentMessageID != nil {
 			parents = append(parents, *m.ParentMessageID)
@@ -76,11 +78,13 @@ func readReferences(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) (
 	return b, nil
 }
 
-func appendID[T any](list []protocol.AnyID, id *protocol.ID[T]) []protocol.AnyID {
-	if id == nil {
-		return list
+func appendIfSet[T any](list []protocol.AnyID, ids ...*protocol.ID[T]) []protocol.AnyID {
+	for _, id := range ids {
+		if id != nil {
+			list = append(list, protocol.AnyID(*id))
+		}
 	}
-	return append(list, protocol.AnyID(*id))
+	return list
 }
 
 // check sets the outcome of a message: ImportAdded or ImportRefused. It clears references to rows that do not exist.
@@ -104,8 +108,8 @@ func (b *messageBatch) check(m *ImportMessage) {
 		clearUnknown(b, m, "user", &m.Spans[s].UserID, "it mentions a user who does not exist: only the text stays")
 		clearUnknown(b, m, "alias", &m.Spans[s].AliasID, "it mentions a group that does not exist: only the text stays")
 	}
-	accepted := possibleParent{ID: m.ID, Place: m.place().ID()}
-	b.setParent(m, accepted.Place)
+	b.setParent(m)
+	accepted := possibleParent{ID: m.ID, Place: m.place().ID()} // later messages of the batch may reply to m
 	if m.ParentMessageID != nil {
 		accepted.Parent = *m.ParentMessageID
 	}
@@ -114,13 +118,13 @@ func (b *messageBatch) check(m *ImportMessage) {
 
 // setParent makes a reply refer to the first message of its thread, because threads have only one level. That message
 // must have been accepted before, so replies cannot form a cycle.
-func (b *messageBatch) setParent(m *ImportMessage, place protocol.AnyID) {
+func (b *messageBatch) setParent(m *ImportMessage) {
 	if m.ParentMessageID == nil {
 		return
 	}
 	parent, found := b.parents[*m.ParentMessageID]
 	switch {
-	case !found || parent.Place != place || parent.ID == m.ID:
+	case !found || parent.Place != m.place().ID() || parent.ID == m.ID:
 		m.ParentMessageID = nil
 		m.recordChange("the message to which it replies does not exist there: it is outside of the thread now")
 	case !parent.Parent.IsZero():

@@ -10,16 +10,17 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Rows refer to each other in cycles: a user refers to the avatar's file, and the file to the user. So these references
-// are stored last. To preserve what users have changed since an earlier import, only rows that this run has added are
-// updated. The exception: users and communities of earlier imports get a missing picture too, if this run has added its file.
+// A link is a reference that an import stores after the rows themselves, because it may be part of a cycle: a user refers
+// to the avatar's file, and the file to the user. A run updates only the rows that it has added, so that it preserves what
+// users have changed since an earlier import. Only missing pictures are also filled in for rows of earlier imports.
 
 // addedByRun is an SQL condition: the run $1 has added the row r.id of a table.
 func addedByRun(table string) string {
 	return `EXISTS (SELECT FROM import_row i WHERE i.kind = '` + table + `' AND i.id = r.id AND i.run_id = $1)`
 }
 
-// linkPictures returns a statement that sets missing avatars ($3) and banners ($4) of the rows $2 to files added by the run $1.
+// linkPictures returns a statement that gives the imported rows $2 the avatars $3 and the banners $4. A row keeps the
+// pictures that it already has. A file that the run $1 has not added is ignored.
 func linkPictures(table string) string {
 	ifAdded := func(id string) string {
 		return `(SELECT r.id FROM file r WHERE r.id = ` + id + ` AND r.deleted_at IS NULL AND ` + addedByRun("file") + `)`
@@ -38,6 +39,7 @@ var (
 	linkUserPictures      = linkPictures("app_user")
 	linkCommunityPictures = linkPictures("community")
 
+	// linkBans stores that the users $2 were banned by the users $3. The subquery gives NULL if the latter does not exist.
 	linkBans = query(`
 		UPDATE app_user r SET banned_by = (SELECT b.id FROM app_user b WHERE b.id = l.banned_by)
 		FROM unnest($2::uuid[], $3::uuid[]) AS l (id, banned_by)
@@ -61,7 +63,7 @@ var (
 			SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
 			WHERE i.kind = 'app_user' AND i.id = u.id AND r.origin = (SELECT origin FROM import_run WHERE id = $1)))`)
 
-	// deleteUnusedRoles is for FreeRoleNames. It skips the name $1[i] if the role to import, $2[i], was already imported.
+	// deleteUnusedRoles frees the names $1 for the roles to import, $2. It skips the names of roles that are already imported.
 	deleteUnusedRoles = query(`
 		DELETE FROM role r USING unnest($1::text[], $2::uuid[]) AS n (name, id)
 		WHERE r.community_id IS NULL AND r.name = n.name AND r.id <> n.id AND NOT EXISTS (SELECT FROM role_assignment a WHERE a.role_id = r.id)
@@ -112,7 +114,7 @@ type CommunityLinks struct {
 
 // LinkCommunities stores references of communities.
 func (i *Import) LinkCommunities(ctx context.Context, tx pgx.Tx, list []CommunityLinks) error {
-	_, err := tx.Exec(ctx, linkCommunityPictures, append([]any{i.run}, Columns(list)...)...)
+	_, err := tx.Exec(ctx, linkCommunityPictures, append([]any{i.run}, Columns(list)...)...) // $2 to $4: an array per field
 	return translateError(err, "store pictures of communities")
 }
 
@@ -216,14 +218,15 @@ func (db *DB) ImportedRefreshKeys(ctx context.Context) ([]string, error) {
 	return listRows(ctx, db, "read keys of imported logins", pgx.RowTo[string], selectImportedKeys)
 }
 
-// ImportedTokenHash hashes the ID of an imported token for the table refresh_token, so only the signature authenticates the
-// token. The other server's hashes are useless: they cover only the first 72 bytes, which all tokens of a user share.
+// ImportedTokenHash returns the hash under which the table refresh_token stores an imported token. It covers only the
+// token's ID, so the token's signature must be checked too. The other server's own hashes cannot be used: they cover
+// only the first 72 bytes of a token, which are the same in all tokens of a user.
 func ImportedTokenHash(token protocol.AnyID) [sha256.Size]byte {
 	return sha256.Sum256([]byte("imported refresh token " + token.String()))
 }
 
-// tokenHashes returns the hashes under which the table refresh_token may have a token whose signature is valid.
-func tokenHashes(token protocol.AnyID, hash [sha256.Size]byte) [][]byte {
-	imported := ImportedTokenHash(token)
-	return [][]byte{hash[:], imported[:]}
+// tokenHashes returns the two hashes under which a token with a valid signature may be stored: as our own, or as imported.
+func tokenHashes(token protocol.AnyID, ownHash [sha256.Size]byte) [][]byte {
+	importedHash := ImportedTokenHash(token)
+	return [][]byte{ownHash[:], importedHash[:]}
 }

@@ -11,12 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// importOwner is the name of the import in actor_lease, for people who read the table.
-const importOwner = "import"
-
-// An imported message gets the next seq of its channel or group, so messages must come in chronological order. The import
-// first takes the lease of the channel or group, so that a running actor cannot store messages with the same seqs. That
-// actor stops when its next write fails, and the next activation loads the imported messages.
+const importOwner = "import" // the name of the import in actor_lease, for people who read the table
 
 // ImportMessage is a message that an import copies. The caller need not set Seq and ReplyCount.
 type ImportMessage struct {
@@ -62,11 +57,12 @@ func (i *Import) TextToQuote(ctx context.Context, message protocol.MessageID, pl
 	return author, text, translateError(ifNoRows(err, nil), "read an answered message")
 }
 
-// InsertMessages stores messages, which must come in the order of their times within each place. A message from an earlier
-// import only gets a new text, and only if it was edited on the other server and not here. References to users and groups
-// that do not exist are cleared. A reply to a message that does not exist in the same place becomes an ordinary message.
-// Call InsertMessages only once in a transaction. A second call would take the leases again outside of tx, and wait for
-// tx, which has locked them. ErrFenced means that an actor has taken a lease back: try again in a new transaction.
+// InsertMessages appends messages to their places, so they must come in chronological order. If an earlier import has stored
+// a message, its text is updated if it was edited at the origin and not here. References to missing users and alias groups
+// are cleared. A reply to a message that does not exist in the same place becomes an ordinary message.
+//
+// InsertMessages takes the leases of the places on another connection, and then locks them in tx. So call it only once in a
+// transaction: a second call would wait for that lock. ErrFenced means that an actor took a lease back: retry in a new tx.
 func (i *Import) InsertMessages(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) error {
 	for _, m := range messages {
 		m.Outcome, m.Reason = ImportPending, "" // an earlier call may have set them
@@ -146,7 +142,8 @@ func setSeqs(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) error {
 }
 
 // takeLeases takes the leases of the messages' places, unless they are in leases already, and locks them until tx ends.
-// It returns ErrFenced if an actor has taken a lease back before it was locked.
+// So a running actor cannot store messages with the same seqs: its next write fails, and a new activation loads the
+// imported messages. takeLeases returns ErrFenced if an actor has taken a lease back before it was locked.
 func (i *Import) takeLeases(ctx context.Context, tx pgx.Tx, messages []*ImportMessage, leases map[protocol.Place]Owner) error {
 	for _, m := range messages {
 		in := m.place()
@@ -178,15 +175,17 @@ func (m *ImportMessage) place() protocol.Place {
 	return protocol.Place{Group: *m.DirectMessageGroupID}
 }
 
-// copyMessages stores messages and their mentions, and counts the replies among them.
+// copyMessages stores messages and their mentions, lists them in import_row, and updates the reply counts of threads.
 func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) error {
 	rows := make([]Row, len(messages))
+	var editedInRun []*ImportMessage // edited at the origin after this run began
 	for n, m := range messages {
 		rows[n] = &MessageRow{Message: &m.Message}
+		if m.EditedAt != nil && *m.EditedAt > i.Started {
+			editedInRun = append(editedInRun, m)
+		}
 	}
-	notEditedInRun := func(m *ImportMessage) bool { return m.EditedAt == nil || *m.EditedAt <= i.Started }
-	editedInRun := slices.DeleteFunc(slices.Clone(messages), notEditedInRun)
-	for _, c := range []struct { // one COPY for each entry
+	copies := []struct {
 		table   string
 		columns []string
 		rows    pgx.CopyFromSource
@@ -206,11 +205,12 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Import
 		{"import_row", []string{"kind", "id", "run_id"}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
 			return []any{"message", messages[n].ID, i.run}, nil
 		})},
-		// foreign_id gets the time of an edit at the origin during this run, so later imports do not take it for an edit here.
+		// These rows keep the time of the edit in foreign_id. So a later import knows that the edit was made at the origin.
 		{"import_row", []string{"kind", "id", "run_id", "foreign_id"}, pgx.CopyFromSlice(len(editedInRun), func(n int) ([]any, error) {
 			return []any{importedText, editedInRun[n].ID, i.run, editedInRun[n].EditedAt.String()}, nil
 		})},
-	} {
+	}
+	for _, c := range copies {
 		if _, err := tx.CopyFrom(ctx, pgx.Identifier{c.table}, c.columns, c.rows); err != nil {
 			return fmt.Errorf("store rows of table %s: %w", c.table, err)
 		}

@@ -40,7 +40,7 @@ const (
 	mustExistIfSet                      // the row exists, or the column is null
 	mustBeImported                      // the row exists and comes from an import (isImported)
 	mustBeNew                           // the row exists, and this run has stored it
-	mustBeUnused                        // the row is an imported user who has not been online here yet
+	mustBeUnused                        // the row is an imported account that nobody has used on this server yet
 )
 
 func column(name, cast string) importColumn { return importColumn{name: name, cast: cast} }
@@ -59,7 +59,7 @@ type ImportOutcome int
 const (
 	ImportPending ImportOutcome = iota // it was not processed yet
 	ImportAdded
-	ImportCounted // this run has already stored it and counted it in its report, maybe before an interruption
+	ImportCounted // this run has stored it earlier, so the report of the run already includes it
 	ImportKnown   // it was already there, or an earlier import has stored it
 	ImportRefused // Reason says why
 )
@@ -90,6 +90,7 @@ func (t *ImportTable) Columns() []string {
 	return list
 }
 
+// index returns the position of a column in ImportRow.Values.
 func (t *ImportTable) index(column string) int { return slices.Index(t.Columns(), column) }
 
 // insertSQL returns the statement that stores rows. $1 is the run, $2 has the foreign IDs, and each further argument has
@@ -100,15 +101,16 @@ func (t *ImportTable) index(column string) int { return slices.Index(t.Columns()
 // the table, and its missing references. "added" inserts the new rows that lack no required reference (&& means that two
 // arrays overlap), and "recorded" lists them in import_row.
 func (t *ImportTable) insertSQL() string {
-	var arrays, inputs, casts, missing, required, names, values []string
+	var arrays, inputs, casts, missing, required, names, values []string // lists in the SQL, with examples below
 	for i, c := range t.columns {
-		names, values = append(names, c.name), append(values, c.storedValue())
-		if c.value != "" {
+		names, values = append(names, c.name), append(values, c.storedValue()) // id and i.id
+		if isComputed := c.value != ""; isComputed {
 			continue
 		}
-		input := "c" + strconv.Itoa(i) // names the text value before its cast; the arguments with these values begin at $3
-		arrays, inputs = append(arrays, fmt.Sprintf("$%d::text[]", len(arrays)+3)), append(inputs, input)
-		casts = append(casts, input+"::"+c.cast+" AS "+c.name)
+		input := "c" + strconv.Itoa(i)
+		arrays = append(arrays, fmt.Sprintf("$%d::text[]", 3+len(arrays))) // $3::text[]
+		inputs = append(inputs, input)                                     // c0
+		casts = append(casts, input+"::"+c.cast+" AS "+c.name)             // c0::uuid AS id
 		if c.parent != "" {
 			missing = append(missing, c.nameIfMissing())
 		}
@@ -142,7 +144,7 @@ func (c importColumn) storedValue() string {
 	switch {
 	case c.value != "":
 		return c.value
-	case c.parent != "" && c.reference == mayBeMissing:
+	case c.parent != "" && c.reference == mayBeMissing: // null if i.missing lists the column
 		return `CASE WHEN '` + c.name + `' <> ALL (i.missing) THEN i.` + c.name + ` END`
 	default:
 		return "i." + c.name
@@ -173,7 +175,8 @@ func isImported(table, id string) string {
 	if table != "app_user" {
 		return stored
 	}
-	return `(` + stored + ` OR ` + id + `::text = ANY (ARRAY (SELECT foreign_id FROM import_row WHERE kind = '` + claimedPlaceholder + `')))`
+	usersWhoClaimed := `SELECT foreign_id FROM import_row WHERE kind = '` + claimedPlaceholder + `'`
+	return `(` + stored + ` OR ` + id + `::text = ANY (ARRAY (` + usersWhoClaimed + `)))`
 }
 
 // importedUnused is an SQL condition: an import has stored the user id, who was never online on this server since then.
@@ -202,8 +205,7 @@ func (i *Import) Insert(ctx context.Context, tx pgx.Tx, t *ImportTable, rows []*
 // reasonConflict is the ImportRow.Reason of rows that conflict with another row.
 const reasonConflict = "there is already one like it"
 
-// maxVariants limits the attempts to store a row that conflicts with others, for instance by its name. The last two
-// attempts make the name unique with a part of the row's ID. For a user, one keeps the e-mail address and one omits it.
+// maxVariants limits the attempts to store a row that conflicts with others, for instance by its name.
 const maxVariants = 201
 
 // insertVariants stores a row in a different form if it conflicts with another row and the table has variants.
@@ -233,7 +235,7 @@ func (i *Import) insertVariants(ctx context.Context, tx pgx.Tx, t *ImportTable, 
 // insertAll stores rows with one statement, and refuses rows with values that Postgres refuses.
 func (i *Import) insertAll(ctx context.Context, tx pgx.Tx, t *ImportTable, rows []*ImportRow) error {
 	return storeOrRefuse(ctx, tx, rows, func(ctx context.Context, tx pgx.Tx, rows []*ImportRow) error {
-		return i.insertOnce(ctx, tx, t, rows)
+		return i.runInsertSQL(ctx, tx, t, rows)
 	})
 }
 
@@ -245,12 +247,12 @@ func storeOrRefuse[R interface{ refuse(reason string) }](ctx context.Context, tx
 		return nil
 	}
 	err := pgx.BeginFunc(ctx, tx, func(tx pgx.Tx) error { return store(ctx, tx, rows) }) // a savepoint
-	refused, isRefused := errors.AsType[*pgconn.PgError](err)
+	pgErr, isPgErr := errors.AsType[*pgconn.PgError](err)
 	switch {
-	case !isRefused || !isAboutValues(refused): // success, or an error that no row has caused
+	case !isPgErr || !isAboutValues(pgErr): // success, or an error that no row has caused
 		return err
 	case len(rows) == 1:
-		rows[0].refuse(reasonOf(refused))
+		rows[0].refuse(reasonOf(pgErr))
 		return nil
 	}
 	if err := storeOrRefuse(ctx, tx, rows[:len(rows)/2], store); err != nil {
@@ -276,14 +278,14 @@ func reasonOf(e *pgconn.PgError) string {
 	return "the database refuses a value (" + text + ")"
 }
 
-func (i *Import) insertOnce(ctx context.Context, tx pgx.Tx, t *ImportTable, rows []*ImportRow) error {
+func (i *Import) runInsertSQL(ctx context.Context, tx pgx.Tx, t *ImportTable, rows []*ImportRow) error {
 	foreignIDs := make([]string, len(rows))
 	for n, r := range rows {
 		foreignIDs[n] = r.ForeignID
 	}
 	args := []any{i.run, foreignIDs}
-	for c := range t.Columns() {
-		args = append(args, valuesOf(rows, c))
+	for columnIndex := range t.Columns() {
+		args = append(args, valuesOf(rows, columnIndex))
 	}
 	type result struct {
 		Outcome int

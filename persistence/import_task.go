@@ -12,22 +12,19 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Instance owners start imports in the web client. Such an import has a row in import_task, from the start of the
-// upload until somebody deletes its result. The uploaded parts are in the storage of files, so that each node can
-// receive and read them. The states are those of protocol.Import: UPLOADING, CHECKING, READY, IMPORTING, DONE. An owner
-// can start a FAILED import again. A DELETED one stays until SweepImports has deleted its parts.
+// An import from the web client has a row in import_task. An instance owner uploads the export of another chat server
+// (UPLOADING). A background worker counts its records (CHECKING) and stores the counts in the column found (READY). The owner
+// starts the import, and a worker carries it out (IMPORTING, then DONE). The owner can start a FAILED import again.
+// The export is uploaded in parts. They go to the storage of files, so that each node can receive and read them.
 //
 // Semaphore is another chat server. An import from it reads its database directly, at a URL. If the import also gets the
 // secret with which Semaphore signs logins, users need not log in again. URL and secret are deleted when the import ends.
 
 const (
-	// maxListedImports limits the list for clients. It leaves out the oldest imports, which are normally finished.
-	maxListedImports = 50
-	// Imports that no owner continues expire after unfinishedImportDays, and results after importResultDays.
-	unfinishedImportDays = 7
-	importResultDays     = 90
-
-	importPartsPerStep = 200 // how many uploaded parts one call of SweepImports deletes
+	maxListedImports     = 50  // the list for clients leaves out the oldest imports, which are normally finished
+	unfinishedImportDays = 7   // until an import that no owner continues expires
+	importResultDays     = 90  // until a DONE import expires
+	importPartsPerStep   = 200 // how many uploaded parts one call of SweepImports deletes
 )
 
 // importColumns are the fields of protocol.Import.
@@ -37,7 +34,7 @@ var (
 	selectImports = query(`SELECT ` + importColumns + ` FROM import_task WHERE state <> 'DELETED' ORDER BY created_at DESC, id LIMIT $1`)
 	selectImport  = query(`SELECT ` + importColumns + ` FROM import_task WHERE state <> 'DELETED' AND id = $1`)
 
-	// insertImport inserts nothing if there are $8 unfinished imports already.
+	// insertImport inserts nothing if there are $8 unfinished imports already. A file size ($6) of 0 skips UPLOADING.
 	insertImport = query(`
 		INSERT INTO import_task (id, source, name, is_public, file_name, file_size, file_modified_at, database_url, refresh_secret, state)
 		SELECT $1, $2, $3, $4, $5, $6::bigint, coalesce($7, 'epoch'::timestamptz) /* the time 0 comes as null */, nullif($9, ''), nullif($10, ''),
@@ -51,8 +48,8 @@ var (
 			state = CASE WHEN (stored_parts + 1) * $3::bigint >= file_size THEN 'CHECKING' ELSE state END
 		WHERE id = $1 AND state = 'UPLOADING' AND stored_parts = $2`)
 
-	// startImport sets the state IMPORTING, or CHECKING if the export has not passed its check yet. The column found holds
-	// the record counts from that check. Nothing changes while an import runs, or if an import from Semaphore has no URL.
+	// startImport sets the state IMPORTING, or CHECKING if the export has not passed its check yet. It changes nothing
+	// while any import is IMPORTING, or if an import from Semaphore has no URL.
 	startImport = query(`
 		UPDATE import_task SET state = CASE WHEN found IS NULL THEN 'CHECKING' ELSE 'IMPORTING' END, error = NULL, attempts = 0, changed_at = now(),
 			database_url = coalesce(nullif($2, ''), database_url), refresh_secret = coalesce(nullif($3, ''), refresh_secret)
@@ -61,6 +58,7 @@ var (
 
 	deleteImport = query(`UPDATE import_task SET state = 'DELETED', database_url = NULL, refresh_secret = NULL, changed_at = now() WHERE id = $1 AND state NOT IN ('IMPORTING', 'DELETED')`)
 
+	// expireImports marks imports as DELETED: unfinished ones after $2 days, and DONE ones after $3 days. $1 is the time now.
 	expireImports = query(`
 		UPDATE import_task SET state = 'DELETED', database_url = NULL, refresh_secret = NULL, changed_at = now()
 		WHERE state IN ('UPLOADING', 'READY', 'FAILED') AND changed_at < $1::timestamptz - make_interval(days => $2)
@@ -126,8 +124,7 @@ func (db *DB) CountImportPart(ctx context.Context, id protocol.AnyID, number int
 	return db.FindImport(ctx, id)
 }
 
-// StartImportTask lets a worker carry out an import whose export was checked, or repeat what has failed. It changes
-// nothing if the import was started already.
+// StartImportTask hands a READY or FAILED import to the workers. It changes nothing if the import was started already.
 func (db *DB) StartImportTask(ctx context.Context, c protocol.StartImport) (protocol.Import, error) {
 	started, err := db.pool.Exec(ctx, startImport, c.ID, c.DatabaseURL, c.RefreshSecret)
 	if err != nil {
@@ -162,8 +159,8 @@ func (db *DB) DeleteImport(ctx context.Context, id protocol.AnyID) error {
 	return errImportUndeletable
 }
 
-// SweepImports deletes imports that no owner has continued for days, and the uploaded parts of imports that are
-// complete or deleted. more reports whether there are other parts.
+// SweepImports marks expired imports as DELETED. Then it deletes some uploaded parts of one DONE or DELETED import.
+// more is true if it has found such an import: call it again.
 func (s *FileSweeper) SweepImports(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	if err := s.DB.exec(ctx, "expire imports", expireImports, now, unfinishedImportDays, importResultDays); err != nil {
 		return false, err
@@ -212,6 +209,7 @@ var (
 	releaseImport = query(`
 		UPDATE import_task SET claimed_until = now() + $3::interval, progress = NULL, attempts = attempts - 1 WHERE id = $1 AND worker_id = $2`)
 
+	// finishImportTask keeps the URL and the secret only for a READY import, which still needs them.
 	finishImportTask = query(`
 		UPDATE import_task SET state = $3, found = coalesce($4, found), result = $5, error = $6, progress = NULL, worker_id = NULL, claimed_until = NULL,
 			attempts = 0, changed_at = now(), database_url = CASE WHEN $3 = 'READY' THEN database_url END,

@@ -16,8 +16,8 @@ const (
 	maxUsages  = 100
 )
 
-// mayCreateInvites is an SQL condition: a user may create invites to the instance. It also holds while there are no
-// users, because the first user needs an invite without a creator. userID is an SQL expression.
+// mayCreateInvites is an SQL condition: a user may create invites to the instance, as an instance owner or by a role. It also
+// holds while there are no users, because the first user needs an invite without a creator. userID is an SQL expression.
 func mayCreateInvites(userID string) string {
 	return `(EXISTS (SELECT FROM app_user creator WHERE creator.id = ` + userID + ` AND NOT creator.banned
 			AND (creator.role = 'OWNER' OR 'CREATE_INSTANCE_INVITE' = ANY (` + instanceActions("creator.id") + `)))
@@ -30,23 +30,18 @@ func isMember(userID string) string {
 }
 
 // mayInviteInto is an SQL condition: the user u may invite others into the community c. Instance owners always may.
-// A member may if one of their roles, in the community or in the instance, allows it.
-var mayInviteInto = `(u.role = 'OWNER' OR ` + isMember("u.id") + ` AND EXISTS (
+// A member may if one of their roles allows it: a role in c, or a role in the instance (community_id IS NULL).
+var mayInviteInto = `(u.role = 'OWNER' OR (` + isMember("u.id") + ` AND EXISTS (
 		SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id WHERE a.user_id = u.id
-			AND (a.community_id = c.id AND 'CREATE_INVITE' = ANY (r.actions)
-				OR a.community_id IS NULL AND 'CREATE_INSTANCE_INVITE' = ANY (r.actions))))`
+			AND ((a.community_id = c.id AND 'CREATE_INVITE' = ANY (r.actions))
+				OR (a.community_id IS NULL AND 'CREATE_INSTANCE_INVITE' = ANY (r.actions))))))`
 
 // creatorMayInviteAnywhere is an SQL condition: the creator of the invite i may invite others to the instance, or into one of
-// the communities into which the invite leads.
+// the communities into which the invite leads. The schema calls these its default communities.
 var creatorMayInviteAnywhere = `(` + mayCreateInvites("i.created_by") + ` OR EXISTS (
 		SELECT FROM instance_invite_default_community d JOIN community c ON c.id = d.community_id AND c.deleted_at IS NULL
 			JOIN app_user u ON u.id = i.created_by AND NOT u.banned
 		WHERE d.invite_id = i.id AND ` + mayInviteInto + `))`
-
-var (
-	selectInvites      = selectInvitesWhere(`$1::uuid IS NULL OR created_by = $1`) // null: of all creators
-	selectInviteByCode = selectInvitesWhere(`code = $1`)
-)
 
 // selectInvitesWhere returns the query for the newest $2 invites that match an SQL condition on $1. The communities
 // into which an invite leads and its newest $3 uses are JSON, as clients get them. An invite is shown as disabled if
@@ -65,19 +60,20 @@ func selectInvitesWhere(condition string) string {
 }
 
 var (
+	selectInvites      = selectInvitesWhere(`$1::uuid IS NULL OR created_by = $1`) // null: of all creators
+	selectInviteByCode = selectInvitesWhere(`code = $1`)
+
 	insertInvite = query(`
 		INSERT INTO instance_invite (id, code, created_by, max_uses, valid_until, created_at)
 		VALUES ($1, $2, $3, $4, $5, $6)`)
-
 	insertInviteCommunity = query(`
 		INSERT INTO instance_invite_default_community (id, invite_id, community_id) VALUES ($1, $2, $3)`)
-
 	insertInviteUsage = query(`
 		INSERT INTO instance_invite_usage (id, invite_id, user_id, used_at) VALUES ($1, $2, $3, $4)`)
 
-	// redeemInvite counts a use of an invite by a new user, and returns nothing if the invite cannot be used. Parallel
-	// uses wait for each other at the row lock, so they cannot exceed max_uses. The creator must still have the right to
-	// invite to the instance. If registration is open ($3), the right to invite into a community is enough.
+	// redeemInvite counts a use of the invite $1 by a new user at the time $2. It returns no row if the invite cannot be used.
+	// Parallel uses wait for each other at the row lock, so they cannot exceed max_uses. The creator must still have the right
+	// to invite to the instance. If registration is open ($3), the right to invite into a community is enough.
 	redeemInvite = query(`
 		UPDATE instance_invite i SET uses = uses + 1, disabled = coalesce(uses + 1 >= max_uses, false)
 		WHERE code = $1 AND NOT disabled AND (valid_until IS NULL OR valid_until >= $2)
@@ -98,7 +94,7 @@ var (
 		UPDATE instance_invite SET uses = uses + 1, disabled = coalesce(uses + 1 >= max_uses, false) WHERE id = $1`)
 
 	// selectInvitedCommunities returns the communities into which the invite $1 leads and its creator may still invite,
-	// and for each whether the user $2 is a member and whether the user is banned there.
+	// and for each whether the user $2 is a member and whether the user is banned there at the time $3.
 	selectInvitedCommunities = query(`
 		SELECT c.id, ` + isMember("$2") + `, EXISTS (SELECT FROM community_ban b
 			WHERE b.community_id = c.id AND b.user_id = $2 AND b.active AND (b.expires_at IS NULL OR b.expires_at > $3))
@@ -106,6 +102,7 @@ var (
 		JOIN instance_invite_default_community d ON d.invite_id = i.id JOIN community c ON c.id = d.community_id
 		WHERE i.id = $1 AND c.deleted_at IS NULL AND ` + mayInviteInto + ` ORDER BY d.id`)
 
+	// countInvitedCommunities returns how many of the communities $1 exist, and in how many the user $2 is a member.
 	countInvitedCommunities = query(`
 		SELECT count(*), count(*) FILTER (WHERE ` + isMember("$2") + `)
 		FROM community c WHERE c.id = ANY ($1) AND c.deleted_at IS NULL`)
@@ -169,8 +166,9 @@ func (db *DB) CreateInvite(ctx context.Context, owner Owner, i protocol.Invite,
 	byInstanceOwner bool) (protocol.Invite, error) {
 	existingCode := "" // stays empty unless an earlier call has stored the invite
 	err := db.fencedTx(ctx, owner, "create invite", func(tx pgx.Tx) error {
-		if err := tx.QueryRow(ctx, selectInviteCode, i.ID).Scan(&existingCode); !errors.Is(err, pgx.ErrNoRows) {
-			return err // nil if the invite exists
+		err := tx.QueryRow(ctx, selectInviteCode, i.ID).Scan(&existingCode)
+		if isNew := errors.Is(err, pgx.ErrNoRows); !isNew {
+			return err // nil if the query has found the invite
 		}
 		if err := checkInvitedCommunities(ctx, tx, i, byInstanceOwner); err != nil {
 			return err
@@ -195,7 +193,7 @@ func checkInvitedCommunities(ctx context.Context, tx pgx.Tx, i protocol.Invite, 
 	for n, c := range i.DefaultCommunities {
 		ids[n] = c.CommunityID
 	}
-	var found, memberOf int // how many of the communities exist, and in how many the creator is a member
+	var found, memberOf int
 	if err := tx.QueryRow(ctx, countInvitedCommunities, ids, i.CreatedByID).Scan(&found, &memberOf); err != nil {
 		return err
 	}
@@ -303,24 +301,25 @@ func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserI
 	var communities []InvitedCommunity
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
 		var invite protocol.InviteID
-		var valid, used, usedRecently bool
+		var valid, usedBefore, usedRecently bool // the last two: by this user
 		row := tx.QueryRow(ctx, lockInviteForUser, code, user, now, now-acceptAgainWindow)
-		if err := row.Scan(&invite, &valid, &used, &usedRecently); err != nil {
+		if err := row.Scan(&invite, &valid, &usedBefore, &usedRecently); err != nil {
 			return ifNoRows(err, errNoSuchInvite)
 		}
 		if !valid && !usedRecently {
 			return errNoSuchInvite
 		}
-		all, err := collect(ctx, tx, scanStruct[InvitedCommunity], selectInvitedCommunities, invite, user, now)
+		invited, err := collect(ctx, tx, scanStruct[InvitedCommunity], selectInvitedCommunities, invite, user, now)
 		if err != nil {
 			return err
 		}
-		communities = slices.DeleteFunc(all, func(c InvitedCommunity) bool { return c.Banned && !c.IsMember })
+		hasCommunities := len(invited) > 0
+		communities = slices.DeleteFunc(invited, func(c InvitedCommunity) bool { return c.Banned && !c.IsMember })
 		canJoin := slices.ContainsFunc(communities, func(c InvitedCommunity) bool { return !c.IsMember })
 		switch {
-		case len(communities) == 0 && len(all) > 0: // bans exclude all communities
+		case hasCommunities && len(communities) == 0: // bans exclude all communities
 			return protocol.Forbidden("You are banned from this community")
-		case !canJoin || used: // success, but it does not count as a use
+		case !canJoin || usedBefore: // success, but it does not count as a use
 			return nil
 		}
 		b := &pgx.Batch{}

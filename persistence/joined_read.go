@@ -11,17 +11,8 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-const (
-	// joinedReadPause is the pause after a statement that served several calls. It lets more calls join the next statement.
-	joinedReadPause   = 20 * time.Millisecond
-	maxJoinedKeys     = 500 // of one statement
-	joinedReadTimeout = 10 * time.Second
-	// maxJoinedWait is how long a slow statement, for example on a lost connection, can delay the next statement.
-	maxJoinedWait = 2 * time.Second
-)
-
-// joinedRead batches concurrent reads: all calls that arrive while a statement runs are served together by the next
-// statement. When all clients of a node connect at once, this saves Postgres most of the work.
+// joinedRead batches concurrent reads: all calls of get that arrive while a statement runs are served together by the
+// next statement. When all clients of a node connect at once, this saves Postgres most of the work.
 type joinedRead[K comparable, V any] struct {
 	// read returns the values of distinct keys. Keys without a value are missing in the map.
 	read func(ctx context.Context, keys []K) (map[K]V, error)
@@ -30,6 +21,15 @@ type joinedRead[K comparable, V any] struct {
 	running bool // a goroutine answers the waiting calls
 	waiting []*joinedCall[K, V]
 }
+
+const (
+	// joinedReadPause is the pause after a statement that served several calls. It lets more calls join the next statement.
+	joinedReadPause   = 20 * time.Millisecond
+	maxJoinedKeys     = 500 // of one statement
+	joinedReadTimeout = 10 * time.Second
+	// maxJoinedWait is how long a slow statement, for example on a lost connection, can delay the next statement.
+	maxJoinedWait = 2 * time.Second
+)
 
 type joinedCall[K comparable, V any] struct {
 	ctx  context.Context
@@ -69,15 +69,14 @@ func (j *joinedRead[K, V]) answerWaiting() {
 		if len(j.waiting) == 0 {
 			j.waiting = nil // frees the array
 		}
+		j.running = len(calls) > 0
+		j.mu.Unlock()
 		if len(calls) == 0 {
-			j.running = false
-			j.mu.Unlock()
 			return
 		}
-		j.mu.Unlock()
-		replacement := time.AfterFunc(maxJoinedWait, j.answerWaiting) // starts the new goroutine, unless we stop the timer
+		takeoverTimer := time.AfterFunc(maxJoinedWait, j.answerWaiting)
 		j.answer(calls)
-		if !replacement.Stop() { // the replacement has started, and answers the waiting calls
+		if wasTakenOver := !takeoverTimer.Stop(); wasTakenOver {
 			return
 		}
 		if len(calls) > 1 {
@@ -111,7 +110,8 @@ func (j *joinedRead[K, V]) answer(calls []*joinedCall[K, V]) {
 // so Postgres reuses one plan. Planning each call would take longer than running the query.
 const usersArg = `(SELECT $1::uuid[])::uuid[]` // without the second cast, = ANY would expect a set of rows
 
-// forEachUser turns a query about the user $1 into one about the users in the array $1, with their IDs as first column.
+// forEachUser returns a query that runs sql for each user in the array $1, and puts the user's ID before each row.
+// In sql, $1 is one user.
 func forEachUser(sql string) string {
 	return `SELECT of_user.id, result.* FROM unnest(` + usersArg + `) AS of_user (id), LATERAL (` +
 		strings.ReplaceAll(sql, "$1", "of_user.id") + `) AS result`

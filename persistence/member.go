@@ -10,8 +10,8 @@ import (
 )
 
 var (
-	// selectMemberGroups returns one row for each set of roles, with the members who have exactly these roles. A
-	// community may have 100,000 members, but has few different sets.
+	// selectMemberGroups groups the members by their roles: each row has a set of roles, and the members with exactly
+	// these roles. A community may have 100,000 members, but has few different sets.
 	selectMemberGroups = query(`
 		SELECT roles, array_agg(user_id) FROM (
 			SELECT m.user_id, coalesce(array_agg(a.role_id ORDER BY a.role_id) FILTER (WHERE a.role_id IS NOT NULL), '{}') AS roles
@@ -26,8 +26,8 @@ var (
 		FROM membership m JOIN app_user u ON u.id = m.user_id
 		WHERE m.community_id = $1 AND (m.joined_at, m.id) > (coalesce($2, '-infinity'::timestamptz), $3::uuid) ORDER BY m.joined_at, m.id LIMIT $4`)
 
-	// searchMembersByName returns up to $5 members of the community $6 whose names contain a text. The page begins after the
-	// user $4. nameArgs turns the text into $1 to $3. $1 is a LIKE pattern; '%%' means an empty text, which matches everybody.
+	// searchMembersByName returns up to $5 members of the community $6 whose names contain a text, starting after the
+	// user $4. $1 to $3 are nameArgs(text). For an empty text, the LIKE pattern $1 is '%%' and everybody matches.
 	searchMembersByName = query(`
 		SELECT m.id, m.user_id, m.community_id, m.joined_at, ` + publicUserColumns + `
 		FROM membership m JOIN app_user u ON u.id = m.user_id
@@ -51,13 +51,10 @@ var (
 	deleteMemberChannels = query(`
 		DELETE FROM channel_membership cm USING channel c
 		WHERE c.id = cm.channel_id AND c.community_id = $1 AND cm.user_id = $2`)
-
-	deleteMemberRoles = query(`DELETE FROM role_assignment WHERE community_id = $1 AND user_id = $2`)
-
+	deleteMemberRoles   = query(`DELETE FROM role_assignment WHERE community_id = $1 AND user_id = $2`)
 	deleteMemberAliases = query(`
 		DELETE FROM alias_group_member a USING alias_group g
 		WHERE g.id = a.alias_group_id AND g.community_id = $1 AND a.user_id = $2 RETURNING g.id`)
-
 	deleteMembership = query(`DELETE FROM membership WHERE community_id = $1 AND user_id = $2`)
 
 	// selectMemberOwners returns the members of a community who are owners of the instance.
@@ -133,7 +130,7 @@ func (db *DB) AddMember(ctx context.Context, owner Owner, n NewMember) (isInstan
 		switch {
 		case err != nil:
 			return ifNoRows(err, protocol.NotFound("User or community not found"))
-		case placeholder: // refused, because no community may make a claim link for a placeholder that is in two communities
+		case placeholder: // once it is in two communities, neither of them could offer a link to claim it
 			return errPlaceholder
 		case banned:
 			return protocol.Forbidden("You are banned from this community")
@@ -166,7 +163,7 @@ func queueRemoval(b *pgx.Batch, community protocol.CommunityID, user protocol.Us
 	b.Queue(deleteMembership, community, user)
 }
 
-// RemoveMember ends a membership. If the user is an instance owner, it refuses with errIfOwner, unless that is nil.
+// RemoveMember ends a membership. If errIfOwner is not nil, it refuses to remove an instance owner and returns that error.
 func (db *DB) RemoveMember(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, errIfOwner error) (LostAccess, error) {
 	var lost LostAccess
 	b := &pgx.Batch{}
@@ -200,8 +197,9 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 	return r, translateError(err, "read member "+user.String()+" of "+community.String())
 }
 
-// selectMemberOrder returns one row with two lists: all members by display name (or else username), and those seen after $2.
-// The column folded_name holds "username\ndisplay name" as folded names. It may be NULL in rows from earlier releases.
+// selectMemberOrder returns one row with two lists: all members sorted by name, and those seen after $2.
+// The name is the folded display name, which is the second line of folded_name. If that is empty or NULL (as in rows
+// from earlier releases), the name is the display name or else the username, in lower case.
 var selectMemberOrder = query(`
 	SELECT coalesce(array_agg(u.id ORDER BY coalesce(nullif(split_part(u.folded_name, E'\n', 2), ''),
 			lower(coalesce(nullif(u.display_name, ''), u.username))) COLLATE "C", u.id), '{}'),

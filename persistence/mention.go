@@ -35,24 +35,24 @@ func mentionArgs[R Row](rows []Row, spansOf func(R) (protocol.MessageID, []proto
 	return Columns(list)
 }
 
-// insertMentions returns the last part of statements that store messages. It inserts the mentions without duplicates.
-// Its WHERE leaves out mentions of users and alias groups that do not exist. arrays names the arguments from mentionArgs,
-// such as "$5::uuid[], ...". stored is the name of the WITH query that returns the IDs of the stored messages.
-func insertMentions(arrays, stored string) string {
+// insertMentions returns the last part of statements that store messages. It inserts the mentions without duplicates, and
+// leaves out those of users and alias groups that do not exist. arrayParams is the SQL for the four arrays of mentionArgs,
+// such as "$5::uuid[], ...". storedMessages is the name of the WITH query that returns the IDs of the stored messages.
+func insertMentions(arrayParams, storedMessages string) string {
 	return `
 	INSERT INTO message_mention (message_id, user_id, alias_id, special_kind)
 	SELECT DISTINCT n.message_id, u.id, a.id, nullif(n.kind, '')
-	FROM unnest(` + arrays + `) AS n (message_id, user_id, alias_id, kind)
-	JOIN ` + stored + ` AS m ON m.id = n.message_id
+	FROM unnest(` + arrayParams + `) AS n (message_id, user_id, alias_id, kind)
+	JOIN ` + storedMessages + ` AS m ON m.id = n.message_id
 	LEFT JOIN app_user u ON u.id = n.user_id
 	LEFT JOIN alias_group a ON a.id = n.alias_id
 	WHERE num_nonnulls(u.id, a.id, nullif(n.kind, '')) = 1`
 }
 
 // removeMentions returns a statement that removes the mentions of the user or alias group $1 from up to $2 messages,
-// and returns the IDs of these messages. It deletes the rows of message_mention that have $1 in the given column. In the
-// JSON of the messages' spans, it replaces $1 with null in the given field. It skips messages that other transactions
-// have locked, because waiting for them could cause a deadlock.
+// and returns the IDs of these messages. For example, with the column "user_id" and the field "userId", it deletes the rows
+// of message_mention with user_id = $1, and changes "userId":"<$1>" to "userId":null in the JSON of the spans.
+// It skips messages that other transactions have locked, because waiting for them could cause a deadlock.
 func removeMentions(column, field string) string {
 	return query(`
 		WITH locked AS (

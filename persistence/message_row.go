@@ -191,7 +191,7 @@ var deleteMessages = newStatement(Statement{
 		FROM (SELECT parent_message_id AS id, count(*)::int AS replies FROM message
 			WHERE id = ANY ($1::uuid[]) AND parent_message_id IS NOT NULL AND deleted_at IS NULL GROUP BY 1) AS lost
 		WHERE p.id = lost.id AND p.id <> ALL ($1::uuid[]) -- one statement cannot change a row twice
-	), ` + withdrawNotifications(`SELECT id FROM notification WHERE message_id = ANY (ARRAY (
+	), ` + withdrawnAs(`SELECT id FROM notification WHERE message_id = ANY (ARRAY (
 		SELECT id FROM deleted UNION SELECT id FROM found WHERE many_replies AND NOT many_notifications))`) + `, reviewed AS (
 		INSERT INTO notification_review (message_id) SELECT id FROM found WHERE many_notifications
 	), unindexed AS (` + recordDeletedForSearch + `

@@ -10,11 +10,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A notice is a row of the table notice: a message whose notifications have not all been created yet. One message can notify
-// 100,000 users, so each call of NotifyStep handles only one batch of them, in the order of their IDs. The column after_user
-// has the last user of the previous batch. Between two batches, NotifyStep handles other messages.
-
-// NoticeBatch is how many users one call of NotifyStep handles.
+// NoticeBatch is how many users one call of NotifyStep handles. One message can notify 100,000 users, so they are handled
+// in batches, in the order of their IDs. Between two batches, NotifyStep handles other messages.
 const NoticeBatch = 1000
 
 // Notice is a row of the table notice, with what NotifyStep needs to know about its message.
@@ -52,10 +49,12 @@ var (
 	// ends. It adds a millisecond to now(), because Postgres may have rounded the queued_at of a new notice up.
 	//
 	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel or as their default.
-	// That level is ignored for replies, and in public channels of communities with more than $1 members.
+	// That level is ignored for replies, and in public channels of communities with more than $1 members. LIMIT $1 + 1
+	// stops counting the members as soon as there are too many.
 	claimNotice = query(`
 		SELECT n.message_id, n.after_user, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
-			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL OR (m.channel_id IS NOT NULL AND (c.deleted_at IS NOT NULL OR co.deleted_at IS NOT NULL)) AS deleted,
+			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
+				OR (m.channel_id IS NOT NULL AND (c.deleted_at IS NOT NULL OR co.deleted_at IS NOT NULL)) AS deleted,
 			c.community_id, c.name, coalesce(c.is_private, false), a.id, coalesce(a.username, ''), a.display_name, a.avatar_file_id,
 			mentions.users, mentions.aliases, coalesce(mentions.here, false), coalesce(mentions.everybody, false),
 			m.parent_message_id IS NULL AND m.channel_id IS NOT NULL
@@ -80,12 +79,6 @@ var (
 
 	deleteNotice = query(`DELETE FROM notice WHERE message_id = $1`)
 
-	takeWithdrawnByOldNodes = query(`
-		WITH taken AS (
-			DELETE FROM withdrawn_notification WHERE id = ANY (ARRAY (SELECT id FROM withdrawn_notification FOR UPDATE SKIP LOCKED))
-			RETURNING id, user_id
-		) ` + storeNoLongerUnread(`taken`))
-
 	// postponeNotice delays a notice by a minute. It does nothing if another node is already retrying the notice.
 	postponeNotice = query(`UPDATE notice SET queued_at = $2::timestamptz + interval '1 minute' WHERE message_id = (
 		SELECT message_id FROM notice WHERE message_id = $1 FOR UPDATE SKIP LOCKED)`)
@@ -99,8 +92,7 @@ var (
 )
 
 // rowExists returns an SQL condition that means EXISTS (SELECT <from>), but makes Postgres do one index lookup for each user.
-// With EXISTS, Postgres would read all members of the community for each batch of users. OFFSET 0 in the subqueries of
-// notifyStatement has the same purpose.
+// With EXISTS, Postgres would read all members of the community for each batch of users.
 func rowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1) IS NOT NULL)` }
 
 // notifyStatement returns the statement that makes the notifications of one message for the next batch of users.
@@ -112,16 +104,20 @@ func rowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1)
 //	$11 whether users with the level "all" are notified
 //	$12 last user of the previous batch   $13 size of a batch   $14 now   $15 seq of the message
 //
-// The WITH query "decided" finds the type of each user's notification, or NULL for none (in Go: notificationType in the
-// tests of package notice). "added" inserts the notifications, marked as read if the user has read the message already.
-// For replies this is not known, because read receipts do not cover threads. After the last batch, "finished" deletes
-// the notice. Otherwise "continued" moves it to the end of the queue, so that other messages have their turn.
+// The statement has these steps. OFFSET 0 in a subquery makes Postgres do one index lookup for each user.
+//
+//	batch      the next candidates
+//	decided    the type of notification (NULL: none) for each of them who may be notified of the message
+//	added      inserts the notifications, marked as read if the user's read receipt covers the message (never for replies)
+//	handled    the number of users in the batch, and the last of them
+//	finished   deletes the notice if the batch was not full
+//	continued  otherwise moves the notice to the end of the queue, so that other messages have their turn
 //
 // The result has a row for each new unread notification: its ID, user and type, whether the user has push
 // subscriptions, and whether there may be more users. Without such a notification, the result is one row without an ID.
 func notifyStatement(candidates string) string {
 	return `
-	WITH page AS (
+	WITH batch AS (
 		SELECT user_id FROM (` + candidates + `) AS candidate ORDER BY user_id LIMIT $13
 	), decided AS (
 		SELECT p.user_id, CASE
@@ -134,7 +130,7 @@ func notifyStatement(candidates string) string {
 			WHEN $10::boolean OR p.user_id = ANY ($8::uuid[])
 				OR ` + rowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + ` THEN 'USER_MENTION'
 			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, s.default_channel_level) = 'all' THEN 'CHANNEL_MESSAGE' END AS type
-		FROM (SELECT user_id, ` + rowExists(`FROM thread_subscriber t WHERE t.user_id = page.user_id AND t.parent_message_id = $4::uuid`) + ` AS subscribed FROM page) AS p
+		FROM (SELECT user_id, ` + rowExists(`FROM thread_subscriber t WHERE t.user_id = batch.user_id AND t.parent_message_id = $4::uuid`) + ` AS subscribed FROM batch) AS p
 		CROSS JOIN LATERAL (SELECT role FROM app_user WHERE id = p.user_id AND NOT banned AND leaving_at IS NULL OFFSET 0) AS u
 		LEFT JOIN LATERAL (SELECT dm_notifications, default_channel_level FROM user_notification_settings WHERE user_id = p.user_id OFFSET 0) AS s ON true
 		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
@@ -156,7 +152,7 @@ func notifyStatement(candidates string) string {
 		ON CONFLICT (message_id, user_id, type) WHERE message_id IS NOT NULL DO NOTHING
 		RETURNING id, user_id, type, read
 	), handled AS (
-		SELECT count(*) AS n, (SELECT user_id FROM page ORDER BY user_id DESC LIMIT 1) AS last FROM page
+		SELECT count(*) AS n, (SELECT user_id FROM batch ORDER BY user_id DESC LIMIT 1) AS last FROM batch
 	), finished AS (
 		DELETE FROM notice WHERE message_id = $1::uuid AND (SELECT n FROM handled) < $13
 	), continued AS (
@@ -166,22 +162,20 @@ func notifyStatement(candidates string) string {
 	FROM handled h LEFT JOIN added a ON NOT a.read`
 }
 
-// nextBatch returns a query for the next $13 user IDs after $12 in the given column. from is "<table> WHERE <condition>".
-func nextBatch(column, from string) string {
-	return `(SELECT ` + column + ` AS user_id FROM ` + from + ` AND ` + column + ` > coalesce($12::uuid, '00000000-0000-0000-0000-000000000000')
-		ORDER BY ` + column + ` LIMIT $13)`
+// nextBatch returns a query for the next $13 user IDs after $12 in a column. tableWhere must be "<table> WHERE <condition>".
+func nextBatch(column, tableWhere string) string {
+	return `(SELECT ` + column + ` AS user_id FROM ` + tableWhere + `
+		AND ` + column + ` > coalesce($12::uuid, '00000000-0000-0000-0000-000000000000') ORDER BY ` + column + ` LIMIT $13)`
 }
 
-// These statements differ in their candidates: the members of a community (notifyCommunity), of a private channel
-// (notifyChannel) or of a group (notifyGroup). notifyMentioned checks only the mentioned users, the members of mentioned
-// alias groups, and the subscribers of the thread.
+// notifyMentioned checks only the mentioned users, the members of mentioned alias groups, and a thread's subscribers.
 var (
 	notifyCommunity = query(notifyStatement(nextBatch(`user_id`, `membership WHERE community_id = $6`)))
 	notifyChannel   = query(notifyStatement(nextBatch(`user_id`, `channel_membership WHERE channel_id = $2`)))
+	notifyGroup     = query(notifyStatement(nextBatch(`user_id`, `direct_message_group_member WHERE group_id = $3`)))
 	notifyMentioned = query(notifyStatement(nextBatch(`id`, `unnest($8::uuid[]) AS n (id) WHERE true`) + `
 		UNION SELECT m.user_id FROM unnest($9::uuid[]) AS a (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `alias_group_member WHERE alias_group_id = a.id`) + ` AS m
 		UNION ` + nextBatch(`user_id`, `thread_subscriber WHERE parent_message_id = $4`)))
-	notifyGroup = query(notifyStatement(nextBatch(`user_id`, `direct_message_group_member WHERE group_id = $3`)))
 
 	// nextMembers and nextChannelMembers return the users whom notifyCommunity and notifyChannel will handle next.
 	nextMembers = query(`SELECT user_id FROM membership WHERE community_id = $1 AND user_id > coalesce($2::uuid, '00000000-0000-0000-0000-000000000000')
@@ -246,9 +240,11 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindO
 		if err != nil {
 			return err
 		}
-		err = storeNewNotificationEvent(ctx, tx, &r) // the event informs the users' devices of r.Items
-		if err != nil || enqueue == nil || len(toPush) == 0 {
-			return err // nil if the event was stored and there is nothing to push
+		if err := storeNewNotificationEvent(ctx, tx, &r); err != nil { // the event informs the users' devices of r.Items
+			return err
+		}
+		if enqueue == nil || len(toPush) == 0 {
+			return nil
 		}
 		return pushNotifications(ctx, tx, toPush, enqueue)
 	})
@@ -272,8 +268,9 @@ func onlineInBatch(ctx context.Context, tx pgx.Tx, n *Notice, online FindOnline)
 // notifications whose users have push subscriptions. The list mentioned must include the users whom @here mentions.
 func notifyBatch(ctx context.Context, tx pgx.Tx, r *NotifyStepResult, mentioned []protocol.UserID) (toPush []protocol.AnyID, err error) {
 	n := &r.Notice
-	rows, _ := tx.Query(ctx, n.statement(), n.Message, n.In.Channel, n.In.Group, n.Parent, n.Author, n.Community, n.Private, mentioned,
-		n.MentionedAliases, n.MentionsChannel, n.HasLevelAllUsers, n.After, NoticeBatch, r.At, n.Seq) // ForEachRow returns the error
+	rows, _ := tx.Query(ctx, n.statement(), // ForEachRow returns the error
+		n.Message, n.In.Channel, n.In.Group, n.Parent, n.Author, n.Community, n.Private, // $1 to $7 of notifyStatement
+		mentioned, n.MentionedAliases, n.MentionsChannel, n.HasLevelAllUsers, n.After, NoticeBatch, r.At, n.Seq) // $8 to $15
 	var added protocol.AddedNotification
 	var hasPush bool
 	_, err = pgx.ForEachRow(rows, []any{&added.ID, &added.User, &added.Type, &hasPush, &r.More}, func() error {
@@ -309,6 +306,12 @@ func pushNotifications(ctx context.Context, tx pgx.Tx, notifications []protocol.
 func (db *DB) PublishWithdrawnByOldNodes(ctx context.Context) error {
 	return db.exec(ctx, "take withdrawn notifications", takeWithdrawnByOldNodes)
 }
+
+var takeWithdrawnByOldNodes = query(`
+	WITH taken AS (
+		DELETE FROM withdrawn_notification WHERE id = ANY (ARRAY (SELECT id FROM withdrawn_notification FOR UPDATE SKIP LOCKED))
+		RETURNING id, user_id
+	) ` + storeNoLongerUnreadFrom(`taken`))
 
 // PostponeNotice makes NotifyStep ignore a message for a minute. Call it after NotifyStep has failed for this message,
 // so that it does not delay other messages.

@@ -19,7 +19,7 @@ func updateNotification(set string) string {
 		UPDATE notification n SET ` + set + `
 		FROM (SELECT id, NOT read AND NOT dismissed AS counted FROM notification WHERE id = $1 AND user_id = $2 FOR UPDATE) AS old
 		WHERE n.id = old.id RETURNING old.counted, ` + notificationColumns + `
-	), event AS (` + storeNoLongerUnread(`changed WHERE counted`) + `)
+	), event AS (` + storeNoLongerUnreadFrom(`changed WHERE counted`) + `)
 	SELECT ` + notificationColumns + ` FROM changed n`
 }
 
@@ -52,10 +52,9 @@ var (
 	readNotifications = query(`
 		WITH changed AS (
 			UPDATE notification SET read = true WHERE user_id = $1 AND NOT read AND NOT dismissed RETURNING id, user_id
-		), event AS (` + storeNoLongerUnread(`changed`) + `)
+		), event AS (` + storeNoLongerUnreadFrom(`changed`) + `)
 		SELECT count(*) FROM changed`)
 
-	// withdrawBatch makes a statement that deletes the selected notifications and updates the unread count on the devices.
 	deleteNotification = withdrawBatch(`SELECT id FROM notification WHERE id = $1 AND user_id = $2`)
 
 	insertTestNotification = query(`
@@ -63,8 +62,9 @@ var (
 			INSERT INTO notification (id, user_id, type, author_id, created_at) VALUES ($1, $2, $3, $2, $4) RETURNING *
 		)` + selectShownNotifications)
 
+	// withdrawBatch makes a whole statement; withdrawnAs makes only a part, named "withdrawn", which returns the deleted rows.
 	clearNotifications = query(`
-		WITH ` + withdrawNotifications(`SELECT id FROM notification WHERE user_id = $1`) + `,
+		WITH ` + withdrawnAs(`SELECT id FROM notification WHERE user_id = $1`) + `,
 			s AS (DELETE FROM user_notification_settings WHERE user_id = $1 RETURNING 1),
 			o AS (DELETE FROM channel_notification_override WHERE user_id = $1 RETURNING 1)
 		SELECT (SELECT count(*) FROM withdrawn), (SELECT count(*) FROM s), (SELECT count(*) FROM o)`)
@@ -73,7 +73,7 @@ var (
 var errNoNotification = protocol.NotFound("Notification not found")
 
 func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification, err error) {
-	var m protocol.NoticeMessage
+	var m protocol.NoticeMessage // the part of the message that the notification shows
 	var spans []byte
 	var message *protocol.MessageID // nil: the notification has no message, or the user may not read it
 	fields := fieldsOf(&n.Notification, &n.Author, &message, &spans, &m.ChannelID, &m.DirectMessageGroupID, &n.CommunityID)
@@ -85,7 +85,7 @@ func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification
 		n.Message = &m
 	}
 	if n.CommunityID != nil {
-		n.Channel = &protocol.NoticeChannel{CommunityID: *n.CommunityID}
+		n.Channel = &protocol.NoticeChannel{CommunityID: *n.CommunityID} // the part of the channel that it shows
 	}
 	return n, nil
 }
@@ -232,7 +232,7 @@ var (
 	sweepManyNotifications = query(`
 		WITH checked AS (
 			SELECT id FROM app_user WHERE $1::uuid IS NULL OR id > $1::uuid ORDER BY id LIMIT $2
-		), ` + withdrawNotifications(`
+		), ` + withdrawnAs(`
 			SELECT n.id FROM checked c CROSS JOIN LATERAL (
 				SELECT id FROM notification WHERE user_id = c.id ORDER BY created_at DESC, id DESC OFFSET $3 LIMIT $4
 			) AS n`) + `
@@ -246,8 +246,9 @@ func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (
 	return tag.RowsAffected() == sweepBatch, translateError(err, "sweep old notifications")
 }
 
-// SweepNotifications deletes the oldest notifications of users who have more than protocol.MaxNotifications. Each call checks
-// one page of users. The result is the last user of the page: pass it to the next call as "after". Zero: all users are done.
+// SweepNotifications deletes notifications beyond a user's newest protocol.MaxNotifications: up to sweepBatch per user, so a
+// later sweep may have to delete the rest. Each call checks one page of users, and returns the last of them as "after" for the
+// next call. Zero: all users are done. The unused time is part of the signature that package jobs expects.
 func (db *DB) SweepNotifications(ctx context.Context, _ protocol.Instant, after protocol.UserID) (last protocol.UserID, err error) {
 	const checkedUsers = 500
 	return readValue[protocol.UserID](ctx, db, "sweep notifications", sweepManyNotifications, after, checkedUsers,

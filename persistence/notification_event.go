@@ -21,10 +21,9 @@ type NotificationEvent struct {
 }
 
 const (
-	// One transaction sends at most eventBatch events, and stops early once they concern eventUsers users in total. This
-	// keeps the transaction short, because other nodes wait for it.
-	eventBatch = 64
-	eventUsers = 2 * NoticeBatch // notifications are created for NoticeBatch users at a time
+	// These limits keep a transaction that sends events short, because other nodes wait for it.
+	maxEventsPerTx = 64
+	maxUsersPerTx  = 2 * NoticeBatch // notifications are created for NoticeBatch users at a time
 
 	eventLock = 0x6e6f7469 // key of the advisory lock that a node holds while it sends events ("noti" in ASCII)
 )
@@ -34,15 +33,16 @@ var (
 	selectAnyEvent   = query(`SELECT EXISTS (SELECT FROM notification_event)`)
 	lockEvents       = query(`SELECT pg_advisory_xact_lock($1)`)
 
-	// selectEvents returns at most $1 of the oldest events. It stops early once the sum of their column "users" has reached $2.
+	// selectEvents returns at most $1 of the oldest events. It stops early once they concern $2 users in total. The column
+	// "users" says how many users an event concerns, and "before" is its sum over all earlier events.
 	selectEvents = query(`
 		SELECT id, added, read_ids, user_ids, receipt FROM (
 			SELECT e.*, sum(users) OVER (ORDER BY id) - users AS before FROM (SELECT * FROM notification_event ORDER BY id LIMIT $1) AS e
 		) AS e WHERE before < $2 ORDER BY id`)
 
-	// markAlreadyRead marks each of the notifications $1 as read if its user has read the message. Notifications of
-	// replies stay unread, because read receipts do not cover threads. MarkNotificationsRead also locks rows in the
-	// order of their IDs, so the two cannot cause a deadlock.
+	// markAlreadyRead marks each of the notifications $1 as read if its user has read the message, and stores an event
+	// about that. Notifications of replies stay unread, because read receipts do not cover threads. It locks rows in the
+	// order of their IDs, as MarkNotificationsRead does, to avoid deadlocks.
 	markAlreadyRead = query(`
 		WITH seen AS (
 			UPDATE notification SET read = true WHERE id = ANY (ARRAY (
@@ -52,39 +52,37 @@ var (
 					(SELECT r.last_read_seq FROM read_receipt r WHERE r.user_id = n.user_id AND r.direct_message_group_id = n.direct_message_group_id), 0)
 				ORDER BY n.id FOR NO KEY UPDATE OF n))
 			RETURNING id, user_id
-		) ` + storeNoLongerUnread(`seen`))
+		) ` + storeNoLongerUnreadFrom(`seen`))
 
-	// deleteUnreadable deletes those of the notifications $1 whose users may not read the conversation any more.
+	// deleteUnreadable withdraws those of the notifications $1 whose users may not read the conversation any more.
 	deleteUnreadable = withdrawBatch(`SELECT n.id FROM notification n WHERE n.id = ANY ($1::uuid[]) AND NOT ` + conversationReadable)
 
 	deleteEvents    = query(`DELETE FROM notification_event WHERE id = ANY ($1)`)
 	deleteAllEvents = query(`DELETE FROM notification_event`)
 )
 
-// storeNoLongerUnread returns an INSERT that stores one event for notifications that do not count as unread any more. from is
-// a FROM clause that yields their columns id and user_id, such as "withdrawn WHERE NOT read".
-func storeNoLongerUnread(from string) string { return storeNoLongerUnreadWith(`NULL::json`, from) }
+// storeNoLongerUnreadFrom returns an INSERT that stores one event for notifications that do not count as unread any more.
+// from is a FROM clause that yields their columns id and user_id, such as "withdrawn WHERE NOT read".
+func storeNoLongerUnreadFrom(from string) string { return storeNoLongerUnreadWith(`NULL::json`, from) }
 
 // storeNoLongerUnreadWith also stores a NotificationEvent.Receipt, given as an SQL expression. It sets the column "users"
-// to the number of notifications, not of distinct users. That is close enough for its only use, the limit eventUsers.
+// to the number of notifications, not of distinct users. That is close enough for its only use, the limit maxUsersPerTx.
 func storeNoLongerUnreadWith(receipt, from string) string {
 	return `INSERT INTO notification_event (read_ids, user_ids, users, receipt)
 		SELECT array_agg(id), array_agg(user_id), count(*), ` + receipt + ` FROM ` + from + ` HAVING count(*) > 0`
 }
 
-// To withdraw a notification is to delete it and update the unread counter on the user's devices. withdrawNotifications
-// returns two parts of a WITH query for this: "withdrawn" deletes the notifications whose IDs the query selectIDs returns,
-// and "event" stores an event for those that were unread.
-func withdrawNotifications(selectIDs string) string {
+// withdrawnAs returns two parts of a WITH query that withdraws notifications: "withdrawn" deletes those whose IDs the
+// query selectIDs returns, and "event" stores an event for those that were unread.
+func withdrawnAs(selectIDs string) string {
 	return `withdrawn AS (
 		DELETE FROM notification WHERE id = ANY (ARRAY (` + selectIDs + `)) RETURNING id, user_id, read, dismissed
-	), event AS (` + storeNoLongerUnread(`withdrawn WHERE NOT read AND NOT dismissed`) + `)`
+	), event AS (` + storeNoLongerUnreadFrom(`withdrawn WHERE NOT read AND NOT dismissed`) + `)`
 }
 
-// withdrawBatch returns a statement that withdraws the notifications whose IDs the query selectIDs returns. The number
-// of affected rows is the number of deleted notifications.
+// withdrawBatch makes a complete statement of withdrawnAs. Each deleted notification counts as one affected row.
 func withdrawBatch(selectIDs string) string {
-	return query(`WITH ` + withdrawNotifications(selectIDs) + ` SELECT FROM withdrawn`)
+	return query(`WITH ` + withdrawnAs(selectIDs) + ` SELECT FROM withdrawn`)
 }
 
 // OnNotificationWork sets the function that wakes the workers for notifications. The DB calls f when there may be new
@@ -101,23 +99,22 @@ func (db *DB) wakeNotificationWorkers() {
 // others. Only one node at a time sends events, so each user receives them in the order in which they were stored. If
 // the node crashes before the commit, the next node sends the events again.
 //
-// SendNotificationEvents also checks new notifications again, because a user may read a message while its notification
-// is made:
+// It also checks new notifications again, because a user may read a message while its notification is made:
 //
 //  1. A transaction makes an unread notification, because the user has not read the message yet.
 //  2. The user reads the message. MarkNotificationsRead does not see the notification, which is not committed yet.
 //  3. The first transaction commits. SendNotificationEvents finds its event, and marks the notification as read.
-//
-// In step 3, the notification is deleted if the user has since lost the right to read the message.
+//     If the user has since lost the right to read the message, it deletes the notification.
 func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Context, []NotificationEvent)) (more bool, err error) {
-	if err := db.pool.QueryRow(ctx, selectAnyEvent).Scan(&more); err != nil || !more {
+	var hasEvents bool
+	if err := db.pool.QueryRow(ctx, selectAnyEvent).Scan(&hasEvents); err != nil || !hasEvents {
 		return false, translateError(err, "look for notification events")
 	}
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		if _, err := tx.Exec(ctx, lockEvents, int64(eventLock)); err != nil {
 			return err
 		}
-		events, err := collect(ctx, tx, db.scanEvent, selectEvents, eventBatch, eventUsers)
+		events, err := collect(ctx, tx, db.scanEvent, selectEvents, maxEventsPerTx, maxUsersPerTx)
 		more = len(events) > 0
 		if err != nil || !more {
 			return err
@@ -147,8 +144,8 @@ func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Cont
 
 func (db *DB) scanEvent(row pgx.CollectableRow) (e NotificationEvent, err error) {
 	var added []byte
-	var ids []protocol.AnyID
-	var users []protocol.UserID
+	var ids []protocol.AnyID    // of notifications that are no longer unread
+	var users []protocol.UserID // users[i] has the notification ids[i]
 	if err := row.Scan(&e.ID, &added, &ids, &users, &e.Receipt); err != nil {
 		return e, err
 	}
@@ -199,8 +196,11 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 // channels and messages whose notifications must be reviewed. Triggers add a row when somebody loses the right to read
 // a conversation, and the statement updateMessages adds one when an edit may have removed a mention.
 var (
-	// conversationReadable is an SQL condition: the user of the notification n may read its conversation. It is true for test
-	// notifications, which have no conversation. rowExists is an EXISTS that is faster for many notifications.
+	// conversationReadable is an SQL condition: the user of the notification n may read its conversation.
+	//   - Channel: the user is a member of the community, and of the channel too if it is private. The user is also an
+	//     instance owner, or has a role with READ_MESSAGE.
+	//   - Group: the user is a member.
+	// Test notifications have no conversation, and pass. rowExists is an EXISTS that is faster for many notifications.
 	conversationReadable = `CASE
 		WHEN n.channel_id IS NOT NULL THEN ` + rowExists(`FROM channel c JOIN community co ON co.id = c.community_id
 			JOIN membership h ON h.user_id = n.user_id AND h.community_id = c.community_id JOIN app_user u ON u.id = n.user_id
@@ -212,9 +212,10 @@ var (
 			THEN ` + rowExists(`FROM direct_message_group_member g WHERE g.user_id = n.user_id AND g.group_id = n.direct_message_group_id`) + `
 		ELSE true END`
 
-	// stillMentioned is an SQL condition: the message of the notification n exists, and either still mentions the user or
-	// notified them for another reason. In a group, a reply causes a DIRECT_MESSAGE notification only by a mention. @here
-	// (everybody who is online) counts as mentioning everybody, because it is not known who was online.
+	// stillMentioned is an SQL condition: the message of the notification n exists, and one of these holds:
+	//   - n was not caused by a mention. A DIRECT_MESSAGE notification is caused by one only if the message is a reply.
+	//   - The message mentions the user, an alias group of the user, or everybody (special_kind: @channel or @here).
+	//     @here means those who are online, but it is not known who was.
 	stillMentioned = `(` + rowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL`) + ` AND (
 		n.type IN ('CHANNEL_MESSAGE', 'THREAD_REPLY') OR n.type = 'DIRECT_MESSAGE' AND n.parent_message_id IS NULL
 		OR ` + rowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND (x.user_id = n.user_id OR x.special_kind IS NOT NULL
@@ -230,11 +231,8 @@ type reviewKind struct {
 }
 
 // reviewBatch returns a statement that continues the oldest review ("due") that is ready. It checks the next $1
-// notifications, and withdraws those that users must not keep. After the last notification it deletes the review. The
-// result is the number of reviews: 0 or 1.
-//
-// The column after_id is NULL at first. Then it has the sortColumn of the last notification that was checked. So for
-// reviews of messages it is the ID of a user.
+// notifications ("page"), and withdraws those that fail k.keep. After a full page it saves the last k.sortColumn in
+// after_id, to continue from there. After a shorter page it deletes the review. It selects the number of reviews: 0 or 1.
 func reviewBatch(k reviewKind) string {
 	return query(`
 	WITH due AS (
@@ -244,7 +242,7 @@ func reviewBatch(k reviewKind) string {
 		SELECT n.id, n.` + k.sortColumn + ` AS position FROM due d CROSS JOIN LATERAL (
 			SELECT * FROM notification o WHERE o.` + k.scope + ` = d.` + k.scope + ` AND o.` + k.sortColumn + ` > d.after_id ORDER BY o.` + k.sortColumn + ` LIMIT $1
 		) AS n
-	), ` + withdrawNotifications(`SELECT n.id FROM notification n WHERE n.id = ANY (ARRAY (SELECT id FROM page)) AND NOT `+k.keep) + `, finished AS (
+	), ` + withdrawnAs(`SELECT n.id FROM notification n WHERE n.id = ANY (ARRAY (SELECT id FROM page)) AND NOT `+k.keep) + `, finished AS (
 		DELETE FROM notification_review WHERE id = (SELECT id FROM due) AND (SELECT count(*) FROM page) < $1
 	), continued AS (
 		UPDATE notification_review SET after_id = (SELECT position FROM page ORDER BY position DESC LIMIT 1)
@@ -258,7 +256,7 @@ var (
 	reviewUsers = query(`
 	WITH due AS (
 		SELECT id, user_id FROM notification_review WHERE user_id IS NOT NULL ORDER BY id LIMIT $1 FOR UPDATE SKIP LOCKED
-	), ` + withdrawNotifications(`SELECT n.id FROM notification n WHERE n.user_id = ANY (ARRAY (SELECT user_id FROM due)) AND NOT `+conversationReadable) + `, finished AS (
+	), ` + withdrawnAs(`SELECT n.id FROM notification n WHERE n.user_id = ANY (ARRAY (SELECT user_id FROM due)) AND NOT `+conversationReadable) + `, finished AS (
 		DELETE FROM notification_review WHERE id = ANY (ARRAY (SELECT id FROM due))
 	)
 	SELECT count(*) FROM due`)

@@ -37,25 +37,23 @@ func (db *DB) MessagePage(ctx context.Context, in protocol.Place, g protocol.Pag
 	sql, args := pageQuery(in, g)
 	rows, _ := db.pool.Query(ctx, sql, args...) // buildPage returns the error
 	reverse := g.Newer                          // the queries for newer messages return the oldest first
-	page, err := buildPage(rows, "messages", in, g.Limit, reverse)
+	page, err := buildPage(rows, "messages" /* JSON field of the list */, in, g.Limit, reverse)
 	return page, translateError(err, "list messages of "+in.String())
 }
 
-// pageQuery returns the query for a page and its arguments. The page begins next to the message g.CursorID, or else
-// next to the seq g.Cursor. If both are zero, it begins at one end of the history.
-// The query returns one message more than the page has room for, to show whether there is a next page.
+// pageQuery returns the query for a page and its arguments. It asks for one extra message, to see if there is a next page.
 func pageQuery(in protocol.Place, g protocol.PageGrant) (string, []any) {
 	q, id, limit := messageQueries.of(in), in.ID(), g.Limit+1
 	switch {
-	case !g.CursorID.IsZero() && g.Newer:
+	case !g.CursorID.IsZero() && g.Newer: // after the message with this ID
 		return q.after, []any{id, limit, g.CursorID}
-	case !g.CursorID.IsZero():
+	case !g.CursorID.IsZero(): // before the message with this ID
 		return q.before, []any{id, limit, g.CursorID}
-	case g.Newer:
+	case g.Newer: // after the seq g.Cursor, which is 0 for the oldest messages
 		return q.newer, []any{id, limit, g.Cursor}
-	case g.Cursor == 0:
+	case g.Cursor == 0: // the newest messages
 		return q.recent, []any{id, limit}
-	default:
+	default: // before the seq g.Cursor
 		return q.older, []any{id, limit, g.Cursor}
 	}
 }
@@ -130,6 +128,7 @@ func (r *messageScan) appendJSON(b []byte) []byte {
 	return append(b, '}')
 }
 
+// message returns the message with all its JSON fields decoded.
 func (r *messageScan) message() (MessageWithReactions, error) {
 	m := MessageWithReactions{Message: r.m, UserReactions: r.userReactions()}
 	m.Spans, m.Attachments = []protocol.Span{}, []protocol.Attachment{}

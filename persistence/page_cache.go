@@ -22,7 +22,7 @@ type pageCache struct {
 	mu        sync.Mutex
 	bytes     int
 	recent    list.List // of *cachedPage, the most recently used first
-	fullDrops uint64    // calls of DropCachedPages
+	fullDrops uint64    // how often all pages were dropped at once
 
 	hits, misses uint64
 }
@@ -34,12 +34,13 @@ type pageKey struct {
 	newer  bool
 }
 
+// pageKeyOf returns the key of the page that g describes. A PageGrant is the actor's answer to a request for a page.
 func pageKeyOf(g protocol.PageGrant) pageKey { return pageKey{g.Cursor, g.Limit, g.Newer} }
 
 type cachedPage struct {
-	*StoredPage
-	owner *CachedPages
-	key   pageKey
+	*StoredPage  // the JSON text and the range of seqs that it covers
+	conversation *CachedPages
+	key          pageKey
 }
 
 func (p *cachedPage) size() int { return len(p.Text) + pageOverhead }
@@ -74,7 +75,7 @@ func (db *DB) DropCachedPages() {
 func (c *pageCache) drop(e *list.Element) {
 	p := c.recent.Remove(e).(*cachedPage)
 	c.bytes -= p.size()
-	delete(p.owner.pages, p.key)
+	delete(p.conversation.pages, p.key)
 }
 
 // CachedPages are the cached pages of one activation of a conversation's actor. Only this actor may call the methods.
@@ -98,7 +99,7 @@ func (db *DB) NewCachedPages() *CachedPages {
 	return &CachedPages{cache: &db.pages, pages: map[pageKey]*list.Element{}}
 }
 
-// Get returns the cached page that g describes, or nil. A PageGrant is the actor's answer to a request for a page.
+// Get returns the cached page that g describes, or nil.
 func (p *CachedPages) Get(g protocol.PageGrant) json.RawMessage {
 	c := p.cache
 	c.mu.Lock()
@@ -118,10 +119,9 @@ type PageMark struct{ changes, fullDrops uint64 }
 
 // Mark returns the mark for the present moment. Call it before a page is read from the database.
 func (p *CachedPages) Mark() PageMark {
-	c := p.cache
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	return PageMark{p.changes, c.fullDrops}
+	p.cache.mu.Lock()
+	defer p.cache.mu.Unlock()
+	return PageMark{p.changes, p.cache.fullDrops}
 }
 
 // Stale reports whether a message of the page has changed since the mark. The actor may then read the page again.
@@ -152,7 +152,7 @@ func (p *CachedPages) Put(g protocol.PageGrant, page *StoredPage, since PageMark
 	if since.fullDrops != c.fullDrops { // DropCachedPages was called during the read
 		return
 	}
-	entry := &cachedPage{StoredPage: page, owner: p, key: pageKeyOf(g)}
+	entry := &cachedPage{StoredPage: page, conversation: p, key: pageKeyOf(g)}
 	if old := p.pages[entry.key]; old != nil { // two requests have read the page at the same time
 		c.drop(old)
 	}
@@ -174,12 +174,11 @@ func (p *CachedPages) Changed(seq int64) {
 }
 
 func (p *CachedPages) dropIf(condition func(*cachedPage) bool) {
-	c := p.cache
-	c.mu.Lock()
-	defer c.mu.Unlock()
+	p.cache.mu.Lock()
+	defer p.cache.mu.Unlock()
 	for _, e := range p.pages {
 		if condition(e.Value.(*cachedPage)) {
-			c.drop(e)
+			p.cache.drop(e)
 		}
 	}
 }

@@ -19,7 +19,7 @@ var (
 	// may have subscribed their own browser with a stolen access token of that session.
 	deleteSubscriptions = query(`DELETE FROM push_subscription WHERE user_id = $1`)
 
-	// storeReset replaces an older link, because an account has only one.
+	// storeReset stores a link for the account $2, unless it is a placeholder. It replaces the account's older link.
 	storeReset = query(`
 		INSERT INTO password_reset (token_hash, user_id, created_by, by_owner, created_at, expires_at)
 		SELECT $1, id, $3, $4, $5, $6 FROM app_user WHERE id = $2 AND NOT placeholder
@@ -31,13 +31,14 @@ var (
 	// useReset marks a link as used, unless another request has used it. The maker of a link could take over the account,
 	// so the link works only while the maker is not banned and one of these conditions holds:
 	//   - The maker is an instance owner, and already was one when making the link (by_owner).
-	//   - The account is not an owner, and the maker has UPDATE_USER and every action that the account's instance roles allow.
+	//   - The account is not an owner, and the maker has the permission UPDATE_USER and every permission that the
+	//     account has through its instance roles. In the SQL, || adds an element to an array, and @> means "contains".
 	useReset = query(`
 		UPDATE password_reset link SET used_at = $3 FROM app_user u, app_user maker
 		WHERE link.token_hash = $1 AND link.user_id = $2 AND link.used_at IS NULL AND link.expires_at > $3
 			AND u.id = link.user_id AND maker.id = link.created_by AND NOT maker.banned
-			AND (link.by_owner AND maker.role = 'OWNER' OR u.role <> 'OWNER'
-				AND ` + instanceActions("maker.id") + ` @> ('UPDATE_USER'::text || ` + instanceActions("u.id") + `))`)
+			AND ((link.by_owner AND maker.role = 'OWNER') OR (u.role <> 'OWNER'
+				AND ` + instanceActions("maker.id") + ` @> ('UPDATE_USER'::text || ` + instanceActions("u.id") + `)))`)
 )
 
 var errBadReset = protocol.BadRequest("Invalid or expired reset link")

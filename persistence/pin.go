@@ -32,9 +32,8 @@ func (*PinRow) Statement() *Statement { return pinMessages }
 func (r *PinRow) Key() any { return r.ID }
 
 // HideMessageRow marks a message as deleted because a moderator has removed it. The text stays in the database as a record,
-// but nobody can see the message or its replies. The row also unpins the message, deletes the notifications of the message
-// and its replies, and marks their files as deleted, except clips of screen shares. With over 500 replies, PurgeDeleted
-// deletes the replies' notifications and files later. If the message is itself a reply, the reply count of its thread decreases.
+// but nobody can see the message or its replies. The row also unpins the message. It deletes the notifications of the message
+// and its replies, and marks their files as deleted, except clips of screen shares. Hiding a reply lowers its thread's count.
 type HideMessageRow struct {
 	ID     protocol.MessageID
 	At     protocol.Instant
@@ -42,11 +41,12 @@ type HideMessageRow struct {
 	Reason *string
 }
 
-// hideMessages skips messages that are already marked as deleted, so that a retry does not decrease a reply count twice. A
-// thread is long if it has more than 500 replies: deleting their notifications and files here would block other writes for
-// too long. For simplicity, all files get the latest of the times $2 as their deleted_at. The final UPDATE skips parents that
-// this statement has just hidden, because Postgres cannot update a row twice in one statement.
-// The part "unindexed" makes a job remove the hidden messages from the search index.
+// hideMessages has these parts:
+//   - deleted skips messages that are already marked, so that a retry does not lower a reply count twice.
+//   - long_threads leaves the replies to PurgeDeleted if there are over 500: they would block other writes for too long.
+//   - files marks the files of the messages and of short threads. For simplicity, all get the latest of the times $2.
+//   - withdrawnAs deletes their notifications, and unindexed makes a job remove the messages from the search index.
+//   - The last UPDATE lowers reply counts. It skips parents in deleted, because a statement cannot update a row twice.
 var hideMessages = newStatement(Statement{
 	Name: "remove messages",
 	SQL: `
@@ -67,7 +67,7 @@ var hideMessages = newStatement(Statement{
 	), files AS (
 		UPDATE file SET deleted_at = coalesce(deleted_at, (SELECT max(at) FROM unnest($2::timestamptz[]) AS at))
 		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT id FROM with_replies`) + `)
-	), ` + withdrawNotifications(`
+	), ` + withdrawnAs(`
 			SELECT id FROM notification WHERE message_id = ANY (ARRAY (SELECT id FROM deleted))
 			UNION SELECT id FROM notification WHERE parent_message_id = ANY (ARRAY (SELECT id FROM short_threads))`) + `, unindexed AS (` + recordDeletedForSearch + `
 	)
@@ -109,7 +109,7 @@ var insertModeration = newStatement(Statement{
 // Statement implements Row.
 func (*ModerationRow) Statement() *Statement { return insertModeration }
 
-// selectPins returns the messages of the channel $1 that were pinned after the message $2, or none if $2 has been unpinned.
+// selectPins returns the pins of the channel $1 that follow the message $2: all if $2 is NULL, none if $2 has been unpinned.
 var selectPins = query(`SELECT ` + messageColumns + `, u.id, u.username, u.display_name, u.avatar_file_id` + messageTable + `
 	LEFT JOIN app_user u ON u.id = m.author_id
 	WHERE m.channel_id = $1 AND m.pinned AND m.deleted_at IS NULL AND ` + threadVisible + `
@@ -122,19 +122,19 @@ func (db *DB) Pins(ctx context.Context, channel protocol.ChannelID, after protoc
 }
 
 func scanPin(row pgx.CollectableRow) (protocol.PinnedMessage, error) {
-	var r messageScan
+	var scan messageScan
 	var author protocol.Author
 	var username *string // nil: the account of the author was deleted
-	if err := row.Scan(append(r.targets(), &author.ID, &username, &author.DisplayName, &author.AvatarID)...); err != nil {
+	if err := row.Scan(append(scan.targets(), &author.ID, &username, &author.DisplayName, &author.AvatarID)...); err != nil {
 		return protocol.PinnedMessage{}, err
 	}
-	m, err := r.message()
-	p := protocol.PinnedMessage{Message: m.Message}
+	withReactions, err := scan.message()
+	pin := protocol.PinnedMessage{Message: withReactions.Message}
 	if username != nil {
 		author.Username = *username
-		p.Author = &author
+		pin.Author = &author
 	}
-	return p, err
+	return pin, err
 }
 
 // MessageRemoved reports whether a message of a conversation exists, but is marked as deleted.

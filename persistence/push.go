@@ -13,7 +13,7 @@ import (
 const subscriptionColumns = `s.id, s.user_id, s.endpoint, s.keys ->> 'p256dh', s.keys ->> 'auth', s.user_agent, s.created_at, s.updated_at`
 
 var (
-	// agreeVAPID does nothing if a key pair (see VAPID) exists. Otherwise it stores the keys, and the contact $3 if none is set.
+	// agreeVAPID stores the keys and subject of a VAPID, unless keys are stored already. It keeps an existing subject.
 	agreeVAPID = query(`
 		UPDATE instance_settings SET vapid_public_key = $1, vapid_private_key = $2, vapid_subject = coalesce(vapid_subject, nullif($3, ''))
 		WHERE vapid_public_key IS NULL OR vapid_private_key IS NULL`)
@@ -30,18 +30,17 @@ var (
 			updated_at = excluded.updated_at, session_id = excluded.session_id
 		RETURNING id`)
 
+	// trimSubscriptions deletes the subscriptions of a user except for the $2 that were updated last.
 	trimSubscriptions = query(`
 		DELETE FROM push_subscription WHERE id IN (
 			SELECT id FROM push_subscription WHERE user_id = $1 ORDER BY updated_at DESC, id DESC OFFSET $2)`)
 
-	deleteSubscription = query(`DELETE FROM push_subscription WHERE endpoint = $1 AND user_id = $2`)
+	deleteSubscription     = query(`DELETE FROM push_subscription WHERE endpoint = $1 AND user_id = $2`)
+	deleteDeadSubscription = query(`DELETE FROM push_subscription WHERE id = $1 AND endpoint = $2`)
 
-	// When sessions end, these delete the subscriptions of the sessions $2, or all but those of the session $2.
+	// These delete the subscriptions of sessions that end. The first takes a list of them, the second the one that goes on.
 	endSubscriptions      = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id = ANY ($2::uuid[])`)
 	endOtherSubscriptions = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id IS DISTINCT FROM $2`)
-
-	// deleteDeadSubscription deletes a subscription that the push service has reported as invalid.
-	deleteDeadSubscription = query(`DELETE FROM push_subscription WHERE id = $1 AND endpoint = $2`)
 
 	selectSubscriptions = query(`SELECT ` + subscriptionColumns + ` FROM push_subscription s WHERE s.user_id = $1 ORDER BY s.created_at, s.id`)
 
@@ -53,7 +52,7 @@ var (
 			FROM notification n JOIN app_user a ON a.id = n.author_id
 			LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
 			LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
-			WHERE n.id = $1 AND NOT n.read AND NOT n.dismissed AND (n.message_id IS NULL OR m.id IS NOT NULL AND ` + conversationReadable + `)
+			WHERE n.id = $1 AND NOT n.read AND NOT n.dismissed AND (n.message_id IS NULL OR (m.id IS NOT NULL AND ` + conversationReadable + `))
 		)
 		SELECT n.*, ` + subscriptionColumns + `, coalesce(t.do_not_disturb, false), t.dnd_start_time, t.dnd_end_time, t.time_zone
 		FROM readable n JOIN push_subscription s ON s.id = $2 AND s.user_id = n.user_id
@@ -127,9 +126,9 @@ type Delivery struct {
 	ChannelName       *string
 	AuthorName        string // username
 	AuthorDisplayName *string
-	Spans             []byte // of the message; nil: there is none
+	Spans             []byte // JSON; nil if Message is nil
 	At                protocol.Instant
-	Message           *protocol.MessageID // nil: there is none
+	Message           *protocol.MessageID // nil: the notification has no message, such as a test notification
 	Subscription      protocol.PushSubscription
 
 	// The user's setting "do not disturb". DNDStart and DNDEnd are its daily start and end; nil: it lasts all day.

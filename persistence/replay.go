@@ -15,16 +15,17 @@ const replayColumns = `id, egress_id, user_id, channel_id, node, started_at`
 var (
 	selectReplay = query(`SELECT ` + replayColumns + ` FROM egress_session WHERE user_id = $1 AND status = 'active'`)
 
-	// insertReplay inserts nothing if the community $9 already has $10 active recordings. The columns room_name and
-	// segment_path must not be null, so they get the IDs of the channel and of the recording.
+	// insertReplay inserts nothing if the community $9 already has $10 active recordings.
 	insertReplay = query(`
 		INSERT INTO egress_session (id, egress_id, user_id, room_name, channel_id, segment_path, status, started_at, node)
 		SELECT $1, $2, $3, $4, $5, $6, 'active', $7, $8
 		WHERE (SELECT count(*) FROM egress_session e JOIN channel c ON c.id = e.channel_id
 			WHERE e.status = 'active' AND c.community_id = $9) < $10`)
 
+	// endReplay ends the recording $1 at the time $3. $2 says why it failed, and is empty if it was stopped.
 	endReplay = query(`
-		UPDATE egress_session SET status = CASE WHEN $2 = '' THEN 'stopped' ELSE 'failed' END, error = nullif($2, ''), ended_at = $3, updated_at = $3
+		UPDATE egress_session SET status = CASE WHEN $2 = '' THEN 'stopped' ELSE 'failed' END,
+			error = nullif($2, ''), ended_at = $3, updated_at = $3
 		WHERE id = $1 AND status = 'active' RETURNING ` + replayColumns)
 
 	selectReplays = query(`
@@ -56,8 +57,9 @@ func (db *DB) ActiveReplay(ctx context.Context, user protocol.UserID) (*Replay, 
 
 // BeginReplay stores a new recording, or returns false if the community already has maxActive active recordings.
 func (db *DB) BeginReplay(ctx context.Context, r Replay, community protocol.CommunityID, maxActive int) (bool, error) {
-	return db.hasChanged(ctx, "begin a recording", insertReplay, r.ID, r.EgressID, r.User, r.Channel.String(), r.Channel,
-		r.ID.String(), r.StartedAt, r.Node, community, maxActive)
+	roomName, segmentPath := r.Channel.String(), r.ID.String() // filled because these columns must not be null
+	return db.hasChanged(ctx, "begin a recording", insertReplay, r.ID, r.EgressID, r.User, roomName, r.Channel,
+		segmentPath, r.StartedAt, r.Node, community, maxActive)
 }
 
 // EndReplay records that a recording has ended. failure says why it failed; empty: it was stopped. EndReplay returns

@@ -105,7 +105,7 @@ func (db *DB) RolesInChannel(ctx context.Context, user protocol.UserID, channel 
 // RoleHolders lists at most limit users who have a role, sorted by ID.
 func (db *DB) RoleHolders(ctx context.Context, role protocol.RoleID, after protocol.UserID, limit int) ([]protocol.RoleHolder, error) {
 	return listRows(ctx, db, "list users of role "+role.String(), scanStruct[protocol.RoleHolder], selectRoleHolders,
-		role, zeroNotNull(protocol.AnyID(after)), limit) // for the first page: no ID is greater than NULL
+		role, zeroNotNull(protocol.AnyID(after)), limit) // with NULL, "user_id > $2" would leave the first page empty
 }
 
 var (
@@ -115,9 +115,9 @@ var (
 	lockRole = query(`
 		SELECT id, name, actions, created_at, is_default, community_id FROM role WHERE id = $1 FOR UPDATE`)
 
-	selectInstanceRoleTaken = query(`SELECT EXISTS (SELECT FROM role WHERE community_id IS NULL AND name = $1 AND id <> $2)`)
-	selectHolderIDs         = query(`SELECT user_id FROM role_assignment WHERE role_id = $1 AND community_id IS NULL LIMIT $2`)
-	countHolders            = query(`SELECT count(*) FROM role_assignment WHERE role_id = $1`)
+	selectRoleNameTaken = query(`SELECT EXISTS (SELECT FROM role WHERE community_id IS NULL AND name = $1 AND id <> $2)`)
+	selectHolderIDs     = query(`SELECT user_id FROM role_assignment WHERE role_id = $1 AND community_id IS NULL LIMIT $2`)
+	countHolders        = query(`SELECT count(*) FROM role_assignment WHERE role_id = $1`)
 
 	// selectInstanceRights returns a row for each instance role of the user $1, or one row without a role.
 	selectInstanceRights = query(`
@@ -128,7 +128,7 @@ var (
 	deleteInstanceAssignment = query(`DELETE FROM role_assignment WHERE user_id = $1 AND role_id = $2 AND community_id IS NULL`)
 )
 
-var errNoInstanceRole = protocol.NotFound("Instance role not found")
+var errNotInstanceRole = protocol.NotFound("Instance role not found") // the role exists, but belongs to a community
 
 // InstanceRoles lists the roles of the instance, oldest first.
 func (db *DB) InstanceRoles(ctx context.Context) ([]protocol.Role, error) {
@@ -207,7 +207,7 @@ func errNoRoleWithID(id protocol.RoleID) *protocol.Error {
 }
 
 func refuseTakenRoleName(ctx context.Context, tx pgx.Tx, r protocol.Role) error {
-	return refuseIf(ctx, tx, protocol.Conflict(`Role with name "`+r.Name+`" already exists`), selectInstanceRoleTaken, r.Name, r.ID)
+	return refuseIf(ctx, tx, protocol.Conflict(`Role with name "`+r.Name+`" already exists`), selectRoleNameTaken, r.Name, r.ID)
 }
 
 // CreateInstanceRole stores a new role of the instance. It returns a Conflict if another role has the same name.
@@ -222,12 +222,13 @@ func (db *DB) CreateInstanceRole(ctx context.Context, owner Owner, r protocol.Ro
 }
 
 // UpdateInstanceRole changes a role of the instance. The callback change gets the caller's rights and the stored role. It
-// modifies the role, or returns an error to refuse. UpdateInstanceRole returns the new role and at most limit of its holders,
-// so that their cached rights can be invalidated. If it returns limit holders, there may be more.
+// modifies the role, or returns an error to refuse. UpdateInstanceRole returns the new role and the users who have it,
+// so that their cached rights can be invalidated. The list of users is cut off after maxHolders.
 func (db *DB) UpdateInstanceRole(
-	ctx context.Context, owner Owner, caller protocol.Caller, id protocol.RoleID, limit int, change func(InstanceRights, *protocol.Role) error,
+	ctx context.Context, owner Owner, caller protocol.Caller, id protocol.RoleID, maxHolders int,
+	change func(InstanceRights, *protocol.Role) error,
 ) (updated protocol.Role, holders []protocol.UserID, err error) {
-	err = db.changeInstanceRole(ctx, owner, caller.UserID, id, errNoRoleWithID(id), errNoInstanceRole, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
+	err = db.changeInstanceRole(ctx, owner, caller.UserID, id, errNoRoleWithID(id), errNotInstanceRole, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
 		if err := change(rights, &r); err != nil {
 			return err
 		}
@@ -238,7 +239,7 @@ func (db *DB) UpdateInstanceRole(
 			return err
 		}
 		updated = r
-		holders, err = collect(ctx, tx, pgx.RowTo[protocol.UserID], selectHolderIDs, id, limit)
+		holders, err = collect(ctx, tx, pgx.RowTo[protocol.UserID], selectHolderIDs, id, maxHolders)
 		return err
 	})
 	return updated, holders, err
@@ -248,7 +249,7 @@ func (db *DB) UpdateInstanceRole(
 // returns an error or if users have the role.
 func (db *DB) DeleteInstanceRole(ctx context.Context, owner Owner, id protocol.RoleID, check func(protocol.Role) error) error {
 	nobody := protocol.UserID{} // as the caller, because check does not look at the caller's rights
-	return db.changeInstanceRole(ctx, owner, nobody, id, errNoRoleWithID(id), errNoInstanceRole, func(tx pgx.Tx, _ InstanceRights, r protocol.Role) error {
+	return db.changeInstanceRole(ctx, owner, nobody, id, errNoRoleWithID(id), errNotInstanceRole, func(tx pgx.Tx, _ InstanceRights, r protocol.Role) error {
 		if err := check(r); err != nil {
 			return err
 		}
@@ -272,7 +273,7 @@ func (db *DB) AssignInstanceRole(
 	ctx context.Context, owner Owner, caller protocol.Caller, id protocol.RoleID, user protocol.UserID, check RoleAssignmentCheck,
 ) error {
 	errNoRole := protocol.NotFound("Role not found")
-	return db.changeInstanceRole(ctx, owner, caller.UserID, id, errNoRole, errNoInstanceRole, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
+	return db.changeInstanceRole(ctx, owner, caller.UserID, id, errNoRole, errNotInstanceRole, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
 		if err := check(rights, r); err != nil {
 			return err
 		}

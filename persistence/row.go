@@ -46,11 +46,11 @@ func SizeOf(r Row) int {
 type Statement struct {
 	Name string // for errors and logs
 	SQL  string
-	// Args returns the arguments of one execution. rows is never empty. If Args is nil, newStatement uses Columns.
+	// Args returns the arguments of one execution. rows is never empty. nil: an array for each field of the rows.
 	Args func(rows []Row) []any
-	// Stage lets the writer sort the inserts of one owner, so that they need fewer executions. For example, the sequence
-	// "message, reaction, message, reaction" is stored as two messages (stage 1) and then two reactions (stage 3). Rows of
-	// stage 0 keep their position among all rows of their owner.
+	// Stage lets the writer sort the inserts of one owner, lowest stage first, so that they need fewer executions. Messages
+	// have stage 1 and reactions 3, so "message, reaction, message, reaction" becomes two messages and then two reactions.
+	// 0: the rows are not sorted. They keep their position among all rows of their owner.
 	Stage int
 }
 
@@ -76,14 +76,15 @@ func Column[R Row, T any](rows []Row, field func(R) T) []T {
 // so on. The rows are structs of one type, or pointers to them, whose fields are exported. A field that is a struct
 // itself becomes an argument for each of its fields: a protocol.Place becomes an array of channels and one of groups.
 func Columns[R any](rows []R) []any {
-	sample := reflect.ValueOf(new(R)).Elem() // supplies the types of the columns: the first row, or else a zero value
+	sample := reflect.ValueOf(new(R)).Elem() // supplies the types of the columns
 	if len(rows) > 0 {
-		sample = reflect.ValueOf(rows[0])
+		sample = reflect.ValueOf(rows[0]) // if R is an interface, only a row has the type of the struct
 	}
-	var columns, fields []reflect.Value
+	var columns []reflect.Value
 	for _, f := range appendFields(nil, reflect.Indirect(sample)) {
 		columns = append(columns, reflect.MakeSlice(reflect.SliceOf(f.Type()), len(rows), len(rows)))
 	}
+	var fields []reflect.Value // of one row; reused for the next
 	for i, r := range rows {
 		fields = appendFields(fields[:0], reflect.Indirect(reflect.ValueOf(r)))
 		for n, f := range fields {
@@ -108,20 +109,20 @@ func appendFields(list []reflect.Value, v reflect.Value) []reflect.Value {
 	return list
 }
 
-type declaredQuery struct {
-	stack [16]uintptr // the callers of query, so that the test can name the file and line of the declaration
-	sql   string
-}
-
-// declaredQueries has every SQL text of the package. It changes only while the program starts.
-var declaredQueries []declaredQuery
-
 // query declares an SQL text for TestPrepareAllQueries and returns it.
 func query(sql string) string {
 	q := declaredQuery{sql: sql}
 	runtime.Callers(1, q.stack[:])
 	declaredQueries = append(declaredQueries, q)
 	return sql
+}
+
+// declaredQueries has every SQL text of the package. It changes only while the program starts.
+var declaredQueries []declaredQuery
+
+type declaredQuery struct {
+	stack [16]uintptr // the callers of query, so that the test can name the file and line of the declaration
+	sql   string
 }
 
 // byPlace has two versions of a query (or of several): for channels, and for groups of direct messages.

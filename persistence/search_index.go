@@ -13,9 +13,10 @@ import (
 
 // The search index has a row in search_state for each conversation: a channel or a group of direct messages, whose ID
 // is the column context_id. The row says up to which seq the messages are indexed. They are divided into segments of
-// consecutive messages, each with a row in search_segment. A segment's terms (hashes of a few letters) are split into
-// shards, the rows of search_shard. When a message changes, a trigger writes its seq to search_changed. Searches then read
-// the message itself until its segment is built again.
+// consecutive messages, each with a row in search_segment. A term is the hash of something to search for: up to three letters
+// of a word, an author or a file type. The hash selects the segment's row in search_shard that lists the term's messages.
+// When a message changes, a trigger writes its seq to search_changed. Searches then read the message itself until its
+// segment is built again.
 const (
 	// minSegmentMessages is the smallest number of new messages for which a segment is built.
 	minSegmentMessages = 64
@@ -49,9 +50,9 @@ var (
 	// selectLastSegments returns the first seq of each of the newest 32 segments. mergeStart rarely merges that many.
 	selectLastSegments = query(`SELECT first_seq FROM search_segment WHERE context_id = $1 ORDER BY first_seq DESC LIMIT 32`)
 
-	// deleteSearchChanged must run before selectIndexedTexts, so that no change is lost: after the deletion, a change either
-	// is in the texts that are read, or gets a new row in search_changed. The deletion skips locked rows. They belong to
-	// changes that are not committed, which selectIndexedTexts does not see.
+	// deleteSearchChanged must run before selectIndexedTexts, so that a rebuild loses no change:
+	//   - A change that has committed loses its row, but selectIndexedTexts reads the new text.
+	//   - A change in progress has locked its row, and a later change inserts one. Both rows remain for the next rebuild.
 	deleteSearchChanged = query(`
 		DELETE FROM search_changed WHERE (context_id, seq) IN (
 			SELECT context_id, seq FROM search_changed WHERE context_id = $1 AND seq BETWEEN $2 AND $3 FOR UPDATE SKIP LOCKED)`)
@@ -65,8 +66,8 @@ var (
 			(SELECT array_agg(f.file_type) FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id)
 		FROM ` + messagesInRange)
 
-	// selectSegmentEnd adds up the text sizes of the messages from seq $2 on. It returns the seq just before the first
-	// message that no longer fits because the sum has reached $4 bytes, or $3 if all messages fit.
+	// selectSegmentEnd returns the seq at which the texts from seq $2 on reach $4 bytes together, or $3 if they stay below.
+	// The message that crosses the limit still belongs to the segment.
 	selectSegmentEnd = query(`
 		SELECT coalesce(min(seq) - 1, $3) FROM (
 			SELECT seq, sum(octet_length(search_text)) OVER (ORDER BY seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS text_before
@@ -120,8 +121,8 @@ const searchConversationDeleted = `NOT EXISTS (SELECT FROM channel WHERE id = en
 	AND NOT EXISTS (SELECT FROM direct_message_group WHERE id = entry.context_id)`
 
 // recordDeletedForSearch is an INSERT for WITH queries that delete messages and return their IDs from a part named "deleted".
-// It makes a job rebuild the segments of these messages, so that their words disappear from the index. The DO UPDATE only
-// locks an existing row, so that a concurrent rebuild, which still sees the message, does not delete the row.
+// It makes a job rebuild the segments of these messages, so that their words disappear from the index. DO UPDATE changes
+// nothing but locks the row. A concurrent rebuild still sees the message, but leaves locked rows for the next rebuild.
 const recordDeletedForSearch = `
 		INSERT INTO search_changed (context_id, seq)
 		SELECT coalesce(m.channel_id, m.direct_message_group_id), m.seq FROM message m

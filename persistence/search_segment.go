@@ -13,18 +13,18 @@ import (
 // searchTerms are the terms of a query. A term is a key of the index: the hash of three characters, or of a property such
 // as the author. A message that lacks a term of the query cannot match, so the search does not read it.
 type searchTerms struct {
-	part  []fulltext.Term // every match has these terms, even a fulltext.PartMatch (words inside longer words)
-	whole []fulltext.Term // a fulltext.WholeMatch (whole words) has these terms, too
+	required   []fulltext.Term // every match has these, even a fulltext.PartMatch ("cat" in "locate")
+	wholeWords []fulltext.Term // a fulltext.WholeMatch ("cat" in "my cat") also has these
 }
 
 // terms returns the terms of the query, and those for the filters of q: the author and the attachments.
 func (q *MessageSearch) terms(query fulltext.Query) (t searchTerms) {
-	t.part, t.whole = query.Terms()
+	t.required, t.wholeWords = query.Terms()
 	if !q.Author.IsZero() {
-		t.part = append(t.part, authorTerm(q.Author))
+		t.required = append(t.required, authorTerm(q.Author))
 	}
 	if q.FileType != "" || (q.HasAttachment != nil && *q.HasAttachment) {
-		t.part = append(t.part, fileTerm(q.FileType)) // "" stands for any attachment
+		t.required = append(t.required, fileTerm(q.FileType)) // "" stands for any attachment
 	}
 	return t
 }
@@ -36,10 +36,10 @@ type segment struct {
 	firstSeq     int64
 	shards       int
 	newest       protocol.Instant // time of the newest message
-	terms        *searchTerms     // the terms of the query, in the form in which this segment has them
+	terms        *searchTerms     // the terms to look up in this segment
 
-	whole candidates // have all terms
-	part  candidates // have all of terms.part, but not all of terms.whole
+	whole candidates // for a WholeMatch: they have all terms
+	part  candidates // for a PartMatch: they have the required terms, but not all of wholeWords
 }
 
 // candidates are messages of a segment that probably match and were not read yet.
@@ -59,13 +59,12 @@ func (s *search) scanSegment(row pgx.CollectableRow) (seg segment, err error) {
 	return seg, err
 }
 
-// searchSegments searches the segments, newest first. It stops when the remaining ones are too old to change the result,
-// or when the search has reached its limit of time or rows.
+// searchSegments searches the segments, newest first. It stops when even a WholeMatch in the next segment would be too
+// old to improve the result, or when the search has reached its limit of time or rows.
 func (s *search) searchSegments(ctx context.Context) error {
 	for len(s.segments) > 0 && s.canImprove(fulltext.WholeMatch, s.segments[0].newest) && !s.limitReached() {
-		n := min(len(s.segments), segmentsPerRead)
-		batch := s.segments[:n]
-		s.segments = s.segments[n:]
+		batch := s.segments[:min(len(s.segments), segmentsPerRead)]
+		s.segments = s.segments[len(batch):]
 		if err := s.findCandidates(ctx, batch); err != nil {
 			return err
 		}
@@ -89,7 +88,7 @@ func (seg *segment) shardOf(term fulltext.Term) shardKey {
 func (s *search) findCandidates(ctx context.Context, batch []segment) error {
 	shards := map[shardKey][]byte{}
 	for _, seg := range batch {
-		for _, term := range slices.Concat(seg.terms.part, seg.terms.whole) {
+		for _, term := range slices.Concat(seg.terms.required, seg.terms.wholeWords) {
 			shards[seg.shardOf(term)] = []byte{0} // encodes a shard with 0 terms, in case the query below finds no row
 		}
 	}
@@ -122,13 +121,13 @@ func (s *search) findCandidates(ctx context.Context, batch []segment) error {
 func (seg *segment) findCandidates(shards map[shardKey][]byte) error {
 	seg.whole.Fill()
 	seg.part.Fill()
-	for i, term := range slices.Concat(seg.terms.part, seg.terms.whole) {
+	for i, term := range slices.Concat(seg.terms.required, seg.terms.wholeWords) {
 		messages, err := fulltext.Find(shards[seg.shardOf(term)], term)
 		if err != nil {
 			return err
 		}
 		seg.whole.And(&messages)
-		if i < len(seg.terms.part) { // the term is from terms.part
+		if isRequired := i < len(seg.terms.required); isRequired {
 			seg.part.And(&messages)
 		}
 	}
@@ -169,7 +168,7 @@ func (s *search) takeCandidates(next map[messageKey]*candidates, seg *segment, s
 		set.Set = fulltext.Set{}
 		return
 	}
-	for range min(candidatesPerRead, s.wanted+8) { // 8 more than the matches to find, because some candidates do not match
+	for range min(candidatesPerRead, s.wanted+8) { // s.wanted matches are needed; 8 spare candidates, as some do not match
 		n := set.Pop()
 		if n < 0 { // the set is empty
 			return

@@ -17,6 +17,9 @@ import (
 // A login in a browser that is already logged in replaces the old session there. The old session's access token still works
 // until it expires. So the table replaced_session links the old session to its successor: when the successor is ended, the
 // access tokens of both are revoked.
+//
+// A transaction that adds something to a session, such as a refresh token, first locks the user's row with one of the three
+// lock queries below. A transaction that ends sessions locks that row too (lockAccount). So the two never overlap.
 
 const (
 	// reuseGrace is how long a consumed refresh token may be used again, because several tabs of a browser share the
@@ -29,21 +32,18 @@ const (
 var (
 	// lockForLogin locks the row of a user whose password was checked against the hash $2. It finds nothing if the user
 	// was banned or got a new password after the check.
-	//
-	// Transactions that add something to a session (a refresh token, a ticket to join a call, a push subscription) lock
-	// the row with lockForLogin, lockIfNotBanned or the weaker lockAccountShared. Transactions that end sessions lock it with
-	// lockAccount, which conflicts with all three. So nothing is added to a session while it ends.
 	lockForLogin = query(`
 		SELECT id FROM app_user WHERE id = $1 AND password_hash = $2 AND NOT banned FOR NO KEY UPDATE`)
 
 	lockAccountShared = query(`SELECT id FROM app_user WHERE id = $1 AND NOT banned FOR SHARE`)
 	lockIfNotBanned   = query(`SELECT id FROM app_user WHERE id = $1 AND NOT banned FOR NO KEY UPDATE`)
 
-	// replaceSession makes room for the new session $3 at the time $4. It deletes the refresh tokens of $2, the browser's
-	// previous session, and of the user's sessions beyond the limit $5. It prefers to keep the newest session of each device
-	// and address, then the second newest, and so on. So a script that logs in every minute pushes out only its own sessions.
-	//
-	// $3 becomes the successor of the deleted sessions. If A was replaced by B and B is now deleted, A also points to $3.
+	// replaceSession makes room for the new session $3 of the user $1 at the time $4:
+	//   - ranked numbers the sessions that have the same device and address. The one that was used last has rank 1.
+	//   - replaced deletes the browser's previous session $2, and all sessions except the $5 with the lowest ranks.
+	//     So a script that logs in every minute pushes out only its own sessions.
+	//   - replaced_before makes $3 the successor of older sessions whose successor was just deleted.
+	//   - The INSERT makes $3 the successor of the deleted sessions themselves.
 	replaceSession = query(`
 		WITH live AS (
 			SELECT family_id, max(last_used_at) AS used_at, max(device_name) AS device, max(ip_address) AS address FROM refresh_token
@@ -57,7 +57,7 @@ var (
 		replaced_before AS (
 			UPDATE replaced_session SET successor_id = $3
 			WHERE user_id = $1 AND successor_id IN (SELECT family_id FROM replaced) AND session_id NOT IN (SELECT family_id FROM replaced))
-		INSERT INTO replaced_session (user_id, session_id, successor_id, replaced_at) -- updates what replaced_before omits
+		INSERT INTO replaced_session (user_id, session_id, successor_id, replaced_at)
 		SELECT DISTINCT $1::uuid, family_id, $3::uuid, $4::timestamptz FROM replaced
 		ON CONFLICT (user_id, session_id) DO UPDATE SET successor_id = excluded.successor_id, replaced_at = excluded.replaced_at`)
 
@@ -70,7 +70,7 @@ var (
 			SELECT session_id FROM replaced_session WHERE user_id = $1 ORDER BY replaced_at DESC, session_id OFFSET $2)`)
 
 	// takeReplaced deletes and returns the replaced sessions whose successor is the session $2, except those in the list $3.
-	// It also takes those whose successor has ended, because the user can no longer end them by choosing that successor.
+	// It also takes those whose successor has ended, because no entry in the list of sessions leads to them any more.
 	takeReplaced = query(`
 		DELETE FROM replaced_session r WHERE r.user_id = $1 AND r.session_id <> ALL ($3::uuid[]) AND (r.successor_id = $2
 			OR NOT EXISTS (SELECT FROM refresh_token t WHERE t.user_id = $1 AND t.family_id = r.successor_id))
@@ -84,8 +84,8 @@ var (
 		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at, device_name, user_agent, ip_address)
 		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9)`)
 
-	// rotateRefreshToken consumes the refresh token $1 and inserts the next one, $5. It does nothing if $1 was already
-	// consumed. $3 lists the possible hashes of $1 (tokenHashes), because imported tokens are stored under another hash.
+	// rotateRefreshToken consumes the refresh token $1 of the user $2 at the time $4, and inserts the next token, $5. It does
+	// nothing if $1 was already consumed. $3 has two hashes of the token: the usual one, and the one that an import stores.
 	rotateRefreshToken = query(`
 		WITH account AS (SELECT id FROM app_user WHERE id = $2 AND NOT banned FOR SHARE),
 		used AS (
@@ -133,7 +133,7 @@ var (
 	selectSessionByToken = query(`SELECT family_id FROM refresh_token WHERE id = $1 AND user_id = $2 AND token_hash = ANY ($3::bytea[])`)
 
 	// Consumed refresh tokens are kept to recognise theft, and replaced sessions because they may have open sockets.
-	// ipCutoff gives the time 7 days before $1, or a later time if the instance keeps its logs for fewer days.
+	// Consumed tokens contain IP addresses, so ipCutoff shortens their 7 days if the instance keeps its logs for fewer days.
 	sweepRefreshTokens = query(`DELETE FROM refresh_token WHERE expires_at < $1 OR consumed_at < ` + ipCutoff(`7 days`))
 	sweepReplaced      = query(`DELETE FROM replaced_session WHERE replaced_at < $1::timestamptz - interval '30 days'`)
 	sweepRevoked       = query(`DELETE FROM revoked_token WHERE expires_at < $1`)
@@ -213,12 +213,12 @@ func rotateUsedToken(ctx context.Context, tx pgx.Tx, old protocol.AnyID, oldHash
 	var r Rotation
 	// Lock the account before the token, because transactions that end sessions lock them in this order.
 	if err := tx.QueryRow(ctx, lockIfNotBanned, next.User).Scan(nil); err != nil {
-		return r, ifNoRows(err, nil)
+		return r, ifNoRows(err, nil) // no row: the user is banned or deleted
 	}
 	var consumed protocol.Instant
 	err := tx.QueryRow(ctx, lockUsedRefreshToken, old, next.User, tokenHashes(old, oldHash), next.At).Scan(&r.Session, &consumed)
 	if err != nil {
-		return r, ifNoRows(err, nil)
+		return r, ifNoRows(err, nil) // no row: the token is unknown or has expired
 	}
 	if next.At.Time().Sub(consumed.Time()) <= reuseGrace {
 		r.Valid = true
@@ -232,8 +232,8 @@ func rotateUsedToken(ctx context.Context, tx pgx.Tx, old protocol.AnyID, oldHash
 
 // LoginSession is a valid login session.
 type LoginSession struct {
-	protocol.Session                    // with the ID of the refresh token, by which clients identify the session
-	SessionID        protocol.SessionID // the ID of the session
+	protocol.Session                    // what clients see; its ID is that of the newest refresh token
+	SessionID        protocol.SessionID // stays the same when the token is refreshed
 }
 
 // Sessions lists the valid login sessions of a user. The session that was used last comes first.
@@ -271,9 +271,9 @@ func nullIfEmpty(s string) *string {
 	return &s
 }
 
-// selectEndedSessions returns users whose sessions were ended after $1, most recent first, each with a list of these
-// sessions. The lists can also contain IDs of single access tokens. A banned user also has a row with an empty list, which
-// means all sessions. For equal times that row comes first, so that the user's sockets are closed with the error for a ban.
+// selectEndedSessions returns two kinds of rows, newest first. A user who was banned after $1 has a row with an empty list.
+// A user with revocations after $1 has a row with the revoked IDs, which belong to sessions or to single access tokens.
+// For equal times the empty list comes first, so that the user's sockets are closed with the error for a ban.
 var selectEndedSessions = query(`
 	SELECT user_id, sessions FROM (
 		SELECT id AS user_id, '{}'::uuid[] AS sessions, banned_at AS at FROM app_user WHERE banned AND banned_at > $1

@@ -15,6 +15,7 @@ var (
 
 	setThumbnail = query(`UPDATE file SET thumbnail_path = $2 WHERE id = $1 AND deleted_at IS NULL`)
 
+	// selectMessagesWithFile lists the messages after $2. For the first page $2 is NULL, which becomes the smallest UUID.
 	selectMessagesWithFile = query(`
 		SELECT a.message_id, m.channel_id, m.direct_message_group_id
 		FROM message_attachment a JOIN message m ON m.id = a.message_id
@@ -32,7 +33,8 @@ var (
 	setNoMoreTries    = query(`UPDATE file SET thumbnail_tries = 5 WHERE id = $1`)
 )
 
-// Video returns a video's row and the paths of its bytes and thumbnail, or ErrFileNotFound. It checks no permission.
+// Video returns a video's row and the paths of its bytes and thumbnail, or ErrFileNotFound. Although this data has the
+// type FileGrant, Video checks no permission.
 func (db *DB) Video(ctx context.Context, id protocol.FileID) (protocol.FileGrant, error) {
 	return readRow(ctx, db, "read video", protocol.ErrFileNotFound, scanStruct[protocol.FileGrant], selectVideo, id)
 }
@@ -55,7 +57,7 @@ func (db *DB) MissingThumbnails(ctx context.Context, limit int) ([]protocol.File
 // CountThumbnailTry counts a try to make a thumbnail. allowed is false if there were five tries already. Call it before
 // the try: otherwise a video that crashes the server would be tried again after each restart.
 func (db *DB) CountThumbnailTry(ctx context.Context, id protocol.FileID) (allowed bool, err error) {
-	return db.hasChanged(ctx, "count thumbnail", countThumbnailTry, id)
+	return db.hasChanged(ctx, "count thumbnail", countThumbnailTry, id) // true if the UPDATE changes a row
 }
 
 // MarkThumbnailFailed records that no thumbnail can be made of a video, so that the server does not try again.

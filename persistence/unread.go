@@ -47,9 +47,9 @@ func readableChannels(isOwnerSQL string) string {
 }
 
 // lastReadMessage returns an SQL expression: the ID that clients get for the last message that a user has read in a
-// place. All arguments are SQL. "message" and "seq" come from the read receipt. If that message was deleted or its ID is
-// null, the result is the newest message up to seq that is neither deleted nor a reply. The search gives up with null
-// after "limit" messages. "column" is the column of the table message that has the ID of the place.
+// place. Usually that is "message", the ID in the read receipt. If it is null or the message was deleted, the result is
+// the newest message up to "seq" that is neither deleted nor a reply. The search gives up with null after "limit"
+// messages. All arguments are SQL: "place" is the ID of the place, and "column" is channel_id or direct_message_group_id.
 func lastReadMessage(message, seq, column, place, limit string) string {
 	return `CASE WHEN ` + message + ` IS NOT NULL AND NOT EXISTS (SELECT FROM message d WHERE d.id = ` + message + ` AND d.deleted_at IS NOT NULL)
 		THEN ` + message + ` ELSE (
@@ -60,9 +60,9 @@ func lastReadMessage(message, seq, column, place, limit string) string {
 		) END`
 }
 
-// channelsSince returns a query: some channels, with the time since which the user $1 can read them. That is the later of
-// two times: when the user joined the community, and when the user got access to the channel. If the channel is or was private,
-// access began when the user entered it or when it became public (opened_at). from is a FROM clause with the channels as c.
+// channelsSince returns a query: each channel c of the FROM clause "from", with the time since which the user $1 can read
+// it. That is when the user joined the community, or later if the channel is or was private: then the user first had to
+// enter the channel, or the channel had to become public (opened_at).
 func channelsSince(from string) string {
 	return `
 	SELECT c.id, greatest(joined.joined_at, CASE
@@ -73,24 +73,54 @@ func channelsSince(from string) string {
 	LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id`
 }
 
-// Queries for countUnreadIn. For a group's founder the column "since" is null, so that all messages count, even one
-// that seems older than the group because clocks differ. countedGroups mentions $2 only because Postgres needs its type.
+// usesOwnerArg is an SQL condition that is always true. Postgres needs the type of $2 even if a statement ignores it.
+const usesOwnerArg = isInstanceOwnerArg + ` IS NOT NULL`
+
+// The places of the user $1, each with the time since which the user can read it. For a group's founder that time is
+// null, so that all messages count, even one that seems older than the group because clocks differ.
 var (
 	countedChannels = channelsSince(`(` + readableChannels(isInstanceOwnerArg) + `) AS readable JOIN channel c ON c.id = readable.id`)
 	countedGroups   = `SELECT g.id, CASE WHEN own.joined_at > g.created_at THEN own.joined_at END AS since
-		FROM direct_message_group_member own JOIN direct_message_group g ON g.id = own.group_id WHERE own.user_id = $1 AND $2::boolean IS NOT NULL`
+		FROM direct_message_group_member own JOIN direct_message_group g ON g.id = own.group_id
+		WHERE own.user_id = $1 AND ` + usesOwnerArg
 )
 
-// countUnreadIn returns the statement that counts unread messages and mentions in channels or groups. column is the
-// column of message and read_receipt that has their ID. places is a query for their IDs and for the time since which
-// the user can read them. The result has the columns of protocol.Unread. unreadArgs returns the arguments. The parts of
-// the statement are:
+// hasUnreadMark is an SQL condition: the read receipt r has an unread mark. A mark does not move the receipt back,
+// because other users can see the receipt. Instead the mark has two columns in read_receipt:
 //
-//	marked     whether the user has an unread mark (see MarkUnread). A newer unstored receipt ends the mark. With a mark,
+//	unread_behind   messages after this seq count as unread for the user
+//	unread_while    the value of last_read_seq when the user made the mark
+//
+// The mark ends when the user reads a newer message, because this changes last_read_seq.
+const hasUnreadMark = `r.unread_while = r.last_read_seq`
+
+// UnstoredReceipt is a read receipt of a user that may not be in the database yet.
+type UnstoredReceipt struct {
+	In protocol.Place
+	protocol.ReadPosition
+}
+
+// unreadArgs returns the arguments for the statement of countUnreadIn. $1 is a protocol.UserID, or a list of them for a
+// query about many users. $2 says whether the user is an instance owner. $3 to $6 are the unstored receipts. For each
+// place, Postgres scans at most $7 messages and counts at most $8.
+func unreadArgs(user any, userIsOwner bool, unstored []UnstoredReceipt, maxCount int) []any {
+	places, seqs := make([]protocol.AnyID, len(unstored)), make([]int64, len(unstored))
+	messages, at := make([]protocol.MessageID, len(unstored)), make([]protocol.Instant, len(unstored))
+	for i, r := range unstored {
+		places[i], seqs[i], messages[i], at[i] = r.In.ID(), r.Seq, r.Message, r.At
+	}
+	return []any{user, userIsOwner, places, seqs, messages, at, scannedPerUnread * maxCount, maxCount}
+}
+
+// countUnreadIn returns the statement that counts unread messages and mentions in channels or groups. column is
+// channel_id or direct_message_group_id. places is a query such as countedChannels. The result has the columns of
+// protocol.Unread. The parts of the statement are:
+//
+//	marked     whether the user has an unread mark. A newer unstored receipt ends the mark. With a mark,
 //	           the unread count is at least 1, even if none of the marked messages counts
 //	last_read  the unread mark, or else the newer of the stored and the unstored receipt; messages after its seq are unread
-//	earlier    the newest message from before the user could read there; only later messages count. Postgres searches for it
-//	           only if the user has not read the place since getting access, or has read only some of the older messages
+//	earlier    the newest message sent before place.since; only later messages count. Postgres searches for it only if the
+//	           user last read before place.since, or has no mark and the first unread message is older than place.since
 //	messages   the number of unread messages, without replies, own messages and messages of blocked users
 //	mentions   the number of unread notifications of mentions and of direct messages, which count as mentions, too
 //
@@ -146,28 +176,10 @@ var (
 
 	// selectUnreadPlace counts in the single place $9.
 	selectUnreadPlace = byPlace[string]{
-		channel: query(countUnreadIn("channel_id", channelsSince(`channel c`)+` WHERE c.id = $9 AND $2::boolean IS NOT NULL`)),
+		channel: query(countUnreadIn("channel_id", channelsSince(`channel c`)+` WHERE c.id = $9 AND `+usesOwnerArg)),
 		group:   query(countUnreadIn("direct_message_group_id", countedGroups+` AND own.group_id = $9`)),
 	}
 )
-
-// UnstoredReceipt is a read receipt of a user that may not be in the database yet.
-type UnstoredReceipt struct {
-	In protocol.Place
-	protocol.ReadPosition
-}
-
-// unreadArgs returns the arguments of countUnreadIn. $1 is a protocol.UserID, or a list of them for a query about many users.
-// $2 says whether the user is an instance owner. $3 to $6 are the unstored receipts. For each place, Postgres scans at
-// most $7 messages and counts at most $8.
-func unreadArgs(user any, userIsOwner bool, unstored []UnstoredReceipt, maxCount int) []any {
-	places, seqs := make([]protocol.AnyID, len(unstored)), make([]int64, len(unstored))
-	messages, at := make([]protocol.MessageID, len(unstored)), make([]protocol.Instant, len(unstored))
-	for i, r := range unstored {
-		places[i], seqs[i], messages[i], at[i] = r.In.ID(), r.Seq, r.Message, r.At
-	}
-	return []any{user, userIsOwner, places, seqs, messages, at, scannedPerUnread * maxCount, maxCount}
-}
 
 // Unread counts the unread messages of a user in all channels and groups that the user may read. It leaves out places
 // without a read receipt in which nothing is unread. userIsOwner says whether the user is an owner of the instance.
@@ -203,8 +215,8 @@ var selectUnstored = query(`
 		EXISTS (SELECT FROM (` + readableChannels(isInstanceOwner) + `) AS r WHERE r.id = n.channel_id)
 		OR EXISTS (SELECT FROM direct_message_group_member g WHERE g.user_id = $1 AND g.group_id = n.group_id))`)
 
-// PlacesWithUnstoredMessage gets one message per place: messages[i] is in places[i]. It returns the places that the user
-// may read and whose message is not in the database yet, and so is missing from the unread counts.
+// PlacesWithUnstoredMessage returns each places[i] whose message, messages[i], is not in the database yet. The unread
+// counts miss such a message. It leaves out places that the user may not read.
 func (db *DB) PlacesWithUnstoredMessage(
 	ctx context.Context, user protocol.UserID, places []protocol.Place, messages []protocol.MessageID,
 ) ([]protocol.Place, error) {
@@ -215,17 +227,6 @@ func (db *DB) PlacesWithUnstoredMessage(
 	return listRows(ctx, db, "look for messages that are not stored", scanStruct[protocol.Place], selectUnstored,
 		user, channels, groups, messages)
 }
-
-// A user can mark messages as unread that the user has read before. This does not move the read receipt back, because
-// other users can see it. Instead the mark has two columns in read_receipt:
-//
-//	unread_behind   messages after this seq count as unread for the user
-//	unread_while    the value of last_read_seq when the user made the mark
-//
-// The mark ends when the user reads a newer message, because this changes last_read_seq.
-
-// hasUnreadMark is an SQL condition: the read receipt r has an unread mark.
-const hasUnreadMark = `r.unread_while = r.last_read_seq`
 
 var markUnread = forChannelsAndGroups(func(column string) string {
 	return query(`UPDATE read_receipt SET unread_behind = $3::bigint - 1, unread_while = last_read_seq

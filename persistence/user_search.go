@@ -11,16 +11,20 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// searchWindow is the maximum number of users with a matching name that a search reads. Without this limit, a search
-// would read all users if nearly all of them match but are left out as members of UserSearch.Community.
+// searchWindow is the maximum number of users with a matching name that a search reads. A search can leave out the members
+// of a community. Without this limit, it would read all users if nearly all of them are members.
 const searchWindow = `10000`
 
 // byUsername is an SQL expression by which lists of users are sorted. An index has the same order.
 const byUsername = `u.username COLLATE "C"`
 
+// For searches, app_user has two columns. Nodes of earlier releases store neither, so both may be null.
+//   - folded_name has the username and the display name, folded: without case and accents.
+//   - name_parts has hashes of their pieces, for an index. A piece is a substring of one to three characters.
+
 // nameContains is an SQL condition: the username or the display name of the user u contains a text. nameArgs makes $1 to $3:
-//   - $1 is a LIKE pattern with the text folded, that is, without case and accents. It is '%%' if the text is empty.
-//   - $2 has hashes of short substrings of the text. With them, the index on name_parts finds candidates for the LIKE.
+//   - $1 is a LIKE pattern with the folded text. It is '%%' if the text is empty.
+//   - $2 has hashes of pieces of the text. With them, the index on name_parts finds candidates for the LIKE.
 //   - $3 is a LIKE pattern in lower case, for users whose folded names are not stored yet.
 const nameContains = `(u.name_parts @> $2::integer[] AND u.folded_name LIKE $1
 	OR u.folded_name IS NULL AND lower(u.username || E'\n' || coalesce(u.display_name, '')) LIKE $3)`
@@ -31,14 +35,15 @@ const afterUser = `($4::uuid IS NULL OR ` + byUsername + ` > (SELECT username FR
 var (
 	selectUserByName = query(`SELECT ` + publicUserColumns + ` FROM app_user u WHERE u.username = $1`)
 
+	// selectUsers returns the $2 users that follow the user $1. If $1 is null, it starts at the first user.
 	selectUsers = query(`
 		SELECT ` + publicUserColumns + ` FROM app_user u
 		WHERE ` + byUsername + ` > CASE WHEN $1::uuid IS NULL THEN '' ELSE (SELECT username FROM app_user WHERE id = $1) END
 		ORDER BY ` + byUsername + ` LIMIT $2`)
 
-	// searchUsers leaves out the members of the community $6, so that the caller $7 can invite the other users. That
-	// would reveal the members to outsiders, so $6 is ignored unless the caller is a member or an instance owner ($8).
-	// It always leaves out placeholders, because clients search for people who can answer.
+	// searchUsers finds users by name, but no placeholders: clients search for people who can answer. The outer WHERE leaves
+	// out the members of the community $6, so that the caller can invite the others. That reveals who is a member, so it
+	// applies only if the caller $7 is a member too, or an instance owner ($8).
 	searchUsers = query(`
 		SELECT ` + publicUserColumns + ` FROM (
 			SELECT ` + publicUserColumns + ` FROM app_user u WHERE NOT u.placeholder AND ($1 = '%%' OR ` + nameContains + `) AND ` + afterUser + `
@@ -54,7 +59,7 @@ func (db *DB) UserByName(ctx context.Context, name string) (protocol.PublicUser,
 	return readRow(ctx, db, "read user by name", errNoUser, scanStruct[protocol.PublicUser], selectUserByName, name)
 }
 
-// Users lists at most limit users, sorted by username. If the user "after" was deleted, the page has no start and is empty.
+// Users lists at most limit users, sorted by username. If the user "after" was deleted, the page is empty.
 func (db *DB) Users(ctx context.Context, after protocol.UserID, limit int) (protocol.UserPage, error) {
 	list, err := listRows(ctx, db, "list users", scanStruct[protocol.PublicUser], selectUsers, after, limit+1)
 	p := protocol.UserPage{Users: list}
@@ -94,9 +99,6 @@ var likeEscapes = strings.NewReplacer(`\`, `\\`, `%`, `\%`, `_`, `\_`)
 // containsPattern returns a pattern for LIKE that matches everything that contains the text.
 func containsPattern(text string) string { return "%" + likeEscapes.Replace(text) + "%" }
 
-// So that searches ignore case and accents, app_user has folded names in folded_name. name_parts has hashes of
-// their pieces of one to three characters (fulltext.AppendPieces), for an index. Nodes of earlier releases store
-// neither, so both columns may be null.
 var (
 	selectUnfolded = query(`
 		SELECT id, username, display_name, email FROM app_user WHERE folded_name IS NULL
@@ -116,30 +118,30 @@ type userNames struct {
 
 // folded returns the values of the columns folded_name and name_parts. name_parts also covers the e-mail address, which
 // only the list of accounts for administrators searches.
-func (n *userNames) folded() (text string, parts []int32) {
+func (n *userNames) folded() (text string, pieces []int32) {
 	username, display := fulltext.FoldName(n.Username), ""
 	if n.DisplayName != nil {
 		display = fulltext.FoldName(*n.DisplayName)
 	}
-	parts = fulltext.AppendPieces(fulltext.AppendPieces(nil, username), display)
+	pieces = fulltext.AppendPieces(fulltext.AppendPieces(nil, username), display)
 	if n.Email != nil {
-		parts = fulltext.AppendPieces(parts, fulltext.FoldName(*n.Email))
+		pieces = fulltext.AppendPieces(pieces, fulltext.FoldName(*n.Email))
 	}
-	slices.Sort(parts)
-	return username + "\n" + display, slices.Compact(parts)
+	slices.Sort(pieces)
+	return username + "\n" + display, slices.Compact(pieces)
 }
 
 // storeFoldedNames stores the folded names of the users whom a query selects, and returns the number of users. sql is
 // selectNames or selectUnfolded, and arg its argument.
-func storeFoldedNames(ctx context.Context, tx pgx.Tx, sql string, arg any) (folded int, err error) {
+func storeFoldedNames(ctx context.Context, tx pgx.Tx, sql string, arg any) (count int, err error) {
 	list, err := collect(ctx, tx, scanStruct[userNames], sql, arg)
 	if err != nil || len(list) == 0 {
 		return 0, err
 	}
 	b := &pgx.Batch{}
-	for i := range list {
-		text, parts := list[i].folded()
-		b.Queue(updateFolded, list[i].ID, text, parts)
+	for _, names := range list {
+		text, pieces := names.folded()
+		b.Queue(updateFolded, names.ID, text, pieces)
 	}
 	return len(list), tx.SendBatch(ctx, b).Close()
 }
@@ -150,11 +152,11 @@ func storeFoldedNamesOf(ctx context.Context, tx pgx.Tx, user protocol.UserID) er
 }
 
 // FoldMissingNames stores folded names for some users who have none. It returns their number; 0: all users have them.
-func (db *DB) FoldMissingNames(ctx context.Context) (folded int, err error) {
+func (db *DB) FoldMissingNames(ctx context.Context) (count int, err error) {
 	const maxUsers = 500 // limits how many rows the transaction locks
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
-		folded, err = storeFoldedNames(ctx, tx, selectUnfolded, maxUsers)
+		count, err = storeFoldedNames(ctx, tx, selectUnfolded, maxUsers)
 		return err
 	})
-	return folded, translateError(err, "fold names of users")
+	return count, translateError(err, "fold names of users")
 }

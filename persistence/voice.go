@@ -9,9 +9,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// The tables store a call as a room, whose ID is that of its channel or group.
+// A ticket allows one login session to join one call. It becomes invalid when the session ends.
 var (
-	// The tables store a call as a room, whose ID is that of its channel or group. A login session needs a ticket to join it.
-
 	// selectVoiceRoom returns three columns: $1 if it is a voice channel (else null), $1 if it is a group (else null), and
 	// the node of the call.
 	selectVoiceRoom = query(`
@@ -25,11 +25,11 @@ var (
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, m.joined_at
 		FROM voice_member m JOIN app_user u ON u.id = m.user_id WHERE m.room_id = $1 ORDER BY m.joined_at, u.id`)
 
-	// selectVoiceUsers returns the users $2 whose tickets $3 (a parallel list; NULL: no check) are valid for the call $1. The
-	// last column is the end of a timeout that a moderator gave the user in the community. Instance owners have no timeouts.
+	// selectVoiceUsers reads a VoiceProfile for each of the users $2 whose ticket in $3 is valid for the call $1.
 	selectVoiceUsers = query(`
-		SELECT u.id, u.username, u.display_name, u.avatar_file_id, u.role = 'OWNER', CASE WHEN u.role <> 'OWNER' THEN (
-			SELECT o.expires_at FROM channel c JOIN community_timeout o ON o.community_id = c.community_id AND o.user_id = u.id WHERE c.id = $1) END
+		SELECT u.id, u.username, u.display_name, u.avatar_file_id, u.role = 'OWNER',
+			CASE WHEN u.role <> 'OWNER' THEN (SELECT o.expires_at FROM channel c
+				JOIN community_timeout o ON o.community_id = c.community_id AND o.user_id = u.id WHERE c.id = $1) END
 		FROM unnest($2::uuid[], $3::uuid[]) AS p (user_id, ticket_id)
 		JOIN app_user u ON u.id = p.user_id AND NOT u.banned AND u.leaving_at IS NULL
 		WHERE $3 IS NULL OR EXISTS (
@@ -83,8 +83,8 @@ func (db *DB) VoiceRoom(ctx context.Context, id protocol.AnyID) (r VoiceRoom, er
 // VoiceProfile is a user who is in a call or wants to join it.
 type VoiceProfile struct {
 	User            protocol.VoiceUser
-	IsInstanceOwner bool
-	TimeoutUntil    protocol.Instant // end of a moderator's timeout, which forbids speaking; can be in the past; 0: none
+	IsInstanceOwner bool             // if so, TimeoutUntil is always 0
+	TimeoutUntil    protocol.Instant // a moderator has forbidden the user to speak until then; can be in the past; 0: none
 }
 
 // VoiceUsers reads the profiles of users. It leaves out those who are banned or deleted, or whose ticket for the call
@@ -169,9 +169,8 @@ func (db *DB) DisplayNameOf(ctx context.Context, user protocol.UserID) (string, 
 }
 
 var (
-	// insertVoiceTicket stores and returns a ticket, unless the session $4 has ended. If the session has a ticket for
-	// the call already, it returns that one. The transaction must lock the user's row first (lockAccountShared): otherwise
-	// the session could end at the same moment, and the ticket would stay valid.
+	// insertVoiceTicket stores a ticket, or extends the one that the session $4 has for the call. It returns the
+	// ticket's ID, or no row if the session has ended.
 	insertVoiceTicket = query(`
 		INSERT INTO voice_ticket (id, user_id, room_id, session_id, expires_at)
 		SELECT $1, u.id, $3, $4, $5 FROM app_user u
@@ -180,6 +179,7 @@ var (
 			DO UPDATE SET expires_at = greatest(voice_ticket.expires_at, excluded.expires_at) WHERE voice_ticket.ended_at IS NULL
 		RETURNING id`)
 
+	// trimVoiceTickets keeps the $2 tickets of the user that expire last, and deletes the others.
 	trimVoiceTickets = query(`
 		DELETE FROM voice_ticket WHERE id IN (
 			SELECT id FROM voice_ticket WHERE user_id = $1 ORDER BY expires_at DESC, id OFFSET $2)`)
@@ -188,7 +188,7 @@ var (
 	endVoiceTickets      = query(`UPDATE voice_ticket SET ended_at = $3 WHERE user_id = $1 AND session_id = ANY ($2::uuid[]) AND ended_at IS NULL`)
 	endOtherVoiceTickets = query(`UPDATE voice_ticket SET ended_at = $3 WHERE user_id = $1 AND session_id IS DISTINCT FROM $2 AND ended_at IS NULL`)
 
-	// sweepVoiceTickets keeps expired tickets of users who are still in the call, because a call may last longer.
+	// sweepVoiceTickets deletes expired tickets, except those of users who are still in the call.
 	sweepVoiceTickets = query(`
 		DELETE FROM voice_ticket t WHERE expires_at < $1
 			AND NOT EXISTS (SELECT FROM voice_member m WHERE m.user_id = t.user_id AND m.room_id = t.room_id)`)
@@ -199,16 +199,16 @@ var (
 func (db *DB) VoiceTicket(
 	ctx context.Context, user protocol.UserID, room protocol.AnyID, session protocol.SessionID, now protocol.Instant,
 ) (protocol.AnyID, error) {
-	id := protocol.AnyID(protocol.NewRandomID[anyRow]())
+	id := protocol.AnyID(protocol.NewRandomID[anyRow]()) // Scan below replaces it if the session has a ticket already
 	if session.IsZero() {
 		return id, protocol.ErrUnauthorized
 	}
 	const maxTicketsPerUser = 500
-	expires := protocol.InstantOf(now.Time().Add(protocol.MaxVoiceTTL * time.Second)) // longest life of a media server token
-	b := &pgx.Batch{}                                                                 // Postgres runs a batch as one transaction
-	b.Queue(lockAccountShared, user)
+	expires := protocol.InstantOf(now.Time().Add(protocol.MaxVoiceTTL * time.Second))
+	b := &pgx.Batch{}                // Postgres runs a batch as one transaction
+	b.Queue(lockAccountShared, user) // otherwise the session could end at the same moment, and the ticket would stay valid
 	b.Queue(insertVoiceTicket, id, user, room, session, expires).QueryRow(func(row pgx.Row) error { return row.Scan(&id) })
-	b.Queue(trimVoiceTickets, user, maxTicketsPerUser) // above this number, deletes the tickets that expire first
+	b.Queue(trimVoiceTickets, user, maxTicketsPerUser)
 	err := db.pool.SendBatch(ctx, b).Close()
 	return id, translateError(ifNoRows(err, protocol.ErrUnauthorized), "make a ticket for a call")
 }

@@ -3,7 +3,7 @@ package protocol
 // ChangePassword replaces the caller's password and ends all logins of the caller. The reply has the tokens of a new login.
 type ChangePassword struct {
 	CurrentPassword string `json:"currentPassword" rule:"string,nonempty"`
-	NewPassword     string `json:"newPassword" rule:"nfc,max=128,min=8,string"`
+	NewPassword     string `json:"newPassword" rule:"nfc,max=128,min=8,string"` // nfc normalises the Unicode text
 
 	// The edge checks CurrentPassword and hashes NewPassword. Then it empties both and sets the fields below.
 
@@ -11,8 +11,8 @@ type ChangePassword struct {
 	// since the check, the password does not change.
 	VerifiedHash string `json:"-" cbor:"proven"`
 	Hash         string `json:"-" cbor:"hash"` // of NewPassword
-	// EndOwnLogin means that the caller's own login ends, too, because the edge creates a new login for the caller. It
-	// is false only in requests from nodes of the previous release.
+	// EndOwnLogin is always true, except in requests from nodes of the previous release. Those nodes create no new
+	// login, so the login that sent the request must continue.
 	EndOwnLogin bool `json:"-" cbor:"anew"`
 }
 
@@ -41,8 +41,10 @@ type ResetPassword struct {
 	Token       string `json:"token" rule:"trim,max=128,string,nonempty"`
 	NewPassword string `json:"newPassword" rule:"nfc,max=128,min=8,string"`
 
+	// The edge hashes Token and NewPassword. Then it empties both and sets the fields below.
+
 	TokenHash [32]byte `json:"-" cbor:"token"` // SHA-256 of Token
-	Hash      string   `json:"-" cbor:"hash"`  // of NewPassword. The edge empties Token and NewPassword before it sends the command
+	Hash      string   `json:"-" cbor:"hash"`  // of NewPassword
 }
 
 // Operations on accounts.
@@ -59,7 +61,7 @@ var (
 		Name: "account.erase", Method: "POST", Path: "/api/account/erase", Status: 202, Rate: RatePassword,
 		Home: KindInstance, Key: KeySingleton,
 	})
-	// AccountExport sends the caller's data as a ZIP archive.
+	// AccountExport sends the caller's data as a ZIP archive. The HTTP server writes it, so the reply type is None.
 	AccountExport = Define[None, None](Operation{
 		Name: "account.export", Method: "GET", Path: "/api/account/export", Rate: RateExport, RESTOnly: true, Home: KindEdge,
 	})

@@ -1,7 +1,7 @@
 package protocol
 
-// UploadTimeout is how long a message waits for its next upload, in milliseconds. When that time has passed, the
-// message counts as complete.
+// UploadTimeout is how long a message waits for its next upload: 10 minutes. After that, the message counts as complete.
+// The value is a duration in milliseconds. It has the type Instant so that it can be added to a time.
 const UploadTimeout Instant = 10 * 60 * 1000
 
 // AddAttachment adds an uploaded file to a message. A client can send a message first and upload its files afterwards;

@@ -17,7 +17,7 @@ type Blocked struct {
 	Blocked bool `json:"blocked"`
 }
 
-// BlockUpdated is the payload of blockUpdated: whether the receiver of the event blocks another user now.
+// BlockUpdated is the payload of the event blockUpdated. It says whether the receiver now blocks the user UserID.
 type BlockUpdated struct {
 	UserID  UserID `json:"userId"`
 	Blocked bool   `json:"blocked"`

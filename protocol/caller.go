@@ -14,9 +14,8 @@ type Caller struct {
 	Address string    // of the client; behind a trusted proxy, the address that the proxy reports
 	Agent   string    // User-Agent
 
-	// Operator means that the request comes from a command that an operator runs on the server's machine. The command
-	// uses the account of an instance owner, and may reset that account's password without knowing it. Only the edge
-	// uses this field.
+	// Operator is true for requests from the command line on the server's machine, such as "rookery user". They use the
+	// account of an instance owner, and may reset its password without knowing it. Only the edge uses this field.
 	Operator bool `cbor:"-"`
 }
 

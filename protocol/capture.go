@@ -13,7 +13,8 @@ type (
 	// or Start and End select a range. A client previews the recording with an HLS playlist (ReplayPlaylist); Start and End
 	// are seconds from the start of the last playlist that it received.
 	//
-	// Every clip is added to the library, the list of the caller's clips. Destination can also post it in a channel or group.
+	// Every clip is added to the library, the list of the caller's clips. With the Destination "library", that is all.
+	// With "channel" the clip is also posted in ChannelID, and with "dm" in GroupID.
 	CaptureReplay struct {
 		Minutes     *float64   `json:"durationMinutes" rule:"optional,number"`
 		Start       *float64   `json:"startSeconds" rule:"optional,min=0,number"`
@@ -84,8 +85,8 @@ type (
 	SweepRecordings struct{}
 )
 
-// Operations on parts of recordings. For ReplayStream, the edge itself makes the grant: a ReplayLocation, which says which node
-// has the recording. The HTTP server then reads the video from that node and sends it instead of a JSON reply.
+// Operations on parts of recordings. ReplayStream asks no owner for a grant. Instead the edge looks up which node has the
+// recording (ReplayLocation). The HTTP server then reads the video from that node and sends it instead of a JSON reply.
 var (
 	ReplayStream = DefineGranted[StreamReplay, ReplayLocation, None](Operation{
 		Name: "replay.stream", Method: "GET", Path: "/api/livekit/replay/stream", RESTOnly: true,

@@ -16,6 +16,7 @@ type Community struct {
 }
 
 // CreateCommunity creates a community. The caller becomes its admin.
+// The rule "name" removes invisible characters and extra spaces.
 type CreateCommunity struct {
 	Name        string  `json:"name" rule:"name,max=100,min=1,string"`
 	Description *string `json:"description" rule:"optional,max=500,string"`
@@ -105,10 +106,11 @@ var (
 		Name: "community.delete", Method: "DELETE", Path: "/api/community/{id}", Status: 204,
 		Home: KindCommunity, Key: "id", Permission: ActionDeleteCommunity,
 	})
-	// CommunityList returns the oldest MaxCommunities communities. CommunityPages returns all, in pages and with counts.
+	// CommunityList returns only the oldest communities, at most MaxCommunities.
 	CommunityList = Define[None, []Community](Operation{
 		Name: "community.list", Method: "GET", Path: "/api/community", Home: KindEdge, Permission: ActionReadAllCommunities,
 	})
+	// CommunityPages returns all communities, in pages and with counts.
 	CommunityPages = Define[ListCommunities, CommunityPage](Operation{
 		Name: "community.pages", Method: "GET", Path: "/api/community/admin/list",
 		Home: KindEdge, Permission: ActionReadAllCommunities,
@@ -123,7 +125,7 @@ var (
 	})
 )
 
-// CommunityUpdated is the payload of communityUpdated.
+// CommunityUpdated is the payload of the event communityUpdated.
 type CommunityUpdated struct {
 	CommunityID CommunityID `json:"communityId"`
 	Name        string      `json:"name"`
@@ -136,7 +138,7 @@ type CommunityUpdated struct {
 	LogRetentionDays     *int `json:"logRetentionDays"`
 }
 
-// CommunityDeleted is the payload of communityDeleted.
+// CommunityDeleted is the payload of the event communityDeleted.
 type CommunityDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 }

@@ -13,8 +13,10 @@ type Cursor struct {
 	Seq int64
 }
 
-// maxCursorSeq is the largest seq that fits into a token.
-const maxCursorSeq = 1<<56 - 1
+const (
+	cursorSeqBits = 56 // size of the seq in a token
+	maxCursorSeq  = 1<<cursorSeqBits - 1
+)
 
 // Token returns the continuation token that clients send back for the next page.
 //
@@ -23,12 +25,14 @@ const maxCursorSeq = 1<<56 - 1
 // mistakes. Forging a token would gain nothing: a caller who may read the conversation may start at any message.
 func (c Cursor) Token() string { return AnyID(c.bytes()).String() }
 
-// bytes returns the token as the 16 bytes of a UUID.
+// bytes returns the token as the 16 bytes of a UUID. In hexadecimal, with c for the checksum and s for the seq:
+//
+//	cccccccc-cccc-8ccc-80ss-ssssssssssss
 func (c Cursor) bytes() [16]byte {
 	var b [16]byte
 	binary.BigEndian.PutUint64(b[8:], uint64(c.Seq&maxCursorSeq))
 	binary.BigEndian.PutUint64(b[:8], c.checksum())
-	b[6] = b[6]&0x0f | 0x80 // version 8
+	b[6] = b[6]&0x0f | 0x80 // version 8; it replaces four bits of the checksum
 	b[8] = 0x80             // variant of RFC 9562; the seq has only 56 bits, so it does not use this byte
 	return b
 }
@@ -57,7 +61,7 @@ func ReadToken(place Place, token string) (TokenKind, Cursor, MessageID) {
 	if token == "" {
 		return TokenNone, Cursor{}, MessageID{}
 	}
-	if seq, err := strconv.ParseUint(token, 10, 56); err == nil && seq > 0 {
+	if seq, err := strconv.ParseUint(token, 10, cursorSeqBits); err == nil && seq > 0 {
 		return TokenCursor, Cursor{In: place, Seq: int64(seq)}, MessageID{}
 	}
 	id, err := ParseID[messageTag](token) // parses a MessageID

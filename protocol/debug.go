@@ -41,12 +41,12 @@ func (e *EmitEvent) Room() string {
 // Topic returns the topic of the room. It returns false if the id is malformed. It also returns false for an unknown
 // prefix, such as "x:", which is possible with the RoomType "raw".
 func (e *EmitEvent) Topic() (Topic, bool) {
-	prefix, idText, ok := strings.Cut(e.Room(), ":")
-	if !ok { // the room of a channel, which has no prefix
+	prefix, idText, hasPrefix := strings.Cut(e.Room(), ":")
+	if !hasPrefix { // the room of a channel
 		prefix, idText = "channel", e.Room()
 	}
-	id, err := ParseID[anyTag](idText)                 // an AnyID is an ID[anyTag]
-	kind := slices.Index(topicPrefixes[:], prefix+":") // topicPrefixes is indexed by TopicKind
+	id, err := ParseID[anyTag](idText)                 // returns an AnyID
+	kind := slices.Index(topicPrefixes[:], prefix+":") // the index of a prefix is its TopicKind
 	if err != nil || kind < 0 {
 		return Topic{}, false
 	}

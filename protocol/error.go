@@ -28,7 +28,7 @@ const (
 	CodeUnknownRoute   Code = "unknown_route"   // no such path
 	CodeMalformed      Code = "malformed"       // the body is not JSON
 	CodeMethodNotFound Code = "unknown_op"      // native websocket: no such operation
-	CodeSessionExpired Code = "session_expired" // native websocket: the server refused the token in the first frame, hello
+	CodeSessionExpired Code = "session_expired" // native websocket: the server refused the token that the client logs in with
 	CodeFileTooLarge   Code = "file_too_large"  // the file exceeds a size limit or the user's quota
 	CodeUnprocessable  Code = "unprocessable"   // the file has a wrong type or is damaged
 	CodeUnsupported    Code = "unsupported"     // this server cannot do that
@@ -158,8 +158,8 @@ func (e *Error) HTTPBody() []byte {
 const maxEchoed = 4 << 10
 
 // Exception returns the payload of Socket.IO's "exception" event, which reports that an event of the client
-// has failed. The parameter pattern is the name of the failed event, and data is its payload, or nil.
-func (e *Error) Exception(pattern string, data json.RawMessage) []byte {
+// has failed. event is the name of the failed event, and data is its payload, or nil.
+func (e *Error) Exception(event string, data json.RawMessage) []byte {
 	if e.Code == CodeInvalid && len(e.Fields) > 0 {
 		return e.fieldsException()
 	}
@@ -171,7 +171,7 @@ func (e *Error) Exception(pattern string, data json.RawMessage) []byte {
 		data = nil
 	}
 	text := e.Message
-	isBadThreadReply := e.Code == CodeBadRequest && pattern == "sendThreadReply"
+	isBadThreadReply := e.Code == CodeBadRequest && event == "sendThreadReply"
 	// Existing Socket.IO clients expect "Internal server error" in all these cases, even if the request was at fault.
 	if isBadThreadReply || slices.Contains([]Code{CodeInternal, CodeNotFound, CodeConflict}, e.Code) {
 		text = ErrInternal.Message
@@ -180,9 +180,9 @@ func (e *Error) Exception(pattern string, data json.RawMessage) []byte {
 		Status  string `json:"status"`
 		Message string `json:"message"`
 		Cause   cause  `json:"cause"`
-	}{"error", text, cause{pattern, data}})
+	}{"error", text, cause{Pattern: event, Data: data}})
 	if err != nil { // data was not JSON
-		return []byte(`{"status":"error","message":"Internal server error","cause":{"pattern":` + strconv.Quote(pattern) + `}}`)
+		return []byte(`{"status":"error","message":"Internal server error","cause":{"pattern":` + strconv.Quote(event) + `}}`)
 	}
 	return out
 }
@@ -191,7 +191,7 @@ func (e *Error) Exception(pattern string, data json.RawMessage) []byte {
 func (e *Error) fieldsException() []byte {
 	type property struct {
 		Property    string            `json:"property"`
-		Children    []struct{}        `json:"children"`
+		Children    []struct{}        `json:"children"` // always []
 		Constraints map[string]string `json:"constraints"`
 	}
 	var list []property
@@ -200,7 +200,9 @@ func (e *Error) fieldsException() []byte {
 			list[last].Constraints[f.Rule] = f.Message
 			continue
 		}
-		list = append(list, property{f.Field, []struct{}{}, map[string]string{f.Rule: f.Message}})
+		list = append(list, property{
+			Property: f.Field, Children: []struct{}{}, Constraints: map[string]string{f.Rule: f.Message},
+		})
 	}
 	out, err := json.Marshal(list)
 	if err != nil { // strings only: cannot happen

@@ -64,8 +64,9 @@ type Event struct {
 
 // OwnerReplaced is the name of an event that a conversation's new owner sends to the relays after the previous owner
 // has failed. Clients never see it. Its Seq is that of the last stored message. The previous owner may have published
-// later messages without storing them. The relays withdraw those messages, because the new owner will reuse their seqs.
-const OwnerReplaced = "succeeded" // in the sense of "has a successor"
+// later messages without storing them. The relays tell clients to delete those messages, because the new owner will
+// reuse their seqs.
+const OwnerReplaced = "succeeded" // as in "the old owner was succeeded by a new one"
 
 // Origin identifies the actor that publishes an event.
 type Origin struct {
@@ -76,7 +77,7 @@ type Origin struct {
 // Fanout carries one event to the relay of a node.
 type Fanout struct {
 	Event
-	Origin Origin `json:"o"`           // where relays of the previous release send Prune (see below); zero: they send none
+	Origin Origin `json:"o"`           // the publishing actor, for relays of the previous release; may be zero
 	Serial Serial `json:"l"`           // identifies the event on all nodes
 	Trace  string `json:"r,omitempty"` // the parent of the relay's tracing span; empty: the request is not traced
 }
@@ -95,16 +96,15 @@ type MoveSockets struct {
 type RemoveSockets struct {
 	Topics []Topic  `json:"t"`
 	Keep   []UserID `json:"k"` // the sockets of these users stay
-	// PublicChannels lists the public channels of a community. If it is set, Topics[0] must be the topic of that community.
-	// After the removal from Topics, every socket that is not in the community's topic leaves these channels' topics, too.
+	// PublicChannels, if set, are channels of the community whose topic is Topics[0]. After the removal from Topics, only
+	// the sockets that are still in the community's topic stay in these channels.
 	PublicChannels []Topic `json:"i"`
 }
 
-// Prune has no effect on actors of this release, except that, like any message, it loads the actor. A periodic job sends
-// an empty Prune for that purpose.
+// Prune asks an actor to send a node no more events, because the node has no socket in the actor's topic. Relays of the
+// previous release send it to the Origin of a Fanout, unless that is zero. Actors of this release ignore it.
 //
-// In the previous release, Prune asks an actor to send a node no more events, because the node has no socket in the
-// actor's topic.
+// Like any message, Prune loads the actor. A periodic job sends an empty Prune only for that purpose.
 type Prune struct {
 	Node   string `json:"n"`
 	Serial Serial `json:"l"` // of the event that reached no socket

@@ -29,16 +29,18 @@ const (
 	StorageGCS   = "GCS"
 )
 
-// Errors of files. Clients see the texts. ErrFileUnsupported means that the file is in a type of storage that this
-// server does not have.
+// Errors of files. Clients see the texts.
 var (
-	ErrFileNotFound    = NotFound("File not found")
-	ErrFileDenied      = Forbidden("Access denied")
-	ErrNoThumbnail     = NotFound("No thumbnail available for this file")
-	ErrForeignFile     = Forbidden("You can only delete your own files")
-	ErrFileInUse       = Conflict("A community or group shows this picture")
-	ErrFileRequired    = &Error{Code: CodeUnprocessable, Message: "File is required"}
-	ErrFileTooLarge    = &Error{Code: CodeFileTooLarge, Message: "File too large"}
+	ErrFileNotFound = NotFound("File not found")
+	ErrFileDenied   = Forbidden("Access denied")
+	ErrNoThumbnail  = NotFound("No thumbnail available for this file")
+	ErrForeignFile  = Forbidden("You can only delete your own files")
+	ErrFileInUse    = Conflict("A community or group shows this picture")
+	ErrFileRequired = &Error{Code: CodeUnprocessable, Message: "File is required"}
+	ErrFileTooLarge = &Error{Code: CodeFileTooLarge, Message: "File too large"}
+
+	// ErrFileUnsupported means that this server is not configured for the file's storage type. The server supports all
+	// types above, but the text is part of the API and must not change.
 	ErrFileUnsupported = &Error{Code: CodeUnsupported, Message: "Only local file storage is supported at this time"}
 )
 

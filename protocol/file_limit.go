@@ -52,7 +52,7 @@ func CheckFileType(resourceType, mimeType string, size int64) error {
 		"expected type is /^(image|video|audio|application|text)/)", mimeType)
 }
 
-// CheckInstanceLimit checks the size of an upload against the limit that the administrators have set.
+// CheckInstanceLimit checks the size of an upload against the limit in the instance's settings.
 func CheckInstanceLimit(size, limit int64) error {
 	if size <= limit {
 		return nil
@@ -114,7 +114,7 @@ func ErrWrongFileType(resourceType string) error {
 // ErrDamagedPicture is for a picture from which the server cannot remove metadata, such as where it was taken.
 var ErrDamagedPicture = unprocessable("This picture is damaged, or built in an unusual way. Attach it in an archive instead")
 
-// ErrTypeRefused returns the error for a media type that the operator does not allow.
+// ErrTypeRefused returns the error for a media type that the server's configuration refuses.
 func ErrTypeRefused(mimeType string) error {
 	return unprocessable("This server does not accept files of type %s", mimeType)
 }

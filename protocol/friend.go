@@ -63,6 +63,9 @@ type (
 	AcceptFriend struct {
 		ID FriendshipID `path:"id" json:"id" rule:"pathUUID"`
 	}
+
+	// The next three requests have the same field as AcceptFriend.
+
 	// DeclineFriend declines a friend request that the caller received.
 	DeclineFriend AcceptFriend
 	// CancelFriend withdraws a friend request that the caller sent.

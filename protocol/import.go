@@ -29,8 +29,8 @@ const ImportFromSemaphore = "semaphore"
 type Import struct {
 	ID             AnyID           `json:"id"`
 	Source         string          `json:"source" enum:"slack,mattermost,discord,semaphore"`
-	Name           string          `json:"name"`   // see CreateImport.Name; for Semaphore: address and name of the old database
-	Public         bool            `json:"public"` // see CreateImport.Public
+	Name           string          `json:"name"`   // as in CreateImport; for Semaphore: address and name of the old database
+	Public         bool            `json:"public"` // Discord: every member can read the channels
 	FileName       string          `json:"fileName"`
 	FileSize       int64           `json:"fileSize"` // 0: nothing is uploaded
 	FileModifiedAt Instant         `json:"fileModifiedAt"`
@@ -69,7 +69,7 @@ type ImportedKind struct {
 	Imported int64  `json:"imported"`
 	Known    int64  `json:"known"` // records that this server already had
 	LeftOut  int64  `json:"leftOut"`
-	Repaired int64  `json:"repaired"` // repairs, such as a shortened text; the records also count in the fields above
+	Repaired int64  `json:"repaired"` // number of repairs, such as a shortened text; their records also count above
 }
 
 // ImportReason says why records were repaired or left out.
@@ -78,7 +78,7 @@ type ImportReason struct {
 	LeftOut bool     `json:"leftOut"` // false: they were repaired
 	Text    string   `json:"text"`    // English
 	Count   int64    `json:"count"`
-	Places  []string `json:"places"` // locations of the first such records in the export
+	Places  []string `json:"places"` // where the first few of these records are in the export
 }
 
 // Requests about imports.
@@ -96,9 +96,10 @@ type (
 		Public bool   `json:"public" rule:"optional,bool"` // Discord: every member can read the channels
 	}
 	// CreateSemaphoreImport connects to the database of a Semaphore server, and announces the upload of a zip archive
-	// with that server's files. Without a FileSize, nothing is uploaded, and the import has no files. DatabaseURL
-	// contains a password. So no reply contains DatabaseURL or RefreshSecret, and the server deletes both when the
-	// import ends.
+	// with that server's files. Without a FileSize, nothing is uploaded, and the import has no files.
+	//
+	// DatabaseURL (with its password) and RefreshSecret are secrets: no reply contains them, and the server deletes
+	// them when the import ends.
 	CreateSemaphoreImport struct {
 		DatabaseURL    string  `json:"databaseUrl" rule:"trim,max=2000,string,nonempty"`
 		RefreshSecret  string  `json:"refreshSecret" rule:"optional,trim,max=2000,string"` // JWT_REFRESH_SECRET of the old server; with it, users stay logged in
@@ -106,11 +107,11 @@ type (
 		FileSize       int64   `json:"fileSize" rule:"optional,max=107374182400,min=0,number,whole"`
 		FileModifiedAt Instant `json:"fileModifiedAt" rule:"optional,isoDate"`
 	}
-	// SendImportPart uploads a part of an export as the request body. Parts must arrive in order: the server ignores
-	// any part but the one that it expects next. Import.ReceivedParts in the reply is the number of that part.
+	// SendImportPart uploads a part of an export as the request body. Parts count from 0 and must arrive in order.
+	// The server ignores a part out of order. Import.ReceivedParts in the reply says which part to send next.
 	SendImportPart struct {
 		ID     AnyID `path:"id" json:"id" rule:"pathUUID"`
-		Number int   `query:"number" json:"number" rule:"queryOffset=0"` // of the part; the first is 0, which is the default
+		Number int   `query:"number" json:"number" rule:"queryOffset=0"` // of the part; at least 0, which is the default
 	}
 	// StartImport starts an import whose export was checked, or one that has failed.
 	StartImport struct {

@@ -24,14 +24,17 @@ type GetInstanceSettings struct{}
 
 // UpdateInstanceSettings changes the settings of the instance. Absent fields keep their value.
 //
-// The rule numeric accepts a number that is sent as text, and whole demands an integer. atMost is like max, but leaves it to
-// another rule to report a value of the wrong type.
+// Some of its rules are not obvious:
+//   - "name" removes invisible characters and extra spaces.
+//   - "numeric" accepts a number that is sent as text, such as "5".
+//   - "number" demands a number, and "whole" demands that it is an integer.
+//   - "atMost" is an upper limit like "max". It ignores a value of the wrong type, which "number" reports.
 type UpdateInstanceSettings struct {
 	Name                     *string       `json:"name" rule:"optional,name,max=100,string"`
 	Description              Patch[string] `json:"description" rule:"optional,max=500,string"`
 	RegistrationMode         *string       `json:"registrationMode" rule:"optional,enum=OPEN;INVITE_ONLY;CLOSED"`
 	DefaultStorageQuotaBytes *int64        `json:"defaultStorageQuotaBytes" rule:"optional,numeric,min=0,number,whole"`
-	MaxFileSizeBytes         *int64        `json:"maxFileSizeBytes" rule:"optional,numeric,atMost=1073741824,min=0,number,whole"` // at most MaxUpload
+	MaxFileSizeBytes         *int64        `json:"maxFileSizeBytes" rule:"optional,numeric,atMost=1073741824,min=0,number,whole"` // at most 1 GiB (MaxUpload)
 	MessageRetentionDays     Patch[int]    `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
 	FileRetentionDays        Patch[int]    `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
 	LogRetentionDays         Patch[int]    `json:"logRetentionDays" rule:"optional,max=36500,min=1,int"`

@@ -55,7 +55,7 @@ type Reaction struct {
 	Emoji   string   `json:"emoji"`
 	UserIDs []UserID `json:"userIds"` // in the order in which the users reacted
 
-	// These two fields are only for native clients that have asked for shortened reactions, see CountReactions.
+	// A native client can ask for counts instead of complete lists of users. Only then are these two fields set.
 	Count int  `json:"count,omitempty"` // number of users who reacted; UserIDs then lists only the first few
 	Me    bool `json:"me,omitempty"`    // the user who receives this JSON has reacted
 }
@@ -95,7 +95,7 @@ type Message struct {
 	Reactions            []Reaction   `json:"reactions"`
 	Attachments          []Attachment `json:"attachments"`
 	Seq                  int64        `json:"-" cbor:"seq"`   // position in the conversation
-	Nonce                string       `json:"-" cbor:"nonce"` // see SendMessage
+	Nonce                string       `json:"-" cbor:"nonce"` // chosen by the sending client, to recognise a retry
 
 	Extra *MessageExtra `json:"extra,omitempty"` // only in messages of bots and webhooks, and in imported messages
 }
@@ -140,8 +140,8 @@ type MessagePage struct {
 type PageGrant struct {
 	Page     json.RawMessage `json:"page"` // a MessagePage; nil: read it from Postgres, with the fields below
 	Limit    int             `json:"limit"`
-	Newer    bool            `json:"newer"`
-	Cursor   int64           `json:"cursor"` // the page has messages before this seq, or after it if Newer is set; 0: the first page
+	Newer    bool            `json:"newer"`  // read the messages after the cursor; false: those before it
+	Cursor   int64           `json:"cursor"` // a seq; 0: start with the newest message, or with the oldest if Newer is set
 	CursorID MessageID       `json:"after"`  // if set, the position of this message is used instead of Cursor
 }
 
@@ -268,8 +268,8 @@ type (
 	}
 )
 
-// Typing notifies a conversation that a user has started or stopped typing. The relay sends it, because it knows
-// which sockets belong to the conversation.
+// Typing tells the actor of a conversation that a user has started or stopped typing. It comes from the relay, which
+// knows whether the user's socket belongs to the conversation.
 type Typing struct {
 	User   UserID `json:"u"`
 	Conn   ConnID `json:"c"` // the socket on which the user types; it does not get the event userTyping

@@ -16,8 +16,10 @@ const (
 
 // Limits of moderation.
 const (
-	MaxReason    = 512  // code points of a moderator's reason; the rest is cut off
-	MaxModerated = 1000 // bans, timeouts or pins per page. The id of a page's last entry is the continuation token
+	// MaxReason is the most code points that a moderator's reason has. The rest is cut off.
+	MaxReason = 512
+	// MaxModerated is the page size of the lists of bans, timeouts and pins.
+	MaxModerated = 1000
 )
 
 // Moderated is the answer to an action of a moderator.
@@ -56,7 +58,7 @@ type (
 
 // Requests that read bans, timeouts and the moderation log.
 type (
-	// ListBans returns the current bans, the newest first.
+	// ListBans returns the current bans, the newest first. ContinuationToken is the id of the previous page's last entry.
 	ListBans struct {
 		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		ContinuationToken string      `query:"continuationToken" json:"continuationToken"`
@@ -68,7 +70,8 @@ type (
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
 	}
-	// ListModerationLog returns a part of the moderation log, the newest entries first.
+	// ListModerationLog returns a part of the moderation log, the newest entries first. By default it skips no entries
+	// and returns 50. An empty Action selects all actions.
 	ListModerationLog struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Limit       int         `query:"limit" json:"limit" rule:"queryInt=50"`

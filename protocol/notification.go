@@ -102,7 +102,7 @@ type NotificationSettings struct {
 	UpdatedAt           Instant `json:"updatedAt"`
 }
 
-// ChannelOverride is a user's notification level for one channel.
+// ChannelOverride is a user's notification level for one channel. It overrides the user's default level.
 type ChannelOverride struct {
 	ID        AnyID     `json:"id"`
 	UserID    UserID    `json:"userId"`
@@ -114,7 +114,8 @@ type ChannelOverride struct {
 
 // Requests about the caller's notifications.
 type (
-	// ListNotifications returns a page of notifications. The default Limit is 50.
+	// ListNotifications returns a page of notifications. The default Limit is 50. Limit and Offset are whole numbers,
+	// which may be sent as text. Limit is from 1 to 100, and Offset from 0 to 1000000.
 	ListNotifications struct {
 		UnreadOnly string `query:"unreadOnly" json:"unreadOnly"` // any value except "", "false" and "0" means true
 		Limit      *int   `query:"limit" json:"limit" rule:"optional,numeric,max=100,min=1,number,whole"`
@@ -267,7 +268,7 @@ type (
 	}
 )
 
-// ChannelLevelChanged notifies a user actor that the user's notification level of a channel was
+// ChannelLevelChanged informs a user actor that the user's notification level of a channel was
 // stored. The actor reads the level from Postgres and publishes notificationLevelUpdated.
 type ChannelLevelChanged struct {
 	Channel ChannelID `json:"c"`
@@ -275,7 +276,10 @@ type ChannelLevelChanged struct {
 
 // AddedNotifications carries the newNotification events of one message to the relay of a node. The payloads of these
 // events differ only in their first two fields, notificationId and type. So Items has these two for each user, and Tail
-// has the remaining fields once.
+// has the remaining fields once:
+//
+//	{"notificationId":"…","type":"USER_MENTION","messageId":"…", … ,"read":false}
+//	└──────────── from an item ────────────────┘└──────────── Tail ─────────────┘
 type AddedNotifications struct {
 	Tail  []byte              `json:"t"` // the JSON of the payloads after id and type
 	Items []AddedNotification `json:"i"`
@@ -313,7 +317,7 @@ func EncodeAddedNotifications(event NewNotification, items []AddedNotification) 
 	return &AddedNotifications{Tail: tail, Items: items}, nil
 }
 
-// NotificationsWithdrawn notifies the relay of a node that notifications were read or deleted. The devices
+// NotificationsWithdrawn informs the relay of a node that notifications were read or deleted. The devices
 // of their users receive notificationRead.
 type NotificationsWithdrawn struct {
 	Items []WithdrawnNotification `json:"i"`
@@ -325,17 +329,17 @@ type WithdrawnNotification struct {
 	User UserID `json:"u"`
 }
 
-// NotificationsRead notifies a user actor that some notifications count as read, because the user has sent a message in
+// NotificationsRead informs a user actor that some notifications count as read, because the user has sent a message in
 // their conversation. The user's devices receive notificationRead. Only nodes of the previous release send it.
 type NotificationsRead struct {
 	IDs []AnyID `json:"n"`
 }
 
-// ConfirmNotices follows a batch of notification events, and asks a node to confirm that the batch has arrived. The node
-// sends the message back. That is proof enough, because messages between two nodes keep their order.
+// ConfirmNotices asks a node to confirm that the notification events sent before it have arrived. The node sends the
+// message back. That is proof enough, because messages between two nodes keep their order.
 //
-// The sender waits for the answers before it finishes the batch. The next batch may come from a different node, and could
-// otherwise overtake this one.
+// Notification events are sent in batches, and each batch may come from a different node. A node finishes its batch only
+// after the confirmations, so that the next batch cannot overtake it.
 type ConfirmNotices struct{}
 
 // AskOnlineMembers asks a community which of its members are online. The answer is *OnlineMembers.
@@ -349,8 +353,8 @@ type OnlineMembers struct {
 	Incomplete bool     `json:"f"` // more members may be online; only nodes of the previous release set this
 }
 
-// OnlyMentionsNotify informs a channel that no user has LevelAll there. For the next 30 seconds, the server does not
-// look for users to notify of the channel's messages, except for thread replies and messages with a mention.
+// OnlyMentionsNotify informs a channel that no user has LevelAll there. This saves work: for the next 30 seconds, only
+// the channel's thread replies and messages with a mention are checked for users to notify.
 type OnlyMentionsNotify struct{}
 
 // AllMessagesMayNotify reverts OnlyMentionsNotify, because a user may have LevelAll now. A community that receives it

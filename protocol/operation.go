@@ -73,13 +73,12 @@ var (
 	}
 )
 
-// RateClass names a set of limits for the rate of requests. Package httpapi has the numbers. The
-// limits of RateDefault and RateBurst apply to REST only, because sockets have limits of their own.
+// RateClass names a set of limits for the rate of requests. Package httpapi has the numbers.
 type RateClass uint8
 
 // Rate classes.
 const (
-	RateDefault RateClass = iota
+	RateDefault RateClass = iota // applies to REST only, because sockets have limits of their own
 	RateLogin
 	RateLogout
 	RateRegister
@@ -96,8 +95,8 @@ const (
 	// for each conversation or event.
 	RateBurst
 
-	// RateCapture is for requests that save a part of a recording as a clip. It counts all requests from one address
-	// together, even those of different users.
+	// RateCapture is for requests that save a part of a recording as a clip. All users with the same IP address
+	// share one limit.
 	RateCapture
 )
 
@@ -119,9 +118,9 @@ const (
 // Operation describes an operation. See the package comment for an example.
 type Operation struct {
 	Name        string     // noun.verb, the name in the native websocket protocol
-	Method      string     // of REST; empty: not available over REST
-	Path        string     // with parameters as {name}
-	Event       string     // of Socket.IO; empty: not available over Socket.IO
+	Method      string     // HTTP method; empty: not available over REST
+	Path        string     // URL path, with parameters as {name}
+	Event       string     // the name in Socket.IO; empty: not available over Socket.IO
 	EventGroup  EventGroup // set of events that Event shares a rate limit with
 	AckHasReply bool       // the Socket.IO acknowledgement contains the reply
 
@@ -162,13 +161,12 @@ func (o *Operation) Request() reflect.Type { return o.request }
 // Reply returns the type of the actor's reply.
 func (o *Operation) Reply() reflect.Type { return o.reply }
 
-// Body returns the type of the response body that clients get. It returns the type None if there is no body. That includes
-// operations whose actor replies with Done, the answer without content.
+// Body returns the type of the response body that clients get. It returns the type None if there is no body.
 func (o *Operation) Body() reflect.Type {
 	switch {
 	case o.ClientReply != nil:
 		return o.ClientReply
-	case o.reply == reflect.TypeFor[Done]():
+	case o.reply == reflect.TypeFor[Done](): // the actor reports only that it has succeeded
 		return reflect.TypeFor[None]()
 	default:
 		return o.reply
@@ -235,7 +233,7 @@ var operations []*Operation // in the order in which Define was called
 // Define adds an operation to the API. Call it only to initialise package variables.
 func Define[Req, Rep any](o Operation) *Op[Req, Rep] {
 	if o.Permission != ActionNone {
-		// Take the first one that is not ResourceNone.
+		// cmp.Or returns its first argument that is not zero (ResourceNone).
 		o.Resource = cmp.Or(o.Resource, resourceByLocator[o.Locate], resourceByHome[o.Home])
 	}
 	o.request = reflect.TypeFor[Req]()

@@ -67,7 +67,7 @@ const (
 	ActionViewBanList
 	ActionViewModerationLogs
 	ActionMuteParticipant
-	actionEnd
+	actionEnd // not an action: one more than the last one
 )
 
 // actionNames has the names that clients see, in the order of the constants above.
@@ -96,7 +96,7 @@ func (a Action) String() string {
 	return actionNames[a]
 }
 
-// ParseAction returns the action with a name.
+// ParseAction returns the action for a name such as "READ_MESSAGE". It returns false for an unknown name.
 func ParseAction(name string) (Action, bool) {
 	a, ok := actionsByName[name]
 	return a, ok

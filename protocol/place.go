@@ -41,7 +41,7 @@ func (p Place) Topic() Topic {
 
 // Place returns where the message was written.
 func (m *Message) Place() Place {
-	place, _ := PlaceOf(m.ChannelID, m.DirectMessageGroupID) // cannot fail: a message has exactly one of the two ids
+	place, _ := PlaceOf(m.ChannelID, m.DirectMessageGroupID) // cannot fail: exactly one of the two pointers is set
 	return place
 }
 

@@ -27,12 +27,12 @@ type ClaimLink struct {
 // ClaimLinkGrant means that the caller may create a link for a member of the community. The edge creates it.
 type ClaimLinkGrant struct{}
 
-// GetClaim returns what the holder of a link can claim.
+// GetClaim asks which placeholder a link is for.
 type GetClaim struct {
-	Token string `json:"token" rule:"trim,max=128,string,nonempty"`
+	Token string `json:"token" rule:"trim,max=128,string,nonempty"` // ClaimLink.Token
 }
 
-// Claim says what the holder of a link can claim.
+// Claim is the reply to GetClaim. It describes the placeholder.
 type Claim struct {
 	Username           string   `json:"username"`
 	DisplayName        *string  `json:"displayName"`

@@ -21,8 +21,8 @@ type GetUserByName struct {
 // SearchUsers returns users whose name or display name contains a text, or all users for an empty text.
 type SearchUsers struct {
 	Query             string `query:"q" json:"q"`
-	CommunityID       string `query:"communityId" json:"communityId"` // leave out members of this community
-	Limit             int    `query:"limit" json:"limit" rule:"queryLimit"`
+	CommunityID       string `query:"communityId" json:"communityId"`             // leave out members of this community
+	Limit             int    `query:"limit" json:"limit" rule:"queryLimit"`       // page size; required
 	ContinuationToken string `query:"continuationToken" json:"continuationToken"` // id of the last user of the previous page
 }
 
@@ -39,7 +39,8 @@ type UserPage struct {
 }
 
 // UpdateProfile changes the caller's profile. null or an empty text removes a value. The exception is DisplayName,
-// where an empty text is an error. Avatar and Banner are file ids.
+// where an empty text is an error. Avatar and Banner are file ids. The rule "name" removes invisible characters and
+// extra spaces.
 type UpdateProfile struct {
 	DisplayName Patch[string] `json:"displayName" rule:"optional,name,max=32,min=1,string"` // null: use the username
 	Avatar      Patch[string] `json:"avatar" rule:"optional,string"`
@@ -48,8 +49,8 @@ type UpdateProfile struct {
 	Status      Patch[string] `json:"status" rule:"optional,max=128,string"`
 }
 
-// Operations on profiles. RatePerItem and RateBurst are the rate limits for requests that a client repeats often, for
-// example for each user that it shows. Their limits are the same, but RateBurst applies only to REST.
+// Operations on profiles. RatePerItem is the rate limit for requests that a client repeats often, such as for each user
+// that it shows. RateBurst is the same limit, but only for REST.
 var (
 	UserProfile = Define[None, PublicUser](Operation{
 		Name: "user.profile", Method: "GET", Path: "/api/users/profile", Home: KindEdge,

@@ -42,7 +42,7 @@ type (
 	// Subscribe makes a browser receive the caller's push messages. It replaces another user's subscription of that browser.
 	Subscribe struct {
 		Endpoint  string           `json:"endpoint" rule:"atMost=2048,nonempty,string"`
-		Keys      SubscriptionKeys `json:"keys" rule:"object,strings=p256dh;auth"`
+		Keys      SubscriptionKeys `json:"keys" rule:"object,strings=p256dh;auth"` // its members p256dh and auth must be strings
 		UserAgent *string          `json:"userAgent" rule:"optional,atMost=500,string"`
 	}
 	// Unsubscribe stops push messages to a browser of the caller.

@@ -1,6 +1,6 @@
 package protocol
 
-// Errors of requests about read messages. Clients see the texts.
+// Errors of requests about read receipts. Clients see the texts.
 var (
 	ErrOneContext     = BadRequest("Must provide exactly one of channelId or directMessageGroupId")
 	ErrReadNoMessage  = BadRequest("Message not found")
@@ -9,7 +9,8 @@ var (
 	ErrBadUUIDInQuery = BadRequest("Validation failed (UUID string is expected)")
 )
 
-// Requests about read messages. Exactly one of ChannelID and DirectMessageGroupID must be set.
+// Requests about read receipts, which say how far a user has read a conversation. Exactly one of ChannelID and
+// DirectMessageGroupID must be set.
 type (
 	// MarkRead stores that the caller has read a conversation up to a message, unless they have already read further.
 	MarkRead struct {
@@ -129,11 +130,14 @@ type ReadPosition struct {
 // AdvanceReadPosition asks a user actor to store how far the user has read, after MarkRead. The answer is
 // *Receipt with the new state.
 type AdvanceReadPosition struct {
-	In            Place     `json:"i"`
-	Message       MessageID `json:"m"` // the last message that the user has read
-	Seq           int64     `json:"s"`
-	SentAt        Instant   `json:"t"`
-	ReadByWriting bool      `json:"k"` // the user sent this or a later message, so the other members know that it was read
+	In      Place     `json:"i"`
+	Message MessageID `json:"m"` // the last message that the user has read
+	Seq     int64     `json:"s"`
+	SentAt  Instant   `json:"t"`
+
+	// ReadByWriting is true if the user has sent this message or a later one. The other members of a group then get no
+	// event, because they already know that the user has read this far.
+	ReadByWriting bool `json:"k"`
 }
 
 // MoveReadPositionBack asks a user actor to count a message and all later ones as unread, after MarkUnread.
@@ -144,9 +148,9 @@ type MoveReadPositionBack struct {
 	UnstoredPosition ReadPosition `json:"o"` // see ReadGrant
 }
 
-// SendersHaveRead is a message that a conversation's actor sends to itself. A user who sends a message counts as having
-// read all earlier messages. Once the read positions of such senders are stored, SendersHaveRead makes the actor mark
-// their notifications about the earlier messages as read.
+// SendersHaveRead tells a conversation's actor to mark notifications as read. When Ada writes a message, she counts as
+// having read all earlier ones, so her notifications about them become read too. The actor sends SendersHaveRead to
+// itself once her new read position is stored.
 type SendersHaveRead struct {
 	Users []UserID `json:"u"`
 }

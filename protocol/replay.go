@@ -7,6 +7,7 @@ import "time"
 // Such a recording is called a replay. It runs while the user shares the screen in a call, and keeps only the last
 // minutes. The user can watch it and store parts as clips. The recorder of a node writes it to disk as segments: video
 // files that are a few seconds long. If the operator has configured LiveKit Egress, Egress writes the segments.
+// Existing clients call a recording a "session" or a "replay buffer", so these words appear in names and errors.
 const KindReplay Kind = "replay"
 
 // ReplayChunk is the largest part of a file that one message between nodes contains, in bytes.
@@ -125,8 +126,8 @@ type (
 	// AskRecording asks a recorder for the state of a recording. The answer is *Recording, or a NotFound.
 	AskRecording struct {
 		Session AnyID `json:"s"`
-		// ForViewer means that the answer is shown to the user, who may then select a part for a clip. To allow time for
-		// that, the recorder keeps the segments that exist now 50% longer than usual before it deletes them.
+		// ForViewer means that the answer is shown to the user. The recorder then keeps the existing segments 50% longer,
+		// so that the user has time to choose a part for a clip.
 		ForViewer bool `json:"h"`
 	}
 	// Recording answers AskRecording.

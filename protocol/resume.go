@@ -46,6 +46,22 @@ type Serial struct {
 	N    uint64 `json:"n"` // 1 for the first event, then without gaps
 }
 
+// SerialMark is the last event that a session has received from an actor, in one topic.
+type SerialMark struct {
+	From  uint64 `json:"f"` // see Serial
+	Topic Topic  `json:"t"`
+	N     uint64 `json:"n"` // see Serial
+}
+
+// Focus says which channels and which community a client shows.
+type Focus struct {
+	// If Only is true, the client receives the events of Channels, and just counts of unread messages for other channels.
+	// Otherwise it receives the events of all channels. The value at the start of a session decides.
+	Only      bool
+	Channels  []Topic     // the channels that the client shows
+	Community CommunityID // the community that the client shows; with Only, it receives the presence events of this one
+}
+
 // SessionKey is the secret that lets a client continue its session with another socket.
 type SessionKey [16]byte
 
@@ -80,17 +96,21 @@ type SessionTaken struct {
 	StartOffset string        `json:"o"` // Socket.IO: offset of the event before the first of Events
 	Events      []MissedEvent `json:"e"`
 	LastEvent   int64         `json:"n"` // native protocol: number of the last event in Events
-	// Marks has the last event that the session has received, for each actor and topic. The new node skips events up to these.
+
+	// The next four fields say what the session has received, so that the new node does not send it again. The keys of
+	// the maps are streams.
+
+	// Marks has the last event of each actor and topic.
 	Marks []SerialMark `json:"m"`
-	// Seqs is set if the missed events were fetched with AskMissed. For each stream it has the last message that the
-	// answer covered. The new node skips messages up to that one.
+	// Seqs has the last message that AskMissed has covered, if the missed events were fetched that way. The session has
+	// all messages up to this one.
 	Seqs map[string]SeqMark `json:"w"`
-	// Newest has the newest message that the session has received in each stream. Unlike Seqs, it does not imply that the
-	// session has all earlier messages. If a stream's owner fails, the new node uses Newest to find out which messages
-	// the client lacks.
+	// Newest has the newest message; the session may lack earlier ones. If a stream's owner fails, the new node uses
+	// Newest to find out which messages to send again.
 	Newest map[string]SeqMark `json:"b"`
 	// Revs is like Seqs, but for changes of messages.
 	Revs map[string]RevMark `json:"v"`
+
 	// RequestIDs has the TakeSession.RequestID of the latest requests that took the session, including this request.
 	// If a late copy of one of them arrives, the new node refuses it.
 	RequestIDs []AnyID `json:"t"`
@@ -147,27 +167,11 @@ type Missed struct {
 	Rev            int64         `json:"v"`
 }
 
-// Focus says which channels and which community a client shows.
-type Focus struct {
-	// Only means that the client wants the events of Channels only, and counts of unread messages for other channels. If
-	// a session begins without Only, it receives the events of all channels.
-	Only      bool
-	Channels  []Topic     // the channels that the client shows
-	Community CommunityID // the community that the client shows; with Only, it receives the presence events of this one
-}
-
-// SerialMark is the last event that a session has received from an actor, in one topic.
-type SerialMark struct {
-	From  uint64 `json:"f"` // see Serial
-	Topic Topic  `json:"t"`
-	N     uint64 `json:"n"` // see Serial
-}
-
 // Flush asks the relay of another node to answer with Flushed. Messages between two nodes keep their order. So when
 // Flushed arrives, all events that the other node has published before have arrived, too.
 type Flush struct {
 	Node  string `json:"n"` // the sender
-	Round uint64 `json:"r"` // number that Flushed repeats
+	Round uint64 `json:"r"` // identifies the request; the answer has the same Round
 }
 
 // Flushed answers Flush.

@@ -3,9 +3,13 @@ package protocol
 // MaxSearchOffset is the largest offset of a search. Users who need more results can search for more words.
 const MaxSearchOffset = 1000
 
-// Searches for text in messages. Relevance decides only which page a message is on: the first page has the best matches.
-// Each page is then sorted by time, the newest message first. Offset is the number of messages on earlier pages. A blank
-// query finds nothing. The rule optionalBlank skips the checks of a filter that is missing, null or empty.
+// Searches for text in messages. A blank Query finds nothing.
+//
+// The first page has the best matches. Within a page, the newest message comes first. Limit is the size of a page, and
+// Offset the number of messages on earlier pages, 0 by default.
+//
+// The fields after Offset are filters. After and Before are exclusive bounds for the time when a message was sent.
+// The rule optionalBlank skips the checks of a filter that is missing, null or empty.
 type (
 	// SearchChannel searches the messages of a channel.
 	SearchChannel struct {

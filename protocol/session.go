@@ -37,7 +37,7 @@ type Text struct {
 
 // Session is one login of a user, on one device.
 type Session struct {
-	ID         AnyID   `json:"id"` // of the refresh token, so it changes when the tokens of the login are renewed
+	ID         AnyID   `json:"id"` // the id of the login's refresh token; it changes when the tokens are renewed
 	DeviceName string  `json:"deviceName"`
 	IPAddress  *string `json:"ipAddress"`
 	CreatedAt  Instant `json:"createdAt"`
@@ -48,7 +48,7 @@ type Session struct {
 
 // RevokeSession ends one login of the caller.
 type RevokeSession struct {
-	SessionID AnyID `path:"sessionId" json:"sessionId" rule:"pathUUID"`
+	SessionID AnyID `path:"sessionId" json:"sessionId" rule:"pathUUID"` // a Session.ID
 }
 
 // ListUserSessions returns the logins of any user.

@@ -56,11 +56,12 @@ type ThreadGrant struct {
 	LastReplyAt *Instant  `json:"l"`
 
 	// Only for ListReplies.
-	Empty    bool      `json:"e"` // the page has no replies, because the token is invalid
-	Limit    int       `json:"i"` // largest number of replies
-	Older    bool      `json:"o"` // the page contains the replies before Cursor; false: those after Cursor
-	Cursor   int64     `json:"c"` // seq of a reply; 0: the page contains the oldest replies, or the newest ones if Older is set
-	CursorID MessageID `json:"a"` // if set, the seq of this reply replaces Cursor; the client sent the id as its token
+	Empty  bool  `json:"e"` // the page has no replies, because the token is invalid
+	Limit  int   `json:"i"` // largest number of replies
+	Older  bool  `json:"o"` // the page contains the replies before Cursor; false: those after Cursor
+	Cursor int64 `json:"c"` // seq of a reply; 0: the page contains the oldest replies, or the newest ones if Older is set
+	// A continuation token contains either a seq, which becomes Cursor, or the id of a reply, which becomes CursorID.
+	CursorID MessageID `json:"a"` // if set, the edge looks up the seq of this reply and uses it as Cursor
 }
 
 // Operations on threads. Replies are messages, so MessageEdit and MessageDelete also work for them.

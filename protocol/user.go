@@ -40,8 +40,8 @@ type AdminUser struct {
 
 // RegisterUser creates an account.
 type RegisterUser struct {
-	// Code is the code of an invite, or the token of a link with which a person takes over a placeholder (ClaimLink).
-	// It is optional while registration is open.
+	// Code is the code of an invite, and is optional while registration is open. It can also be the token of a ClaimLink:
+	// then the person takes over a placeholder.
 	Code     string  `json:"code" rule:"trim,optional,string"`
 	Username string  `json:"username" rule:"trim,pattern=^[a-zA-Z0-9_-]+$|Username can only contain letters\\, numbers\\, underscores\\, and hyphens,max=32|Username must be at most 32 characters,min=2|Username must be at least 2 characters,string"`
 	Password string  `json:"password" rule:"nfc,max=128|Password must be at most 128 characters,min=8|Password must be at least 8 characters,string"`
@@ -127,14 +127,14 @@ type Connect struct {
 	Node    string    `json:"n"` // the node with the socket
 	Session SessionID `json:"s"` // the login that the socket was opened with
 	Idle    bool      `json:"i"` // the user is away from the screen
-	// Parked means that the client has disconnected and may resume its session. The socket still
+	// Parked means that the client has disconnected, but may come back and resume this socket. The socket still
 	// receives events, but does not make the user online.
 	Parked bool `json:"p"`
 }
 
-// Connected lists the topics that a socket must join. The list can change while the socket is joining them. If the
-// socket may have missed such a change, its node sends SyncTopics. If Version or Checksum differs in the answer, the
-// socket joins the new topics.
+// Connected lists the topics that a socket must join. The list can change while the socket is joining them, for example
+// when somebody creates a channel. So the socket's node may ask again, with SyncTopics. If that answer has another
+// Version or Checksum, the socket joins the new topics.
 type Connected struct {
 	User     PublicUser `json:"u"`
 	Topics   []Topic    `json:"t"`
@@ -156,7 +156,7 @@ type SyncTopics struct {
 // Disconnect notifies a user actor that a socket is closed.
 type Disconnect struct {
 	Conn           ConnID `json:"c"`
-	ClosedByClient bool   `json:"l,omitempty"` // the client has closed the socket and will not resume its session; false: the connection broke
+	ClosedByClient bool   `json:"l,omitempty"` // the client will not resume the socket; false: the connection broke
 }
 
 // Heartbeat repeats Connect at regular intervals, so that a user actor that was loaded again knows the user's sockets.
@@ -200,7 +200,7 @@ type MemberPresence struct {
 	Online bool   `json:"o"`
 }
 
-// PresenceAnswer is a community's answer to MemberPresence. It also answers AskOnlineCount, which needs only Online.
+// PresenceAnswer is a community's answer to MemberPresence, or to AskOnlineCount, whose sender reads only the count.
 type PresenceAnswer struct {
 	Online        int  `json:"n"` // number of members who are online
 	TooManyOnline bool `json:"q"` // so many members are online that the community publishes no userOnline and userOffline

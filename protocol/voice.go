@@ -38,7 +38,7 @@ type (
 	LeaveVoice ListVoice
 	// RefreshVoice says that the caller is still in the call.
 	RefreshVoice ListVoice
-	// PulseVoice is RefreshVoice for sockets.
+	// PulseVoice is RefreshVoice for sockets. It is a separate operation, because its validation and its reply differ.
 	PulseVoice struct {
 		ChannelID ChannelID `json:"channelId" rule:"nonempty,string"`
 	}
@@ -270,7 +270,8 @@ type (
 	}
 	// AskMediaServerAddress asks a node for the address of its media server. The answer is *MediaServerAddress.
 	AskMediaServerAddress struct {
-		LeaveIdle bool `json:"i,omitempty"` // do not start the media server if nobody has needed it yet
+		// The request starts a media server that is still idle. With LeaveIdle, the server stays idle instead.
+		LeaveIdle bool `json:"i,omitempty"`
 	}
 	// MediaServerAddress answers AskMediaServerAddress.
 	MediaServerAddress struct {

@@ -103,10 +103,10 @@ func (r *Recorder) ViewChanged(self string, v cluster.View) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	// After being cut off, this node rejoins with a new id. Its first view may lack running nodes, so record no departures.
-	_, selfWasMember := r.members[self]
+	// The previous view lacks self if this node has just rejoined with a new id. Then v may lack nodes that still run.
+	_, selfInPreviousView := r.members[self]
 	for id, m := range r.members {
-		if _, remains := members[id]; !remains && selfWasMember {
+		if _, remains := members[id]; !remains && selfInPreviousView {
 			r.stats.Departures = append(dropOldest(r.stats.Departures, maxDepartures), Departure{Node: m, At: now})
 		}
 	}

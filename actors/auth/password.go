@@ -19,19 +19,17 @@ import (
 
 // Parameters of argon2id, from the OWASP Password Storage Cheat Sheet.
 const (
-	argonMemory  = 19456 // KiB
-	argonTime    = 2     // passes
-	argonThreads = 1
-	argonSalt    = 16 // bytes
-	argonKey     = 32 // bytes
+	argonMemory    = 19456 // KiB
+	argonTime      = 2     // passes
+	argonThreads   = 1
+	argonSaltBytes = 16
+	argonKeyBytes  = 32
 )
 
 const (
-	// maxPassword is the longest password that can be set, in bytes.
-	maxPassword = 1024
-	// bcryptBytes is how many bytes of a password bcrypt uses.
-	bcryptBytes = 72
-	// waitersPerSlot bounds the queue. At 20 ms per hash, nobody waits much longer than a second.
+	maxPassword = 1024 // the longest password that can be set, in bytes
+	bcryptBytes = 72   // how many bytes of a password bcrypt uses
+	// waitersPerSlot is how many hashes may wait for each one that runs. At 20 ms per hash, the longest wait is about 1 s.
 	waitersPerSlot = 50
 )
 
@@ -47,7 +45,7 @@ type Passwords struct {
 }
 
 // unknownUserHash is compared with the password if the user does not exist. The check then takes the usual time.
-var unknownUserHash = formatArgon2(make([]byte, argonSalt), make([]byte, argonKey))
+var unknownUserHash = formatArgon2(make([]byte, argonSaltBytes), make([]byte, argonKeyBytes))
 
 // newPasswords returns Passwords that hash up to n passwords at the same time.
 func newPasswords(n int) *Passwords {
@@ -86,13 +84,13 @@ func (p *Passwords) Verify(ctx context.Context, hash, password string) (ok, rene
 		password = password[:maxPassword]
 	}
 	for i, form := range unicodeForms(password) {
-		ok, renew, err := compare(hash, []byte(form))
+		matches, isOutdated, err := compare(hash, []byte(form))
 		if err != nil {
 			return false, false, err
 		}
-		if ok && userExists && !tooLong {
+		if matches && userExists && !tooLong {
 			isNFC := i == 0
-			return true, renew || !isNFC, nil
+			return true, isOutdated || !isNFC, nil
 		}
 	}
 	return false, false, nil
@@ -139,9 +137,9 @@ var phcBase64 = base64.RawStdEncoding
 
 // hashArgon2 returns the PHC string of a password with a random salt.
 func hashArgon2(password []byte) string {
-	salt := make([]byte, argonSalt)
+	salt := make([]byte, argonSaltBytes)
 	_, _ = rand.Read(salt) // never fails
-	return formatArgon2(salt, argon2.IDKey(password, salt, argonTime, argonMemory, argonThreads, argonKey))
+	return formatArgon2(salt, argon2.IDKey(password, salt, argonTime, argonMemory, argonThreads, argonKeyBytes))
 }
 
 func formatArgon2(salt, key []byte) string {
@@ -151,14 +149,14 @@ func formatArgon2(salt, key []byte) string {
 
 // compareArgon2 checks a password with the parameters that the PHC string names.
 func compareArgon2(hash string, password []byte) (ok, renew bool, err error) {
-	var version, memory, time, threads int
+	var version, memory, passes, threads int
 	var saltAndKey string
-	_, err = fmt.Sscanf(hash, "$argon2id$v=%d$m=%d,t=%d,p=%d$%s", &version, &memory, &time, &threads, &saltAndKey)
+	_, err = fmt.Sscanf(hash, "$argon2id$v=%d$m=%d,t=%d,p=%d$%s", &version, &memory, &passes, &threads, &saltAndKey)
 	if err != nil || version != argon2.Version {
 		return false, false, errors.New("password hash is neither bcrypt nor argon2id of a known version")
 	}
 	// Outside these bounds argon2 would panic or take too long. memory is in KiB, so 1<<20 is 1 GiB.
-	if memory < 8 || memory > 1<<20 || time < 1 || time > 100 || threads < 1 || threads > 64 {
+	if memory < 8 || memory > 1<<20 || passes < 1 || passes > 100 || threads < 1 || threads > 64 {
 		return false, false, errors.New("password hash has argon2 parameters out of range")
 	}
 	encodedSalt, encodedKey, _ := strings.Cut(saltAndKey, "$")
@@ -167,7 +165,7 @@ func compareArgon2(hash string, password []byte) (ok, renew bool, err error) {
 	if saltErr != nil || keyErr != nil || len(want) == 0 {
 		return false, false, errors.New("password hash has no valid salt and key")
 	}
-	got := argon2.IDKey(password, salt, uint32(time), uint32(memory), uint8(threads), uint32(len(want)))
-	renew = memory != argonMemory || time != argonTime || threads != argonThreads
+	got := argon2.IDKey(password, salt, uint32(passes), uint32(memory), uint8(threads), uint32(len(want)))
+	renew = memory != argonMemory || passes != argonTime || threads != argonThreads
 	return subtle.ConstantTimeCompare(got, want) == 1, renew, nil
 }

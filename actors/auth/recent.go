@@ -8,7 +8,7 @@ import (
 // recent is a cache with two generations. At the end of each period, older is dropped and newer becomes older. So an
 // unused entry is deleted after one to two periods. That frees memory soon after thousands of users have logged in.
 type recent[K comparable, V any] struct {
-	lifetime time.Duration // length of a period
+	lifetime time.Duration // length of a period, and so the shortest life of an entry unless the cache is full
 	maxSize  int           // of each generation; when newer is full, it becomes older early
 
 	mu           sync.Mutex

@@ -8,7 +8,7 @@ import (
 
 const (
 	maxCachedAccess     = 8192   // users
-	refusalExpiryMillis = 10_000 // until the community is asked again about a user without any permission
+	refusalExpiryMillis = 10_000 // how long the answer that a user has no permission stays in the cache
 )
 
 type cachedAccess struct {
@@ -73,7 +73,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	return turn.Verdict{
 		Key:         user, // requests of the same user wait for the same answer
 		Ask:         &ask,
-		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) }, // if the community answers
+		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) },
 	}
 }
 
@@ -132,7 +132,7 @@ func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outc
 	if m.Deleted {
 		s.markDeleted()
 	}
-	return s.call.WithPermissionCheck(turn.Outcome{Reply: &protocol.Done{}}), nil // adds the message to the voice room
+	return s.call.WithPermissionCheck(turn.Outcome{Reply: &protocol.Done{}}), nil // the voice room checks its participants
 }
 
 func (s *State) markDeleted() {

@@ -18,8 +18,8 @@ type State struct {
 	call         conversation.Call // sends requests to the voice room, which has the same id as the channel
 }
 
-// New describes the actors of channels for package turn, with the handler of each operation and message. Package turn refuses
-// requests for a handler marked turn.WritesRows while the queue of rows for Postgres is full.
+// New returns the definition from which package turn runs the actors of channels. A handler marked turn.WritesRows gets
+// no requests while the queue of rows for Postgres is full: package turn refuses them.
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:      protocol.KindChannel,
@@ -57,8 +57,8 @@ func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
 		return nil, err
 	}
 	s := newState(protocol.ChannelID(id), settings)
-	s.conversation = conversation.New(env, t, protocol.InChannel(s.id), s, messages)
-	if settings.Voice {
+	s.conversation = conversation.New(env, t, protocol.InChannel(s.id), s /* as Rules */, messages)
+	if settings.Voice { // a stored voice room means that a call is running
 		if s.call.HasStarted, err = env.DB.HasVoiceRoom(ctx, protocol.AnyID(s.id)); err != nil {
 			return nil, err
 		}

@@ -16,9 +16,9 @@ const (
 
 var errNoVoice = protocol.BadRequest("This is not a voice channel")
 
-// registerVoice registers the handlers for calls. Most of them ask the voice room (through s.call) and convert its answer
-// into the reply. A VoiceHint reports that the user has joined or left the call; the voice room verifies that with the
-// media server. VoiceRefresh (over HTTP) and VoicePulse (over a socket) both report that the user is still in the call.
+// registerVoice registers the handlers for calls. s.call sends their requests to the voice room.
+// A VoiceHint says that the user has joined or left the call. The voice room verifies that with the media server.
+// With VoiceRefresh (over HTTP) and VoicePulse (over a socket), a client reports that its user is still in the call.
 func registerVoice(k *turn.Kind[State]) {
 	turn.On(k, protocol.VoiceTokenGet, func(s *State, t turn.Turn, _ protocol.GetVoiceToken) (turn.Outcome, error) {
 		if err := s.checkVoiceChannel(); err != nil {
@@ -128,10 +128,10 @@ func (s *State) startReplay(t turn.Turn, req protocol.StartReplay) (turn.Outcome
 		return turn.Outcome{}, protocol.BadRequest("roomName must be the id of the channel")
 	}
 	request := &protocol.BeginReplay{Channel: s.id, Community: s.settings.Community, Video: req.Video}
-	if req.Audio != nil {
+	if req.Audio != nil { // Video and Audio are the ids of the tracks to record
 		request.Audio = *req.Audio
 	}
-	if request.Video == "" || max(len(request.Video), len(request.Audio)) > maxTrackIDLength { // both are track ids
+	if request.Video == "" || max(len(request.Video), len(request.Audio)) > maxTrackIDLength {
 		return turn.Outcome{}, protocol.ErrReplayStart
 	}
 	return turn.Outcome{
@@ -163,13 +163,13 @@ func (s *State) runAsPoster(t turn.Turn, user protocol.Caller, run turn.Continua
 		if s.settings.Missing {
 			return turn.Outcome{}, protocol.ErrNoClipChannel
 		}
-		a := s.access.users[user.UserID]
+		access := s.access.users[user.UserID]
 		switch {
-		case !a.Member:
+		case !access.Member:
 			return turn.Outcome{}, protocol.ErrClipNotMember
-		case !user.Owner && s.settings.Private && a.Actions == 0: // not a member of the private channel
+		case !user.Owner && s.settings.Private && access.Actions == 0: // only members of a private channel have actions there
 			return turn.Outcome{}, protocol.ErrClipPrivate
-		case !user.Owner && !a.Actions.Has(protocol.MessageSend.Permission):
+		case !user.Owner && !access.Actions.Has(protocol.MessageSend.Permission):
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
 		return run(t)

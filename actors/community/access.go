@@ -11,7 +11,7 @@ import (
 
 const (
 	// maxRefusedUsers bounds State.refusedUsers, the users whom channels may have cached as "not a member". When one of them
-	// joins, the channels must drop that entry. If the user was evicted from refusedUsers, the entry stays for up to 10 s.
+	// joins, the community tells the channels. A user who no longer fits in may be refused for up to 10 s after joining.
 	maxRefusedUsers = 4096
 	// invalidationTimeout is how long a channel may take to acknowledge. Another node may have to load it first.
 	invalidationTimeout = 15 * time.Second
@@ -63,9 +63,9 @@ var errUnacknowledged = protocol.Unavailable("The change is stored, but not ever
 // afterInvalidation runs as a turn when all channels have answered. err is errUnacknowledged or nil.
 type afterInvalidation func(t turn.Turn, err error) (turn.Outcome, error)
 
-// replyIfAcknowledged returns an afterInvalidation that replies with success, or fails with errUnacknowledged.
-func replyIfAcknowledged(success turn.Outcome) afterInvalidation {
-	return func(_ turn.Turn, err error) (turn.Outcome, error) { return success, err } // the caller gets err if it is set
+// replyIfAcknowledged returns an afterInvalidation that gives the caller the reply of out, or else errUnacknowledged.
+func replyIfAcknowledged(out turn.Outcome) afterInvalidation {
+	return func(_ turn.Turn, err error) (turn.Outcome, error) { return out, err } // an error replaces the reply
 }
 
 // invalidateAccess publishes the events, asks all channels that may have cached rights to drop the rights of the given
@@ -82,7 +82,7 @@ func (s *State) invalidateAccessIn(
 	t turn.Turn, channels []protocol.ChannelID, users []protocol.UserID, next afterInvalidation, events ...protocol.Event,
 ) (turn.Outcome, error) {
 	s.accessVersion++
-	version := s.accessVersion
+	version, forAllUsers := s.accessVersion, users == nil
 	if len(channels) == 0 {
 		out, err := next(t, nil /* no error */) // nobody has to acknowledge the change
 		out.Events = slices.Concat(events, out.Events)
@@ -106,7 +106,7 @@ func (s *State) invalidateAccessIn(
 			switch {
 			case a.Err != nil:
 				err = errUnacknowledged
-			case users == nil && !cachedAgain: // nil is allUsers, so the channel's cache is empty now
+			case forAllUsers && !cachedAgain: // the channel's cache is empty now
 				delete(s.cachingChannels, id)
 			}
 		}

@@ -33,7 +33,7 @@ func (s *State) createChannel(t turn.Turn, req protocol.CreateChannel) (turn.Out
 	}
 	c := protocol.Channel{
 		ID: req.ID, Name: req.Name, CommunityID: s.id, CreatedAt: t.Now, Type: req.Type,
-		Position: s.nextPosition(req.Type), IsPrivate: req.IsPrivate,
+		Position: s.positionAfterLast(req.Type), IsPrivate: req.IsPrivate,
 	}
 	if req.SlowmodeSeconds != nil {
 		c.SlowmodeSeconds = int(*req.SlowmodeSeconds)
@@ -43,7 +43,7 @@ func (s *State) createChannel(t turn.Turn, req protocol.CreateChannel) (turn.Out
 	}, func(turn.Turn) (turn.Outcome, error) { return s.channelCreated(c, t.Caller.UserID), nil })
 }
 
-func (s *State) nextPosition(channelType string) int {
+func (s *State) positionAfterLast(channelType string) int {
 	next := 0
 	for _, c := range s.channels {
 		if c.Type == channelType && c.Position >= next {
@@ -65,7 +65,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	switch {
 	case !c.IsPrivate:
 		out.MoveSockets = s.addReadersToPublicRooms(c.ID)
-	case s.canRead(creator): // the creator may read messages; an instance owner who is not a member may not
+	case s.canRead(creator): // false, for example, for an instance owner who is not a member
 		out = s.joinPrivateChannel(creator, c, out.Reply)
 	}
 	out.Events = []protocol.Event{s.channelEvent("channelCreated", c)}
@@ -256,12 +256,14 @@ func (s *State) moveChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.
 	if len(moved) == 0 { // the channel is already the first or last of its type
 		return s.replyChannelList(t.Caller), nil
 	}
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) { // like CommitThen, but catches an error
+	onlyReply := func(turn.Turn) (turn.Outcome, error) { return s.replyChannelList(t.Caller), nil }
+	applyMove := func(turn.Turn) (turn.Outcome, error) { return s.channelsMoved(t.Caller, moved), nil }
+	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) { // its result runs in a new turn
 		err := s.db.MoveChannels(ctx, t.Owner, moved)
 		if errors.Is(err, persistence.ErrAlreadyDone) { // a retry: an earlier activation stored the move but did not reply
-			return func(turn.Turn) (turn.Outcome, error) { return s.replyChannelList(t.Caller), nil }, nil
+			return onlyReply, nil
 		}
-		return func(turn.Turn) (turn.Outcome, error) { return s.channelsMoved(t.Caller, moved), nil }, err
+		return applyMove, err
 	}}, nil
 }
 

@@ -35,6 +35,7 @@ func (s *State) setRoles(roles []protocol.Role) {
 	s.roster.updateRights(roles)
 }
 
+// replaceRoles puts each changed role in place of the role with the same ID.
 func (s *State) replaceRoles(changed ...protocol.Role) {
 	roles := slices.Clone(s.roles)
 	for _, r := range changed {
@@ -85,7 +86,7 @@ func (s *State) authorizeRoleUsers(_ turn.Turn, req protocol.ListRoleUsers) (tur
 	return turn.Outcome{Reply: grant}, nil
 }
 
-// createRole creates a custom role. The caller needs all of its actions.
+// createRole creates a custom role. The caller must have every action that the role allows.
 func (s *State) createRole(t turn.Turn, req protocol.CreateRole) (turn.Outcome, error) {
 	if role, isRetry := s.roleByID(req.ID); isRetry {
 		return turn.Outcome{Reply: &role}, nil
@@ -128,7 +129,8 @@ func (s *State) checkCallerHasActions(t turn.Turn, actions []string) error {
 func (s *State) refuseUnknownRole(id protocol.RoleID) (turn.Outcome, error) {
 	exists := func(ctx context.Context) (bool, error) { return s.db.RoleExists(ctx, id) }
 	text := "Role with ID " + id.String() + " not found"
-	return refuseDependingOn(exists, protocol.NotFound(text+" in this community"), protocol.NotFound(text))
+	errIfExists, errOtherwise := protocol.NotFound(text+" in this community"), protocol.NotFound(text)
+	return refuseDependingOn(exists, errIfExists, errOtherwise)
 }
 
 // updateRole changes the name or the actions of a role, or both. An empty name changes nothing.
@@ -172,16 +174,15 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 func isAdminRole(r protocol.Role) bool { return r.IsDefault && r.Name == rules.RoleCommunityAdmin }
 
 // rolesChanged publishes changed roles, invalidates cached rights, and moves sockets if the right to read changed.
-func (s *State) rolesChanged(
-	t turn.Turn, changed []protocol.Role, lost, gained protocol.ActionSet, reply any,
-) (turn.Outcome, error) {
+func (s *State) rolesChanged(t turn.Turn, changed []protocol.Role, lost, gained protocol.ActionSet,
+	reply any) (turn.Outcome, error) {
 	events := make([]protocol.Event, len(changed))
 	for i, r := range changed {
 		events[i] = s.eventForMembers("roleUpdated", protocol.RoleChanged{CommunityID: s.id, RoleID: r.ID, RoleName: r.Name})
 	}
 	out, err := s.publishAndInvalidate(t, allUsers, lost|gained, turn.Outcome{Reply: reply}, events...)
 	if lost.Has(protocol.ActionReadMessage) {
-		out.MoveSockets = s.removeNonReaders()
+		out.MoveSockets = s.removeNonReaders() // from the rooms of all channels
 	}
 	if gained.Has(protocol.ActionReadMessage) {
 		out.MoveSockets = append(out.MoveSockets, s.addReadersToRooms()...)
@@ -189,16 +190,15 @@ func (s *State) rolesChanged(
 	return out, err
 }
 
-// publishAndInvalidate publishes the events and replies with success. If the users have gained or lost any actions, the
+// publishAndInvalidate publishes the events and sends the reply in out. If the users have gained or lost any actions, the
 // reply waits until the channels have acknowledged that they dropped the users' cached rights.
-func (s *State) publishAndInvalidate(
-	t turn.Turn, users []protocol.UserID, gainedOrLost protocol.ActionSet, success turn.Outcome, events ...protocol.Event,
-) (turn.Outcome, error) {
+func (s *State) publishAndInvalidate(t turn.Turn, users []protocol.UserID, gainedOrLost protocol.ActionSet,
+	out turn.Outcome, events ...protocol.Event) (turn.Outcome, error) {
 	if gainedOrLost == 0 {
-		success.Events = events
-		return success, nil
+		out.Events = events
+		return out, nil
 	}
-	return s.invalidateAccess(t, users, replyIfAcknowledged(success), events...)
+	return s.invalidateAccess(t, users, replyIfAcknowledged(out), events...)
 }
 
 func (s *State) deleteRole(t turn.Turn, req protocol.DeleteRole) (turn.Outcome, error) {
@@ -255,7 +255,7 @@ func (s *State) resetRoles(t turn.Turn, _ protocol.ResetRoles) (turn.Outcome, er
 
 const maxRolesOfMember = 50
 
-// assignRole gives a member a role. The caller needs all actions of the role.
+// assignRole gives a member a role. The caller must have every action that the role allows.
 func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, error) {
 	role, ok := s.roleByID(req.RoleID)
 	if !ok {
@@ -311,9 +311,8 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outco
 
 // setMemberRoles replaces the roles of a member in the state after the change was stored, and publishes the event. It
 // invalidates the cached rights of the member, and moves the member's sockets if the right to read changed.
-func (s *State) setMemberRoles(
-	t turn.Turn, user protocol.UserID, roles []protocol.RoleID, e protocol.Event,
-) (turn.Outcome, error) {
+func (s *State) setMemberRoles(t turn.Turn, user protocol.UserID, roles []protocol.RoleID,
+	e protocol.Event) (turn.Outcome, error) {
 	before, couldRead := s.roster.actions(user), s.canRead(user)
 	s.roster.put(user, roles)
 	changed := before ^ s.roster.actions(user) // gained or lost

@@ -49,15 +49,15 @@ func (s *State) updateInstanceOwner(_ turn.Turn, m *protocol.OwnerChanged) (turn
 	return turn.Outcome{MoveSockets: s.updateRooms(m.User, couldRead)}, nil
 }
 
-// updateRooms moves the sockets of a member after a change of rights. couldRead is canRead before the change.
+// updateRooms returns how a member's sockets must move after a change of rights. couldRead is canRead before the change.
 func (s *State) updateRooms(user protocol.UserID, couldRead bool) []protocol.MoveSockets {
-	m := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user)}
-	switch canRead := s.canRead(user); {
-	case canRead == couldRead:
+	if s.canRead(user) == couldRead {
 		return nil
-	case canRead:
+	}
+	m := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user)}
+	if s.canRead(user) {
 		m.Join = channelTopics(s.readableChannels(user))
-	default:
+	} else {
 		m.Leave = channelTopics(s.channelIDs())
 	}
 	return []protocol.MoveSockets{m}
@@ -100,6 +100,7 @@ func (s *State) addReadersToRooms() (list []protocol.MoveSockets) {
 	return append(list, s.addReadersToPublicRooms(public...)...)
 }
 
+// addReadersToPublicRooms adds the sockets of all members who may read to the rooms of the given public channels.
 func (s *State) addReadersToPublicRooms(channels ...protocol.ChannelID) []protocol.MoveSockets {
 	return []protocol.MoveSockets{{
 		SocketsOf: protocol.CommunityTopic(s.id), Except: s.nonReaders(), Join: channelTopics(channels),
@@ -121,7 +122,7 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 		return s.db.DeletedChannels(ctx, s.id) // their actors may have missed the deletion
 	}, func(t turn.Turn, deleted []protocol.ChannelID) (turn.Outcome, error) {
 		channels := slices.Concat(deleted, s.channelIDs())
-		// Add readers only after removeOutsiders. Otherwise former members still in the community's room would be added, too.
+		// addReadersToRooms takes the sockets from the community's room, so former members must have left that room first.
 		afterChannelsAnswered := func(_ turn.Turn, err error) (turn.Outcome, error) {
 			return turn.Outcome{MoveSockets: s.addReadersToRooms()}, err
 		}
@@ -133,7 +134,7 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 }
 
 // removeOutsiders removes sockets from the rooms of channels that their users may not access, and the sockets of
-// non-members from the room of the community. In each removal, only the users in Keep stay: nobody for a deleted channel.
+// non-members from the room of the community. It empties the rooms of the deleted channels.
 func (s *State) removeOutsiders(deleted []protocol.ChannelID) (list []protocol.RemoveSockets) {
 	removeNonMembers := protocol.RemoveSockets{
 		Topics: []protocol.Topic{protocol.CommunityTopic(s.id)}, Keep: slices.Collect(maps.Keys(s.roster.members)),
@@ -141,8 +142,8 @@ func (s *State) removeOutsiders(deleted []protocol.ChannelID) (list []protocol.R
 	for _, c := range s.channels {
 		room := protocol.ChannelTopic(c.ID)
 		if !c.IsPrivate {
-			// Relays remove from PublicChannels all sockets that are not in the community's room. That is cheaper than
-			// listing the room in Topics, where relays would check Keep again for each room.
+			// A socket stays in these rooms only if it stays in the community's room. Listing them in Topics would be
+			// slower, because relays would check Keep again for each room.
 			removeNonMembers.PublicChannels = append(removeNonMembers.PublicChannels, room)
 			continue
 		}

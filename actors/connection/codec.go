@@ -15,11 +15,11 @@ type codec interface {
 	canResume() bool
 	// handleFrame handles a frame of the client. It returns the request that the caller must run, or nil if there is none.
 	handleFrame(c *conn, data []byte) *request
-	// greeting returns the greeting of a session. It runs on the goroutine of the login.
+	// greeting returns the greeting of a session. It runs outside the connection's actor.
 	greeting(ctx context.Context, l *loginAttempt) ([]byte, error)
 	// loginFailed informs the client. It closes the connection if the client may not try again on the same socket.
 	loginFailed(c *conn, err error)
-	loginTimedOut(c *conn)
+	loginTimedOut(c *conn) // closes the connection
 	// sendResult and sendError answer a request, if the client wants an answer.
 	sendResult(c *conn, r *request)
 	sendError(c *conn, r *request, e *protocol.Error)
@@ -28,7 +28,7 @@ type codec interface {
 	closeRevoked(c *conn, reason string, hasNewLogin bool)
 	// closeReplaced closes a connection whose session was resumed on another socket.
 	closeReplaced(c *conn)
-	// drainFrame returns the close frame of a draining node. jitter is random, from 0 to 1, and spreads the reconnects.
+	// drainFrame returns the close frame of a node that shuts down. jitter, from 0 to 1, scales the delay of the reconnect.
 	drainFrame(jitter float64) closeFrame
 }
 

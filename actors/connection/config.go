@@ -18,7 +18,7 @@ import (
 // Relay sends events to the sockets of this node. *relay.Relay implements it. The methods do not block.
 type Relay interface {
 	// Subscribe makes topics the only rooms of a socket. Unless onJoined gets an error, the socket misses no event from
-	// then on. The relay sends *protocol.CloseSockets and *protocol.MemberListChanged to the actor conn.
+	// then on. The relay sends *protocol.CloseSockets and *protocol.MemberListChanged to conn, the socket's actor.
 	Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error))
 	// Moves counts the commands that the relay has received to move sockets into or out of rooms. If the count rises
 	// while a socket is joining its rooms, the socket may have missed such a command.
@@ -26,13 +26,13 @@ type Relay interface {
 	// Unsubscribe removes the socket from all rooms.
 	Unsubscribe(s *socket.Socket, caller *protocol.Caller)
 
+	// TakeSession ends the session of a socket, and passes the events that its client missed to onTaken.
+	TakeSession(s *socket.Socket, caller *protocol.Caller, m *protocol.TakeSession, onTaken func(*protocol.SessionTaken))
 	// Open sends the greeting, then the missed events of a resumed session, then the events since Subscribe.
 	// taken is the result of TakeSession, or nil for a new session. Open calls onSent, if not nil, after the greeting.
 	Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SessionTaken, onSent func())
 	// Park keeps the events for the session of a closed socket.
 	Park(s *socket.Socket, caller *protocol.Caller)
-	// TakeSession ends the session of a socket, and passes the events that its client missed to onTaken.
-	TakeSession(s *socket.Socket, caller *protocol.Caller, m *protocol.TakeSession, onTaken func(*protocol.SessionTaken))
 
 	// SetFocus sets the channels for which a focused client gets all events.
 	SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus)
@@ -47,7 +47,7 @@ type Relay interface {
 // Authenticate returns the caller to whom a token belongs. After a retryable error, the token may still be valid.
 type Authenticate func(ctx context.Context, token string) (protocol.Caller, error)
 
-// Do runs an operation with the JSON body of the client. It returns a pointer to the reply type, JSON, or nil.
+// Do runs an operation with the JSON body of the client. The reply is a pointer to a value, encoded JSON, or nil.
 type Do func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error)
 
 // Accounts rechecks the login of a socket, which may be days old. *auth.Authenticator implements it.
@@ -78,12 +78,12 @@ type Config struct {
 type Limits struct {
 	Off bool // for tests and benchmarks: no limits of events, frames, failed logins and connections
 
-	ConnectTimeout time.Duration // for a Socket.IO client to send CONNECT, and then for each login; default 45 s
+	ConnectTimeout time.Duration // for sending CONNECT (Socket.IO); also for a login with its queueing; default 45 s
 	HelloTimeout   time.Duration // for a native client to send hello; default 10 s
 	Heartbeat      time.Duration // between refreshes of the presence; default 30 s
 	ResumeWindow   time.Duration // for a client to return to its session; default 2 min; negative: it cannot return
 
-	ParallelLogins     int           // default 512: high, because concurrent logins share SQL statements
+	ParallelLogins     int           // further logins queue; default 512, which is high because logins share SQL statements
 	Events             int           // per user in EventWindow, for each group of requests (protocol.EventGroup); default 50
 	EventWindow        time.Duration // default 10 s
 	Frames             int           // of a native connection in FrameWindow; default 120
@@ -93,9 +93,9 @@ type Limits struct {
 }
 
 const (
-	loginTimeout   = 15 * time.Second // for a login, not counting its wait in the queue of logins
+	loginTimeout   = 15 * time.Second // for a login without its queueing
 	requestTimeout = 65 * time.Second // for an operation; a message may wait a minute for Postgres
-	lingerTimeout  = 6 * time.Second  // a drain ends if other nodes take no session for this long
+	lingerTimeout  = 6 * time.Second  // how long a stopping node waits for other nodes to take its next session
 )
 
 func (l Limits) withDefaults() Limits {

@@ -33,7 +33,7 @@ type conn struct {
 	releaseAddress func()       // stops counting this connection for the client's IP address
 	backlog        atomic.Int32 // unfinished frames and requests; large ones count as several, see weightOf
 
-	heartbeatGroup uint8 // see Server.runHeartbeats; connSet.add sets it
+	heartbeatGroup uint8 // the server refreshes its connections one group at a time, to spread the work
 
 	// Everything below belongs to the actor. The small fields are together because padding costs memory per connection.
 	state               connState
@@ -64,7 +64,7 @@ type conn struct {
 	roomsVersion    int64            // version of the rooms that the socket has joined
 
 	// Native protocol only.
-	frameBucket int64 // rate limit for the client's frames: when its token bucket will be full again, by socket.Now
+	frameBucket int64 // a time, by socket.Now: when the token bucket that limits the client's frames is full again
 	windows     map[protocol.CommunityID]*memberWindow
 }
 
@@ -136,8 +136,8 @@ func (c *conn) receive(ctx actor.Context) {
 	}
 }
 
-// attachSocket sets the socket. It runs after the HTTP upgrade and also for each frame, because the first frame may reach
-// the actor earlier. If the connection was closed before it had a socket, attachSocket closes the socket now.
+// attachSocket sets the socket, and closes it if the connection was closed before it had one. It is called after the
+// HTTP upgrade and also for each frame, because the first frame may overtake the call from the upgrade.
 func (c *conn) attachSocket(s *socket.Socket) {
 	closedBefore := c.socket == nil && c.state == stateClosing
 	c.socket = s
@@ -171,14 +171,14 @@ func (c *conn) onSocketClosed(err error) {
 		c.sessionEnded = true
 	}
 	c.state = stateClosing
-	if c.session != nil && !c.park() {
+	if c.session != nil && !c.park() { // if park succeeds, it changes the state to stateParked
 		c.endSession()
 	}
 }
 
 // onGreetingSent runs the requests that came before the greeting was sent.
 func (c *conn) onGreetingSent() {
-	if c.handshake == nil { // already done: onLoginDone calls this method itself if the socket broke while resuming
+	if c.handshake == nil { // this is a second call, which happens if the socket broke while resuming
 		return
 	}
 	early := c.handshake.earlyRequests

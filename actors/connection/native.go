@@ -24,18 +24,19 @@ var (
 	errFocus = protocol.BadRequest("A focus names up to 20 channels by their ids")
 )
 
-// drainSpread is the time over which the native clients of a draining node reconnect.
-const drainSpread = 3 * time.Second
-
-// sessionPrefix begins the session token of a native client.
-const sessionPrefix = "s_"
+const (
+	drainSpread   = 3 * time.Second // the time over which the native clients of a draining node reconnect
+	sessionPrefix = "s_"            // begins the session token of a native client
+)
 
 func (native) isNative() bool  { return true }
 func (native) canResume() bool { return true }
 
+// handleFrame handles a frame of the client. It returns a request if the frame needs one to be run, and otherwise nil.
 func (native) handleFrame(c *conn, data []byte) *request {
-	var ok bool
-	if c.frameBucket, ok = c.server.frameLimit.take(c.frameBucket, socket.Now()); !ok { // the client exceeds its rate limit
+	var isWithinLimit bool
+	c.frameBucket, isWithinLimit = c.server.frameLimit.take(c.frameBucket, socket.Now()) // a token bucket limits the frames
+	if !isWithinLimit {
 		c.closeWithStandardReason(rookeryws.CloseTooMany)
 		return nil
 	}
@@ -50,7 +51,7 @@ func (native) handleFrame(c *conn, data []byte) *request {
 	case r.Op == rookeryws.OpHello:
 		c.onHello(&r)
 	case r.Op == rookeryws.OpAck:
-		if c.focused && c.state == stateLive { // only focused sessions need to acknowledge events; stateLive: logged in
+		if c.focused && c.state == stateLive { // only focused sessions acknowledge events, and only after the login
 			c.server.cfg.Relay.Ack(c.socket, c.caller, r.N)
 		}
 	case c.state == stateAwaitingLogin: // everything else has to follow a hello
@@ -223,11 +224,10 @@ func (native) sendResult(c *conn, r *request) {
 		return
 	}
 	result := r.result
-	switch r.op {
-	case &protocol.MessageSend.Operation, &protocol.DirectSend.Operation, &protocol.ThreadReply.Operation:
-		if m, ok := result.(*protocol.Message); ok {
-			result = &protocol.Sent{ID: m.ID, Seq: m.Seq, SentAt: m.SentAt}
-		}
+	sendsMessage := r.op == &protocol.MessageSend.Operation || r.op == &protocol.DirectSend.Operation ||
+		r.op == &protocol.ThreadReply.Operation
+	if m, ok := result.(*protocol.Message); ok && sendsMessage {
+		result = &protocol.Sent{ID: m.ID, Seq: m.Seq, SentAt: m.SentAt}
 	}
 	value, err := encodeResult(result)
 	if err != nil {
@@ -241,9 +241,7 @@ func (native) sendResult(c *conn, r *request) {
 	c.socket.SendReply(rookeryws.AppendOK(nil, r.id, value)) // not Send, because results may be large
 }
 
-func (native) sendError(c *conn, r *request, e *protocol.Error) {
-	c.replyError(r.id, e)
-}
+func (native) sendError(c *conn, r *request, e *protocol.Error) { c.replyError(r.id, e) }
 
 // loginFailed closes the connection. The code asks the client to try again, or to get a new token.
 func (native) loginFailed(c *conn, err error) {
@@ -276,6 +274,7 @@ func (native) closeRevoked(c *conn, reason string, hasNewLogin bool) {
 
 func (native) closeReplaced(c *conn) { c.closeWithStandardReason(rookeryws.CloseReplaced) } // resumed on another socket
 
+// drainFrame returns the close frame of a draining node, which tells the client when to reconnect.
 func (native) drainFrame(jitter float64) closeFrame {
 	reconnectAfter := time.Duration(jitter * float64(drainSpread)) // jitter is a random number from 0 to 1
 	return closeFrame{rookeryws.CloseGoingAway, rookeryws.DrainReason(reconnectAfter)}

@@ -66,9 +66,9 @@ func (t *refreshTask) checkAccount(ctx context.Context) error {
 	accounts := t.server.cfg.Accounts
 	knownRevision := t.accountRevision
 	if t.fullCheck {
-		knownRevision = accounts.Revision(t.caller.UserID) - 1 // outdated on purpose, so that Recheck reads the account
+		knownRevision = accounts.Revision(t.caller.UserID) - 1 // any revision but the current one forces a read
 	}
-	caller, revision, err := accounts.Recheck(ctx, *t.caller, knownRevision)
+	caller, revision, err := accounts.Recheck(ctx, *t.caller, knownRevision) // reads the account if the revision differs
 	switch {
 	case errors.Is(err, protocol.ErrUnauthorized):
 		return err
@@ -81,19 +81,20 @@ func (t *refreshTask) checkAccount(ctx context.Context) error {
 
 // syncRooms renews the presence, and joins the user's rooms if they have changed.
 func (t *refreshTask) syncRooms(ctx context.Context) error {
-	heartbeat := &protocol.Heartbeat{Connect: *t.server.connectMessage(t.caller, t.idle)}
-	heartbeat.Parked = t.parked
-	rooms, err := t.server.askUser(ctx, t.caller, heartbeat) // the answer has only the version of the rooms
 	knownVersion := t.roomsVersion
 	if t.fullCheck {
 		knownVersion = unknownVersion // so that the rooms are joined again in any case
 	}
-	if err != nil || rooms.Version == knownVersion {
+	heartbeat := &protocol.Heartbeat{Connect: *t.server.connectMessage(t.caller, t.idle)}
+	heartbeat.Parked = t.parked
+	answer, err := t.server.askUser(ctx, t.caller, heartbeat)
+	if err != nil || answer.Version == knownVersion {
 		return err
 	}
 	t.roomsVersion = unknownVersion // if joining fails, the next refresh tries again
 	request := &protocol.SyncTopics{Conn: t.caller.Conn, Version: unknownVersion}
-	if rooms, err = t.server.joinRooms(ctx, t.socket, t.conn.pid, t.caller, request); err != nil {
+	rooms, err := t.server.joinRooms(ctx, t.socket, t.conn.pid, t.caller, request)
+	if err != nil {
 		return err
 	}
 	t.roomsVersion = rooms.Version
@@ -135,9 +136,6 @@ func (c *conn) onHeartbeatDue() {
 	}
 }
 
-// maxRoomSyncs limits the rounds of joinRooms, in case the rooms keep changing.
-const maxRoomSyncs = 20
-
 func (s *Server) connectMessage(caller *protocol.Caller, idle bool) *protocol.Connect {
 	return &protocol.Connect{Conn: caller.Conn, Node: s.cfg.Node.ID(), Session: caller.Session, Idle: idle}
 }
@@ -152,20 +150,21 @@ func (s *Server) askUser(ctx context.Context, caller *protocol.Caller, msg any) 
 // *protocol.Connect or a *protocol.SyncTopics.
 //
 // The rooms may change between the actor's read and the subscription, for example when somebody creates a channel. The
-// relay then moves only the sockets that are already subscribed, and would skip this one. So if the relay has moved any
-// sockets in the meantime, joinRooms asks again, and subscribes again if the answer differs.
+// relay applies such a change, a move, only to sockets that are already subscribed, so this socket would miss it. If
+// there was any move in the meantime, joinRooms therefore asks again, and subscribes again if the answer differs.
 func (s *Server) joinRooms(
 	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, request any,
 ) (*protocol.Connected, error) {
+	const maxRounds = 20           // in case the rooms keep changing
 	var joined *protocol.Connected // the rooms that the previous round subscribed to
-	for range maxRoomSyncs {
-		movesBefore := s.cfg.Relay.Moves()
+	for range maxRounds {
+		movesBefore := s.cfg.Relay.Moves() // a counter
 		rooms, err := s.askUser(ctx, caller, request)
 		if err != nil {
 			return nil, err
 		}
-		if joined != nil && rooms.Version == joined.Version && rooms.Checksum == joined.Checksum { // a hash of the topics
-			return joined, nil
+		if joined != nil && rooms.Version == joined.Version && rooms.Checksum == joined.Checksum {
+			return joined, nil // the rooms are still those of the previous round
 		}
 		if err := s.subscribe(ctx, sock, conn, caller, rooms.Topics); err != nil {
 			return nil, err

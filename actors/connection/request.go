@@ -25,7 +25,7 @@ type request struct {
 	conn            *conn            // the goroutine may use only conn.post and conn.requests.hasWaiting
 	caller          *protocol.Caller // the logged-in user, whose rights the operation uses
 	accountRevision uint32           // the account revision that caller reflects
-	accountChanged  bool             // the goroutine found another revision, and has updated the two fields above
+	accountChanged  bool             // the goroutine has updated caller and accountRevision, which were outdated
 	result          any
 	err             error
 }
@@ -42,10 +42,10 @@ func (r *request) actorKind() protocol.Kind {
 	}
 }
 
-// requests are the unanswered requests in the order of the client. Only the actor uses them, except for hasWaiting.
+// requests are the unanswered requests of a connection, in the order in which the client sent them.
 type requests struct {
-	list []*request
-	// hasWaiting is true if a request may be waiting for an earlier one. Only then must a delivery wake the actor.
+	list []*request // used only by the connection's actor
+	// hasWaiting: a request may be waiting. If so, a goroutine that has delivered its request wakes the connection's actor.
 	hasWaiting atomic.Bool
 }
 
@@ -53,7 +53,7 @@ type requests struct {
 func (q *requests) add(r *request) {
 	q.list = append(q.list, r)
 	if len(q.list) > 1 {
-		q.hasWaiting.Store(true) // before startRunnable reads request.delivered, so that no delivery is missed
+		q.hasWaiting.Store(true) // set early: an earlier request may be delivered while startRunnable runs
 	}
 }
 

@@ -36,22 +36,22 @@ func (l *loginAttempt) resumeSession(ctx context.Context) {
 	if l.toResume == nil {         // the client asks for a new session
 		return
 	}
-	taken := l.takeSession(ctx)
-	if taken != nil && taken.Fate == protocol.SessionResumed {
+	switch taken := l.takeSession(ctx); {
+	case taken == nil:
+		l.toResume.resetReason = protocol.SessionUnknown
+	case taken.Fate != protocol.SessionResumed:
+		l.toResume.resetReason = taken.Fate
+	default:
 		// The session keeps its key. Socket.IO clients expect the same one, and a native client might miss a new one.
 		l.resumed, l.sessionKey = taken, l.toResume.key
 		return
-	}
-	l.toResume.resetReason = protocol.SessionUnknown
-	if taken != nil {
-		l.toResume.resetReason = taken.Fate
 	}
 	if len(l.toResume.positions) > 0 {
 		l.resumed = l.rebuildSession(ctx)
 	}
 }
 
-// takeSession asks all nodes for the session, and returns nil if none knows it. If it has ended, Fate in the result says why.
+// takeSession asks all nodes for the session, and returns nil if none knows it. For an ended session, Fate says why it ended.
 func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 	requested := l.toResume
 	if !requested.validKey {
@@ -69,9 +69,8 @@ func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 	answers := make(chan *protocol.SessionTaken, len(members))
 	for _, member := range members {
 		go func() {
-			// nil after an error: a node that fails has lost its sessions.
 			taken, _ := cluster.ReplyAs[protocol.SessionTaken](node.AskNode(ctx, member.ID, sessionActorName, m))
-			answers <- taken
+			answers <- taken // nil after an error: a node that fails has lost its sessions
 		}()
 	}
 	for range members {
@@ -86,7 +85,7 @@ func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 const sessionActorName = "sessions"
 
 // rememberedTakes is how many ids of TakeSession requests a session remembers. A request goes to all nodes, and may
-// reach one of them seconds late. If the session has moved to that node by then, the node knows the id and refuses it.
+// reach one of them seconds late. If the session has moved there by then, the late copy must not take it again.
 const rememberedTakes = 8
 
 // sessionActor hands over sessions to the connections that resume them, on this and other nodes. It never waits.
@@ -126,8 +125,9 @@ func (t *sessions) take(m *protocol.TakeSession) (*session, protocol.SessionFate
 		}
 		return nil, protocol.SessionUnknown
 	}
-	isLate := slices.Contains(s.takenBy, m.RequestID)
-	if s.caller.UserID != m.User || s.caller.Session != m.Login || s.native != m.Native || isLate {
+	isSameLogin := s.caller.UserID == m.User && s.caller.Session == m.Login
+	isLateCopy := slices.Contains(s.takenBy, m.RequestID)
+	if !isSameLogin || s.native != m.Native || isLateCopy {
 		return nil, protocol.SessionUnknown
 	}
 	t.remove(s)

@@ -26,7 +26,7 @@ type Server struct {
 
 	conns         connSet
 	sessions      sessions
-	quotas        quotas        // limit the events and connections of each user
+	quotas        quotas        // limit how much each user sends, and the number of their connections
 	frameLimit    rateLimit     // of each native connection
 	loginFailures loginFailures // limits the failed logins of each IP address
 	loginSlots    chan struct{} // one element per running login; its capacity limits them
@@ -86,8 +86,9 @@ func (s *Server) runHeartbeats() {
 	for {
 		select {
 		case <-heartbeat.C:
-			for _, c := range s.conns.list(func(c *conn, _ /* parked */ bool) bool { return c.heartbeatGroup == group }) {
-				c.post((*conn).onHeartbeatDue)
+			isInGroup := func(c *conn, _ /* parked */ bool) bool { return c.heartbeatGroup == group }
+			for _, c := range s.conns.list(isInGroup) {
+				c.post((*conn).onHeartbeatDue) // runs the method on the connection's actor
 			}
 			group = (group + 1) % heartbeatGroups
 		case <-sweep.C:

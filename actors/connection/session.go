@@ -15,15 +15,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// Limits for the sessions of one node.
 const (
-	maxParkedPerUser = 16
-	maxParked        = 20_000 // of a node
+	maxParkedPerUser  = 16
+	maxParked         = 20_000
+	rememberedExpired = 4096 // expired sessions that the node remembers, so that late clients get the reason
 )
 
-// rememberedExpired is how many expired sessions a node remembers, so that late clients get the reason.
-const rememberedExpired = 4096
-
-// session describes a session that its client can resume on another socket. It is immutable.
+// session is immutable. When its client resumes it on another socket, the new connection takes the session.
 type session struct {
 	key      protocol.SessionKey // secret that the client must know
 	socketID string              // Socket.IO: id that the client sees, which stays the same on later sockets
@@ -31,7 +30,7 @@ type session struct {
 	caller   *protocol.Caller // as it was at the time of the login
 	socket   *socket.Socket   // the relay keeps the events under this socket
 	conn     *conn            // the client's current or last connection
-	takenBy  []protocol.AnyID // ids of the latest requests that took over the session; a repeated request is refused
+	takenBy  []protocol.AnyID // ids of the latest requests that took the session, so that none takes it twice
 }
 
 // sessions holds the sessions of this node.
@@ -107,10 +106,9 @@ func (t *sessions) remove(s *session) {
 	}
 }
 
-func (t *sessions) notParked() []*session {
+func (t *sessions) notParked() (list []*session) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	var list []*session
 	for _, s := range t.byKey {
 		if !slices.Contains(t.parkedByUser[s.caller.UserID], s) {
 			list = append(list, s)
@@ -119,20 +117,20 @@ func (t *sessions) notParked() []*session {
 	return list
 }
 
-// stillHeld returns those sessions of list that this node still has, and overwrites list. isSending is true while the
-// node is still sending the missed events of any session that was taken.
+// stillHeld filters list in place, and keeps the sessions that this node still has. isSending is true while the node is
+// still sending the missed events of any session that was taken.
 func (t *sessions) stillHeld(list []*session) (held []*session, isSending bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return slices.DeleteFunc(list, func(s *session) bool { return t.byKey[s.key] != s }), t.handovers.Load() > 0
+	isGone := func(s *session) bool { return t.byKey[s.key] != s }
+	return slices.DeleteFunc(list, isGone), t.handovers.Load() > 0
 }
 
 // SessionStats counts the sessions of a node.
 type SessionStats struct {
-	Held   int // all sessions
-	Parked int // sessions whose client is not connected
-
-	Users       int    // with a connection to this node
+	Held        int    // all sessions
+	Parked      int    // sessions whose client is not connected
+	Users       int    // users with a connection to this node
 	RateLimited uint64 // events that were refused, because their user sent too many
 }
 
@@ -185,8 +183,8 @@ func (c *conn) park() bool {
 	c.releaseQuota()                            // the quota is the user's counter for Limits.Events
 	c.server.cfg.Relay.Park(c.socket, c.caller) // the relay keeps the events
 	c.server.conns.park(c)                      // the connection does not count as open any more
-	c.releaseAddress()                          // the edge stops counting the closed socket
-	c.releaseAddress = func() {}                // because conn.stop calls it, too
+	c.releaseAddress()                          // the socket no longer counts for the limit per IP address
+	c.releaseAddress = func() {}                // conn.stop must not release it a second time
 	c.parkTimer = time.AfterFunc(c.server.cfg.Limits.ResumeWindow, func() { c.post((*conn).onSessionExpired) })
 	c.refresh() // updates the presence: a parked connection does not count as online
 	return true

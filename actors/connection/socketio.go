@@ -2,6 +2,7 @@ package connection
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/json"
@@ -68,10 +69,7 @@ func (c *conn) onConnect(packet *socketio.Packet) {
 		c.abort()
 		return
 	}
-	token := auth.Token
-	if token == "" {
-		token = c.handshake.authorization // a header of the HTTP request that opened the socket
-	}
+	token := cmp.Or(auth.Token, c.handshake.authorization) // handshake is the HTTP request that opened the socket
 	c.logIn(token, socketIOResumeRequest(auth.PID, auth.Offset))
 }
 
@@ -86,9 +84,9 @@ func socketIOResumeRequest(pid, offset string) *resumeRequest {
 	return r
 }
 
-// greeting returns the answer to CONNECT. Clients recognize a resumed session by its token (pid).
+// greeting returns the answer to CONNECT. If it repeats the pid that the client sent, the client knows that it has resumed.
 func (k socketIO) greeting(_ context.Context, l *loginAttempt) ([]byte, error) {
-	if l.resumed != nil { // the client continues the session that it asked for (l.toResume)
+	if l.resumed != nil { // the session that the client asked for in l.toResume was found
 		return socketio.AppendConnect(nil, l.resumed.SocketID, l.toResume.token), nil
 	}
 	pid := ""
@@ -98,7 +96,7 @@ func (k socketIO) greeting(_ context.Context, l *loginAttempt) ([]byte, error) {
 	return socketio.AppendConnect(nil, socketID(l.caller.Conn), pid), nil
 }
 
-// socketID returns the id of a Socket.IO socket, which has 20 characters.
+// socketID returns the id of a Socket.IO socket, which has 20 characters: 15 bytes in base64.
 func socketID(id protocol.ConnID) string { return base64.RawURLEncoding.EncodeToString(id[:15]) }
 
 // loginFailed aborts the connection after a temporary error, so that the client reconnects. It sends AUTH_FAILED only for a
@@ -108,7 +106,7 @@ func (socketIO) loginFailed(c *conn, err error) {
 		c.abort()
 		return
 	}
-	c.socket.Send(socketio.AppendConnectError(nil, "", authFailed))
+	c.socket.Send(socketio.AppendConnectError(nil, "" /* the main namespace */, authFailed))
 	if c.failedLogins >= maxFailedLogins { // the count already includes this failure
 		c.close(0, "") // code 0 sends an empty close frame
 	}
@@ -150,7 +148,9 @@ func (c *conn) onEvent(packet *socketio.Packet) *request {
 func (c *conn) eventRequest(packet *socketio.Packet) *request {
 	op := c.server.operationsByEvent[packet.Name]
 	switch {
-	case op == nil || !c.allowEvent(op.EventGroup, packet): // ignores unknown events; allowEvent sends its own refusal
+	case op == nil: // an unknown event is ignored
+		return nil
+	case !c.allowEvent(op.EventGroup, packet): // over the rate limit; allowEvent has told the client
 		return nil
 	case op == &protocol.MessageSend.Operation && isForGroup(packet.Payload):
 		c.sendException(protocol.ErrForbidden, packet.Name, packet.Payload)
@@ -163,7 +163,7 @@ func (c *conn) eventRequest(packet *socketio.Packet) *request {
 	return &request{op: op, body: packet.Payload, id: packet.AckID, wantsReply: packet.HasAck}
 }
 
-// isForGroup reports whether a message names a direct message group and no channel. The event sendMessage refuses those.
+// isForGroup reports whether a message names a direct message group and no channel. Those must use sendDirectMessage.
 func isForGroup(payload json.RawMessage) bool {
 	if !bytes.Contains(payload, []byte(`"directMessageGroupId"`)) {
 		return false
@@ -181,9 +181,8 @@ func checkTextFields(payload json.RawMessage, names ...string) *protocol.Error {
 	_ = json.Unmarshal(payload, &fields) // anything but an object has no fields
 	var invalid []protocol.FieldError
 	for _, name := range names {
-		if _, ok := fields[name].(string); !ok && fields[name] != nil {
-			e := protocol.FieldError{Field: name, Rule: "isString", Message: name + " must be a string"}
-			invalid = append(invalid, e)
+		if _, isString := fields[name].(string); fields[name] != nil && !isString {
+			invalid = append(invalid, protocol.FieldError{Field: name, Rule: "isString", Message: name + " must be a string"})
 		}
 	}
 	return protocol.Invalid(invalid) // nil for an empty list
@@ -249,7 +248,7 @@ func (socketIO) closeRevoked(c *conn, _ /* reason */ string, _ /* hasNewLogin */
 
 // closeReplaced closes the old socket of a client that has resumed its session on a new one. It sends no DISCONNECT,
 // which would make the client reconnect.
-func (socketIO) closeReplaced(c *conn) { c.close(0, "") }
+func (socketIO) closeReplaced(c *conn) { c.close(0, "") } // code 0 sends an empty close frame
 
 // drainFrame returns the close frame for a node that shuts down. It is empty: clients choose when to reconnect.
 func (socketIO) drainFrame(_ /* jitter */ float64) closeFrame { return closeFrame{} }

@@ -11,8 +11,7 @@ import (
 )
 
 const (
-	// presenceTimeout bounds the requests of countOnline.
-	presenceTimeout = 5 * time.Second
+	presenceTimeout = 5 * time.Second // for asking a community who is online
 	// presencePollInterval is the time between two polls. Each costs the community one lookup per member in the window.
 	presencePollInterval = 2 * time.Second
 )
@@ -25,10 +24,13 @@ type presencePoll struct {
 	pollScheduled bool
 }
 
+// wasQuiet reports whether a poll has set knownOnline, which only happens while the community is quiet.
+func (p *presencePoll) wasQuiet() bool { return p.knownOnline != nil }
+
 // presenceCounted is the outcome of countOnline.
 type presenceCounted struct {
 	window        *memberWindow
-	online        int               // members of the community that are online; -1: unknown
+	onlineCount   int               // members of the community that are online; -1: unknown
 	quiet         bool              // the community publishes no presence events now
 	askedFor      []protocol.UserID // members whose presence the community has reported; nil: not asked, or no answer
 	onlineMembers []protocol.UserID // members in askedFor that are online; becomes knownOnline, so never nil
@@ -39,9 +41,9 @@ type presenceCounted struct {
 func (c *conn) countOnline(window *memberWindow) {
 	c.goroutines++ // keeps the actor alive until the goroutine below has posted its result
 	node, community, ctx := c.server.cfg.Node, window.community.String(), c.server.ctx
-	members := append([]protocol.UserID{}, window.memberIDs...)        // never nil: in askedFor, nil means "not asked"
-	wasQuiet, isRoster := window.knownOnline != nil, window.isRoster() // only a poll of a quiet community sets knownOnline
-	counted := &presenceCounted{window: window, online: -1}
+	members := append([]protocol.UserID{}, window.memberIDs...) // never nil: in askedFor, nil means "not asked"
+	wasQuiet, isRoster := window.wasQuiet(), window.isRoster()
+	counted := &presenceCounted{window: window, onlineCount: -1}
 	go func() {
 		ctx, cancel := context.WithTimeout(ctx, presenceTimeout)
 		defer cancel()
@@ -51,19 +53,19 @@ func (c *conn) countOnline(window *memberWindow) {
 		if err != nil {
 			return
 		}
-		counted.online, counted.quiet = presence.Online, presence.TooManyOnline // too many for presence events
+		counted.onlineCount, counted.quiet = presence.Online, presence.TooManyOnline // too many for presence events
 		reliesOnEvents := !counted.quiet && !wasQuiet
-		if isRoster || reliesOnEvents { // the client learns from the rows or from events who is online
+		if isRoster || reliesOnEvents { // the groups of the roster, or events, tell the client who is online
 			return
 		}
-		online := &protocol.OnlineMembers{}
+		answer := &protocol.OnlineMembers{}
 		if len(members) > 0 { // an empty list would ask for all members
 			question := &protocol.AskOnlineMembers{Users: members}
-			if online, err = cluster.ReplyAs[protocol.OnlineMembers](node.Ask(ctx, kind, community, question)); err != nil {
+			if answer, err = cluster.ReplyAs[protocol.OnlineMembers](node.Ask(ctx, kind, community, question)); err != nil {
 				return
 			}
 		}
-		counted.askedFor, counted.onlineMembers = members, append([]protocol.UserID{}, online.Users...)
+		counted.askedFor, counted.onlineMembers = members, append([]protocol.UserID{}, answer.Users...)
 	}()
 }
 
@@ -74,18 +76,17 @@ func (c *conn) onPresenceCounted(counted *presenceCounted) {
 	if c.state != stateLive || c.windows[window.community] != window { // the client has closed or moved the window
 		return
 	}
-	if counted.online >= 0 && counted.online != window.online {
-		window.online = counted.online
+	if counted.onlineCount >= 0 && counted.onlineCount != window.online {
+		window.online = counted.onlineCount
 		c.sendUnnumbered("presence.count", struct {
 			CommunityID protocol.CommunityID `json:"communityId"`
 			Online      int                  `json:"online"`
-		}{window.community, counted.online})
+		}{window.community, counted.onlineCount})
 	}
 	if counted.askedFor != nil {
 		c.sendPresenceChanges(window, counted)
 	}
-	wasQuiet := window.knownOnline != nil // a failed request leaves counted.quiet false, but must not end the polls
-	if counted.quiet || wasQuiet {
+	if counted.quiet || window.wasQuiet() { // a failed request leaves counted.quiet false, but must not end the polls
 		c.schedulePresencePoll(window)
 	}
 }
@@ -134,13 +135,14 @@ func (c *conn) onPresencePollDue(window *memberWindow) {
 	window.pollScheduled = false
 	switch {
 	case c.state != stateLive || c.windows[window.community] != window: // the client has closed or moved the window
-	case (window.stale || window.isRoster()) && !window.reading: // the rows may be outdated, and no read is running
+	case (window.stale || window.isRoster()) && !window.reading: // the list may be outdated, and no read is running
 		c.rereadWindow(window) // also calls countOnline
 	default:
 		c.countOnline(window)
 	}
 }
 
+// memberIDsOf returns the users in the JSON rows of a member list. It skips rows without a valid userId.
 func memberIDsOf(rows []json.RawMessage) (users []protocol.UserID) {
 	for _, row := range rows {
 		var r struct {

@@ -64,7 +64,7 @@ func (s *State) attachmentsChanged(t turn.Turn, e *entry, m *protocol.Message, r
 	}
 }
 
-// maxLastUploads limits the map State.lastUpload, which has the time of the latest upload for each waiting message.
+// maxLastUploads limits the size of State.lastUpload, which has the latest upload time of each message that lacks files.
 const maxLastUploads = 1024
 
 // setPendingUploads sets how many uploads a message still waits for, and returns the row that stores the number.
@@ -98,12 +98,20 @@ func (s *State) expireUploads(t turn.Turn, req *protocol.ExpireUploads) (turn.Ou
 	})
 }
 
+func hasFile(m *protocol.Message, id protocol.FileID) bool {
+	return slices.ContainsFunc(m.Attachments, func(a protocol.Attachment) bool { return a.ID == id })
+}
+
+func notYetAttached(m *protocol.Message, wanted []protocol.FileID) []protocol.FileID {
+	return slices.DeleteFunc(slices.Clone(wanted), func(id protocol.FileID) bool { return hasFile(m, id) })
+}
+
 // replaceAttachments makes the wanted files the attachments of a message, and returns the rows that store the change.
 // Files that the message already has keep their order, and new files follow. Wanted files that do not exist are
 // ignored: a client sends the ids of all files that it displays, and one of them may have been deleted in the meantime.
 func replaceAttachments(t turn.Turn, message *protocol.Message, wanted []protocol.FileID, files loadedFiles) ([]persistence.Row, error) {
-	existingNewFiles := slices.DeleteFunc(newFiles(message, wanted), func(id protocol.FileID) bool { return files.index(id) < 0 })
-	added, err := files.attachments(existingNewFiles)
+	doesNotExist := func(id protocol.FileID) bool { return files.index(id) < 0 }
+	added, err := files.attachments(slices.DeleteFunc(notYetAttached(message, wanted), doesNotExist))
 	if err != nil {
 		return nil, err
 	}
@@ -124,24 +132,16 @@ func replaceAttachments(t turn.Turn, message *protocol.Message, wanted []protoco
 	return rows, nil
 }
 
-func hasFile(m *protocol.Message, id protocol.FileID) bool {
-	return slices.ContainsFunc(m.Attachments, func(a protocol.Attachment) bool { return a.ID == id })
-}
-
-func newFiles(m *protocol.Message, wanted []protocol.FileID) []protocol.FileID {
-	return slices.DeleteFunc(slices.Clone(wanted), func(id protocol.FileID) bool { return hasFile(m, id) })
-}
-
 // loadedFiles holds those files of a request that were found in Postgres.
 type loadedFiles []persistence.StoredFile
 
 // withMessageAndFiles calls run with a message (nil if there is none) and with those of the wanted files that exist.
-// If the message has them all already, files may be nil. After a read from Postgres, it checks the permission again.
+// It may skip loading the files if all are attached already. The permission is checked again after loading.
 func (s *State) withMessageAndFiles(
 	t turn.Turn, id protocol.MessageID, wanted []protocol.FileID, permission protocol.Action,
 	run func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error),
 ) (turn.Outcome, error) {
-	hasAll := func(e *entry) bool { return e != nil && len(newFiles(e.msg, wanted)) == 0 }
+	hasAll := func(e *entry) bool { return e != nil && len(notYetAttached(e.msg, wanted)) == 0 }
 	if e := s.availableEntry(id); hasAll(e) { // available: in memory, and no earlier request waits for it
 		return run(t, e, nil /* no new files */)
 	}
@@ -195,7 +195,7 @@ func (s *State) reloadAfterFileChange(_ turn.Turn, m *protocol.FileChanged) (tur
 	return s.reloadMessage(m.Message), nil
 }
 
-// removeDeletedFiles makes the actor send itself a FileChanged for each affected message, so each reload has its own turn.
+// removeDeletedFiles reloads each affected message in a turn of its own: the actor sends itself a FileChanged for each.
 func (s *State) removeDeletedFiles(t turn.Turn, m *protocol.FilesDeleted) (turn.Outcome, error) {
 	var out turn.Outcome
 	for _, id := range m.Messages {

@@ -10,7 +10,7 @@ import (
 )
 
 // PostClip sends a message with a clip, a video cut from the caller's recording of a call. The actor must first check that
-// t.Caller may write here. The message notifies nobody. The author may not be viewing this place, so their receipt stays as is.
+// t.Caller may write here. The message is automatic: it notifies nobody, and does not count as read by its author.
 func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error) {
 	if err := s.rules.CheckExists(); err != nil {
 		return turn.Outcome{}, err
@@ -30,9 +30,9 @@ func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 				return turn.Outcome{}, protocol.ErrNoClip
 			}
 			spans := []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: new(clipText(clip))}}
-			message := &draft{id: m.Message, spans: spans, files: []protocol.FileID{clip.File.ID}, automatic: true}
-			files := loadedFiles{{Attachment: clip.File, Attachable: true}}   // the author may attach their own clip
-			out, err := s.acceptDraft(t, message, nil /* no parent */, files) // checks the message and adds it
+			clipDraft := &draft{id: m.Message, spans: spans, files: []protocol.FileID{clip.File.ID}, automatic: true}
+			files := loadedFiles{{Attachment: clip.File, Attachable: true}}     // the author may attach their own clip
+			out, err := s.acceptDraft(t, clipDraft, nil /* no parent */, files) // checks the message and adds it
 			out.Reply = &protocol.ClipPosted{Message: m.Message}
 			return out, err
 		},

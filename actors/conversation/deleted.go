@@ -10,9 +10,8 @@ import (
 // Messages refer to users, and to alias groups: lists of users that can be mentioned together. When a user or such a
 // group is deleted, Postgres removes the references from its rows. The functions in this file do the same in memory.
 
-// RemoveDeletedAuthor removes a deleted account from the messages in memory. If it stood for an imported author, the account
-// that claimed it (MergedInto) takes its place, and clients get each changed message. Otherwise no event is needed, because
-// clients show unknown authors as deleted.
+// RemoveDeletedAuthor removes a deleted account from the messages in memory. Clients need no event: they show unknown authors
+// as deleted. But if the account was merged into another one, that one takes its place, and clients get each changed message.
 func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDeleted) (out turn.Outcome, err error) {
 	isDeletedUser := func(id *protocol.UserID) bool { return id != nil && *id == deletion.User }
 	replaced := func(id *protocol.UserID) *protocol.UserID {

@@ -9,9 +9,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Background jobs erase expired messages and the messages of erased accounts. There may be millions, of which clients
-// display only a few. So the first deletion starts an interval. After maxErasureEvents deletions in it, only messages in
-// memory still get deletion events. For the rest, a single "gap" event at the end of the interval makes clients reload.
+// Background jobs erase expired messages and the messages of erased accounts. There may be millions, too many for an event
+// each. The first deletion starts an interval. After maxErasureEvents deletions in it, only messages in memory still get
+// deletion events. For the rest, a single "gap" event at the end of the interval makes clients reload.
 const (
 	maxErasureEvents = 1000 // deletions with events of their own in one interval
 	erasureInterval  = 30 * time.Second
@@ -31,33 +31,33 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 	if err := s.rules.CheckExists(); err != nil || len(req.Messages) == 0 {
 		return turn.Outcome{}, err
 	}
-	var stored storedMessages
+	var loaded storedMessages
 	// Each message has a queue of requests, and this request joins only that of its first message. So another request may
 	// load one of the other messages while erase deletes it. That is safe: wasDeleted (load.go) detects the outdated copy.
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
-			stored, err = s.storage.messages(ctx, req.Messages)
+			loaded, err = s.storage.messages(ctx, req.Messages)
 			return err
 		},
-		run: func(t turn.Turn) (turn.Outcome, error) { return s.erase(t, req, stored), nil },
+		run: func(t turn.Turn) (turn.Outcome, error) { return s.erase(t, req, loaded), nil },
 	}), nil
 }
 
-// erase deletes messages from memory and Postgres. A message that is neither in memory nor in stored is already hidden
+// erase deletes messages from memory and Postgres. A message that is not in memory and was not loaded is already hidden
 // from clients, for example by a moderator, so only its row is deleted. When erase deletes a thread reply, clients
 // receive the new reply count only if the parent is in memory.
-func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, stored storedMessages) turn.Outcome {
+func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMessages) turn.Outcome {
 	out := turn.Outcome{
 		OnStored:  s.storage.wakeNotice, // makes package notice withdraw the notifications about the messages
 		OnRefused: stopActivation,
 	}
-	wasIdle := s.erasures.published == 0 // no interval is running
+	intervalWasRunning := s.erasures.published > 0
 	for _, id := range req.Messages {
 		wasInMemory := s.byID[id] != nil
-		if e := s.findOrAdd(id, stored[id]); e != nil { // adds the loaded copy to memory if the message is not there
+		if e := s.findOrAdd(id, loaded[id]); e != nil { // adds the loaded copy to memory if the message is not there
 			if req.Expired && (e.msg.Pinned || e.msg.ReplyCount > 0) {
-				continue // Expired: the retention period has ended, but it does not apply to such messages
+				continue // pinned messages and messages with replies do not expire
 			}
 			s.removeWithReplies(e)
 			if wasInMemory || s.erasures.published < maxErasureEvents {
@@ -69,10 +69,9 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, stored storedMes
 		}
 		out.Rows = append(out.Rows, &persistence.DeleteNoticesRow{Message: id}, &persistence.DeleteMessageRow{ID: id, At: t.Now})
 	}
-	// keepSeqRow keeps the seq of the newest message from being reused if that message was deleted.
-	out.Rows = append(out.Rows, s.keepSeqRow(t))
-	s.storage.pageCache.Clear() // any cached page may show a reply count that has changed
-	if wasIdle && s.erasures.published > 0 {
+	out.Rows = append(out.Rows, s.keepSeqRow(t)) // if the newest message was deleted, its seq must not be reused
+	s.storage.pageCache.Clear()                  // any cached page may show a reply count that has changed
+	if !intervalWasRunning && s.erasures.published > 0 {
 		out.Timers = []turn.Timer{{After: erasureInterval, Msg: &erasureTimer{}}}
 	}
 	return out

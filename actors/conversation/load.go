@@ -25,7 +25,7 @@ type loadJob struct {
 	run         func(t turn.Turn) (turn.Outcome, error) // handles the request in a turn, after the load
 	onLoadError func(t turn.Turn) turn.Outcome          // runs instead of run when load failed; nil: the request fails
 
-	isFirst chan struct{} // closed when all earlier jobs of the queue have ended; set by loadThenRun
+	isFirst chan struct{} // stands for the job in its queue; closed when all earlier jobs have ended; set by loadThenRun
 }
 
 // queueKey identifies a queue of jobs. One of the fields is set.
@@ -40,25 +40,27 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 	j.isFirst = make(chan struct{})
 	s.queues[j.queue] = append(s.queues[j.queue], j.isFirst)
 	if len(s.queues[j.queue]) == 1 {
-		return s.loadData(j) // no need to ask isLoaded: the handler has just found that data is missing
+		return s.startLoad(j) // no need to ask isLoaded: the handler has just found that data is missing
+	}
+	loadIfNeeded := func(t turn.Turn) (turn.Outcome, error) {
+		if j.isLoaded != nil && j.isLoaded() {
+			return s.runJob(t, j, nil /* no error */)
+		}
+		return s.startLoad(j), nil
 	}
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		select {
 		case <-j.isFirst:
+			return loadIfNeeded, nil
 		case <-ctx.Done():
 			return func(t turn.Turn) (turn.Outcome, error) { return s.runJob(t, j, ctx.Err()) }, nil
 		}
-		return func(t turn.Turn) (turn.Outcome, error) {
-			if j.isLoaded != nil && j.isLoaded() {
-				return s.runJob(t, j, nil /* no error */)
-			}
-			return s.loadData(j), nil
-		}, nil
 	}}
 }
 
-func (s *State) loadData(j loadJob) turn.Outcome {
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) { // Commit runs on another goroutine
+// startLoad returns an outcome that calls j.load on another goroutine, and then runJob in a turn.
+func (s *State) startLoad(j loadJob) turn.Outcome {
+	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		err := j.load(ctx) // not returned, because runJob must run in any case: later jobs wait for it
 		return func(t turn.Turn) (turn.Outcome, error) { return s.runJob(t, j, err) }, nil
 	}}
@@ -131,7 +133,7 @@ func (s *State) withMessage(
 // Postgres. It returns nil if the load found nothing (stored is nil), or if the message was deleted during the load.
 func (s *State) findOrAdd(id protocol.MessageID, stored *persistence.MessageWithReactions) *entry {
 	if stored != nil && s.byID[id] == nil && !s.wasDeleted(&stored.Message) {
-		s.addNotRecent(&entry{msg: &stored.Message, reactions: stored.UserReactions}) // caches it in s.byID
+		s.addNotRecent(&entry{msg: &stored.Message, reactions: stored.UserReactions}) // adds it to s.byID, but not to s.recent
 	}
 	return s.byID[id]
 }

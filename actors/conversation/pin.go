@@ -27,8 +27,9 @@ func (s *State) pinMessage(t turn.Turn, req protocol.PinMessage) (turn.Outcome, 
 		at, by := t.Now, t.Caller.UserID
 		m := *e.msg
 		m.Pinned, m.PinnedAt, m.PinnedBy = true, new(at), new(by)
-		s.replaceMessage(e, &m, e.reactions)
-		event := s.recordEvent(t, "messagePinned", encode(protocol.MessagePinned{MessageID: m.ID, ChannelID: s.place.Channel, PinnedBy: by, PinnedAt: at}))
+		s.replaceMessage(e, &m, e.reactions /* unchanged */)
+		pinned := protocol.MessagePinned{MessageID: m.ID, ChannelID: s.place.Channel, PinnedBy: by, PinnedAt: at}
+		event := s.recordEvent(t, "messagePinned", encode(pinned)) // recorded for clients that reconnect
 		return s.moderationOutcome(m.ID, "Message pinned successfully", []persistence.Row{
 			&persistence.PinRow{ID: m.ID, Pinned: true, At: at, By: by},
 			s.moderationRow(t, m.ID, protocol.LogPin, req.Reason, nil /* no metadata */),
@@ -46,7 +47,7 @@ func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outco
 		}
 		m := *e.msg
 		m.Pinned, m.PinnedAt, m.PinnedBy = false, nil, nil
-		s.replaceMessage(e, &m, e.reactions)
+		s.replaceMessage(e, &m, e.reactions /* unchanged */)
 		return s.moderationOutcome(m.ID, "Message unpinned successfully", []persistence.Row{
 			&persistence.PinRow{ID: m.ID, Pinned: false},
 			s.moderationRow(t, m.ID, protocol.LogUnpin, req.Reason, nil /* no metadata */),
@@ -67,7 +68,7 @@ func (s *State) messageUnpinnedEvent(t turn.Turn, id protocol.MessageID) protoco
 	return s.recordEvent(t, "messageUnpinned", encode(protocol.MessageUnpinned{MessageID: id, ChannelID: s.place.Channel, UnpinnedBy: t.Caller.UserID}))
 }
 
-// moderationOutcome returns the outcome of a moderator's successful operation. text is the confirmation in the reply.
+// moderationOutcome returns the outcome of a moderator's change to the message id. text is the confirmation in the reply.
 func (s *State) moderationOutcome(id protocol.MessageID, text string, rows []persistence.Row, events []protocol.Event) turn.Outcome {
 	return turn.Outcome{
 		Reply: &protocol.Moderated{Success: true, Message: text}, Rows: rows, Events: events,
@@ -75,6 +76,7 @@ func (s *State) moderationOutcome(id protocol.MessageID, text string, rows []per
 	}
 }
 
+// moderationRow returns the row that records the action in the moderation log.
 func (s *State) moderationRow(t turn.Turn, id protocol.MessageID, action string, reason *string, metadata json.RawMessage) *persistence.ModerationRow {
 	return &persistence.ModerationRow{
 		ID: newRowID(), Community: s.rules.Community(), Moderator: t.Caller.UserID, Message: id,
@@ -116,7 +118,7 @@ func (s *State) replyNotFound(id protocol.MessageID) (turn.Outcome, error) {
 	})
 }
 
-// listPins replies with a grant to read the pins from Postgres. Other lists share the grant's type; pins do not use Now.
+// listPins replies with a grant to read the pins from Postgres. The grant's Now has no effect on pins.
 func (s *State) listPins(t turn.Turn, _ protocol.ListPins) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}, ReplyWhenStored: true}, nil
 }

@@ -53,17 +53,16 @@ func (s *State) storeReceipts(t turn.Turn, _ *receiptTimer) (turn.Outcome, error
 }
 
 // markNotificationsRead marks each user's notifications as read, up to the message in that user's receipt.
-func (s *State) markNotificationsRead(_ turn.Turn, m *protocol.SendersHaveRead) (turn.Outcome, error) {
+func (s *State) markNotificationsRead(_ turn.Turn, senders *protocol.SendersHaveRead) (turn.Outcome, error) {
 	if s.isDeleted() {
 		return turn.Outcome{}, nil
 	}
 	return turn.CommitThen(func(ctx context.Context) error {
-		return s.storage.db.MarkNotificationsRead(ctx, s.place, m.Users)
-	}, turn.ReplyWith(nil /* success */))
+		return s.storage.db.MarkNotificationsRead(ctx, s.place, senders.Users)
+	}, turn.ReplyWith(nil)) // nothing is left to do afterwards
 }
 
-// The following operations return or change which users have read which messages. The replies are grants: package
-// dispatch then reads or changes the rows in Postgres. See readGrant for what a grant contains.
+// The following operations only reply with a grant. Package dispatch then reads or changes the receipts in Postgres.
 
 var noMessage protocol.MessageID // for requests that do not name a message
 
@@ -99,8 +98,8 @@ func (s *State) checkedReadGrant(t turn.Turn, channel *protocol.ChannelID, group
 	return s.readGrant(t, message), nil
 }
 
-// readGrant replies with a grant for the receipts in Postgres, after all queued messages are stored. The grant has the
-// seq and time of the given message if the message is in memory. It also has the caller's pending receipt, if any.
+// readGrant replies with a grant for the receipts in Postgres, once the rows of all earlier turns are stored. The grant
+// has the caller's pending receipt, if any. If the given message is in memory, the grant also has its seq and time.
 func (s *State) readGrant(t turn.Turn, message protocol.MessageID) turn.Outcome {
 	g := &protocol.ReadGrant{In: s.place, UnstoredPosition: s.pendingReceipts[t.Caller.UserID]}
 	if e := s.byID[message]; e != nil {

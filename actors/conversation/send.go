@@ -16,8 +16,6 @@ import (
 //	acceptDraft              checks the draft; a repeated request gets the message that was already sent
 //	addMessage               gives the message the next seq, publishes it and queues its rows
 //	withdrawMessage          removes the message again if Postgres refuses the rows
-//
-// The author gets the reply when the rows are stored.
 
 var (
 	errNotOnePlace = protocol.BadRequest("Either channelId or directMessageGroupId is required, not both")
@@ -46,7 +44,7 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 	}
 	return s.send(t, &draft{
 		id: req.ID, nonce: req.Nonce, spans: req.Spans, files: req.Attachments, pendingUploads: valueOrZero(req.PendingAttachments),
-		needs: protocol.MessageSend.Permission,
+		needs: protocol.MessageSend.Permission, // MessageSend is the operation of this request
 	})
 }
 
@@ -56,21 +54,21 @@ func (s *State) send(t turn.Turn, draft *draft) (turn.Outcome, error) {
 	author := t.Caller.UserID
 	earlierDraftWaits := s.queues[queueKey{author: author}] != nil // each author has a queue of drafts that wait for files
 	if len(draft.files) == 0 && !earlierDraftWaits {
-		return s.acceptWithParent(t, draft, nil /* no files */)
+		return s.loadParentAndAccept(t, draft, nil /* no files */)
 	}
 	var files loadedFiles
 	return s.loadThenRun(loadJob{
 		queue: queueKey{author: author}, caller: t.Caller, needs: draft.needs,
-		isLoaded: func() bool { return len(draft.files) == 0 }, // true skips load: the draft only waits for earlier drafts
+		isLoaded: func() bool { return len(draft.files) == 0 }, // a draft without files only waits for earlier drafts
 		load: func(ctx context.Context) (err error) {
 			files, err = s.storage.files(ctx, draft.files, author)
 			return err
 		},
-		run: func(t turn.Turn) (turn.Outcome, error) { return s.acceptWithParent(t, draft, files) },
+		run: func(t turn.Turn) (turn.Outcome, error) { return s.loadParentAndAccept(t, draft, files) },
 	}), nil
 }
 
-func (s *State) acceptWithParent(t turn.Turn, draft *draft, files loadedFiles) (turn.Outcome, error) {
+func (s *State) loadParentAndAccept(t turn.Turn, draft *draft, files loadedFiles) (turn.Outcome, error) {
 	if draft.parent.IsZero() {
 		return s.acceptDraft(t, draft, nil /* no parent */, files)
 	}
@@ -123,14 +121,11 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 	return out, nil
 }
 
-func (d *draft) newSpans() ([]protocol.Span, error) {
-	spans := []protocol.Span{}
-	isReplyWithoutSpans := !d.parent.IsZero() && len(d.spans) == 0
-	if !isReplyWithoutSpans { // NewSpans refuses an empty list, but existing clients expect it to be allowed in replies
-		var err error
-		if spans, err = rules.NewSpans(d.id, d.spans); err != nil {
-			return nil, err
-		}
+func (d *draft) newSpans() (spans []protocol.Span, err error) {
+	if isReply := !d.parent.IsZero(); isReply && len(d.spans) == 0 {
+		spans = []protocol.Span{} // existing clients expect this to be allowed, but NewSpans would refuse it
+	} else if spans, err = rules.NewSpans(d.id, d.spans); err != nil {
+		return nil, err
 	}
 	return spans, rules.CheckNotEmpty(spans, len(d.files)+d.pendingUploads)
 }
@@ -164,7 +159,7 @@ func (s *State) addMessage(t turn.Turn, message *protocol.Message, parent *entry
 	if parent != nil {
 		s.addReply(t, e, parent, &out)
 	} else {
-		s.lastSent.Add(*message.AuthorID, message.SentAt)
+		s.lastSent.Add(*message.AuthorID, message.SentAt) // for slow mode
 		out.Events = []protocol.Event{asNewMessage(t, e, s.newEvent(t, s.newMessageEventName(), e.payload()))}
 	}
 	return out

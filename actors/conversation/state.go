@@ -13,7 +13,7 @@ import (
 
 const (
 	maxNotRecent = 64   // messages in State.notRecent
-	maxLastSent  = 8192 // users in State.lastSent
+	maxLastSent  = 8192 // users in State.lastSent, each with the time of their last message outside of threads
 )
 
 // State is one conversation in memory.
@@ -29,19 +29,19 @@ type State struct {
 	byID      map[protocol.MessageID]*entry // recent and notRecent
 	firstPage *protocol.PageGrant           // caches the first page of the history; reset when a recent message changes
 	lastSeq   int64                         // the highest seq assigned so far
-	changes   changeLog
+	changes   changeLog                     // the latest changes, for clients that reconnect
 
 	// Users.
 	recentSends     recentSends                                       // to recognize repeated requests
-	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // for slow mode, even while it is off; ignores replies
+	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // for slow mode, which may be turned on at any time
 	typing          map[protocol.UserID]typingState
-	pendingReceipts map[protocol.UserID]protocol.ReadPosition // newest message of each sender, until storeReceipts runs
+	pendingReceipts map[protocol.UserID]protocol.ReadPosition // a sender has read up to their own message
 
 	lastUpload   map[protocol.MessageID]protocol.Instant    // time of the latest upload, for messages that expect more files
 	noticeFilter noticeFilter                               // decides which messages get a notice
 	throttled    map[protocol.MessageID]*throttledReactions // messages whose reaction events are rate limited
 
-	queues  map[queueKey][]chan struct{} // requests that wait for Postgres, each as its loadJob.isFirst; no queue is empty
+	queues  map[queueKey][]chan struct{} // one Go channel per request that waits for Postgres; no queue is empty
 	storage storage                      // reads from Postgres what is not in memory
 	// Messages deleted while a load was running. The load may still return them or their replies, which must be ignored.
 	deletedDuringLoad map[protocol.MessageID]struct{}
@@ -70,7 +70,7 @@ func (e *entry) payload() []byte {
 
 func (e *entry) encoded() []byte {
 	payload := e.payload()
-	return payload[len(payloadStart) : len(payload)-1] // the JSON of the message alone
+	return payload[len(payloadStart) : len(payload)-len("}")] // the JSON of the message alone
 }
 
 // encode returns a value as JSON. It panics for types that JSON cannot represent.
@@ -102,12 +102,13 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 	if stored.HasOlderMessages && len(stored.Messages) > 0 {
 		s.recent.evictedSeq = stored.Messages[0].Seq - 1 // treat older messages as if they had been dropped from recent
 	}
-	// Thread replies are not loaded, so any seq that is missing from stored.Messages may be a reply. Find the highest such
-	// seq: a client that reconnects with an older seq may lack that reply, and must fetch everything again.
-	s.changes.evictedReplySeq = s.lastSeq
-	for i := len(stored.Messages) - 1; i >= 0 && stored.Messages[i].Seq == s.changes.evictedReplySeq; i-- {
-		s.changes.evictedReplySeq-- // for example, lastSeq 9 and the stored seqs 5, 8, 9 give 7
+	highestMissingSeq := s.lastSeq // for example, lastSeq 9 and the loaded seqs 5, 8, 9 give 7
+	for i := len(stored.Messages) - 1; i >= 0 && stored.Messages[i].Seq == highestMissingSeq; i-- {
+		highestMissingSeq--
 	}
+	// Thread replies are not loaded, so that seq may be a reply. A client that reconnects with a lower seq may lack the
+	// reply, and must fetch everything again.
+	s.changes.evictedReplySeq = highestMissingSeq
 	for _, sent := range stored.RecentSends {
 		s.recentSends.add(sentMessage{id: sent.ID, author: sent.Author, nonce: sent.Nonce, at: sent.SentAt})
 	}
@@ -165,7 +166,7 @@ func (s *State) removeEntry(id protocol.MessageID) {
 	s.notRecent = slices.DeleteFunc(s.notRecent, func(other *entry) bool { return other == e })
 }
 
-// topic identifies the sockets that receive the events. As Event.Stream, it also names this conversation.
+// topic identifies this conversation, and the sockets that receive its events.
 func (s *State) topic() protocol.Topic { return s.place.Topic() }
 
 // recordEvent creates an event and adds it to the change log, from which reconnecting clients get what they missed.
@@ -178,7 +179,7 @@ func (s *State) recordEvent(t turn.Turn, name string, payload []byte) protocol.E
 func (s *State) newEvent(t turn.Turn, name string, payload []byte) protocol.Event {
 	return protocol.Event{
 		Name: name, Topics: []protocol.Topic{s.topic()}, Payload: payload,
-		Stream: s.topic(), Epoch: t.Owner.Epoch, Rev: s.changes.mark.Rev, // only events about new messages also get a Seq
+		Stream: s.topic(), Epoch: t.Owner.Epoch, Rev: s.changes.mark.Rev, // the rev of the newest change
 	}
 }
 

@@ -64,7 +64,7 @@ func readSpan(v value) (span protocol.SpanInput, failed []protocol.FieldError) {
 	if !v.IsObject() {
 		return span, spanError("nestedValidation", "each value in spans must be an object")
 	}
-	fields := [...]struct {
+	textFields := [...]struct {
 		name string
 		dest **string // the field of span that receives the value
 	}{
@@ -72,10 +72,11 @@ func readSpan(v value) (span protocol.SpanInput, failed []protocol.FieldError) {
 		{"specialKind", &span.SpecialKind}, {"communityId", &span.CommunityID}, {"aliasId", &span.AliasID},
 	}
 	v.ForEach(func(name, given value) bool {
-		if i := slices.Index(protocol.SpanTypes, given.Str); name.Str == "type" && i >= 0 {
+		if name.Str == "type" && isOneOf(given, protocol.SpanTypes) {
+			i := slices.Index(protocol.SpanTypes, given.Str)
 			span.Type = protocol.SpanTypes[i] // equal to given.Str, but does not keep the whole request body in memory
 		}
-		for _, f := range fields {
+		for _, f := range textFields {
 			switch {
 			case f.name != name.Str, given.Type == gjson.Null: // nothing to store
 			case given.Type == gjson.String:
@@ -126,15 +127,15 @@ const maxJSDate = 8.64e15
 
 // Forms in which clients send dates: ISO 8601, also shortened, and the output of JavaScript's Date.
 var (
+	layoutsWithoutTime = []string{
+		"2006-01-02", "2006-01", "2006", "2006/01/02", "01/02/2006",
+		"Mon Jan 02 2006", "Jan 2, 2006", "January 2, 2006", "2 Jan 2006", "2 January 2006",
+	}
 	allLayouts = append([]string{
 		time.RFC3339Nano, "2006-01-02T15:04Z07:00", "2006-01-02T15:04:05.999999999", "2006-01-02T15:04",
 		"2006-01-02 15:04:05.999999999Z07:00", "2006-01-02 15:04:05.999999999", "2006-01-02 15:04",
 		time.RFC1123, time.RFC1123Z, "Mon Jan 02 2006 15:04:05 GMT-0700", "Jan 2, 2006 15:04:05",
 	}, layoutsWithoutTime...)
-	layoutsWithoutTime = []string{
-		"2006-01-02", "2006-01", "2006", "2006/01/02", "01/02/2006",
-		"Mon Jan 02 2006", "Jan 2, 2006", "January 2, 2006", "2 Jan 2006", "2 January 2006",
-	}
 )
 
 func parseTime(s string, layouts []string) (time.Time, bool) {
@@ -153,7 +154,7 @@ func jsDate(v value) (protocol.Instant, bool) {
 	if v.Type == gjson.Number && math.Abs(v.Num) <= maxJSDate {
 		return toInstant(time.UnixMilli(int64(v.Num)).UTC())
 	}
-	s, _, _ := strings.Cut(v.Str, " (") // "... GMT+0100 (CET)"
+	s, _, _ := strings.Cut(v.Str, " (") // drops the name of the zone from "... GMT+0100 (CET)"
 	t, ok := parseTime(s, allLayouts)
 	if !ok {
 		return 0, false

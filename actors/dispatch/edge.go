@@ -26,8 +26,7 @@ func (d *Dispatcher) addEdgeOperations() {
 
 	addEdgeOperation(d, protocol.AccountResetLink, d.createResetLink)
 	addEdgeOperation(d, protocol.PlaceholderLink, func(c command[protocol.MakeClaimLink]) (protocol.ClaimLink, error) {
-		var noCommunity protocol.CommunityID // the caller administers the whole instance
-		return d.createClaimLink(c, c.Caller.UserID, c.Req.ID, noCommunity)
+		return d.createClaimLink(c, c.Caller.UserID, c.Req.ID, protocol.CommunityID{} /* for the whole instance */)
 	})
 	addEdgeOperation(d, protocol.PlaceholderGet, d.describeClaim)
 	addCallerOperation(d, protocol.UserProfile, db.PublicUser)
@@ -74,7 +73,7 @@ func (d *Dispatcher) addEdgeOperations() {
 		return protocol.DebugEnabled{Enabled: true}, nil // while debugging is disabled, Dispatcher.run refuses the operation
 	})
 	addEdgeOperation(d, protocol.InstanceStatsGet, func(c command[protocol.None]) (protocol.InstanceStats, error) { return db.Stats(c, now()) })
-	// The console describes what the cluster is doing at the moment.
+	// The console is the administrators' dashboard.
 	addEdgeOperation(d, protocol.ConsoleGet, func(c command[protocol.None]) (protocol.Console, error) { return d.cfg.Console(c), nil })
 	addEdgeOperation(d, protocol.NodeList, func(c command[protocol.None]) ([]protocol.ClusterNode, error) { return d.cfg.Nodes.list(c), nil })
 	addEdgeOperation(d, protocol.NodeDrain, func(c command[protocol.DrainNode]) (protocol.Success, error) {

@@ -20,17 +20,17 @@ const (
 func (d *Dispatcher) createResetLink(c command[protocol.MakeResetLink]) (link protocol.ResetLink, err error) {
 	user, at := c.Req.ID, now()
 	account, err := d.cfg.DB.AccountState(c, user, at)
-	accountHasMorePermissions := account.Actions&^c.Caller.Actions != 0
+	callerLacksPermission := account.Actions&^c.Caller.Actions != 0 // the account has one that the caller has not
 	switch {
 	case err != nil:
 		return link, err
 	case user == c.Caller.UserID && !c.Caller.Operator: // Operator: the request comes from the server's command line
 		return link, protocol.Forbidden("Change your own password with the current one")
-	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || accountHasMorePermissions):
+	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || callerLacksPermission):
 		return link, protocol.ErrForbidden
 	}
 	link = protocol.ResetLink{Token: newLinkToken(), ExpiresAt: at + protocol.Instant(resetLinkLifetime.Milliseconds())}
-	link.URL = "/reset?token=" + link.Token // the HTTP server adds its address
+	link.URL = "/reset?token=" + link.Token // package httpapi prepends the server's address
 	return link, d.cfg.DB.StoreReset(c, persistence.NewReset{
 		User: user, By: c.Caller.UserID, ByOwner: c.Caller.Owner, TokenHash: sha256.Sum256([]byte(link.Token)),
 		At: at, Expires: link.ExpiresAt,
@@ -44,14 +44,14 @@ func newLinkToken() string { return rand.Text() + rand.Text() }
 // requester must be an administrator of the community, or of the instance if community is zero.
 func (d *Dispatcher) createClaimLink(ctx context.Context, requester, placeholder protocol.UserID, community protocol.CommunityID) (protocol.ClaimLink, error) {
 	link := protocol.ClaimLink{Token: newLinkToken(), ExpiresAt: now() + protocol.Instant(claimLinkLifetime.Milliseconds())}
-	link.URL = "/claim?token=" + link.Token // the web client adds the address of the server
+	link.URL = "/claim?token=" + link.Token // the web client prepends the server's address
 	return link, d.cfg.DB.StoreClaim(ctx, persistence.NewClaim{
 		User: placeholder, By: requester, Community: community, Token: link.Token, Expires: link.ExpiresAt,
 	})
 }
 
 // describeClaim returns the placeholder that a link is for, to anybody who has the link. The caller may not be allowed
-// to read the avatar, so AvatarLink is a signed link that uses the placeholder's permissions.
+// to read the avatar, so AvatarLink is a URL that works without a login, with the placeholder's permissions.
 func (d *Dispatcher) describeClaim(c command[protocol.GetClaim]) (protocol.Claim, error) {
 	claim, err := d.cfg.DB.Claim(c, c.Req.Token, now())
 	if claim.Avatar != nil {

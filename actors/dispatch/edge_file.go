@@ -26,12 +26,12 @@ func (d *Dispatcher) authorizeUpload(c command[protocol.UploadFile]) (grant prot
 	switch c.Req.ResourceType {
 	case protocol.FileAttachment:
 		grant.MessageID = new(protocol.MessageID(id))
-		err = check(&protocol.FileForMessage.Operation, "messageId")
+		err = check(&protocol.FileForMessage.Operation, "messageId") // may the caller write in the message's place?
 	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner, protocol.FileEmoji:
 		grant.CommunityID = new(protocol.CommunityID(id))
-		err = check(&protocol.FileForCommunity.Operation, "communityId")
+		err = check(&protocol.FileForCommunity.Operation, "communityId") // may the caller change the community?
 	case protocol.FileGroupAvatar: // the grant stays empty: a group refers to its avatar, but a file never refers to a group
-		err = check(&protocol.DirectGet.Operation, "id")
+		err = check(&protocol.DirectGet.Operation, "id") // may the caller read the group?
 	default: // a file of a user
 		grant.UserID = new(protocol.UserID(id))
 		if *grant.UserID != c.Caller.UserID {
@@ -103,12 +103,13 @@ func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error
 	case protocol.FileUserAvatar, protocol.FileUserBanner:
 		return nil
 	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner, protocol.FileEmoji, protocol.FileMessageAvatar:
-		if access.CommunityMember {
+		switch {
+		case access.CommunityMember:
 			return nil
-		}
-		if access.HasCommunity { // a file without a community gets ErrFileDenied below
+		case access.HasCommunity:
 			return errNotMember
 		}
+		return protocol.ErrFileDenied
 	case protocol.FileAttachment:
 		return checkAttachmentAccess(access)
 	case protocol.FileGroupAvatar:
@@ -128,16 +129,16 @@ func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error
 // checkAttachmentAccess is checkFileAccess for an attachment. A file that was uploaded before its message was sent has
 // no MessageID. The user may read such a file if they may read at least one message that shows it.
 func checkAttachmentAccess(access *persistence.FileAccess) error {
-	switch {
+	switch inGroup := !access.InChannel; {
 	case access.File.MessageID == nil && access.Shared:
 		return nil
 	case access.File.MessageID == nil:
 		return protocol.ErrFileDenied
 	case !access.MessageVisible: // the message or its thread was deleted
 		return protocol.NotFound("Message not found")
-	case !access.InChannel && access.GroupMember: // the message is in a group
+	case inGroup && access.GroupMember:
 		return nil
-	case !access.InChannel:
+	case inGroup:
 		return errNotGroupMember
 	case !access.ChannelExists:
 		return protocol.NotFound("Channel not found")

@@ -8,12 +8,12 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// defaultNotificationLimit is how many notifications a page has if the request contains no limit.
-const defaultNotificationLimit = 50
+const defaultNotificationLimit = 50 // notifications in a page if the request contains no limit
 
 func (d *Dispatcher) listNotifications(c command[protocol.ListNotifications]) (protocol.NotificationPage, error) {
 	unreadOnly := !slices.Contains([]string{"", "false", "0"}, c.Req.UnreadOnly) // any other text means true
-	return d.cfg.DB.Notifications(c, c.Caller.UserID, unreadOnly, valueOr(c.Req.Limit, defaultNotificationLimit), valueOr(c.Req.Offset, 0))
+	limit, offset := valueOr(c.Req.Limit, defaultNotificationLimit), valueOr(c.Req.Offset, 0)
+	return d.cfg.DB.Notifications(c, c.Caller.UserID, unreadOnly, limit, offset)
 }
 
 // debugSubscriptions lists the caller's own web push subscriptions. Only instance owners may call it.
@@ -57,13 +57,13 @@ func (d *Dispatcher) publishLevel(ctx context.Context, user protocol.UserID, cha
 
 // pushKey returns the key with which browsers subscribe to web push.
 func (d *Dispatcher) pushKey(command[protocol.None]) (protocol.PushKey, error) {
-	if d.cfg.Push == nil {
+	if d.cfg.Push == nil { // web push is disabled
 		return protocol.PushKey{}, nil
 	}
 	return protocol.PushKey{PublicKey: new(d.cfg.Push.PublicKey()), Enabled: true}, nil
 }
 
-// subscribe stores the endpoint and the keys of the browser in which the caller is logged in.
+// subscribe turns on web push for the caller's browser: it checks and stores the browser's endpoint URL and keys.
 func (d *Dispatcher) subscribe(c command[protocol.Subscribe]) (done protocol.PushDone, err error) {
 	if d.cfg.Push == nil {
 		return done, protocol.ErrNoPush
@@ -98,6 +98,7 @@ func (d *Dispatcher) testPush(c command[protocol.None]) (protocol.PushTested, er
 	return protocol.PushTested{Success: sent > 0, Sent: sent, Failed: failed, Message: message}, err
 }
 
+// debugPush is testPush for instance owners only.
 func (d *Dispatcher) debugPush(c command[protocol.None]) (protocol.PushTested, error) {
 	if !c.Caller.Owner {
 		return protocol.PushTested{}, protocol.ErrDebugOwners

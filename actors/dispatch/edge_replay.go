@@ -23,27 +23,27 @@ type Recorders interface {
 
 // replayInfo describes the caller's recording. If the recorder fails to answer, the recording is reported as empty.
 func (d *Dispatcher) replayInfo(c command[protocol.None]) (info protocol.ReplayInfo, err error) {
-	recording, err := d.cfg.DB.ActiveReplay(c, c.Caller.UserID)
-	if err != nil || recording == nil {
+	row, err := d.cfg.DB.ActiveReplay(c, c.Caller.UserID)
+	if err != nil || row == nil {
 		return info, err
 	}
 	// With ForViewer, the recorder keeps the existing video longer than usual, so that the user has time to choose a clip.
-	ask := &protocol.AskRecording{Session: recording.ID, ForViewer: true}
-	recorded, err := cluster.ReplyAs[protocol.Recording](d.cfg.Recorders.Ask(c, recording.Node, ask))
+	ask := &protocol.AskRecording{Session: row.ID, ForViewer: true}
+	reply, err := cluster.ReplyAs[protocol.Recording](d.cfg.Recorders.Ask(c, row.Node, ask))
 	if err != nil { // for example because the node has left, or the recording is just starting
-		recorded = &protocol.Recording{}
+		reply = &protocol.Recording{}
 	}
-	return describeReplay(recording, recorded), nil
+	return describeReplay(row, reply), nil
 }
 
 // describeReplay combines the stored row of a recording with the reply of its recorder. If the reply has no start or
 // end time, describeReplay derives it from the row's start time and the duration.
-func describeReplay(row *persistence.Replay, recorded *protocol.Recording) protocol.ReplayInfo {
-	seconds := float64(recorded.Duration / 1000) // whole seconds: Duration is an integer of milliseconds
-	info := protocol.ReplayInfo{HasActiveSession: true, SessionID: &row.ID, TotalSegments: &recorded.Segments, TotalDuration: &seconds}
-	if recorded.Segments > 0 {
-		began := cmp.Or(recorded.Began, row.StartedAt)
-		ended := cmp.Or(recorded.Ended, began+protocol.Instant(recorded.Duration))
+func describeReplay(row *persistence.Replay, reply *protocol.Recording) protocol.ReplayInfo {
+	seconds := float64(reply.Duration / 1000) // from milliseconds, rounded down
+	info := protocol.ReplayInfo{HasActiveSession: true, SessionID: &row.ID, TotalSegments: &reply.Segments, TotalDuration: &seconds}
+	if reply.Segments > 0 {
+		began := cmp.Or(reply.Began, row.StartedAt)
+		ended := cmp.Or(reply.Ended, began+protocol.Instant(reply.Duration))
 		info.BufferStart, info.BufferEnd = &began, &ended
 	}
 	return info
@@ -51,11 +51,11 @@ func describeReplay(row *persistence.Replay, recorded *protocol.Recording) proto
 
 // locateReplay returns where a user's recording is. The HTTP server then serves the video from there.
 func (d *Dispatcher) locateReplay(ctx context.Context, user protocol.UserID) (protocol.ReplayLocation, error) {
-	recording, err := d.activeReplay(ctx, user, protocol.ErrNoReplayToShow)
+	row, err := d.activeReplay(ctx, user, protocol.ErrNoReplayToShow)
 	if err != nil {
 		return protocol.ReplayLocation{}, err
 	}
-	return protocol.ReplayLocation{Session: recording.ID, Node: recording.Node}, nil
+	return protocol.ReplayLocation{Session: row.ID, Node: row.Node}, nil
 }
 
 // locateLastMinutes is locateReplay for the last minutes of the caller's own recording. The request says how many.
@@ -64,20 +64,20 @@ func (d *Dispatcher) locateLastMinutes(c command[protocol.StreamReplay]) (locati
 	if err != nil || !protocol.IsReplayLength(minutes) {
 		return location, protocol.ErrReplayMinutes
 	}
-	recording, err := d.activeReplay(c, c.Caller.UserID, protocol.ErrNoReplayToCut)
+	row, err := d.activeReplay(c, c.Caller.UserID, protocol.ErrNoReplayToCut)
 	if err != nil {
 		return location, err
 	}
-	return protocol.ReplayLocation{Session: recording.ID, Node: recording.Node, Last: time.Duration(minutes) * time.Minute}, nil
+	return protocol.ReplayLocation{Session: row.ID, Node: row.Node, Last: time.Duration(minutes) * time.Minute}, nil
 }
 
-// activeReplay reads the row of a user's recording. If the user has no recording, it returns the given error.
-func (d *Dispatcher) activeReplay(ctx context.Context, user protocol.UserID, none *protocol.Error) (*persistence.Replay, error) {
-	recording, err := d.cfg.DB.ActiveReplay(ctx, user)
-	if err == nil && recording == nil {
-		return nil, none
+// activeReplay reads the row of a user's recording. If the user has no recording, it returns ifNone.
+func (d *Dispatcher) activeReplay(ctx context.Context, user protocol.UserID, ifNone error) (*persistence.Replay, error) {
+	row, err := d.cfg.DB.ActiveReplay(ctx, user)
+	if err == nil && row == nil {
+		return nil, ifNone
 	}
-	return recording, err
+	return row, err
 }
 
 // captureReplay creates a clip from the caller's recording and adds it to the caller's library. If the request names a
@@ -93,8 +93,8 @@ func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured 
 		if target, err = protocol.ClipPlace(c.Req.Destination, c.Req.ChannelID, c.Req.GroupID); err != nil {
 			return captured, err
 		}
-		check := &protocol.CheckClipTarget{User: c.Caller.UserID, Owner: c.Caller.Owner}
-		if _, err := askPlace(c, d.cfg.Cluster, target, check); err != nil {
+		mayPost := &protocol.CheckClipTarget{User: c.Caller.UserID, Owner: c.Caller.Owner}
+		if _, err := askPlace(c, d.cfg.Cluster, target, mayPost); err != nil {
 			return captured, err
 		}
 	}
@@ -105,7 +105,7 @@ func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured 
 	}
 	requestedSeconds := part.Last.Seconds()
 	if part.Last == 0 { // the request has a start and an end instead
-		requestedSeconds = *c.Req.End - *c.Req.Start // not part.To - part.From, which are limited to maxReplaySeconds
+		requestedSeconds = *c.Req.End - *c.Req.Start // from the request, because captureRange may have shortened part
 	}
 	captured = protocol.CapturedReplay{
 		ClipID: clip, Requested: int(math.Round(requestedSeconds)), FileID: made.File, Seconds: made.Seconds, Size: made.Size,
@@ -122,15 +122,14 @@ func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured 
 }
 
 // makeClip asks the recorder to cut a part from a user's recording. id becomes the id of the new clip.
-func (d *Dispatcher) makeClip(
-	ctx context.Context, user protocol.UserID, id protocol.AnyID, part protocol.ReplayRange,
-) (*protocol.MadeClip, error) {
-	recording, err := d.activeReplay(ctx, user, protocol.ErrNoReplayToCut)
+func (d *Dispatcher) makeClip(ctx context.Context, user protocol.UserID, id protocol.AnyID,
+	part protocol.ReplayRange) (*protocol.MadeClip, error) {
+	row, err := d.activeReplay(ctx, user, protocol.ErrNoReplayToCut)
 	if err != nil {
 		return nil, err
 	}
-	return cluster.ReplyAs[protocol.MadeClip](d.cfg.Recorders.Ask(ctx, recording.Node, &protocol.MakeClip{
-		ID: id, Session: recording.ID, User: user, Channel: recording.Channel, Range: part,
+	return cluster.ReplyAs[protocol.MadeClip](d.cfg.Recorders.Ask(ctx, row.Node, &protocol.MakeClip{
+		ID: id, Session: row.ID, User: user, Channel: row.Channel, Range: part,
 	}))
 }
 
@@ -151,9 +150,6 @@ func (d *Dispatcher) clipSendError(clip protocol.AnyID, err error) error {
 	return &refusal
 }
 
-// maxReplaySeconds is longer than every recording.
-const maxReplaySeconds = 24 * 60 * 60
-
 // captureRange returns the part of the recording to cut: req.Start to req.End, or else the last req.Minutes (default 1).
 func captureRange(req *protocol.CaptureReplay) (part protocol.ReplayRange, err error) {
 	if req.Start != nil && req.End != nil {
@@ -171,6 +167,9 @@ func captureRange(req *protocol.CaptureReplay) (part protocol.ReplayRange, err e
 	return protocol.ReplayRange{Last: time.Duration(minutes) * time.Minute}, nil
 }
 
+// maxReplaySeconds is longer than every recording.
+const maxReplaySeconds = 24 * 60 * 60
+
 // toDuration converts seconds. It limits them to maxReplaySeconds, so that the result cannot overflow.
 func toDuration(seconds float64) time.Duration {
 	return time.Duration(min(seconds, maxReplaySeconds) * float64(time.Second))
@@ -185,12 +184,13 @@ func (d *Dispatcher) deleteClip(c command[protocol.DeleteClip]) (protocol.Succes
 	return protocol.Success{Success: true}, err
 }
 
+// shareClip posts a clip from the caller's library in a channel or group. First it checks that the clip exists.
 func (d *Dispatcher) shareClip(c command[protocol.ShareClip]) (shared protocol.ClipShared, err error) {
 	place, err := protocol.ClipPlace(c.Req.Destination, c.Req.ChannelID, c.Req.GroupID)
 	if err != nil {
 		return shared, err
 	}
-	if _, err := d.cfg.DB.Clip(c, c.Req.ID, c.Caller.UserID); err != nil { // a missing clip is reported before the actor's errors
+	if _, err := d.cfg.DB.Clip(c, c.Req.ID, c.Caller.UserID); err != nil {
 		return shared, err
 	}
 	message, err := d.postClip(c, c.Caller, place, c.Req.ID)
@@ -198,9 +198,8 @@ func (d *Dispatcher) shareClip(c command[protocol.ShareClip]) (shared protocol.C
 }
 
 // postClip asks the actor of a place to send a message with a clip, and returns the message id. The actor checks the permission.
-func (d *Dispatcher) postClip(
-	ctx context.Context, caller protocol.Caller, place protocol.Place, clip protocol.AnyID,
-) (protocol.MessageID, error) {
+func (d *Dispatcher) postClip(ctx context.Context, caller protocol.Caller, place protocol.Place,
+	clip protocol.AnyID) (protocol.MessageID, error) {
 	posted, err := cluster.ReplyAs[protocol.ClipPosted](askPlace(ctx, d.cfg.Cluster, place, &protocol.PostClip{
 		User: caller.UserID, Owner: caller.Owner, Clip: clip,
 		Message: protocol.MessageID(protocol.NewID[struct{}]()), // lets the actor recognize a repeated request

@@ -11,7 +11,8 @@ import (
 func (d *Dispatcher) usersByID(c command[protocol.GetUsers]) ([]protocol.PublicUser, error) {
 	var ids []protocol.UserID
 	for text := range strings.SplitSeq(c.Req.UserIDs, ",") {
-		if id, ok := parseOptionalID[protocol.UserID](text); ok && !id.IsZero() && len(ids) < protocol.MaxUsers {
+		id, ok := parseOptionalID[protocol.UserID](text) // an empty text gives the zero id
+		if ok && !id.IsZero() && len(ids) < protocol.MaxUsers {
 			ids = append(ids, id)
 		}
 	}
@@ -25,9 +26,9 @@ func (d *Dispatcher) userByName(c command[protocol.GetUserByName]) (protocol.Pub
 // searchUsers returns a page of users found by a part of their name. It leaves out the members of the given community, if any.
 func (d *Dispatcher) searchUsers(c command[protocol.SearchUsers]) ([]protocol.PublicUser, error) {
 	community, _ := parseOptionalID[protocol.CommunityID](c.Req.CommunityID) // a malformed id is ignored
-	return readPage(c.Req.ContinuationToken, func(after protocol.UserID) ([]protocol.PublicUser, error) {
+	return readPage(c.Req.ContinuationToken, func(lastOfPreviousPage protocol.UserID) ([]protocol.PublicUser, error) {
 		return d.cfg.DB.SearchUsers(c, persistence.UserSearch{
-			Part: c.Req.Query, After: after, Limit: c.Req.Limit, Community: community,
+			Part: c.Req.Query, After: lastOfPreviousPage, Limit: c.Req.Limit, Community: community,
 			Caller: c.Caller.UserID, CallerIsOwner: c.Caller.Owner,
 		})
 	})
@@ -55,8 +56,6 @@ func (d *Dispatcher) listSessionsOf(c command[protocol.ListUserSessions]) ([]pro
 	return list, err
 }
 
-const defaultAccountLimit = 50
-
 // listAccounts is listUsers for administrators, who see more of each account and can filter the list.
 func (d *Dispatcher) listAccounts(c command[protocol.ListAccounts]) (protocol.AccountPage, error) {
 	after, ok := parseOptionalID[protocol.UserID](c.Req.ContinuationToken)
@@ -64,10 +63,11 @@ func (d *Dispatcher) listAccounts(c command[protocol.ListAccounts]) (protocol.Ac
 		return protocol.AccountPage{Users: []protocol.AdminUser{}}, nil
 	}
 	filter := persistence.AccountFilter{After: after, Role: c.Req.Role, Part: c.Req.Search}
-	if c.Req.Banned != "" {
+	if c.Req.Banned != "" { // "true" or "false"; without it, the list has both banned and other users
 		filter.Banned = new(c.Req.Banned == "true")
 	}
-	return d.cfg.DB.AdminUsers(c, filter, valueOr(c.Req.Limit, defaultAccountLimit))
+	const defaultLimit = 50
+	return d.cfg.DB.AdminUsers(c, filter, valueOr(c.Req.Limit, defaultLimit))
 }
 
 func valueOr[T any](field *T, byDefault T) T {

@@ -22,13 +22,13 @@ type Voice interface {
 // from its actor says what the user may do in the call. ttl is the token's lifetime in seconds; nil means the default.
 func (d *Dispatcher) voiceToken(
 	ctx context.Context, user protocol.UserID, room protocol.AnyID, ttl *float64, grant *protocol.VoiceGrant,
-) (signed protocol.VoiceToken, err error) {
+) (protocol.VoiceToken, error) {
 	if !d.cfg.Voice.Configured() {
-		return signed, &protocol.Error{Code: protocol.CodeInternal, Message: "LiveKit credentials not configured"}
+		return protocol.VoiceToken{}, &protocol.Error{Code: protocol.CodeInternal, Message: "LiveKit credentials not configured"}
 	}
 	name, err := d.cfg.DB.DisplayNameOf(ctx, user)
 	if err != nil {
-		return signed, err
+		return protocol.VoiceToken{}, err
 	}
 	requestedSeconds := math.Floor(valueOr(ttl, protocol.DefaultVoiceTTL))
 	expires := time.Now().Add(time.Duration(min(requestedSeconds, protocol.MaxVoiceTTL)) * time.Second)

@@ -18,9 +18,6 @@ import (
 // fileDeletionTimeout is how long publishFileDeletion may take. After that, ContinueFileDeletions takes over.
 const fileDeletionTimeout = time.Minute
 
-// maxFilesPerCall is the highest number of files that one call of ContinueFileDeletions handles.
-const maxFilesPerCall = 20
-
 // publishFileDeletion notifies the actors of all places that show a deleted file, even if the client disconnects
 // in the meantime. After an error, ContinueFileDeletions notifies the remaining actors.
 func (d *Dispatcher) publishFileDeletion(ctx context.Context, file protocol.FileID) {
@@ -63,8 +60,12 @@ func (d *Dispatcher) publishDeletionPage(ctx context.Context, deletion *persiste
 // ContinueFileDeletions handles one page of each deletion that publishFileDeletion did not finish in time. Call it
 // again while more is true. Do not call it concurrently: both calls would handle the same pages.
 func (d *Dispatcher) ContinueFileDeletions(ctx context.Context, now protocol.Instant) (more bool, err error) {
+	const maxFilesPerCall = 20
 	deletedBefore := now - protocol.Instant(fileDeletionTimeout.Milliseconds())
 	list, err := d.cfg.DB.UnpublishedFileDeletions(ctx, deletedBefore, maxFilesPerCall)
+	if err != nil {
+		return false, err
+	}
 	for i := range list {
 		if _, err := d.publishDeletionPage(ctx, &list[i]); err != nil {
 			d.cfg.Log.Debug("some messages still show a deleted file; the next run will update them", "file", list[i].ID, "error", err)
@@ -72,5 +73,5 @@ func (d *Dispatcher) ContinueFileDeletions(ctx context.Context, now protocol.Ins
 		}
 		more = true // even after the last page; the next call then finds nothing to do
 	}
-	return more, err
+	return more, nil
 }

@@ -19,9 +19,9 @@ import (
 //	receipt.mark {"channelId": channel}  LocatePlace: the channel, or the group if the request names one instead
 //	channel.list {"communityId": ...}    LocateDirect: the actor with this id
 //
-// For an unknown id there is no actor to check the caller's permission. So the caller gets ErrForbidden, which hides
-// whether the id exists. Callers who need no such check get the real error. So do all callers of the operations in
-// revealsUnknownIDs.
+// For an unknown id, no actor can check the caller's permission. So the caller gets ErrForbidden, which hides whether
+// the id exists. The caller gets the real error only if the operation is in revealsUnknownIDs, or if the caller is
+// permitted for every id, like an instance owner.
 func (d *Dispatcher) locate(ctx context.Context, p *plan, caller protocol.Caller, req decoded) (kind protocol.Kind, actor string, err error) {
 	kind = p.op.Home  // the kind of actor that normally handles the operation
 	switch p.op.Key { // three special keys name no request field
@@ -32,11 +32,11 @@ func (d *Dispatcher) locate(ctx context.Context, p *plan, caller protocol.Caller
 	case protocol.KeyNew: // the actor of the thing that the request creates
 		return kind, req.newID.String(), nil
 	}
-	key := req.key
-	if p.op.Locate == protocol.LocatePlace && key == "" && req.group != "" {
-		kind, key = protocol.KindDM, req.group
+	idText := req.key // what the client has sent in the field that Operation.Key names
+	if p.op.Locate == protocol.LocatePlace && idText == "" && req.group != "" {
+		kind, idText = protocol.KindDM, req.group // the client has sent a group's id instead
 	}
-	id, err := protocol.ParseID[struct{}](key)
+	id, err := protocol.ParseID[struct{}](idText)
 	if err != nil {
 		return "", "", p.badIDError(caller, req.fault)
 	}
@@ -81,7 +81,8 @@ var revealsUnknownIDs = map[string]bool{
 // badIDError returns the error for a request whose key field is missing or malformed. fault may be nil. Receipt operations
 // that accept a channel or a group show the error to every caller. Other operations hide it, as locate hides unknown ids.
 func (p *plan) badIDError(caller protocol.Caller, fault *protocol.Error) error {
-	if p.op.Locate == protocol.LocatePlace && p.op.Name != protocol.MessageSend.Name { // only receipt operations match
+	isReceiptOperation := p.op.Locate == protocol.LocatePlace && p.op.Name != protocol.MessageSend.Name
+	if isReceiptOperation {
 		return cmp.Or(fault, protocol.ErrOneContext) // the request must name either a channel or a group
 	}
 	if fault == nil { // for example, message.send with neither a channel nor a group: its rules make both optional
@@ -129,8 +130,8 @@ func (d *Dispatcher) retryWhileUnstored(ctx context.Context, lookup func() (done
 	}
 }
 
-// mayBeUnstored reports whether a message is so new that it may be unstored. Its id contains the time. Abs makes the
-// result false for a message of a node whose clock is far ahead, which would otherwise seem new for a long time.
+// mayBeUnstored reports whether a message is so new that it may be unstored. Its id contains the time of its creation.
+// Without Abs, an id with a time far in the future would count as new until that time.
 func mayBeUnstored(id protocol.MessageID) bool { return time.Since(id.Time()).Abs() <= maxStoreDelay }
 
 // cachedOrLoad returns the value of a key from the cache, or loads it. load returns NotFound for a key that does not

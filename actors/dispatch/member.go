@@ -6,6 +6,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// membershipsOf lists the communities of a user, who must be the caller.
 func (d *Dispatcher) membershipsOf(c command[protocol.ListMemberships]) ([]protocol.Membership, error) {
 	if c.Req.UserID != c.Caller.UserID {
 		return nil, protocol.Forbidden("Cannot view other users memberships")
@@ -51,23 +52,23 @@ func (d *Dispatcher) completeRoster(c command[protocol.GetRoster], grant *protoc
 
 func (d *Dispatcher) ownCommunityRoles(c command[protocol.MyCommunityRoles]) (protocol.UserRoles, error) {
 	roles, err := d.cfg.DB.RolesInCommunity(c, c.Caller.UserID, c.Req.CommunityID)
-	return rolesOf(c.Caller.UserID, (*protocol.AnyID)(&c.Req.CommunityID), protocol.RolesOfCommunity, roles), err
+	return rolesReply(c.Caller.UserID, (*protocol.AnyID)(&c.Req.CommunityID), protocol.RolesOfCommunity, roles), err
 }
 
 func (d *Dispatcher) ownChannelRoles(c command[protocol.MyChannelRoles]) (protocol.UserRoles, error) {
 	roles, err := d.cfg.DB.RolesInChannel(c, c.Caller.UserID, c.Req.ChannelID)
-	return rolesOf(c.Caller.UserID, (*protocol.AnyID)(&c.Req.ChannelID), protocol.RolesOfChannel, roles), err
+	return rolesReply(c.Caller.UserID, (*protocol.AnyID)(&c.Req.ChannelID), protocol.RolesOfChannel, roles), err
 }
 
 func (d *Dispatcher) instanceRolesOf(ctx context.Context, user protocol.UserID) (protocol.UserRoles, error) {
 	roles, err := d.cfg.DB.InstanceRolesOf(ctx, user)
-	return rolesOf(user, nil /* resource */, protocol.RolesOfInstance, roles), err
+	return rolesReply(user, nil /* resource */, protocol.RolesOfInstance, roles), err
 }
 
-// rolesOf builds the reply that lists a user's roles. resource is the id of a community or channel, or nil for the instance.
-func rolesOf(user protocol.UserID, resource *protocol.AnyID, resourceType string, roles []protocol.Role) protocol.UserRoles {
+// rolesReply lists a user's roles. resource is the id of a community or channel, or nil for the instance.
+func rolesReply(user protocol.UserID, resource *protocol.AnyID, kind string, roles []protocol.Role) protocol.UserRoles {
 	return protocol.UserRoles{
-		UserID: user, ResourceID: resource, ResourceType: resourceType,
+		UserID: user, ResourceID: resource, ResourceType: kind,
 		Roles: append([]protocol.Role{}, roles...), // an empty list is [] in JSON, not null
 	}
 }

@@ -14,13 +14,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
-// rule is one compiled rule of a field. Either name, message and passes are set, or only the function errors.
+// rule is one compiled rule of a field. Most rules set name, message and passes. A few set only failures.
 type rule struct {
 	name    string // identifies the rule in errors; existing Socket.IO clients expect these names
 	message string // the error text for a value that breaks the rule
 
-	passes func(v value) bool                  // reports whether the value obeys the rule
-	errors func(v value) []protocol.FieldError // for a rule with several error texts; returns nil for a valid value
+	passes   func(v value) bool                  // reports whether the value obeys the rule
+	failures func(v value) []protocol.FieldError // for a rule with several error texts; returns nil for a valid value
 }
 
 // ruleSet is the compiled rule tag of a field. The options that convert a value, such as trim, are applied in plan.go.
@@ -49,10 +49,9 @@ func (s *ruleSet) failures(field string, v value) (failed []protocol.FieldError)
 	if (s.optional && v.Type == gjson.Null) || (s.optionalBlank && isBlank(v)) {
 		return nil
 	}
-	for i := range s.rules {
-		r := &s.rules[i]
-		if r.errors != nil {
-			failed = append(failed, r.errors(v)...)
+	for _, r := range s.rules {
+		if r.failures != nil {
+			failed = append(failed, r.failures(v)...)
 		} else if !r.passes(v) {
 			failed = append(failed, protocol.FieldError{Field: field, Rule: r.name, Message: r.message})
 		}
@@ -62,7 +61,7 @@ func (s *ruleSet) failures(field string, v value) (failed []protocol.FieldError)
 
 // compileRules compiles the rule tag of a field, for example
 //
-//	rule:"optional,max=100,string|Name it in at most 100 characters"
+//	rule:"optional,string,max=100|Name it in at most 100 characters"
 //
 // where the text after | replaces the message of its rule. t is the field's type. An unknown rule causes a panic.
 func compileRules(field, tag string, t reflect.Type) *ruleSet {
@@ -93,13 +92,13 @@ func compileRules(field, tag string, t reflect.Type) *ruleSet {
 		case "queryUUID":
 			set.queryUUID = true
 		case "queryInt": // a page size up to maxLimit; the argument is the default
-			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), min: 1, max: maxLimit}
+			set.queryInt = &intQuery{defaultValue: float64(mustAtoi(field, arg)), min: 1, max: maxLimit}
 		case "queryLimit": // the same without a default; strict: a missing or non-numeric value is an error
 			set.queryInt = &intQuery{strict: true, min: 1, max: maxLimit}
 		case "queryOffset": // the argument is the default
-			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), max: math.MaxInt32}
-		case "queryWindow": // a number from 1; the argument is both the default and the maximum
-			set.queryInt = &intQuery{defaultValue: float64(atoi(field, arg)), min: 1, max: float64(atoi(field, arg))}
+			set.queryInt = &intQuery{defaultValue: float64(mustAtoi(field, arg)), max: math.MaxInt32}
+		case "queryWindow": // a page size; the argument is both the default and the maximum
+			set.queryInt = &intQuery{defaultValue: float64(mustAtoi(field, arg)), min: 1, max: float64(mustAtoi(field, arg))}
 		default:
 			r := newRule(field, name, arg, t, afterArray)
 			if message != "" {
@@ -125,7 +124,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	eachElement := func(passes func(value) bool) func(value) bool {
 		return func(v value) bool {
 			if !v.IsArray() {
-				return afterArray // pass only if the rule "array" has already reported the wrong type
+				return afterArray // fail, unless the rule "array" has already reported the wrong type
 			}
 			allPass := true
 			v.ForEach(func(_, element value) bool { allPass = passes(element); return allPass })
@@ -154,9 +153,9 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 			return v.Type == gjson.Number && !math.IsInf(v.Num, 0) // 1e999 is infinite
 		}}
 	case "min", "max", "atMost":
-		return newBound(field, name, atoi(field, arg), t)
+		return newBound(field, name, mustAtoi(field, arg), t)
 	case "strings": // the argument names members of an object that must be strings
-		return rule{errors: func(v value) (failed []protocol.FieldError) {
+		return rule{failures: func(v value) (failed []protocol.FieldError) {
 			for member := range strings.SplitSeq(arg, ";") {
 				if v.IsObject() && v.Get(member).Type != gjson.String {
 					failed = append(failed, protocol.FieldError{Field: field, Rule: "isString", Message: field + "." + member + " must be a string"})
@@ -167,11 +166,11 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	case "array":
 		return rule{name: "isArray", message: field + " must be an array", passes: value.IsArray}
 	case "arrayMin":
-		limit := atoi(field, arg)
+		limit := mustAtoi(field, arg)
 		return rule{name: "arrayMinLength", message: field + " must contain at least " + arg + " elements",
 			passes: func(v value) bool { return arrayLength(v) >= limit }}
 	case "arrayMax":
-		limit := atoi(field, arg)
+		limit := mustAtoi(field, arg)
 		return rule{name: "arrayMaxSize", message: field + " must contain no more than " + arg + " elements",
 			passes: func(v value) bool { return arrayLength(v) <= limit }} // the length is 0 if v is not an array
 	case "uuid":
@@ -199,7 +198,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	case "pattern":
 		return rule{name: "matches", message: field + " must match " + arg + " regular expression", passes: matches(regexp.MustCompile(arg))}
 	case "spans":
-		return rule{errors: spanFailures}
+		return rule{failures: spanFailures}
 	}
 	panic(fmt.Sprintf("dispatch: field %s has an unknown rule %q", field, name))
 }
@@ -212,7 +211,7 @@ func newBound(field, name string, limit int, t reflect.Type) rule {
 	if isText {
 		expected, size = gjson.String, func(v value) float64 { return float64(protocol.CountCharacters(v.Str)) }
 	}
-	r := rule{name: "max", message: fmt.Sprintf("%s must not be greater than %d", field, limit)} // unless a case below applies
+	var r rule
 	switch {
 	case isMin && isText:
 		r = rule{name: "minLength", message: fmt.Sprintf("%s must be longer than or equal to %d characters", field, limit)}
@@ -220,6 +219,8 @@ func newBound(field, name string, limit int, t reflect.Type) rule {
 		r = rule{name: "min", message: fmt.Sprintf("%s must not be less than %d", field, limit)}
 	case isText:
 		r = rule{name: "maxLength", message: fmt.Sprintf("%s must be shorter than or equal to %d characters", field, limit)}
+	default:
+		r = rule{name: "max", message: fmt.Sprintf("%s must not be greater than %d", field, limit)}
 	}
 	r.passes = func(v value) bool {
 		if v.Type != expected {
@@ -244,7 +245,7 @@ func kindOf(t reflect.Type) reflect.Kind {
 	return t.Kind()
 }
 
-func atoi(field, s string) int {
+func mustAtoi(field, s string) int {
 	n, err := strconv.Atoi(s)
 	if err != nil {
 		panic(fmt.Sprintf("dispatch: field %s: %q is not a number", field, s))

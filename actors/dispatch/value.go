@@ -11,7 +11,7 @@ import (
 	"github.com/tidwall/gjson"
 )
 
-// value is what the client sent for one field. Its Type is gjson.Null if the field is null or missing (the zero value).
+// value is what the client sent for one field. If the field is null or missing, its Type is gjson.Null.
 type value = gjson.Result
 
 // textValue returns the value of a path or query parameter.
@@ -37,31 +37,30 @@ func hasNUL(json []byte) bool {
 
 // parseNumericText converts text such as "12" to a number and blank text to 0, like JavaScript. Other values stay unchanged.
 func parseNumericText(v value) value {
-	text := cmp.Or(strings.TrimSpace(v.Str), "0")
-	n, err := strconv.ParseFloat(text, 64)
-	if v.Type != gjson.String || err != nil || math.IsNaN(n) {
-		return v
+	if v.Type == gjson.String {
+		text := cmp.Or(strings.TrimSpace(v.Str), "0")
+		if n, err := strconv.ParseFloat(text, 64); err == nil && !math.IsNaN(n) {
+			return value{Type: gjson.Number, Num: n}
+		}
 	}
-	return value{Type: gjson.Number, Num: n}
+	return v
 }
 
 // maxLimit is the highest page size that a query can ask for.
 const maxLimit = 200
 
-// intQuery reads an integer from a parameter of the query string. Existing clients expect these results:
+// intQuery reads an integer from a parameter of the query string. With min 1 and max 200, existing clients expect:
 //
 //	limit=25    25
 //	limit=1e1   10
-//	limit=9999  intQuery.max, because the number is too large
-//	limit=      intQuery.min, because empty text counts as 0
+//	limit=9999  200
+//	limit=      1, because empty text counts as 0
 //	limit=1.5   refused
-//	limit=abc   intQuery.defaultValue, as for a missing limit; refused when strict
-//
-// Numbers are float64, because a number in a request may be too large for an int.
+//	limit=abc   defaultValue, as for a missing limit; refused when strict
 type intQuery struct {
 	defaultValue float64
-	strict       bool // the parameter must be there and be a number
-	min, max     float64
+	strict       bool    // the parameter must be there and be a number
+	min, max     float64 // not int, because a number in a request may be too large for an int
 }
 
 // read returns the integer for the value of a parameter. valid is false when the request must be refused.

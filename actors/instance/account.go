@@ -29,22 +29,13 @@ type closeReconnectedSockets struct {
 	reason string // shown to the clients
 }
 
-// banUser bans an account or ends its ban. A ban ends the logins of the account and closes its sockets. When the caller
-// gets the reply, every node refuses the account.
-func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, error) {
-	ban := persistence.AccountBan{User: req.ID, By: t.Caller.UserID, Banned: req.Banned, At: t.Now}
-	return turn.QueryThen(func(ctx context.Context) (u protocol.AdminUser, err error) {
-		if err = s.checkMayChangeAccount(ctx, t.Caller, req.ID, errBanOwner /* if the target is an owner */); err != nil {
-			return u, err
-		}
-		return s.db.SetAccountBan(ctx, t.Owner, ban)
-	}, func(_ turn.Turn, u protocol.AdminUser) (turn.Outcome, error) {
-		if !u.Banned {
-			return turn.Outcome{Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID}}, nil
-		}
-		request := &protocol.EndSessions{Reason: reasonBanned}
-		return closeSockets(u.ID, request, &u, closeReconnectedLater(u.ID, reasonBanned)), nil
-	})
+func closeReconnectedLater(user protocol.UserID, reason string) turn.Timer {
+	return turn.Timer{After: closeReconnectedAfter, Msg: &closeReconnectedSockets{user, reason}}
+}
+
+func (s *State) closeReconnectedSockets(_ turn.Turn, m *closeReconnectedSockets) (turn.Outcome, error) {
+	request := &protocol.EndSessions{Reason: m.reason}
+	return turn.Outcome{Messages: []turn.Message{{Kind: protocol.KindUser, ID: m.user.String(), Msg: request}}}, nil
 }
 
 // closeSockets sends a user's actor a request to close all sockets of the user. Then all nodes drop the account from
@@ -54,13 +45,22 @@ func closeSockets(user protocol.UserID, request, reply any, timers ...turn.Timer
 	return turn.AskThen([]turn.Ask{ask}, turn.Outcome{Reply: reply, InvalidateAccounts: []protocol.UserID{user}, Timers: timers})
 }
 
-func closeReconnectedLater(user protocol.UserID, reason string) turn.Timer {
-	return turn.Timer{After: closeReconnectedAfter, Msg: &closeReconnectedSockets{user, reason}}
-}
-
-func (s *State) closeReconnectedSockets(_ turn.Turn, m *closeReconnectedSockets) (turn.Outcome, error) {
-	request := &protocol.EndSessions{Reason: m.reason}
-	return turn.Outcome{Messages: []turn.Message{{Kind: protocol.KindUser, ID: m.user.String(), Msg: request}}}, nil
+// banUser bans an account or ends its ban. A ban ends the logins of the account and closes its sockets. When the caller
+// gets the reply, every node refuses the account.
+func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, error) {
+	ban := persistence.AccountBan{User: req.ID, By: t.Caller.UserID, Banned: req.Banned, At: t.Now}
+	return turn.QueryThen(func(ctx context.Context) (u protocol.AdminUser, err error) {
+		if err = s.checkMayChangeAccount(ctx, t.Caller, req.ID, errBanOwner /* if req.ID is an owner */); err != nil {
+			return u, err
+		}
+		return s.db.SetAccountBan(ctx, t.Owner, ban)
+	}, func(_ turn.Turn, u protocol.AdminUser) (turn.Outcome, error) {
+		if !u.Banned {
+			return turn.Outcome{Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID}}, nil
+		}
+		request, reply := &protocol.EndSessions{Reason: reasonBanned}, &u
+		return closeSockets(u.ID, request, reply, closeReconnectedLater(u.ID, reasonBanned)), nil
+	})
 }
 
 // setUserRole makes a user an instance owner, or an ordinary user again. When the caller gets the reply, all nodes use
@@ -76,10 +76,6 @@ func (s *State) setUserRole(t turn.Turn, req protocol.SetUserRole) (turn.Outcome
 	})
 }
 
-// endedSessionWindow is how far back closeEndedSessions looks for ended logins. That handler may run minutes after a node
-// has failed, because the cluster must first detect the failure, and Postgres may be unavailable.
-const endedSessionWindow = protocol.Instant(10 * time.Minute / time.Millisecond)
-
 // revokeSessions ends all logins of a user and closes the user's sockets, before the caller gets the reply.
 func (s *State) revokeSessions(t turn.Turn, req protocol.RevokeUserSessions) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (int, error) {
@@ -92,6 +88,10 @@ func (s *State) revokeSessions(t turn.Turn, req protocol.RevokeUserSessions) (tu
 		return closeSockets(req.ID, &protocol.EndSessions{Reason: reasonEnded}, reply), nil
 	})
 }
+
+// endedSessionWindow is how far back closeEndedSessions looks for ended logins. That handler may run minutes after a node
+// has failed, because the cluster must first detect the failure, and Postgres may be unavailable.
+const endedSessionWindow = protocol.Instant(10 * time.Minute / time.Millisecond)
 
 // closeEndedSessions runs when a node has failed. That node may have stored the end of a login, but not notified the
 // nodes with sockets of this login. So closeEndedSessions closes the sockets of all logins that have ended recently.
@@ -155,7 +155,7 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateInvite) (turn.Outco
 		return turn.Outcome{}, err
 	}
 	return turn.QueryThen(func(ctx context.Context) (protocol.Invite, error) {
-		return s.db.CreateInvite(ctx, t.Owner, invite, t.Caller.Owner)
+		return s.db.CreateInvite(ctx, t.Owner, invite, t.Caller.Owner /* is an instance owner */)
 	}, func(_ turn.Turn, invite protocol.Invite) (turn.Outcome, error) {
 		s.rows.HasInvites = true
 		return turn.Outcome{Reply: &invite}, nil
@@ -165,7 +165,7 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateInvite) (turn.Outco
 // deleteInvite deletes an invite. Users may delete their own invites, and instance owners any invite.
 func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteInvite) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (othersRemain bool, err error) {
-		return s.db.DeleteInvite(ctx, t.Owner, req.Code, t.Caller.UserID, t.Caller.Owner)
+		return s.db.DeleteInvite(ctx, t.Owner, req.Code, t.Caller.UserID, t.Caller.Owner /* is an instance owner */)
 	}, func(_ turn.Turn, othersRemain bool) (turn.Outcome, error) {
 		s.rows.HasInvites = othersRemain
 		return turn.Outcome{Reply: &protocol.None{}}, nil

@@ -20,22 +20,23 @@ import (
 // continueMerge is the message of a timer, for the handler of the same name.
 type continueMerge struct{ persistence.Merge }
 
+// claimPlaceholder begins the merge. It replies with success even if a community does not answer: that one reloads later.
 func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (persistence.BegunMerge, error) {
 		return s.db.BeginMerge(ctx, t.Owner, req.Token, t.Caller.UserID, rules.RoleMember, t.Now)
 	}, func(_ turn.Turn, begun persistence.BegunMerge) (turn.Outcome, error) {
 		var asks []turn.Ask
-		for _, c := range begun.Communities { // a community that does not answer loads the memberships later
+		for _, c := range begun.Communities {
 			for _, u := range []protocol.UserID{begun.Into, begun.Placeholder} { // Into is the caller's account
 				asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.ReloadMember{User: u}})
 			}
 		}
-		out := turn.AskThen(asks, turn.Outcome{Reply: &protocol.Success{Success: true}})
+		afterAnswers := turn.Outcome{Reply: &protocol.Success{Success: true}}
+		out := turn.AskThen(asks, afterAnswers) // the timer and the messages below do not wait for the answers
 		out.Timers = []turn.Timer{{After: 0, Msg: &continueMerge{begun.Merge}}}
-		for _, g := range begun.Groups { // AuthorDeleted also announces merges; here it makes a group reload its members
-			out.Messages = append(out.Messages, turn.Message{
-				Kind: protocol.KindDM, ID: g.String(), Msg: &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into},
-			})
+		reloadMembers := &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into} // with MergedInto: a merge
+		for _, g := range begun.Groups {
+			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindDM, ID: g.String(), Msg: reloadMembers})
 		}
 		return out, nil
 	})
@@ -53,12 +54,14 @@ func (s *State) continueMerge(t turn.Turn, m *continueMerge) (turn.Outcome, erro
 		if more {
 			return turn.Outcome{Timers: []turn.Timer{{Msg: m}}}, nil
 		}
-		out := s.deleteClosedAccount(t, m.Placeholder, noReply) // closed: FinishMerge has marked it for deletion
-		out.InvalidatePages = true                              // cached pages of messages show the placeholder as the author
+		// FinishMerge has closed the placeholder's account, which marks it for deletion. No caller waits for the deletion.
+		out := s.deleteClosedAccount(t, m.Placeholder, noReply)
+		out.InvalidatePages = true // cached pages of messages show the placeholder as the author
 		// A turn.Message without an ID goes to all actors of its kind that are in memory. A conversation that misses it
 		// shows the placeholder's messages without an author until the conversation is loaded again.
 		merged := &protocol.AuthorDeleted{User: m.Placeholder, MergedInto: &m.Into, SentToAll: true}
-		out.Messages = []turn.Message{{Kind: protocol.KindChannel, Msg: merged}, {Kind: protocol.KindDM, Msg: merged}}
+		out.Messages = append(out.Messages,
+			turn.Message{Kind: protocol.KindChannel, Msg: merged}, turn.Message{Kind: protocol.KindDM, Msg: merged})
 		return out, nil
 	})
 }

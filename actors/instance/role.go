@@ -9,7 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// When a role changes, the auth caches drop the accounts that have it. Above this number, they drop all accounts instead.
+// When a role changes, the auth caches drop the accounts that have it. If there are more than this, they drop all accounts.
 const maxInvalidatedAccounts = 100
 
 var (
@@ -49,18 +49,19 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 			return err
 		}
 		r.Actions = rules.Distinct(*req.Actions)
-		changed := protocol.ParseActionSet(before) ^ protocol.ParseActionSet(r.Actions) // gained or lost
-		return rules.CheckGrant(callerRights.IsOwner, callerRights.Actions(), changed.Names())
+		gainedOrLost := protocol.ParseActionSet(before) ^ protocol.ParseActionSet(r.Actions)
+		return rules.CheckGrant(callerRights.IsOwner, callerRights.Actions(), gainedOrLost.Names())
 	}
-	var r protocol.Role
+	const maxHolders = maxInvalidatedAccounts + 1 // one more, to learn whether too many users have the role
+	var updated protocol.Role
 	return turn.QueryThen(func(ctx context.Context) (holders []protocol.UserID, err error) {
-		r, holders, err = s.db.UpdateInstanceRole(ctx, t.Owner, t.Caller, req.RoleID, maxInvalidatedAccounts+1, change)
+		updated, holders, err = s.db.UpdateInstanceRole(ctx, t.Owner, t.Caller, req.RoleID, maxHolders, change)
 		return holders, err
 	}, func(_ turn.Turn, holders []protocol.UserID) (turn.Outcome, error) {
-		if len(holders) > maxInvalidatedAccounts { // the query stops at one above the maximum, so there may be even more
+		if len(holders) > maxInvalidatedAccounts {
 			holders = []protocol.UserID{protocol.Everybody}
 		}
-		return turn.Outcome{Reply: &r, InvalidateAccounts: holders}, nil
+		return turn.Outcome{Reply: &updated, InvalidateAccounts: holders}, nil
 	})
 }
 
@@ -77,23 +78,24 @@ func (s *State) deleteRole(t turn.Turn, req protocol.DeleteInstanceRole) (turn.O
 	}, turn.ReplyWith(nil /* success */))
 }
 
+// checkRoleAssignment returns an error unless the caller may assign and remove the role r.
 func checkRoleAssignment(callerRights persistence.InstanceRights, r protocol.Role) error {
 	return rules.CheckRoleAssignment(callerRights.IsOwner, callerRights.Roles, r)
 }
 
-// checkAccountChange returns an error unless the caller is allowed to remove every role that another user's
-// account has. It returns errOwner if the account is an instance owner and the caller is not.
-func checkAccountChange(callerRights, accountRights persistence.InstanceRights, errOwner error) error {
+// checkRightsOverAccount returns an error unless the caller is allowed to remove every role that another user's
+// account has. It returns errIfOwner if the account is an instance owner and the caller is not.
+func checkRightsOverAccount(callerRights, accountRights persistence.InstanceRights, errIfOwner error) error {
 	if accountRights.IsOwner && !callerRights.IsOwner {
-		return errOwner
+		return errIfOwner
 	}
 	return rules.CheckAccountChange(callerRights.IsOwner, callerRights.Roles, accountRights.Roles)
 }
 
 // checkMayChangeAccount returns an error if the caller may not change an account, for example ban it. Users may change
-// their own account, and instance owners any account. In all other cases checkAccountChange decides.
+// their own account, and instance owners any account. In all other cases checkRightsOverAccount decides.
 func (s *State) checkMayChangeAccount(
-	ctx context.Context, caller protocol.Caller, account protocol.UserID, errOwner error,
+	ctx context.Context, caller protocol.Caller, account protocol.UserID, errIfOwner error,
 ) error {
 	if caller.UserID == account || caller.Owner {
 		return nil
@@ -106,7 +108,7 @@ func (s *State) checkMayChangeAccount(
 	if err != nil {
 		return err
 	}
-	return checkAccountChange(callerRights, accountRights, errOwner)
+	return checkRightsOverAccount(callerRights, accountRights, errIfOwner)
 }
 
 func (s *State) assignRole(t turn.Turn, req protocol.AssignInstanceRole) (turn.Outcome, error) {
@@ -126,7 +128,7 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignInstanceRole) (tu
 			if err := checkRoleAssignment(callerRights, r); err != nil {
 				return err
 			}
-			return checkAccountChange(callerRights, accountRights, errChangeOwner) // nobody may weaken an account that has more rights
+			return checkRightsOverAccount(callerRights, accountRights, errChangeOwner) // protects accounts with more rights
 		}
 		return s.db.UnassignInstanceRole(ctx, t.Owner, t.Caller, req.RoleID, req.UserID, check)
 	}, invalidateAccount(req.UserID))

@@ -18,7 +18,7 @@ type State struct {
 	db   *persistence.DB
 	rows persistence.InstanceRows // settings, the set-up token, and whether there are users and invites
 
-	progressAt   map[protocol.UserID]protocol.Instant // when an unfinished deletion or merge last made progress
+	progressAt   map[protocol.UserID]protocol.Instant // when the deletion or merge of an account last made progress
 	stepDuration time.Duration                        // how long one step of a deletion or merge may run
 }
 
@@ -82,7 +82,7 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.UpdateInstance(ctx, t.Owner, change, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		rows := &s.rows        // a field that the request lacks keeps its value; nullable fields use the method Or
+		rows := &s.rows        // valueOr and Or keep the old value if the request lacks the field; with Or, null clears it
 		rows.UpdatedAt = t.Now // as in Postgres
 		rows.Name = valueOr(change.Name, rows.Name)
 		rows.Description = change.Description.Or(rows.Description)
@@ -105,9 +105,9 @@ func valueOr[T any](value *T, byDefault T) T {
 
 // setQuota sets a user's storage quota. A caller who may not change an instance owner's account gets errChangeOwner.
 func (s *State) setQuota(t turn.Turn, req protocol.SetUserQuota) (turn.Outcome, error) {
-	return turn.QueryAndReply(func(ctx context.Context) (used protocol.UserStorage, err error) {
-		if err = s.checkMayChangeAccount(ctx, t.Caller, req.UserID, errChangeOwner); err != nil {
-			return used, err
+	return turn.QueryAndReply(func(ctx context.Context) (protocol.UserStorage, error) {
+		if err := s.checkMayChangeAccount(ctx, t.Caller, req.UserID, errChangeOwner); err != nil {
+			return protocol.UserStorage{}, err
 		}
 		return s.db.SetUserQuota(ctx, t.Owner, req.UserID, req.QuotaBytes)
 	})
@@ -123,8 +123,8 @@ func (s *State) recountStorage(t turn.Turn, req protocol.RecountUserStorage) (tu
 // emitEvent lets developers test clients: it sends an event to a room, a set of sockets. A malformed room name sends nothing.
 func (s *State) emitEvent(_ turn.Turn, req protocol.EmitEvent) (turn.Outcome, error) {
 	out := turn.Outcome{Reply: &protocol.Emitted{Success: true, Room: req.Room(), Event: req.Event}}
-	if topic, ok := req.Topic(); ok {
-		out.Events = []protocol.Event{{Name: req.Event, Topics: []protocol.Topic{topic}, Payload: req.Payload}}
+	if room, isWellFormed := req.Topic(); isWellFormed {
+		out.Events = []protocol.Event{{Name: req.Event, Topics: []protocol.Topic{room}, Payload: req.Payload}}
 	}
 	return out, nil
 }

@@ -103,8 +103,8 @@ func (s *Servers) IsUsable(node string) bool {
 		slices.ContainsFunc(s.node.View().Members, func(m cluster.Member) bool { return m.ID == node && !m.Draining })
 }
 
-// ownURL returns the API URL of this node's media server. Normally it starts an idle server and waits until it is ready.
-// With leaveIdle, an idle server stays idle: ownURL returns errIdle for it, and an empty URL for a server that is down.
+// ownURL returns the API URL of this node's media server. It starts an idle server and waits until it is ready.
+// With leaveIdle it does neither, and returns errIdle for an idle server.
 func (s *Servers) ownURL(ctx context.Context, leaveIdle bool) (string, error) {
 	own := s.OwnServer()
 	switch {
@@ -115,7 +115,7 @@ func (s *Servers) ownURL(ctx context.Context, leaveIdle bool) (string, error) {
 	case own.IsIdle():
 		return "", errIdle
 	}
-	return own.APIURL(), nil
+	return own.APIURL(), nil // empty if the server is down
 }
 
 // apiURL returns the API URL of a node's media server. It starts an idle server, or returns errIdle if leaveIdle is set.
@@ -127,10 +127,10 @@ func (s *Servers) apiURL(ctx context.Context, node string, leaveIdle bool) (url 
 		return "", voiceroom.ErrNodeLost // then the actor of the room moves it to another media server
 	default:
 		ask := &protocol.AskMediaServerAddress{LeaveIdle: leaveIdle}
-		address, err := cluster.ReplyAs[protocol.MediaServerAddress](s.node.AskNode(ctx, node, actorName, ask))
+		address, askErr := cluster.ReplyAs[protocol.MediaServerAddress](s.node.AskNode(ctx, node, actorName, ask))
 		switch {
-		case err != nil:
-			return "", err
+		case askErr != nil:
+			return "", askErr
 		case address.Idle:
 			return "", errIdle
 		}
@@ -154,8 +154,8 @@ func (s *Servers) unlessIdle(ctx context.Context, node string, request func(api 
 	return request(api)
 }
 
-// Participants lists the people in a room. Like Remove and SetMuted, it must be called only if Configured returns true. All
-// three send their request through OwnServer, also to the URL of another node's server: all servers share their credentials.
+// Participants lists the people in a room. Like Remove and SetMuted, it must be called only if Configured returns true.
+// All three use OwnServer as the API client for any node's server, because all servers share their credentials.
 func (s *Servers) Participants(ctx context.Context, node, room string) (people []protocol.VoiceParticipant, err error) {
 	err = s.unlessIdle(ctx, node, func(api string) (err error) {
 		people, err = s.OwnServer().Participants(ctx, api, room)
@@ -198,7 +198,7 @@ func (s *Servers) SignalURL() string {
 }
 
 // Token returns a signed token with which a user joins a room. grant is the permission from the room's actor. The token
-// includes grant.Ticket, a random id that becomes invalid when the user's login ends.
+// includes grant.Ticket, a random id by which that actor refuses the token once the user's login has ended.
 func (s *Servers) Token(room, identity, name string, grant *protocol.VoiceGrant, expires time.Time) (string, error) {
 	return s.OwnServer().Sign(sfu.Token{
 		Identity: identity, Name: name, Room: room, Muted: grant.Muted, Ticket: grant.Ticket.String(), Expires: expires,

@@ -14,7 +14,7 @@ import (
 // Limits of one request to a push service.
 const (
 	requestTimeout  = 5 * time.Second // from the start of the connection to the end of the response
-	maxHeaders      = 16 << 10        // bytes of the response's headers
+	maxHeaderBytes  = 16 << 10        // of the response
 	maxConnsPerHost = 16
 )
 
@@ -49,8 +49,8 @@ func newClient(allowPrivate bool) *http.Client {
 	if !allowPrivate {
 		// Runs before each connection, after the name was resolved.
 		dialer.Control = func(_, address string, _ syscall.RawConn) error {
-			at, err := netip.ParseAddrPort(address)
-			if err != nil || !isPublic(at.Addr()) {
+			target, err := netip.ParseAddrPort(address)
+			if err != nil || !isPublic(target.Addr()) {
 				return fmt.Errorf("dial %s: %w", address, errNotPublic)
 			}
 			return nil
@@ -59,7 +59,7 @@ func newClient(allowPrivate bool) *http.Client {
 	return &http.Client{
 		Transport: &http.Transport{
 			DialContext: dialer.DialContext, ForceAttemptHTTP2: true, MaxConnsPerHost: maxConnsPerHost,
-			MaxResponseHeaderBytes: maxHeaders, IdleConnTimeout: 90 * time.Second,
+			MaxResponseHeaderBytes: maxHeaderBytes, IdleConnTimeout: 90 * time.Second,
 		},
 		Timeout:       requestTimeout,
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },

@@ -41,23 +41,22 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	}
 	author = shorten(author, maxName)
 	text := textOf(delivery.Spans)
-	notification := payload{
-		Title: "New notification", Body: author + ": " + text, Tag: delivery.ID.String(),
-		Data: clickData{delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message},
-	}
-	if delivery.Type == protocol.NoticeDirectMessage {
-		notification.Title, notification.Body = "Message from "+author, cmp.Or(text, "New message")
-		return notification
-	}
+	title, body := "New notification", ""
 	if delivery.ChannelName != nil {
-		notification.Title = "#" + shorten(*delivery.ChannelName, maxName)
+		title = "#" + shorten(*delivery.ChannelName, maxName)
 	}
-	if action, hasAction := actions[delivery.Type]; !hasAction { // a special mention, such as @here
-		notification.Body = "You have a new notification"
-	} else if text == "" {
-		notification.Body = author + " " + action
+	switch action, hasAction := actions[delivery.Type]; {
+	case delivery.Type == protocol.NoticeDirectMessage:
+		title, body = "Message from "+author, cmp.Or(text, "New message")
+	case !hasAction: // a special mention, such as @here
+		body = "You have a new notification"
+	case text == "":
+		body = author + " " + action
+	default:
+		body = author + ": " + text
 	}
-	return notification
+	click := clickData{delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message}
+	return payload{Title: title, Body: body, Tag: delivery.ID.String(), Data: click}
 }
 
 // actions says what the author did, for messages without text: "Ada mentioned you". The keys are Delivery.Type.
@@ -66,7 +65,7 @@ var actions = map[string]string{
 	protocol.NoticeThreadReply: "replied to a thread",
 }
 
-// textOf returns at most maxText characters of a message. spans are the parts of the message, as JSON.
+// textOf returns the text of a message, cut after maxText characters. spans are the parts of the message, as JSON.
 func textOf(spans []byte) string {
 	var list []struct{ Text *string }
 	if json.Unmarshal(spans, &list) != nil {

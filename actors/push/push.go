@@ -36,7 +36,7 @@ const (
 	recordSize = 2048
 
 	// While a user seems active, Deliver asks to be retried after activeRetryDelay, until the notification is older than
-	// activeWindow. The window outlasts the socket of a closed or frozen page: 25 s until a ping, plus 60 s for the answer.
+	// activeWindow. A closed or frozen page can seem active for 85 s (25 s until a ping, 60 s for the answer).
 	activeRetryDelay = 30 * time.Second
 	activeWindow     = 2 * time.Minute
 )
@@ -74,7 +74,7 @@ func NewKeys() (persistence.VAPID, error) {
 // New checks the keys and creates a Sender.
 func New(cfg Config) (*Sender, error) {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
-	cfg.Keys.Subject = FirstValidSubject(cfg.Keys.Subject) // replaces an invalid subject by DefaultSubject
+	cfg.Keys.Subject = FirstValidSubject(cfg.Keys.Subject) // keeps a valid subject, otherwise uses the default
 	private, decodeErr := decodeBase64(cfg.Keys.PrivateKey)
 	key, keyErr := ecdh.P256().NewPrivateKey(private)
 	if err := cmp.Or(decodeErr, keyErr); err != nil {
@@ -153,22 +153,24 @@ func webpushKeys(k protocol.SubscriptionKeys) (keys webpush.Keys, valid bool) {
 // Retry after an error; a persistence.RetryLaterError says how long to wait.
 func (s *Sender) Deliver(ctx context.Context, push persistence.Push) error {
 	delivery, err := s.cfg.DB.PushDelivery(ctx, push.Notification, push.Subscription)
-	if err != nil || delivery == nil || doNotDisturb(delivery, time.Now()) { // nil: the notification was read or deleted
+	if err != nil {
 		return err
 	}
+	if delivery == nil || doNotDisturb(delivery, time.Now()) { // nil: the notification was read or deleted
+		return nil
+	}
 	if s.isActive(ctx, delivery.User) {
-		// Do not retry a thread reply: reading it does not mark the notification as read, so a retry could push what the
-		// user has seen. Do not retry after activeWindow either: by then the user is really active and needs no push.
-		if delivery.Type == protocol.NoticeThreadReply || time.Since(delivery.At.Time()) >= activeWindow {
+		isTooOld := time.Since(delivery.At.Time()) >= activeWindow
+		if isTooOld || delivery.Type == protocol.NoticeThreadReply { // the user may have seen a reply that counts as unread
 			return nil
 		}
 		return &persistence.RetryLaterError{After: activeRetryDelay}
 	}
-	end, err := s.limits.start(delivery.User, delivery.Subscription.ID) // fails for a slow endpoint or too many deliveries
+	release, err := s.limits.start(delivery.User, delivery.Subscription.ID) // fails for a slow endpoint or too many at once
 	if err != nil {
 		return err
 	}
-	defer end()
+	defer release()
 	_, err = s.send(ctx, &delivery.Subscription, payloadOf(delivery))
 	return err
 }

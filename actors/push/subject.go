@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// DefaultSubject is this project's home page. It is the contact for push services if the operator has configured none.
+// DefaultSubject is this project's home page. It is the subject if the operator has configured none.
 const DefaultSubject = "https://github.com/rookery-chat/rookery"
 
 // reservedNames are top-level domains that do not exist on the public internet.
@@ -16,8 +16,8 @@ var reservedNames = []string{
 	"localhost", "local", "invalid", "test", "example", "internal", "lan", "home", "corp", "arpa", "onion",
 }
 
-// FirstValidSubject returns the contact of an instance for push services (RFC 8292, section 2.1): the first valid
-// candidate, or DefaultSubject. Apple accepts only a subject that is an https or mailto URL with a public host name.
+// FirstValidSubject returns the first candidate that is a valid subject (RFC 8292, section 2.1), or else DefaultSubject.
+// Valid means an https or mailto URL with a public host name, because Apple's push service accepts nothing else.
 func FirstValidSubject(candidates ...string) string {
 	for _, s := range candidates {
 		if isValidSubject(s) {

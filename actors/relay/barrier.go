@@ -20,7 +20,7 @@ import (
 type barrier struct {
 	round       uint64          // number of the round
 	unconfirmed map[string]bool // true for the ids of nodes that have not confirmed; nil when no round is running
-	thisRound   []*takeSession  // requests that wait for this round, and then until no failover holds events back
+	thisRound   []*takeSession  // requests that wait for this round; a failover can delay them further
 	nextRound   []*takeSession  // requests that wait for the next round
 
 	sockets map[*socket.Socket]bool // the old sockets of the waiting sessions; each stays subscribed until its session is taken
@@ -35,7 +35,7 @@ type barrierTimeout struct{ round uint64 }
 // takeSession forwards a request for a session to the shard that has its socket. If the session moves to another node,
 // the request waits for the barrier first.
 func (f *front) takeSession(m *takeSession) {
-	if m.request.Node == "" || m.request.Node == f.relay.node.ID() { // the client has reconnected to this node
+	if newNode := m.request.Node; newNode == "" || newNode == f.relay.node.ID() { // the session stays on this node
 		f.sendToShardOf(m.user, m)
 		return
 	}
@@ -59,8 +59,8 @@ func (f *front) startBarrierRound() {
 			f.relay.node.SendToNode(m.ID, Name, &protocol.Flush{Node: self, Round: b.round})
 		}
 	}
-	root, pid, round := f.ctx.ActorSystem().Root, f.ctx.Self(), b.round
-	time.AfterFunc(barrierLimit, func() { root.Send(pid, &barrierTimeout{round}) })
+	root, frontPID, timeout := f.ctx.ActorSystem().Root, f.ctx.Self(), &barrierTimeout{round: b.round}
+	time.AfterFunc(barrierLimit, func() { root.Send(frontPID, timeout) })
 	f.endBarrierRoundIfConfirmed() // there may be no other node
 }
 

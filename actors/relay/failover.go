@@ -82,8 +82,8 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 	report := &failoverReport{shard: s.ref, request: m}
 	if room := s.rooms.byTopic[m.event.Stream]; room != nil {
 		lastStoredSeq, nextOwnerEpoch := m.event.Seq, m.event.Epoch
-		if room.newest.Seq <= lastStoredSeq { // room.newest is the last message that has dropped out of room.recent
-			report.newest = room.newest
+		if room.newestBeforeRecent.Seq <= lastStoredSeq {
+			report.newest = room.newestBeforeRecent
 		}
 		for _, d := range room.recent {
 			ev := d.frame.Event()

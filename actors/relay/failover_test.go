@@ -27,7 +27,7 @@ func TestNewestMessageAfterFailover(t *testing.T) {
 		r.expire(d)
 	}
 	if want := (protocol.SeqMark{Epoch: 2, Seq: 4}); r.newestMessage() != want {
-		t.Errorf("%+v", r.newest)
+		t.Errorf("%+v", r.newestBeforeRecent)
 	}
 }
 

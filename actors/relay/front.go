@@ -25,7 +25,7 @@ type front struct {
 	nodeTag            string                       // names this node in the offsets of events
 	barrier            barrier                      // delays the move of a session until its last events have arrived
 
-	recentNotifications *lru.Cache[uint64, struct{}] // ids of delivered events, to detect duplicates
+	recentNotifications *lru.Cache[uint64, struct{}] // ids of the latest events about notifications, to detect duplicates
 }
 
 // maxRecentNotifications is well above the number of events that arrive twice after a crash, see sendToUserOnce.
@@ -76,13 +76,13 @@ func (f *front) Receive(ctx actor.Context) {
 	case *takeSession:
 		f.takeSession(m)
 	case *unsubscribe:
-		if awaitsTakeSession := f.barrier.sockets[m.socket]; !awaitsTakeSession { // else takeSession removes the subscriber
+		if sessionIsMoving := f.barrier.sockets[m.socket]; !sessionIsMoving { // the move itself removes the subscriber
 			f.sendToShardOf(m.user, m)
 		}
 	case *shardTask:
 		f.sendToShardOf(m.user, m)
 
-	// From the fronts of other nodes, and a timer. See barrier.go.
+	// For the barrier. A front sends Flush to the other fronts, and each answers with Flushed after its earlier events.
 	case *protocol.Flush:
 		f.relay.node.SendToNode(m.Node, Name, &protocol.Flushed{Node: f.relay.node.ID(), Round: m.Round})
 	case *protocol.Flushed:
@@ -105,11 +105,11 @@ func (f *front) start() {
 	f.barrier = barrier{round: f.barrier.round, sockets: map[*socket.Socket]bool{}} // a reset must not reuse round numbers
 	f.shards = make([]*shardRef, f.relay.cfg.Shards)
 	f.recentNotifications, _ = lru.New[uint64, struct{}](maxRecentNotifications) // fails only for a size below 1
-	front := f.ctx.Self()
+	self := f.ctx.Self()
 	for i := range f.shards {
 		ref := &shardRef{rooms: newRooms()}
 		props := actor.PropsFromProducer(func() actor.Actor {
-			return &shard{relay: f.relay, ref: ref, front: front, rooms: ref.rooms, updatesDue: map[*subscriber]bool{}}
+			return &shard{relay: f.relay, ref: ref, front: self, rooms: ref.rooms, updatesDue: map[*subscriber]bool{}}
 		}, actor.WithDispatcher(workers.Dispatcher))
 		ref.pid = f.ctx.SpawnPrefix(props, "shard"+strconv.Itoa(i))
 		f.shards[i] = ref
@@ -147,8 +147,8 @@ func (f *front) sendToShardOf(u protocol.UserID, msg any) { f.ctx.Send(f.shardOf
 func (f *front) handlePublished(msg any) {
 	switch m := msg.(type) {
 	case *protocol.Fanout:
-		switch {
-		case f.queueForFailover(m, m.Topics): // true: m is queued and will be handled later
+		switch isQueued := f.queueForFailover(m, m.Topics); {
+		case isQueued: // m is handled after the failover
 		case m.Name == protocol.OwnerReplaced:
 			f.startFailover(m)
 		default:
@@ -176,7 +176,7 @@ func (f *front) fanout(m *protocol.Fanout) {
 		if !s.mayHaveSubscribers(m.Topics...) {
 			continue
 		}
-		if d == nil {
+		if isFirstShard := d == nil; isFirstShard {
 			d = f.newDelivery(m)
 			if onMessage := f.relay.onMessage.Load(); onMessage != nil && !m.Message.IsZero() {
 				(*onMessage)(m.Message, m.Stream)
@@ -220,8 +220,7 @@ func (f *front) sendNotificationsRead(m *protocol.NotificationsWithdrawn) {
 	}
 }
 
-// shortID makes an event id from the second half of a notification's id, which is random. Package notice uses the first
-// half as the id of the event readReceiptUpdated, and the two events must have different ids.
+// shortID makes an event id from the random second half of a notification's id. The first half is the id of another event.
 func shortID(id protocol.AnyID) uint64 { return binary.LittleEndian.Uint64(id[8:]) }
 
 // sendToUserOnce delivers an event about a notification to one user, unless it has delivered the event with this id

@@ -12,9 +12,9 @@ import (
 // the history once, and in the recent events of each of its rooms. The shard keeps no events per subscriber: the
 // methods of subscriber find out which events a subscriber has received.
 type history struct {
-	all       []*delivery // oldest first
-	unencoded int         // how many of the oldest events have dropped their encoded bytes, see encodedTime
-	bytes     int         // sum of delivery.size
+	all          []*delivery // oldest first
+	firstEncoded int         // index in all; the events before it have dropped their encoded bytes, see encodedTime
+	bytes        int         // sum of delivery.size
 }
 
 // deliveryOverhead is roughly what an event needs in memory besides its payload, in bytes.
@@ -46,12 +46,12 @@ func (s *shard) addToHistory(d *delivery) {
 // It also drops the encoded forms of events that are older than encodedTime.
 func (s *shard) expireDeliveries(now int64) {
 	history, cfg := &s.history, &s.relay.cfg
-	for _, d := range history.all[history.unencoded:] {
+	for _, d := range history.all[history.firstEncoded:] {
 		if d.at >= now-int64(encodedTime) {
 			break
 		}
 		d.frame.DropEncoded()
-		history.unencoded++
+		history.firstEncoded++
 	}
 	maxBytes, maxEvents := cfg.MaxHistoryBytes/cfg.Shards, maxHistory/cfg.Shards
 	for len(history.all) > 0 {
@@ -60,7 +60,7 @@ func (s *shard) expireDeliveries(now int64) {
 			break // the oldest event is recent enough, and the history is within both limits
 		}
 		history.all = withoutFirst(history.all)
-		history.unencoded = max(history.unencoded-1, 0)
+		history.firstEncoded = max(history.firstEncoded-1, 0)
 		history.bytes -= d.size()
 		for _, t := range d.topics {
 			if r := s.rooms.byTopic[t]; r != nil {
@@ -84,7 +84,7 @@ func (r *room) expire(d *delivery) {
 	if len(r.recent) > 0 && r.recent[0] == d {
 		r.recent = withoutFirst(r.recent)
 		r.expiredUpTo = d.position
-		r.newest = newerMessage(r.newest, d.frame.Event()) // r.newest is the newest message that has left r.recent
+		r.newestBeforeRecent = newerMessage(r.newestBeforeRecent, d.frame.Event())
 	}
 }
 
@@ -104,14 +104,14 @@ func (r *room) newestMessage() protocol.SeqMark {
 			return protocol.SeqMark{Epoch: ev.Epoch, Seq: ev.Seq}
 		}
 	}
-	return r.newest
+	return r.newestBeforeRecent
 }
 
-// learnNewest sets the newest message of a room that has not received a message yet. marks holds, by stream, the newest
-// message that a resumed session has received. A failover needs room.newest to find out which messages clients lack.
-func (r *room) learnNewest(marks map[string]protocol.SeqMark) {
-	if len(marks) > 0 && r.newestMessage().Seq == 0 {
-		r.newest = marks[r.topic.String()]
+// seedNewestMessage gives a room that knows no message the last one that a resumed session has received (received, by stream).
+// That is the room's only evidence of what its clients have. A failover resends the stored messages after it.
+func (r *room) seedNewestMessage(received map[string]protocol.SeqMark) {
+	if len(received) > 0 && r.newestMessage().Seq == 0 {
+		r.newestBeforeRecent = received[r.topic.String()]
 	}
 }
 
@@ -124,15 +124,16 @@ func (s *shard) startSweepTimer() {
 func (s *shard) sweep() {
 	now := socket.Now()
 	s.expireDeliveries(now)
-	oldest := s.rooms.lastPosition + 1 // no event is in memory
+	oldestPosition := s.rooms.lastPosition + 1 // no event is in memory
 	if len(s.history.all) > 0 {
-		oldest = s.history.all[0].position
+		oldestPosition = s.history.all[0].position
 	}
 	for _, sub := range s.rooms.subscribers {
-		sub.dropStays(oldest) // a stay records a period that the subscriber spent in a room
-		if r := sub.resumption; r != nil && r.at < now-int64(s.relay.cfg.ResumeWindow) {
-			s.dropMissed(r)                                        // the session resumed long ago: free its missed events
-			r.marks, r.seqs, r.revs, r.newest = nil, nil, nil, nil // these served to skip events that the client already had
+		sub.dropStaysEndedBefore(oldestPosition) // a stay is the range of positions during which sub was in a room
+		if resumed := sub.resumption; resumed != nil && resumed.at < now-int64(s.relay.cfg.ResumeWindow) {
+			s.dropMissed(resumed) // the session resumed long ago: free its missed events
+			// These maps say what the session had received before it resumed, so that the shard sends no duplicates.
+			resumed.lastSerials, resumed.lastSeqs, resumed.lastRevs, resumed.newestMessages = nil, nil, nil, nil
 		}
 	}
 	s.startSweepTimer()

@@ -22,7 +22,7 @@ const Name = "relay"
 // Config configures a relay. The zero value works.
 type Config struct {
 	Shards      int          // default GOMAXPROCS, at most 32
-	MaxHeldBack int          // events that wait for Open; the relay aborts a socket with more. Default 1024
+	MaxHeldBack int          // events per socket that wait for Open; with more, the relay aborts it. Default 1024
 	Log         *slog.Logger // default slog.Default()
 
 	// How long an event stays in memory for sessions that may resume. A negative value turns resumption off. The
@@ -36,7 +36,7 @@ const (
 	flushInterval = 4 * time.Millisecond // frames for one socket within this time are written together
 	maxHistory    = 1 << 17              // events that the node keeps for sessions that may resume
 
-	// A session that missed more events cannot resume.
+	// A session cannot resume if its missed events exceed one of these limits.
 	maxMissedEvents = 2048
 	maxMissedBytes  = 1 << 20
 )
@@ -108,8 +108,8 @@ func (r *Relay) Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Ca
 	r.post(&subscribe{socket: s, conn: conn, caller: caller, topics: topics, onJoined: onJoined})
 }
 
-// Moves counts the messages MoveSockets and RemoveSockets that the relay has received. Call it before reading a user's
-// topics and again after Subscribe has joined them. If both counts are equal, the socket has missed no change of rooms.
+// Moves returns how many MoveSockets and RemoveSockets the relay has received. To detect a missed change of rooms, call it
+// twice: before reading a user's topics, and after Subscribe has called onJoined. Equal counts mean that none was missed.
 func (r *Relay) Moves() uint64 { return r.moves.Load() }
 
 // Open sends the greeting, the missed events of a resumed session, and the events that were held back. From then on
@@ -135,8 +135,8 @@ func (r *Relay) Ack(s *socket.Socket, caller *protocol.Caller, n int64) {
 	r.onShard(caller, func(sh *shard) { sh.acknowledge(s, n) })
 }
 
-// Park keeps the subscriber of a closed socket in its rooms, so that its session can resume. It still joins and leaves
-// rooms. TakeSession or Unsubscribe removes it.
+// Park keeps the subscriber of a closed socket in its rooms, so that its session can resume. A parked subscriber still
+// joins and leaves rooms. TakeSession or Unsubscribe removes it.
 func (r *Relay) Park(s *socket.Socket, caller *protocol.Caller) {
 	r.onShard(caller, func(sh *shard) { sh.park(s) })
 }

@@ -14,46 +14,45 @@ type resumption struct {
 	missed      []protocol.MissedEvent // sent with the greeting; kept in case the client has to resume again
 	bytes       int                    // size of missed
 	lastNumber  int64                  // number of the last missed event
-	tooLarge    uint64                 // if the shard dropped missed to save memory, its newest position then; else 0
+	droppedAt   uint64                 // the shard's position when it dropped missed to save memory; 0: it did not
 
 	// What the session had received before. The shard skips these events. All are nil after Config.ResumeWindow.
-	marks map[markKey]uint64          // serial of the last event, by publishing actor and topic
-	seqs  map[string]protocol.SeqMark // by stream
-	revs  map[string]protocol.RevMark // by stream
+	lastSerials map[markKey]uint64          // serial of the last event, by publishing actor and topic
+	lastSeqs    map[string]protocol.SeqMark // by stream
+	lastRevs    map[string]protocol.RevMark // by stream
 
-	// newest has the newest message by stream. Unlike seqs, it does not imply that the session has all earlier messages.
+	// newestMessages is by stream. Unlike lastSeqs, it does not imply that the session has all earlier messages.
 	// So it serves only to skip messages that a failover sends again.
-	newest map[string]protocol.SeqMark
+	newestMessages map[string]protocol.SeqMark
 }
 
-// markKey identifies the events of one actor whose lists of topics begin with the same topic. Their serials increase.
+// markKey identifies a series of events whose serials increase: those of one actor in one topic.
 type markKey struct {
-	from  uint64 // identifies the publishing actor
-	topic protocol.Topic
+	from  uint64         // identifies the publishing actor
+	topic protocol.Topic // an event of several topics counts under its first one
 }
 
 // received reports whether an earlier socket of the session received an event. r is nil for a new session.
 func (r *resumption) received(d *delivery) bool {
-	if r == nil || r.marks == nil {
+	if r == nil || r.lastSerials == nil {
 		return false
 	}
-	switch ev := d.frame.Event(); {
-	case d.repairEpoch != 0: // the next owner's epoch: a failover resends a message, or withdraws one that was not stored
+	ev := d.frame.Event()
+	if d.repairEpoch != 0 { // after a failover, d resends or withdraws a message; repairEpoch is the next owner's epoch
 		stream := d.topics[0].String()
-		needsNoRepair := r.seqs[stream].Epoch >= d.repairEpoch // the session got its missed events from the next owner
-		hasMessage := ev.Seq != 0 && ev.Seq <= r.newest[stream].Seq
+		needsNoRepair := r.lastSeqs[stream].Epoch >= d.repairEpoch // the session got its missed events from the next owner
+		hasMessage := ev.Seq != 0 && ev.Seq <= r.newestMessages[stream].Seq
 		return needsNoRepair || hasMessage
-	case ev.Seq != 0:
-		// In a later epoch the same seq may belong to another message.
-		if m := r.seqs[ev.Stream]; ev.Epoch <= m.Epoch && ev.Seq <= m.Seq {
-			return true
-		}
-	case ev.Rev != 0:
-		if m := r.revs[ev.Stream]; ev.Epoch == m.Epoch && ev.Rev <= m.Rev { // after a crash, revs begin with 1 again
-			return true
-		}
 	}
-	return d.serial.From != 0 && d.serial.N <= r.marks[markKey{d.serial.From, d.topics[0]}] // From is 0 without a serial
+	if last := r.lastSeqs[ev.Stream]; ev.Seq != 0 && ev.Epoch <= last.Epoch && ev.Seq <= last.Seq {
+		return true // the epoch matters, because a later owner may use the seq for another message
+	}
+	isChange := ev.Seq == 0 && ev.Rev != 0
+	if last := r.lastRevs[ev.Stream]; isChange && ev.Epoch == last.Epoch && ev.Rev <= last.Rev {
+		return true // the epochs must be equal, because revs begin with 1 again after a crash
+	}
+	hasSerial := d.serial.From != 0
+	return hasSerial && d.serial.N <= r.lastSerials[markKey{d.serial.From, d.topics[0]}]
 }
 
 // after returns the missed events after an offset. found is false when the offset is not among them.
@@ -105,16 +104,13 @@ func (s *shard) removeFromStats(sub *subscriber) {
 
 // takeSession removes a subscriber and answers with the events that its client has missed.
 func (s *shard) takeSession(m *takeSession) {
-	sub := s.rooms.subscribers[m.socket]
-	if sub == nil {
-		m.onTaken(&protocol.SessionTaken{Fate: protocol.SessionUnknown})
-		return
-	}
 	taken := &protocol.SessionTaken{Fate: protocol.SessionUnknown}
-	if sub.greeted { // without the greeting, the client does not know of the session
-		taken = s.collectMissed(sub, m.request)
+	if sub := s.rooms.subscribers[m.socket]; sub != nil {
+		if sub.greeted { // without the greeting, the client does not know of the session
+			taken = s.collectMissed(sub, m.request)
+		}
+		s.remove(sub)
 	}
-	s.remove(sub)
 	m.onTaken(taken)
 }
 
@@ -125,7 +121,8 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSession) *p
 	switch {
 	case request.Native && sub.focus != nil:
 		s.sendDueUnread(sub, socket.Now()) // sends the pending unread counts, so that they are among the missed events
-		taken.Events, complete = sub.focus.lastSent(sub.lastNumber - request.LastEvent)
+		missedCount := sub.lastNumber - request.LastEvent
+		taken.Events, complete = sub.focus.lastSent(missedCount)
 	case request.Native:
 		taken.Events, complete = sub.missedAfterNumber(request.LastEvent)
 	default:
@@ -142,7 +139,7 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSession) *p
 	taken.LastEvent = sub.lastNumber
 	taken.Marks, taken.Newest = sub.serialMarks(), sub.newestMessages()
 	if r := sub.resumption; r != nil { // the next node may still receive events up to these marks, and must skip them
-		taken.Seqs, taken.Revs = r.seqs, r.revs
+		taken.Seqs, taken.Revs = r.lastSeqs, r.lastRevs
 	}
 	if sub.focus != nil {
 		taken.Unshown = sub.focus.unreadCounts()
@@ -163,7 +160,7 @@ func (d *delivery) isOutdated(now int64) bool {
 // the shard does not know the offset.
 func (s *subscriber) missedAfterOffset(offset, node string, now int64) (list []protocol.MissedEvent, complete bool) {
 	list, start, isKnown := s.findOffset(offset, node)
-	if !isKnown || s.hasExpiredAfter(start) {
+	if !isKnown || s.hasExpiredAfter(start) { // expired: no longer in memory
 		return nil, false
 	}
 	for _, d := range s.receivedAfter(start) {
@@ -174,16 +171,16 @@ func (s *subscriber) missedAfterOffset(offset, node string, now int64) (list []p
 	return list, true
 }
 
-// findOffset works out what a Socket.IO client has missed after the event with an offset. That is ofGreeting, the rest of
-// the events that were sent with the greeting, followed by all events with positions greater than start.
+// findOffset finds where the missed events of a Socket.IO client begin. They have two parts: ofGreeting has those that
+// were sent with the greeting, and the others are all events after the position start.
 func (s *subscriber) findOffset(offset, node string) (ofGreeting []protocol.MissedEvent, start uint64, isKnown bool) {
 	position, nodeTag, isValid := protocol.SplitOffset(offset)
-	isAfterSubscribe := isValid && nodeTag == protocol.NodeTag(node) && position > s.startPosition // newer than this subscriber
+	isAfterSubscribe := isValid && nodeTag == protocol.NodeTag(node) && position > s.startPosition
 	if r := s.resumption; r != nil {
 		if ofGreeting, found := r.after(offset); found { // checked first, because isAfterSubscribe can be true as well
 			return ofGreeting, s.startPosition, true
 		}
-		mayBeInDroppedGreeting := position <= r.tooLarge // if so, the client may lack events that dropMissed has freed
+		mayBeInDroppedGreeting := position <= r.droppedAt // if so, the client may lack events that dropMissed has freed
 		return nil, position, isAfterSubscribe && !mayBeInDroppedGreeting
 	}
 	if isAfterSubscribe {
@@ -193,11 +190,10 @@ func (s *subscriber) findOffset(offset, node string) (ofGreeting []protocol.Miss
 	return nil, s.startPosition, isValid || offset == ""
 }
 
-// missedAfterNumber returns what a native client has missed after event n. It counts back from the last event: first
-// the events that the shard delivered to this subscriber, then those that were sent with the greeting.
+// missedAfterNumber returns what a native client has missed after event n. These are the last greetingCount
+// events that were sent with the greeting, followed by the last laterCount events that were sent after it.
 func (s *subscriber) missedAfterNumber(n int64) (list []protocol.MissedEvent, complete bool) {
-	missed := s.lastNumber - n
-	if n < 0 || missed < 0 {
+	if n < 0 || n > s.lastNumber {
 		return nil, false
 	}
 	r := s.resumption
@@ -205,21 +201,21 @@ func (s *subscriber) missedAfterNumber(n int64) (list []protocol.MissedEvent, co
 	if r != nil {
 		lastOfGreeting = r.lastNumber
 	}
-	delivered := min(missed, s.lastNumber-lastOfGreeting)
-	if ofGreeting := missed - delivered; ofGreeting > 0 {
-		if r == nil || ofGreeting > int64(len(r.missed)) {
+	if greetingCount := lastOfGreeting - n; greetingCount > 0 { // only a resumed session has events in its greeting
+		if greetingCount > int64(len(r.missed)) {
 			return nil, false
 		}
-		list = r.missed[int64(len(r.missed))-ofGreeting:]
+		list = r.missed[int64(len(r.missed))-greetingCount:]
 	}
-	if delivered == 0 {
+	laterCount := s.lastNumber - max(n, lastOfGreeting)
+	if laterCount == 0 {
 		return list, true
 	}
-	received := s.receivedAfter(s.startPosition)
-	if delivered > int64(len(received)) {
+	received := s.receivedAfter(s.startPosition) // the events in memory that were sent after the greeting
+	if laterCount > int64(len(received)) {
 		return nil, false
 	}
-	received = received[int64(len(received))-delivered:]
+	received = received[int64(len(received))-laterCount:]
 	if s.hasExpiredAfter(received[0].position) { // an expired event leaves a gap, so counting back went too far
 		return nil, false
 	}
@@ -233,14 +229,15 @@ func (s *subscriber) missedAfterNumber(n int64) (list []protocol.MissedEvent, co
 func (s *shard) resume(sub *subscriber, taken *protocol.SessionTaken, now int64) {
 	resumed := &resumption{
 		at: now, startOffset: taken.StartOffset, missed: taken.Events, lastNumber: taken.LastEvent,
-		seqs: taken.Seqs, revs: taken.Revs, newest: taken.Newest, marks: make(map[markKey]uint64, len(taken.Marks)),
+		lastSeqs: taken.Seqs, lastRevs: taken.Revs, newestMessages: taken.Newest,
+		lastSerials: make(map[markKey]uint64, len(taken.Marks)),
 	}
 	for _, m := range taken.Marks {
-		resumed.marks[markKey{m.From, m.Topic}] = m.N
+		resumed.lastSerials[markKey{m.From, m.Topic}] = m.N
 	}
 	sub.resumption = resumed
 	for _, j := range sub.joined {
-		j.room.learnNewest(taken.Newest) // a failover needs to know the newest message that clients have
+		j.room.seedNewestMessage(taken.Newest) // a failover needs to know the newest message that clients have
 	}
 	if sub.focus != nil {
 		sub.focus.restoreUnread(taken.Unshown, now)
@@ -263,7 +260,7 @@ func (s *shard) resume(sub *subscriber, taken *protocol.SessionTaken, now int64)
 	s.greetingBytes += resumed.bytes
 	if s.greetingBytes > s.relay.cfg.MaxHistoryBytes/s.relay.cfg.Shards { // this shard's share of the memory limit
 		s.dropMissed(resumed)
-		resumed.tooLarge = s.rooms.lastPosition
+		resumed.droppedAt = s.rooms.lastPosition
 	}
 }
 

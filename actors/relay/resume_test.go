@@ -225,7 +225,7 @@ func TestExpiredEventOfFormerRoom(t *testing.T) {
 		if roomSurvives {
 			r.expire(d)
 		}
-		s.dropStays(20)
+		s.dropStaysEndedBefore(20)
 		if !s.hasExpiredAfter(4) {
 			t.Errorf("room survives %v: the session could resume after event 4", roomSurvives)
 		}

@@ -14,10 +14,10 @@ type room struct {
 	members []member
 	stamp   uint64 // see rooms.newStamp
 
-	recent       []*delivery      // latest events of the topic, oldest first, see history.go
-	expiredUpTo  uint64           // position of the last event that was removed from recent
-	newest       protocol.SeqMark // epoch and seq of the newest message that is too old to be in recent; zero: not known
-	repairedUpTo uint64           // position at the last failover; later failovers withdraw only messages after it
+	recent             []*delivery      // latest events of the topic, oldest first, see history.go
+	expiredUpTo        uint64           // position of the last event that was removed from recent
+	newestBeforeRecent protocol.SeqMark // epoch and seq of the newest message that is too old to be in recent; zero: not known
+	repairedUpTo       uint64           // position at the last failover; later failovers withdraw only messages after it
 }
 
 // member is an entry in a room, and joinedRoom the matching entry in the subscriber. Each has the index of the other,

@@ -31,7 +31,7 @@ type subscriber struct {
 	startPosition uint64       // position of the last event before it subscribed
 	joined        []joinedRoom // its rooms, in no order
 	endedStays    []stay       // in rooms that the subscriber has left, latest last
-	droppedStays  uint64       // a position: the last event received during any stay that dropStays has removed
+	droppedStays  uint64       // a position: the last event received during any stay that dropStaysEndedBefore removed
 }
 
 func (s *subscriber) isIn(t protocol.Topic) bool {
@@ -44,8 +44,8 @@ type stay struct {
 	after, upTo uint64
 }
 
-// dropStays removes stays that ended before the oldest event in memory. oldest is the position of that event.
-func (s *subscriber) dropStays(oldest uint64) {
+// dropStaysEndedBefore removes stays that ended before the oldest event in memory. oldest is the position of that event.
+func (s *subscriber) dropStaysEndedBefore(oldest uint64) {
 	s.endedStays = slices.DeleteFunc(s.endedStays, func(st stay) bool {
 		if st.upTo >= oldest {
 			return false
@@ -133,7 +133,7 @@ func (s *subscriber) received(d *delivery) bool {
 func (s *subscriber) newestMessages() map[string]protocol.SeqMark {
 	marks := map[string]protocol.SeqMark{}
 	if r := s.resumption; r != nil {
-		maps.Copy(marks, r.newest)
+		maps.Copy(marks, r.newestMessages)
 	}
 	for _, j := range s.joined {
 		stream, newest := j.room.topic.String(), j.room.newestMessage()
@@ -149,7 +149,7 @@ func (s *subscriber) newestMessages() map[string]protocol.SeqMark {
 func (s *subscriber) serialMarks() []protocol.SerialMark {
 	marks := map[markKey]uint64{}
 	if r := s.resumption; r != nil { // keep the marks of the session's earlier sockets
-		for k, n := range r.marks {
+		for k, n := range r.lastSerials {
 			if n != notificationSerial { // this value means a notification. Each has its own key, so their marks would pile up
 				marks[k] = n
 			}

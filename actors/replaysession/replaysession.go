@@ -27,7 +27,7 @@ func (s *State) begin(t turn.Turn, request *protocol.BeginReplay) (turn.Outcome,
 	recording := persistence.Replay{
 		ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), User: s.user, Channel: request.Channel, StartedAt: t.Now,
 	}
-	recording.EgressID = "EG_" + recording.ID.String() // for clients; startRecorder replaces it if LiveKit Egress records
+	recording.EgressID = "EG_" + recording.ID.String() // the API always has an Egress id; startRecorder may set a real one
 	return turn.CommitThen(func(ctx context.Context) error {
 		if err := s.checkAndChooseNode(ctx, &recording); err != nil {
 			return err
@@ -84,8 +84,8 @@ func (s *State) checkAndChooseNode(ctx context.Context, recording *persistence.R
 	if err := s.awaitUser(ctx, recording.Channel); err != nil {
 		return err
 	}
-	// With AskVoiceNode.User set, the room would check whether the user may join. But the user is already in the call.
-	voiceNode, err := cluster.ReplyAs[protocol.VoiceNode](s.askRoom(ctx, recording.Channel, &protocol.AskVoiceNode{}))
+	withoutJoinCheck := &protocol.AskVoiceNode{} // names no user, because the user is already in the call
+	voiceNode, err := cluster.ReplyAs[protocol.VoiceNode](s.askRoom(ctx, recording.Channel, withoutJoinCheck))
 	if err != nil {
 		return err
 	}

@@ -21,10 +21,9 @@ func TruncateReason(text *string) *string {
 	return new(string(characters[:min(len(characters), protocol.MaxReason)]))
 }
 
-// CheckExpiry returns an error if the expiry time until is not in the future. nil means that it never expires. field is
-// the name of the request's field, for the error.
-func CheckExpiry(field string, until *protocol.Instant, now protocol.Instant) error {
-	if until == nil || *until > now {
+// CheckExpiry returns an error if expiry is not in the future. nil means "never", and is valid. The error names field.
+func CheckExpiry(field string, expiry *protocol.Instant, now protocol.Instant) error {
+	if expiry == nil || *expiry > now {
 		return nil
 	}
 	return invalid(field, "minDate", field+" must be in the future") // "minDate" names the rule that the field breaks
@@ -55,7 +54,7 @@ func refuseUntil(until, now protocol.Instant, code protocol.Code, text string) e
 		return nil
 	}
 	wait := time.Duration(until-now) * time.Millisecond
-	seconds := (wait + time.Second - 1) / time.Second // rounded up
+	seconds := int64((wait + time.Second - 1) / time.Second) // rounded up
 	return &protocol.Error{Code: code, Message: fmt.Sprintf(text, seconds), RetryAfter: wait}
 }
 

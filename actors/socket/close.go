@@ -28,15 +28,14 @@ func (s *Socket) abort(err error) {
 	s.mu.Unlock()
 }
 
-// close starts the closing handshake. Closing takes these steps, which set the flags in parentheses:
+// close starts the closing handshake. The caller holds the mutex. Each step of the handshake sets a bit in s.flags:
 //
-//  1. close queues the close frame after the waiting frames (closing). The reading goroutine calls OnClose (closeReported).
-//  2. After the last byte is written, the write side is shut down (writeShut).
-//  3. The socket waits until the peer closes the connection, or until Config.Linger has passed (abandoned).
-//     It does not wait if the peer's close frame came first. handleCloseFrame has then set the flag peerClosed.
-//  4. The reading goroutine closes the descriptor (released).
-//
-// The caller holds the mutex.
+//  1. closing: close has queued the close frame after the waiting frames.
+//  2. closeReported: the reading goroutine calls OnClose. This does not wait for step 3, and may also come after it.
+//  3. writeShut: the last byte is written, and the write side is shut down.
+//  4. abandoned: the peer has closed the connection, or Config.Linger has passed. The socket skips this wait if the
+//     peer's close frame came first (flag peerClosed).
+//  5. released: the reading goroutine has closed the descriptor.
 func (s *Socket) close(frame *Frame, err error) {
 	if s.isAny(closing) {
 		return
@@ -129,7 +128,7 @@ func (s *Socket) handleCloseFrame(payload []byte) error {
 
 // mayRelease reports whether the closing handshake has ended or was abandoned. The caller holds the mutex.
 func (s *Socket) mayRelease() bool {
-	return s.isAny(abandoned) || s.isAny(peerClosed) && s.isAny(writeShut)
+	return s.isAny(abandoned) || (s.isAny(peerClosed) && s.isAny(writeShut))
 }
 
 // reportClose calls OnClose once for a closing socket, and returns mayRelease. It runs on the reading goroutine.
@@ -148,7 +147,7 @@ func (s *Socket) reportClose() (mayRelease bool) {
 	return mayRelease
 }
 
-// freeMemory frees the memory of a socket after its descriptor was closed. It runs once, on the reading goroutine.
+// freeMemory frees the buffers and unregisters the socket. It runs once, on the reading goroutine, as the last step.
 func (s *Socket) freeMemory() {
 	s.releaseInbound() // returns the buffer for incomplete incoming messages to its pool
 	s.mu.Lock()

@@ -11,10 +11,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
-// Config configures a Poller. The zero value works.
+// Config configures a Poller, which reads and writes many sockets and checks their deadlines. The zero value works.
 type Config struct {
 	Tick            time.Duration // how long a socket collects events for one write; default 4 ms, negative: no delay
-	ImmediateWrites int           // events per second that sockets write without delay; default 25,000, negative: no limit
+	ImmediateWrites int           // undelayed writes per second, of all sockets together; default 25,000, negative: no limit
 	SendBuffer      int           // SO_SNDBUF in bytes; default 256 KiB, negative: the system's default
 	NoIOUring       bool          // write to each socket with a system call of its own, as systems without io_uring do
 
@@ -26,8 +26,7 @@ type Config struct {
 	MessageTimeout     time.Duration // how long a peer may take to complete a message; default 20 s
 	MaxIncompleteBytes int64         // memory limit for the incomplete messages of all sockets; default 256 MiB
 
-	Linger time.Duration // how long a closing socket waits until the peer closes the connection; default 2 s
-
+	Linger       time.Duration // how long a closing socket waits until the peer closes the connection; default 2 s
 	PingInterval time.Duration // default 25 s, which the server announces to Socket.IO clients
 	PongTimeout  time.Duration // how long the peer may take to answer a ping; default 60 s
 }
@@ -107,5 +106,5 @@ func (e *CloseError) Error() string {
 
 var clockStart = time.Now() // when Now was 0
 
-// Now returns the nanoseconds on a monotonic clock. A caller of Sender.Push reads the clock once for many sockets.
+// Now returns the nanoseconds on a monotonic clock.
 func Now() int64 { return int64(time.Since(clockStart)) }

@@ -29,7 +29,7 @@ func (s *Socket) checkDeadlines(now int64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.isAny(closing) {
-		if hasWaitedEnoughForPeer := now >= s.lingerUntil; hasWaitedEnoughForPeer && !s.isAny(abandoned|released) {
+		if now >= s.lingerUntil && !s.isAny(abandoned|released) { // the peer has not completed the closing in time
 			s.abandon(nil) // no new error: the socket already has its reason for closing
 		}
 		return
@@ -56,7 +56,7 @@ func (s *Socket) checkHeartbeat(now int64) {
 	case s.isAny(blocked): // the ping may still be in the queue; SlowAfter limits how long
 		s.pongDeadline = now + int64(s.poller.cfg.PongTimeout)
 	case now >= s.pongDeadline:
-		s.close(closeFrame(0, ""), ErrNoPong) // with an empty close frame
+		s.close(closeFrame(0 /* no status code */, "" /* no reason */), ErrNoPong)
 	}
 }
 
@@ -70,7 +70,7 @@ func (s *Socket) setFirstPing(now int64) {
 func (s *Socket) ping(now int64) {
 	s.nextPing = now + int64(s.poller.cfg.PingInterval)
 	s.pongDeadline = now + int64(s.poller.cfg.PongTimeout)
-	if open := s.enqueue(entry{frame: pingFrames[s.framing]}, now); open && !s.isAny(blocked) {
+	if isStillOpen := s.enqueue(entry{frame: pingFrames[s.framing]}, now); isStillOpen && !s.isAny(blocked) {
 		s.flush(now)
 	}
 }

@@ -26,7 +26,7 @@ var writeBufferPool = sync.Pool{New: func() any {
 	return &b
 }}
 
-// alreadyPast is a deadline that ends a Read immediately.
+// alreadyPast is a deadline that interrupts a Read at once, so that the reading goroutine notices that the socket closes.
 var alreadyPast = time.Unix(1, 0)
 
 func (p *Poller) addFallback(s *Socket, conn net.Conn, buffered []byte) {
@@ -44,7 +44,7 @@ func (t *fallback) read(s *Socket, buffered []byte) {
 		n, err := t.conn.Read(buf)
 		s.poller.bytesIn.Add(uint64(n))
 		s.parse(buf[:n])
-		if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) { // makeReaderCheckFlags ends a Read with a deadline
+		if err != nil && !errors.Is(err, os.ErrDeadlineExceeded) { // a deadline only interrupts Read, see alreadyPast
 			s.abort(err)
 		}
 	}
@@ -83,7 +83,7 @@ func (t *fallback) closeConn(s *Socket, buf []byte) {
 		if _, err := t.conn.Read(buf); err != nil {
 			break
 		}
-		mayRelease = s.reportClose() // does not call OnClose again
+		mayRelease = s.reportClose() // only checks the handshake again, because OnClose runs once
 	}
 	s.abort(io.EOF) // stops the writing goroutine; the socket keeps its first error
 	_ = t.conn.Close()
@@ -140,7 +140,8 @@ func (t *fallback) takeFrames(s *Socket, b []byte) []byte {
 	var buf [maxNativeHead]byte
 	for _, e := range s.queue.entries {
 		head, body := e.segments(s.framing, buf[:0]) // the bytes of the frame; only a native event has a head
-		if b = append(append(b, head...), body...); len(b) >= fallbackWriteSize {
+		b = append(append(b, head...), body...)
+		if len(b) >= fallbackWriteSize {
 			break
 		}
 	}
@@ -148,8 +149,8 @@ func (t *fallback) takeFrames(s *Socket, b []byte) []byte {
 	return b
 }
 
-// closeWrite shuts down the write side after the last frame of a closing socket. That can block on the network, so it
-// happens here, without the mutex. For a fallback socket, the flag writeShut therefore only requests the shutdown.
+// closeWrite shuts down the write side if the flag writeShut says that a closing socket has written its last frame.
+// The shutdown can block on the network, so it runs without the mutex.
 func (t *fallback) closeWrite(s *Socket) {
 	s.mu.Lock()
 	wroteLast := s.isAny(writeShut) && !s.isAny(abandoned)

@@ -21,7 +21,7 @@ type inbound struct {
 	payloadLeft int64     // bytes of this frame that have not arrived
 	fragmented  bool      // this frame is not the final one of the message
 	message     []byte    // payload of the message so far
-	counted     int64     // bytes that message has added to the memory total of all sockets (countIncomplete)
+	counted     int64     // capacity of message, as far as it is included in poller.incompleteBytes
 
 	stash []byte // unprocessed bytes, which wait because the socket is paused
 }
@@ -38,7 +38,10 @@ func (in *inbound) incomplete() bool {
 
 // parse passes the messages in data to the handler. It may modify data. All functions below run on the reading goroutine.
 func (s *Socket) parse(data []byte) {
-	for len(data) > 0 && !s.stashOrDrop(data) { // each message may pause or close the socket
+	for len(data) > 0 {
+		if s.stashOrDrop(data) { // the previous message may have paused or closed the socket
+			break
+		}
 		var err error
 		if data, err = s.parseFrame(data); err != nil {
 			s.mu.Lock()
@@ -47,10 +50,10 @@ func (s *Socket) parse(data []byte) {
 			break
 		}
 	}
-	s.updateIncomplete()
+	s.finishParse()
 }
 
-// stashOrDrop returns false if the socket may process data now. A closing socket drops data. A paused socket appends
+// stashOrDrop reports whether it has stashed or dropped data. A closing socket drops data. A paused socket appends
 // data to its stash. So does a socket that still has a stash, to keep the bytes in order.
 func (s *Socket) stashOrDrop(data []byte) bool {
 	s.mu.Lock()
@@ -69,29 +72,26 @@ func (s *Socket) stashOrDrop(data []byte) bool {
 
 // parseStash processes the bytes that waited during a pause.
 func (s *Socket) parseStash() {
-	if s.inbound == nil || s.inbound.stash == nil {
-		return
+	if in := s.inbound; in != nil && in.stash != nil {
+		data := in.stash
+		in.stash = nil
+		s.parse(data)
 	}
-	b := s.inbound.stash
-	s.inbound.stash = nil
-	s.parse(b)
 }
 
-// updateIncomplete starts or clears the deadline for the rest of a message. It releases s.inbound if that is empty.
-func (s *Socket) updateIncomplete() {
-	in := s.inbound
-	if in == nil {
-		return
-	}
-	if in.incomplete() {
+// finishParse starts or clears the deadline for the rest of a message. It releases s.inbound if that is empty.
+func (s *Socket) finishParse() {
+	switch {
+	case s.inbound == nil: // nothing to do
+	case s.inbound.incomplete():
 		if s.incompleteSince.Load() == 0 { // no deadline is running yet
 			s.incompleteSince.Store(Now())
 		}
-		return
-	}
-	s.incompleteSince.Store(0)
-	if in.stash == nil {
-		s.releaseInbound()
+	default:
+		s.incompleteSince.Store(0)
+		if s.inbound.stash == nil {
+			s.releaseInbound()
+		}
 	}
 }
 
@@ -110,11 +110,10 @@ func (s *Socket) releaseInbound() {
 	}
 	s.inbound = nil
 	s.poller.incompleteBytes.Add(-in.counted)
-	message := in.message[:0]
-	if cap(message) > maxPooledMessage {
-		message = nil
+	*in = inbound{message: in.message[:0]}
+	if cap(in.message) > maxPooledMessage {
+		in.message = nil
 	}
-	*in = inbound{message: message}
 	inboundPool.Put(in)
 }
 
@@ -163,7 +162,8 @@ func (s *Socket) parseFrame(data []byte) (rest []byte, err error) {
 // parsePayload moves payload of the current frame from data to in.message, and delivers the message if it is complete.
 func (s *Socket) parsePayload(in *inbound, data []byte) (rest []byte, err error) {
 	part := data[:min(int64(len(data)), in.payloadLeft)]
-	ws.Cipher(part, in.header.Mask, int((in.header.Length-in.payloadLeft)%4)) // the 4-byte mask repeats over the whole frame
+	offsetInPayload := in.header.Length - in.payloadLeft
+	ws.Cipher(part, in.header.Mask, int(offsetInPayload%4)) // removes the 4-byte mask, which repeats over the payload
 	in.payloadLeft -= int64(len(part))
 	in.message = append(in.message, part...)
 	if err := s.countIncomplete(in); err != nil {
@@ -178,7 +178,7 @@ func (s *Socket) parsePayload(in *inbound, data []byte) (rest []byte, err error)
 	return rest, err
 }
 
-// countIncomplete adds the growth of in.message to the total of all sockets. It returns ErrOverloaded if the total is too large.
+// countIncomplete adds the growth of in.message to the memory that the incomplete messages of all sockets use, and limits it.
 func (s *Socket) countIncomplete(in *inbound) error {
 	more := int64(cap(in.message)) - in.counted
 	if more <= 0 {
@@ -197,7 +197,7 @@ func parseHeader(data []byte) (header ws.Header, n int, err error) {
 		return header, 0, nil
 	}
 	header.Fin = data[0]&0x80 != 0
-	header.Rsv = data[0] >> 4 & 7
+	header.Rsv = (data[0] & 0x70) >> 4 // the three reserved bits
 	header.OpCode = ws.OpCode(data[0] & 0x0f)
 	header.Masked = data[1]&0x80 != 0
 	n = 2
@@ -218,21 +218,20 @@ func parseHeader(data []byte) (header ws.Header, n int, err error) {
 			copy(header.Mask[:], data[n-4:])
 		}
 	}
-	switch {
-	case len(data) < n:
+	if len(data) < n {
 		return header, 0, nil
-	case header.Length < 0:
-		return header, 0, fmt.Errorf("%w: %w", ErrProtocol, ws.ErrHeaderLengthMSB)
-	default:
-		return header, n, nil
 	}
+	if header.Length < 0 {
+		return header, 0, fmt.Errorf("%w: %w", ErrProtocol, ws.ErrHeaderLengthMSB)
+	}
+	return header, n, nil
 }
 
 // checkHeader returns an error if the protocol forbids the frame here, or if the message becomes too large with it.
 func (s *Socket) checkHeader(header ws.Header) error {
-	state, size := ws.StateServerSide, 0
+	state, sizeSoFar := ws.StateServerSide, 0
 	if s.inbound != nil && s.inbound.fragmented {
-		state, size = state.Set(ws.StateFragmented), len(s.inbound.message)
+		state, sizeSoFar = state.Set(ws.StateFragmented), len(s.inbound.message)
 	}
 	if err := ws.CheckHeader(header, state); err != nil {
 		return fmt.Errorf("%w: %w", ErrProtocol, err)
@@ -240,7 +239,7 @@ func (s *Socket) checkHeader(header ws.Header) error {
 	if header.OpCode == ws.OpBinary {
 		return errBinary
 	}
-	if header.OpCode.IsData() && header.Length > int64(s.maxMessage)-int64(size) {
+	if header.OpCode.IsData() && header.Length > int64(s.maxMessage)-int64(sizeSoFar) {
 		return ErrTooLarge
 	}
 	return nil
@@ -267,8 +266,8 @@ const maxQueuedPongs = 8
 func (s *Socket) answerPing(payload []byte) {
 	s.mu.Lock()
 	tooMany := false
-	if s.queue != nil {
-		s.queue.pongs++ // starts at 0 with each new queue; s.queue is nil whenever no frame waits
+	if s.queue != nil { // frames are waiting to be written
+		s.queue.pongs++ // the count starts again when all frames are written
 		tooMany = s.queue.pongs > maxQueuedPongs
 	}
 	s.mu.Unlock()

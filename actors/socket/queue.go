@@ -39,14 +39,11 @@ type queue struct {
 	lastProgress int64 // Now() when the kernel last took a byte, or when the queue was created
 	pongs        int   // pings received while this queue existed; only the first maxQueuedPongs get a pong
 
-	// A socket whose queue exceeds MaxQueueBytes is closed, because its peer reads too slowly. What the peer has asked
-	// for raises this limit until all frames are written:
+	// A socket whose queue exceeds MaxQueueBytes is closed, because its peer reads too slowly. These two counts are
+	// added to that limit until the queue is empty, because the peer has requested the data:
 	missedBytes int // events that the session missed while it had no connection, see PushAll
 	replyBytes  int // replies, see SendReply; they raise the limit by MaxReplyBytes at most
 }
-
-// maxPooledEntries is the largest capacity of a queue that returns to the pool.
-const maxPooledEntries = 128
 
 var queuePool = sync.Pool{New: func() any { return &queue{entries: make([]entry, 0, 8)} }}
 
@@ -58,6 +55,7 @@ func newQueue(now int64) *queue {
 
 // release returns the queue to the pool. The caller must not use it afterwards.
 func (q *queue) release() {
+	const maxPooledEntries = 128 // a larger queue is left to the garbage collector
 	if cap(q.entries) > maxPooledEntries {
 		return
 	}
@@ -83,17 +81,17 @@ func (q *queue) removeWritten(n int, framing Framing) {
 		q.entries, q.offset = q.entries[:0], 0
 		return
 	}
-	q.offset += n // may point beyond the first entry until the loop has subtracted the finished entries
-	writtenEntries := 0
-	for writtenEntries < len(q.entries) {
-		size := q.entries[writtenEntries].size(framing)
-		if q.offset < size {
+	writtenBytes := q.offset + n // from the start of the first unfinished entry
+	finished := 0
+	for _, e := range q.entries {
+		size := e.size(framing)
+		if writtenBytes < size {
 			break
 		}
-		q.offset -= size
-		writtenEntries++
+		writtenBytes -= size
+		finished++
 	}
-	q.entries = slices.Delete(q.entries, 0, writtenEntries)
+	q.entries, q.offset = slices.Delete(q.entries, 0, finished), writtenBytes
 }
 
 // dropUnstarted removes all entries except one that is partly written: the peer must receive its rest.

@@ -23,7 +23,7 @@ func (s *Socket) shutWrite() {
 		return
 	}
 	s.flags |= writeShut
-	if s.fd >= 0 { // a fallback socket has no descriptor here; fallback.closeWrite shuts it down later
+	if hasDescriptor := s.fd >= 0; hasDescriptor { // a fallback socket has none, and shuts down later (fallback.closeWrite)
 		_ = unix.Shutdown(int(s.fd), unix.SHUT_WR)
 	}
 	s.makeReaderCheckFlags() // the reading goroutine closes the descriptor if the peer has closed, too
@@ -42,10 +42,10 @@ func (s *Socket) writeQueue(now int64) {
 	b := batchPool.Get().(*batch)
 	defer batchPool.Put(b)
 	for more := true; more; {
-		parts, size := b.fill(s.queue, s.framing)
+		partCount, size := b.fill(s.queue, s.framing)
 		s.poller.writes.Add(1)
-		written, err := writev(int(s.fd), b.parts[:parts])
-		clear(b.parts[:parts])
+		written, err := writev(int(s.fd), b.parts[:partCount])
+		clear(b.parts[:partCount]) // so that the garbage collector can free the frames
 		more = s.finishWrite(size, written, err, now)
 	}
 }
@@ -73,11 +73,11 @@ func (s *Socket) finishWrite(size, written int, err error, now int64) (more bool
 }
 
 // fill puts as many frames of the queue into the batch as fit. It returns the number of parts and their total size.
-func (b *batch) fill(q *queue, framing Framing) (parts, size int) {
+func (b *batch) fill(q *queue, framing Framing) (partCount, size int) {
 	heads := b.heads[:0]
 	toSkip := q.offset // bytes of the first frame that are written already
 	for _, e := range q.entries {
-		if parts+2 > len(b.parts) || len(heads)+maxNativeHead > len(b.heads) {
+		if partCount+2 > len(b.parts) || len(heads)+maxNativeHead > len(b.heads) {
 			break
 		}
 		head, body := e.segments(framing, heads[len(heads):]) // builds head in the unused rest of b.heads
@@ -88,32 +88,32 @@ func (b *batch) fill(q *queue, framing Framing) (parts, size int) {
 			if part = part[skip:]; len(part) == 0 {
 				continue
 			}
-			b.parts[parts].Base = &part[0]
-			b.parts[parts].SetLen(len(part))
-			parts++
+			b.parts[partCount].Base = &part[0]
+			b.parts[partCount].SetLen(len(part))
+			partCount++
 			size += len(part)
 		}
 	}
-	return parts, size
+	return partCount, size
 }
 
-// writeParts writes two parts with one call. full is true if the caller must queue the rest: the send buffer is full, or
-// s is a fallback socket. After an error, writeParts abandons the socket and full is false. The caller holds the mutex.
-func (s *Socket) writeParts(head, body []byte) (written int, full bool) {
+// writeParts writes two parts with one call. mustQueueRest is true if the send buffer is full or s is a fallback socket.
+// After an error, writeParts abandons the socket, and mustQueueRest is false. The caller holds the mutex.
+func (s *Socket) writeParts(head, body []byte) (written int, mustQueueRest bool) {
 	if s.fallback != nil {
 		return 0, true
 	}
 	var iov [2]unix.Iovec
-	parts := 0
+	partCount := 0
 	for _, part := range [2][]byte{head, body} {
 		if len(part) > 0 {
-			iov[parts].Base = &part[0]
-			iov[parts].SetLen(len(part))
-			parts++
+			iov[partCount].Base = &part[0]
+			iov[partCount].SetLen(len(part))
+			partCount++
 		}
 	}
 	s.poller.writes.Add(1)
-	written, err := writev(int(s.fd), iov[:parts])
+	written, err := writev(int(s.fd), iov[:partCount])
 	if err != nil {
 		s.abandon(err)
 		return 0, false

@@ -27,8 +27,9 @@ type Env struct {
 }
 
 // Observer counts what activations do, for operators who watch the cluster. Its methods must not block.
+// A protocol.Origin names an actor by its kind and id.
 type Observer interface {
-	// MessagePublished is called for each new message of a conversation. An Origin is the kind and id of an actor.
+	// MessagePublished is called for each new message of a conversation.
 	MessagePublished(conversation protocol.Origin)
 	// TookOver is called when an actor that ran on another node before has finished loading here.
 	TookOver(moved protocol.Origin, from cluster.Member, loadTime time.Duration)
@@ -84,8 +85,8 @@ const (
 	WritesRows
 	// NeedsAcknowledgement marks structural handlers whose change other actors or nodes must acknowledge, such as the
 	// removal of a member. The turn after Commit sends the change, and must reply with an error unless all acknowledge it.
-	// That turn must not set Outcome.Rows or Outcome.InvalidateAccounts, because another goroutine would then send the reply.
-	// Only the actor's goroutine may send this reply, because sending it updates the list of unacknowledged changes.
+	// Sending that reply updates the list of unacknowledged changes, so the actor's goroutine must send it. Therefore the
+	// turn must not set Outcome.Rows or Outcome.InvalidateAccounts: with them, another goroutine sends the reply.
 	NeedsAcknowledgement
 	// RunsOnce marks structural handlers whose change must not happen twice, such as moving a channel up by one place,
 	// and whose reply contains data. If a previous activation has already stored the command, the transaction fails with
@@ -123,5 +124,5 @@ func (k *Kind[S]) add(msgType reflect.Type, op *protocol.Operation, opts []Optio
 
 // Handles reports whether the kind has a handler for the operation. Tests use it.
 func (k *Kind[S]) Handles(op *protocol.Operation) bool {
-	return k.handlers[reflect.PointerTo(op.Command())] != nil
+	return k.handlers[reflect.PointerTo(op.Command())] != nil // op.Command() is the type protocol.Command[Req]
 }

@@ -21,15 +21,14 @@ type Turn struct {
 
 // Outcome describes what a handler has decided. The zero value replies with success and does nothing else.
 type Outcome struct {
-	// The reply, a pointer to the reply type. nil means *protocol.Done.
-	Reply any
+	Reply any // a pointer to the reply type; nil means *protocol.Done
 
 	// Messages to the relays. They are sent before the reply, in this order:
 	MoveSockets   []protocol.MoveSockets // lets the sockets of some users join and leave rooms
 	Events        []protocol.Event
 	RemoveSockets []protocol.RemoveSockets // removes all sockets from rooms, except those of some users
 	CloseSockets  []protocol.CloseSockets
-	// True sends the four lists above to the relays of all nodes, not only of those that need this actor's events.
+	// True sends these messages to the relays of all nodes, not only of the nodes that need this actor's events.
 	ToAllNodes bool
 
 	// Users whose role, ban or sessions changed. Every node drops them from its cache before the reply.
@@ -37,8 +36,7 @@ type Outcome struct {
 	// True makes every node drop its cached pages of messages, which may mention something deleted, such as a user.
 	InvalidatePages bool
 
-	// Rows to store. The reply is sent when they are committed.
-	Rows []persistence.Row
+	Rows []persistence.Row // to store; the reply is sent when they are committed
 	// Runs as a turn if the rows cannot be stored, and undoes the change of the state. May be nil.
 	OnRefused func(t Turn, err error) Outcome
 	// Runs when the rows are committed, on a goroutine of package writebehind, so it must not block. May be nil.
@@ -52,19 +50,17 @@ type Outcome struct {
 	// except Timers. Commits of Structural handlers run one after the other, all others at the same time.
 	Commit func(ctx context.Context) (Continuation, error)
 
-	Asks []Ask
+	Asks []Ask // requests to other actors
 	// Runs as a turn when all Asks are answered or have failed. The outcome of that turn has the reply and all other
 	// effects. If Asks is set, this package ignores all other fields except Timers, Messages, InvalidatePages and the
 	// messages to the relays.
 	OnAnswers func(t Turn, answers []Answer) (Outcome, error)
 
-	Messages []Message
-	// Like Messages, but sent when the rows are committed, just before the reply.
-	MessagesWhenStored []Message
+	Messages           []Message // to other actors, which do not answer
+	MessagesWhenStored []Message // like Messages, but sent when the rows are committed, just before the reply
 	// Messages to this activation after a delay. The timers start even when the handler returns an error.
 	Timers []Timer
-	// True stops the activation after this turn. The next request loads the state again.
-	Stop bool
+	Stop   bool // stops the activation after this turn; the next request loads the state again
 
 	span trace.Span // of the request; this package sets it
 }
@@ -116,11 +112,10 @@ func NewEvent(name string, payload any, topics ...protocol.Topic) protocol.Event
 
 // Ask is a request to another actor.
 type Ask struct {
-	Kind protocol.Kind
-	ID   string
-	Msg  any
-	// How long to wait for the answer. 0 means 5 s.
-	Timeout time.Duration
+	Kind    protocol.Kind
+	ID      string
+	Msg     any
+	Timeout time.Duration // how long to wait for the answer; 0 means 5 s
 }
 
 // Answer is the result of an Ask.
@@ -145,15 +140,12 @@ type Timer struct {
 // Verdict says whether a caller may use an operation.
 type Verdict struct {
 	Allowed bool
-	// The error for a caller who is not allowed; nil means protocol.ErrForbidden.
-	Err *protocol.Error
+	Err     *protocol.Error // for a caller who is not allowed; nil means protocol.ErrForbidden
 
-	// Set when only another actor knows what the caller may do. StoreAnswer gets that actor's answer, and then
-	// the permission check (Kind.Authorize) runs again. If there is no answer, the caller gets the error of the Ask instead.
+	// Set when only another actor knows what the caller may do. If the Ask fails, the caller gets its error.
 	Ask *Ask
-	// Identifies the question. Requests with equal keys share one Ask. Must be comparable.
-	Key any
-	// Stores the answer in the state.
+	Key any // identifies the question: requests with equal keys share one Ask; must be comparable
+	// Stores the answer to Ask in the state. Then the permission check runs again.
 	StoreAnswer func(t Turn, a Answer)
 }
 

@@ -10,7 +10,7 @@ import (
 // relayName names the actor on every node that delivers events to the sockets there; see package relay.
 const relayName = "relay"
 
-// publish sends the events and messages of an outcome, except for MessagesWhenStored, which wait until its rows are stored.
+// publish sends what an outcome has for other actors, without waiting until its rows are stored.
 func (a *activation[S]) publish(out Outcome) {
 	if out.InvalidatePages { // drops cached pages of chat messages; the auth actor does it because it runs on every node
 		a.env.Node.SendToNodes(a.env.Node.View().IDs(), auth.ActorName, &protocol.DropCachedPages{})
@@ -21,7 +21,7 @@ func (a *activation[S]) publish(out Outcome) {
 	a.send(out.Messages)
 }
 
-// sendToRelays sends the messages of an outcome that are for relays, in the order that Outcome promises.
+// sendToRelays sends the events of an outcome, and its changes to sockets, to the relays. Handlers rely on the order below.
 func (a *activation[S]) sendToRelays(out Outcome) {
 	traceParent := out.span.AsParent() // links the events to the trace of the request
 	var nodes []string
@@ -30,18 +30,18 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 	} else {
 		nodes = a.env.Node.View().IDs()
 	}
-	for i := range out.MoveSockets {
+	for i := range out.MoveSockets { // sockets join and leave rooms
 		a.env.Node.SendToNodes(nodes, relayName, &out.MoveSockets[i])
 	}
 	for _, e := range out.Events {
 		a.eventCount++
 		serial := protocol.Serial{From: a.eventSource, N: a.eventCount} // identifies the event, so duplicates can be recognized
 		a.env.Node.SendToNodes(nodes, relayName, &protocol.Fanout{Event: e, Serial: serial, Trace: traceParent})
-		if isNewMessage := !e.Message.IsZero(); isNewMessage && a.env.Observer != nil {
-			a.env.Observer.MessagePublished(a.origin()) // counts the message for monitoring; origin is this actor's kind and id
+		if isNewChatMessage := !e.Message.IsZero(); isNewChatMessage && a.env.Observer != nil {
+			a.env.Observer.MessagePublished(a.origin()) // for monitoring: counts the chat messages of this actor
 		}
 	}
-	for i := range out.RemoveSockets {
+	for i := range out.RemoveSockets { // rooms are emptied, except for some users
 		a.env.Node.SendToNodes(nodes, relayName, &out.RemoveSockets[i])
 	}
 	for i := range out.CloseSockets {

@@ -36,22 +36,22 @@ func (a *activation[S]) rememberCommand(r request) replyFunc {
 	if a.recentCommands == nil {
 		a.recentCommands, _ = simplelru.NewLRU[uint64, *recentCommand](maxCommands, nil) // fails only for sizes below one
 	}
-	id, command := cmd.CommandID(), &recentCommand{}
-	a.recentCommands.Add(id, command)
+	id, recent := cmd.CommandID(), &recentCommand{}
+	a.recentCommands.Add(id, recent)
 	a.pendingWork.Add(1) // the activation must not stop before it has answered the repetitions
 	return func(value any, err error) {
 		r.reply(value, err)
-		a.post(func(a *activation[S]) { a.finishCommand(id, command, value, err) })
+		a.post(func(a *activation[S]) { a.finishCommand(id, recent, value, err) })
 	}
 }
 
 // finishCommand passes a command's answer to the repetitions that are waiting, and keeps it for later repetitions.
-func (a *activation[S]) finishCommand(id uint64, command *recentCommand, value any, err error) {
+func (a *activation[S]) finishCommand(id uint64, recent *recentCommand, value any, err error) {
 	a.pendingWork.Add(-1)
-	for _, reply := range command.repeats {
+	for _, reply := range recent.repeats {
 		reply(value, err)
 	}
-	*command = recentCommand{answered: true, value: value, err: err}
+	*recent = recentCommand{answered: true, value: value, err: err}
 	a.postAfter(commandMemory, func(a *activation[S]) { a.forgetCommand(id) })
 }
 
@@ -101,7 +101,7 @@ func (h *handler[S]) successReply() any {
 }
 
 // successIfStored returns a reply function that replaces an error by success if a previous activation has already
-// stored this command. owner.Command is the id of the command, or 0 if it has none.
+// stored this command. owner identifies the actor and the command; owner.Command is 0 if the command has no id.
 //
 // Example: an activation deletes a channel, and its node crashes before the reply. The caller repeats the command, the
 // next activation does not find the channel, and the caller must get "success" instead of "not found".
@@ -113,7 +113,7 @@ func (a *activation[S]) successIfStored(h *handler[S], owner persistence.Owner, 
 		return reply
 	}
 	return func(value any, err error) {
-		if _, isRefused := errors.AsType[*protocol.Error](err); !isRefused {
+		if _, isErrorForClient := errors.AsType[*protocol.Error](err); !isErrorForClient {
 			reply(value, err) // the command succeeded, or the actor is moving to another node and the caller will retry
 			return
 		}

@@ -25,13 +25,13 @@ func (a *activation[S]) serveWhenLoaded(r request) {
 	case a.stopping.Load():
 		r.reply(nil, cluster.ErrMoving)
 	case a.state == nil:
-		a.waitingForLoad = enqueue(a.waitingForLoad, r)
+		a.waitingForLoad = enqueueOrRefuse(a.waitingForLoad, r)
 	default:
 		a.serve(r)
 	}
 }
 
-func enqueue(queue []request, r request) []request {
+func enqueueOrRefuse(queue []request, r request) []request {
 	if len(queue) >= maxWaiting {
 		r.reply(nil, errQueueFull)
 		return queue
@@ -53,12 +53,13 @@ func (a *activation[S]) serve(r request) {
 		t.Caller = cmd.By()
 		repliesOnlySuccess := h.successReply() != nil // a structural command whose reply contains no data
 		if h.has(RunsOnce) || repliesOnlySuccess {
-			// t.Owner identifies this activation in each transaction. Postgres stores its Command, to detect repeats.
+			// The handler passes t.Owner to its transaction, which then stores the id of the command to detect repeats.
 			t.Owner.Command = int64(cmd.CommandID())
 		}
 		// A command can remove its own caller's permission, so authorize may refuse the repeat of a successful command.
 		// successIfStored turns that refusal into success if it finds the command in Postgres.
-		if !a.authorize(t, h.op, request{msg: r.msg, reply: a.successIfStored(h, t.Owner, r.reply)}) {
+		replyUnlessStored := a.successIfStored(h, t.Owner, r.reply)
+		if !a.authorize(t, h.op, request{msg: r.msg, reply: replyUnlessStored}) {
 			return
 		}
 		if invalid := cmd.ValidationError(); invalid != nil {
@@ -68,7 +69,7 @@ func (a *activation[S]) serve(r request) {
 	}
 	switch {
 	case h.has(Structural) && a.structuralRunning:
-		a.waitingForStructural = enqueue(a.waitingForStructural, r)
+		a.waitingForStructural = enqueueOrRefuse(a.waitingForStructural, r)
 	case h.has(WritesRows) && a.env.Writer.Full():
 		r.reply(nil, protocol.Unavailable("The server can't store more at the moment, please retry"))
 	case h.has(Structural):
@@ -90,7 +91,7 @@ func (a *activation[S]) handleStructural(h *handler[S], t Turn, r request) {
 	span, reply := a.startSpan(r.msg, a.successIfStored(h, t.Owner, replyToAllRepeats))
 	out, err := h.run(a.state, t, r.msg)
 	out.span = span
-	if h.has(NeedsAcknowledgement) && out.Commit != nil { // if Commit succeeds but the reply is an error, resend the change
+	if h.has(NeedsAcknowledgement) && out.Commit != nil { // after the reply: mark the change as acknowledged, or resend it
 		out.Commit, reply = a.finishDeliveryAfterReply(t.Owner.Change, out.Commit, reply)
 	}
 	a.perform(out, err, structural, reply)
@@ -145,7 +146,7 @@ func (a *activation[S]) waitForVerdict(v Verdict, r request) {
 		a.waitingForVerdict = map[any][]request{}
 	}
 	queue, isAsked := a.waitingForVerdict[v.Key]
-	a.waitingForVerdict[v.Key] = enqueue(queue, r)
+	a.waitingForVerdict[v.Key] = enqueueOrRefuse(queue, r)
 	if isAsked {
 		return
 	}

@@ -8,14 +8,25 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Existing clients compare the texts of Conflict errors.
 var (
 	errNoRequest  = protocol.NotFound("Friend request not found")
-	errNotPending = protocol.Conflict("Friend request is not pending")
+	errNotPending = protocol.Conflict("Friend request is not pending") // existing clients compare the texts of all Conflicts
 )
 
-// Values for the parameter deleted of publishFriendship and friendshipEvents.
-const isStored, isDeleted = false, true
+const isStored, isDeleted = false, true // what has happened to a friendship: values for the parameters named deleted
+
+// In a friendship, user A has sent the friend request, and user B has received it.
+func (s *State) isSender(f protocol.Friendship) bool    { return f.UserAID == s.id }
+func (s *State) isRecipient(f protocol.Friendship) bool { return f.UserBID == s.id }
+
+// requestConditions returns the conditions for changing a friend request: it exists, is pending, and allowed returns true.
+func requestConditions(allowed func(protocol.Friendship) bool, forbiddenText string) persistence.FriendChange {
+	return persistence.FriendChange{
+		Unknown: errNoRequest,
+		Allowed: allowed, Forbidden: protocol.Forbidden(forbiddenText),
+		RequiredStatus: protocol.FriendPending, Conflict: errNotPending,
+	}
+}
 
 // requestFriend sends a friend request, or accepts one that the other user has sent. A retry has the same req.ID.
 func (s *State) requestFriend(t turn.Turn, req protocol.RequestFriend) (turn.Outcome, error) {
@@ -30,45 +41,34 @@ func (s *State) requestFriend(t turn.Turn, req protocol.RequestFriend) (turn.Out
 
 // acceptFriend accepts a friend request that the user has received.
 func (s *State) acceptFriend(t turn.Turn, req protocol.AcceptFriend) (turn.Outcome, error) {
-	change := s.answerConditions("Cannot accept this friend request")
+	change := requestConditions(s.isRecipient, "Cannot accept this friend request")
 	change.Accept = true
 	return s.changeFriendship(t, req.ID, change)
 }
 
 // declineFriend deletes a friend request that the user has received.
 func (s *State) declineFriend(t turn.Turn, req protocol.DeclineFriend) (turn.Outcome, error) {
-	return s.changeFriendship(t, req.ID, s.answerConditions("Cannot decline this friend request"))
+	return s.changeFriendship(t, req.ID, requestConditions(s.isRecipient, "Cannot decline this friend request"))
 }
 
 // cancelFriend deletes a friend request that the user has sent.
 func (s *State) cancelFriend(t turn.Turn, req protocol.CancelFriend) (turn.Outcome, error) {
-	return s.changeFriendship(t, req.ID, persistence.FriendChange{
-		RequiredStatus: protocol.FriendPending, Allowed: func(f protocol.Friendship) bool { return f.UserAID == s.id },
-		// The errors for a missing request, for a user who is not Allowed, and for a different status:
-		Unknown: errNoRequest, Forbidden: protocol.Forbidden("Cannot cancel this friend request"), Conflict: errNotPending,
-	})
+	return s.changeFriendship(t, req.ID, requestConditions(s.isSender, "Cannot cancel this friend request"))
 }
 
 func (s *State) removeFriend(t turn.Turn, req protocol.RemoveFriend) (turn.Outcome, error) {
+	isParty := func(f protocol.Friendship) bool { return s.isSender(f) || s.isRecipient(f) }
 	return s.changeFriendship(t, req.ID, persistence.FriendChange{
-		RequiredStatus: protocol.FriendAccepted, Allowed: func(f protocol.Friendship) bool { return f.UserAID == s.id || f.UserBID == s.id },
-		Unknown: protocol.NotFound("Friendship not found"), Forbidden: protocol.Forbidden("Cannot remove this friendship"),
-		Conflict: protocol.Conflict("Not friends with this user"),
+		Unknown: protocol.NotFound("Friendship not found"),
+		Allowed: isParty, Forbidden: protocol.Forbidden("Cannot remove this friendship"),
+		RequiredStatus: protocol.FriendAccepted, Conflict: protocol.Conflict("Not friends with this user"),
 	})
-}
-
-// answerConditions returns the conditions for accepting or declining a friend request: it is pending, and this user is
-// its recipient (UserBID; the sender is UserAID). Any other user gets an error with forbiddenText.
-func (s *State) answerConditions(forbiddenText string) persistence.FriendChange {
-	return persistence.FriendChange{
-		RequiredStatus: protocol.FriendPending, Allowed: func(f protocol.Friendship) bool { return f.UserBID == s.id },
-		Unknown: errNoRequest, Forbidden: protocol.Forbidden(forbiddenText), Conflict: errNotPending,
-	}
 }
 
 // changeFriendship accepts a friend request (change.Accept), or deletes a request or a friendship, if change allows it.
 func (s *State) changeFriendship(t turn.Turn, id protocol.FriendshipID, change persistence.FriendChange) (turn.Outcome, error) {
-	return publishFriendship(!change.Accept /* deleted */, func(ctx context.Context) (protocol.Friendship, error) {
+	deleted := !change.Accept
+	return publishFriendship(deleted, func(ctx context.Context) (protocol.Friendship, error) {
 		return s.db.ChangeFriendship(ctx, t.Owner, id, change)
 	})
 }
@@ -101,42 +101,41 @@ func friendshipEvents(f protocol.Friendship, deleted bool) []protocol.Event {
 	return []protocol.Event{eventFor(f.UserAID, f.UserBID, "sent"), eventFor(f.UserBID, f.UserAID, "received")}
 }
 
-const blocks, unblocks = true, false // values for the parameter blocked
-
 // blockUser ends a friendship, and prevents friend requests and direct messages from the other user.
 func (s *State) blockUser(t turn.Turn, req protocol.BlockUser) (turn.Outcome, error) {
 	if req.UserID == s.id {
 		return turn.Outcome{}, protocol.Forbidden("Cannot block yourself")
 	}
-	return s.changeBlock(req.UserID, blocks, func(ctx context.Context) (*protocol.Friendship, error) {
+	update := protocol.BlockUpdated{UserID: req.UserID, Blocked: true}
+	return s.changeBlock(update, func(ctx context.Context) (*protocol.Friendship, error) {
 		return s.db.BlockUser(ctx, s.id, req.UserID, t.Now)
 	})
 }
 
 func (s *State) unblockUser(_ turn.Turn, req protocol.UnblockUser) (turn.Outcome, error) {
-	return s.changeBlock(req.UserID, unblocks, func(ctx context.Context) (*protocol.Friendship, error) {
+	update := protocol.BlockUpdated{UserID: req.UserID, Blocked: false}
+	return s.changeBlock(update, func(ctx context.Context) (*protocol.Friendship, error) {
 		return nil, s.db.UnblockUser(ctx, s.id, req.UserID)
 	})
 }
 
 // changeBlock calls write to store a block or its removal. Then it notifies this user's devices, and the groups that
 // consist of just the two users. If the block ended a friendship, write returns it, and the devices of both are notified.
-func (s *State) changeBlock(
-	other protocol.UserID, blocked bool, write func(context.Context) (*protocol.Friendship, error),
-) (turn.Outcome, error) {
+func (s *State) changeBlock(update protocol.BlockUpdated,
+	write func(context.Context) (*protocol.Friendship, error)) (turn.Outcome, error) {
 	var ended *protocol.Friendship
 	return turn.QueryThen(func(ctx context.Context) (groups []protocol.GroupID, err error) {
 		if ended, err = write(ctx); err != nil {
 			return nil, err
 		}
-		return s.db.GroupsAffectedByBlock(ctx, s.id, other)
+		return s.db.GroupsAffectedByBlock(ctx, s.id, update.UserID)
 	}, func(_ turn.Turn, groups []protocol.GroupID) (turn.Outcome, error) {
-		out := s.notifyGroups(groups, blocked) // has no Events yet; replies with Success once all groups have answered
+		out := s.notifyGroups(groups, update.Blocked) // the reply waits until all groups have answered
 		out.ToAllNodes = true
 		if ended != nil {
 			out.Events = friendshipEvents(*ended, isDeleted)
 		}
-		out.Events = append(out.Events, s.event("blockUpdated", protocol.BlockUpdated{UserID: other, Blocked: blocked}))
+		out.Events = append(out.Events, s.event("blockUpdated", update))
 		return out, nil
 	})
 }

@@ -16,8 +16,8 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 		return turn.Outcome{}, errNoUser
 	}
 	change := persistence.PasswordChange{User: s.id, OldHash: req.VerifiedHash, NewHash: req.Hash, At: t.Now}
-	if !req.EndOwnLogin { // false only from nodes of the previous release. They issue no new tokens, so the caller's login stays
-		change.KeptSession = t.Caller.Session
+	if !req.EndOwnLogin { // the request comes from a node of the previous release, which issues no new tokens
+		change.KeptSession = t.Caller.Session // so the caller's login must stay valid
 	}
 	return turn.QueryThen(func(ctx context.Context) (bool, error) {
 		return s.db.ChangePassword(ctx, change)
@@ -25,8 +25,8 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 		if !changed { // the password was changed by another request after package dispatch verified it
 			return turn.Outcome{}, protocol.Forbidden("Current password is incorrect")
 		}
-		out, err := s.endSessions(later, &protocol.EndSessions{ // only t, the first turn, has a Caller
-			Logins: protocol.Logins{Except: t.Caller.Session}, Reason: "Password has been changed",
+		out, err := s.endSessions(later, &protocol.EndSessions{
+			Logins: protocol.Logins{Except: t.Caller.Session}, Reason: "Password has been changed", // only t has a Caller
 		})
 		out.Reply = &protocol.Tokens{}                   // empty: the HTTP server replaces them by new ones
 		out.InvalidateAccounts = []protocol.UserID{s.id} // every node drops the account from its cache
@@ -38,15 +38,15 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 // calls that were joined with these logins.
 func (s *State) endSessions(t turn.Turn, m *protocol.EndSessions) (turn.Outcome, error) {
 	if m.HasNewLogin { // the client will reconnect: treat this as a broken connection, so the user stays online for now
-		s.brokenAt = t.Now // when a connection last broke
+		s.connectionLostAt = t.Now
 	}
 	s.markClosing(m.Logins)
 	out := turn.Outcome{
 		CloseSockets: []protocol.CloseSockets{{User: s.id, Logins: m.Logins, Reason: m.Reason, HasNewLogin: m.HasNewLogin}},
 		ToAllNodes:   true, Timers: s.goOfflineIfNoClient(t),
 	}
-	onlySomeLogins := len(m.Logins.Only) > 0 || !m.Logins.Except.IsZero()
-	return thenLeaveCalls(t, out, onlySomeLogins), nil
+	otherLoginsRemain := len(m.Logins.Only) > 0 || !m.Logins.Except.IsZero()
+	return thenLeaveCalls(t, out, &protocol.LeaveCalls{OnlyOfEndedLogins: otherLoginsRemain}), nil
 }
 
 // markClosing marks the sockets of logins. They no longer count as connected and cannot register again.
@@ -67,7 +67,7 @@ func (s *State) closeDeletedAccount(t turn.Turn, m *protocol.AccountDeleted) (tu
 	out, err := s.publishPresence(t, nil /* unused timer message */)
 	out.CloseSockets = []protocol.CloseSockets{{User: s.id, Reason: m.Reason}}
 	out.ToAllNodes = true
-	return thenLeaveCalls(t, out, false /* leave all calls */), err
+	return thenLeaveCalls(t, out, &protocol.LeaveCalls{}), err // leaves all calls
 }
 
 // leaveCalls removes the user from all calls. With OnlyOfEndedLogins, the user leaves only the calls that were joined
@@ -90,8 +90,7 @@ func (s *State) leaveCalls(_ turn.Turn, m *protocol.LeaveCalls) (turn.Outcome, e
 
 // thenLeaveCalls adds a message to out that makes this actor run leaveCalls in a later turn. Running leaveCalls directly
 // would return a Commit, and package turn would then ignore the other effects of out.
-func thenLeaveCalls(t turn.Turn, out turn.Outcome, onlyOfEndedLogins bool) turn.Outcome {
-	leave := &protocol.LeaveCalls{OnlyOfEndedLogins: onlyOfEndedLogins}
+func thenLeaveCalls(t turn.Turn, out turn.Outcome, leave *protocol.LeaveCalls) turn.Outcome {
 	out.Messages = append(out.Messages, turn.Message{Kind: t.Self.Kind, ID: t.Self.ID, Msg: leave})
 	return out
 }

@@ -57,7 +57,7 @@ func (s *State) startGracePeriodIfNoClient(t turn.Turn) []turn.Timer {
 // goOfflineIfNoClient runs after clients have closed their connections on purpose. The user is offline at once, unless
 // another client is connected or may come back.
 func (s *State) goOfflineIfNoClient(t turn.Turn) []turn.Timer {
-	mayComeBack := s.brokenAt != 0 && t.Now-s.brokenAt < milliseconds(gracePeriod) // a connection broke a moment ago
+	mayComeBack := s.connectionLostAt != 0 && t.Now-s.connectionLostAt < milliseconds(gracePeriod)
 	if connected, _ := s.countClients(); connected == 0 && s.online && !mayComeBack && !s.mayHaveUnknownSockets(t) {
 		return s.goOffline(t)
 	}
@@ -187,11 +187,11 @@ func (s *State) repeatPresenceReport(t turn.Turn, m *protocol.RepeatMemberPresen
 	if s.online {
 		return turn.Outcome{Messages: []turn.Message{s.onlineReport(m.Community)}}, nil
 	}
-	return s.publishMissedOffline(), nil
+	return s.forcePublishOffline(), nil
 }
 
-// publishMissedOffline publishes that the user is offline, which an earlier activation has not done.
-func (s *State) publishMissedOffline() turn.Outcome {
+// forcePublishOffline publishes that the user is offline, which an earlier activation has not done.
+func (s *State) forcePublishOffline() turn.Outcome {
 	s.publishedOnline = true // so that publishPresence finds a change
 	return turn.Outcome{Timers: []turn.Timer{nextTurn(&presenceTimer{})}}
 }

@@ -21,8 +21,7 @@ func (s *State) connect(_ turn.Turn, m *protocol.Connect) (turn.Outcome, error) 
 }
 
 // loadRooms reads the user's rooms from Postgres and then calls next. It returns the outcome of next, with the rooms as
-// the reply. If the rooms change during the read, it reads them again. Otherwise a connecting socket could join outdated
-// rooms. IsCurrent in the reply confirms this check, which actors of the previous release do not make.
+// the reply. If the rooms change during the read, it reads them again. Otherwise a connecting socket could join outdated ones.
 func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
 	version := s.roomsVersion
 	return turn.QueryThen(func(ctx context.Context) ([]protocol.Topic, error) {
@@ -32,6 +31,7 @@ func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
 			return s.loadRooms(next)
 		}
 		out, err := next(t)
+		// IsCurrent promises that the rooms did not change during the read. Actors of the previous release leave it false.
 		out.Reply = &protocol.Connected{User: s.user, Topics: topics, Version: version, Checksum: checksumOf(topics), IsCurrent: true}
 		return out, err
 	})
@@ -45,7 +45,8 @@ func checksumOf(topics []protocol.Topic) (sum int64) {
 	return sum
 }
 
-// register adds a socket or renews its registration, and updates the user's presence.
+// register adds a socket or renews its registration, and updates the user's presence. It also maintains s.connectionLostAt:
+// for gracePeriod after that time, a lost client may come back, so closing the other clients does not make the user offline.
 func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -58,13 +59,13 @@ func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, 
 		s.sockets = append(s.sockets, socket{})
 		sock = &s.sockets[len(s.sockets)-1]
 		if !request.Parked { // a client has connected, perhaps the one whose connection broke
-			s.brokenAt = 0 // forget when that connection broke
+			s.connectionLostAt = 0
 		}
 	case sock.closing: // its login has ended
 		return turn.Outcome{}, protocol.ErrUnauthorized
 	}
 	if request.Parked && !sock.Parked { // the client has just lost its connection
-		s.brokenAt = t.Now
+		s.connectionLostAt = t.Now
 	}
 	*sock = socket{Connect: *request, heartbeatAt: t.Now}
 	var out turn.Outcome
@@ -104,7 +105,7 @@ func (s *State) disconnect(t turn.Turn, m *protocol.Disconnect) (turn.Outcome, e
 	sock := s.findSocket(m.Conn)
 	hadClient := sock != nil && !sock.closing && !sock.Parked
 	if hadClient && !m.ClosedByClient {
-		s.brokenAt = t.Now
+		s.connectionLostAt = t.Now
 	}
 	s.removeSockets(func(sock socket) bool { return sock.Conn == m.Conn })
 	if m.ClosedByClient {
@@ -113,7 +114,8 @@ func (s *State) disconnect(t turn.Turn, m *protocol.Disconnect) (turn.Outcome, e
 	return turn.Outcome{Timers: s.startGracePeriodIfNoClient(t)}, nil
 }
 
-// settleTimer fires when the activation becomes settled. It runs only if publishing "offline" must wait until then.
+// settleTimer fires when the activation becomes settled. startGracePeriodIfNoClient starts it and sets s.offlineWhenSettled if
+// the user has no client, but an earlier activation may have left the user published as online.
 type settleTimer struct{}
 
 // isSettled reports whether all sockets of the user have had time to register with this activation.
@@ -123,11 +125,11 @@ func (s *State) isSettled(now protocol.Instant) bool {
 
 // settle publishes that the user is offline, unless a client has connected since the timer was started.
 func (s *State) settle(turn.Turn, *settleTimer) (turn.Outcome, error) {
-	if !s.offlineWhenSettled { // a client has connected, which cancels the plan to publish "offline"
+	if !s.offlineWhenSettled { // goOnline has cleared it
 		return turn.Outcome{}, nil
 	}
 	s.offlineWhenSettled = false
-	return s.publishMissedOffline(), nil // an earlier activation may have left the user published as online
+	return s.forcePublishOffline(), nil
 }
 
 // sweepTimer fires at the interval sweepInterval while sockets are registered.
@@ -206,12 +208,12 @@ func (s *State) recheckMembership(_ turn.Turn, m *protocol.NotMember) (turn.Outc
 	return turn.QueryThen(func(ctx context.Context) (persistence.UserRows, error) {
 		return s.db.User(ctx, s.id)
 	}, func(_ turn.Turn, rows persistence.UserRows) (turn.Outcome, error) {
-		if s.roomsVersion == version { // otherwise the communities may have changed after they were read
+		if s.roomsVersion == version { // otherwise s.communities may be newer than rows
 			s.communities = rows.Communities
-			s.roomsVersion++
+			s.roomsVersion++ // makes the sockets check their rooms, which may be wrong too
 		}
 		var out turn.Outcome
-		if slices.Contains(rows.Communities, m.Community) {
+		if slices.Contains(rows.Communities, m.Community) { // outdated rows only cause a needless reload
 			out.Messages = []turn.Message{{Kind: protocol.KindCommunity, ID: m.Community.String(), Msg: &protocol.ReloadMember{User: s.id}}}
 		}
 		return out, nil

@@ -25,7 +25,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 		SmallMailboxes:   true,            // saves memory, because many users are online at the same time
 	}
 	k.Load = func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-		id, err := protocol.ParseID[struct{}](t.Self.ID)
+		id, err := protocol.ParseID[struct{}](t.Self.ID) // an untyped UUID; the actor has the id of its user
 		if err != nil {
 			return nil, err
 		}
@@ -33,7 +33,8 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 		if err != nil {
 			return nil, err
 		}
-		s.sendPush, s.nodes = sendPush, func() []string { return env.Node.View().IDs() } // the view lists all nodes
+		s.sendPush = sendPush
+		s.nodes = func() []string { return env.Node.View().IDs() } // the ids of all nodes of the cluster
 		return s, nil
 	}
 	// On registers the handler of an operation that clients call, and OnMessage that of an internal message or a timer.
@@ -53,13 +54,12 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.On(k, protocol.AppearanceUpdate, (*State).updateAppearance, turn.Structural)
 
 	turn.On(k, protocol.FriendAsk, (*State).requestFriend, turn.Structural)
-	turn.On(k, protocol.FriendAccept, (*State).acceptFriend, turn.Structural, turn.RunsOnce) // a repeated request gets the same reply
+	turn.On(k, protocol.FriendAccept, (*State).acceptFriend, turn.Structural, turn.RunsOnce) // once even after a failover
 	turn.On(k, protocol.FriendDecline, (*State).declineFriend, turn.Structural)
 	turn.On(k, protocol.FriendCancel, (*State).cancelFriend, turn.Structural)
 	turn.On(k, protocol.FriendRemove, (*State).removeFriend, turn.Structural)
 	turn.On(k, protocol.BlockAdd, (*State).blockUser, turn.Structural)
 	turn.On(k, protocol.BlockRemove, (*State).unblockUser, turn.Structural)
-
 	turn.On(k, protocol.DirectCreate, (*State).createGroup, turn.Structural)
 
 	turn.OnMessage(k, (*State).raiseRoomsVersion)
@@ -87,7 +87,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 
 	turn.OnMessage(k, (*State).replyWhetherOnline)
 	turn.OnMessage(k, (*State).repeatPresenceReport)
-	turn.OnMessage(k, (*State).goOfflineAfterGracePeriod)
-	turn.OnMessage(k, (*State).publishPresence)
+	turn.OnMessage(k, (*State).goOfflineAfterGracePeriod) // a timer
+	turn.OnMessage(k, (*State).publishPresence)           // a timer
 	return k
 }

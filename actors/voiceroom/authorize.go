@@ -13,9 +13,8 @@ import (
 // authorize returns the profiles of those users who may be in the call. Postgres knows the valid accounts and tickets,
 // and the actor of the channel or group knows who may join. tickets[i] belongs to users[i]. If tickets is nil, no ticket is
 // checked. authorize reads only fields of the state that never change, so any goroutine may call it.
-func (s *State) authorize(
-	ctx context.Context, users []protocol.UserID, tickets []protocol.AnyID,
-) ([]persistence.VoiceProfile, error) {
+func (s *State) authorize(ctx context.Context, users []protocol.UserID,
+	tickets []protocol.AnyID) ([]persistence.VoiceProfile, error) {
 	if len(users) == 0 {
 		return nil, nil
 	}
@@ -30,8 +29,7 @@ func (s *State) authorize(
 			check.Owners = append(check.Owners, p.User.ID)
 		}
 	}
-	answer, err := s.ask(ctx, string(s.place.Kind()), s.place.ID().String(), check)
-	allowed, err := cluster.ReplyAs[protocol.VoiceAllowed](answer, err)
+	allowed, err := cluster.ReplyAs[protocol.VoiceAllowed](s.ask(ctx, string(s.place.Kind()), s.place.ID().String(), check))
 	if err != nil {
 		return nil, err
 	}
@@ -47,14 +45,14 @@ func parseTicket(text string) protocol.AnyID {
 
 // setMuted mutes or unmutes a user for the rest of the call. A reconciliation then applies the change to the media server.
 func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Outcome, error) {
-	_, connected := s.connections[request.User] // also true for a user who is shown only because of a claim
-	if _, claimed := s.claims[request.User]; claimed && s.outageSince == 0 /* no outage */ {
-		connected = false // the media server answers and does not list the user, so it cannot mute the user
-	}
+	_, shown := s.connections[request.User]
+	_, claimed := s.claims[request.User]
+	mediaServerAnswers := s.outageSince == 0
+	absent := !shown || (claimed && mediaServerAnswers) // the media server cannot mute a user whom it does not list
 	switch {
-	case !connected && request.Mute:
+	case absent && request.Mute:
 		return turn.Outcome{}, protocol.NotFound("Failed to mute participant")
-	case !connected && !s.muted[request.User]: // a muted user can be unmuted while absent
+	case absent && !s.muted[request.User]: // a muted user can be unmuted while absent
 		return turn.Outcome{}, protocol.NotFound("Failed to unmute participant")
 	}
 	return turn.CommitThen(func(ctx context.Context) error {
@@ -65,11 +63,11 @@ func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Out
 		} else {
 			delete(s.muted, request.User)
 		}
-		users := slices.Clone(s.users)
+		users := slices.Clone(s.users) // those in the call
 		for i := range users {
 			users[i].IsServerMuted = s.isMuted(users[i].ID, t.Now)
 		}
-		out := s.publish(users)
+		out := s.publish(users)                                                // has events about the changed users
 		out.Timers = []turn.Timer{{Msg: &protocol.VoiceHint{AskAtOnce: true}}} // no delay: starts a reconciliation at once
 		out.Reply = &protocol.VoiceMuted{Success: true}
 		return out, nil

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	claimLifetime = 90 * time.Second // clients repeat the hint every 30 s
+	claimLifetime = 90 * time.Second // a client in a call renews its claim with a hint every 30 s
 	maxClaims     = 1000             // bounds the memory for wrong hints
 )
 
@@ -22,7 +22,7 @@ type claim struct {
 
 // handleReport starts a reconciliation. If the report says that an unconfirmed user has joined, that user gets a claim.
 func (s *State) handleReport(t turn.Turn, report *protocol.VoiceReport) (turn.Outcome, error) {
-	parsed, err := protocol.ParseID[struct{}](report.Participant.Identity)
+	parsed, err := protocol.ParseID[struct{}](report.Participant.Identity) // the type parameter has no meaning
 	user, isUser := protocol.UserID(parsed), err == nil
 	_, claimed := s.claims[user]
 	switch {
@@ -51,7 +51,7 @@ func (s *State) addClaim(t turn.Turn, user protocol.UserID, metadata string) {
 	c.participant.Metadata = cmp.Or(metadata, c.participant.Metadata)
 	c.at = t.Now
 	s.claims[user] = c
-	delete(s.leaving, c.participant.SID) // undoes markLeaving, which hides a user who left
+	delete(s.leaving, c.participant.SID) // the user may have left a moment ago: stop hiding the stand-in
 }
 
 // markLeaving removes the claim of a user who left, and hides the user for Config.LeaveTime. It marks both the real connection
@@ -69,8 +69,8 @@ func (s *State) markLeaving(t turn.Turn, user protocol.UserID) {
 
 // isUnconfirmed reports whether the media server does not currently confirm that a user is in the call.
 func (s *State) isUnconfirmed(user protocol.UserID) bool {
-	_, connected := s.connections[user] // not enough: connections also has users who are only claimed or missing
 	_, claimed := s.claims[user]
-	_, missing := s.missingSince[user]                            // still shown, but no longer listed by the media server
-	return !connected || claimed || missing || s.outageSince != 0 // outageSince is 0 while the media server answers
+	_, missing := s.missingSince[user]                        // still shown, but no longer listed by the media server
+	_, known := s.connections[user]                           // also true for claimed and missing users
+	return !known || claimed || missing || s.outageSince != 0 // outageSince is 0 while the media server answers
 }

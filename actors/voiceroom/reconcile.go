@@ -28,12 +28,16 @@ const (
 	maxEnforcing       = 16              // participants that are removed or muted at the same time
 )
 
+func elapsed(now, then protocol.Instant) time.Duration {
+	return time.Duration(now-then) * time.Millisecond
+}
+
 // reconciliation compares the users of a call with the participants of the media server. It runs outside the actor.
 type reconciliation struct {
 	room      State // a copy of the actor's state at the start; the method authorize updates room.timeouts
 	thisNode  string
 	startedAt protocol.Instant
-	toRemove  []protocol.UserID
+	toRemove  []protocol.UserID // users to disconnect, even if they have the right to stay
 
 	listed map[protocol.UserID]protocol.VoiceParticipant // each user's newest connection; a made-up one for a claim
 
@@ -55,17 +59,17 @@ type reconciliation struct {
 
 // reconcile starts a reconciliation, which also disconnects the users in toRemove. If one is in progress, the new one waits.
 func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome {
-	switch {
-	case s.place.IsZero(), !s.cfg.Media.Configured(): // there can be no call
+	if s.place.IsZero() || !s.cfg.Media.Configured() { // there can be no call
 		return turn.Outcome{}
-	case s.reconciling:
-		s.repeat, s.toRemove = true, append(s.toRemove, toRemove...) // scheduleNext sees s.repeat and starts another one
+	}
+	s.toRemove = append(s.toRemove, toRemove...)
+	if s.reconciling {
+		s.repeat = true // makes scheduleNext start another one
 		return turn.Outcome{}
 	}
 	maps.DeleteFunc(s.claims, func(_ protocol.UserID, c claim) bool { return elapsed(t.Now, c.at) > claimLifetime })
-	toRemove = append(s.toRemove, toRemove...)
+	r := &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now, toRemove: s.toRemove, notRemoved: s.toRemove}
 	s.reconciling, s.repeat, s.toRemove = true, false, nil
-	r := &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now, toRemove: toRemove, notRemoved: toRemove}
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
 		defer cancel()
@@ -87,6 +91,7 @@ func (s *State) snapshot() State {
 // run finds out who is in the call, removes and mutes participants, and stores the users. An error means: no result.
 func (r *reconciliation) run(ctx context.Context) error {
 	participants, err := r.participants(ctx)
+	// r.room.node is the node whose media server has the call. It may have left the cluster.
 	nodeLeft := err == ErrNodeLost //nolint:errorlint // Media returns it unwrapped
 	if !nodeLeft {
 		r.outage = err
@@ -97,10 +102,9 @@ func (r *reconciliation) run(ctx context.Context) error {
 			participants = append(participants, c.participant)
 		}
 	}
-	// The call is on the media server of r.room.node. If that node has left the cluster, r.thisNode takes over. It also takes a
-	// room with participants but no node: on an external media server, users can join with an old token after a call has ended.
+	// A room without a node can have participants: on an external media server, an old token still works after the call ended.
 	unassigned := r.outage == nil && r.room.node == "" && len(participants) > 0
-	if nodeLeft || unassigned {
+	if nodeLeft || unassigned { // the media server of this node takes over
 		if err := r.room.db.SetVoiceRoomNode(ctx, r.room.id, r.thisNode); err != nil {
 			return err
 		}
@@ -122,8 +126,7 @@ func (r *reconciliation) run(ctx context.Context) error {
 	return r.store(ctx, joined)
 }
 
-// participants lists the people in the room. If the room has no node, an external media server may still have people in it,
-// so participants asks the media server that this node uses.
+// participants lists the people in the room. It asks the media server of the room's node, or of this node if there is none.
 func (r *reconciliation) participants(ctx context.Context) ([]protocol.VoiceParticipant, error) {
 	ctx, cancel := context.WithTimeout(ctx, participantTimeout)
 	defer cancel()
@@ -139,16 +142,17 @@ func (r *reconciliation) identify(participants []protocol.VoiceParticipant) (use
 			continue
 		}
 		id := protocol.UserID(parsed)
-		isConnecting := !p.Active && indexOf(r.room.users, id) < 0 // not connected yet; users already in the call are kept
-		if isConnecting {
+		wasInCall := indexOf(r.room.users, id) >= 0
+		if isConnecting := !p.Active; isConnecting && !wasInCall {
 			continue
 		}
-		if other, isDuplicate := r.listed[id]; !isDuplicate {
+		other, isDuplicate := r.listed[id]
+		if !isDuplicate {
 			users = append(users, id)
-		} else if p.JoinedAt < other.JoinedAt { // the media server is about to close the older connection
-			continue
 		}
-		r.listed[id] = p
+		if !isDuplicate || p.JoinedAt >= other.JoinedAt { // the media server is about to close the older connection
+			r.listed[id] = p
+		}
 	}
 	return users
 }
@@ -216,7 +220,7 @@ func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stay
 }
 
 // addUsers adds the allowed users to the result, and returns those who have newly joined and so must leave any other call.
-// Only a new connection counts as joining. A user with just a claim or an old connection might be in another call by now.
+// A user who has only a claim, or who said that they left, does not count as joined: they might be in another call by now.
 func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.UserID]protocol.VoiceUser) (joined []protocol.UserID) {
 	r.connections, r.deafened = map[protocol.UserID]string{}, map[protocol.UserID]bool{}
 	for _, id := range users {
@@ -344,12 +348,8 @@ func (s *State) scheduleNext(t turn.Turn, completed *reconciliation) []turn.Time
 	}
 	// Reconcile Config.LeaveTime after a user left (another tab might still be connected), and when a timeout ends (to unmute).
 	deadlines := slices.Concat(slices.Collect(maps.Values(s.leaving)), slices.Collect(maps.Values(s.timeouts)))
-	for _, until := range deadlines {
-		after = min(after, time.Duration(max(until-t.Now, 0))*time.Millisecond)
+	for _, deadline := range deadlines {
+		after = min(after, max(elapsed(deadline, t.Now), 0)) // the time from now to the deadline
 	}
 	return s.schedule(t.Now, after)
-}
-
-func elapsed(now, then protocol.Instant) time.Duration {
-	return time.Duration(now-then) * time.Millisecond
 }

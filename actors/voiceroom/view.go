@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	deafenedLifetime = 10 * time.Second // how long an entry of State.deafened is kept for a user who is not in the call
-	maxDeafened      = 1000             // entries of State.deafened; at this number, only users in the call can add one
+	deafenedLifetime = 10 * time.Second // how long the actor remembers the sound setting of a user who is not in the call
+	maxDeafened      = 1000             // remembered sound settings; at this number, only users in the call can add one
 )
 
 // listUsers replies with the users in the call, as last published.
@@ -40,10 +40,8 @@ func (s *State) setDeafened(t turn.Turn, m *protocol.SetDeafened) (turn.Outcome,
 		return s.handleHint(t, &protocol.VoiceHint{User: m.User})
 	}
 	users := slices.Clone(s.users)
-	for i := range users {
-		if users[i].ID == m.User {
-			users[i].IsDeafened = m.Deafened
-		}
+	if i := indexOf(users, m.User); i >= 0 {
+		users[i].IsDeafened = m.Deafened
 	}
 	return s.publish(users), nil
 }
@@ -62,16 +60,15 @@ func indexOf(users []protocol.VoiceUser, id protocol.UserID) int {
 
 // applyResult copies the result of a reconciliation to the state, except for the users, which it returns for publishing.
 func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.VoiceUser {
-	if completed.assignedHere { // the media server of this node has taken over the room
+	if completed.assignedHere { // the room is now on the media server of this node
 		s.node, s.lastOutage = completed.thisNode, t.Now // counts as an outage: participants need time to reconnect
 	}
 	s.connections, s.missingSince, s.timeouts = completed.connections, completed.missingSince, completed.room.timeouts
-	if !completed.noParticipants { // the media server lists at least one participant, so claims are obsolete
-		clear(s.claims)
+	if serverListsSomebody := !completed.noParticipants; serverListsSomebody {
+		clear(s.claims) // they count only while the media server lists nobody
 	}
-	// Drop expired timeouts and entries of s.leaving (see isLeaving). Compare with startedAt, not t.Now: if a timeout
-	// ended during the reconciliation, the media server still mutes the user. That timeout must stay in s.timeouts: it triggers
-	// another reconciliation, which unmutes the user.
+	// Drop expired entries. If a user's timeout ended during the reconciliation, the media server still mutes the user.
+	// Comparing with startedAt instead of t.Now keeps that timeout, so it triggers another reconciliation, which unmutes.
 	maps.DeleteFunc(s.timeouts, func(_ protocol.UserID, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.leaving, func(_ string, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.deafened, func(u protocol.UserID, d deafening) bool {
@@ -102,26 +99,26 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 	s.users = users
 	s.cfg.Calls.countChange(len(before), len(users))
 	var out turn.Outcome
+	isChannel := s.place.Group.IsZero()
 	topics := s.topics(before)
 	add := func(name string, payload any) {
 		out.Events = append(out.Events, turn.NewEvent(name, payload, topics...))
 	}
 	for _, u := range before {
-		if indexOf(users, u.ID) >= 0 {
+		if indexOf(users, u.ID) >= 0 { // still in the call
 			continue
 		}
 		add(s.leftEvent(u))
-		if s.place.Group.IsZero() { // a channel: if the user was recording a shared screen there, end the recording
+		if isChannel { // if the user was recording a shared screen there, end the recording
 			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindReplay, ID: u.ID.String(), Msg: &protocol.UserLeftCall{Channel: s.place.Channel}})
 		}
 	}
-	for n, u := range users {
-		switch i := indexOf(before, u.ID); {
-		case i < 0:
-			startsCall := len(before) == 0 && n == 0
+	for i, u := range users {
+		if old := indexOf(before, u.ID); old < 0 {
+			startsCall := len(before) == 0 && i == 0
 			add(s.joinedEvent(u, startsCall))
-		// Only for channels: clients have no update event for group calls.
-		case s.place.Group.IsZero() && (before[i].IsDeafened != u.IsDeafened || before[i].IsServerMuted != u.IsServerMuted):
+		} else if isChannel && (before[old].IsDeafened != u.IsDeafened || before[old].IsServerMuted != u.IsServerMuted) {
+			// Clients have no such event for group calls.
 			add("voiceChannelUserUpdated", protocol.VoiceChanged{ChannelID: s.place.Channel, UserID: u.ID, User: u})
 		}
 	}

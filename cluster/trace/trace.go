@@ -92,12 +92,22 @@ func (s Span) End(err error) {
 	s.span.End()
 }
 
+// endpoint returns the URL of the program that receives the spans, or "" if the operator has set none.
+func endpoint() string {
+	return cmp.Or(os.Getenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"), os.Getenv("OTEL_EXPORTER_OTLP_ENDPOINT"))
+}
+
+// isConfigured reports whether the operator has named a receiver and has not turned tracing off.
+func isConfigured() bool {
+	return endpoint() != "" && os.Getenv("OTEL_TRACES_EXPORTER") != "none" && os.Getenv("OTEL_SDK_DISABLED") != "true"
+}
+
 // Check returns an error if the OTEL variables ask for something that this package does not offer.
 func Check() error {
 	if name := os.Getenv("OTEL_TRACES_EXPORTER"); name != "" && name != "otlp" && name != "none" {
 		return fmt.Errorf("$OTEL_TRACES_EXPORTER is %q, must be otlp or none", name)
 	}
-	if !isEnabled() {
+	if !isConfigured() {
 		return nil
 	}
 	protocol := cmp.Or(os.Getenv("OTEL_EXPORTER_OTLP_TRACES_PROTOCOL"), os.Getenv("OTEL_EXPORTER_OTLP_PROTOCOL"))
@@ -112,19 +122,10 @@ func Check() error {
 	return nil
 }
 
-// endpoint returns the URL of the program that receives the spans, or "" if the operator has set none.
-func endpoint() string {
-	return cmp.Or(os.Getenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT"), os.Getenv("OTEL_EXPORTER_OTLP_ENDPOINT"))
-}
-
-func isEnabled() bool {
-	return endpoint() != "" && os.Getenv("OTEL_TRACES_EXPORTER") != "none" && os.Getenv("OTEL_SDK_DISABLED") != "true"
-}
-
 // Setup turns tracing on if the standard variables of OpenTelemetry name a receiver. The library itself reads further
 // variables, such as OTEL_TRACES_SAMPLER and OTEL_SERVICE_NAME. stop sends the last spans.
 func Setup(ctx context.Context, version string, log *slog.Logger) (stop func(context.Context) error, err error) {
-	if !isEnabled() {
+	if !isConfigured() {
 		return func(context.Context) error { return nil }, nil
 	}
 	exporter, err := otlptracehttp.New(ctx)
@@ -140,8 +141,7 @@ func Setup(ctx context.Context, version string, log *slog.Logger) (stop func(con
 		log.Warn("traces are lost, because their receiver did not accept them", "error", err)
 	}))
 	provider := sdktrace.NewTracerProvider(sdktrace.WithBatcher(exporter), sdktrace.WithResource(serviceInfo))
-	t := provider.Tracer("github.com/rookery-chat/rookery")
-	tracer.Store(&t)
+	tracer.Store(new(provider.Tracer("github.com/rookery-chat/rookery")))
 	return func(ctx context.Context) error {
 		tracer.Store(nil)
 		return provider.Shutdown(ctx)

@@ -53,23 +53,25 @@ func (s *setup) measureLossOfNode(ctx context.Context, effect string, signal sys
 		addrs[i] = n.addr
 	}
 	otherPrograms := watchOtherLoad()
-	clients := spawn(ctx, "returning", "--addr", strings.Join(addrs, ","), "--conns", strconv.Itoa(failoverClients),
+	// The child process "returning" opens the connections of all clients, and connects again when their node fails.
+	child := spawn(ctx, "returning", "--addr", strings.Join(addrs, ","), "--conns", strconv.Itoa(failoverClients),
 		"--tokens", s.tokenFile(), "--stream", "channel:"+s.generalChannel)
-	defer clients.stop()
+	defer child.stop()
 	var ready readyLine
-	clients.readResult("ready", &ready)
+	child.readResult("ready", &ready)
 	progress("all clients are connected after %.1f s", ready.Seconds)
-	_ = nodes[0].waitUntilIdle(ctx) // go on after a timeout: with so many clients it might never be idle
-	calm := s.sendDuring(ctx, nodes[0], func() { check(pause(ctx, calmSeconds*time.Second)) })
+	survivor, lostNode := nodes[0], nodes[failoverNodes-1]
+	_ = survivor.waitUntilIdle(ctx) // go on after a timeout: with so many clients it might never be idle
+	calmLatency := s.sendDuring(ctx, survivor, func() { check(pause(ctx, calmSeconds*time.Second)) })
 	var report returnReport
-	before := nodes[0].cpuUsage()
-	during := s.sendDuring(ctx, nodes[0], func() {
+	cpuBefore := survivor.cpuUsage()
+	lossLatency := s.sendDuring(ctx, survivor, func() {
 		const clientsOfLostNode = failoverClients / failoverNodes
 		// Announce the failure to the child process, and wait until it is ready to measure.
-		clients.writeOrder(returnOrder{Clients: clientsOfLostNode, Timeout: returnTimeout.Seconds()})
-		clients.readResult("listening", nil)
-		check(nodes[failoverNodes-1].cmd.Process.Signal(signal))
-		clients.readResult("returned", &report)
+		child.writeOrder(returnOrder{Clients: clientsOfLostNode, Timeout: returnTimeout.Seconds()})
+		child.readResult("listening", nil)
+		check(lostNode.cmd.Process.Signal(signal))
+		child.readResult("returned", &report)
 	})
 	s.results.add(result{
 		name: fmt.Sprintf("one of %d nodes %s, %d clients: s until the last client receives messages again",
@@ -77,8 +79,8 @@ func (s *setup) measureLossOfNode(ctx context.Context, effect string, signal sys
 		value: report.Seconds, otherCPUs: otherPrograms.cpus(),
 		note: fmt.Sprintf("sends of others: p50 %.0f and p99 %.0f ms, before the failure %.0f and %.0f ms; "+
 			"%d sessions continued, %d began anew; %d messages lost, %d repeated; %.1f CPU s of Postgres",
-			during.Quantile(0.5), during.Quantile(0.99), calm.Quantile(0.5), calm.Quantile(0.99),
-			report.Resumed, report.New, report.Lost, report.Repeated, nodes[0].cpuUsage().since(before).postgres),
+			lossLatency.Quantile(0.5), lossLatency.Quantile(0.99), calmLatency.Quantile(0.5), calmLatency.Quantile(0.99),
+			report.Resumed, report.New, report.Lost, report.Repeated, survivor.cpuUsage().since(cpuBefore).postgres),
 	})
 }
 
@@ -122,12 +124,10 @@ func (s *setup) sendDuring(ctx context.Context, node *server, action func()) *cl
 	var all errgroup.Group
 	start := time.Now()
 	for i := range latencies {
-		var schedule sendSchedule
-		if i < senders {
+		schedule := sendSchedule{channel: s.generalChannel, first: start, interval: generalInterval, count: &s.generalMessages}
+		if hasPrivateChannel := i < senders; hasPrivateChannel {
 			first := start.Add(senderInterval / senders * time.Duration(i)) // so that the senders take turns
-			schedule = sendSchedule{channel: s.senderChannels[i], first: first, interval: senderInterval, count: new(int)}
-		} else {
-			schedule = sendSchedule{channel: s.generalChannel, first: start, interval: generalInterval, count: &s.generalMessages}
+			schedule = sendSchedule{channel: s.senderChannels[i], first: first, interval: senderInterval, count: new(0)}
 		}
 		all.Go(func() error {
 			return catch(func() { s.sendOnSchedule(sending, node, s.users[i].token, schedule, &latencies[i]) })

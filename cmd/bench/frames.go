@@ -32,12 +32,12 @@ func (s *frameReader) readHead(b []byte) (head, after []byte) {
 func (s *frameReader) eachFrame(b []byte, fn func(op ws.OpCode, payload []byte)) {
 	b = s.withRest(b)
 	for {
-		op, p, n := parseFrame(b)
-		if n == 0 {
+		op, payload, frameSize := parseFrame(b)
+		if frameSize == 0 { // the frame is incomplete
 			break
 		}
-		fn(op, p)
-		b = b[n:]
+		fn(op, payload)
+		b = b[frameSize:]
 	}
 	s.keep(b)
 }
@@ -67,17 +67,19 @@ func parseFrame(b []byte) (op ws.OpCode, payload []byte, n int) {
 	}
 	masked, length := b[1]&0x80 != 0, int(b[1]&0x7f)
 	headerSize := 2
-	switch length { // if b is too short for the real length, the check after the switch finds the frame incomplete
+	switch length {
 	case 126: // the real length follows in 2 bytes
 		headerSize += 2
-		if len(b) >= headerSize {
-			length = int(binary.BigEndian.Uint16(b[2:]))
+		if len(b) < headerSize {
+			return 0, nil, 0
 		}
+		length = int(binary.BigEndian.Uint16(b[2:]))
 	case 127: // the real length follows in 8 bytes
 		headerSize += 8
-		if len(b) >= headerSize {
-			length = int(binary.BigEndian.Uint64(b[2:]))
+		if len(b) < headerSize {
+			return 0, nil, 0
 		}
+		length = int(binary.BigEndian.Uint64(b[2:]))
 	}
 	if masked {
 		headerSize += 4 // the masking key
@@ -96,7 +98,9 @@ func parseFrame(b []byte) (op ws.OpCode, payload []byte, n int) {
 
 // clientFrame returns a masked frame, as clients must send it.
 func clientFrame(op ws.OpCode, payload string) []byte {
-	return ws.MustCompileFrame(ws.MaskFrameInPlaceWith(ws.NewFrame(op, true /* final */, []byte(payload)), [4]byte{1, 2, 3, 4}))
+	frame := ws.NewFrame(op, true /* final */, []byte(payload))
+	maskingKey := [4]byte{1, 2, 3, 4} // any 4 bytes would do
+	return ws.MustCompileFrame(ws.MaskFrameInPlaceWith(frame, maskingKey))
 }
 
 // serverFrame returns an unmasked text frame, as servers must send it.

@@ -21,9 +21,9 @@ const (
 	historySeconds = 4    // duration of each measurement
 	newestMessages = 1000 // more than the server keeps in memory
 
-	// pagedMessages is how far the requests go back from the seq where a measurement starts. They must read only messages
-	// with mentions, reactions and attachments. Such messages reach back completeRows from each of three seqs: oldestSeq,
-	// middleSeq and historySize (the newest). One measurement starts newestMessages before historySize, so it has less room.
+	// pagedMessages is how many messages a measurement pages back through before it starts over. It must read only
+	// complete messages, with mentions, reactions and attachments. They come in blocks of completeRows, and one
+	// measurement skips the newestMessages of its block.
 	pagedMessages = completeRows - newestMessages
 )
 
@@ -36,31 +36,30 @@ func history(ctx context.Context, s *setup) {
 	s.insertHistory(ctx)
 	check(server.waitUntilIdle(ctx))
 	health := s.measureRequests(ctx, server, "healthz", func(int) string { return "/healthz" })
+	const belowMemorySeq = historySize - newestMessages // the server has no earlier message in memory
 	positions := []struct {
-		name string
-		top  int // seq that the page ends before; 0: the newest page
+		name      string
+		beforeSeq int // the first request reads the page before this seq; 0: the newest page
 	}{
-		{"newest page", 0}, {"first page below memory", historySize - newestMessages},
+		{"newest page", 0}, {"first page below memory", belowMemorySeq},
 		{"page in the middle", middleSeq}, {"page at the far end", oldestSeq},
 	}
-	var uncached []requests // by index in positions; empty for the newest page, which always comes from memory
+	uncached := map[int]requests{} // by beforeSeq
 	for _, p := range positions {
-		pathOfRequest := s.pagePaths(p.top, pageSize)
+		pathOfRequest := s.pagePaths(p.beforeSeq, pageSize)
 		s.checkPage(ctx, server, pathOfRequest(0))
-		if p.top == 0 {
-			uncached = append(uncached, requests{})
+		if p.beforeSeq == 0 { // the newest page always comes from memory
 			continue
 		}
-		got := s.measureRequests(ctx, server, fmt.Sprint("uncached-", p.top), s.uncachedPagePaths(p.top, pageSize))
-		uncached = append(uncached, got)
+		got := s.measureRequests(ctx, server, fmt.Sprint("uncached-", p.beforeSeq), s.uncachedPagePaths(p.beforeSeq, pageSize))
+		uncached[p.beforeSeq] = got
 		s.results.add(s.pageResult(p.name+", each read from Postgres", got, health, 0 /* no goal */))
 	}
 	for _, p := range positions {
-		got := s.measureRequests(ctx, server, fmt.Sprint("page-", p.top), s.pagePaths(p.top, pageSize))
+		got := s.measureRequests(ctx, server, fmt.Sprint("page-", p.beforeSeq), s.pagePaths(p.beforeSeq, pageSize))
 		s.results.add(s.pageResult(p.name, got, health, 0.3 /* minRatio */))
 	}
-	const belowMemory, middle, farEnd = 1, 2, 3 // indexes in positions
-	first, deep, end := uncached[belowMemory], uncached[middle], uncached[farEnd]
+	first, deep, end := uncached[belowMemorySeq], uncached[middleSeq], uncached[oldestSeq]
 	s.results.add(result{
 		name:  "deep page against first page, both from Postgres (keyset): CPU ms of server and Postgres",
 		value: deep.cpu(), base: first.cpu(), baseName: "first page", goal: ratioAtMost(1.3),
@@ -96,7 +95,7 @@ func (s *setup) countStatements(ctx context.Context, server *server, size int) f
 	pathOfRequest := s.uncachedPagePaths(middleSeq, size)
 	counts := make([]float64, 20)
 	for i := range counts {
-		before := server.stats(ctx).Database.Uses
+		before := server.stats(ctx).Database.Uses // counts statements; a batch or a transaction counts as one
 		if status, body := conn.do(conn.request(http.MethodGet, pathOfRequest(i), s.users[0].token, nil)); status != http.StatusOK {
 			fail("status %d: %.200s", status, body)
 		}
@@ -105,15 +104,15 @@ func (s *setup) countStatements(ctx context.Context, server *server, size int) f
 	return slices.Min(counts)
 }
 
-// pagePaths returns a function that returns the path of the i-th request: a page of messages before the seq top, or the
-// newest page if top is 0. The server answers most requests from its cache, because the paths repeat.
-func (s *setup) pagePaths(top, size int) func(int) string {
+// pagePaths returns a function that returns the path of the i-th request: a page of messages before beforeSeq, or the
+// newest page if that is 0. The server answers most requests from its cache, because the paths repeat.
+func (s *setup) pagePaths(beforeSeq, size int) func(int) string {
 	return func(i int) string {
-		if top == 0 {
+		if beforeSeq == 0 {
 			return fmt.Sprintf("/api/messages/channel/%s?limit=%d", s.historyChannel, size)
 		}
 		offset := (i * size) % pagedMessages // wraps around, because older messages lack mentions, reactions and attachments
-		return pagePath(s.historyChannel, top-offset, size)
+		return pagePath(s.historyChannel, beforeSeq-offset, size)
 	}
 }
 
@@ -126,15 +125,15 @@ func pagePath(channel string, seq, size int) string {
 }
 
 // uncachedPagePaths returns a function that returns a path that nobody has requested yet, so that the server
-// must read each page from Postgres. There are about pagedMessages such paths for the seq top.
-func (s *setup) uncachedPagePaths(top, size int) func(int) string {
+// must read each page from Postgres. There are about pagedMessages such paths for each beforeSeq.
+func (s *setup) uncachedPagePaths(beforeSeq, size int) func(int) string {
 	var next atomic.Int64
 	return func(int) string {
 		offset := next.Add(1) % pagedMessages
 		if offset%pageSize == 0 { // skip this page: pagePaths requests it too, so the server may have cached it
 			offset = next.Add(1) % pagedMessages
 		}
-		return pagePath(s.historyChannel, top-int(offset), size)
+		return pagePath(s.historyChannel, beforeSeq-int(offset), size)
 	}
 }
 
@@ -171,16 +170,16 @@ func (s *setup) measureRequests(ctx context.Context, server *server, name string
 	waitForProfile := server.startCPUProfile(ctx, name, historySeconds)
 	others := watchOtherLoad()
 	before := server.cpuUsage()
-	q := s.sendRequests(ctx, conns, path, historySeconds*time.Second)
-	q.spent = server.cpuUsage().since(before)
-	q.others = others.cpus()
+	got := s.sendRequests(ctx, conns, path, historySeconds*time.Second)
+	got.spent = server.cpuUsage().since(before)
+	got.others = others.cpus()
 	waitForProfile()
-	return q
+	return got
 }
 
 // sendRequests sends requests for the duration d.
 func (s *setup) sendRequests(ctx context.Context, conns []*httpConn, path func(i int) string,
-	d time.Duration) (q requests) {
+	d time.Duration) (got requests) {
 	var next, size atomic.Int64
 	latencies := make([]client.Histogram, len(conns))
 	began := time.Now()
@@ -196,13 +195,13 @@ func (s *setup) sendRequests(ctx context.Context, conns []*httpConn, path func(i
 			size.Store(int64(len(body)))
 		}
 	})
-	q.seconds = time.Since(began).Seconds()
-	var h client.Histogram
+	got.seconds = time.Since(began).Seconds()
+	var all client.Histogram
 	for i := range latencies {
-		h.Merge(&latencies[i])
+		all.Merge(&latencies[i])
 	}
-	q.done, q.bytes, q.p50, q.p99 = h.Total(), int(size.Load()), h.Quantile(0.5), h.Quantile(0.99)
-	return q
+	got.done, got.bytes, got.p50, got.p99 = all.Total(), int(size.Load()), all.Quantile(0.5), all.Quantile(0.99)
+	return got
 }
 
 // checkPage checks that the messages of a page have mentions, reactions and attachments. Otherwise

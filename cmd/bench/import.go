@@ -39,23 +39,23 @@ func importing(ctx context.Context, s *setup) {
 	fresh := &setup{binary: s.binary, dataDir: filepath.Join(s.dataDir, "import")} // a data directory without the shared users
 	check(os.Mkdir(fresh.dataDir, 0o711))
 	export := filepath.Join(s.dataDir, "export.zip")
-	writeExport(export, s.messages)
+	writeExport(export, s.targetMessages)
 	server := fresh.startServer(ctx)
 	defer server.stop()
 	must((client.API{Base: "http://" + server.addr}).Setup(ctx)) // creates the first user and community
-	progress("import: %d messages", s.messages)
+	progress("import: %d messages", s.targetMessages)
 	other, began := watchOtherLoad(), time.Now()
 	peak, cpu := runImport(ctx, s.binary, "import", "discord", export, "--data", fresh.dataDir)
 	seconds, otherCPUs := time.Since(began).Seconds(), other.cpus()
 	stored := fresh.queryNumber(ctx, "SELECT count(*) FROM import_row WHERE kind = 'message'")
-	if stored != s.messages {
-		fail("the import has stored %d of %d messages", stored, s.messages)
+	if stored != s.targetMessages {
+		fail("the import has stored %d of %d messages", stored, s.targetMessages)
 	}
 	s.results.add(result{
-		name: "imported messages per second, from an export of Discord", value: float64(s.messages) / seconds,
+		name: "imported messages per second, from an export of Discord", value: float64(s.targetMessages) / seconds,
 		otherCPUs: otherCPUs,
 		note: fmt.Sprintf("%d messages in %.0f s; the import used %.0f s of processor time, without Postgres",
-			s.messages, seconds, cpu.Seconds()),
+			s.targetMessages, seconds, cpu.Seconds()),
 	})
 	s.results.add(result{
 		name: "highest memory of the import, MB", value: float64(peak) / 1e6, otherCPUs: otherCPUs,

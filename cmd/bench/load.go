@@ -95,27 +95,28 @@ func parseMarker(event []byte) (n int, dueAt int64, ok bool) {
 	return n, dueAt, err1 == nil && err2 == nil
 }
 
+// eventOverhead is the number of bytes that Socket.IO adds around the payload, as in
+// 42["newMessage",PAYLOAD,"abcd.abcdefgh"]. The string after the payload is the point from which a client can resume.
+const eventOverhead = 33
+
 // event returns the payload of event i of the round, similar to that of a chat message. start is
 // the time when the round began.
 func (l *load) event(i int, start int64) []byte {
-	paddedSize := l.EventSize - eventOverhead
+	minPayloadSize := l.EventSize - eventOverhead
 	dueAt := start + int64(l.due(i))
-	return payload(l.FirstEvent+i, l.Size, paddedSize, dueAt)
+	return payload(l.FirstEvent+i, l.Size, minPayloadSize, dueAt)
 }
 
-// eventOverhead is the number of bytes that Socket.IO adds around the payload. The last string is the point
-// from which a client can resume: 42["newMessage",PAYLOAD,"abcd.abcdefgh"]
-const eventOverhead = 33
-
-// payload returns the payload of event n, with a text of textSize bytes. It lengthens the text if the whole payload would
-// otherwise be shorter than paddedSize.
-func payload(n, textSize, paddedSize int, dueAt int64) []byte {
-	b := append(make([]byte, 0, max(textSize+96 /* for the other fields */, paddedSize)), `{"message":{"id":"`...)
+// payload returns the payload of event n, with a text of textSize bytes. It pads the text further if the whole payload would
+// otherwise be shorter than minPayloadSize.
+func payload(n, textSize, minPayloadSize int, dueAt int64) []byte {
+	b := make([]byte, 0, max(textSize+96 /* for the other fields */, minPayloadSize))
+	b = append(b, `{"message":{"id":"`...)
 	b = strconv.AppendInt(b, int64(n), 10)
 	b = append(b, `","spans":[{"type":"PLAINTEXT","text":"`...)
 	b = append(b, messageText(n, textSize, dueAt)...)
-	for len(b) < paddedSize-len(payloadSuffix) {
-		b = append(b, 'y')
+	for len(b) < minPayloadSize-len(payloadSuffix) {
+		b = append(b, 'y') // any letter would do
 	}
 	return append(b, payloadSuffix...)
 }

@@ -13,15 +13,15 @@ import (
 )
 
 const (
-	fewCommunities    = 20
-	roomsPerCommunity = 20
-	unreadPerRoom     = 50
+	fewCommunities       = 20
+	channelsPerCommunity = 20
+	unreadPerChannel     = 50
 )
 
 // SQL statements that fill communities. $1 are the ids of the communities.
 const (
-	// insertRooms adds $2 text channels, here called rooms, to each community.
-	insertRooms = `
+	// insertTextChannels adds $2 text channels to each community, named room1, room2 and so on.
+	insertTextChannels = `
 		INSERT INTO channel (id, name, community_id)
 		SELECT gen_random_uuid(), 'room' || n, community FROM unnest($1::uuid[]) community, generate_series(1, $2) n`
 
@@ -37,10 +37,12 @@ const (
 		SELECT gen_random_uuid(), $2, community_id, id FROM role WHERE community_id = ANY ($1) AND name = 'Member'
 		ON CONFLICT DO NOTHING`
 
-	// insertUnread adds $3 messages by the author $2 to each room. The first 13 characters of an id are its time, here 1970.
+	// insertUnread adds $3 messages by the author $2 to each of those text channels. A message id begins with its
+	// creation time, so the start of each random UUID is replaced by 00000002-0000, a time in 1970.
 	insertUnread = `
 		INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments)
-		SELECT ('00000002-0000' || substr(gen_random_uuid()::text, 14))::uuid, c.id, n, $2, now(), 0 FROM channel c, generate_series(1, $3) n
+		SELECT ('00000002-0000' || substr(gen_random_uuid()::text, 14))::uuid, c.id, n, $2, now(), 0
+		FROM channel c, generate_series(1, $3) n
 		WHERE c.community_id = ANY ($1) AND c.name LIKE 'room%'`
 )
 
@@ -59,16 +61,16 @@ type joinedCommunity struct{ id, general string }
 // memberships compares a user in few communities with a user in sizeFactor (10) times as many. The goal is that
 // durations grow no faster than the number of communities, with 20 % allowed for noise.
 func memberships(ctx context.Context, s *setup) {
-	const many = fewCommunities * sizeFactor
-	progress("sizes: a user in %d communities, and one in %d", fewCommunities, many)
-	communities := s.createCommunities(ctx, many)
-	few := &joinedUser{user: s.users[1], communities: communities[:fewCommunities]}
-	all := &joinedUser{user: s.users[2], communities: communities}
-	s.fillCommunities(ctx, few, all)
+	const manyCommunities = fewCommunities * sizeFactor
+	progress("sizes: a user in %d communities, and one in %d", fewCommunities, manyCommunities)
+	communities := s.createCommunities(ctx, manyCommunities)
+	inFew := &joinedUser{user: s.users[1], communities: communities[:fewCommunities]}
+	inAll := &joinedUser{user: s.users[2], communities: communities}
+	s.fillCommunities(ctx, inFew, inAll)
 
 	server := s.startServer(ctx)
 	defer server.stop()
-	for _, u := range []*joinedUser{few, all} {
+	for _, u := range []*joinedUser{inFew, inAll} {
 		u.addr, u.api = server.addr, client.API{Base: "http://" + server.addr, Token: u.token}
 		u.socket = must(client.Dial(ctx, server.addr, client.Options{Token: u.token}))
 		defer u.socket.Close()
@@ -85,12 +87,13 @@ func memberships(ctx context.Context, s *setup) {
 	} {
 		times := map[*joinedUser][]time.Duration{}
 		for range sizeRounds { // repeat the step, because compareSizes reports the median times
-			for _, u := range []*joinedUser{few, all} {
+			for _, u := range []*joinedUser{inFew, inAll} {
 				times[u] = append(times[u], step.run(u, ctx))
 			}
 		}
-		s.compareSizes(ctx, fmt.Sprintf("a user in %d communities %s", many, step.name),
-			fmt.Sprintf("in %d communities", fewCommunities), times[few], times[all])
+		name := fmt.Sprintf("a user in %d communities %s", manyCommunities, step.name)
+		baseName := fmt.Sprintf("in %d communities", fewCommunities)
+		s.compareSizes(ctx, name, baseName, times[inFew], times[inAll])
 	}
 }
 
@@ -115,16 +118,16 @@ func (s *setup) createCommunities(ctx context.Context, n int) []joinedCommunity 
 	return list
 }
 
-// fillCommunities stores the memberships of the users, and unread messages in the communities of the user "all".
-func (s *setup) fillCommunities(ctx context.Context, few, all *joinedUser) {
+// fillCommunities stores the memberships of the users, and channels with unread messages in all communities.
+func (s *setup) fillCommunities(ctx context.Context, inFew, inAll *joinedUser) {
 	server := s.startServer(ctx) // needed only because it starts Postgres
 	defer server.stop()          // this server would not see the new rows, so the caller starts another
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))
-	must(db.Exec(ctx, insertRooms, all.communityIDs(), roomsPerCommunity))
+	must(db.Exec(ctx, insertTextChannels, inAll.communityIDs(), channelsPerCommunity))
 	author := s.users[0] // neither of the two measured users
-	must(db.Exec(ctx, insertUnread, all.communityIDs(), author.id, unreadPerRoom))
-	for _, u := range []*joinedUser{few, all} {
+	must(db.Exec(ctx, insertUnread, inAll.communityIDs(), author.id, unreadPerChannel))
+	for _, u := range []*joinedUser{inFew, inAll} {
 		u.join(ctx, db)
 	}
 	must(db.Exec(ctx, "VACUUM ANALYZE membership, role_assignment, channel, message"))
@@ -176,7 +179,7 @@ func (u *joinedUser) countUnread(ctx context.Context) time.Duration {
 	start := time.Now()
 	check(u.api.Call(ctx, "GET", "/api/read-receipts/unread-counts", nil, &counts))
 	took := time.Since(start)
-	if want := len(u.communities) * roomsPerCommunity; len(counts) < want {
+	if want := len(u.communities) * channelsPerCommunity; len(counts) < want {
 		fail("the server counts unread messages in %d channels, want %d", len(counts), want)
 	}
 	return took

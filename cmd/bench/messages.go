@@ -22,22 +22,21 @@ const (
 )
 
 // insertMessages stores a range of messages. Message n is in channel n % longChannels, and its text ends with a word
-// that no other message has, such as "number42". The parameters are:
-//
-//	$1      the ids of the channels
-//	$2      the author
-//	$3, $4  the first and the last n
-//	$5      the final number of messages; message n was sent $5 - n seconds ago
-//	$6      the texts, which are used in turn
-//	$7      how many messages earlier measurements have sent to each channel; these took seqs, which the new rows must skip
+// that no other message has, such as "number42". The messages are one second apart, and the last of all is sent now.
 const insertMessages = `
 	INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments, search_text, spans)
-	SELECT id, ($1::uuid[])[1 + n % cardinality($1)], 1 + n / cardinality($1) + $7, $2, now() - make_interval(secs => $5 - n), 0, text,
+	SELECT id,
+		(@channels::uuid[])[1 + n % cardinality(@channels)],
+		1 + n / cardinality(@channels) + @seqsTakenByClients,
+		@author,
+		now() - make_interval(secs => @targetMessages - n),
+		0,
+		text,
 		('[{"id":"' || id || '","messageId":"' || id || '","position":0,"type":"PLAINTEXT","text":"' || text
 			|| '","userId":null,"specialKind":null,"communityId":null,"aliasId":null}]')::json
-	FROM generate_series($3::bigint, $4::bigint) n
+	FROM generate_series(@firstN::bigint, @lastN::bigint) n
 	CROSS JOIN LATERAL (SELECT ('00000001-0000-7000-8000-' || lpad(to_hex(n), 12, '0'))::uuid AS id,
-		($6::text[])[1 + n % cardinality($6)] || ' number' || n AS text) AS message`
+		(@texts::text[])[1 + n % cardinality(@texts)] || ' number' || n AS text) AS message`
 
 // storedMessages is a database with many messages.
 type storedMessages struct {
@@ -53,8 +52,8 @@ type storedMessages struct {
 // goal is that durations grow no faster than the number of messages, with 20 % allowed for noise.
 func messageCounts(ctx context.Context, s *setup) {
 	m := &storedMessages{setup: s}
-	base := s.messages / sizeFactor // s.messages is the flag --messages
-	base -= base % longChannels     // so that all channels get the same number
+	base := s.targetMessages / sizeFactor // targetMessages is the flag --messages
+	base -= base % longChannels           // so that all channels get the same number
 	few := m.timeSteps(ctx, base)
 	baseName := fmt.Sprintf("with %d messages", m.count)
 	many := m.timeSteps(ctx, base*sizeFactor)
@@ -171,7 +170,10 @@ func (m *storedMessages) insert(ctx context.Context, from, to int) {
 	for i := range texts {
 		texts[i] = sentence(random)
 	}
-	must(db.Exec(ctx, insertMessages, m.channels, m.users[0].id, from, to, m.messages, texts, m.sent))
+	must(db.Exec(ctx, insertMessages, pgx.StrictNamedArgs{
+		"channels": m.channels, "author": m.users[0].id, "firstN": from, "lastN": to, "texts": texts,
+		"targetMessages": m.targetMessages, "seqsTakenByClients": m.sent,
+	}))
 }
 
 // index does what the server's jobs do for messages that it has not stored itself, but without pauses.

@@ -21,9 +21,14 @@ const (
 	addBoundary      = `ALTER TABLE message ADD CONSTRAINT message_boundary CHECK (id < '%[1]s') NOT VALID`
 	validateBoundary = `ALTER TABLE message VALIDATE CONSTRAINT message_boundary`
 
-	// swapTables renames the table to message_1, and creates a new table message with the partitions message_1 and
-	// message_2. Then it copies the old table's foreign keys to message_2, points the foreign keys that refer to messages
-	// at the new table, and moves the triggers there. It changes only the catalog, in one transaction.
+	// swapTables changes only the catalog, in one transaction:
+	//
+	//  1. It notes the foreign keys from and to the table message, and its triggers. In pg_constraint, conrelid is the
+	//     table that has a key, and confrelid the table to which the key refers.
+	//  2. It renames the table to message_1, and creates a new table message with the partitions message_1 and message_2.
+	//  3. It copies the old table's foreign keys to message_2.
+	//  4. It creates the foreign keys to messages and the triggers again. Their noted definitions name the table
+	//     message, which is now the new table. The keys are NOT VALID, so that Postgres does not read the rows yet.
 	swapTables = `
 		CREATE TEMPORARY TABLE old_key ON COMMIT DROP AS
 			SELECT conrelid::regclass::text AS of_table, conname, pg_get_constraintdef(oid) AS definition,
@@ -41,7 +46,7 @@ const (
 			FOR old IN SELECT * FROM old_key LOOP
 				IF old.of_table = 'message' THEN
 					EXECUTE 'ALTER TABLE message_2 ADD CONSTRAINT ' || old.conname || ' ' || old.definition;
-					old.of_table := 'message_1';
+					old.of_table := 'message_1'; -- the table was renamed above
 				END IF;
 				IF old.to_message THEN
 					EXECUTE 'ALTER TABLE ' || old.of_table || ' DROP CONSTRAINT ' || old.conname
@@ -60,7 +65,7 @@ const (
 		WHERE contype = 'f' AND confrelid = 'message'::regclass AND NOT convalidated`
 )
 
-// lockAttempts is how many times execWithLocks tries a statement before it gives up.
+// lockAttempts is how many times execRetryingLocks tries a statement before it gives up.
 const lockAttempts = 60
 
 // measurePartitioning divides the table of messages while a user sends messages, and measures how long the sends wait.
@@ -107,18 +112,18 @@ func partitionMessages(ctx context.Context, db *pgx.Conn) {
 	tomorrow := time.Now().Add(24 * time.Hour).UnixMilli() // the ids of messages begin with their time
 	boundary := fmt.Sprintf("%012x%020d", tomorrow, 0)     // the smallest UUID with that time, as 32 hexadecimal digits
 	must(db.Exec(ctx, "SET lock_timeout = '500ms'"))       // short: the server's queries queue behind a waiting statement
-	execWithLocks(ctx, db, fmt.Sprintf(addBoundary, boundary))
-	execWithLocks(ctx, db, validateBoundary)
-	execWithLocks(ctx, db, fmt.Sprintf(swapTables, boundary))
+	execRetryingLocks(ctx, db, fmt.Sprintf(addBoundary, boundary))
+	execRetryingLocks(ctx, db, validateBoundary)
+	execRetryingLocks(ctx, db, fmt.Sprintf(swapTables, boundary))
 	rows := must(db.Query(ctx, selectKeyValidations))
 	validations := must(pgx.CollectRows(rows, pgx.RowTo[string]))
 	for _, validation := range validations {
-		execWithLocks(ctx, db, validation)
+		execRetryingLocks(ctx, db, validation)
 	}
 }
 
-// execWithLocks runs a statement, and repeats it while it cannot get its locks.
-func execWithLocks(ctx context.Context, db *pgx.Conn, sql string) {
+// execRetryingLocks runs a statement, and repeats it while it cannot get its locks.
+func execRetryingLocks(ctx context.Context, db *pgx.Conn, sql string) {
 	const lockNotAvailable, deadlockDetected = "55P03", "40P01"
 	for attempt := 1; ; attempt++ {
 		_, err := db.Exec(ctx, sql)

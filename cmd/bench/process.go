@@ -13,14 +13,14 @@ import (
 	"syscall"
 )
 
-// process is another instance of this program that runs one of its commands.
+// process is a child process: a copy of bench that runs a command such as floor.
 type process struct {
 	cmd    *exec.Cmd
 	stdin  io.WriteCloser // bench writes orders to it
 	stdout *bufio.Scanner // bench reads results from it
 }
 
-// spawn starts the program with a command. The new process ends when bench ends.
+// spawn starts a child process. args are its command and options. The child ends when bench ends.
 func spawn(ctx context.Context, args ...string) *process {
 	cmd := exec.CommandContext(ctx, must(os.Executable()), args...)
 	cmd.Stderr = os.Stderr
@@ -28,7 +28,7 @@ func spawn(ctx context.Context, args ...string) *process {
 	in := must(cmd.StdinPipe())
 	out := must(cmd.StdoutPipe())
 	check(cmd.Start())
-	return &process{cmd, in, bufio.NewScanner(out)}
+	return &process{cmd: cmd, stdin: in, stdout: bufio.NewScanner(out)}
 }
 
 // writeOrder sends an order to the process.

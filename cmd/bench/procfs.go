@@ -48,13 +48,17 @@ func processes() map[int]procStat {
 		if err != nil || nameEnd < 0 {
 			continue
 		}
-		fields := strings.Fields(string(b[nameEnd+1:])) // see proc_pid_stat(5): state, ppid, and so on
+		fields := strings.Fields(string(b[nameEnd+1:])) // the fields after the name; see proc_pid_stat(5)
 		if len(fields) < 15 {
 			continue
 		}
 		field := func(i int) float64 { n, _ := strconv.ParseFloat(fields[i], 64); return n }
-		parent, utime, stime, cutime, cstime := int(field(1)), field(11), field(12), field(13), field(14)
-		all[pid] = procStat{pid, parent, (utime + stime) / clockTicks, (cutime + cstime) / clockTicks}
+		all[pid] = procStat{
+			pid:      pid,
+			parent:   int(field(1)),                        // ppid
+			own:      (field(11) + field(12)) / clockTicks, // utime and stime: in user mode and in the kernel
+			children: (field(13) + field(14)) / clockTicks, // cutime and cstime: the same for the children
+		}
 	}
 	return all
 }
@@ -109,19 +113,20 @@ func machineCPU() float64 {
 	return sum
 }
 
-// otherLoad measures how much processor time unrelated programs use during a measurement.
+// otherLoad is a snapshot of processor times. A later call of cpus shows how busy unrelated programs have been since then.
 type otherLoad struct {
-	at           time.Time // start of the measurement
-	machine, own float64   // processor seconds until then: of all programs, and of bench with its processes
+	at           time.Time
+	machine, own float64 // processor seconds until then: of all programs, and of bench with its processes
 }
 
-// watchOtherLoad starts a measurement.
+// watchOtherLoad takes a snapshot.
 func watchOtherLoad() otherLoad {
-	return otherLoad{time.Now(), machineCPU(), treeCPU(os.Getpid())}
+	return otherLoad{at: time.Now(), machine: machineCPU(), own: treeCPU(os.Getpid())}
 }
 
-// cpus returns how many processors unrelated programs have used on average since the start.
+// cpus returns how many processors unrelated programs have used on average since the snapshot.
 func (o otherLoad) cpus() float64 {
 	now := watchOtherLoad()
-	return max(0, (now.machine-o.machine)-(now.own-o.own)) / now.at.Sub(o.at).Seconds()
+	unrelatedSeconds := (now.machine - o.machine) - (now.own - o.own)
+	return max(0, unrelatedSeconds) / now.at.Sub(o.at).Seconds()
 }

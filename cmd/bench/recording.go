@@ -71,14 +71,13 @@ func recording(ctx context.Context, s *setup) {
 	for _, shared := range all {
 		shared.checkRecorded(ctx)
 	}
-	const msPerSecond = 1000 // a fully used core spends this much processor time
-	coresPerScreen := (busy - idle) / screenCount
+	const msPerCore = 1000 // milliseconds of processor time that a fully used core spends per second
+	msPerScreen := msPerCore * ((busy - idle) / screenCount)
 	s.results.add(result{
-		name: "CPU of a recording, 1080p30 at 4 Mbit/s, ms per second", value: msPerSecond * coresPerScreen, base: msPerSecond,
-		baseName: "a core", goal: ratioAtMost(0.05),
-		note: fmt.Sprintf("%d at the same time; the server %.1f %% of a core with them, %.1f %% before, its media server "+
-			"apart",
-			screenCount, 100*busy, 100*idle),
+		name: "CPU of a recording, 1080p30 at 4 Mbit/s, ms per second", value: msPerScreen,
+		base: msPerCore, baseName: "a core", goal: ratioAtMost(0.05),
+		note: fmt.Sprintf("%d at the same time; the server %.1f %% of a core with them, %.1f %% before, "+
+			"its media server apart", screenCount, 100*busy, 100*idle),
 	})
 }
 
@@ -136,15 +135,16 @@ func sendSamples(ctx context.Context, to *lksdk.LocalTrack, interval time.Durati
 
 // videoFrame returns the n-th frame of the video.
 func videoFrame(n int) []byte {
+	const keyFrameHeader, otherFrameHeader = 0x65, 0x41 // the first byte of an H.264 unit, which has its type
 	if n%keyFrameInterval == 0 {
-		return slices.Concat(parameterSets, h264Slice(0x65, keyFrameSize))
+		return slices.Concat(parameterSets, randomH264Unit(keyFrameHeader, keyFrameSize))
 	}
-	return h264Slice(0x41, frameSize)
+	return randomH264Unit(otherFrameHeader, frameSize)
 }
 
-// h264Slice returns an H.264 unit with random data. The header is 0x65 in key frames, and 0x41 in others.
+// randomH264Unit returns a unit (a packet of H.264) with size bytes of random data after its header.
 // The bytes 0, 0, 1 mark the start of a unit, so no byte of the data is 0.
-func h264Slice(header byte, size int) []byte {
+func randomH264Unit(header byte, size int) []byte {
 	b := []byte{0, 0, 0, 1, header}
 	for range size / 8 {
 		v := rand.Uint64() | 0x0101010101010101 // eight random bytes, each with its lowest bit set

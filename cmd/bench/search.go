@@ -33,6 +33,21 @@ const (
 	maxSearchLatency = 500 // goal for the p99 latency in ms
 )
 
+// word returns the made-up word with the given frequency rank; rank 0 is the most frequent word. The words are numbers
+// in base 20, with a syllable for each digit: word(0) is "so", word(1) is "ka", and word(17) is "tare".
+func word(rank int) string {
+	const syllables = "ta re ni so ka lu me do pa vi tor len an est mir gol un sha bri eck"
+	list := strings.Fields(syllables)
+	var b strings.Builder
+	const firstNumber = 3 // arbitrary, but changing it changes all texts, so results would not compare with earlier ones
+	for n := firstNumber + rank; ; n /= len(list) {
+		b.WriteString(list[n%len(list)])
+		if n < len(list) {
+			return b.String()
+		}
+	}
+}
+
 // searches measures the latency of searches.
 func searches(ctx context.Context, s *setup) {
 	progress("search: storing messages")
@@ -46,32 +61,32 @@ func searches(ctx context.Context, s *setup) {
 	outsider, insider := s.users[1], s.users[0] // only insider may read the private channel
 	frequent := sameQuery(word(0))
 	endOfOldestTenth := sentAt(searchMessages / 10).UTC().Format(time.RFC3339)
-	community := "/api/messages/search/community/" + s.community
-	// word takes a frequency rank. Factors such as 97 spread the successive queries over many ranks.
+	inCommunity := "/api/messages/search/community/" + s.community
+	// Factors such as 97 spread the successive queries over many ranks.
 	for _, k := range []struct {
 		name, path string
 		by         user
 		query      func(i int) string
 	}{
-		{"the most frequent word", community, outsider, frequent},
-		{"two frequent words", community, outsider, func(i int) string { return word(i%5) + " " + word(5+i%7) }},
-		{"frequent and rare words", community, outsider, func(i int) string { return word(i * 97 % vocabularySize) }},
-		{"rare words, newest page", community, outsider, func(i int) string { return word(vocabularySize - 1 - i) }},
-		{"parts of words", community, outsider, func(i int) string { return word(200 + i*13)[1:] }},
-		{"one letter", community, outsider, func(i int) string { return string(rune('a' + i%26)) }},
-		{"two letters", community, outsider, func(i int) string { return word(i * 31 % vocabularySize)[:2] }},
-		{"a character that no message contains", community, outsider, sameQuery("龍")},
-		{"a word that no message contains", community, outsider, func(i int) string { return fmt.Sprintf("xqzj%dvv", i) }},
-		{"frequent words without spaces", community, outsider, sameQuery(word(0) + word(1) + word(2))},
-		{"the most frequent word, results from 1000", community + "?offset=1000", outsider, frequent},
-		{"the most frequent word, by an author with three messages", community + "?authorId=" + s.users[rareAuthor].id,
+		{"the most frequent word", inCommunity, outsider, frequent},
+		{"two frequent words", inCommunity, outsider, func(i int) string { return word(i%5) + " " + word(5+i%7) }},
+		{"frequent and rare words", inCommunity, outsider, func(i int) string { return word(i * 97 % vocabularySize) }},
+		{"rare words, newest page", inCommunity, outsider, func(i int) string { return word(vocabularySize - 1 - i) }},
+		{"parts of words", inCommunity, outsider, func(i int) string { return word(200 + i*13)[1:] }},
+		{"one letter", inCommunity, outsider, func(i int) string { return string(rune('a' + i%26)) }},
+		{"two letters", inCommunity, outsider, func(i int) string { return word(i * 31 % vocabularySize)[:2] }},
+		{"a character that no message contains", inCommunity, outsider, sameQuery("龍")},
+		{"a word that no message contains", inCommunity, outsider, func(i int) string { return fmt.Sprintf("xqzj%dvv", i) }},
+		{"frequent words without spaces", inCommunity, outsider, sameQuery(word(0) + word(1) + word(2))},
+		{"the most frequent word, results from 1000", inCommunity + "?offset=1000", outsider, frequent},
+		{"the most frequent word, by an author with three messages", inCommunity + "?authorId=" + s.users[rareAuthor].id,
 			outsider, frequent},
-		{"the most frequent word, with a file, which no message has", community + "?hasAttachment=true", outsider, frequent},
-		{"the most frequent word, in the oldest tenth", community + "?before=" + url.QueryEscape(endOfOldestTenth),
+		{"the most frequent word, with a file, which no message has", inCommunity + "?hasAttachment=true", outsider, frequent},
+		{"the most frequent word, in the oldest tenth", inCommunity + "?before=" + url.QueryEscape(endOfOldestTenth),
 			outsider, frequent},
 		{"the most frequent word, in a private channel", "/api/messages/search/channel/" + private, insider, frequent},
-		{"a word of the private channel, in the community, with access", community, insider, sameQuery("confidential")},
-		{"a word of the private channel, in the community, without access", community, outsider, sameQuery("confidential")},
+		{"a word of the private channel, in the community, with access", inCommunity, insider, sameQuery("confidential")},
+		{"a word of the private channel, in the community, without access", inCommunity, outsider, sameQuery("confidential")},
 	} {
 		s.measureSearch(ctx, conn, k.name, k.path, k.by, k.query)
 	}
@@ -107,21 +122,6 @@ func (s *setup) measureSearch(ctx context.Context, conn *httpConn, name, path st
 	check(ctx.Err())
 }
 
-// word returns the made-up word with the given frequency rank; rank 0 is the most frequent word. It writes a number in
-// base 20, with a syllable for each digit.
-func word(rank int) string {
-	const syllables = "ta re ni so ka lu me do pa vi tor len an est mir gol un sha bri eck"
-	list := strings.Fields(syllables)
-	var b strings.Builder
-	const firstNumber = 3 // arbitrary, but changing it changes all texts, so results would not compare with earlier ones
-	for n := firstNumber + rank; ; n /= len(list) {
-		b.WriteString(list[n%len(list)])
-		if n < len(list) {
-			return b.String()
-		}
-	}
-}
-
 // sentAt returns a made-up time for the n-th message. The messages are one second apart, and the last one is sent now.
 func sentAt(n int) time.Time { return time.Now().Add(time.Duration(n-searchMessages) * time.Second) }
 
@@ -140,8 +140,8 @@ func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
 			ids[i], fmt.Sprint("talk", i), s.community))
 	}
 	onlyFirstUser := func(int) []user { return s.users[:1] }
-	privateChannels := s.insertChannels(ctx, db, "closed", 1 /* channel */, onlyFirstUser)
-	private = privateChannels[0]
+	const privateName, privateCount = "closed", 1
+	private = s.insertChannels(ctx, db, privateName, privateCount, onlyFirstUser)[0]
 	must(db.Exec(ctx, "SET synchronous_commit = off"))
 	random := rand.New(rand.NewPCG(1, 2)) // the same texts in every run
 	lastSeq := map[string]int{}           // by channel id
@@ -150,7 +150,8 @@ func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
 		copyRows(ctx, db, "message", columns, n, func(i int) []any {
 			c := channel()
 			lastSeq[c]++
-			author := s.users[20+random.IntN(1000)] // one of 1000 users, never rareAuthor
+			const firstAuthor, authors = 20, 1000 // a range of users without rareAuthor
+			author := s.users[firstAuthor+random.IntN(authors)]
 			if i == n/4 || i == n/2 || i == n-n/4 { // three evenly spaced messages
 				author = s.users[rareAuthor]
 			}
@@ -162,12 +163,13 @@ func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
 			return []any{id.String(), c, lastSeq[c], author.id, sentAt(i), 0, text, string(spans)}
 		})
 	}
-	writeMessages(searchMessages, func() string {
+	randomPublicChannel := func() string {
 		if random.IntN(2) == 0 {
 			return ids[0]
 		}
 		return ids[int(math.Sqrt(random.Float64())*searchChannels)] // the square root favours the later channels
-	}, "")
+	}
+	writeMessages(searchMessages, randomPublicChannel, "" /* no suffix */)
 	writeMessages(privateMessages, func() string { return private }, " confidential")
 	must(db.Exec(ctx, "VACUUM ANALYZE message, channel"))
 	progress("search: %d messages stored, %.1f s", searchMessages, time.Since(began).Seconds())
@@ -212,19 +214,22 @@ func (s *setup) waitForIndex(ctx context.Context) {
 	}
 }
 
-// indexProgress returns how many messages are indexed and how many are not.
+// indexProgress returns how many messages are indexed and how many are not. A channel whose last seq is 100 and whose
+// indexed_seq is 70 adds 70 to indexed and 30 to remaining.
 func indexProgress(ctx context.Context, db *pgx.Conn) (indexed, remaining int64) {
 	check(db.QueryRow(ctx, `
-		SELECT coalesce(sum(coalesce(s.indexed_seq, 0)), 0)::bigint, coalesce(sum(m.seq - coalesce(s.indexed_seq, 0)), 0)::bigint
-		FROM channel c JOIN LATERAL (SELECT max(seq) AS seq FROM message WHERE channel_id = c.id) m ON m.seq IS NOT NULL
+		SELECT coalesce(sum(coalesce(s.indexed_seq, 0)), 0)::bigint,
+			coalesce(sum(m.last_seq - coalesce(s.indexed_seq, 0)), 0)::bigint
+		FROM channel c
+		JOIN LATERAL (SELECT max(seq) AS last_seq FROM message WHERE channel_id = c.id) m ON m.last_seq IS NOT NULL
 		LEFT JOIN search_state s ON s.context_id = c.id`).Scan(&indexed, &remaining))
 	return indexed, remaining
 }
 
 // indexSize describes how much space the index takes.
 func indexSize(ctx context.Context, db *pgx.Conn) string {
-	var index, messages int64
+	var indexBytes, messageBytes int64
 	check(db.QueryRow(ctx, "SELECT pg_total_relation_size('search_shard'), pg_total_relation_size('message')").
-		Scan(&index, &messages))
-	return fmt.Sprintf("the index takes %d MB, the messages %d MB", index>>20, messages>>20)
+		Scan(&indexBytes, &messageBytes))
+	return fmt.Sprintf("the index takes %d MB, the messages %d MB", indexBytes>>20, messageBytes>>20)
 }

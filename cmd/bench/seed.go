@@ -22,8 +22,8 @@ func (s *setup) insertUsers(ctx context.Context) {
 	s.insertMembers(ctx, db, allUsers)
 	// User 0 is the only member of the channel own0, user 1 of own1, and so on.
 	s.senderChannels = s.insertChannels(ctx, db, "own", senders, func(i int) []user { return s.users[i : i+1] })
-	// The same number of channels without members. bench writes to them with SQL.
-	s.emptyChannels = s.insertChannels(ctx, db, "plain", senders, func(int) []user { return nil })
+	// measureInserts bypasses the server and writes to these channels with plain SQL, so they need no members.
+	s.plainSQLChannels = s.insertChannels(ctx, db, "plain", senders, func(int) []user { return nil })
 	// The channel for the long history. The constant readers is the number of its members.
 	s.historyChannel = s.insertChannels(ctx, db, "archive", 1, func(int) []user { return s.users[:readers] })[0]
 	must(db.Exec(ctx, "ANALYZE app_user, membership, role_assignment, channel, channel_membership"))

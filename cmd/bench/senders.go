@@ -21,7 +21,8 @@ import (
 // senderClients are Socket.IO clients that send messages, each to a channel of its own. A client
 // sends its next message when the last one is acknowledged.
 type senderClients struct {
-	*subscribers
+	*subscribers // connects the clients and reads their frames
+
 	channels       []string // ids, by the index of the client
 	size           int      // bytes of a message's text
 	until          int64    // end of the measurement, as monotonic returns it
@@ -64,7 +65,7 @@ func runSenders(ctx context.Context, args []string) {
 	s.prepare(*tokens) // reads the tokens from the file
 	s.onFrame = s.handleReply
 	s.connect(ctx)
-	serveOrders(ctx, s.subscribers, s.sendMessages)
+	serveOrders(ctx, s.subscribers, s.sendMessages) // calls sendMessages for each order from standard input
 }
 
 // readLines reads a file that has one word per line, and returns the words.
@@ -95,12 +96,14 @@ func (s *senderClients) sendMessages(ctx context.Context, o sendOrder) {
 
 // sendNext sends the next message of a client.
 func (s *senderClients) sendNext(c *subscriber) {
-	c.events++ // counts the messages that c has sent; the count is also the id of the ack
+	c.events++ // a sender uses this counter for the messages that it has sent
+	number := c.events
 	s.unacknowledged++
 	s.sentAt[c.index] = monotonic()
-	text := messageText(c.events, s.size, 0) // the marker needs no time, because latency is measured from sentAt
+	text := messageText(number, s.size, 0) // the marker needs no time, because latency is measured from sentAt
 	body := must(json.Marshal([]any{"sendMessage", client.MessageBody(s.channels[c.index], string(text))}))
-	s.send(c, ws.OpText, "42"+strconv.Itoa(c.events)+string(body)) // 42: an event in Socket.IO
+	// In Socket.IO, 42 begins an event. The number after it asks for an acknowledgement: 427["sendMessage",{...}] for 7.
+	s.send(c, ws.OpText, "42"+strconv.Itoa(number)+string(body))
 }
 
 // handleReply handles the acknowledgement of a message, or the exception that the server sends

@@ -25,20 +25,25 @@ func sends(ctx context.Context, s *setup) {
 	progress("sends: %d senders", senders)
 	server := s.startServer(ctx)
 	defer server.stop()
-	otherPrograms := watchOtherLoad() // measures how many processors unrelated programs use
+
+	otherLoadDuringSends := watchOtherLoad()
 	report, spent := s.measureSends(ctx, server)
-	rate := float64(report.Acked) / report.Seconds
-	msPerSend := func(seconds float64) float64 { return seconds / float64(report.Acked) * 1e3 }
+	otherCPUs := otherLoadDuringSends.cpus()
+
+	otherLoadDuringInserts := watchOtherLoad()
+	insertsPerSecond, perInsert := s.measureInserts(ctx, server)
+	otherCPUs = max(otherCPUs, otherLoadDuringInserts.cpus())
+
+	const msPerSecond = 1000
+	sendsPerSecond := float64(report.Acked) / report.Seconds
+	msPerSend := func(seconds float64) float64 { return seconds / float64(report.Acked) * msPerSecond }
 	note := fmt.Sprintf("p50 %.1f ms, p99 %.1f ms, refused %d; CPU ms per send: server %.3f, Postgres %.3f, clients %.3f",
 		report.P50, report.P99, report.Refused, msPerSend(spent.server), msPerSend(spent.postgres), msPerSend(report.CPU))
-	othersWhileSending := otherPrograms.cpus()
-	otherPrograms = watchOtherLoad()
-	base, cost := s.measureInserts(ctx, server)
+	note += fmt.Sprintf("; INSERT: Postgres %.3f, client %.3f", perInsert.postgres*msPerSecond, perInsert.bench*msPerSecond)
 	s.results.add(result{
-		name: fmt.Sprintf("durable sends/s, %d senders, %d channels", senders, senders), value: rate,
-		base: base, baseName: fmt.Sprintf("transactions that INSERT one such row, %d connections", senders),
-		goal: ratioAtLeast(2), otherCPUs: max(othersWhileSending, otherPrograms.cpus()),
-		note: fmt.Sprintf("%s; INSERT: Postgres %.3f, client %.3f", note, cost.postgres*1e3, cost.bench*1e3),
+		name: fmt.Sprintf("durable sends/s, %d senders, %d channels", senders, senders), value: sendsPerSecond,
+		base: insertsPerSecond, baseName: fmt.Sprintf("transactions that INSERT one such row, %d connections", senders),
+		goal: ratioAtLeast(2), otherCPUs: otherCPUs, note: note,
 	})
 }
 
@@ -86,13 +91,13 @@ type insertCost struct{ postgres, bench float64 }
 func (s *setup) measureInserts(ctx context.Context, server *server) (perSecond float64, cost insertCost) {
 	url := s.databaseURL(ctx)
 	conns := make([]*pgx.Conn, senders)
-	lastSeq := make([]int, senders) // connection i writes to s.emptyChannels[i], a channel without members
+	lastSeq := make([]int, senders) // connection i writes to s.plainSQLChannels[i], a channel without members
 	for i := range conns {
 		conns[i] = must(pgx.Connect(ctx, url))
 		defer conns[i].Close(context.WithoutCancel(ctx))
-		lastSeq[i] = s.queryNumber(ctx, "SELECT coalesce(max(seq), 0) FROM message WHERE channel_id = $1", s.emptyChannels[i])
+		lastSeq[i] = s.queryNumber(ctx, "SELECT coalesce(max(seq), 0) FROM message WHERE channel_id = $1", s.plainSQLChannels[i])
 	}
-	text := string(messageText(0, messageSize, 0)) // no subscriber reads the number and the time in it
+	text := string(messageText(0 /* number */, messageSize, 0 /* due time */)) // only the size matters here
 	spans := protocol.AppendSpans(nil, []protocol.Span{{
 		ID: protocol.AnyID{1}, MessageID: protocol.MessageID{1}, Type: protocol.SpanPlaintext, Text: &text,
 	}})
@@ -103,7 +108,7 @@ func (s *setup) measureInserts(ctx context.Context, server *server) (perSecond f
 			for time.Now().Before(end) {
 				lastSeq[i]++
 				must(conns[i].Exec(ctx, insertMessage,
-					protocol.NewID[anyRow](), s.emptyChannels[i], lastSeq[i], s.users[i].id, text, spans))
+					protocol.NewID[anyRow](), s.plainSQLChannels[i], lastSeq[i], s.users[i].id, text, spans))
 				done.Add(1)
 			}
 		})

@@ -37,19 +37,19 @@ const maxRuns = 20 // limit of the flag --runs
 // setup is the data directory with users, channels and messages that the measurements use. Each
 // measurement starts the server again on it.
 type setup struct {
-	dataDir         string // of the server
-	binary          string // path of the build of the server that is being measured
-	profileDir      string // directory for profiles; empty: write none
-	community       string // id
-	generalChannel  string // id of a public channel that all users are members of
-	users           []user
-	senderChannels  []string     // ids of the private channels of the senders
-	emptyChannels   []string     // ids of channels without members, which only bench writes to
-	historyChannel  string       // id of the channel with the long history
-	hasHistory      bool         // the long history is stored
-	generalMessages int          // how many messages failover.go has sent to generalChannel; used to number them
-	messages        int          // the flag --messages: how many the measurements "import" and "messages" store
-	results         *resultTable // of the build that is being measured
+	dataDir          string // of the server
+	binary           string // path of the build of the server that is being measured
+	profileDir       string // directory for profiles; empty: write none
+	community        string // id
+	generalChannel   string // id of a public channel that all users are members of
+	users            []user
+	senderChannels   []string     // ids of the private channels of the senders
+	plainSQLChannels []string     // ids of channels without members, which only bench writes to
+	historyChannel   string       // id of the channel with the long history
+	hasHistory       bool         // the long history is stored
+	generalMessages  int          // how many messages failover.go has sent to generalChannel; used to number them
+	targetMessages   int          // the flag --messages: how many the measurements "import" and "messages" store
+	results          *resultTable // of the build that is being measured
 }
 
 // user is a user with an access token.
@@ -72,9 +72,9 @@ func runMeasurements(ctx context.Context, name string, args []string, parts ...m
 	keep := flags.Bool("keep", false, "leave the data directory behind")
 	flags.StringVar(&s.profileDir, "profiles", "",
 		"directory for CPU profiles of the server, empty for none (they cost a little)")
-	flags.IntVar(&s.messages, "messages", 1_000_000, "number of messages that import and messages store")
+	flags.IntVar(&s.targetMessages, "messages", 1_000_000, "number of messages that import and messages store")
 	_ = flags.Parse(args)
-	if s.messages < minMessages || s.messages > maxMessages {
+	if s.targetMessages < minMessages || s.targetMessages > maxMessages {
 		fail("--messages must be from %d to %d", minMessages, maxMessages)
 	}
 	if *runs < 1 || *runs > maxRuns {

@@ -26,11 +26,11 @@ var smallLabel = fmt.Sprintf("with %d members", smallMembers)
 
 // sizedCommunity is one of the two communities that sizes compares.
 type sizedCommunity struct {
-	id, general string     // ids of the community and of its general channel
-	memberRole  string     // id of the role that every member has
-	actions     []string   // the permissions of memberRole
-	api         client.API // as the owner
-	member      client.API // as one of the members
+	id, general string   // ids of the community and of its general channel
+	memberRole  string   // id of the role that every member has
+	actions     []string // the permissions of memberRole
+	asOwner     client.API
+	asMember    client.API // logged in as members[0]
 	ownerSocket *client.Socket
 	db          *pgx.Conn
 	members     []user
@@ -93,7 +93,7 @@ func (s *setup) createSized(ctx context.Context, name string, members, channels 
 	c := &sizedCommunity{members: s.users[:members], outsider: s.users[len(s.users)-1]}
 	c.logIn(ctx, server)
 	var created struct{ ID string }
-	check(c.api.Call(ctx, "POST", "/api/community", map[string]string{"name": name}, &created))
+	check(c.asOwner.Call(ctx, "POST", "/api/community", map[string]string{"name": name}, &created))
 	c.id = created.ID
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))
@@ -115,17 +115,17 @@ func (s *setup) createSized(ctx context.Context, name string, members, channels 
 	return c
 }
 
-// logIn sets c.api and c.member to clients of the given server.
+// logIn sets c.asOwner and c.asMember to clients of the given server.
 func (c *sizedCommunity) logIn(ctx context.Context, server *server) {
-	c.api = client.API{Base: "http://" + server.addr}
-	c.member = c.api.WithToken(c.members[0].token)
-	c.api.Token = must(c.api.Login(ctx, "owner"))
+	anonymous := client.API{Base: "http://" + server.addr}
+	c.asMember = anonymous.WithToken(c.members[0].token)
+	c.asOwner = anonymous.WithToken(must(anonymous.Login(ctx, "owner")))
 }
 
 func (s *setup) connectSized(ctx context.Context, c *sizedCommunity, server *server) {
 	c.logIn(ctx, server)
 	c.db = s.connectDatabase(ctx)
-	c.ownerSocket = must(client.Dial(ctx, server.addr, client.Options{Token: c.api.Token}))
+	c.ownerSocket = must(client.Dial(ctx, server.addr, client.Options{Token: c.asOwner.Token}))
 }
 
 // timeLoading starts the server several times, and measures each time the first request to the community.
@@ -133,32 +133,35 @@ func (s *setup) timeLoading(ctx context.Context, c *sizedCommunity) (times []tim
 	for range 3 {
 		server := s.startServer(ctx)
 		c.logIn(ctx, server)
-		times = append(times, c.call(ctx, c.member, "GET", "/api/channels/community/"+c.id, nil))
+		times = append(times, c.timeRequest(ctx, c.asMember, "GET", "/api/channels/community/"+c.id, nil))
 		server.stop()
 	}
 	return times
 }
 
-// call returns how long a request takes.
-func (*sizedCommunity) call(ctx context.Context, api client.API, method, path string, body any) time.Duration {
+// timeRequest sends a request and returns how long it took.
+func (*sizedCommunity) timeRequest(ctx context.Context, api client.API, method, path string, body any) time.Duration {
 	start := time.Now()
 	check(api.Call(ctx, method, path, body, nil))
 	return time.Since(start)
 }
 
+// open measures the requests that a client sends when a member opens the community.
 func (c *sizedCommunity) open(ctx context.Context, _ int) (sum time.Duration) {
 	for _, path := range []string{
 		"/api/community/" + c.id, "/api/channels/community/" + c.id, "/api/roles/my/community/" + c.id,
 		"/api/membership/community/" + c.id + "/roster", "/api/messages/channel/" + c.general,
 	} {
-		sum += c.call(ctx, c.member, "GET", path, nil)
+		sum += c.timeRequest(ctx, c.asMember, "GET", path, nil)
 	}
 	return sum
 }
 
+// join measures adding the outsider to the community. It then removes the outsider again, for the next round.
 func (c *sizedCommunity) join(ctx context.Context, _ int) time.Duration {
-	took := c.call(ctx, c.api, "POST", "/api/membership", map[string]string{"userId": c.outsider.id, "communityId": c.id})
-	c.call(ctx, c.api, "DELETE", "/api/membership/community/"+c.id+"/user/"+c.outsider.id, nil)
+	membership := map[string]string{"userId": c.outsider.id, "communityId": c.id}
+	took := c.timeRequest(ctx, c.asOwner, "POST", "/api/membership", membership)
+	c.timeRequest(ctx, c.asOwner, "DELETE", "/api/membership/community/"+c.id+"/user/"+c.outsider.id, nil)
 	return took
 }
 
@@ -167,19 +170,23 @@ func (c *sizedCommunity) changeRole(ctx context.Context, round int) time.Duratio
 	if round%2 == 0 { // remove and restore a permission in turn, so that every round changes the role
 		actions = slices.DeleteFunc(slices.Clone(actions), func(a string) bool { return strings.HasPrefix(a, "CREATE_REACTION") })
 	}
-	return c.call(ctx, c.api, "PUT", "/api/roles/community/"+c.id+"/"+c.memberRole, map[string]any{"actions": actions})
+	path := "/api/roles/community/" + c.id + "/" + c.memberRole
+	return c.timeRequest(ctx, c.asOwner, "PUT", path, map[string]any{"actions": actions})
 }
 
 func (c *sizedCommunity) searchMembers(ctx context.Context, round int) time.Duration {
 	// Users have names such as bench01042. Round 0 searches for bench00, round 1 for bench01: 1,000 members in either community.
-	return c.call(ctx, c.member, "GET", fmt.Sprintf("/api/membership/community/%s/search?query=bench0%d", c.id, round), nil)
+	path := fmt.Sprintf("/api/membership/community/%s/search?query=bench0%d", c.id, round)
+	return c.timeRequest(ctx, c.asMember, "GET", path, nil)
 }
 
 func (c *sizedCommunity) ban(ctx context.Context, round int) time.Duration {
-	path := "/api/moderation/ban/" + c.id + "/" + c.members[100+round].id // a new one each round; c.member is members[0]
-	return c.call(ctx, c.api, "POST", path, map[string]string{"reason": "spam"})
+	const firstBanned = 100 // arbitrary, but not 0: the other steps need members[0]
+	path := "/api/moderation/ban/" + c.id + "/" + c.members[firstBanned+round].id
+	return c.timeRequest(ctx, c.asOwner, "POST", path, map[string]string{"reason": "spam"})
 }
 
+// mentionAll sends a message with @channel, and measures the time until all its notifications are stored.
 func (c *sizedCommunity) mentionAll(ctx context.Context, _ int) time.Duration {
 	body := client.MessageBody(c.general, "to everybody")
 	body["spans"] = append(body["spans"].([]map[string]string),

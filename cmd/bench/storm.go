@@ -17,19 +17,20 @@ const (
 func storm(ctx context.Context, s *setup) {
 	bare := measureBareStorm(ctx)
 	for _, mode := range []string{"socketio", "native"} {
-		otherPrograms := watchOtherLoad() // measures the processor time of unrelated programs
+		otherLoad := watchOtherLoad() // measures the processor time of unrelated programs
 		cost := s.measureStorm(ctx, mode)
-		name, otherCPUs := fmt.Sprintf("%d %s clients connect: ", stormClients, mode), otherPrograms.cpus()
+		otherCPUs := otherLoad.cpus()
+		prefix := fmt.Sprintf("%d %s clients connect: ", stormClients, mode)
 		s.results.add(result{
-			name: name + "server CPU s per 1000", value: cost.server, base: bare.server, baseName: bareLoop,
+			name: prefix + "server CPU s per 1000", value: cost.server, base: bare.server, baseName: bareLoop,
 			goal: atMost(0.25), otherCPUs: otherCPUs,
 		})
 		s.results.add(result{
-			name: name + "Postgres CPU s per 1000", value: cost.postgres, goal: atMost(0.05), otherCPUs: otherCPUs,
+			name: prefix + "Postgres CPU s per 1000", value: cost.postgres, goal: atMost(0.05), otherCPUs: otherCPUs,
 			note: fmt.Sprintf("%.2f statements per client", cost.statements),
 		})
 		s.results.add(result{
-			name: name + "s until all are subscribed", value: cost.seconds, base: bare.seconds, baseName: bareLoop,
+			name: prefix + "s until all are subscribed", value: cost.seconds, base: bare.seconds, baseName: bareLoop,
 			goal: atMost(1), otherCPUs: otherCPUs,
 		})
 	}
@@ -44,11 +45,12 @@ type stormCost struct {
 
 // measureBareStorm connects the clients to the bare loop.
 func measureBareStorm(ctx context.Context) stormCost {
-	bare := childTarget{command: "floor"}.start(ctx)
-	before := cpuOf(bare.pid())
-	session := connectClients(ctx, bare, stormClients, stormHandshakes) // a session is a target with its connected clients
+	process := childTarget{command: "floor"}.start(ctx)
+	cpuBefore := cpuOf(process.pid())
+	session := connectClients(ctx, process, stormClients, stormHandshakes) // a session is a target with its connected clients
 	defer session.close()
-	return stormCost{server: (cpuOf(bare.pid()) - before) / stormClients * 1000, seconds: session.connectSeconds}
+	cpuSeconds := cpuOf(process.pid()) - cpuBefore
+	return stormCost{server: cpuSeconds / stormClients * 1000, seconds: session.connectSeconds}
 }
 
 // measureStorm starts the server and connects the clients. The processor time counts until the server is idle again, so
@@ -66,7 +68,8 @@ func (s *setup) measureStorm(ctx context.Context, mode string) stormCost {
 	session := openSession(ctx, target, stormClients, stormHandshakes) // returns when the server is idle again
 	defer session.close()
 	spent := server.cpuUsage().since(startUsage)
-	statements := server.stats(ctx).Database.Uses - startStats.Database.Uses // a batch or a transaction counts as one
+	// One use of the database is a single statement, a batch or a transaction.
+	statements := server.stats(ctx).Database.Uses - startStats.Database.Uses
 	waitForProfile()
 	return stormCost{
 		server: spent.server / stormClients * 1000, postgres: spent.postgres / stormClients * 1000,

@@ -22,13 +22,13 @@ import (
 
 // subscribers are many clients that one epoll loop serves.
 type subscribers struct {
-	mode          string   // "socketio" or "native"
-	addr          string   // of the server, or of several, separated by commas
-	servers       []string // addresses in addr; the clients use them in turn
-	tokens        []string // access tokens, used in turn
-	clients       int      // number of clients
-	maxHandshakes int      // clients that connect at the same time
-	epoll         int
+	mode          string              // "socketio" or "native"
+	addr          string              // of the server, or of several, separated by commas
+	servers       []string            // addresses in addr; the clients use them in turn
+	tokens        []string            // access tokens, used in turn
+	clients       int                 // number of clients
+	maxHandshakes int                 // clients that connect at the same time
+	epoll         int                 // file descriptor of the epoll instance
 	byFD          map[int]*subscriber // clients by file descriptor
 	buf           []byte              // for reading
 	readyClients  int                 // number of clients that have finished the handshake
@@ -38,8 +38,8 @@ type subscribers struct {
 	onFrame func(c *subscriber, payload []byte, now int64) bool
 	// onClose handles a broken connection. If onClose is nil, the connection only counts as closed.
 	onClose func(c *subscriber)
-	// resume returns text to add to "hello", the first frame of a native client: `,"resume":{...}` to continue a session,
-	// or "" to start a new one. If resume is nil, all sessions are new.
+	// resume returns an extra JSON field for the first frame of a native client. `,"resume":{...}` continues a session,
+	// and "" starts a new one. If resume is nil, all sessions are new.
 	resume func(c *subscriber) string
 
 	order       roundOrder // of the current round
@@ -176,8 +176,8 @@ func (s *subscribers) receiveRound(ctx context.Context, r roundOrder) {
 // connsPerAddr is how many clients have the same address, as in a household.
 const connsPerAddr = 8
 
-// dial connects the client with index i to a server. The clients use many source addresses, because each address has a
-// limited number of ports.
+// dial connects the client with index i to a server. For a local server the clients use many source addresses, because
+// each address has a limited number of ports.
 func (s *subscribers) dial(i int, addr string) error {
 	tcp, err := net.ResolveTCPAddr("tcp4", addr)
 	if err != nil {
@@ -187,11 +187,11 @@ func (s *subscribers) dial(i int, addr string) error {
 	if err != nil {
 		return err
 	}
-	host := i/connsPerAddr + 2 // the last three bytes of 127.x.x.x; the addresses begin at 127.0.0.2
-	source := &unix.SockaddrInet4{Addr: [4]byte{127, byte(host >> 16), byte(host >> 8), byte(host)}}
 	_ = unix.SetsockoptInt(fd, unix.SOL_IP, unix.IP_BIND_ADDRESS_NO_PORT, 1) // Connect chooses the port
 	_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_NODELAY, 1)
 	if tcp.IP.IsLoopback() {
+		host := i/connsPerAddr + 2 // the last three bytes of 127.x.x.x; the addresses begin at 127.0.0.2
+		source := &unix.SockaddrInet4{Addr: [4]byte{127, byte(host >> 16), byte(host >> 8), byte(host)}}
 		if err := unix.Bind(fd, source); err != nil {
 			return fmt.Errorf("bind: %w", err)
 		}
@@ -263,22 +263,27 @@ func (s *subscribers) read(c *subscriber) {
 
 // handleFrame handles a frame from the server.
 func (s *subscribers) handleFrame(c *subscriber, op ws.OpCode, p []byte, now int64) {
-	switch {
-	case op == ws.OpPing:
+	if op == ws.OpPing {
 		s.send(c, ws.OpPong, string(p))
-	case op != ws.OpText || len(p) == 0: // nothing to do
-	case s.onFrame != nil && s.onFrame(c, p, now): // onFrame has handled the frame
-	case c.ready && s.countEvent(c, p, now): // countEvent has counted the event
-	case s.mode == "native":
-		if strings.HasPrefix(string(p), `{"ev":"ready"`) || strings.HasPrefix(string(p), `{"ev":"resumed"`) {
-			s.markReady(c)
-		}
-	default:
+		return
+	}
+	if op != ws.OpText || len(p) == 0 {
+		return
+	}
+	if s.onFrame != nil && s.onFrame(c, p, now) {
+		return
+	}
+	if c.ready && s.countEvent(c, p, now) {
+		return
+	}
+	if s.mode != "native" {
 		s.continueHandshake(c, string(p))
+	} else if strings.HasPrefix(string(p), `{"ev":"ready"`) || strings.HasPrefix(string(p), `{"ev":"resumed"`) {
+		s.markReady(c)
 	}
 }
 
-// continueHandshake answers a packet of the Socket.IO handshake. The digits at the start of a packet are its type.
+// continueHandshake answers a ping or a handshake packet of Socket.IO. The digits at the start of a packet are its type.
 // After the login, the client sends the requests subscribeAll and presenceOnline. The server acknowledges the second
 // request after it has handled the first. So the client receives all events from then on.
 func (s *subscribers) continueHandshake(c *subscriber, p string) {

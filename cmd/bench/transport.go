@@ -39,7 +39,7 @@ func runTransport(ctx context.Context, args []string) {
 	server := &http.Server{Handler: t, ReadHeaderTimeout: 10 * time.Second}
 	defer server.Close()
 	go func() { _ = server.Serve(ln) }()
-	writeLine(listeningLine{"listening", ln.Addr().String()})
+	writeLine(listeningLine{Event: "listening", Addr: ln.Addr().String()})
 	var sockets []*socket.Socket
 	orders := decodeLines[load](os.Stdin) // each line orders one round
 	for {
@@ -96,8 +96,8 @@ func (t *transport) OnClose(_ *socket.Socket, err error) {
 // broadcast sends events as the relay does, with a socket.Sender.
 func (t *transport) broadcast(ctx context.Context, sockets []*socket.Socket, load *load) sendReport {
 	report := sendReport{Event: "sent", Events: load.events()}
-	before := t.poller.Stats().Writes
-	begin, monotonicBegin, cpu := time.Now(), monotonic(), cpuSeconds()
+	writesBefore := t.poller.Stats().Writes
+	begin, monotonicBegin, cpuBefore := time.Now(), monotonic(), cpuSeconds()
 	var sender socket.Sender
 	framesWait := false // some frames are queued until the next tick
 	nextTick := begin.Add(t.tick)
@@ -114,11 +114,11 @@ func (t *transport) broadcast(ctx context.Context, sockets []*socket.Socket, loa
 		now := time.Now()
 		for ; i < report.Events && !begin.Add(load.due(i)).After(now); i++ {
 			f := socket.NewFrame(socket.Event{Name: "newMessage", Payload: load.event(i, monotonicBegin)})
-			at := socket.Now()
+			eventNumber, queuedAt := int64(i), socket.Now()
 			for _, s := range sockets {
-				sender.Push(s, f, int64(i), at)
+				sender.Push(s, f, eventNumber, queuedAt)
 			}
-			// A socket is quiet if no event was written to it for a tick. The other sockets wait for WriteRest.
+			// Write at once to the sockets that got no event for a tick. The frames of the others wait for WriteRest.
 			framesWait = sender.WriteQuiet()
 		}
 		if now = time.Now(); !now.Before(nextTick) {
@@ -127,7 +127,7 @@ func (t *transport) broadcast(ctx context.Context, sockets []*socket.Socket, loa
 			nextTick = time.Now().Add(t.tick)
 		}
 	}
-	report.Seconds, report.CPU = time.Since(begin).Seconds(), cpuSeconds()-cpu
-	report.Deliveries, report.Writes = report.Events*len(sockets), t.poller.Stats().Writes-before
+	report.Seconds, report.CPU = time.Since(begin).Seconds(), cpuSeconds()-cpuBefore
+	report.Deliveries, report.Writes = report.Events*len(sockets), t.poller.Stats().Writes-writesBefore
 	return report
 }

@@ -40,8 +40,9 @@ func upperBound(b int) uint64 {
 	if b < 16 { // these buckets have one value each
 		return uint64(b)
 	}
-	shift, leadingBits := b/8-1, uint64(b%8+8) // the inverse of the last line of bucket
-	startOfNextBucket := (leadingBits + 1) << shift
+	leadingBits := 8 + b%8 // b is shift*8 + leadingBits, and leadingBits is from 8 to 15
+	shift := (b - leadingBits) / 8
+	startOfNextBucket := uint64(leadingBits+1) << shift
 	return startOfNextBucket - 1
 }
 

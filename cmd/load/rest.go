@@ -17,8 +17,9 @@ type API struct {
 	Base  string       // such as http://127.0.0.1:3000
 	Token string       // access token; empty: not logged in
 	HTTP  *http.Client // nil: http.DefaultClient
-	// Password is the password that Register and Login send. If it is empty, they send the package's constant Password.
-	// Leave it empty for Setup, which creates the owner with that constant and then calls Login.
+
+	// Password is what Register and Login send; empty: the default password, load.Password.
+	// Leave it empty for Setup, whose owner always has the default password.
 	Password string
 }
 
@@ -83,7 +84,7 @@ func (a API) Call(ctx context.Context, method, path string, body, reply any) err
 	return nil
 }
 
-// Owner describes the instance that Setup has created: its first user, an instance owner, and the first community.
+// Owner is the first user of an instance, who has all permissions, with the community that Setup has created.
 type Owner struct {
 	Token     string // access token
 	UserID    string
@@ -92,7 +93,7 @@ type Owner struct {
 	Invite    string // code of an invite to the community
 }
 
-// Password is the password of the owner that Setup creates, and the default for API.Password.
+// Password is the default password. The owner that Setup creates always has it.
 const Password = "correct horse battery"
 
 func (a API) password() string { return cmp.Or(a.Password, Password) }

@@ -43,8 +43,8 @@ type Socket struct {
 	onEvent func(name string, payload json.RawMessage)
 	onFrame func(frame []byte)
 	done    chan struct{} // closed when the connection has ended
-	resumed bool
-	session Session // belongs to the reading goroutine until done is closed
+	resumed bool          // the server has continued the session of an earlier socket
+	session Session       // for resuming later; belongs to the reading goroutine until done is closed
 
 	writeMutex sync.Mutex // held while a frame is written
 
@@ -99,7 +99,7 @@ func Dial(ctx context.Context, addr string, options Options) (*Socket, error) {
 		}
 	}
 	if s.in == nil { // d.Dial returns a reader only if the server has already sent frames
-		s.in = bufio.NewReaderSize(conn, 2048)
+		s.in = bufio.NewReaderSize(conn, 2048 /* bytes */)
 	}
 	if err := s.handshake(options.Token, options.Resume); err != nil {
 		_ = conn.Close()
@@ -136,7 +136,7 @@ func (s *Socket) handshake(token string, resume Session) error {
 		case err != nil:
 			return err
 		case bytes.HasPrefix(frame, []byte(packetConnect)):
-			if err := json.Unmarshal(frame[len(packetConnect):], &s.session); err != nil { // sets PID
+			if err := json.Unmarshal(frame[len(packetConnect):], &s.session); err != nil { // its "pid" sets PID
 				return fmt.Errorf("decode %q: %w", frame, err)
 			}
 			s.resumed = resume.PID != "" && s.session.PID == resume.PID
@@ -236,7 +236,10 @@ func (s *Socket) handleEvent(b []byte) error {
 // handleAck decodes an ack of the form id[reply], such as 7["ok"], and hands the reply to the call of Ask that waits
 // for that id.
 func (s *Socket) handleAck(b []byte) error {
-	idEnd := max(bytes.IndexByte(b, '['), 0) // without a "[", the id is empty and Atoi fails
+	idEnd := bytes.IndexByte(b, '[')
+	if idEnd < 0 {
+		idEnd = 0 // the id is empty, so Atoi reports the error
+	}
 	id, err := strconv.Atoi(string(b[:idEnd]))
 	if err != nil {
 		return fmt.Errorf("decode ack %q: %w", b, err)
@@ -246,11 +249,11 @@ func (s *Socket) handleAck(b []byte) error {
 		return fmt.Errorf("decode ack %q: %w", b, cmp.Or(err, errUnexpected))
 	}
 	s.mu.Lock()
-	ack := s.acks[id]
+	waiter := s.acks[id]
 	delete(s.acks, id)
 	s.mu.Unlock()
-	if ack != nil {
-		ack <- reply[0]
+	if waiter != nil {
+		waiter <- reply[0]
 	}
 	return nil
 }

@@ -131,7 +131,7 @@ func (c *config) define(s *settings.Set) {
 		"mark cookies Secure: clients use https")
 	s.Secret(&c.jwtSecret, "jwt-secret", "JWT_SECRET", "`key` of access tokens; empty: generated")
 	s.Secret(&c.jwtRefreshSecret, "jwt-refresh-secret", "JWT_REFRESH_SECRET",
-		"`key` of logins; empty: generated. Another one logs everybody out")
+		"`key` of logins; empty: generated. Changing the key logs everybody out")
 	s.Secret(&c.fileSecret, "file-signing-secret", "FILE_SIGNING_SECRET",
 		"`key` of links to files; empty: derived from that of access tokens")
 	s.Text(&c.vapidPublic, "vapid-public-key", "VAPID_PUBLIC_KEY", "", "public `key` of web push; empty: generated")

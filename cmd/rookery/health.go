@@ -21,7 +21,7 @@ func (s *server) healthParts() []httpapi.HealthPart {
 	if s.redis != nil {
 		checkRedis = func(ctx context.Context) error { return s.redis.Ping(ctx).Err() }
 	}
-	return []httpapi.HealthPart{{Name: "database", Check: s.checkStoring}, {Name: "redis", Check: checkRedis}}
+	return []httpapi.HealthPart{{Name: "database", Check: s.checkDatabase}, {Name: "redis", Check: checkRedis}}
 }
 
 // checkReady returns nil if this node is ready for requests, and otherwise an error with the reason.
@@ -32,7 +32,15 @@ func (s *server) checkReady(ctx context.Context) error {
 	case !s.node.HasJoined():
 		return errors.New("no node at the addresses of --join has answered yet")
 	}
-	return s.checkStoring(ctx)
+	return s.checkDatabase(ctx)
+}
+
+// checkDatabase returns an error if the database is read-only, down or out of disk space, or if the writer keeps failing.
+func (s *server) checkDatabase(ctx context.Context) error {
+	if err := s.db.CheckWritable(ctx); err != nil {
+		return err
+	}
+	return s.writer.CheckStoring()
 }
 
 // walSegment is the size in bytes of one file of Postgres's write-ahead log. Postgres stops if it has no room for the next.
@@ -45,14 +53,6 @@ func (c *config) hasFullDisk() bool {
 	}
 	free, known := freeSpace(filepath.Join(c.data, postgresDir))
 	return known && free < walSegment
-}
-
-// checkStoring returns an error if the database is read-only, down or out of disk space, or if the writer keeps failing.
-func (s *server) checkStoring(ctx context.Context) error {
-	if err := s.db.CheckWritable(ctx); err != nil {
-		return err
-	}
-	return s.writer.CheckStoring()
 }
 
 // instanceInfo returns what the front page shows about the instance. It calls two operations as an anonymous client

@@ -52,6 +52,29 @@ func (c *httpsConfig) define(s *settings.Set) {
 
 func (c *httpsConfig) enabled() bool { return c.domain != "" || c.tlsCert != "" || c.tlsKey != "" }
 
+// applyPublicURL checks --public-url, or derives it from --domain. From that URL it derives --cors-origin and
+// --secure-cookies, unless the operator has set them. isSet reports whether the operator has set a flag.
+func (c *config) applyPublicURL(isSet func(name string) bool) error {
+	if err := c.applyDomain(); err != nil {
+		return err
+	}
+	if c.publicURL == "" {
+		return nil
+	}
+	origin, err := originOf(c.publicURL)
+	if err != nil {
+		return err
+	}
+	c.publicURL = origin
+	if !isSet("cors-origin") {
+		c.corsOrigin = origin
+	}
+	if !isSet("secure-cookies") {
+		c.secureCookies = strings.HasPrefix(origin, "https:")
+	}
+	return nil
+}
+
 // applyDomain checks --domain and derives the public URL from it, unless the operator has set --public-url, too.
 func (c *config) applyDomain() error {
 	h := &c.https
@@ -74,6 +97,26 @@ func (c *config) applyDomain() error {
 	}
 	c.publicURL = "https://" + net.JoinHostPort(name, port)
 	return nil
+}
+
+// originOf returns the origin of a public URL as browsers write it: in lower case, without the default port.
+func originOf(text string) (string, error) {
+	u, err := url.Parse(text)
+	isWebURL := err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Hostname() != ""
+	if !isWebURL || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
+		return "", fmt.Errorf("--public-url %q must look like https://chat.example.com", text)
+	}
+	if strings.Trim(u.Path, "/") != "" {
+		return "", fmt.Errorf("--public-url %q has a path, but clients need this server at the root of a host", text)
+	}
+	host := strings.ToLower(u.Hostname())
+	defaultPort := map[string]string{"http": "80", "https": "443"}[u.Scheme]
+	if port := u.Port(); port != "" && port != defaultPort {
+		host = net.JoinHostPort(host, port)
+	} else if strings.Contains(host, ":") { // IPv6
+		host = "[" + host + "]"
+	}
+	return u.Scheme + "://" + host, nil
 }
 
 func (c *config) checkHTTPS() error {
@@ -101,15 +144,15 @@ func (c *config) checkHTTPS() error {
 
 // httpsPorts holds the listeners and the certificate with which the server serves HTTPS itself.
 type httpsPorts struct {
-	cfg     *config
-	log     *slog.Logger
-	clients net.Listener       // for HTTPS; nil: HTTPS is off
-	http    net.Listener       // redirects to HTTPS; nil: there is none
-	files   *certificate.Files // nil: an authority issues the certificate
+	cfg           *config
+	log           *slog.Logger
+	httpsListener net.Listener       // nil: HTTPS is off
+	httpListener  net.Listener       // redirects to HTTPS; nil: there is none
+	files         *certificate.Files // nil: an authority issues the certificate
 
 	// Set by start.
 	order    *certificate.Order // gets and renews the certificate; nil: the certificate comes from files
-	redirect *http.Server       // serves the listener p.http; nil: there is no such listener
+	redirect *http.Server       // serves httpListener; nil if that is nil
 }
 
 // openHTTPS opens the ports, if HTTPS is on. Connections are not accepted until start has been called.
@@ -128,28 +171,28 @@ func openHTTPS(ctx context.Context, cfg *config, log *slog.Logger) (_ *httpsPort
 			return nil, err
 		}
 	}
-	if p.clients, err = listen(ctx, "--https-listen", cfg.https.httpsListen); err != nil {
+	if p.httpsListener, err = listen(ctx, "--https-listen", cfg.https.httpsListen); err != nil {
 		return nil, err
 	}
 	if cfg.https.httpListen != "" {
-		p.http, err = listen(ctx, "--http-listen", cfg.https.httpListen)
+		p.httpListener, err = listen(ctx, "--http-listen", cfg.https.httpListen)
 	}
 	return p, err
 }
 
 // close closes the ports. It works even if start was never called.
 func (p *httpsPorts) close() {
-	for _, l := range []net.Listener{p.clients, p.http} {
+	for _, l := range []net.Listener{p.httpsListener, p.httpListener} {
 		if l != nil {
 			_ = l.Close()
 		}
 	}
 }
 
-// start begins to redirect clients to HTTPS and to renew the certificate. It returns the TLS listener on which the caller
-// must accept clients, as a slice of one element. The slice is empty if HTTPS is off.
+// start begins to redirect clients to HTTPS and to renew the certificate. It returns the listeners on which the caller
+// must accept clients: one with TLS, or none if HTTPS is off.
 func (p *httpsPorts) start(db *persistence.DB) ([]net.Listener, error) {
-	if p.clients == nil {
+	if p.httpsListener == nil {
 		return nil, nil
 	}
 	handler := http.Handler(http.HandlerFunc(p.redirectToHTTPS))
@@ -159,17 +202,17 @@ func (p *httpsPorts) start(db *persistence.DB) ([]net.Listener, error) {
 	} else {
 		p.order = certificate.NewOrder(certificate.OrderConfig{
 			Domain: p.cfg.https.domain, Directory: p.cfg.https.acmeDirectory, Storage: db.Certificates(), Log: p.log,
-			HTTPSAddress: p.clients.Addr().String(), HTTPAddress: addressOf(p.http),
+			HTTPSAddress: p.httpsListener.Addr().String(), HTTPAddress: addressOf(p.httpListener),
 		})
 		// The authority verifies the domain by sending a challenge to one of the two ports, so both must answer challenges.
 		tlsConfig, handler = p.order.TLS(), p.order.Challenges(handler)
 	}
-	if p.http != nil {
+	if p.httpListener != nil {
 		p.redirect = &http.Server{
 			Handler: handler, ReadTimeout: redirectTimeout, WriteTimeout: redirectTimeout, IdleTimeout: redirectTimeout,
 			MaxHeaderBytes: 16 << 10, ErrorLog: slog.NewLogLogger(p.log.Handler(), slog.LevelDebug),
 		}
-		go func() { _ = p.redirect.Serve(p.http) }() // until stop closes the server
+		go func() { _ = p.redirect.Serve(p.httpListener) }() // until stop closes the server
 	}
 	if p.order != nil {
 		if err := p.order.Start(); err != nil {
@@ -177,8 +220,8 @@ func (p *httpsPorts) start(db *persistence.DB) ([]net.Listener, error) {
 			return nil, err
 		}
 	}
-	p.log.Info("listening for HTTPS", "https", p.clients.Addr().String(), "http", addressOf(p.http))
-	return []net.Listener{tls.NewListener(p.clients, tlsConfig)}, nil
+	p.log.Info("listening for HTTPS", "https", p.httpsListener.Addr().String(), "http", addressOf(p.httpListener))
+	return []net.Listener{tls.NewListener(p.httpsListener, tlsConfig)}, nil
 }
 
 // stop ends what start has begun. The database must still be open.
@@ -201,47 +244,4 @@ func addressOf(l net.Listener) string {
 		return ""
 	}
 	return l.Addr().String()
-}
-
-// applyPublicURL checks --public-url, or derives it from --domain. From that URL it derives --cors-origin and
-// --secure-cookies, unless the operator has set them. isSet reports whether the operator has set a flag.
-func (c *config) applyPublicURL(isSet func(name string) bool) error {
-	if err := c.applyDomain(); err != nil {
-		return err
-	}
-	if c.publicURL == "" {
-		return nil
-	}
-	origin, err := originOf(c.publicURL)
-	if err != nil {
-		return err
-	}
-	c.publicURL = origin
-	if !isSet("cors-origin") {
-		c.corsOrigin = origin
-	}
-	if !isSet("secure-cookies") {
-		c.secureCookies = strings.HasPrefix(origin, "https:")
-	}
-	return nil
-}
-
-// originOf returns the origin of a public URL as browsers write it: in lower case, without the default port.
-func originOf(text string) (string, error) {
-	u, err := url.Parse(text)
-	isWebURL := err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Hostname() != ""
-	if !isWebURL || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
-		return "", fmt.Errorf("--public-url %q must look like https://chat.example.com", text)
-	}
-	if strings.Trim(u.Path, "/") != "" {
-		return "", fmt.Errorf("--public-url %q has a path, but clients need this server at the root of a host", text)
-	}
-	host := strings.ToLower(u.Hostname())
-	defaultPort := map[string]string{"http": "80", "https": "443"}[u.Scheme]
-	if port := u.Port(); port != "" && port != defaultPort {
-		host = net.JoinHostPort(host, port)
-	} else if strings.Contains(host, ":") { // IPv6
-		host = "[" + host + "]"
-	}
-	return u.Scheme + "://" + host, nil
 }

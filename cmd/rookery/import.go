@@ -20,8 +20,7 @@ import (
 // openJob opens the source that the command line names. It returns the job that imports the data of that source.
 type openJob func(ctx context.Context, command *cli.Command) (job importer.Job, closeSource func(), err error)
 
-// importCommand returns the command import, with a subcommand for each source. The subcommands that newFileImport
-// creates read an exported file or folder, which is their only argument.
+// importCommand returns the command import, with a subcommand for each source.
 func importCommand() *cli.Command {
 	return &cli.Command{
 		Name: "import", Usage: "copy the data of another chat server into this one, also while it runs", Action: admin.NoSubcommand,
@@ -58,13 +57,15 @@ func newImport(name, usage string, open openJob, flags ...cli.Flag) *cli.Command
 		run, storageFlags...) // the help lists only the settings in storageFlags
 	serverSettings := command.Flags[len(importFlags):] // withConfig has appended them
 	for _, setting := range serverSettings {
-		for _, flag := range importFlags {
-			if stringSetting, ok := setting.(*cli.StringFlag); ok && stringSetting.Name == flag.Names()[0] {
-				stringSetting.Name = "server-" + stringSetting.Name
-			}
+		if stringSetting, ok := setting.(*cli.StringFlag); ok && hasFlagNamed(importFlags, stringSetting.Name) {
+			stringSetting.Name = "server-" + stringSetting.Name
 		}
 	}
 	return command
+}
+
+func hasFlagNamed(flags []cli.Flag, name string) bool {
+	return slices.ContainsFunc(flags, func(flag cli.Flag) bool { return flag.Names()[0] == name })
 }
 
 // openSemaphore is the openJob for a Semaphore Chat server.
@@ -134,17 +135,8 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 			opened.close()
 		}
 	}()
-	// The import must run as the same system user as the server. Otherwise the server could not read the imported files.
-	settings := cfg.adminSettings()
-	if _, err := os.Stat(cfg.data); err == nil { // without a data directory there is no user to compare with
-		if err := settings.CheckUser(); err != nil {
-			return target, nil, err
-		}
-	}
-	if os.Geteuid() == 0 { // in another user's upload directory, root would create files that the server cannot use
-		if err := requireOwnDirectory(cfg.blobConfig().Dir); err != nil {
-			return target, nil, err
-		}
+	if err := checkImportUser(cfg); err != nil {
+		return target, nil, err
 	}
 	server, err := admin.FindServer(ctx, cfg.data)
 	if err != nil {
@@ -181,7 +173,25 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 	}
 	opened = append(opened, func() { _ = target.Blobs.Close() })
 	target.Reload = func(ctx context.Context) error { return reloadServer(ctx, cfg.data) }
-	return target, opened.close, target.Blobs.CheckAccess(ctx)
+	if err := target.Blobs.CheckAccess(ctx); err != nil {
+		return target, nil, err
+	}
+	return target, opened.close, nil
+}
+
+// checkImportUser returns an error if the import runs as another system user than the server. The server could then not
+// read the imported files.
+func checkImportUser(cfg *config) error {
+	settings := cfg.adminSettings()
+	if _, err := os.Stat(cfg.data); err == nil { // without a data directory there is no user to compare with
+		if err := settings.CheckUser(); err != nil {
+			return err
+		}
+	}
+	if isRoot := os.Geteuid() == 0; isRoot { // root can write even to an upload directory of another user
+		return requireOwnDirectory(cfg.blobConfig().Dir)
+	}
+	return nil
 }
 
 // reloadServer makes the server that uses a data directory load the imported data. It looks for the server again, because

@@ -54,12 +54,12 @@ func readValues(path string) map[string]string {
 
 // parseBytes returns the number of bytes in a text like "16384 kB", or 0 if the text has no number.
 func parseBytes(text string) uint64 {
-	n, _ := strconv.ParseUint(strings.TrimSuffix(text, " kB"), 10, 64)
-	return n << 10
+	kilobytes, _ := strconv.ParseUint(strings.TrimSuffix(text, " kB"), 10, 64)
+	return kilobytes * 1024
 }
 
 // freeSpace returns how many bytes this process can still write to the file system of a directory.
-func freeSpace(dir string) (bytes uint64, known bool) {
+func freeSpace(dir string) (free uint64, known bool) {
 	var fs syscall.Statfs_t
 	if err := syscall.Statfs(dir, &fs); err != nil {
 		return 0, false

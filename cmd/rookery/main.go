@@ -45,7 +45,7 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 	}
 	// Make the help show only the first name of each flag. The other names are aliases from earlier releases.
 	cli.FlagNamePrefixer = func(names []string, placeholder string) string {
-		return strings.TrimSpace("--" + names[0] + " " + placeholder)
+		return strings.TrimSpace("--" + names[0] + " " + placeholder) // "--name value", or only "--name"
 	}
 	root := &cli.Command{
 		Name: "rookery", Usage: "a self-hosted realtime community server", Version: version, Writer: out,
@@ -59,8 +59,8 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 	return root.Run(ctx, args) //nolint:wrapcheck // the commands have already wrapped their errors
 }
 
-// commands returns all subcommands. withConfig gives a command the settings of the server. Its optional last
-// arguments, such as storageFlags, name the only settings that the command's help lists.
+// commands returns all subcommands. withConfig lets a command accept all settings of the server. The help of backup and
+// restore lists only some of them, the storageFlags.
 func commands() []*cli.Command {
 	list := []*cli.Command{
 		withConfig(cli.Command{Name: "serve", Usage: "start the server"}, serve),

@@ -55,10 +55,10 @@ func (m *monitoringConfig) check() error {
 
 // monitoring holds the parts of the server that produce metrics and traces.
 type monitoring struct {
-	metrics    *http.Server       // serves Prometheus at --metrics-listen; nil if that flag is not set
-	calls      voiceroom.Calls    // counts voice calls and their participants
-	activity   *activity.Recorder // counts what actors do
-	stopTraces func(context.Context) error
+	metricsServer *http.Server       // serves Prometheus at --metrics-listen; nil if that flag is not set
+	calls         voiceroom.Calls    // counts voice calls and their participants
+	activity      *activity.Recorder // counts what actors do
+	stopTraces    func(context.Context) error
 }
 
 // stop sends the remaining traces and closes the HTTP server for Prometheus. It skips whichever was not started.
@@ -66,8 +66,8 @@ func (m *monitoring) stop(ctx context.Context) (err error) {
 	if m.stopTraces != nil {
 		err = m.stopTraces(ctx)
 	}
-	if m.metrics != nil {
-		err = errors.Join(err, m.metrics.Close())
+	if m.metricsServer != nil {
+		err = errors.Join(err, m.metricsServer.Close())
 	}
 	return err
 }
@@ -88,13 +88,20 @@ func (s *server) stats() metrics.Stats {
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
 	return metrics.Stats{
-		Node: s.node.ID(), Version: version, Nodes: len(s.node.View().Members), Started: processStart, Time: time.Now(),
+		Node: s.node.ID(), Version: version, Started: processStart, Time: time.Now(),
 		Goroutines: runtime.NumGoroutine(), Heap: m.HeapInuse, OpenFiles: admin.OpenFileLimit(),
 		Processors: runtime.GOMAXPROCS(0), ProcessorSeconds: processorTime().Seconds(),
-		Sockets: s.socketPoller.Stats(), Relay: s.relay.Stats(), Sessions: s.sockets.Sessions(), HTTP: s.http.Stats(),
-		Cluster: s.node.Stats(), Activity: s.monitor.activity.Stats(),
-		Writer: s.writer.Stats(), Database: metrics.PoolOf(s.db.Pool()),
-		Pages: s.db.PageStats(), // the cache for pages of messages
+
+		Nodes:    len(s.node.View().Members),
+		Cluster:  s.node.Stats(),
+		HTTP:     s.http.Stats(),
+		Sockets:  s.socketPoller.Stats(),
+		Sessions: s.sockets.Sessions(), // s.sockets is the WebSocket server
+		Relay:    s.relay.Stats(),
+		Activity: s.monitor.activity.Stats(),
+		Writer:   s.writer.Stats(),
+		Database: metrics.PoolOf(s.db.Pool()),
+		Pages:    s.db.PageStats(), // the cache for pages of messages
 		Voice: metrics.Voice{Rooms: s.monitor.calls.Rooms.Load(), Users: s.monitor.calls.Users.Load(),
 			Recordings: s.recorder.Running()},
 	}
@@ -110,7 +117,7 @@ func (s *server) openMonitoring(ctx context.Context) (err error) {
 	}
 	paths := http.NewServeMux()
 	paths.Handle("GET /metrics", metrics.Handler(s.stats))
-	s.monitor.metrics, err = s.serveOperators(ctx, "--metrics-listen", s.cfg.monitoring.listen, paths)
+	s.monitor.metricsServer, err = s.serveOperators(ctx, "--metrics-listen", s.cfg.monitoring.listen, paths)
 	return err
 }
 
@@ -175,13 +182,13 @@ const openFilesInterval = 10 * time.Second
 // watchOpenFiles returns a periodic task that warns when client connections use over 80 % of the process's limit of open
 // files. At the limit no client can connect, and database connections and uploads fail too. Only the operator can help,
 // because the Go runtime has already raised the limit as far as the system allows. A limit of 0 means unknown.
-func watchOpenFiles(log *slog.Logger, limit uint64, sockets func() int) func(context.Context) {
+func watchOpenFiles(log *slog.Logger, limit uint64, countConnections func() int) func(context.Context) {
 	warnAbove := limit / 10 * 8  // 80 %
 	resetBelow := limit / 10 * 7 // 70 %, so that a number that hovers around 80 % warns only once
 
 	warned := false // prevents repeated warnings
 	return func(context.Context) {
-		open := uint64(sockets())
+		open := uint64(countConnections())
 		switch {
 		case limit > 0 && open > warnAbove && !warned:
 			log.Warn("almost no more clients can connect: raise the limit of open files, with systemd by LimitNOFILE=, "+

@@ -21,14 +21,15 @@ func (s *server) openPush(ctx context.Context) error {
 			return err
 		}
 	}
-	// The subject is a URL at which push services can contact the operator. The candidates are the setting, the public
-	// URL, and the subject that was stored with the keys. If none is valid, the web page of the Rookery project is used.
-	given := s.cfg.vapidSubject
-	keys.Subject = push.FirstValidSubject(given, s.cfg.publicURL, keys.Subject)
-	if given != "" && keys.Subject != given {
+	// The subject is a URL at which push services can contact the operator. If none of the three candidates is valid,
+	// FirstValidSubject returns the web page of the Rookery project.
+	configured := s.cfg.vapidSubject
+	stored := keys.Subject // empty unless the keys come from the database
+	keys.Subject = push.FirstValidSubject(configured, s.cfg.publicURL, stored)
+	if configured != "" && keys.Subject != configured {
 		s.log.Warn("$VAPID_SUBJECT is not used, as Apple would refuse all messages: it must be an https or mailto URL with "+
 			"a public host name",
-			"given", given, "used", keys.Subject)
+			"given", configured, "used", keys.Subject)
 	}
 	var err error
 	s.push, err = push.New(push.Config{DB: s.db, Cluster: s.node, Keys: keys, AllowPrivateAddresses: s.cfg.privatePush,

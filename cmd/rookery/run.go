@@ -30,7 +30,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	// Open the port first. If a server is already running, this fails before we have touched that server's data.
-	listener, err := listen(ctx, "--listen", cfg.listen)
+	listener, err := listen(ctx, "--listen" /* the flag to name in errors */, cfg.listen)
 	if err != nil {
 		return err
 	}
@@ -68,7 +68,8 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	if os.Getenv("GOGC") == "" { // tune the garbage collector to the load, unless the operator has configured it
-		go governGarbage(ctx, func() int { return s.socketPoller.Stats().Open })
+		countOpenSockets := func() int { return s.socketPoller.Stats().Open }
+		go governGarbage(ctx, countOpenSockets)
 	}
 	httpsListeners, err := https.start(db)
 	if err != nil {

@@ -34,8 +34,7 @@ import (
 const (
 	// takeOverInterval is how often this node takes over calls and recordings of nodes that have failed.
 	takeOverInterval = 10 * time.Second
-	// republishInterval is how often this node looks for stored changes, such as revoked access, that some node has not
-	// acknowledged. They are then published again.
+	// republishInterval is how often this node looks for stored changes that some node has not acknowledged.
 	republishInterval = 2 * time.Second
 	// Cron schedules of jobs that run once in the cluster.
 	everyMinute = "* * * * *"
@@ -63,7 +62,7 @@ type server struct {
 	http          *httpapi.Server         // REST, files and the web client
 	profileServer *http.Server            // Go profiles; nil: --profile-listen is not set
 	monitor       monitoring              // metrics and traces
-	periodic      []func()                // each stops a periodic task
+	periodic      []func()                // the stop functions of the periodic tasks
 	jobs          *jobs.Runner            // scheduled work
 	imports       *worker.Worker          // imports that owners start in the web client
 
@@ -115,7 +114,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if err := s.openEdges(keys); err != nil { // makes the dispatcher, the WebSocket server and the HTTP server
 		return nil, err
 	}
-	if err := s.openProfile(ctx); err != nil {
+	if err := s.openProfile(ctx); err != nil { // serves Go profiles (pprof)
 		return nil, err
 	}
 	if err := s.openMonitoring(ctx); err != nil {
@@ -133,6 +132,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 // So after a node failure, these tasks must load the actors that have unfinished work.
 func (s *server) startPeriodic() {
 	countSockets := func() int { return s.socketPoller.Stats().Open }
+	actorWork := &dispatch.Jobs{DB: s.db, Node: s.node, Log: s.log}
 	s.periodic = []func(){
 		// Warn when the process is about to run out of file descriptors.
 		repeat(openFilesInterval, watchOpenFiles(s.log, admin.OpenFileLimit(), countSockets)),
@@ -142,19 +142,19 @@ func (s *server) startPeriodic() {
 		}),
 		// Load the actors that have stored a change, such as revoked access, that some node has not acknowledged. An actor
 		// publishes such changes again when it is loaded.
-		repeat(republishInterval, (&dispatch.Jobs{DB: s.db, Node: s.node, Log: s.log}).LoadUnacknowledged),
+		repeat(republishInterval, actorWork.LoadUnacknowledged),
 	}
 }
 
 // startJobs starts the job runner and the notice service. A chore is a scheduled job that runs on only one of the nodes.
 func (s *server) startJobs(ctx context.Context) (err error) {
-	work := &dispatch.Jobs{DB: s.db, Node: s.node, Log: s.log}
+	actorWork := &dispatch.Jobs{DB: s.db, Node: s.node, Log: s.log} // its methods send requests to actors
 	chores := append(jobs.Chores(s.db),
-		jobs.Chore{Name: "upload.expire", Schedule: everyMinute, Do: work.ExpireUploads},
+		jobs.Chore{Name: "upload.expire", Schedule: everyMinute, Do: actorWork.ExpireUploads},
 		jobs.Chore{Name: "replay.expire", Schedule: everyMinute, Do: s.recorder.Expire},
 		jobs.Chore{Name: "file.gone", Schedule: everyMinute, Do: s.dispatcher.ContinueFileDeletions},
-		jobs.Chore{Name: "message.expire", Schedule: everyHour, Do: work.ExpireMessages},
-		jobs.Chore{Name: "account.erase", Schedule: everyMinute, Do: work.EraseAccounts},
+		jobs.Chore{Name: "message.expire", Schedule: everyHour, Do: actorWork.ExpireMessages},
+		jobs.Chore{Name: "account.erase", Schedule: everyMinute, Do: actorWork.EraseAccounts},
 		jobs.MeasureFiles(s.db, s.blobs, httpapi.MeasureFile)) // finds the width and height of images and videos
 	chores = append(chores, jobs.FileChores(s.db, s.blobs)...)
 	s.jobs, err = jobs.Start(ctx,

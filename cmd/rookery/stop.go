@@ -28,7 +28,7 @@ func (s *server) stop() {
 	s.ready.Store(false)
 	s.http.Drain() // each response now closes its connection, so that the client sends its next request to another node
 	var errs []error
-	collect := func(step string, err error) {
+	noteError := func(step string, err error) {
 		if err != nil {
 			errs = append(errs, fmt.Errorf("%s: %w", step, err))
 		}
@@ -38,29 +38,30 @@ func (s *server) stop() {
 	jobsStopped, importsStopped := make(chan error, 1), make(chan error, 1)
 	go func() { jobsStopped <- withTimeout(drainTimeout, s.jobs.Stop) }()
 	go func() { importsStopped <- withTimeout(drainTimeout, s.imports.Stop) }()
-	collect("close sockets", withTimeout(moveTimeout, s.sockets.Drain)) // and wait for clients to resume on other nodes
-	collect("answer requests", withTimeout(drainTimeout, s.http.FinishRequests))
-	collect("close http", withTimeout(requestTimeout, s.http.Shutdown))
+	// sockets.Drain closes the WebSockets and waits until their clients have resumed on other nodes.
+	noteError("close sockets", withTimeout(moveTimeout, s.sockets.Drain))
+	noteError("answer requests", withTimeout(drainTimeout, s.http.FinishRequests))
+	noteError("close http", withTimeout(requestTimeout, s.http.Shutdown))
 	s.noticeService.Load().Stop()
 	s.recorder.Close()
-	collect("hand actors over", withTimeout(drainTimeout, s.node.Drain))
+	noteError("hand actors over", withTimeout(drainTimeout, s.node.Drain))
 	s.media.Stop() // calls continue on other nodes
-	collect("put scheduled work back", <-jobsStopped)
-	collect("interrupt the import", <-importsStopped)
+	noteError("put scheduled work back", <-jobsStopped)
+	noteError("interrupt the import", <-importsStopped)
 	closing, done := context.WithTimeout(context.Background(), closeTimeout)
 	defer done()
-	collect("write what is queued", s.writer.Close(closing))
-	collect("leave the cluster", s.node.Stop(closing))
+	noteError("write what is queued", s.writer.Close(closing))
+	noteError("leave the cluster", s.node.Stop(closing))
 	s.sockets.Close()      // stops the background work of the WebSocket server
 	s.socketPoller.Close() // closes the sockets that are still open
 	if s.redis != nil {
-		collect("close redis", s.redis.Close())
+		noteError("close redis", s.redis.Close())
 	}
-	collect("close storage of files", s.blobs.Close())
-	if s.profileServer != nil {
-		collect("close profiles", s.profileServer.Close())
+	noteError("close storage of files", s.blobs.Close())
+	if s.profileServer != nil { // serves pprof
+		noteError("close profiles", s.profileServer.Close())
 	}
-	collect("stop monitoring", withTimeout(requestTimeout, s.monitor.stop))
+	noteError("stop monitoring", withTimeout(requestTimeout, s.monitor.stop))
 	if err := errors.Join(errs...); err != nil {
 		s.log.Warn("stopped, but not every step ended in time", "error", strings.ReplaceAll(err.Error(), "\n", "; "))
 	}
@@ -77,6 +78,7 @@ func (c closers) close() {
 	}
 }
 
+// stopPeriodic stops the tasks that the server repeats at intervals.
 func (s *server) stopPeriodic() {
 	for _, stop := range s.periodic {
 		stop()
@@ -135,9 +137,10 @@ func (s *server) reload() error {
 func (s *server) drain() error {
 	s.log.Info("draining: clients and actors move to other nodes")
 	s.ready.Store(false)
-	// Unlike node.Drain, HandOver keeps this node in the cluster, so it can still send requests to the actors of others.
-	err := errors.Join(withTimeout(moveTimeout, s.sockets.Drain), withTimeout(drainTimeout, s.node.HandOver))
-	if err != nil {
+	clientsErr := withTimeout(moveTimeout, s.sockets.Drain)
+	// HandOver keeps this node in the cluster, so it can still send requests to the actors of other nodes.
+	actorsErr := withTimeout(drainTimeout, s.node.HandOver)
+	if err := errors.Join(clientsErr, actorsErr); err != nil {
 		s.log.Warn("not everything has moved to other nodes", "error", err)
 		return errSlowDrain
 	}

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"log/slog"
 	"os"
 	"path/filepath"
 	"syscall"
@@ -30,20 +31,12 @@ func hasDatabase(cfg *config) bool {
 // it is started, and runs until close is called. Starting it creates an empty database if there is none.
 func openOrCreateDatabase(ctx context.Context, cfg *config) (*storedDatabase, error) {
 	log := commandLogger()
-	open := func(url string, stopPostgres func()) (*storedDatabase, error) {
-		// Open few connections, to leave enough for a running server.
-		db, err := persistence.Open(ctx, persistence.Config{URL: url, MaxConns: 2, Log: log})
-		if err != nil {
-			stopPostgres()
-			return nil, fmt.Errorf("connect to the database: %w", err)
-		}
-		return &storedDatabase{DB: db, url: url, stopPostgres: stopPostgres}, nil
-	}
 	if cfg.databaseURL == "" {
 		// First try to connect, in case the embedded Postgres already runs. If that fails, openPostgres starts it below.
 		dir := filepath.Join(cfg.data, postgresDir)
 		if url, err := embedded.URL(dir); err == nil {
-			if db, err := open(url, func() {}); err == nil { // a running server has started Postgres, so do not stop it
+			leaveRunning := func() {} // a running server has started Postgres, so do not stop it
+			if db, err := connectDatabase(ctx, url, leaveRunning, log); err == nil {
 				return db, nil
 			}
 		}
@@ -55,7 +48,18 @@ func openOrCreateDatabase(ctx context.Context, cfg *config) (*storedDatabase, er
 	if err != nil {
 		return nil, err
 	}
-	return open(url, stop)
+	return connectDatabase(ctx, url, stop, log)
+}
+
+// connectDatabase connects to the database at url. If that fails, it calls stopPostgres.
+func connectDatabase(ctx context.Context, url string, stopPostgres func(), log *slog.Logger) (*storedDatabase, error) {
+	// Open few connections, to leave enough for a running server.
+	db, err := persistence.Open(ctx, persistence.Config{URL: url, MaxConns: 2, Log: log})
+	if err != nil {
+		stopPostgres()
+		return nil, fmt.Errorf("connect to the database: %w", err)
+	}
+	return &storedDatabase{DB: db, url: url, stopPostgres: stopPostgres}, nil
 }
 
 // requireOwnDirectory returns an error if a directory belongs to another system user. Without this check, a command run
@@ -72,6 +76,7 @@ func requireOwnDirectory(dir string) error {
 	return nil
 }
 
+// close closes the connections, and stops the embedded Postgres if this command has started it.
 func (d *storedDatabase) close() {
 	d.Close()
 	d.stopPostgres()

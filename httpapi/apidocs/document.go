@@ -93,19 +93,19 @@ func (d *document) add(method, path, id string, description object) {
 func (d *document) operation(op *protocol.Operation) object {
 	_, verb, _ := strings.Cut(op.Name, ".")
 	o := object{"summary": titleOf(verb), "description": d.description(op), "security": security(op)}
-	fields, body := splitRequest(op.Request())
+	parameterFields, bodyType := splitRequest(op.Request())
 	var parameters []parameter
-	for _, f := range fields {
+	for _, f := range parameterFields {
 		parameters = append(parameters, d.parameter(f))
 	}
 	if len(parameters) > 0 {
 		o["parameters"] = parameters
 	}
-	if requestBody := d.requestBody(op, body); requestBody != nil {
+	if requestBody := d.requestBody(op, bodyType); requestBody != nil {
 		o["requestBody"] = requestBody
 	}
 	responses := d.successes(op)
-	for _, status := range errorStatuses(op, len(fields) > 0, body != nil) {
+	for _, status := range errorStatuses(op, len(parameters) > 0, bodyType != nil) {
 		responses[strconv.Itoa(status)] = object{"$ref": "#/components/responses/" + errorNames[status]}
 	}
 	o["responses"] = responses
@@ -214,7 +214,7 @@ func splitRequest(request reflect.Type) (parameters []reflect.StructField, body 
 	case len(bodyFields) == 0:
 		return parameters, nil
 	case len(parameters) == 0:
-		return nil, request
+		return nil, request // the type keeps its name, and so does its schema
 	}
 	return parameters, reflect.StructOf(bodyFields)
 }
@@ -251,27 +251,29 @@ func (d *document) parameter(f reflect.StructField) parameter {
 	if parsedType := parsedParameterTypes[name]; parsedType != "" {
 		schema["type"] = parsedType
 	}
-	_, isRequired := structSchema["required"]
+	_, isRequired := structSchema["required"] // the list of required fields; it exists only if our one field is in it
 	return parameter{Name: name, In: in, Required: isRequired || in == "path", Schema: schema}
 }
 
 // requestBody describes the body of a request, or returns nil if there is none. The schema is named after the request
 // type, even if the body has only some fields of that type.
-func (d *document) requestBody(op *protocol.Operation, body reflect.Type) object {
+func (d *document) requestBody(op *protocol.Operation, bodyType reflect.Type) object {
 	if op.Receives != "" { // the body is a file of this type
 		return object{"required": true, "content": content(op.Receives, fileSchema)}
 	}
-	if body == nil {
+	if bodyType == nil {
 		return nil
 	}
-	schema := d.schemas.of(body, inRequest)
-	if body != op.Request() { // splitRequest built an unnamed struct, so its schema is not a component yet
-		schema = d.schemas.add(componentName(op.Request()), schema)
+	schema := d.schemas.of(bodyType, inRequest)
+	if isUnnamed := bodyType != op.Request(); isUnnamed { // splitRequest has built the type
+		schema = d.schemas.add(componentName(op.Request()), schema) // names the schema and returns a reference to it
 	}
-	described := object{"content": content(jsonType, schema)}
-	if part := op.Multipart; part != "" { // a form with the same fields and a file
-		file := object{"type": "object", "required": []string{part}, "properties": object{part: fileSchema}}
+	described := object{}
+	if fileField := op.Multipart; fileField != "" { // the body is a form with the fields of schema and a file
+		file := object{"type": "object", "required": []string{fileField}, "properties": object{fileField: fileSchema}}
 		described["content"] = content("multipart/form-data", object{"allOf": []any{schema, file}})
+	} else {
+		described["content"] = content(jsonType, schema)
 	}
 	if d.hasRequiredField(schema) {
 		described["required"] = true
@@ -280,7 +282,7 @@ func (d *document) requestBody(op *protocol.Operation, body reflect.Type) object
 }
 
 func (d *document) hasRequiredField(schema object) bool {
-	if ref, ok := schema["$ref"].(string); ok {
+	if ref, ok := schema["$ref"].(string); ok { // follow the reference to a named schema, which OpenAPI calls a component
 		schema = d.schemas.components[strings.TrimPrefix(ref, componentPrefix)]
 	}
 	_, isRequired := schema["required"]

@@ -139,72 +139,6 @@ var actionNames = func() (names []any) {
 	return names
 }()
 
-// completeProperty adds to the schema of a field what the reflector does not know.
-func completeProperty(p jsonschema.InterceptPropParams, isRequest bool) error {
-	if !p.Processed || p.ParentSchema == nil { // the reflector calls twice: before and after it builds the field's schema
-		return nil
-	}
-	t, isNullable := p.Field.Type, p.Field.Type.Kind() == reflect.Pointer
-	if isPatch(t) { // clients see only the type of the value
-		value, _ := t.FieldByName("Value")
-		t, isNullable = value.Type, true
-		*p.PropertySchema = basicSchema(t)
-	}
-	switch special := specialSchema(t); {
-	case t == rawJSON && p.Name == "spans":
-		*p.PropertySchema = spansSchema()
-	case t == rawJSON: // an object or null; special is the schema of an object
-		*p.PropertySchema, isNullable = *special, true
-	case p.Name == "actions": // a list of permissions, even where the Go type is []string
-		*p.PropertySchema = *specialSchema(reflect.TypeFor[protocol.ActionSet]())
-	case special != nil:
-		*p.PropertySchema = *special
-	}
-	p.PropertySchema.RemoveType(jsonschema.Null) // the reflector adds it to all maps and slices
-	if isRequest {
-		applyRules(p, isNullable)
-		return nil
-	}
-	omitsEmpty := strings.Contains(p.Field.Tag.Get("json"), ",omit") // omitempty or omitzero
-	if !omitsEmpty {
-		p.ParentSchema.Required = append(p.ParentSchema.Required, p.Name)
-	}
-	isPointer := func(t reflect.Type) bool { return t.Kind() == reflect.Pointer }
-	nilBecomesNull := isNullable && !omitsEmpty
-	isDoublePointer := isPointer(t) && isPointer(t.Elem()) // a pointer to a nil pointer becomes null even with omitempty
-	if nilBecomesNull || isDoublePointer {
-		allowNull(p.PropertySchema)
-	}
-	return nil
-}
-
-// applyRules adds the validation rules of a request's field to its schema. A field with rules is
-// required unless one of them says otherwise.
-func applyRules(p jsonschema.InterceptPropParams, isNullable bool) {
-	rules := p.Field.Tag.Get("rule")
-	isRequired := rules != ""
-	for _, rule := range protocol.SplitRules(rules) {
-		rule, _, _ = strings.Cut(rule, "|") // drop the error message: a rule is name[=argument][|message]
-		name, argument, _ := strings.Cut(rule, "=")
-		if strings.HasPrefix(name, "optional") {
-			isRequired, isNullable = false, true
-		}
-		// A rule such as queryInt lets clients omit the parameter. queryLimit is the exception, because it has no default.
-		if strings.HasPrefix(name, "query") && name != "queryLimit" {
-			isRequired = false
-		}
-		applyRule(p.PropertySchema, name, argument)
-	}
-	if isRequired {
-		p.ParentSchema.Required = append(p.ParentSchema.Required, p.Name)
-	}
-	// Parameters of the path or the query cannot be null. The method document.parameter marks them with this tag.
-	isParameter := p.Field.Tag.Get("parameter") != ""
-	if isNullable && !isRequired && !isParameter {
-		allowNull(p.PropertySchema)
-	}
-}
-
 // basicSchema returns the schema of a string, a boolean or a number. For all other types it returns a schema that
 // allows every value.
 func basicSchema(t reflect.Type) (s jsonschema.Schema) {
@@ -220,6 +154,89 @@ func basicSchema(t reflect.Type) (s jsonschema.Schema) {
 	default:
 	}
 	return s
+}
+
+// valueType returns the type that clients see in a field: *T for a protocol.Patch[T], otherwise the field's own type.
+func valueType(field reflect.StructField) reflect.Type {
+	if !isPatch(field.Type) {
+		return field.Type
+	}
+	value, _ := field.Type.FieldByName("Value")
+	return value.Type
+}
+
+// fieldSchema returns the schema of a field's value. That is the reflector's schema, unless the JSON differs from the Go type.
+func fieldSchema(p jsonschema.InterceptPropParams) jsonschema.Schema {
+	t := valueType(p.Field)
+	switch special := specialSchema(t); {
+	case t == rawJSON && p.Name == "spans":
+		return spansSchema()
+	case t != rawJSON && p.Name == "actions": // a list of permissions, even where the Go type is []string
+		return *specialSchema(reflect.TypeFor[protocol.ActionSet]())
+	case special != nil:
+		return *special
+	case isPatch(p.Field.Type): // a Patch of a struct or of an ordinary slice allows every value
+		return basicSchema(t)
+	}
+	return *p.PropertySchema
+}
+
+// completeProperty sets the schema of a field, and decides whether the field is required and whether it may be null.
+func completeProperty(p jsonschema.InterceptPropParams, isRequest bool) error {
+	if !p.Processed || p.ParentSchema == nil { // the reflector calls twice: before and after it builds the field's schema
+		return nil
+	}
+	*p.PropertySchema = fieldSchema(p)
+	p.PropertySchema.RemoveType(jsonschema.Null) // the reflector allows null in all maps and slices, which is too many
+	t := valueType(p.Field)
+	isRawObject := t == rawJSON && p.Name != "spans"
+	isNullable := t.Kind() == reflect.Pointer || isRawObject
+	if isRequest {
+		applyRules(p, isNullable)
+	} else {
+		applyJSONTag(p, isNullable)
+	}
+	return nil
+}
+
+// applyJSONTag makes a reply's field required unless the encoder may omit it, and allows null if the encoder may write null.
+func applyJSONTag(p jsonschema.InterceptPropParams, isNullable bool) {
+	omitsEmpty := strings.Contains(p.Field.Tag.Get("json"), ",omit") // omitempty or omitzero
+	if !omitsEmpty {
+		p.ParentSchema.Required = append(p.ParentSchema.Required, p.Name)
+	}
+	t := valueType(p.Field)
+	isDoublePointer := t.Kind() == reflect.Pointer && t.Elem().Kind() == reflect.Pointer
+	nilBecomesNull := isNullable && !omitsEmpty
+	if nilBecomesNull || isDoublePointer { // a pointer to a nil pointer becomes null even with omitempty
+		allowNull(p.PropertySchema)
+	}
+}
+
+// applyRules adds the validation rules of a request's field to its schema. A field with rules is
+// required unless one of them says otherwise.
+func applyRules(p jsonschema.InterceptPropParams, isNullable bool) {
+	rules := p.Field.Tag.Get("rule")
+	isRequired := rules != ""
+	for _, rule := range protocol.SplitRules(rules) {
+		rule, _, _ = strings.Cut(rule, "|") // drop the error message: a rule is name[=argument][|message]
+		name, argument, _ := strings.Cut(rule, "=")
+		switch name {
+		case "optional", "optionalBlank": // the server treats null like an absent field
+			isRequired, isNullable = false, true
+		case "queryInt", "queryOffset", "queryWindow", "queryUUID": // but not queryLimit, which clients must send
+			isRequired = false
+		}
+		applyRule(p.PropertySchema, name, argument)
+	}
+	if isRequired {
+		p.ParentSchema.Required = append(p.ParentSchema.Required, p.Name)
+	}
+	// Parameters of the path or the query cannot be null. The method document.parameter marks them with this tag.
+	isParameter := p.Field.Tag.Get("parameter") != ""
+	if isNullable && !isRequired && !isParameter {
+		allowNull(p.PropertySchema)
+	}
 }
 
 // allowNull changes a schema so that null is valid too.
@@ -254,7 +271,7 @@ func applyRule(s *jsonschema.Schema, name, argument string) {
 		} else {
 			s.Minimum = &bound
 		}
-	case "max", "atMost":
+	case "max", "atMost": // they differ only in the error for a value of a wrong type
 		if isText {
 			s.MaxLength = &number
 		} else {
@@ -281,7 +298,7 @@ func applyRule(s *jsonschema.Schema, name, argument string) {
 		s.WithPattern(argument)
 	case "queryInt": // its argument is the default
 		s.WithDefault(number)
-	case "int", "whole":
+	case "int", "whole": // integers of 32 and 64 bits; the schema does not state the size
 		s.WithType(jsonschema.Integer.Type())
 	}
 }

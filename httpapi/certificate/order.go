@@ -67,13 +67,13 @@ func Check(domain, directory string) error {
 func NewOrder(cfg OrderConfig) *Order {
 	usable := make(chan struct{})
 	o := &Order{cfg: cfg, usable: usable, markUsable: sync.OnceFunc(func() { close(usable) })}
-	silent := zap.NewNop() // logEvent reports what matters to operators
+	silent := zap.NewNop() // onEvent logs what matters to operators
 	o.cache = certmagic.NewCache(certmagic.CacheOptions{
 		GetConfigForCert: func(certmagic.Certificate) (*certmagic.Config, error) { return o.magic, nil }, Logger: silent,
 		RenewCheckInterval: cfg.CheckInterval,
 	})
 	o.magic = certmagic.New(o.cache, certmagic.Config{
-		Storage: cfg.Storage, Logger: silent, OnEvent: o.logEvent,
+		Storage: cfg.Storage, Logger: silent, OnEvent: o.onEvent,
 		DefaultServerName: cfg.Domain,                                  // for clients that send no server name (SNI)
 		OCSP:              certmagic.OCSPConfig{DisableStapling: true}, // a revocation check that Let's Encrypt has dropped
 	})
@@ -112,8 +112,8 @@ func (o *Order) Challenges(next http.Handler) http.Handler {
 func (o *Order) Start() error {
 	ctx, cancel := context.WithCancel(context.Background())
 	o.cancel = cancel
-	nameInStorage := certmagic.StorageKeys.SiteCert(o.issuer.IssuerKey(), o.cfg.Domain) // of the certificate
-	isStored := o.cfg.Storage.Exists(ctx, nameInStorage)
+	certificateName := certmagic.StorageKeys.SiteCert(o.issuer.IssuerKey(), o.cfg.Domain)
+	isStored := o.cfg.Storage.Exists(ctx, certificateName)
 	if err := o.magic.ManageAsync(ctx, []string{o.cfg.Domain}); err != nil {
 		return fmt.Errorf("manage the certificate of %s: %w", o.cfg.Domain, err)
 	}
@@ -137,8 +137,8 @@ func (o *Order) Close() {
 	o.cache.Stop()
 }
 
-// logEvent receives the events of certmagic. It logs the outcome of each order, and wakes Start once a certificate is loaded.
-func (o *Order) logEvent(_ context.Context, event string, data map[string]any) error {
+// onEvent receives the events of certmagic. It logs the outcome of each order, and wakes Start once a certificate is loaded.
+func (o *Order) onEvent(_ context.Context, event string, data map[string]any) error {
 	switch event {
 	case "cached_managed_cert":
 		o.markUsable()

@@ -13,6 +13,13 @@ const orientationTag = 0x0112
 const (
 	upright       = 1
 	firstSideways = 5 // this and all higher values: the picture lies on its side
+	lastSideways  = 8
+)
+
+// Types of a value in EXIF.
+const (
+	exifShort = 3 // 2 bytes
+	exifLong  = 4 // 4 bytes
 )
 
 // readOrientation returns the orientation in EXIF, which has the format of a TIFF file. It returns 0 if there is none
@@ -43,19 +50,19 @@ func readOrientation(tiff []byte) byte {
 		if len(entries) < entrySize {
 			return 0
 		}
-		entry := entries[:entrySize]
+		tag, valueType, value := order.Uint16(entries[0:2]), order.Uint16(entries[2:4]), entries[8:12]
 		entries = entries[entrySize:]
-		if order.Uint16(entry) != orientationTag {
+		if tag != orientationTag {
 			continue
 		}
 		var orientation uint32
-		switch order.Uint16(entry[2:]) { // type of the value
-		case 3: // SHORT
-			orientation = uint32(order.Uint16(entry[8:]))
-		case 4: // LONG
-			orientation = order.Uint32(entry[8:])
+		switch valueType {
+		case exifShort:
+			orientation = uint32(order.Uint16(value))
+		case exifLong:
+			orientation = order.Uint32(value)
 		}
-		if orientation >= 1 && orientation <= 8 {
+		if orientation >= upright && orientation <= lastSideways {
 			return byte(orientation)
 		}
 		return 0
@@ -66,10 +73,11 @@ func readOrientation(tiff []byte) byte {
 // orientationEXIF returns EXIF that contains only an orientation.
 func orientationEXIF(orientation byte) []byte {
 	return []byte{
-		'M', 'M', 0, 42, 0, 0, 0, 8, // header of a TIFF; its directory is at offset 8
+		'M', 'M', 0, '*', // big-endian, and the signature
+		0, 0, 0, 8, // offset of the directory
 		0, 1, // number of entries
 		orientationTag >> 8, orientationTag & 0xff, // tag of the only entry
-		0, 3, // type of its value: SHORT, which has 2 bytes
+		0, exifShort, // type of its value
 		0, 0, 0, 1, // number of values
 		0, orientation, 0, 0, // the value, padded to 4 bytes
 		0, 0, 0, 0, // no other directory

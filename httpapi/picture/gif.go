@@ -45,6 +45,7 @@ func gifBlock(r *Reader) error {
 	if len(b) == 0 {
 		return err
 	}
+	hasSecondByte := err == nil
 	switch {
 	case b[0] == 0: // a stray zero byte between two blocks
 		return r.remove(1)
@@ -56,9 +57,10 @@ func gifBlock(r *Reader) error {
 		const lzwCodeSize = 1 // one byte between the color table and the data
 		flags := header[9]
 		r.unchanged, r.next = gifImageHeaderSize+colorTableSize(flags)+lzwCodeSize, gifKeepData
-	case b[0] == gifExtension && err == nil: // without an error, Peek has returned the label too
-		return r.gifExtensionBlock(b[1])
-	default:
+	case b[0] == gifExtension && hasSecondByte:
+		label := b[1]
+		return r.gifExtensionBlock(label)
+	default: // the trailer, or bytes that begin no block: end the picture and drop the remaining input
 		r.out, r.next = []byte{gifTrailer}, removeRest
 	}
 	return nil

@@ -20,6 +20,9 @@ const (
 	markerAPP14 = 0xee
 )
 
+// A segment consists of a size field and a body. The size includes the bytes of the field itself.
+const sizeFieldLength = 2
+
 // jpegStart checks and keeps the marker that starts the image.
 func jpegStart(r *Reader) error {
 	b, err := r.in.Peek(2)
@@ -33,16 +36,27 @@ func jpegStart(r *Reader) error {
 	return nil
 }
 
+// readJPEGMarker consumes the input up to and including the next marker, and returns the marker's second byte. A marker
+// is 0xff and a byte that is neither 0 nor 0xff.
+func (r *Reader) readJPEGMarker() (byte, error) {
+	var previous byte
+	for {
+		b, err := r.in.ReadByte()
+		if err != nil {
+			return 0, err
+		}
+		if previous == 0xff && b != 0 && b != 0xff {
+			return b, nil
+		}
+		previous = b
+	}
+}
+
 // jpegSegment handles a marker and its segment. It removes bytes before the marker, because decoders ignore them.
 func jpegSegment(r *Reader) error {
-	var marker, previous byte
-	for found := false; !found; {
-		previous = marker
-		var err error
-		if marker, err = r.in.ReadByte(); err != nil {
-			return err
-		}
-		found = previous == 0xff && marker != 0 && marker != 0xff // a marker is 0xff and a byte that is neither 0 nor 0xff
+	marker, err := r.readJPEGMarker()
+	if err != nil {
+		return err
 	}
 	switch {
 	case marker == markerEOI:
@@ -54,12 +68,12 @@ func jpegSegment(r *Reader) error {
 	case marker == markerSOI: // a second one has no effect
 		return nil
 	}
-	b, err := r.in.Peek(2)
+	b, err := r.in.Peek(sizeFieldLength)
 	if err != nil {
 		return err
 	}
-	size := int(binary.BigEndian.Uint16(b)) // of the segment, including the two bytes of the size itself
-	if size < 2 {
+	size := int(binary.BigEndian.Uint16(b))
+	if size < sizeFieldLength {
 		return ErrFormat
 	}
 	describesPicture := marker >= markerSOF0 && marker < markerAPP0
@@ -80,11 +94,17 @@ var (
 	adobeHeader = []byte("Adobe")
 )
 
-// Sizes of application segments without optional data, with the two bytes of the size itself.
+// Sizes of application segments without optional data.
 const (
 	jfifSize  = 16
 	adobeSize = 14
 )
+
+// encodeJPEGSegment returns a marker and a segment with the given body.
+func encodeJPEGSegment(marker byte, body []byte) []byte {
+	head := binary.BigEndian.AppendUint16([]byte{0xff, marker}, uint16(sizeFieldLength+len(body)))
+	return append(head, body...)
+}
 
 // jpegAppSegment handles an application segment or a comment. It keeps only what decoders use: the
 // pixel density, the orientation and the colors.
@@ -93,23 +113,22 @@ func (r *Reader) jpegAppSegment(marker byte, size int) error {
 	if err != nil {
 		return err
 	}
-	body := b[2:]
+	body := b[sizeFieldLength:]
 	switch {
 	case marker == markerAPP0 && size >= jfifSize && bytes.HasPrefix(body, jfifHeader):
-		// A segment is 0xff, the marker, its size in two bytes, and the body.
-		r.out = append([]byte{0xff, marker, 0, jfifSize}, body[:jfifSize-2]...)
+		r.out = encodeJPEGSegment(marker, body[:jfifSize-sizeFieldLength])
 		r.out[len(r.out)-2], r.out[len(r.out)-1] = 0, 0 // the last two bytes are the width and height of the removed thumbnail
 	case marker == markerAPP1 && bytes.HasPrefix(body, exifHeader):
 		orientation := r.orientationToKeep(body[len(exifHeader):]) // 0 if there is none to keep, as in an upright picture
 		if orientation != 0 {
 			exif := append(bytes.Clone(exifHeader), orientationEXIF(orientation)...)
-			r.out = append([]byte{0xff, marker, 0, byte(len(exif) + 2)}, exif...)
+			r.out = encodeJPEGSegment(marker, exif)
 		}
 	case marker == markerAPP2 && bytes.HasPrefix(body, iccHeader):
 		r.out, r.unchanged = []byte{0xff, marker}, int64(size) // a color profile stays as it is
 		return nil
 	case marker == markerAPP14 && size >= adobeSize && bytes.HasPrefix(body, adobeHeader):
-		r.out = append([]byte{0xff, marker, 0, adobeSize}, body[:adobeSize-2]...)
+		r.out = encodeJPEGSegment(marker, body[:adobeSize-sizeFieldLength]) // says how the colors are encoded
 	}
 	return r.remove(int64(size)) // drop the original segment; r.out has its replacement, if there is one
 }
@@ -126,25 +145,25 @@ func jpegScan(r *Reader) error {
 		return nil
 	}
 	b, _ = r.in.Peek(r.in.Buffered()) // all that is buffered
-	i := 0                            // bytes that belong to the coded data
+	coded := 0                        // how many bytes of b are known to be coded data
 	// Stop before the last byte: if it is 0xff, its meaning depends on a byte that is not buffered yet.
-	for i < len(b)-1 {
-		before := bytes.IndexByte(b[i:len(b)-1], 0xff) // bytes before the next 0xff
-		if before < 0 {
-			i = len(b) - 1
+	for coded < len(b)-1 {
+		untilFF := bytes.IndexByte(b[coded:len(b)-1], 0xff)
+		if untilFF < 0 {
+			coded = len(b) - 1
 			break
 		}
-		i += before
-		switch next := b[i+1]; {
+		coded += untilFF
+		switch next := b[coded+1]; {
 		case next == 0xff: // a fill byte; next may begin a marker
-			i++
+			coded++
 		case next == 0, next >= markerRST0 && next <= markerRST7: // 0xff 0 stands for the data byte 0xff
-			i += 2
+			coded += 2
 		default:
-			r.unchanged, r.next = int64(i), jpegSegment
+			r.unchanged, r.next = int64(coded), jpegSegment
 			return nil
 		}
 	}
-	r.unchanged = int64(i)
+	r.unchanged = int64(coded)
 	return nil
 }

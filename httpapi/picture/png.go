@@ -52,13 +52,16 @@ func pngChunk(r *Reader) error {
 		r.unchanged = size
 		return nil
 	case kind == "eXIf": // replaced by a chunk that has only the orientation
-		peekSize := min(pngChunkHeader+int64(length), bufferSize)                     // r.in buffers no more than that
-		b, _ = r.in.Peek(int(peekSize))                                               // less if the picture is truncated
-		if orientation := r.orientationToKeep(b[pngChunkHeader:]); orientation != 0 { // 0: there is none to keep
+		peekSize := min(pngChunkHeader+int64(length), bufferSize) // r.in buffers at most bufferSize bytes
+		chunk, _ := r.in.Peek(int(peekSize))                      // shorter if the picture is truncated
+		exif := chunk[pngChunkHeader:]
+		if orientation := r.orientationToKeep(exif); orientation != 0 { // 0: there is none to keep
 			r.out = makePNGChunk(kind, orientationEXIF(orientation))
 		}
+		return r.remove(size)
+	default:
+		return r.remove(size)
 	}
-	return r.remove(size)
 }
 
 func makePNGChunk(kind string, content []byte) []byte {

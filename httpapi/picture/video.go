@@ -8,12 +8,16 @@ import (
 // maxVideoBoxes is how many boxes VideoSize reads. Each may cause a request to the bucket that stores the video.
 const maxVideoBoxes = 64
 
-// Sizes in bytes of the track header, the box tkhd (ISO 14496-12, 8.3.2). It has version and flags (4 bytes), times and
-// id (20 or 32), and layer and volume (16). Its tail follows: a transformation matrix, the width and the height.
+// Sizes in bytes of the track header, the box tkhd (ISO 14496-12, 8.3.2). Its parts are, in this order:
+//
+//	version and flags   4
+//	times and id        20, or 32 if the times have 64 bits
+//	layer and volume    16
+//	the tail            a transformation matrix (36), the width (4) and the height (4)
 const (
-	trackHeaderTail = 36 + 4 + 4 // matrix, width, height
+	trackHeaderTail = 36 + 4 + 4
 	trackHeader     = 4 + 20 + 16 + trackHeaderTail
-	longTrackHeader = 4 + 32 + 16 + trackHeaderTail // with times of 64 bits
+	longTrackHeader = 4 + 32 + 16 + trackHeaderTail
 )
 
 // VideoSize returns the width and height with which an MP4 or QuickTime video is shown. For other
@@ -45,6 +49,7 @@ func VideoSize(in io.ReadSeeker) (width, height int, err error) {
 // readBoxHeader returns the type of the next box, the size of its content, and the offset at which it ends. A header
 // has 4 bytes for the size of the whole box, and 4 for the type. A long header continues with a size of 8 bytes.
 func readBoxHeader(in io.ReadSeeker) (kind string, size, end int64, err error) {
+	const maxOffset = 1 << 62 // far beyond any real file; keeps sizes and offsets from overflowing an int64
 	start, err := in.Seek(0, io.SeekCurrent)
 	if err != nil {
 		return "", 0, 0, ErrFormat
@@ -58,10 +63,10 @@ func readBoxHeader(in io.ReadSeeker) (kind string, size, end int64, err error) {
 		if _, err := io.ReadFull(in, b[boxHeader:]); err != nil {
 			return "", 0, 0, eofToFormat(err)
 		}
-		// The mask clears the two highest bits, so that the size cannot become negative.
-		total, header = int64(binary.BigEndian.Uint64(b[boxHeader:])&(1<<62-1)), longBoxHeader // #nosec G115 -- below 1<<62
+		longSize := binary.BigEndian.Uint64(b[boxHeader:])
+		total, header = int64(longSize%maxOffset), longBoxHeader // #nosec G115 -- below maxOffset
 	}
-	if total < header || start > 1<<62-total { // the limit 1<<62 keeps start + total from overflowing
+	if total < header || start > maxOffset-total {
 		return "", 0, 0, ErrFormat
 	}
 	return string(b[4:boxHeader]), total - header, start + total, nil

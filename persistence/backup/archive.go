@@ -21,7 +21,7 @@ const maxWindow = 128 << 20
 
 // Archive is an archive in a file.
 type Archive struct {
-	Summary
+	Summary  // has the Manifest with its Tables, and the number of Missing files
 	file     *os.File
 	size     int64
 	progress Progress
@@ -82,8 +82,8 @@ func (a *Archive) read(ctx context.Context, step string, f func(entry) error) er
 	if _, err := a.file.Seek(0, io.SeekStart); err != nil {
 		return err
 	}
-	progress := &counter{ctx: ctx, report: a.progress, step: step, total: a.size} // reports how many bytes were read
-	plain, err := decompress(io.TeeReader(a.file, progress))
+	bytesRead := &counter{ctx: ctx, report: a.progress, step: step, total: a.size} // also aborts the reading when ctx ends
+	plain, err := decompress(io.TeeReader(a.file, bytesRead))
 	if err != nil {
 		return err
 	}
@@ -146,22 +146,22 @@ func (c *checker) readEntry(e entry) error {
 	}
 	sum := sha256.New()
 	content := io.TeeReader(e.content, sum)
-	table, hasRows := e.table()
+	table, isTablePart := e.table()
 	var err error
 	switch {
-	case hasRows && c.rows[table] == nil:
+	case isTablePart && c.rows[table] == nil:
 		return fmt.Errorf("the manifest does not have the table of %s", e.name)
-	case hasRows:
+	case isTablePart:
 		_, err = io.Copy(c.rows[table], content)
 	case strings.HasPrefix(e.name, missingFolder):
 		lines := newRowSum() // only to count the lines
 		_, err = io.Copy(lines, content)
 		c.missing += lines.count
+	case strings.HasPrefix(e.name, filesFolder):
+		_, err = io.Copy(io.Discard, content)
+		c.files++
 	default:
 		_, err = io.Copy(io.Discard, content)
-	}
-	if strings.HasPrefix(e.name, filesFolder) {
-		c.files++
 	}
 	c.pendingSums.Write(checksumLine(sum.Sum(nil), e.name))
 	return err

@@ -53,8 +53,8 @@ func Create(ctx context.Context, source Source, output io.Writer) (*Summary, err
 	if err != nil {
 		return nil, persistence.OneLine(fmt.Errorf("connect to the database: %w", err))
 	}
-	conn := pooled.Hijack()                                       // leaves the pool: it will hold a lock and a cursor
-	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }() // also ends the effect of KeepDeletedFiles
+	conn := pooled.Hijack()                                       // takes the connection out of the pool
+	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }() // KeepDeletedFiles lasts until this Close
 	if err := persistence.KeepDeletedFiles(ctx, conn); err != nil {
 		return nil, persistence.OneLine(fmt.Errorf("keep deleted files: %w", err))
 	}
@@ -99,8 +99,9 @@ func (c *creator) addDatabase(ctx context.Context, tx pgx.Tx) error {
 		progress.total += t.Rows
 	}
 	for _, t := range c.summary.Tables {
-		parts := &partWriter{folder: databaseFolder + t.Name + "/", suffix: ".copy", store: c.archive.add} // 000001.copy, ...
-		_, err := tx.Conn().PgConn().CopyTo(ctx, &rowCounter{parts, progress}, t.copySQL("TO STDOUT"))
+		// parts divides the rows into the archive entries 000001.copy, 000002.copy and so on.
+		parts := &partWriter{folder: databaseFolder + t.Name + "/", suffix: ".copy", store: c.archive.add}
+		_, err := tx.Conn().PgConn().CopyTo(ctx, &rowCounter{Writer: parts, rows: progress}, t.copySQL("TO STDOUT"))
 		if err == nil {
 			err = parts.flush()
 		}

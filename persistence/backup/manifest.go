@@ -25,9 +25,6 @@ const (
 	checksumsFolder = "checksums/"
 )
 
-// maxManifest is the largest size of a manifest in bytes. A manifest needs about one line per database column.
-const maxManifest = 4 << 20
-
 // Manifest describes an archive. It is the first entry.
 type Manifest struct {
 	Format  int       `json:"format"`
@@ -56,6 +53,7 @@ func (m *Manifest) Rows(table string) int64 {
 }
 
 func readManifest(archive io.Reader) (m Manifest, err error) {
+	const maxManifest = 4 << 20 // bytes; a manifest needs about one line per database column
 	plain, err := decompress(archive)
 	if err != nil {
 		return m, err
@@ -83,15 +81,15 @@ func readManifest(archive io.Reader) (m Manifest, err error) {
 var omittedTables = []string{
 	"schema_migration",                                             // the migrations write it
 	"voice_room", "voice_member", "voice_ticket", "egress_session", // calls and recordings end with their server
-	"import_task", // imports of uploaded files: archives lack these files, and owners can upload them again
+	"import_task", // imports of other servers' exports; an archive lacks the exports, and owners can upload them again
 }
 
-// selectTables returns the tables of this database and their columns, without generated columns and without tables that
-// belong to extensions. $1 is the list of tables to omit.
+// selectTables returns the ordinary tables (relkind 'r') with their columns. It omits the tables in the list $1, tables
+// that belong to extensions (deptype 'e'), system columns (attnum < 0), dropped columns and generated columns.
 const selectTables = `
 	SELECT c.relname::text, array_agg(a.attname::text ORDER BY a.attnum)
 	FROM pg_class c JOIN pg_attribute a ON a.attrelid = c.oid
-	WHERE a.attnum > 0 AND NOT a.attisdropped AND a.attgenerated = '' -- attnum > 0: not a system column
+	WHERE a.attnum > 0 AND NOT a.attisdropped AND a.attgenerated = ''
 		AND c.relnamespace = current_schema()::regnamespace AND c.relkind = 'r' AND c.relname <> ALL ($1)
 		AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')
 	GROUP BY c.relname ORDER BY c.relname`

@@ -6,13 +6,13 @@ import "context"
 // of done and total differ between steps.
 type Progress func(step string, done, total int64)
 
-// Steps of Create and Restore.
+// The steps, with the units of their progress.
 const (
-	stepRows    = "database" // in rows
-	stepFiles   = "files"    // in bytes
-	stepCheck   = "checking the archive"
-	stepRestore = "restoring"
-	stepIndexes = "building indexes"
+	stepRows    = "database"             // Create: rows
+	stepFiles   = "files"                // Create: bytes of files
+	stepCheck   = "checking the archive" // first reading of an archive: its bytes
+	stepRestore = "restoring"            // second reading: its bytes
+	stepIndexes = "building indexes"     // end of Restore: SQL statements
 )
 
 // counter adds up the finished work of one step, and reports each new sum.

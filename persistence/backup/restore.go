@@ -19,7 +19,7 @@ import (
 // Restore fills an empty database, and stores the files in blobs. It refuses a damaged archive and a database with data
 // before it changes anything. If it is interrupted, the database stays empty, and Restore can begin again.
 func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persistence.Blobs) error {
-	if err := RequireEmpty(ctx, db); err != nil { // a.load checks this too, but only after it has changed the schema
+	if err := RequireEmpty(ctx, db); err != nil { // before anything changes the schema
 		return err
 	}
 	if err := a.Check(ctx); err != nil { // reads the whole archive to find damage
@@ -28,14 +28,14 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persis
 	if err := blobs.CheckAccess(ctx); err != nil {
 		return err
 	}
-	store := func(e entry) error { // e is a file in the archive
+	onFile := func(e entry) error {
 		name := strings.TrimPrefix(e.name, filesFolder)
 		if err := storeFile(ctx, blobs, name, e); err != nil {
 			return fmt.Errorf("restore file %s: %w", name, err)
 		}
 		return nil
 	}
-	adaptRows := func(tx pgx.Tx) error {
+	beforeCommit := func(tx pgx.Tx) error {
 		// The old server may have had another kind of storage. NewFileStorageType is the kind in which this one stores files.
 		const setStorageType = `UPDATE file SET storage_type = $1 WHERE storage_type <> $1`
 		if _, err := tx.Exec(ctx, setStorageType, blobs.NewFileStorageType()); err != nil {
@@ -45,7 +45,7 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persis
 		_, err := tx.Exec(ctx, `UPDATE actor_lease SET epoch = epoch + 1000000`)
 		return err
 	}
-	return a.load(ctx, db, store, adaptRows) // stores the rows, calls store for each file, and calls adaptRows before the commit
+	return a.load(ctx, db, onFile, beforeCommit) // stores the rows in one transaction
 }
 
 // RequireEmpty returns an error if a database has data, so that Restore would refuse it.
@@ -55,15 +55,15 @@ func RequireEmpty(ctx context.Context, db *persistence.DB) error {
 
 // checkRelease returns an error if the format or the schema of the archive is newer than this release supports.
 func (a *Archive) checkRelease() error {
-	var newest int64
-	migrations, err := fs.ReadDir(persistence.Migrations(), ".")
+	var newestSchema int64
+	migrations, err := fs.ReadDir(persistence.Migrations(), ".") // sorted by name, and so by version
 	if err == nil {
-		_, err = fmt.Sscanf(migrations[len(migrations)-1].Name(), "%d_", &newest) // names sort by version: 00001_user.sql
+		_, err = fmt.Sscanf(migrations[len(migrations)-1].Name(), "%d_", &newestSchema) // "00001_user.sql" gives 1
 	}
 	if err != nil {
 		return fmt.Errorf("read migrations: %w", err)
 	}
-	if a.Format > formatVersion || a.Schema > newest {
+	if a.Format > formatVersion || a.Schema > newestSchema {
 		return fmt.Errorf("the archive was written by a newer release: restore it with rookery %s or newer", a.Release)
 	}
 	return nil

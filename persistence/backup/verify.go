@@ -31,7 +31,7 @@ func (a *Archive) Verify(ctx context.Context, databaseURL string) error {
 		return errors.New("the address of the database is not a URL")
 	}
 	temporary.Path = "/" + temporaryDatabase
-	db, err := persistence.Open(ctx, persistence.Config{URL: databaseURL})
+	db, err := persistence.Open(ctx, persistence.Config{URL: databaseURL}) // only to create and drop the temporary one
 	if err != nil {
 		return err
 	}
@@ -43,22 +43,22 @@ func (a *Archive) Verify(ctx context.Context, databaseURL string) error {
 	if err != nil {
 		return persistence.OneLine(fmt.Errorf("create a temporary database: %w", err))
 	}
-	err = a.verifyIn(ctx, temporary.String())
+	err = a.restoreAndCompare(ctx, temporary.String())
 	if _, dropErr := db.Pool().Exec(context.WithoutCancel(ctx), `DROP DATABASE `+temporaryDatabase); dropErr != nil {
 		err = errors.Join(err, persistence.OneLine(fmt.Errorf("drop the temporary database: %w", dropErr)))
 	}
 	return err
 }
 
-func (a *Archive) verifyIn(ctx context.Context, databaseURL string) error {
+func (a *Archive) restoreAndCompare(ctx context.Context, databaseURL string) error {
 	db, err := persistence.Open(ctx, persistence.Config{URL: databaseURL})
 	if err != nil {
 		return err
 	}
 	defer db.Close()
 	ignoreFile := func(entry) error { return nil }
-	compareRows := func(tx pgx.Tx) error { return a.compareRows(ctx, tx) }
-	return a.load(ctx, db, ignoreFile, compareRows) // restores all rows, and calls compareRows before it commits
+	beforeCommit := func(tx pgx.Tx) error { return a.compareRows(ctx, tx) }
+	return a.load(ctx, db, ignoreFile, beforeCommit) // restores all rows in one transaction
 }
 
 func (a *Archive) compareRows(ctx context.Context, tx pgx.Tx) error {
@@ -87,24 +87,22 @@ type rowSum struct {
 
 func newRowSum() *rowSum { return &rowSum{row: sha256.New()} }
 
-// Write implements io.Writer.
+// Write adds rows to the checksum. A row may begin in one call and end in a later one.
 func (s *rowSum) Write(p []byte) (int, error) {
-	written := len(p)
-	for {
-		row, otherRows, complete := bytes.Cut(p, []byte("\n"))
-		s.row.Write(row)
-		if !complete {
-			return written, nil
+	for line := range bytes.Lines(p) {
+		text, endsRow := bytes.CutSuffix(line, []byte("\n"))
+		s.row.Write(text)
+		if endsRow {
+			s.addRow()
 		}
-		s.addRow()
-		p = otherRows
 	}
+	return len(p), nil
 }
 
 func (s *rowSum) addRow() {
-	sum := s.row.Sum(nil)
+	rowHash := s.row.Sum(nil)
 	for i := range s.sum {
-		s.sum[i] += binary.LittleEndian.Uint64(sum[8*i:])
+		s.sum[i] += binary.LittleEndian.Uint64(rowHash[8*i:])
 	}
 	s.count++
 	s.row.Reset()

@@ -49,21 +49,21 @@ func (b *Bouncer) configure(target *url.URL, mode string) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	dir := pgtest.Dir(b.t)
+	dir := pgtest.Dir(b.t) // unlike t.TempDir, other users can enter it
 	b.config = filepath.Join(dir, "pgbouncer.ini")
 	usersFile := filepath.Join(dir, "users.txt")
 	password, _ := target.User.Password()
-	config := fmt.Sprintf(`[databases]
-* = host=%s port=%s
+	config := `[databases]
+* = host=` + target.Hostname() + ` port=` + target.Port() + `
 [pgbouncer]
-listen_addr = %s
-listen_port = %s
+listen_addr = ` + host + `
+listen_port = ` + port + `
 unix_socket_dir =
 auth_type = plain
-auth_file = %s
-pool_mode = %s
+auth_file = ` + usersFile + `
+pool_mode = ` + mode + `
 default_pool_size = 50
-`, target.Hostname(), target.Port(), host, port, usersFile, mode)
+`
 	if os.Geteuid() == 0 { // PgBouncer refuses to run as root
 		config += "user = nobody\n"
 	}

@@ -7,7 +7,8 @@ import (
 	"syscall"
 )
 
-// dieWithParent makes the kernel send SIGINT to a child when its parent thread ends. The function spawn keeps that thread alive.
+// dieWithParent makes the kernel send the child SIGINT, which shuts Postgres down, when the thread that started it ends.
+// The function spawn keeps that thread alive, so the signal comes only when this process ends.
 func dieWithParent(attr *syscall.SysProcAttr) { attr.Pdeathsig = syscall.SIGINT }
 
 // shareDir lets a program that runs as another user reach the files in dir without access to dir's parents, such as /root.

@@ -13,10 +13,11 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
+// binaries describes one installation of Postgres.
 type binaries struct {
-	initdb, postgres string
-	version          int  // major
-	unreleased       bool // a beta or release candidate
+	initdb, postgres string // paths of these programs
+	version          int    // major
+	unreleased       bool   // a beta or release candidate
 }
 
 // dir returns the directory with all programs of the installation. A directory of the PATH may have links to only some
@@ -28,9 +29,9 @@ func (b binaries) dir() string {
 	return filepath.Dir(b.postgres)
 }
 
-// installations are the directories where packages install Postgres: Debian and Ubuntu, Red Hat, Homebrew,
+// binaryDirPatterns match the directories where packages install Postgres: Debian and Ubuntu, Red Hat, Homebrew,
 // Postgres.app, Alpine, Arch and source builds.
-var installations = []string{
+var binaryDirPatterns = []string{
 	"/usr/lib/postgresql/*/bin",
 	"/usr/pgsql-*/bin",
 	"/opt/homebrew/opt/postgresql@*/bin",
@@ -47,7 +48,7 @@ var installations = []string{
 // binaryDirs returns the directories in which Postgres may be installed. Some of them do not exist.
 func binaryDirs() []string {
 	dirs := filepath.SplitList(os.Getenv("PATH"))
-	for _, pattern := range installations {
+	for _, pattern := range binaryDirPatterns {
 		found, _ := filepath.Glob(pattern) // the patterns are well-formed
 		dirs = append(dirs, found...)
 	}
@@ -60,7 +61,7 @@ const anyVersion = 0
 // A data directory can be opened only by the major version that created it.
 func findBinaries(ctx context.Context, version int, dirs []string) (binaries, error) {
 	var newest binaries // its version stays 0 if no installation matches
-	var installed []int // versions
+	var installed []int // all major versions found
 	for _, dir := range dirs {
 		b, err := readBinaries(ctx, dir)
 		if err != nil {
@@ -92,7 +93,7 @@ func findBinaries(ctx context.Context, version int, dirs []string) (binaries, er
 // has all versions of Postgres, whereas the distribution ships only one.
 const debianArchive = "/usr/share/postgresql-common/pgdg/apt.postgresql.org.sh"
 
-// installAdvice explains how to get the given version of Postgres. installed must be in ascending order.
+// installAdvice explains how to get the given version of Postgres. installed lists the versions that are there.
 func installAdvice(version int, installed []int) string {
 	command := ""
 	if _, err := exec.LookPath("apt-get"); err == nil {
@@ -104,7 +105,7 @@ func installAdvice(version int, installed []int) string {
 		command = fmt.Sprintf("brew install postgresql@%d", version)
 	}
 	advice := fmt.Sprintf("install Postgres %d", version)
-	if hasNewer := len(installed) > 0 && installed[len(installed)-1] > version; hasNewer {
+	if len(installed) > 0 && slices.Max(installed) > version { // "it" in the advice is this newer version
 		advice += " beside it and start again, which upgrades the data"
 	}
 	if command != "" {
@@ -117,6 +118,7 @@ func installAdvice(version int, installed []int) string {
 // "postgres (PostgreSQL) 17beta1".
 var versionText = regexp.MustCompile(`\(PostgreSQL\) (\d+)(beta|rc|devel)?`)
 
+// readBinaries returns the installation in dir, or an error if there is none.
 func readBinaries(ctx context.Context, dir string) (binaries, error) {
 	b := binaries{initdb: filepath.Join(dir, "initdb"), postgres: filepath.Join(dir, "postgres")}
 	for _, name := range []string{b.initdb, b.postgres} {
@@ -132,8 +134,8 @@ func readBinaries(ctx context.Context, dir string) (binaries, error) {
 	if m == nil {
 		return b, fmt.Errorf("unknown version %q", out)
 	}
-	b.unreleased = len(m[2]) > 0
-	b.version, err = strconv.Atoi(string(m[1]))
+	b.version, err = strconv.Atoi(string(m[1])) // such as "17"
+	b.unreleased = len(m[2]) > 0                // such as "beta"
 	return b, err
 }
 

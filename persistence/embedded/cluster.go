@@ -45,21 +45,20 @@ var defaultSettings = map[string]string{
 	"log_line_prefix":          "%m [%p] %a ",
 
 	// Postgres must not use /dev/shm: that folder is small in containers, and systemd deletes a user's files there at logout
-	// (RemoveIPC). So it maps files of its own, except for 16 MB of shared memory that it reserves at startup.
+	// (RemoveIPC). So it reserves 16 MB of shared memory at startup, and maps files in its data directory if it needs more.
 	"dynamic_shared_memory_type": "mmap",
 	"min_dynamic_shared_memory":  "16MB",
 }
 
-// hostAuthentication is the content of pg_hba.conf. Only the role of this package can log in, with its password, from
-// this machine. The superuser cannot log in.
+// hostAuthentication is the content of pg_hba.conf. Only the role "rookery" can log in: by password, from this machine.
 const hostAuthentication = "# Written by rookery at every start.\nhost all " + role + " 127.0.0.1/32 scram-sha-256\n"
 
 // cluster is what Postgres calls a database cluster: the data of one server.
 type cluster struct {
-	dir       string // Config.Dir
-	data      string // data directory of the server, inside dir
-	account   account
-	binaries  binaries
+	dir       string   // Config.Dir
+	data      string   // data directory of the server, inside dir
+	account   account  // the operating system user as whom Postgres runs
+	binaries  binaries // the installed programs of Postgres
 	settings  map[string]string
 	password  string
 	port      int  // 0: none was chosen yet
@@ -68,15 +67,13 @@ type cluster struct {
 }
 
 // openCluster opens or creates the cluster in a directory, without starting the server. settings override defaultSettings.
-// Keep openDir open while the cluster is used: through it, Postgres can reach its files without access to the parent directories.
-func openCluster(
-	ctx context.Context, openDir *os.File, settings map[string]string, log *slog.Logger,
-) (*cluster, error) {
-	dir := openDir.Name()
+// Keep dirHandle open while the cluster is used: on Linux, Postgres inherits it and so needs no access to its parents.
+func openCluster(ctx context.Context, dirHandle *os.File, settings map[string]string, log *slog.Logger) (*cluster, error) {
+	dir := dirHandle.Name()
 	c := &cluster{dir: dir, data: filepath.Join(dir, dataFolder), settings: maps.Clone(defaultSettings), log: log}
 	maps.Copy(c.settings, settings)
 	var err error
-	if c.account, err = serverAccount(openDir); err != nil {
+	if c.account, err = serverAccount(dirHandle); err != nil {
 		return nil, err
 	}
 	if c.port, err = readPort(dir); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -85,7 +82,7 @@ func openCluster(
 	if err := c.undoInterruptedUpgrade(); err != nil {
 		return nil, fmt.Errorf("restore the data after an interrupted upgrade: %w", err)
 	}
-	version, err := dataVersion(c.data)
+	version, err := dataVersion(c.data) // 0 if there is no data yet; findBinaries then takes the newest Postgres
 	if err != nil {
 		return nil, err
 	}
@@ -156,10 +153,10 @@ func (c *cluster) create(ctx context.Context) error {
 // initdb runs the program initdb, which creates a data directory. It uses the first of ctypes (values of LC_CTYPE) that
 // the machine supports. Text always sorts by code point (--locale=C), which is fast and the same on every machine.
 func (c *cluster) initdb(ctx context.Context, data string, ctypes []string, extraArgs ...string) error {
-	err := os.Mkdir(data, 0o700) // initdb cannot do this, because the account may not write to the parent directory
-	if err == nil {
-		err = c.account.chownTree(data)
+	if err := os.Mkdir(data, 0o700); err != nil { // initdb cannot do this: the account may not write to the parent directory
+		return err
 	}
+	err := c.account.chownTree(data)
 	if err != nil {
 		return err
 	}
@@ -186,10 +183,10 @@ func (c *cluster) initdb(ctx context.Context, data string, ctypes []string, extr
 
 // createRole creates the role and its database. It runs Postgres in single-user mode, which needs no login.
 func (c *cluster) createRole(ctx context.Context, data string) error {
-	cmd := c.account.command(ctx, c.binaries.postgres, "--single", "-D", data, "postgres")
+	cmd := c.account.command(ctx, c.binaries.postgres, "--single", "-D", data, "postgres") // opens the database "postgres"
 	cmd.Stdin = strings.NewReader("CREATE ROLE " + role + " LOGIN CREATEDB PASSWORD '" + c.password + "'\n" +
 		"CREATE DATABASE " + role + " OWNER " + role + "\n")
-	out, err := cmd.CombinedOutput()
+	out, err := cmd.CombinedOutput() // err can be nil although a statement has failed
 	if err == nil && (bytes.Contains(out, []byte("ERROR:")) || bytes.Contains(out, []byte("FATAL:"))) {
 		err = errors.New("statement failed")
 	}
@@ -226,8 +223,7 @@ func (c *cluster) choosePort(ctx context.Context) error {
 }
 
 func isPortFree(ctx context.Context, port int) bool {
-	var lc net.ListenConfig
-	l, err := lc.Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
+	l, err := new(net.ListenConfig).Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(port)))
 	if err != nil {
 		return false
 	}
@@ -245,6 +241,7 @@ func readPort(dir string) (port int, err error) {
 	return port, nil
 }
 
+// arguments returns the command line arguments of the server.
 func (c *cluster) arguments() []string {
 	args := []string{"-D", c.data, "-p", strconv.Itoa(c.port)}
 	for _, name := range slices.Sorted(maps.Keys(c.settings)) {

@@ -55,10 +55,9 @@ type Postgres struct {
 	proc *process // nil while no server process runs; only supervise changes it
 }
 
-// Start starts the Postgres of cfg.Dir and returns when it accepts connections. On first use it creates the data. If
-// the system has a newer major version of Postgres, it upgrades the data. If a previous process was killed and its
-// server still runs, it stops that server first. ctx bounds only the start, which may include the recovery after a
-// crash. Errors are formatted as a single line.
+// Start starts the Postgres of cfg.Dir and returns when it accepts connections. It creates or upgrades the data if
+// necessary. If a previous process was killed and its server still runs, it stops that server first. ctx bounds only the
+// start, which may include the recovery after a crash. Errors are formatted as a single line.
 func Start(ctx context.Context, cfg Config) (*Postgres, error) {
 	dir, err := filepath.Abs(cfg.Dir)
 	if err != nil {
@@ -78,7 +77,8 @@ func Start(ctx context.Context, cfg Config) (*Postgres, error) {
 	}
 	e := &Postgres{dir: openDir, lock: lock, stopped: make(chan struct{})}
 	log := cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
-	if e.cluster, err = openCluster(ctx, openDir, cfg.Settings, log); err == nil {
+	e.cluster, err = openCluster(ctx, openDir, cfg.Settings, log)
+	if err == nil {
 		e.proc, err = e.cluster.startNewest(ctx) // upgrades the data first if a newer major version is installed
 	}
 	if err != nil {
@@ -139,11 +139,13 @@ func (e *Postgres) supervise() {
 		case <-e.ctx.Done():
 			_ = e.proc.cmd.Process.Signal(syscall.SIGINT) // fast shutdown
 			<-e.proc.exited
+			e.setProcess(nil)
+			return
 		case <-e.proc.exited:
 			e.cluster.log.Error("embedded Postgres ended unexpectedly, starting it again", "state", e.proc.cmd.ProcessState.String())
 		}
 		e.setProcess(nil)
-		if !e.restart() { // after Stop or Kill, restart returns false without starting the server
+		if !e.restart() {
 			return
 		}
 	}

@@ -20,11 +20,11 @@ import (
 const (
 	startAttempts   = 4
 	restartDelay    = 500 * time.Millisecond // after a failed attempt; it grows with each further one
-	maxRestartDelay = 10 * time.Second
-	pollInterval    = 20 * time.Millisecond // between two checks whether the server is ready, or a process has ended
-	slowStartAfter  = 5 * time.Second       // after this, the log says that the server is still starting
-	orphanTimeout   = 15 * time.Second      // how long stopOrphan waits before it sends a stronger signal
-	unusedPID       = "2147483646"          // a process id that no system assigns
+	maxRestartDelay = 10 * time.Second       // limits that delay when the server is restarted after a crash
+	pollInterval    = 20 * time.Millisecond  // between two checks whether the server is ready, or a process has ended
+	slowStartAfter  = 5 * time.Second        // after this, the log says that the server is still starting
+	orphanTimeout   = 15 * time.Second       // how long stopOrphan waits before it sends a stronger signal
+	unusedPID       = "2147483646"           // a process id that no system assigns
 )
 
 type process struct {
@@ -88,23 +88,21 @@ func (c *cluster) writeDataFile(name, text string) error {
 	return c.account.chownTree(path)
 }
 
-// spawn starts a process from an operating system thread that stays alive as long as the process. If that thread ended,
-// Linux would treat it as the death of the parent and end the process (see dieWithParent).
+// spawn starts a process. Linux ends the process when the operating system thread that started it ends (dieWithParent).
+// So spawn starts it on a locked thread, which stays alive as long as the process.
 func spawn(cmd *exec.Cmd) (*process, error) {
 	p := &process{cmd: cmd, exited: make(chan struct{})}
 	started := make(chan error, 1)
 	go func() {
 		runtime.LockOSThread()
-		// The thread may have started other processes before it was locked. If the goroutine ended without unlocking, Go
-		// would end the thread, and Linux would kill those processes.
+		// Without the unlock, Go would end the thread with this goroutine, and so end other processes that the thread started.
 		defer runtime.UnlockOSThread()
-		if err := cmd.Start(); err != nil {
-			started <- err
-			return
+		err := cmd.Start()
+		started <- err
+		if err == nil {
+			_ = cmd.Wait() // the result is in ProcessState
+			close(p.exited)
 		}
-		started <- nil
-		_ = cmd.Wait() // the result is in ProcessState
-		close(p.exited)
 	}()
 	if err := <-started; err != nil {
 		return nil, err
@@ -169,11 +167,12 @@ func (c *cluster) stopOrphan(ctx context.Context) error {
 	idLine, otherLines, _ := bytes.Cut(b, []byte("\n"))
 	number, _ := strconv.ParseInt(string(bytes.TrimSpace(idLine)), 10, 32) // text that is not a number yields 0
 	pid := int(number)
-	if pid <= 1 || errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) { // signal 0 only looks for the process
+	// Signal 0 only looks for a process, and also finds a zombie. The id 1 belongs to the init process.
+	if pid <= 1 || errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) {
 		return nil // Postgres removes the file of a dead server itself
 	}
 	if !isRunning(pid) || !c.isServer(ctx, pid) {
-		// Another process has this id now, for example after a reboot, or the dead server is a zombie. Postgres would believe
+		// The dead server is a zombie, or another process has its id now, for example after a reboot. Postgres would believe
 		// that the server still runs. So replace the id. Keep the other lines, by which Postgres checks whether processes of
 		// the dead server still use its shared memory.
 		return c.writeDataFile("postmaster.pid", unusedPID+"\n"+string(otherLines))
@@ -184,15 +183,15 @@ func (c *cluster) stopOrphan(ctx context.Context) error {
 			return fmt.Errorf("stop the Postgres of a previous process (process id %d): %w", pid, err)
 		}
 		for deadline := time.Now().Add(orphanTimeout); time.Now().Before(deadline); time.Sleep(pollInterval) {
-			if !isRunning(pid) || ctx.Err() != nil {
-				return ctx.Err() // nil if the orphan has ended and ctx is not canceled
+			if orphanEnded := !isRunning(pid); orphanEnded || ctx.Err() != nil {
+				return ctx.Err() // nil unless ctx has ended
 			}
 		}
 	}
 	return fmt.Errorf("stop the Postgres of a previous process: process %d does not end", pid)
 }
 
-// isRunning returns false for a process that has ended, also if it is still a zombie.
+// isRunning reports whether a process exists and is not a zombie.
 func isRunning(pid int) bool {
 	if errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) {
 		return false

@@ -43,7 +43,7 @@ func (c *cluster) startNewest(ctx context.Context) (*process, error) {
 	}
 	p, err := c.start(ctx)
 	if err == nil {
-		c.deleteUpgradeLeftovers()
+		c.deleteUpgradeFolders()
 	}
 	return p, err
 }
@@ -53,7 +53,7 @@ func (c *cluster) startNewest(ctx context.Context) (*process, error) {
 func (c *cluster) upgrade(ctx context.Context, newest binaries) (*process, error) {
 	next := *c
 	next.data, next.binaries = filepath.Join(c.dir, newDataFolder), newest
-	defer c.cleanUpUpgrade(ctx, &next)
+	defer c.discardUnusedCopy(ctx, &next)
 	if err := c.copyInto(ctx, &next); err != nil {
 		return nil, err
 	}
@@ -64,16 +64,17 @@ func (c *cluster) upgrade(ctx context.Context, newest binaries) (*process, error
 	oldBinaries := c.binaries
 	c.binaries = newest
 	err := errors.Join(os.Rename(next.data, c.data), persistence.SyncPath(c.dir))
+	var p *process
 	if err == nil {
-		var p *process
-		if p, err = c.start(ctx); err == nil {
-			c.deleteUpgradeLeftovers()
-			c.analyze(ctx)
-			return p, nil
-		}
+		p, err = c.start(ctx)
 	}
-	c.binaries = oldBinaries // the new server is not running: go back to the old version and the old data
-	return nil, errors.Join(err, os.RemoveAll(c.data), os.Rename(oldData, c.data))
+	if err != nil { // the new server is not running: go back to the old version and the old data
+		c.binaries = oldBinaries
+		return nil, errors.Join(err, os.RemoveAll(c.data), os.Rename(oldData, c.data))
+	}
+	c.deleteUpgradeFolders()
+	c.analyze(ctx)
+	return p, nil
 }
 
 // copyInto creates the cluster next and copies the data of c into it.
@@ -85,10 +86,10 @@ func (c *cluster) copyInto(ctx context.Context, next *cluster) error {
 	if err != nil {
 		return err
 	}
-	var extraArgs []string
-	if !checksums && next.binaries.version >= 18 { // from version 18 on, checksums are the default
+	var extraArgs []string // pg_upgrade requires that both clusters have checksums, or neither
+	if checksumsByDefault := next.binaries.version >= 18; checksumsByDefault && !checksums {
 		extraArgs = append(extraArgs, "--no-data-checksums")
-	} else if checksums && next.binaries.version < 18 {
+	} else if !checksumsByDefault && checksums {
 		extraArgs = append(extraArgs, "--data-checksums")
 	}
 	allowedCtypes := []string{ctype} // no fallback, because pg_upgrade requires the same LC_CTYPE in both clusters
@@ -115,7 +116,8 @@ func (c *cluster) readInitSettings(ctx context.Context) (ctype string, checksums
 	if len(found) != 2 {
 		return "", false, fmt.Errorf("read the settings of the old data: %s", lastLine(out))
 	}
-	return string(found[0][1]), string(found[1][1]) == "on", nil
+	ctypeMatch, checksumsMatch := found[0], found[1]
+	return string(ctypeMatch[1]), string(checksumsMatch[1]) == "on", nil
 }
 
 // runUpgrade runs pg_upgrade, which starts both servers. They listen on a socket in a temporary directory that only the
@@ -157,9 +159,9 @@ func (c *cluster) runUpgrade(ctx context.Context, next *cluster) error {
 	return errors.Join(fmt.Errorf("pg_upgrade: %w; see %s", err, log), writePrivate(log, string(out)))
 }
 
-// cleanUpUpgrade deletes the copy, unless upgrade has moved it to c.data. Before that it stops the servers that
+// discardUnusedCopy deletes the copy, unless upgrade has moved it to c.data. Before that it stops the servers that
 // pg_upgrade has started: if pg_upgrade was killed, they still run.
-func (c *cluster) cleanUpUpgrade(ctx context.Context, next *cluster) {
+func (c *cluster) discardUnusedCopy(ctx context.Context, next *cluster) {
 	if _, err := os.Stat(next.data); errors.Is(err, fs.ErrNotExist) {
 		return
 	}
@@ -171,7 +173,7 @@ func (c *cluster) cleanUpUpgrade(ctx context.Context, next *cluster) {
 	}
 }
 
-func (c *cluster) deleteUpgradeLeftovers() {
+func (c *cluster) deleteUpgradeFolders() {
 	for _, name := range []string{oldDataFolder, newDataFolder} {
 		if err := os.RemoveAll(filepath.Join(c.dir, name)); err != nil {
 			c.log.Warn("cannot delete old files of the embedded database, which take up disk space", "error", err)

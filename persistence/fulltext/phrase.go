@@ -22,7 +22,7 @@ func (q *Query) takePhrases(folded string) (rest string) {
 			continue
 		}
 		p := slices.Collect(runsOf(part))
-		if len(p) > 0 && len(q.phrases) < maxWords {
+		if len(p) > 0 && len(q.phrases) < maxWords { // maxWords limits both the number of phrases and their length
 			q.phrases = append(q.phrases, p[:min(len(p), maxWords)])
 		}
 	}
@@ -36,48 +36,49 @@ func (p phrase) terms() (terms []Term) {
 			terms = append(terms, denseTerms([]rune(r.text))...)
 			continue
 		}
-		required, _ := wordTerms(r.text, false /* letters may precede */, false /* letters may follow */) // whole words only
+		const lettersMayPrecede, lettersMayFollow = false, false // a phrase matches only whole words
+		required, _ /* optional terms */ := wordTerms(r.text, lettersMayPrecede, lettersMayFollow)
 		terms = append(terms, required...)
 	}
 	return terms
 }
 
-func (p phrase) isIn(text string) bool {
+func (p phrase) isIn(folded string) bool {
 	for _, r := range p { // a fast check, which excludes most texts
-		if !strings.Contains(text, r.text) {
+		if !strings.Contains(folded, r.text) {
 			return false
 		}
 	}
-	runs := slices.Collect(runsOf(text))
+	runs := slices.Collect(runsOf(folded))
 	for i := range len(runs) - len(p) + 1 {
-		if p.equals(runs[i : i+len(p)]) {
+		if p.matches(runs[i : i+len(p)]) {
 			return true
 		}
 	}
 	return false
 }
 
-// equals compares the phrase with the same number of runs of a text. Words must be equal. A sequence of dense
-// characters in the text may begin before the phrase and end after it.
-func (p phrase) equals(runs []run) bool {
+// matches compares the phrase with the same number of runs of a text. Words must be equal. Dense runs may go on before
+// and after the phrase: the phrase "京 go 大" matches the text "東京 go 大学".
+func (p phrase) matches(runs []run) bool {
 	for i, want := range p {
 		got := runs[i]
 		if got.kind != want.kind {
 			return false
 		}
 		isFirst, isLast := i == 0, i == len(p)-1
-		var equal bool
+		var ok bool
 		switch {
 		case want.kind == letter, !isFirst && !isLast: // a word (a run of letters), or a dense run in the middle of the phrase
-			equal = got.text == want.text
+			ok = got.text == want.text
 		case isFirst && isLast:
-			equal = strings.Contains(got.text, want.text)
+			ok = strings.Contains(got.text, want.text)
 		case isFirst:
-			equal = strings.HasSuffix(got.text, want.text)
+			ok = strings.HasSuffix(got.text, want.text)
 		default:
-			equal = strings.HasPrefix(got.text, want.text)
+			ok = strings.HasPrefix(got.text, want.text)
 		}
-		if !equal {
+		if !ok {
 			return false
 		}
 	}

@@ -37,7 +37,7 @@ func NewPair(t testing.TB) *Pair {
 	settings := maps.Clone(fastSettings) // the usual settings for tests, such as fsync=off
 	settings["hba_file"] = hbaFile
 	standbySettings := maps.Clone(settings)
-	// Commits wait for a standby. The start does not wait: package embedded creates the database without this setting.
+	// Commits wait for a standby. The primary can still start alone: it creates its database before this setting applies.
 	settings["synchronous_standby_names"] = "*"
 
 	p := &Pair{t: t}
@@ -58,7 +58,7 @@ func (p *Pair) start(ctx context.Context, dir string, settings map[string]string
 	return server
 }
 
-// copyPrimary makes the data of the standby with pg_basebackup, in the form that package embedded expects.
+// copyPrimary fills dir with what embedded.Start expects there: the file "password", and the primary's data in "pgdata".
 func (p *Pair) copyPrimary(ctx context.Context, dir string) {
 	p.t.Helper()
 	var binDir string
@@ -95,7 +95,8 @@ func (p *Pair) Promote() {
 	ctx, cancel := context.WithTimeout(p.t.Context(), startTimeout)
 	defer cancel()
 	var promoted bool
-	p.queryAsSuperuser(ctx, p.standby, fmt.Sprintf(`SELECT pg_promote(true, %d)`, int(startTimeout.Seconds())), &promoted)
+	promote := fmt.Sprintf(`SELECT pg_promote(true /* wait */, %d /* seconds */)`, int(startTimeout.Seconds()))
+	p.queryAsSuperuser(ctx, p.standby, promote, &promoted)
 	if !promoted {
 		p.t.Fatal("the standby was not promoted in time")
 	}

@@ -11,8 +11,8 @@ import (
 
 // Proxy is a TCP proxy on 127.0.0.1 in front of a Postgres server. Tests use it to drop responses and connections.
 type Proxy struct {
-	url          url.URL
-	target       string
+	proxiedURL   url.URL // the URL of the database, with the host and port of the proxy
+	serverAddr   string  // host and port of Postgres
 	listener     net.Listener
 	dropsAnswers atomic.Bool
 
@@ -23,7 +23,7 @@ type Proxy struct {
 // NewProxy starts a proxy in front of the server of a database URL. It ends with the test.
 func NewProxy(t testing.TB, databaseURL string) *Proxy {
 	t.Helper()
-	target, err := url.Parse(databaseURL)
+	direct, err := url.Parse(databaseURL)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,8 +31,8 @@ func NewProxy(t testing.TB, databaseURL string) *Proxy {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p := &Proxy{url: *target, target: target.Host, listener: l}
-	p.url.Host = l.Addr().String()
+	p := &Proxy{proxiedURL: *direct, serverAddr: direct.Host, listener: l}
+	p.proxiedURL.Host = l.Addr().String()
 	go p.accept()
 	t.Cleanup(func() {
 		_ = l.Close()
@@ -42,7 +42,7 @@ func NewProxy(t testing.TB, databaseURL string) *Proxy {
 }
 
 // URL returns the URL of the same database through the proxy.
-func (p *Proxy) URL() string { return p.url.String() }
+func (p *Proxy) URL() string { return p.proxiedURL.String() }
 
 // DropAnswers makes the proxy discard what the server sends, until DropAnswers(false). Requests still reach the server.
 func (p *Proxy) DropAnswers(drop bool) { p.dropsAnswers.Store(drop) }
@@ -63,7 +63,7 @@ func (p *Proxy) accept() {
 		if err != nil {
 			return
 		}
-		server, err := new(net.Dialer).DialContext(context.Background(), "tcp", p.target)
+		server, err := new(net.Dialer).DialContext(context.Background(), "tcp", p.serverAddr)
 		if err != nil {
 			_ = client.Close()
 			continue
@@ -71,12 +71,12 @@ func (p *Proxy) accept() {
 		p.mu.Lock()
 		p.conns = append(p.conns, client, server)
 		p.mu.Unlock()
-		go p.forward(server, client, false /* fromServer */)
-		go p.forward(client, server, true /* fromServer */)
+		go p.forward(client, server, false /* fromServer */)
+		go p.forward(server, client, true /* fromServer */)
 	}
 }
 
-func (p *Proxy) forward(to, from net.Conn, fromServer bool) {
+func (p *Proxy) forward(from, to net.Conn, fromServer bool) {
 	defer func() { _ = to.Close() }()
 	buffer := make([]byte, 32<<10)
 	for {

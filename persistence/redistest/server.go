@@ -55,7 +55,7 @@ func (s *Server) Start() {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	args := append([]string{"--port", port, "--bind", "127.0.0.1", "--save", "", "--appendonly", "no"}, s.args...)
+	args := append([]string{"--port", port, "--bind", "127.0.0.1", "--save", "" /* never */, "--appendonly", "no"}, s.args...)
 	s.cmd = exec.CommandContext(context.Background(), "redis-server", args...)
 	if err := s.cmd.Start(); err != nil {
 		s.cmd = nil

@@ -49,7 +49,7 @@ func (c *laneConn) run(ctx context.Context, t transaction, timeout time.Duration
 // send runs the lease check and the executions as one pipeline, which Postgres commits as a whole without BEGIN. It encodes
 // all arguments first: if encoding failed halfway through sending, Postgres would commit the statements sent so far.
 func (c *laneConn) send(ctx context.Context, t transaction) error {
-	b := &pgx.Batch{}
+	b := &pgx.Batch{} // only collects the statements and their arguments; the pipeline sends them
 	persistence.CheckLeases(b, t.owners)
 	names := []string{"check leases"} // of the statements, for errors
 	for i, e := range t.executions {
@@ -65,8 +65,9 @@ func (c *laneConn) send(ctx context.Context, t transaction) error {
 		}
 	}
 	pipeline := c.conn.Conn().PgConn().StartPipeline(ctx)
+	argumentFormats := []int16{pgx.BinaryFormatCode} // a single entry applies to all arguments
 	for _, s := range bound {
-		pipeline.SendQueryStatement(s.description, s.values, []int16{pgx.BinaryFormatCode}, nil /* no results */)
+		pipeline.SendQueryStatement(s.description, s.values, argumentFormats, nil /* no results */)
 	}
 	err := pipeline.Sync()
 	for i := 0; i < len(names) && err == nil; i++ {
@@ -95,12 +96,12 @@ func (c *laneConn) bind(ctx context.Context, q *pgx.QueuedQuery) (s boundStateme
 	s.values = make([][]byte, len(q.Arguments))
 	for i, argument := range q.Arguments {
 		start := len(c.buffer)
-		encoded, err := conn.TypeMap().Encode(s.description.ParamOIDs[i], pgx.BinaryFormatCode, argument, c.buffer)
+		extended, err := conn.TypeMap().Encode(s.description.ParamOIDs[i], pgx.BinaryFormatCode, argument, c.buffer)
 		if err != nil {
 			return s, err
 		}
-		if encoded != nil { // nil is NULL; otherwise encoded is c.buffer with the argument appended
-			c.buffer, s.values[i] = encoded, encoded[start:]
+		if extended != nil { // Encode appends the argument to the buffer, or returns nil for NULL
+			c.buffer, s.values[i] = extended, extended[start:]
 		}
 	}
 	return s, nil

@@ -25,7 +25,7 @@ func (d *diskFull) isRecent() bool {
 // checkFullDisk reports whether an attempt to store rows failed because the disk of the database is full. If so, it
 // also makes Writer.Full return true for some seconds, and logs a warning.
 func (w *Writer) checkFullDisk(err error) bool {
-	// When Postgres has stopped for lack of space, err says only that it does not answer. So also ask the optional cfg.DiskFull.
+	// If Postgres has stopped for lack of space, err says only that it does not answer. So cfg.DiskFull checks the disk.
 	if isFull := persistence.IsDiskFull(err) || (w.cfg.DiskFull != nil && w.cfg.DiskFull()); !isFull {
 		return false
 	}
@@ -41,17 +41,17 @@ func (w *Writer) checkFullDisk(err error) bool {
 
 func isUndoable(q queuedWrite) bool { return q.CanUndo }
 
-// refuseQueued refuses the writes in the queue that their owners can undo.
+// refuseQueued refuses the writes in the queue that their owners can undo. The other writes stay in the queue.
 func (l *lane) refuseQueued() {
 	l.mu.Lock()
-	queue := l.queue
+	all := l.queue
 	l.queue, l.queuedRows = nil, 0
-	for _, q := range queue {
+	for _, q := range all {
 		if !q.CanUndo {
 			l.queue = append(l.queue, q)
 			l.queuedRows += q.countedRows() // the number of its rows, but at least 1
 		}
 	}
 	l.mu.Unlock()
-	l.refuse(queue, isUndoable, errDiskFull) // refuses only the undoable writes; the others are back in l.queue
+	l.refuse(all, isUndoable, errDiskFull) // skips the writes for which isUndoable is false
 }

@@ -21,7 +21,8 @@ const (
 
 // store stores the batch and completes every write of it. While the database cannot be reached, it retries.
 func (l *lane) store(batch []queuedWrite) {
-	for referenceRetries := 0; len(batch) > 0; { // every case that does not return retries what is left of the batch
+	referenceRetries := 0
+	for len(batch) > 0 { // every case that does not return retries what is left of the batch
 		err := l.commit(batch)
 		lostLeases := persistence.LostLeases(err)
 		switch {
@@ -100,7 +101,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 		return err
 	}
 	start, backoff, timeout := time.Now(), minBackoff, l.writer.cfg.FirstTimeout
-	defer l.failure.Store(nil) // clears the failure that the loop records
+	defer l.failure.Store(nil) // when commit returns, the lane has no outage to report
 	var lastLogged time.Time
 	for retries := 0; ; retries++ {
 		attemptStart := time.Now()
@@ -119,8 +120,8 @@ func (l *lane) commit(batch []queuedWrite) error {
 			timeout = min(2*timeout, maxAttemptTimeout) // perhaps the transaction is so large that it needs more time
 		}
 		l.writer.counters.retries.Add(1)
-		l.failure.Store(&laneFailure{since: start, err: err}) // lets the Writer report a lasting outage
-		if l.writer.checkFullDisk(err) {
+		l.failure.Store(&laneFailure{since: start, err: err})      // lets the Writer report a lasting outage
+		if isDiskFull := l.writer.checkFullDisk(err); isDiskFull { // also makes Writer.Full return true
 			l.refuseQueued()                    // only the queued writes that can be undone
 			maybeStored := len(l.conn.lost) > 0 // a session whose connection broke may have committed the batch
 			if slices.ContainsFunc(batch, isUndoable) && !maybeStored {

@@ -26,7 +26,7 @@ const (
 	CloseNoHello     ws.StatusCode = 4001 // reconnect
 	CloseBadToken    ws.StatusCode = 4003 // refresh the token, then reconnect
 	CloseRevoked     ws.StatusCode = 4004 // session revoked, user banned or deleted: do not reconnect
-	CloseTooMany     ws.StatusCode = 4008 // reconnect with back-off
+	CloseTooMany     ws.StatusCode = 4008 // too many frames: reconnect with back-off
 	CloseBadFrame    ws.StatusCode = 4009 // frame too large or not understood: correct it, then reconnect
 	CloseSlowReader  ws.StatusCode = 4010 // reconnect and resume
 	CloseReplaced    ws.StatusCode = 4011 // another socket has resumed the session: do not reconnect

@@ -40,8 +40,10 @@ func AppendErr(dst []byte, id int64, e *protocol.Error) []byte {
 	return append(dst, "}}"...)
 }
 
-// appendFields appends the member "fields" with the messages for each field. The fields have the
-// order in which they first occur.
+// appendFields appends the member "fields", which groups the error messages by field. The fields have the order in
+// which they first occur:
+//
+//	,"fields":{"name":["too short","not lower case"],"email":["missing"]}
 func appendFields(dst []byte, fields []protocol.FieldError) []byte {
 	dst = append(dst, `,"fields":{`...)
 	written := make(map[string]bool, len(fields))

@@ -22,5 +22,5 @@ var refusalBodies = map[Refusal]string{
 	UnsupportedVersion: `{"code":5,"message":"Unsupported protocol version"}`,
 }
 
-// Body returns the JSON body of the answer.
+// Body returns the JSON body of the response.
 func (r Refusal) Body() string { return refusalBodies[r] }

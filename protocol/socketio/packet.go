@@ -53,8 +53,8 @@ type Auth struct {
 	Offset string // "offset": the offset of the last event that the client has received
 }
 
-// DecodeAuth decodes the auth object of a CONNECT packet. Nil gives a zero Auth. Members that are not
-// strings are ignored, as by the official server.
+// DecodeAuth decodes the auth object of a CONNECT packet. If raw is empty, it returns a zero Auth.
+// Like the official server, it ignores members that are not strings.
 func DecodeAuth(raw json.RawMessage) (Auth, error) {
 	if len(raw) == 0 {
 		return Auth{}, nil

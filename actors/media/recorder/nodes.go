@@ -28,7 +28,8 @@ func (r *Recorder) Stop(ctx context.Context, node string, m *protocol.StopRecord
 	if !r.isMember(node) {
 		switch {
 		case r.cfg.Egress != nil:
-			node, m.OnlyIfRunning = r.node.ID(), false // this node stops Egress, without knowing whether Egress still records
+			node = r.node.ID()      // this node stops Egress instead
+			m.OnlyIfRunning = false // this node does not know whether Egress still records
 		case m.OnlyIfRunning:
 			return protocol.ErrNoReplay
 		default:
@@ -40,8 +41,8 @@ func (r *Recorder) Stop(ctx context.Context, node string, m *protocol.StopRecord
 }
 
 func (r *Recorder) isMember(node string) bool {
-	_, isMember := r.node.View().Member(node)
-	return isMember
+	_, isInCluster := r.node.View().Member(node)
+	return isInCluster
 }
 
 // Ask sends a request to the recorder of a node. It returns protocol.ErrNoReplay if the node has left the cluster.
@@ -51,8 +52,8 @@ func (r *Recorder) Ask(ctx context.Context, node string, msg any) (any, error) {
 	}
 	timeout := readTimeout
 	switch msg.(type) {
-	case *protocol.OpenReplay, *protocol.MakeClip:
-		timeout = cutTimeout // longer: MakeClip copies media, and so does OpenReplay (a download) in the previous release
+	case *protocol.MakeClip, *protocol.OpenReplay: // both copy media, OpenReplay only on nodes of the previous release
+		timeout = cutTimeout // longer
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

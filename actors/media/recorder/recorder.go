@@ -24,7 +24,7 @@ const (
 	startTimeout      = 20 * time.Second
 	readTimeout       = 10 * time.Second // for requests that do not cut a part out of a recording
 	cutTimeout        = 50 * time.Second // for requests that make a clip or open a download
-	sendReportTimeout = 5 * time.Second  // for the actor of a user to handle a report
+	sendReportTimeout = 5 * time.Second  // for telling a user's actor that a recording is ready or has ended
 
 	maxRequests = 16 // how many requests a recorder handles at the same time
 )
@@ -59,12 +59,11 @@ type Recorder struct {
 	node     *cluster.Node
 	requests chan struct{} // a semaphore with maxRequests slots
 
-	mu        sync.Mutex
-	running   map[protocol.AnyID]*recording     // by session; recordings that run or are starting
-	recovered map[protocol.AnyID]*replay.Buffer // by session; interrupted recordings of an earlier process
-	closed    bool                              // Close was called
-
-	clipMakers map[protocol.UserID]bool // users whose clips are being made; guarded by mu
+	mu         sync.Mutex
+	running    map[protocol.AnyID]*recording     // by session; recordings that run or are starting
+	recovered  map[protocol.AnyID]*replay.Buffer // by session; interrupted recordings of an earlier process
+	clipMakers map[protocol.UserID]bool          // users whose clips are being made
+	closed     bool                              // Close was called
 
 	downloadsMu sync.Mutex
 	downloads   map[protocol.UserID]*download
@@ -77,7 +76,7 @@ type recording struct {
 	backend  backend        // nil if the start has failed
 	buffer   *replay.Buffer // the directory of segments that the backend fills
 	egressID string         // LiveKit's id of the recording, if LiveKit Egress records
-	err      error
+	err      error          // why the start has failed
 }
 
 // backend writes one recording: a *replay.Session or a *replay.Egress.
@@ -239,7 +238,7 @@ func (r *Recorder) replayConfig(session protocol.AnyID) *replay.Config {
 	return cfg
 }
 
-// onEvent reports the start and the end of a recording. It runs on a goroutine of the recording and must not block.
+// onEvent reports a recording's first segment and its end. It runs on a goroutine of the recording and must not block.
 func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 	report := &protocol.RecorderReport{Session: session}
 	switch e.Kind {
@@ -255,7 +254,7 @@ func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 	go r.sendReport(report)
 }
 
-// sendReport reports to the user's actor that a recording is ready or has ended. If it has ended, sendReport deletes it.
+// sendReport tells the user's actor that a recording is ready or has ended. It deletes a recording that has ended.
 func (r *Recorder) sendReport(report *protocol.RecorderReport) {
 	rec := r.findRunning(report.Session)
 	if rec == nil { // the user's actor has stopped the recording itself
@@ -288,7 +287,7 @@ func (r *Recorder) Close() {
 	for id, rec := range r.running {
 		all.Go(func() {
 			<-rec.started
-			if rec.backend != nil && rec.backend.Release() {
+			if ended := rec.backend != nil && rec.backend.Release(); ended {
 				r.sendReport(&protocol.RecorderReport{Session: id}) // the process may exit before onEvent reports
 			}
 		})

@@ -51,17 +51,16 @@ func (r *Recorder) Recover(ctx context.Context) error {
 		return err
 	}
 	for _, id := range ids {
-		if slices.Contains(active, id) {
-			b, err := replay.Recover(r.directory(id))
-			if err == nil {
-				r.mu.Lock()
-				r.recovered[id] = b
-				r.mu.Unlock()
-				continue
-			}
+		if !slices.Contains(active, id) {
+			r.deleteDirectory(id)
+		} else if recording, err := replay.Recover(r.directory(id)); err != nil {
 			r.cfg.Log.Warn("a recording is lost: its directory can't be read", "session", id.String(), "error", err)
+			r.deleteDirectory(id)
+		} else {
+			r.mu.Lock()
+			r.recovered[id] = recording
+			r.mu.Unlock()
 		}
-		r.deleteDirectory(id)
 	}
 	return nil
 }
@@ -94,7 +93,7 @@ func (r *Recorder) sweep() error {
 	if err != nil {
 		return err
 	}
-	// A running recording may have no directory: nodes share that of LiveKit Egress, and another node may have swept first.
+	// Add the running recordings. With LiveKit Egress, nodes share the directories, so another node may have deleted one.
 	r.mu.Lock()
 	for id := range r.running {
 		if !slices.Contains(ids, id) {
@@ -124,8 +123,8 @@ func (r *Recorder) sweep() error {
 	return nil
 }
 
-// activeRecordings returns the ids whose recordings have not ended. If another node has taken over a recording of LiveKit
-// Egress, this node stops importing the segments that Egress writes for it.
+// activeRecordings returns the ids whose recordings have not ended. With LiveKit Egress, it also makes this node stop
+// reading the segments of recordings that another node has taken over.
 func (r *Recorder) activeRecordings(ctx context.Context, ids []protocol.AnyID) (active []protocol.AnyID, err error) {
 	if r.cfg.Egress == nil {
 		return r.cfg.DB.ClaimReplays(ctx, r.node.ID(), ids) // also stores this node's id in their rows, in case it has changed
@@ -180,14 +179,15 @@ func (r *Recorder) endThroughActor(ctx context.Context, row *persistence.Replay,
 // mustEnd reports whether a recording has to end now. If so, reason says why it failed, or is empty for a normal end.
 func (r *Recorder) mustEnd(ctx context.Context, row *persistence.Replay, now protocol.Instant) (end bool, reason string) {
 	age := time.Duration(now-row.StartedAt) * time.Millisecond
+	nodeHasLeft := !r.isMember(row.Node)
 	switch {
 	case age > maxRecordingAge:
 		return true, ""
 	case age < minRecordingAge:
 		return false, ""
-	case !r.isMember(row.Node) && r.cfg.Egress != nil: // its node has left the cluster, and another node will take over
+	case nodeHasLeft && r.cfg.Egress != nil: // another node of the cluster will take over
 		return false, ""
-	case !r.isMember(row.Node):
+	case nodeHasLeft:
 		// The node might return with the recording. It is unknown when it left, so count from the start of the recording.
 		return age > keepInterrupted, reasonNodeLeft
 	}

@@ -81,8 +81,8 @@ type Info struct {
 	Ended    time.Time     // when the last segment ended; zero: unknown
 }
 
-// Info returns a summary. Set forViewer if the viewer will see it. The Buffer then remembers where the recording starts now.
-// If the viewer later selects "0:10 to 0:30" for a clip, these times count from that start, even if its segment has expired.
+// Info returns a summary. If forViewer is true, the Buffer remembers the start of its first segment as the viewer's 0:00.
+// A clip that the viewer selects later, such as "0:10 to 0:30", counts from there, even if that segment has expired.
 func (b *Buffer) Info(forViewer bool) Info {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -91,7 +91,7 @@ func (b *Buffer) Info(forViewer bool) Info {
 		return Info{}
 	}
 	first, last := b.segments[0], b.segments[n-1]
-	// If the viewer has loaded a playlist, keep the start of that playlist until all of its segments have expired.
+	// A playlist that the viewer has loaded determines 0:00 until all of its segments have expired.
 	viewerHasPlaylist := b.lastShown.byPlaylist && b.lastShown.lastSegment >= first.Number
 	if forViewer && !viewerHasPlaylist {
 		b.lastShown = shownRange{start: first.Start, lastSegment: last.Number}
@@ -117,10 +117,10 @@ func (b *Buffer) Open(name string) (*os.File, error) {
 // add writes a segment, with a new initialisation segment if the codec parameters have changed, and deletes expired
 // segments. Only one goroutine may call it.
 func (b *Buffer) add(pending *pendingSegment) (Segment, error) {
-	number, init := b.nextNumbers(pending)
+	number, initNumber := b.nextNumbers(pending)
 	s := Segment{
-		Number: number, Init: init, Start: int64(pending.video.Start), StartsWithKeyFrame: pending.video.Samples[0].IsKey,
-		Discontinuous: pending.discontinuous, Began: pending.began,
+		Number: number, Init: initNumber, Start: int64(pending.video.Start),
+		StartsWithKeyFrame: pending.video.Samples[0].IsKey, Discontinuous: pending.discontinuous, Began: pending.began,
 	}
 	for _, frame := range pending.video.Samples {
 		s.Duration += int64(frame.Duration)
@@ -128,7 +128,7 @@ func (b *Buffer) add(pending *pendingSegment) (Segment, error) {
 	var newInit *fmp4.Init
 	if s.hasNewInit() {
 		newInit = &fmp4.Init{Video: *pending.params, Channels: b.audioChannels(pending.aac), AAC: pending.aac}
-		if _, err := b.writeFile(initName(init), bytes.NewReader(newInit.Bytes()).WriteTo); err != nil {
+		if _, err := b.writeFile(initName(initNumber), bytes.NewReader(newInit.Bytes()).WriteTo); err != nil {
 			return s, err
 		}
 	}
@@ -142,7 +142,7 @@ func (b *Buffer) add(pending *pendingSegment) (Segment, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if newInit != nil {
-		b.inits[init] = newInit
+		b.inits[initNumber] = newInit
 	}
 	b.segments = append(b.segments, s)
 	b.size += s.Size
@@ -160,7 +160,7 @@ func (b *Buffer) add(pending *pendingSegment) (Segment, error) {
 func (b *Buffer) audioChannels(aac []byte) int {
 	switch {
 	case len(aac) >= 2:
-		return int(aac[1] >> 3 & 0xf) // channelConfiguration of an AudioSpecificConfig (ISO 14496-3, 1.6.2.1)
+		return int(aac[1] >> 3 & 0xf) // the 4 bits channelConfiguration follow 9 other bits (ISO 14496-3, 1.6.2.1)
 	case b.hasOpus:
 		return 2
 	}
@@ -169,7 +169,7 @@ func (b *Buffer) audioChannels(aac []byte) int {
 
 // nextNumbers returns the number of the next segment and the number of its initialisation segment. The two are equal if the
 // segment needs a new initialisation segment.
-func (b *Buffer) nextNumbers(pending *pendingSegment) (number, init uint32) {
+func (b *Buffer) nextNumbers(pending *pendingSegment) (number, initNumber uint32) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if len(b.segments) == 0 {

@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// Files of LiveKit Egress.
+// Files of LiveKit Egress. It lists its segments in two playlists.
 const (
 	listName      = "playlist.m3u8" // has all segments; when it is long, it is updated only every few minutes
 	liveListName  = "live.m3u8"     // always has the latest segments
@@ -20,10 +20,10 @@ const (
 	maxListSize   = 4 << 20 // bytes: three hours of segments of one second
 )
 
-// Limits on consecutive failed attempts to import a segment that is listed, but missing or unusable.
+// Limits on attempts to import a segment that is listed, but missing or unusable. Only a success resets the count.
 const (
-	skipAfter = 5  // a segment is skipped after this many attempts
-	failAfter = 15 // 3 * skipAfter: the recording fails instead of skipping a third segment in a row
+	skipAfter = 5             // the 5th failure in a row skips a segment, and the 10th skips the next one
+	failAfter = 3 * skipAfter // the 15th ends the recording
 )
 
 // resume prepares to continue after the segments that an earlier process has imported into the Buffer.
@@ -56,19 +56,20 @@ func (e *Egress) importSegments() error {
 		}
 		err := e.importSegment(name, began[name])
 		if err == nil {
-			e.failedAttempts = 0
+			e.failedAttempts, e.converter.afterGap = 0, false
 		} else {
 			e.failedAttempts++
-			isRetryable := errors.Is(err, fs.ErrNotExist) || errors.Is(err, ErrTransport) // missing, or unusable MPEG-TS
-			if !isRetryable || e.failedAttempts == failAfter {
+			isMissing, isUnusable := errors.Is(err, fs.ErrNotExist), errors.Is(err, ErrTransport) // an unusable MPEG-TS file
+			if mayRetry := (isMissing || isUnusable) && e.failedAttempts != failAfter; !mayRetry {
 				return err
 			}
-			if mustSkip := e.failedAttempts%skipAfter == 0; !mustSkip { // skipping does not reset the count: skip at 5 and 10
+			if e.failedAttempts%skipAfter != 0 {
 				return nil // the next call tries the segment again
 			}
-			e.cfg.Log.Warn("a recording has a gap: a segment of LiveKit Egress is missing or unusable", "recording", e.dir, "segment", name, "error", err)
+			e.cfg.Log.Warn("a recording has a gap: a segment of LiveKit Egress is missing or unusable",
+				"recording", e.dir, "segment", name, "error", err)
+			e.converter.afterGap = true // skip the segment
 		}
-		e.converter.afterGap = err != nil // true if we skip this segment, which leaves a gap
 		e.imported[name] = true
 		_ = os.Remove(filepath.Join(e.dir, name)) // if this fails, the file is deleted with the recording
 	}
@@ -115,12 +116,10 @@ func (e *Egress) listedSegments() (names []string, began map[string]time.Time, e
 // and stores the start time in began. It ignores an incomplete last line, which LiveKit Egress might still be writing.
 func appendListed(names []string, text []byte, began map[string]time.Time) []string {
 	var nextBegan time.Time // of the next segment in the list; zero: unknown
-	for {
-		line, rest, complete := bytes.Cut(text, []byte("\n"))
-		if !complete {
-			return names
+	for line := range bytes.Lines(text) {
+		if isComplete := bytes.HasSuffix(line, []byte("\n")); !isComplete {
+			break
 		}
-		text = rest
 		entry := strings.TrimSpace(string(line))
 		if date, ok := strings.CutPrefix(entry, "#EXT-X-PROGRAM-DATE-TIME:"); ok {
 			nextBegan, _ = time.Parse(time.RFC3339Nano, date) // zero after an error
@@ -130,9 +129,10 @@ func appendListed(names []string, text []byte, began map[string]time.Time) []str
 		if strings.HasPrefix(entry, "#") || !strings.HasSuffix(entry, segmentSuffix) || !isInDirectory {
 			continue
 		}
-		if _, known := began[entry]; !known {
+		if _, isInNames := began[entry]; !isInNames {
 			names, began[entry] = append(names, entry), nextBegan
 		}
 		nextBegan = time.Time{}
 	}
+	return names
 }

@@ -49,7 +49,7 @@ type Event struct {
 	Err     error   // of Failed
 }
 
-// errDetached is the reason to stop importing a recording that another process will continue.
+// errDetached ends a recording in this process only: another process will continue it.
 var errDetached = errors.New("another process continues the recording")
 
 // recording is the common part of a Session and an Egress. It owns the Buffer, sends the events and signals the end.
@@ -57,9 +57,9 @@ type recording struct {
 	*Buffer
 	notify func(Event)
 
-	finish   context.CancelCauseFunc // ends the recording with an error, or normally with nil; later calls do nothing
-	ending   context.Context         // canceled by finish
-	finished chan struct{}           // closed when the last event is sent
+	finish   context.CancelCauseFunc // tells the recording to end: with an error, or normally with nil
+	ending   context.Context         // canceled by the first call of finish, whose argument is the cause
+	finished chan struct{}           // closed by sendEnd, when the recording has ended
 }
 
 func newRecording(b *Buffer, notify func(Event)) recording {
@@ -80,7 +80,8 @@ func (r *recording) sendEnd() {
 	switch err := context.Cause(r.ending); {
 	case errors.Is(err, context.Canceled): // finish was called with nil
 		r.notify(Event{Kind: Stopped})
-	case !errors.Is(err, errDetached): // any other error is a failure
+	case errors.Is(err, errDetached): // no event
+	default:
 		r.notify(Event{Kind: Failed, Err: err})
 	}
 	close(r.finished)

@@ -18,8 +18,8 @@ type rtpClock struct {
 	reportTime      time.Time
 }
 
-// extend returns the extended timestamp: of all values with these lower 32 bits, the one that is closest to the last
-// extended timestamp. For example, 5 after 0xffffffff becomes 0x100000005.
+// extend returns the 64-bit value that has timestamp as its lower 32 bits and is closest to lastExtended. For example,
+// 5 after 0xffffffff becomes 0x100000005. The first call starts the clock; later calls do not change it.
 func (c *rtpClock) extend(timestamp uint32) int64 {
 	if !c.started {
 		c.started, c.lastTimestamp, c.lastExtended = true, timestamp, int64(timestamp)
@@ -45,8 +45,9 @@ func (c *rtpClock) report(timestamp uint32, at time.Time) {
 
 // ntpTime decodes seconds since 1900 in the upper 32 bits, and fractions of a second in the lower ones.
 func ntpTime(ntp uint64) time.Time {
-	const from1900To1970 = 2208988800                                                // seconds
-	return time.Unix(int64(ntp>>32)-from1900To1970, int64((ntp&0xffffffff)*1e9>>32)) // from 1/2^32 s to nanoseconds
+	const from1900To1970 = 2208988800            // seconds
+	seconds, fraction := ntp>>32, ntp&0xffffffff // fraction counts in 1/2^32 s
+	return time.Unix(int64(seconds)-from1900To1970, int64(fraction*1e9/(1<<32)))
 }
 
 // senderTime returns the sender's wall-clock time of an extended timestamp. Call it only after report.
@@ -66,8 +67,8 @@ type reorderBuffer struct {
 	held    map[uint16]*rtp.Packet // packets that wait for earlier ones
 }
 
-// push adds a packet, and delivers all packets that are now in order. deliver gets lost = true for a packet after a gap.
-func (r *reorderBuffer) push(p *rtp.Packet, deliver func(p *rtp.Packet, lost bool)) {
+// push adds a packet, and delivers all packets that are now in order. afterGap marks the first packet after a loss.
+func (r *reorderBuffer) push(p *rtp.Packet, deliver func(p *rtp.Packet, afterGap bool)) {
 	if !r.started {
 		r.started, r.next, r.held = true, p.SequenceNumber, map[uint16]*rtp.Packet{}
 	}
@@ -77,21 +78,21 @@ func (r *reorderBuffer) push(p *rtp.Packet, deliver func(p *rtp.Packet, lost boo
 		return
 	case ahead >= restartJump:
 		r.next, r.held = p.SequenceNumber+1, map[uint16]*rtp.Packet{}
-		deliver(p, true /* lost */)
+		deliver(p, true /* afterGap */)
 		return
 	}
 	r.held[p.SequenceNumber] = p
-	lost := false
+	afterGap := false
 	if ahead >= maxReordered || len(r.held) >= maxReordered {
 		for r.held[r.next] == nil { // stop waiting for the missing packets
 			r.next++
-			lost = true
+			afterGap = true
 		}
 	}
 	for due := r.held[r.next]; due != nil; due = r.held[r.next] {
 		delete(r.held, r.next)
 		r.next++
-		deliver(due, lost)
-		lost = false
+		deliver(due, afterGap)
+		afterGap = false
 	}
 }

@@ -77,30 +77,36 @@ func newSegmenter(target time.Duration, emit func(pendingSegment)) *segmenter {
 	}
 }
 
+// addFrame records a frame if a player can decode it. After lost frames, blank frames or a pause, that takes a key frame.
 func (s *segmenter) addFrame(frame *fmp4.Frame, now time.Time) {
 	params := s.updateParameters(frame)
 	if params == nil || len(frame.Data) == 0 || len(frame.Data) > maxFrameSize {
 		return
 	}
-	timestamp := s.videoClock.advance(frame.Timestamp)           // extended to 64 bits, so that it does not wrap around
-	step := timestamp - (s.startTimestamp + s.lastFramePosition) // this frame's timestamp minus that of the last frame
-	clockRestarted := step <= 0 || step > maxTimestampStep
+	timestamp := s.videoClock.advance(frame.Timestamp) // extended to 64 bits, so that it does not wrap around
+	lastTimestamp := s.startTimestamp + s.lastFramePosition
+	clockRestarted := timestamp <= lastTimestamp || timestamp-lastTimestamp > maxTimestampStep
 	if len(s.current.video.Samples) > 0 && clockRestarted {
-		s.pause(now) // sets awaitsKeyFrame
+		s.pause(now) // emits the current segment and sets awaitsKeyFrame
 	}
 	if s.awaitsKeyFrame && !frame.IsKey {
 		return
 	}
 	s.awaitsKeyFrame = false
+	s.appendFrame(frame, params, timestamp, now)
+}
+
+// appendFrame appends a frame to the current segment. If that segment is due, it emits it and starts the next with the frame.
+func (s *segmenter) appendFrame(frame *fmp4.Frame, params *fmp4.Parameters, timestamp int64, now time.Time) {
 	if n := len(s.current.video.Samples); n > 0 {
 		position := timestamp - s.startTimestamp
-		s.frameDuration = position - s.lastFramePosition // the frame before lasts until this one
+		s.frameDuration = position - s.lastFramePosition // the frame before lasts until this one, also across dropped frames
 		s.current.video.Samples[n-1].Duration = uint32(s.frameDuration)
 		if s.isSegmentDue(frame.IsKey, params, position) {
 			s.endSegment(position)
 		}
 	}
-	if len(s.current.video.Samples) == 0 {
+	if len(s.current.video.Samples) == 0 { // at the start, after a pause, or after endSegment above
 		s.startSegment(timestamp, params, now)
 	}
 	s.current.video.Samples = append(s.current.video.Samples, fmp4.Sample{Data: frame.Data, IsKey: frame.IsKey})
@@ -146,7 +152,7 @@ func (s *segmenter) startSegment(timestamp int64, params *fmp4.Parameters, now t
 	s.afterPause = false
 }
 
-// endSegment emits the current segment, with the audio until its end position.
+// endSegment emits the current segment, with the audio until its end position. take aligns that audio with the video clock.
 func (s *segmenter) endSegment(position int64) {
 	s.end = position
 	s.current.audio = s.audio.take(s.segmentStart, position, s.startTimestamp, &s.videoClock)

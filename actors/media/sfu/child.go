@@ -54,15 +54,15 @@ func (s *Server) supervise(ctx context.Context) {
 
 // runChild starts a child, and returns the reason when it has exited. If ctx ends, it stops the child.
 func (s *Server) runChild(ctx context.Context) error {
-	signalPort, err := probeTCPPort(s.cfg.SignalAddress, anyPort) // lets the system choose a free port
+	signallingPort, err := probeTCPPort(s.cfg.SignalAddress, anyPort) // lets the system choose a free port
 	if err != nil {
 		return err
 	}
-	udpPort, err := s.cfg.freeMediaPort() // finds an unused port; another process may have taken that of the last child
+	udpPort, err := s.cfg.freeMediaPort() // another process may have taken the port since the last child exited
 	if err != nil {
 		return err
 	}
-	config, err := s.cfg.childConfig(signalPort, udpPort)
+	config, err := s.cfg.childConfig(signallingPort, udpPort)
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,8 @@ func (s *Server) runChild(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	cmd.Cancel, cmd.WaitDelay = stdin.Close, killTimeout // to stop the child, close its input; kill it if it stays
+	cmd.Cancel = stdin.Close // the child exits when its input is closed
+	cmd.WaitDelay = killTimeout
 	output, err := cmd.StdoutPipe()
 	if err != nil {
 		return err
@@ -92,7 +93,7 @@ func (s *Server) runChild(ctx context.Context) error {
 	if _, err := stdin.Write(config); err != nil { // the child has exited
 		s.log.Debug("LiveKit did not read its configuration", "error", err)
 	}
-	url := "http://" + net.JoinHostPort(s.cfg.SignalAddress.String(), strconv.Itoa(signalPort))
+	url := "http://" + net.JoinHostPort(s.cfg.SignalAddress.String(), strconv.Itoa(signallingPort))
 	bypassProxy(url) // LiveKit's client library must not use an HTTP proxy for this URL
 	err = awaitReachable(running, url)
 	if err == nil {

@@ -50,7 +50,7 @@ func (c *Config) Check() error {
 	for _, s := range []string{c.URL, c.InternalURL} {
 		u, err := url.Parse(s)
 		isValid := err == nil && u.Host != "" && slices.Contains([]string{"ws", "wss", "http", "https"}, u.Scheme)
-		if s != "" && !isValid {
+		if s != "" && !isValid { // InternalURL is optional
 			return fmt.Errorf("LiveKit URL %q must look like wss://host", s)
 		}
 	}
@@ -104,6 +104,7 @@ func (c *Config) checkPorts() error {
 	return nil
 }
 
+// mediaBindIP returns the local address on which the child listens for media.
 func (c *Config) mediaBindIP() net.IP {
 	if c.MediaAddress.IsLoopback() { // Start has already replaced a nil address with loopback
 		return c.MediaAddress
@@ -138,6 +139,7 @@ const (
 // childConfig returns the configuration of a child as one line of JSON. LiveKit expects YAML, of which JSON is a subset.
 func (c *Config) childConfig(signalPort, udpPort int) ([]byte, error) {
 	type object map[string]any
+	// node_ip is the address that LiveKit announces to browsers. With use_external_ip, it would look one up instead.
 	rtc := object{"udp_port": udpPort, "tcp_port": c.TCPPort, "node_ip": c.MediaAddress.String(), "use_external_ip": false}
 	if ip := c.MediaAddress; ip.IsLoopback() { // by default, LiveKit does not offer loopback addresses to browsers
 		prefixLength := "/128" // only this address

@@ -25,8 +25,6 @@ import (
 // Embedded reports whether this binary contains LiveKit.
 const Embedded = true
 
-const maxConfigSize = 1 << 16 // bytes of the configuration on the standard input
-
 // Serve reads a configuration from the first line of stdin, and runs a LiveKit server until stdin is closed.
 //
 // The process must exit when Serve returns. Serve does not shut LiveKit down, because a shutdown asks all clients to
@@ -34,6 +32,7 @@ const maxConfigSize = 1 << 16 // bytes of the configuration on the standard inpu
 func Serve(stdin io.Reader) error {
 	// systemd, for example, signals the parent and the child together. But calls must continue until the parent stops.
 	signal.Ignore(os.Interrupt, syscall.SIGTERM)
+	const maxConfigSize = 64 << 10 // bytes
 	input := bufio.NewReaderSize(stdin, maxConfigSize)
 	text, err := input.ReadSlice('\n')
 	if err != nil {
@@ -67,8 +66,9 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 	}
 	go serveSTUN(stunSocket)
 	conf.RTC.STUNServers = []string{stunAddress} // if the list is empty, LiveKit names servers of third parties
-	if slices.ContainsFunc(conf.Room.EnabledCodecs, func(c config.CodecSpec) bool { return strings.EqualFold(c.Mime, mimeH264) }) {
-		restrictVP8() // some tests disable H.264; all their clients then need VP8
+	isH264 := func(c config.CodecSpec) bool { return strings.EqualFold(c.Mime, mimeH264) }
+	if slices.ContainsFunc(conf.Room.EnabledCodecs, isH264) { // false in some tests, whose clients all need VP8
+		restrictVP8()
 	}
 	config.InitLoggerFromConfig(&conf.Logging)
 	node, err := routing.NewLocalNode(conf)
@@ -88,13 +88,12 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 // restrictVP8 forbids VP8 to all clients that may publish H.264, see the package comment. It changes a global variable
 // of LiveKit, so call it before the server is created.
 func restrictVP8() {
-	rules := clientconfiguration.StaticConfigurations
-	clientconfiguration.StaticConfigurations = append(slices.Clip(rules), clientconfiguration.ConfigurationItem{
-		Match: mayPublishH264{clientconfiguration.NewStaticClientConfigurationManager(rules)},
-		Configuration: &livekit.ClientConfiguration{
-			DisabledCodecs: &livekit.DisabledCodecs{Publish: []*livekit.Codec{{Mime: mimeVP8}}},
-		},
-		Merge: true, // with LiveKit's own rules for the client
+	builtIn := clientconfiguration.StaticConfigurations // LiveKit's own rules
+	noVP8 := &livekit.DisabledCodecs{Publish: []*livekit.Codec{{Mime: mimeVP8}}}
+	clientconfiguration.StaticConfigurations = append(slices.Clip(builtIn), clientconfiguration.ConfigurationItem{
+		Match:         mayPublishH264{rules: clientconfiguration.NewStaticClientConfigurationManager(builtIn)},
+		Configuration: &livekit.ClientConfiguration{DisabledCodecs: noVP8},
+		Merge:         true, // with LiveKit's own rules for the client
 	})
 }
 
@@ -122,8 +121,6 @@ func (m mayPublishH264) Match(client *livekit.ClientInfo) (bool, error) {
 	return true, nil
 }
 
-const maxSTUNRequest = 512 // bytes; requests of browsers have only 20
-
 // openSTUN opens a UDP socket. Browsers that reach this machine at mediaIP reach the socket at the returned address.
 func openSTUN(mediaIP string) (socket net.PacketConn, address string, err error) {
 	bind := &net.UDPAddr{} // any free port, on all interfaces unless mediaIP is a loopback address
@@ -139,6 +136,7 @@ func openSTUN(mediaIP string) (socket net.PacketConn, address string, err error)
 
 // serveSTUN reports to browsers from which public address their packets arrive (RFC 8489), until the socket fails.
 func serveSTUN(socket net.PacketConn) {
+	const maxSTUNRequest = 512 // bytes; requests of browsers have only 20
 	var buf [maxSTUNRequest]byte
 	for {
 		n, client, err := socket.ReadFrom(buf[:])

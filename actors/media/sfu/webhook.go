@@ -22,14 +22,21 @@ var (
 	errUnverifiedReport = protocol.BadRequest("Webhook verification failed")
 )
 
-// WebhookHandler returns the handler to which media servers report events, such as a join. It calls onReport for each. The
-// media server retries if onReport fails. The response texts are fixed, because existing clients expect them.
+// Report is an event that a media server sends to the webhook.
+type Report struct {
+	Event string
+	Room  string
+	Voice protocol.VoiceReport // the participant who joined or left, or the end of the room
+}
+
+// WebhookHandler returns the handler to which media servers send their reports. It calls onReport for each report about a
+// room. The media server retries if onReport fails. The texts of the responses are part of the API and must not change.
 func (s *Server) WebhookHandler(onReport func(*http.Request, Report) error) http.HandlerFunc {
 	handle := func(r *http.Request) *protocol.Error {
 		if s.cfg.Key == "" || s.cfg.Secret == "" {
 			return errNoCredentials
 		}
-		body, err := webhook.Receive(r, auth.NewSimpleKeyProvider(s.cfg.Key, s.cfg.Secret))
+		body, err := webhook.Receive(r, auth.NewSimpleKeyProvider(s.cfg.Key, s.cfg.Secret)) // checks the signature
 		if err != nil {
 			return errUnverifiedReport
 		}
@@ -57,17 +64,11 @@ func (s *Server) WebhookHandler(onReport func(*http.Request, Report) error) http
 	}
 }
 
-// Report is an event that a media server sends to the webhook.
-type Report struct {
-	Event string
-	Room  string
-	Voice protocol.VoiceReport // the participant who joined or left, or the end of the room
-}
-
-// parseReport decodes the body of a webhook request. Only reports about a room are relevant.
+// parseReport decodes the body of a webhook request. isRelevant is false if the body is malformed or names no room.
 func parseReport(body []byte) (r Report, isRelevant bool) {
 	var e livekit.WebhookEvent
-	if (protojson.UnmarshalOptions{DiscardUnknown: true}).Unmarshal(body, &e) != nil {
+	decoder := protojson.UnmarshalOptions{DiscardUnknown: true}
+	if err := decoder.Unmarshal(body, &e); err != nil {
 		return r, false
 	}
 	r = Report{Event: e.Event, Room: e.Room.GetName(), Voice: voiceReport(e.Event, e.Participant)}

@@ -50,7 +50,8 @@ func runCluster(ctx context.Context, h *Host, command *cli.Command) error {
 	return printResult(command, nodes, func(out io.Writer) { writeNodes(out, nodes) })
 }
 
-// writeNodes prints a table of nodes, with a column for each kind of actor. A star marks the node that the command called.
+// writeNodes prints a table of nodes. It has a column for each kind of actor, with the number that each node runs. A star
+// marks the node that this command is connected to.
 func writeNodes(out io.Writer, nodes []protocol.ClusterNode) {
 	kinds := map[string]bool{}
 	for i := range nodes {
@@ -77,7 +78,8 @@ func writeNodes(out io.Writer, nodes []protocol.ClusterNode) {
 
 // drain implements "rookery cluster drain [NODE]".
 func drain(ctx context.Context, c *client, nodes []protocol.ClusterNode, command *cli.Command) error {
-	n, err := findNode(nodes, command.Args().Get(1))
+	idPrefix := command.Args().Get(1) // the argument NODE; empty if it is missing
+	n, err := findNode(nodes, idPrefix)
 	if err != nil {
 		return err
 	}

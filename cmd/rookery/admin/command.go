@@ -48,8 +48,9 @@ type Action func(ctx context.Context, h *Host, command *cli.Command) error
 // negative, see --help".
 var ErrUsage = errors.New("see --help")
 
-// Commands returns all commands of this package. The caller supplies configure, which must add the flags for the
-// server's settings to a command and pass their values to the action as Host.Settings.
+// Commands returns all commands of this package. It calls configure for each command that has an Action. configure must
+// add the flags for the server's settings, such as --data. It must make the command call action, with the values of
+// these flags in Host.Settings.
 func Commands(configure func(command cli.Command, action Action) *cli.Command) []*cli.Command {
 	return []*cli.Command{
 		{

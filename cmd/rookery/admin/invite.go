@@ -75,25 +75,16 @@ func validity(i *protocol.Invite) string {
 }
 
 // findCommunities finds communities by id, or by name ignoring case.
-func findCommunities(ctx context.Context, c *client, names []string) ([]protocol.CommunityID, error) {
+func findCommunities(ctx context.Context, c *client, namesOrIDs []string) ([]protocol.CommunityID, error) {
 	found := []protocol.CommunityID{}
-	if len(names) == 0 {
+	if len(namesOrIDs) == 0 {
 		return found, nil
 	}
-	var all []protocol.CommunityStats
-	request := protocol.ListCommunities{Limit: protocol.MaxCommunities} // Limit is the page size
-	for {
-		page, err := call(ctx, c, protocol.CommunityPages, request)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, page.Communities...)
-		if page.ContinuationToken == nil {
-			break
-		}
-		request.ContinuationToken = page.ContinuationToken.String()
+	all, err := allCommunities(ctx, c)
+	if err != nil {
+		return nil, err
 	}
-	for _, name := range names {
+	for _, name := range namesOrIDs {
 		var matches []protocol.CommunityID
 		for i := range all {
 			if strings.EqualFold(all[i].Name, name) || all[i].ID.String() == strings.ToLower(name) {
@@ -111,4 +102,21 @@ func findCommunities(ctx context.Context, c *client, names []string) ([]protocol
 		}
 	}
 	return found, nil
+}
+
+// allCommunities reads all pages of the list of communities.
+func allCommunities(ctx context.Context, c *client) ([]protocol.CommunityStats, error) {
+	var all []protocol.CommunityStats
+	request := protocol.ListCommunities{Limit: protocol.MaxCommunities} // Limit is the page size
+	for {
+		page, err := call(ctx, c, protocol.CommunityPages, request)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, page.Communities...)
+		if page.ContinuationToken == nil {
+			return all, nil
+		}
+		request.ContinuationToken = page.ContinuationToken.String()
+	}
 }

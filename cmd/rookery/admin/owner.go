@@ -25,9 +25,9 @@ func (s *Settings) CheckUser() error {
 	return nil
 }
 
-// serverUser returns the uid of the server's user. Normally that user owns the data directory. A Kubernetes volume
-// belongs to root, however. So if root owns the directory, serverUser returns the owner of the secrets file, which the
-// server has created.
+// serverUser returns the uid of the server's user. Normally the data directory belongs to that user. But a Kubernetes
+// volume belongs to root. So for a directory of root, serverUser returns the uid of the secrets file, which the server
+// has created.
 func (s *Settings) serverUser() (int, error) {
 	info, err := os.Stat(s.Data)
 	if err != nil {

@@ -1,7 +1,6 @@
 package admin
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -52,7 +51,7 @@ func listen(ctx context.Context, dir string) (l net.Listener, remove func(), err
 		return nil, nil, err
 	}
 	privatePath, path := filepath.Join(private, socketName), filepath.Join(dir, socketName)
-	created, err := os.Lstat(privatePath)
+	ownSocket, err := os.Lstat(privatePath) // lets remove recognize this socket
 	if err == nil {
 		err = os.Chmod(privatePath, 0o600)
 	}
@@ -65,7 +64,7 @@ func listen(ctx context.Context, dir string) (l net.Listener, remove func(), err
 	}
 	return l, func() {
 		// Another server may have replaced the socket. Do not remove that server's socket.
-		if current, err := os.Lstat(path); err == nil && os.SameFile(created, current) {
+		if current, err := os.Lstat(path); err == nil && os.SameFile(ownSocket, current) {
 			_ = os.Remove(path)
 		}
 	}, nil
@@ -83,8 +82,11 @@ func dial(ctx context.Context, dir string) (net.Conn, error) {
 	case errors.Is(err, fs.ErrNotExist), errors.Is(err, syscall.ECONNREFUSED):
 		return nil, errNoServer
 	case errors.Is(err, fs.ErrPermission):
-		wrongUser := (&Settings{Data: dir}).CheckUser() // a better error: it says which user must run the command
-		return nil, cmp.Or(wrongUser, err)
+		settings := Settings{Data: dir}
+		if userErr := settings.CheckUser(); userErr != nil {
+			return nil, userErr // more helpful than err: it says which user must run the command
+		}
+		return nil, err
 	}
 	return conn, err
 }

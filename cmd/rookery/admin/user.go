@@ -61,15 +61,15 @@ func onUser(run userAction) Action {
 }
 
 // findUser finds a user by id, or by username ignoring case.
-func findUser(ctx context.Context, c *client, name string) (u protocol.AdminUser, err error) {
+func findUser(ctx context.Context, c *client, nameOrID string) (u protocol.AdminUser, err error) {
 	var userID protocol.UserID
-	if id, parseErr := protocol.ParseID[struct{}](name); parseErr == nil { // struct{}: an id of no particular kind
+	if id, parseErr := protocol.ParseID[struct{}](nameOrID); parseErr == nil { // struct{}: an id of no particular kind
 		userID = protocol.UserID(id)
 	} else {
-		request := protocol.GetUserByName{Name: strings.ToLower(name)}
+		request := protocol.GetUserByName{Name: strings.ToLower(nameOrID)}
 		named, err := call(ctx, c, protocol.UserByName, request)
 		if isNotFound(err) {
-			return u, fmt.Errorf("there is no user %s: rookery user list shows all", name)
+			return u, fmt.Errorf("there is no user %s: rookery user list shows all", nameOrID)
 		} else if err != nil {
 			return u, err
 		}
@@ -77,7 +77,7 @@ func findUser(ctx context.Context, c *client, name string) (u protocol.AdminUser
 	}
 	u, err = call(ctx, c, protocol.UserAdminGet, protocol.GetAccount{ID: userID})
 	if isNotFound(err) {
-		err = fmt.Errorf("there is no user with the id %s: rookery user list shows all", name)
+		err = fmt.Errorf("there is no user with the id %s: rookery user list shows all", nameOrID)
 	}
 	return u, err
 }
@@ -154,8 +154,9 @@ func setRole(ctx context.Context, c *client, u protocol.AdminUser, command *cli.
 	return printResult(command, changed, func(out io.Writer) { fmt.Fprintln(out, u.Username+text) })
 }
 
-// confirmUnlessOwner asks for confirmation. It fails without asking if u is an owner: owners cannot be banned or deleted.
-func confirmUnlessOwner(command *cli.Command, u *protocol.AdminUser, question string) error {
+// refuseOwnerOrConfirm fails if u is an owner, because owners cannot be banned or deleted. For any other user, it asks
+// for confirmation.
+func refuseOwnerOrConfirm(command *cli.Command, u *protocol.AdminUser, question string) error {
 	if u.Role == protocol.RoleOwner {
 		return fmt.Errorf("%[1]s is an owner of the instance: first run rookery user make-owner --undo %[1]s", u.Username)
 	}
@@ -163,7 +164,7 @@ func confirmUnlessOwner(command *cli.Command, u *protocol.AdminUser, question st
 }
 
 func ban(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
-	if err := confirmUnlessOwner(command, &u, "Ban "+u.Username+" and end all their logins?"); err != nil {
+	if err := refuseOwnerOrConfirm(command, &u, "Ban "+u.Username+" and end all their logins?"); err != nil {
 		return err
 	}
 	request := protocol.SetUserBan{ID: u.ID, Banned: true}
@@ -184,7 +185,7 @@ func setBan(ctx context.Context, c *client, command *cli.Command, request protoc
 }
 
 func deleteUser(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
-	if err := confirmUnlessOwner(command, &u, "Delete "+u.Username+" for ever?"); err != nil {
+	if err := refuseOwnerOrConfirm(command, &u, "Delete "+u.Username+" for ever?"); err != nil {
 		return err
 	}
 	if _, err := call(ctx, c, protocol.UserDelete, protocol.DeleteUser{ID: u.ID}); err != nil {
@@ -230,7 +231,8 @@ func resetPassword(ctx context.Context, c *client, u protocol.AdminUser, command
 	if _, err := call(ctx, c, protocol.SessionRevokeAll, protocol.RevokeUserSessions{ID: u.ID}); err != nil {
 		return errors.Join(fmt.Errorf("the old logins of %s continue", u.Username), err)
 	}
-	return printResult(command, passwordReset{u.Username, link.URL, &link.ExpiresAt}, func(out io.Writer) {
+	result := passwordReset{Username: u.Username, URL: link.URL, ExpiresAt: &link.ExpiresAt}
+	return printResult(command, result, func(out io.Writer) {
 		fmt.Fprintf(out, "%s\n\nWhoever opens this link sets a new password for %s. It works once, until %s.\nAll earlier "+
 			"logins have ended.\n",
 			link.URL, u.Username, localMinute(link.ExpiresAt))

@@ -36,9 +36,10 @@ type fileMetadata struct {
 	user, community, message *string // only one is set: the id of the user, community or message that shows the file
 }
 
-// importFile copies the content of a file into the storage, unless an earlier import has done so, and returns the row of
-// the file. hasContent is false if the content is neither in the storage nor in the export.
-func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r *Row, hasContent bool, err error) {
+// importFile returns the row of a file, and copies its content into the storage unless the file is complete. A file is
+// complete if an earlier import has copied its content, or if somebody has since deleted it on this instance. isMissing
+// reports that the file is not complete, and that the export does not have its content either.
+func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r *Row, isMissing bool, err error) {
 	r = &Row{Location: location, Kind: KindFile}
 	shortKey := f.Key[:min(len(f.Key), maxKey)]
 	r.ForeignID = storableText(string(shortKey)) // the file's id at the origin, without bytes that Postgres refuses
@@ -50,12 +51,12 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 	if err != nil {
 		return nil, false, err
 	}
-	// A file is complete if an earlier import has copied its content, or if somebody has since deleted it on this
-	// instance. The database then keeps the existing row, and ignores the values below.
-	isComplete := complete[id]
+	// The row of a complete file serves only the report. The database knows its id and stores none of these values, so a
+	// deleted file stays deleted.
 	storagePath, content, mediaType := persistence.NewBlobPath(), Content{}, protocol.TypeUnknown
-	if !isComplete {
+	if !complete[id] {
 		content, mediaType, err = w.copyFile(f, storagePath)
+		isMissing = content.Size == 0 // an empty file cannot be distinguished from missing content
 	}
 	if missing, ok := errors.AsType[*noContentError](err); ok {
 		r.Changes = append(r.Changes, missing.reason+": only its name is imported")
@@ -68,7 +69,7 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 		meta.uploader, new(meta.uploadedAt.String()), &meta.resource, new(w.Blobs.NewFileStorageType()), &storagePath,
 		nil /* path of the thumbnail */, meta.user, meta.community, meta.message,
 	}
-	return r, isComplete || content.Size > 0, nil // an empty file cannot be distinguished from missing content
+	return r, isMissing, nil
 }
 
 // noContentError means that an export does not have the bytes of a file.
@@ -135,8 +136,8 @@ func mediaTypeOf(f File, head []byte) string {
 // addFile copies a file into the storage, and queues its row for the next flush. If the content is missing, it queues
 // nothing and returns false, so that a later import can still add the file.
 func (w *recordWriter) addFile(location string, f File, meta fileMetadata) (hasContent bool, err error) {
-	r, hasContent, err := w.importFile(location, f, meta)
-	if err != nil || !hasContent {
+	r, isMissing, err := w.importFile(location, f, meta)
+	if err != nil || isMissing {
 		return false, err
 	}
 	w.rows[persistence.ImportFiles] = append(w.rows[persistence.ImportFiles], r)
@@ -209,7 +210,8 @@ const kindAttachment Kind = "attachments"
 
 // addFiles copies the uploaded files of a message, and the pictures of its embeds and stickers, into the storage. It
 // appends their rows to files and attachments. Pictures get attachment rows too, because a protocol.MessageExtra may
-// refer only to attachments of its message. stored is the message's row in the spool, and entry its decoded content.
+// refer only to attachments of its message. addFiles also writes the file ids of the pictures into *entry.Message.Extra,
+// which the caller then stores. stored is the message's row in the spool, and entry its decoded content.
 func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage, files, attachments *Rows) error {
 	m := entry.Message
 	all := slices.Clone(m.Files)
@@ -225,7 +227,7 @@ func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage
 		}
 		key := cmp.Or(f.Key, Key(strconv.Itoa(i)))
 		id, messageID := w.idOf("file", m.Key, key), new(stored.ID.String())
-		r, hasContent, err := w.importFile(entry.Location, f, fileMetadata{
+		r, isMissing, err := w.importFile(entry.Location, f, fileMetadata{
 			id: id, resource: protocol.FileAttachment, uploader: w.optionalID("app_user", m.Author), uploadedAt: stored.SentAt,
 			message: messageID,
 		})
@@ -233,10 +235,12 @@ func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage
 			return err
 		}
 		if isPicture {
-			picture := m.Pictures[i-len(m.Files)]
-			isInExtra := hasContent && setPicture(m.Extra, picture, protocol.FileID(id))
-			if !isInExtra {
+			if isMissing {
 				continue // clients show the link of the picture, or the name of the sticker
+			}
+			isInExtra := setPicture(entry.Message.Extra, m.Pictures[i-len(m.Files)], protocol.FileID(id))
+			if !isInExtra {
+				continue
 			}
 		}
 		files.Rows = append(files.Rows, r)

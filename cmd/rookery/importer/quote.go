@@ -34,7 +34,7 @@ func Quote(author, text string) string {
 	return strings.TrimSpace("> "+Bold(author)+": "+line) + "\n"
 }
 
-// Bold returns a name in bold letters, in one line.
+// Bold returns a name in bold letters, in one line. It shortens a name that has more than maxName characters.
 func Bold(name string) string {
 	runes := []rune(strings.ReplaceAll(name, "*", "")) // a star would end the bold letters
 	shortened := string(runes[:min(len(runes), maxName)])
@@ -42,14 +42,14 @@ func Bold(name string) string {
 	return "**" + oneLine + "**"
 }
 
-// addQuote puts a quote of Message.ReplyTo, if that is set, in front of the text of a message. channel is the id of the
-// message's channel or direct conversation.
+// addQuote puts a quote in front of the text of a message from the spool, if that message is a reply. channel is the id
+// of the message's channel or direct conversation.
 func (w *recordWriter) addQuote(entry *spooled, channel protocol.AnyID) error {
-	replyTo := entry.Message.ReplyTo
-	if replyTo == "" {
+	quotedKey := entry.Message.ReplyTo
+	if quotedKey == "" {
 		return nil
 	}
-	quotedID := protocol.MessageID(w.idOf("message", replyTo)) // turns the key into an id of this server
+	quotedID := protocol.MessageID(w.idOf("message", quotedKey)) // turns the key into an id of this server
 	author, text, err := w.Import.TextToQuote(w.ctx, quotedID, channel)
 	if err != nil {
 		return err

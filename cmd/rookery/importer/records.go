@@ -17,7 +17,7 @@ import (
 const (
 	batchRecords = 2000    // Add flushes when this many rows and messages are pending
 	batchBytes   = 4 << 20 // Add also flushes when the pending messages have this size
-	maxCachedIDs = 100_000 // flush clears recordWriter.seen or avatarHasContent if the map has more ids
+	maxCachedIDs = 100_000 // flush clears a cache that has more ids than this
 	maxKey       = 500     // bytes
 )
 
@@ -40,8 +40,8 @@ type recordWriter struct {
 	defaults persistence.ImportDefaults        // what new users and communities get, such as the storage quota
 	claimed  map[protocol.AnyID]protocol.AnyID // accounts that have claimed placeholders, by the ids of the placeholders
 
-	// communityClaims has the placeholders that were claimed with a link from a community's administrator. The import
-	// gives them no new memberships; mayJoin says why.
+	// communityClaims has the placeholders that were claimed with a link from a community's administrator. Such a link
+	// may have gone to the wrong person, so the import gives them no new memberships.
 	communityClaims map[protocol.AnyID]bool
 
 	// What the next flush stores.
@@ -52,8 +52,9 @@ type recordWriter struct {
 	pendingCount   int                          // number of these rows and messages
 	pendingBytes   int                          // size of these messages
 
+	// Caches.
 	seen             map[protocol.AnyID]bool // ids of rows that need not be stored again
-	avatarHasContent map[protocol.AnyID]bool // by file id: whether a picture that replaces the author's avatar was found
+	avatarHasContent map[protocol.AnyID]bool // by the file id of a message's own avatar: whether the export has the file
 
 	// toRecords converts the progress that a source reports, for example in bytes, into an estimated number of records.
 	toRecords func(done int64) int64
@@ -138,7 +139,8 @@ func (w *recordWriter) Add(location string, r Record) error {
 	case Member:
 		w.addMember(location, r)
 	case ChannelMember:
-		w.addChannelMember(location, r.Channel, w.idOf("app_user", r.User)) // the placeholder's id, even if it is claimed
+		placeholder := w.idOf("app_user", r.User) // addChannelMember itself looks up who has claimed it
+		w.addChannelMember(location, r.Channel, placeholder)
 	case AliasGroup:
 		w.addAliasGroup(location, r)
 	case Conversation:
@@ -208,9 +210,7 @@ func (w *recordWriter) flush() error {
 			lists = append(lists, Rows{t, w.rows[t]})
 		}
 	}
-	// Do runs the function in a transaction, and then counts the rows in lists for the report. Messages are counted
-	// later, when they leave the spool.
-	err := w.Do(w.ctx, func(tx pgx.Tx) error {
+	storeAll := func(tx pgx.Tx) error {
 		for _, list := range lists {
 			if err := w.InsertIn(w.ctx, tx, list); err != nil {
 				return err
@@ -223,7 +223,10 @@ func (w *recordWriter) flush() error {
 			return err
 		}
 		return w.Import.Spool(w.ctx, tx, w.messages)
-	}, lists...)
+	}
+	// Do runs storeAll in a transaction, and then counts the rows in lists for the report. Messages are counted later,
+	// when they leave the spool.
+	err := w.Do(w.ctx, storeAll, lists...)
 	clear(w.rows)
 	w.messages, w.userLinks, w.communityLinks, w.pendingCount, w.pendingBytes = nil, nil, nil, 0, 0
 	if len(w.seen) > maxCachedIDs {
@@ -240,8 +243,8 @@ var earliest = protocol.InstantOf(time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC))
 
 // timeOrImportStart returns a time as text. If it is unknown or impossible, the result is the time when the import began.
 func (w *recordWriter) timeOrImportStart(t time.Time) *string {
-	instant := instantOrZero(possibleTime(t, w.now)) // zero if t is unknown, before 1980 or in the future
-	return new(cmp.Or(instant, w.Import.Started).String())
+	t = possibleTime(t, w.now) // the zero time if t is before 1980 or in the future
+	return new(cmp.Or(instantOrZero(t), w.Import.Started).String())
 }
 
 // storableText removes what Postgres cannot store from a text.

@@ -46,8 +46,8 @@ type Step struct {
 	Size int64  // how much work it is: about the number of rows
 	// Run does the work. After an interruption it is called again, and must not store a record twice.
 	Run func(ctx context.Context, s *Store) error
-	// DeletesInput is true if Run deletes each record from its input after storing it, so a second call reads only the
-	// rest.
+	// DeletesInput is true if Run deletes each record from its input, such as the spool, after storing it. After an
+	// interruption, such a step does not see and count these records again.
 	DeletesInput bool
 	// Repeats is true if the step runs again after an interruption even though it was complete, because the import may
 	// be continued with a newer export.
@@ -81,7 +81,7 @@ func Run(ctx context.Context, target Target, job Job, options Options) error {
 	if err := writePlan(options.Out, job); err != nil || options.DryRun {
 		return err
 	}
-	imported, err := copyRecords(ctx, target, job, options)
+	fullReport, err := copyRecords(ctx, target, job, options)
 	if _, interrupted := errors.AsType[*interruptedError](err); interrupted {
 		if ctx.Err() != nil {
 			return errors.New("interrupted: run the same command again to continue")
@@ -93,14 +93,14 @@ func Run(ctx context.Context, target Target, job Job, options Options) error {
 	}
 	fmt.Fprintln(options.Out)
 	// If Reload fails, the import is complete nevertheless: everything is stored, and nodes load it when they restart.
-	return errors.Join(imported.write(options.Out), target.Reload(ctx))
+	return errors.Join(fullReport.write(options.Out), target.Reload(ctx))
 }
 
 // Copy is like Run, but returns the result instead of printing it. The caller must call Target.Reload afterwards.
 func Copy(ctx context.Context, target Target, job Job, options Options) (protocol.ImportResult, error) {
 	options.Out = io.Discard
-	imported, err := copyRecords(ctx, target, job, options)
-	return imported.result(), err
+	fullReport, err := copyRecords(ctx, target, job, options)
+	return fullReport.result(), err
 }
 
 // copyRecords carries out a job, or continues it, and stores that it is complete. It returns the report of all steps.
@@ -118,11 +118,11 @@ func copyRecords(ctx context.Context, target Target, job Job, options Options) (
 	if run.Continued {
 		fmt.Fprintln(options.Out, "\nContinuing the import that was interrupted.")
 	}
-	imported, err := runSteps(ctx, target, run, job, options)
+	fullReport, err := runSteps(ctx, target, run, job, options)
 	if err != nil {
 		return nil, &interruptedError{err}
 	}
-	return imported, run.Finish(ctx)
+	return fullReport, run.Finish(ctx)
 }
 
 // writePlan prints what an import has found and what it will do.
@@ -145,42 +145,42 @@ func writePlan(out io.Writer, job Job) error {
 
 // runSteps runs the steps that are not done yet, and those that repeat. It returns the report of all steps.
 func runSteps(ctx context.Context, target Target, run *persistence.Import, job Job,
-	options Options) (allSteps report, err error) {
+	options Options) (fullReport report, err error) {
 	stored, err := run.Steps(ctx)
 	if err != nil {
 		return nil, err
 	}
 	earlier := make(map[string]persistence.ImportStep, len(stored)) // the steps that began before an interruption
-	for _, s := range stored {
-		earlier[s.Name] = s
+	for _, begun := range stored {
+		earlier[begun.Name] = begun
 	}
-	allSteps = report{}
+	fullReport = report{}
 	status := newStatus(options, job.Steps, earlier)
 	defer status.clearLine()
 	for _, step := range job.Steps {
-		s := &Store{Target: target, Import: run, step: step.Name, report: report{}, details: options.Details}
-		s.progress = func(done int64) { status.show(step, done) }
+		store := &Store{Target: target, Import: run, step: step.Name, report: report{}, details: options.Details}
+		store.progress = func(done int64) { status.show(step, done) }
 		if before, hasBegun := earlier[step.Name]; hasBegun {
-			if err := json.Unmarshal(before.Report, &s.report); err != nil {
+			if err := json.Unmarshal(before.Report, &store.report); err != nil {
 				return nil, fmt.Errorf("read the report of an interrupted import: %w", err)
 			}
 		}
 		if !step.isDone(earlier) {
-			if err := s.runStep(ctx, step); err != nil {
+			if err := store.runStep(ctx, step); err != nil {
 				return nil, fmt.Errorf("%s: %w", step.Name, err)
 			}
 			status.completeStep(step)
 		}
-		allSteps.merge(s.report)
+		fullReport.merge(store.report)
 	}
-	return allSteps, nil
+	return fullReport, nil
 }
 
 // runStep runs a step, or continues it, and stores that it is done.
 func (s *Store) runStep(ctx context.Context, step Step) error {
 	if !step.DeletesInput {
-		// After an interruption, the step reads all records again. Keep the counts of the records that it has added, because
-		// it does not add them twice. Reset the other counts, because it counts those records again.
+		// After an interruption, the step reads all records again. It would count a record that it leaves out a second time,
+		// so keep only the counts of added records, which it does not add again.
 		s.report = s.report.restarted()
 	}
 	s.Progress(0) // shows the name of the step

@@ -23,9 +23,9 @@ type Source interface {
 
 // Part is a part of an export that is read in one go.
 type Part struct {
-	// Name is unique within the export. An import that continues after an interruption skips the parts that it has
-	// completed, and recognises them by name. The user may continue with a newer export, in which a part has grown and
-	// must be read again. So the name must contain the size: see SizedName.
+	// Name must be unique within the export and contain the size of the part: use SizedName. After an interruption, an
+	// import skips the parts whose names it has completed. If the user continues with a newer export, a part that has
+	// grown has a new name, and so is read again.
 	Name string
 	Size int64 // how much work it is, in any unit, such as bytes: for the estimate of the remaining time
 	Read func(ctx context.Context, out Output) error

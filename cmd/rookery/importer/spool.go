@@ -23,7 +23,7 @@ const (
 	maxEmoji      = 64      // characters of a reaction
 )
 
-// spooled is an entry of the spool: a message or a pin.
+// spooled is an entry of the spool: a message or a pin. It is stored as JSON in persistence.SpooledMessage.Data.
 type spooled struct {
 	Location string   `json:"place"`
 	Changes  []string `json:"changes,omitempty"` // descriptions of repairs, for the report
@@ -43,10 +43,7 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 	if m.Channel == "" {
 		place = w.idOf("direct_message_group", m.Conversation)
 	}
-	at := min(max(protocol.InstantOf(m.SentAt), earliest), w.now) // limited to the time from 1980 until now
-	if m.SentAt.Year() > 9999 {                                   // later times may overflow an Instant
-		at = w.now
-	}
+	at := nearestPossibleTime(m.SentAt, w.now)
 	if at != protocol.InstantOf(m.SentAt) {
 		entry.Changes = append(entry.Changes, "its time is impossible: changed to the nearest possible one")
 	}
@@ -72,6 +69,14 @@ func (w *recordWriter) addPin(location string, p Pin) {
 		persistence.SpooledMessage{ID: protocol.MessageID(w.idOf("pin", p.Message)), Place: pinChannel})
 }
 
+// nearestPossibleTime limits t to the period from 1980 until now.
+func nearestPossibleTime(t time.Time, now protocol.Instant) protocol.Instant {
+	if t.Year() > 9999 { // could overflow an Instant
+		return now
+	}
+	return min(max(protocol.InstantOf(t), earliest), now)
+}
+
 // possibleTime returns t, or the zero time if t is before 1980 or in the future.
 func possibleTime(t time.Time, now protocol.Instant) time.Time {
 	if t.Year() < 1980 || t.Year() > 9999 /* could overflow an Instant */ || protocol.InstantOf(t) > now {
@@ -90,8 +95,9 @@ func withPossibleTimes(e protocol.MessageExtra) *protocol.MessageExtra {
 		return at
 	}
 	if e.Forwarded != nil {
-		e.Forwarded = new(*e.Forwarded)
-		e.Forwarded.SentAt = possible(e.Forwarded.SentAt)
+		forwarded := *e.Forwarded
+		forwarded.SentAt = possible(forwarded.SentAt)
+		e.Forwarded = &forwarded
 	}
 	e.Embeds = slices.Clone(e.Embeds)
 	for i := range e.Embeds {
@@ -143,7 +149,7 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 	}
 	var messages []*MessageRow
 	var pins []persistence.ImportedPin
-	pinRows := Rows{}
+	pinRows := Rows{} // only for the report, so it has no Table
 	files, attachments := Rows{Table: persistence.ImportFiles}, Rows{Table: persistence.ImportAttachments}
 	reactions := Rows{Table: persistence.ImportReactions}
 	for _, stored := range list {
@@ -169,7 +175,7 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 		messages = append(messages, w.convertMessage(entry, stored))
 		reactions.Rows = append(reactions.Rows, w.reactionRows(entry, stored)...)
 	}
-	return w.InsertMessages(w.ctx, messages, func(tx pgx.Tx) error { // runs after the messages are inserted
+	afterMessages := func(tx pgx.Tx) error {
 		for _, rows := range []Rows{files, attachments, reactions} {
 			if err := w.InsertIn(w.ctx, tx, rows); err != nil {
 				return err
@@ -179,15 +185,17 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 		if err != nil {
 			return err
 		}
-		setPinned(pinRows.Rows, pins, pinned)
+		setPinOutcomes(pinRows.Rows, pins, pinned)
 		return w.Import.Unspool(w.ctx, tx, list)
-	}, files, attachments, reactions, pinRows) // InsertMessages counts these rows for the report
+	}
+	rowsForReport := []Rows{files, attachments, reactions, pinRows}
+	return w.InsertMessages(w.ctx, messages, afterMessages, rowsForReport...)
 }
 
-// setPinned sets the outcome of each pin for the report. rows[i] belongs to pins[i], and pinned lists the messages that
-// were really pinned. An import pins only messages that it has added itself, because users may have unpinned a message
-// of an earlier import.
-func setPinned(rows []*Row, pins []persistence.ImportedPin, pinned []protocol.MessageID) {
+// setPinOutcomes sets the outcome of each pin for the report. rows[i] belongs to pins[i], and pinned lists the messages
+// that were really pinned. An import pins only messages that it has added itself, because users may have unpinned a
+// message of an earlier import.
+func setPinOutcomes(rows []*Row, pins []persistence.ImportedPin, pinned []protocol.MessageID) {
 	for i, r := range rows {
 		r.Outcome, r.Reason = persistence.ImportAdded, ""
 		if !slices.Contains(pinned, pins[i].Message) {
@@ -235,7 +243,8 @@ func (w *recordWriter) convertMessage(entry spooled, stored persistence.SpooledM
 // allows takes all the remaining text, with mentions as plain text.
 func (w *recordWriter) convertText(m *MessageRow, list []Span) []protocol.Span {
 	spans := []protocol.Span{}
-	remaining, isShortened := maxText, false // characters that still fit
+	remaining := maxText // characters that still fit
+	isShortened := false
 	for _, exported := range list {
 		text := storableText(exported.Text)
 		if n := utf8.RuneCountInString(text); n > remaining {
@@ -288,9 +297,9 @@ func (w *recordWriter) reactionRows(entry spooled, stored persistence.SpooledMes
 		at := cmp.Or(instantOrZero(exported.At), stored.SentAt)
 		r := &Row{Location: entry.Location, Kind: KindReaction}
 		id := w.idOf("message_reaction", entry.Message.Key, exported.User, Key(exported.Emoji))
-		// The id, and then the columns of persistence.ImportReactions.
-		r.Values = []*string{new(id.String()), new(stored.ID.String()), new(exported.Emoji),
-			w.optionalID("app_user", exported.User), new(at.String())}
+		userID := w.optionalID("app_user", exported.User) // nil if the export names no user
+		// The columns are id, message_id, emoji, user_id and created_at.
+		r.Values = []*string{new(id.String()), new(stored.ID.String()), new(exported.Emoji), userID, new(at.String())}
 		rows = append(rows, r)
 	}
 	return rows

@@ -64,14 +64,15 @@ func (s *Store) InsertIn(ctx context.Context, tx pgx.Tx, rows Rows) error {
 // Do runs f in a transaction. Then it counts the given rows, which f must have inserted, for the report. The same
 // transaction stores the report.
 func (s *Store) Do(ctx context.Context, f func(tx pgx.Tx) error, rows ...Rows) error {
-	return s.Import.Store(ctx, f, func() persistence.ImportStep {
+	countRows := func() persistence.ImportStep {
 		for _, list := range rows {
 			for _, r := range list.Rows {
 				s.count(r.Location, r.Kind, r.Outcome, r.Reason, r.Changes) // f has set Outcome, Reason and Changes
 			}
 		}
 		return s.state(false /* not done */)
-	})
+	}
+	return s.Import.Store(ctx, f, countRows) // calls f, then countRows, and stores the state that countRows returns
 }
 
 // InsertMessages stores messages, which must come in the order of their times within each channel. Then it calls
@@ -91,6 +92,7 @@ func (s *Store) InsertMessages(ctx context.Context, messages []*MessageRow, stor
 			if err := storeMore(tx); err != nil {
 				return err
 			}
+			// An attempt that fails with ErrFenced has returned by now, so no message is counted twice.
 			for _, m := range messages {
 				s.count(m.Location, KindMessage, m.Outcome, m.Reason, m.Changes)
 			}
@@ -102,7 +104,7 @@ func (s *Store) InsertMessages(ctx context.Context, messages []*MessageRow, stor
 	}
 }
 
-// count adds a record to the report.
+// count adds a record to the report. why is the reason if the record was refused. changes are the repairs by the core.
 func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutcome, why string, changes []string) {
 	c := s.report.of(kind)
 	switch outcome {
@@ -112,7 +114,7 @@ func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutc
 			c.Changed++
 		}
 		for _, change := range changes {
-			addReason(&c.Changes, change, 1 /* record */, printable(location))
+			addReason(&c.Changes, change, 1 /* record */, printable(location)) // counts the records for each kind of repair
 			s.detail("repaired", kind, location, change)
 		}
 	case persistence.ImportKnown: // the record existed before this import
@@ -137,7 +139,7 @@ func (s *Store) Repaired(location string, kind Kind, change string) {
 	s.detail("repaired", kind, location, change)
 }
 
-// detail writes a line about one record to Options.Details.
+// detail writes a line about one record to s.details.
 func (s *Store) detail(what string, kind Kind, location, why string) {
 	if s.details != nil {
 		fmt.Fprintf(s.details, "%s\t%s\t%s\t%s\n", what, kind, printable(location), why)

@@ -33,13 +33,14 @@ func (t *test) connect(ctx context.Context, a *account) (*user, error) {
 	if err != nil {
 		return nil, err
 	}
-	port := "80"
+	defaultPort := "80"
 	if server.Scheme == "https" {
-		options.TLS, port = &tls.Config{ServerName: server.Hostname()}, "443"
+		defaultPort = "443"
+		options.TLS = &tls.Config{ServerName: server.Hostname()}
 	}
 	address := server.Host
 	if server.Port() == "" {
-		address += ":" + port
+		address += ":" + defaultPort
 	}
 	socket, err := load.Dial(ctx, address, options)
 	if err != nil {
@@ -73,8 +74,9 @@ func (u *user) run(ctx context.Context) {
 // reading the page, and "storage" for the time until the server has stored the message.
 func (u *user) act(ctx context.Context) error {
 	channel := u.test.fixture.channel
+	pagePath := "/api/messages/channel/" + channel + "?limit=50"
 	begin := time.Now()
-	if err := u.call(ctx, "GET", "/api/messages/channel/"+channel+"?limit=50", nil, nil); err != nil {
+	if err := u.account.call(ctx, "GET", pagePath, nil /* body */, nil /* reply */); err != nil {
 		return err
 	}
 	u.test.latencies.add(history, time.Since(begin))
@@ -108,9 +110,13 @@ func (t *test) receive(frame []byte) {
 	if !found || !bytes.HasPrefix(frame, []byte(`42["newMessage"`)) { // Socket.IO writes 42 before each event
 		return
 	}
-	afterDigits := bytes.TrimLeft(afterMark, "0123456789")
-	digits := bytes.TrimSuffix(afterMark, afterDigits)
-	if sentAt, err := strconv.ParseInt(string(digits), 10, 64); err == nil {
+	if sentAt, err := strconv.ParseInt(string(leadingDigits(afterMark)), 10, 64); err == nil {
 		t.latencies.add(arrival, time.Since(t.begin)-time.Duration(sentAt))
 	}
+}
+
+// leadingDigits returns the digits at the start of b: "125" for "125abc".
+func leadingDigits(b []byte) []byte {
+	rest := bytes.TrimLeft(b, "0123456789")
+	return b[:len(b)-len(rest)]
 }

@@ -24,7 +24,7 @@ type Stats struct {
 	Nodes      int       // members of the cluster that this node sees
 	Goroutines int
 	Heap       uint64 // bytes in use
-	OpenFiles  uint64 // how many files the process is allowed to open; 0: unknown
+	OpenFiles  uint64 // the limit for open files, not their present number; 0: unknown
 
 	Processors       int     // how many processors the process can use (GOMAXPROCS)
 	ProcessorSeconds float64 // processor time that the process has used since its start; 0: unknown

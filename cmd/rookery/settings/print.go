@@ -16,7 +16,8 @@ const masked = "********"
 
 // Print writes each setting as a line of a configuration file, with the origin of its value as a comment. It masks secrets.
 func (s *Set) Print(out io.Writer, command *cli.Command) error {
-	lines := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
+	const padding = 2 // spaces between the longest setting and the column of comments
+	lines := tabwriter.NewWriter(out, 0 /* minwidth */, 0 /* tabwidth */, padding, ' ', 0 /* flags */)
 	for _, item := range s.all {
 		origin := item.origin // the variable or file that supplied the value, if any
 		switch {

@@ -17,22 +17,22 @@ const fileSuffix = "_FILE"
 // unless the flag is on the command line.
 type source struct {
 	item   *setting
-	place  string // describes the source in errors and in the output of Print, such as "$ROOKERY_LISTEN"
+	origin string // describes the source in errors and in the output of Print, such as "$ROOKERY_LISTEN"
 	lookup func() (string, bool)
 }
 
-// Lookup returns the value, if the source has one, and records its origin. With String and GoString it implements
-// cli.ValueSource.
+// Lookup returns the value, if the source has one, and records in the setting where it came from. Lookup, String
+// and GoString implement cli.ValueSource.
 func (s source) Lookup() (string, bool) {
 	value, ok := s.lookup()
 	if ok {
-		s.item.origin = s.place
+		s.item.origin = s.origin
 	}
 	return value, ok
 }
 
-func (s source) String() string   { return s.place }
-func (s source) GoString() string { return s.place }
+func (s source) String() string   { return s.origin }
+func (s source) GoString() string { return s.origin }
 
 // variableSource is a source that is an environment variable. Its methods let package cli show the variable in the help.
 type variableSource struct{ source }
@@ -53,12 +53,13 @@ func (s *Set) sources(item *setting) cli.ValueSourceChain {
 		value, ok := s.configFile().values[item.name]
 		return value, ok
 	}
-	chain := cli.NewValueSourceChain(variableSource{source{item, "$" + item.variable, fromVariable}})
+	variable := source{item: item, origin: "$" + item.variable, lookup: fromVariable}
+	chain := []cli.ValueSource{variableSource{variable}}
 	if item.isSecret {
-		chain.Append(cli.NewValueSourceChain(source{item, "$" + item.variable + fileSuffix, fromSecretFile}))
+		chain = append(chain, source{item: item, origin: "$" + item.variable + fileSuffix, lookup: fromSecretFile})
 	}
-	chain.Append(cli.NewValueSourceChain(source{item, "the configuration file", fromConfigFile}))
-	return chain
+	chain = append(chain, source{item: item, origin: "the configuration file", lookup: fromConfigFile})
+	return cli.NewValueSourceChain(chain...)
 }
 
 // secretFile reads a secret from the file that the setting's _FILE variable names, and removes trailing line breaks.
@@ -100,7 +101,8 @@ func readFile(path string) *file {
 	}
 	var content map[string]any
 	if _, err := toml.DecodeFile(path, &content); err != nil {
-		if syntax := (toml.ParseError{}); errors.As(err, &syntax) {
+		var syntax toml.ParseError
+		if errors.As(err, &syntax) {
 			err = fmt.Errorf("%s, line %d: %s", path, syntax.Position.Line, syntax.Message)
 		}
 		f.errs = append(f.errs, fmt.Errorf("--config: %w", err))

@@ -21,19 +21,19 @@ var browsers = []api.Engine{
 	{Name: api.EngineChrome, Version: "123"}, {Name: api.EngineSafari, Version: "17.5"}, {Name: api.EngineFirefox, Version: "120"},
 }
 
-// build bundles the sources in the directory client. It returns the files by URL path, without the leading slash.
-func build(client string) (map[string][]byte, error) {
-	client, err := filepath.Abs(client)
+// build bundles the sources in clientDir. It returns the files by URL path, without the leading slash.
+func build(clientDir string) (map[string][]byte, error) {
+	clientDir, err := filepath.Abs(clientDir)
 	if err != nil {
 		return nil, err
 	}
-	chunks, err := fewChunks(client) // a plugin that puts all scripts of the first page into one file
+	chunksPlugin, err := fewChunks(clientDir) // puts all scripts of the first page into one file
 	if err != nil {
 		return nil, err
 	}
 	const asFile = api.LoaderFile
 	result, err := runEsbuild(api.BuildOptions{
-		AbsWorkingDir:     client,
+		AbsWorkingDir:     clientDir,
 		EntryPoints:       []string{"main.tsx", "look.ts" /* applies the theme before the first paint */, "worker.ts"},
 		Outdir:            assets,
 		Bundle:            true,
@@ -53,20 +53,20 @@ func build(client string) (map[string][]byte, error) {
 		MinifySyntax:      true,
 		LegalComments:     api.LegalCommentsLinked,
 		Metafile:          true,
-		Plugins:           []api.Plugin{allStyles(client), lateStyles /* turns late styles into scripts */, chunks},
+		Plugins:           []api.Plugin{allStyles(clientDir), lateStyles /* turns late styles into scripts */, chunksPlugin},
 	})
 	if err != nil {
 		return nil, err
 	}
 	files := map[string][]byte{}
 	for _, f := range result.OutputFiles {
-		name, err := filepath.Rel(client, f.Path)
+		name, err := filepath.Rel(clientDir, f.Path)
 		if err != nil {
 			return nil, err
 		}
 		files[filepath.ToSlash(name)] = f.Contents
 	}
-	// placeholders maps names such as "main.tsx" and "main.css" to the URL paths of the bundled files.
+	// The files in client/public name bundled files by placeholders: {{main.css}} stands for /assets/main-HASH.css.
 	placeholders, err := findPlaceholders(result.Metafile)
 	if err != nil {
 		return nil, err
@@ -81,7 +81,7 @@ func build(client string) (map[string][]byte, error) {
 	worker := strings.TrimPrefix(placeholders["worker.ts"], "/")
 	files["worker.js"] = files[worker]
 	delete(files, worker)
-	return files, addPublic(files, client, placeholders)
+	return files, addPublic(files, clientDir, placeholders)
 }
 
 // runEsbuild runs a build. Warnings count as errors, and all of them are joined into one error.
@@ -97,14 +97,14 @@ func runEsbuild(options api.BuildOptions) (api.BuildResult, error) {
 // view/app.tsx import them. Without the plugin, browsers would not load the styles of dynamically imported modules. A
 // separate style file for each module is no alternative: the order of the rules would depend on which module was
 // imported first.
-func allStyles(client string) api.Plugin {
+func allStyles(clientDir string) api.Plugin {
 	return api.Plugin{Name: "styles", Setup: func(b api.PluginBuild) {
 		b.OnLoad(api.OnLoadOptions{Filter: `/view/app\.tsx$`}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
 			source, err := os.ReadFile(args.Path)
 			if err != nil {
 				return api.OnLoadResult{}, err
 			}
-			styles, err := filepath.Glob(filepath.Join(client, "*", "*.module.css"))
+			styles, err := filepath.Glob(filepath.Join(clientDir, "*", "*.module.css"))
 			if err != nil {
 				return api.OnLoadResult{}, err
 			}
@@ -177,8 +177,8 @@ func (o outputs) appendImports(list []string, name string) []string {
 }
 
 // addPublic adds the files of client/public. In text files it replaces placeholders such as {{main.tsx}}.
-func addPublic(files map[string][]byte, client string, placeholders map[string]string) error {
-	public := filepath.Join(client, "public")
+func addPublic(files map[string][]byte, clientDir string, placeholders map[string]string) error {
+	public := filepath.Join(clientDir, "public")
 	list, err := os.ReadDir(public)
 	if err != nil {
 		return err
@@ -194,7 +194,7 @@ func addPublic(files map[string][]byte, client string, placeholders map[string]s
 			for name, replacement := range placeholders {
 				text = strings.ReplaceAll(text, "{{"+name+"}}", replacement)
 			}
-			if _, rest, found := strings.Cut(text, "{{"); found {
+			if _, rest, hasUnknownPlaceholder := strings.Cut(text, "{{"); hasUnknownPlaceholder {
 				return fmt.Errorf("%s: no entry point is called %.20s", f.Name(), rest)
 			}
 			content = []byte(text)

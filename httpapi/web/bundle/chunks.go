@@ -20,8 +20,9 @@ var dynamicImport = regexp.MustCompile(`\bimport\("(\.[^"]+)"\)`)
 //
 // By default, esbuild puts two modules into the same file only if the same entry points import them. A module that is
 // imported dynamically counts as an entry point, so the first page would load dozens of files. The plugin makes every
-// dynamically imported module import the shell. Then the same entry points import the shell and everything that it imports,
-// so esbuild puts these modules into one file. At run time the extra import has no effect: the shell is already loaded.
+// dynamically imported module import the shell. Now all entry points import each module of the first page, through the shell.
+// These modules no longer differ in their entry points, so they share one file. At run time the extra import has no effect:
+// the shell is already loaded.
 func fewChunks(client string) (api.Plugin, error) {
 	isDynamic, err := findDynamicImports(client)
 	if err != nil {

@@ -20,7 +20,12 @@ type typeWriter struct {
 	goTypes      map[string]reflect.Type // the Go type behind each declared interface, by name
 }
 
-const inRequest, inReply = true, false // for the argument isRequest; events count as replies
+// A field's TypeScript depends on whether its struct is in a request or in a reply. Events count as replies.
+const inRequest, inReply = true, false // values of the argument isRequest
+
+// sendOperations lists the operations to which the native websocket replies with protocol.Sent. The client receives
+// the message itself as an event.
+var sendOperations = []string{"message.send", "dm.send", "thread.reply"}
 
 // clientTypes returns the content of typesFile: all operations with the types of their request and reply, all events
 // with the type of their payload, and the declarations of these types.
@@ -61,10 +66,6 @@ export interface Events {
 %s}
 %s`
 
-// sendOperations lists the operations to which the native websocket replies with protocol.Sent. The client receives
-// the message itself as an event.
-var sendOperations = []string{"message.send", "dm.send", "thread.reply"}
-
 var (
 	instantType = reflect.TypeFor[protocol.Instant]()
 	actionType  = reflect.TypeFor[protocol.Action]()
@@ -100,7 +101,7 @@ func (w *typeWriter) reference(t reflect.Type, isRequest bool) string {
 		return "boolean"
 	case reflect.Slice, reflect.Array:
 		item := w.reference(t.Elem(), isRequest)
-		if strings.Contains(item, "|") {
+		if strings.Contains(item, "|") { // a union needs parentheses
 			item = "(" + item + ")"
 		}
 		return item + "[]"
@@ -143,7 +144,7 @@ func (w *typeWriter) declare(t reflect.Type, isRequest bool) string {
 func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 	for _, f := range reflect.VisibleFields(t) {
 		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
-		if !f.IsExported() || name == "-" || name == "" {
+		if !f.IsExported() || name == "-" || name == "" { // an embedded struct has no name; its fields follow in this loop
 			continue
 		}
 		fieldType, isNullable := f.Type, f.Type.Kind() == reflect.Pointer
@@ -152,17 +153,7 @@ func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 			value, _ := fieldType.FieldByName("Value")
 			fieldType, isNullable = value.Type, true
 		}
-		definition := w.reference(fieldType, isRequest)
-		if fieldType == rawJSONType && name == "spans" {
-			// Use inReply even in a request. A Span has no validation rules, so inRequest would make all its fields optional.
-			definition = w.reference(reflect.TypeFor[[]protocol.Span](), inReply)
-		}
-		if fieldType == rawJSONType && (name == "message" || name == "reply") { // a Message that was encoded earlier
-			definition = w.reference(reflect.TypeFor[protocol.Message](), inReply)
-		}
-		if name == "actions" { // the Go type of some of these fields is []string
-			definition = w.reference(actionsType, isRequest)
-		}
+		definition := w.fieldReference(name, fieldType, isRequest)
 		if values := f.Tag.Get("enum"); values != "" {
 			definition = unionOf(strings.Split(values, ","))
 		}
@@ -183,6 +174,21 @@ func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 		list = append(list, name+": "+definition+";")
 	}
 	return list
+}
+
+// fieldReference is like reference, but knows the fields whose JSON name says more about the content than their Go type.
+func (w *typeWriter) fieldReference(name string, t reflect.Type, isRequest bool) string {
+	ofGoType := w.reference(t, isRequest)
+	switch {
+	case t == rawJSONType && name == "spans":
+		// Use inReply even in a request. A Span has no validation rules, so inRequest would make all its fields optional.
+		return w.reference(reflect.TypeFor[[]protocol.Span](), inReply)
+	case t == rawJSONType && (name == "message" || name == "reply"): // a Message that was encoded earlier
+		return w.reference(reflect.TypeFor[protocol.Message](), inReply)
+	case name == "actions": // the Go type of some of these fields is []string
+		return w.reference(actionsType, isRequest)
+	}
+	return ofGoType
 }
 
 // isRequired reports whether the rules of a request's field demand a value.

@@ -92,7 +92,8 @@ func startBrowser(additional ...chromedp.ExecAllocatorOption) context.Context {
 // NewVisitor opens a window for a new user without cookies. The test fails if the browser reports an error.
 func (s *Server) NewVisitor(t testing.TB, w Window) *Person {
 	t.Helper()
-	return s.newTab(s.browser(), t, w, chromedp.WithNewBrowserContext())
+	sharedBrowser, ownCookiesAndStorage := s.browser(), chromedp.WithNewBrowserContext()
+	return s.newTab(sharedBrowser, t, w, ownCookiesAndStorage)
 }
 
 // SecondTab opens another tab in the browser of the same person.
@@ -122,6 +123,7 @@ func (s *Server) newTab(parent context.Context, t testing.TB, w Window, options 
 		t.Fatal(err)
 	}
 	p.Resize(w)
+	// This command of the DevTools protocol makes the browser run the scripts in every page that the tab loads.
 	callDevTools(p, page.AddScriptToEvaluateOnNewDocument,
 		page.AddScriptToEvaluateOnNewDocumentParams{Source: findScript + askScript})
 	return p
@@ -140,7 +142,7 @@ func (p *Person) Resize(w Window) {
 // screenshotCount counts the screenshots of failed tests.
 var screenshotCount atomic.Int64
 
-// listen records script errors and violations of the content security policy.
+// listen records uncaught exceptions, calls of console.error, and violations of the content security policy.
 func (p *Person) listen(event any) {
 	var text string
 	switch e := event.(type) {
@@ -183,7 +185,9 @@ func (p *Person) do(steps ...chromedp.Action[chromedp.Void]) {
 // page shows such a prompt, for example, while a file is still being stored.
 func (p *Person) Open(path string) {
 	p.t.Helper()
-	p.Until(`dispatchEvent(new Event("beforeunload", { cancelable: true }))`) // false if the page cancels the event
+	// A page that wants the prompt cancels the event beforeunload. Then dispatchEvent returns false.
+	const mayLeave = `dispatchEvent(new Event("beforeunload", { cancelable: true }))`
+	p.Until(mayLeave)
 	p.do(chromedp.Navigate(p.server.URL + path))
 }
 
@@ -217,12 +221,13 @@ func waitFor[T any](p *Person, expression string) T {
 	p.t.Helper()
 	ctx, cancel := context.WithTimeout(p.ctx, waitTimeout)
 	defer cancel()
-	// The content security policy forbids chromedp's own polling, which compiles text to functions. The
-	// pauses become longer, because each check uses processor time that the page needs.
+	// The script polls by itself, because the content security policy forbids chromedp's way of polling.
+	// The pauses grow from 20 to 250 ms, because each check uses processor time that the page needs.
 	wait := fmt.Sprintf(`(async () => {
 		if (!document.body) await new Promise((r) => addEventListener("DOMContentLoaded", r)); // the page is still loading
 		for (let value, pause = 20; ; pause = Math.min(pause * 1.3, 250)) {
-			if ((value = await (%s))) return value;
+			value = await (%s);
+			if (value) return value;
 			await new Promise((r) => setTimeout(r, pause));
 		}
 	})()`, expression)

@@ -68,19 +68,19 @@ func Start(t testing.TB, args ...string) *Server {
 func StartWithCalls(t testing.TB) *Server {
 	t.Helper()
 	s := Start(t, "--voice", "on", "--media-address", "127.0.0.1")
-	s.browser = fullBrowser // calls need the full Chromium; other tests use its lighter headless shell
+	s.browser = fullBrowser // calls need the full Chromium; the default is its lighter variant, the headless shell
 	return s
 }
 
 // StartCluster starts two nodes with these names, which share an empty database.
 func StartCluster(t testing.TB, firstName, secondName string) (first, second *Server) {
 	t.Helper()
-	gossip, err := freeport.Addr()
+	firstAddr, err := freeport.Addr() // where the first node listens for other nodes
 	if err != nil {
 		t.Fatal(err)
 	}
-	first = Start(t, "--node-name", firstName, "--cluster-listen", gossip)
-	flags := []string{"--node-name", secondName, "--cluster-listen", "127.0.0.1:0", "--join", gossip}
+	first = Start(t, "--node-name", firstName, "--cluster-listen", firstAddr)
+	flags := []string{"--node-name", secondName, "--cluster-listen", "127.0.0.1:0", "--join", firstAddr}
 	second = start(t, first.database, flags)
 	return first, second
 }
@@ -96,8 +96,9 @@ func start(t testing.TB, database string, args []string) *Server {
 		t.Fatal(err)
 	}
 	s := &Server{URL: "http://" + addr, Data: t.TempDir(), database: database, binary: path, browser: headlessShell}
+	databaseURL := pgtest.FewConnections(database) // limits the server's pool of database connections
 	s.args = append([]string{
-		"serve", "--listen", addr, "--data", s.Data, "--database-url", pgtest.FewConnections(s.database), // a small pool
+		"serve", "--listen", addr, "--data", s.Data, "--database-url", databaseURL,
 		"--rate-limits", "off", "--voice", "off",
 	}, args...)
 	s.Launch(t)

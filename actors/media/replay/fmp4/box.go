@@ -11,7 +11,7 @@ import (
 // ErrFormat means that a file was not written by this package, or that it is damaged.
 var ErrFormat = errors.New("not a segment of a recording")
 
-// unityMatrix is the transformation that leaves video as it is: the 3 x 3 identity matrix in fixed-point numbers.
+// unityMatrix leaves video as it is: the 3 x 3 identity matrix. Each nonzero value is 1.0 in its own fixed-point format.
 var unityMatrix = [9]int32{0x10000, 0, 0, 0, 0x10000, 0, 0, 0, 0x40000000}
 
 // box encodes a box: its fields, and then the encoded boxes inside it.
@@ -31,9 +31,10 @@ func rawBox(name string, parts ...[]byte) []byte {
 }
 
 // tableBox encodes a box that contains flags, count and numbers, in this order. For long lists it is faster than the library.
-// count is usually the number of table entries: 3 entries of 2 numbers each give a count of 3 and 6 numbers.
+// count is usually the number of table entries: for 3 entries of 2 numbers each, count is 3 and len(numbers) is 6.
 func tableBox(name string, flags uint32, count int, numbers []uint32) []byte {
-	content := binary.BigEndian.AppendUint32(make([]byte, 0, 8+4*len(numbers)), flags)
+	content := make([]byte, 0, 4+4+4*len(numbers))
+	content = binary.BigEndian.AppendUint32(content, flags)
 	content = binary.BigEndian.AppendUint32(content, uint32(count))
 	for _, n := range numbers {
 		content = binary.BigEndian.AppendUint32(content, n)
@@ -41,9 +42,9 @@ func tableBox(name string, flags uint32, count int, numbers []uint32) []byte {
 	return rawBox(name, content)
 }
 
-// boxHeader returns the size and the name of a box, which precede its content. size is that of the content, in bytes.
-func boxHeader(name string, size int) []byte {
-	return append(binary.BigEndian.AppendUint32(nil, uint32(8+size)), name...) // the stored size includes these 8 bytes
+// boxHeader returns the 8 bytes that precede the content of a box: its size, which includes these 8 bytes, and its name.
+func boxHeader(name string, contentSize int) []byte {
+	return append(binary.BigEndian.AppendUint32(nil, uint32(8+contentSize)), name...)
 }
 
 // withFlags returns the version (0) and flags with which many types of boxes begin.

@@ -20,7 +20,7 @@ const (
 	audioPreroll     = AudioRate * 8 / 100 // Opus decoders must decode this much before their output is right (RFC 7845, 4.6)
 	maxChunkDuration = VideoRate           // 1 s
 	maxDuration      = math.MaxUint32 / 2  // 6.6 hours: times have 32 bits in the file
-	maxClipSize      = 3 << 30             // bytes, because offsets have 32 bits, too; recordings are smaller
+	maxClipSize      = 3 << 30             // 3 GiB: offsets have 32 bits, too. No recording is this large.
 )
 
 // ErrRange means that there is no frame in the range of a clip.
@@ -99,7 +99,8 @@ func NewClip(sources []ClipSource, from, to int64) (*Clip, error) {
 func appendSamples(list []clipSample, source int, index *TrackIndex) []clipSample {
 	start, offset := int64(index.Start), index.Offset
 	for _, info := range index.Samples {
-		s := clipSample{source: source, offset: offset, size: info.Size, duration: info.Duration, start: start, isKey: info.IsKey, description: 1}
+		s := clipSample{source: source, offset: offset, size: info.Size, duration: info.Duration, start: start, isKey: info.IsKey}
+		s.description = 1 // audio has only one description; newVideoTrack sets those of the frames
 		offset += int64(info.Size)
 		start += int64(info.Duration)
 		if n := len(list); n > 0 {
@@ -129,9 +130,9 @@ func trimVideo(video []clipSample, from, to int64) (part []clipSample, start, en
 	for keyFrame > 0 && !video[keyFrame].isKey {
 		keyFrame--
 	}
-	// If the first frame begins close to start, shift both ends of the range so that it begins exactly with that frame.
-	if shift := start - video[first].start; shift < maxEarlyStart { // negative if the frame begins just after start
-		start, end = start-shift, min(end-shift, videoEnd)
+	// If the first frame begins close to start, move the range so that it begins exactly with that frame.
+	if frameStart, length := video[first].start, end-start; start-frameStart < maxEarlyStart {
+		start, end = frameStart, min(frameStart+length, videoEnd)
 	}
 	next := first // the frame after the last one that is shown
 	for next < len(video) && video[next].start < end-startTolerance {
@@ -141,8 +142,8 @@ func trimVideo(video []clipSample, from, to int64) (part []clipSample, start, en
 		return nil, 0, 0
 	}
 	part = slices.Clone(video[keyFrame:next])
-	final := &part[len(part)-1]
-	final.duration = uint32(end - final.start)
+	last := &part[len(part)-1]
+	last.duration = uint32(end - last.start)
 	return part, start, end
 }
 
@@ -169,6 +170,52 @@ func newVideoTrack(sources []ClipSource, video []clipSample, from, to int64) *tr
 	return t
 }
 
+func toAudioRate(t int64) int64 { return t * AudioRate / VideoRate }
+func toVideoRate(t int64) int64 { return t * VideoRate / AudioRate }
+
+// newAudioTrack returns the audio of a range, which is given in VideoRate. It returns nil if there is none. The track
+// starts audioPreroll earlier; players decode this part, but do not play it.
+func newAudioTrack(sources []ClipSource, from, to int64) *track {
+	list, channels, aac := audioSamples(sources)
+	begin, end := toAudioRate(from), toAudioRate(to)
+	list = slices.DeleteFunc(list, func(s clipSample) bool { return s.end() <= begin-audioPreroll || s.start >= end })
+	if len(list) == 0 || channels == 0 {
+		return nil
+	}
+	last := &list[len(list)-1]
+	if last.end() <= begin { // players would decode everything, but play nothing
+		return nil
+	}
+	t := &track{number: audioTrack, rate: AudioRate, channels: channels, aac: aac, samples: list}
+	audioStart := list[0].start
+	if audioStart > begin { // the audio starts after the video
+		t.startDelay = uint64(toVideoRate(audioStart - begin))
+	} else {
+		t.skipped = uint64(begin - audioStart) // in AudioRate, whereas startDelay and presented are in VideoRate
+	}
+	t.presented = uint64(toVideoRate(min(last.end(), end) - max(audioStart, begin)))
+	return t
+}
+
+// audioSamples lists the audio packets of the segments. A clip has only one audio configuration, so it leaves out segments
+// whose Init.AAC (empty for Opus) differs from that of the first segment with audio. channels is the highest channel count.
+func audioSamples(sources []ClipSource) (list []clipSample, channels int, aac []byte) {
+	for i, src := range sources {
+		if len(src.Index.Audio.Samples) == 0 {
+			continue
+		}
+		if isFirstWithAudio := channels == 0; isFirstWithAudio {
+			aac = src.Init.AAC
+		}
+		if !bytes.Equal(aac, src.Init.AAC) {
+			continue
+		}
+		list = appendSamples(list, i, &src.Index.Audio)
+		channels = max(channels, src.Init.Channels)
+	}
+	return list, channels, aac
+}
+
 // layOut sets the size and parts of the file: the boxes ftyp, moov (see movie) and mdat (the samples). duration is in VideoRate.
 func (c *Clip) layOut(tracks []*track, duration uint32) error {
 	var chunks []*chunk
@@ -176,7 +223,7 @@ func (c *Clip) layOut(tracks []*track, duration uint32) error {
 		t.chunks = splitChunks(t)
 		chunks = append(chunks, t.chunks...)
 	}
-	slices.SortStableFunc(chunks, func(a, b *chunk) int { return int(a.start - b.start) })
+	slices.SortStableFunc(chunks, func(a, b *chunk) int { return int(a.start - b.start) }) // interleaves the tracks
 	var size int64
 	for _, ch := range chunks {
 		ch.position = size
@@ -187,8 +234,9 @@ func (c *Clip) layOut(tracks []*track, duration uint32) error {
 	}
 	fileType := rawBox("ftyp", []byte("isom\x00\x00\x02\x00isomiso2avc1mp41")) // names the standards that the file follows
 	var header []byte
-	for range 2 { // the header contains offsets that depend on its own size, which is known after the first pass
-		header = slices.Concat(fileType, movie(tracks, duration, int64(len(header))), boxHeader("mdat", int(size)))
+	for range 2 { // the header contains offsets that depend on its own size, so the first pass only measures it
+		samplesOffset := int64(len(header))
+		header = slices.Concat(fileType, movie(tracks, duration, samplesOffset), boxHeader("mdat", int(size)))
 	}
 	c.appendPart(bytes.NewReader(header), 0, int64(len(header)))
 	for _, ch := range chunks {
@@ -212,9 +260,9 @@ func splitChunks(t *track) (list []*chunk) {
 		if t.rate == AudioRate {
 			start = toVideoRate(start)
 		}
-		continues := current != nil && len(s.parameterSets) == 0 && current.source == s.source &&
-			current.description == s.description && current.offset+current.size == s.offset
-		if !continues || start-current.start >= maxChunkDuration {
+		isAdjacent := current != nil && current.source == s.source && current.offset+current.size == s.offset
+		canAppend := isAdjacent && current.description == s.description && len(s.parameterSets) == 0
+		if !canAppend || start-current.start >= maxChunkDuration {
 			current = &chunk{source: s.source, offset: s.offset, start: start, description: s.description, parameterSets: s.parameterSets}
 			list = append(list, current)
 		}
@@ -245,50 +293,4 @@ func CloseSources(sources []ClipSource) {
 	for _, src := range sources {
 		_ = src.Index.File.Close()
 	}
-}
-
-func toAudioRate(t int64) int64 { return t * AudioRate / VideoRate }
-func toVideoRate(t int64) int64 { return t * VideoRate / AudioRate }
-
-// newAudioTrack returns the audio of a range, which is given in VideoRate. It returns nil if there is none. The track
-// starts audioPreroll earlier; players decode this part, but do not play it.
-func newAudioTrack(sources []ClipSource, from, to int64) *track {
-	list, channels, aac := audioSamples(sources)
-	begin, end := toAudioRate(from), toAudioRate(to)
-	list = slices.DeleteFunc(list, func(s clipSample) bool { return s.end() <= begin-audioPreroll || s.start >= end })
-	if len(list) == 0 || channels == 0 {
-		return nil
-	}
-	last := &list[len(list)-1]
-	if last.end() <= begin { // players would decode everything, but play nothing
-		return nil
-	}
-	t := &track{number: audioTrack, rate: AudioRate, channels: channels, aac: aac, samples: list}
-	start := list[0].start
-	if start > begin { // the audio starts after the video
-		t.startDelay = uint64(toVideoRate(start - begin))
-	} else {
-		t.skipped = uint64(begin - start) // in AudioRate, whereas startDelay and presented are in VideoRate
-	}
-	t.presented = uint64(toVideoRate(min(last.end(), end) - max(start, begin)))
-	return t
-}
-
-// audioSamples lists the audio packets of the segments. A clip has only one audio configuration, so it leaves out segments
-// whose Init.AAC (empty for Opus) differs from that of the first segment with audio. channels is the highest channel count.
-func audioSamples(sources []ClipSource) (list []clipSample, channels int, aac []byte) {
-	for i, src := range sources {
-		if len(src.Index.Audio.Samples) == 0 {
-			continue
-		}
-		if isFirstWithAudio := channels == 0; isFirstWithAudio {
-			aac = src.Init.AAC
-		}
-		if !bytes.Equal(aac, src.Init.AAC) {
-			continue
-		}
-		list = appendSamples(list, i, &src.Index.Audio)
-		channels = max(channels, src.Init.Channels)
-	}
-	return list, channels, aac
 }

@@ -51,8 +51,8 @@ func (f *Frame) addNALCopy(nal []byte) {
 	}
 }
 
-// appendParameterSet appends a copy of set, unless it is a duplicate. The list stops growing at one more than
-// maxParameterSets, which is enough for NewParameters to reject it.
+// appendParameterSet appends a copy of set, unless it is a duplicate or the list is already too long. The list may
+// exceed its limit by one, so that a later check can see that the sender has sent too many.
 func appendParameterSet(sets [][]byte, set []byte) [][]byte {
 	if len(sets) > maxParameterSets || slices.ContainsFunc(sets, func(b []byte) bool { return bytes.Equal(b, set) }) {
 		return sets
@@ -66,7 +66,7 @@ type Depacketizer struct {
 	MaxSize int // of a frame, in bytes; a larger frame counts as lost
 
 	frame          Frame
-	packet         codecs.H264Packet // unpacks payloads, and collects the fragments of a NAL unit
+	unpacker       codecs.H264Packet // extracts NAL units from payloads, and collects the fragments of a NAL unit
 	size           int               // bytes of the current frame's payloads
 	started        bool              // a payload of the current frame has arrived
 	damaged        bool              // the current frame is incomplete or too large
@@ -82,8 +82,7 @@ func (d *Depacketizer) Push(timestamp uint32, payload []byte) (done *Frame, lost
 		done, lost = d.Flush()
 	}
 	if !d.started {
-		d.started = true
-		d.frame.Timestamp = timestamp
+		d.started, d.frame.Timestamp = true, timestamp
 	}
 	if d.packetsMissing { // the missing packets may belong to this frame
 		d.packetsMissing = false
@@ -92,13 +91,13 @@ func (d *Depacketizer) Push(timestamp uint32, payload []byte) (done *Frame, lost
 	if d.damaged {
 		return done, lost
 	}
-	d.packet.IsAVC = true // Unmarshal puts the length before each NAL unit, not a start code
 	if d.size += len(payload); d.size > d.MaxSize {
 		d.markDamaged()
 		return done, lost
 	}
-	var nals h264.AVCC // a list of NAL units; its Unmarshal splits the bytes by their length prefixes
-	nalBytes, err := d.packet.Unmarshal(payload)
+	d.unpacker.IsAVC = true // puts the length before each NAL unit, not a start code
+	nalBytes, err := d.unpacker.Unmarshal(payload)
+	var nals h264.AVCC                   // a list of NAL units; its Unmarshal splits the bytes by their length prefixes
 	if err == nil && len(nalBytes) > 0 { // nalBytes is empty while the rest of a fragmented NAL unit is still to come
 		err = nals.Unmarshal(nalBytes)
 	}
@@ -121,7 +120,7 @@ func (d *Depacketizer) PacketsLost() {
 func (d *Depacketizer) Flush() (done *Frame, lost bool) {
 	frame, started, damaged := d.frame, d.started, d.damaged
 	d.frame, d.size, d.started, d.damaged = Frame{}, 0, false, false
-	d.packet = codecs.H264Packet{}
+	d.unpacker = codecs.H264Packet{}
 	switch {
 	case !started:
 		return nil, false
@@ -136,6 +135,6 @@ func (d *Depacketizer) Flush() (done *Frame, lost bool) {
 // markDamaged discards the current frame, including its payloads that have not arrived yet.
 func (d *Depacketizer) markDamaged() {
 	d.damaged = true
-	d.packet = codecs.H264Packet{}
+	d.unpacker = codecs.H264Packet{}
 	d.frame.Data, d.frame.SPS, d.frame.PPS = nil, nil, nil
 }

@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	maxParameterSets    = 8     // of SPS, and again of PPS
+	maxParameterSets    = 8     // the limit applies to SPS and PPS separately
 	maxParameterSetSize = 1024  // bytes
 	maxFrameSide        = 16384 // pixels of width or height
 )
@@ -21,9 +21,8 @@ var ErrParameters = errors.New("unusable H.264 parameter sets")
 
 // Parameters are the H.264 parameter sets that a decoder needs before the first frame. Each is a NAL unit.
 type Parameters struct {
-	SPS, PPS [][]byte // sequence parameter sets and picture parameter sets
-	Width    int      // of the shown frame, according to the first SPS
-	Height   int
+	SPS, PPS      [][]byte // sequence parameter sets and picture parameter sets
+	Width, Height int      // of the shown frame, according to the first SPS
 }
 
 // NewParameters checks parameter sets and reads the size of frames from the first SPS.
@@ -58,18 +57,20 @@ func (p *Parameters) Equal(o *Parameters) bool {
 // description encodes the sample description of video (ISO 14496-15, 5.3.3.1).
 func (p *Parameters) description() []byte {
 	sps := p.SPS[0] // has at least 4 bytes, because NewParameters has parsed it
-	return box(&mp4.VisualSampleEntry{
+	entry := &mp4.VisualSampleEntry{
 		SampleEntry: mp4.SampleEntry{AnyTypeBox: mp4.AnyTypeBox{Type: mp4.BoxTypeAvc1()}, DataReferenceIndex: 1},
 		Width:       uint16(p.Width), Height: uint16(p.Height),
 		Horizresolution: 0x480000, Vertresolution: 0x480000, // 72 dpi
 		FrameCount: 1, Depth: 0x18, PreDefined3: -1, // standard values: one frame per sample, color without alpha
-	}, box(&mp4.AVCDecoderConfiguration{
+	}
+	decoderConfig := &mp4.AVCDecoderConfiguration{
 		AnyTypeBox:           mp4.AnyTypeBox{Type: mp4.BoxTypeAvcC()},
 		ConfigurationVersion: 1, Profile: sps[1], ProfileCompatibility: sps[2], Level: sps[3],
 		Reserved: 0x3f, LengthSizeMinusOne: 3, Reserved2: 7, // NAL lengths have 4 bytes; reserved bits must be set
 		NumOfSequenceParameterSets: uint8(len(p.SPS)), SequenceParameterSets: toLibrarySets(p.SPS),
 		NumOfPictureParameterSets: uint8(len(p.PPS)), PictureParameterSets: toLibrarySets(p.PPS),
-	}))
+	}
+	return box(entry, box(decoderConfig))
 }
 
 func toLibrarySets(sets [][]byte) (list []mp4.AVCParameterSet) {

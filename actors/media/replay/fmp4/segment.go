@@ -32,8 +32,8 @@ func WriteSegment(w io.Writer, sequence uint32, video, audio TrackRun) (size int
 	var index []byte
 	for range 2 { // the index contains offsets that depend on its own size, which is known after the first pass
 		dataOffset := len(index) + 8 // the samples start after the index and the 8-byte header of the mdat box
-		index = box(&mp4.Moof{}, box(&mp4.Mfhd{SequenceNumber: sequence}),
-			video.box(videoTrack, dataOffset), audio.box(audioTrack, dataOffset+videoSize))
+		videoTraf, audioTraf := video.encodeTraf(videoTrack, dataOffset), audio.encodeTraf(audioTrack, dataOffset+videoSize)
+		index = box(&mp4.Moof{}, box(&mp4.Mfhd{SequenceNumber: sequence}), videoTraf, audioTraf) // box(fields, inner boxes...)
 	}
 	styp := rawBox("styp", []byte("msdh\x00\x00\x00\x00msdhmsix")) // main standard, its version (0), compatible standards
 	header := slices.Concat(styp, index, boxHeader("mdat", videoSize+audioSize))
@@ -62,8 +62,8 @@ const (
 	flagsOfRun        = 0x000701   // a trun box has a data offset, and the duration, size and flags of each sample
 )
 
-// box encodes a traf (track fragment) box, or returns nil without samples. dataOffset counts from the start of the moof box.
-func (r *TrackRun) box(track uint32, dataOffset int) []byte {
+// encodeTraf encodes a traf (track fragment) box, or returns nil without samples. dataOffset counts from the start of moof.
+func (r *TrackRun) encodeTraf(track uint32, dataOffset int) []byte {
 	if len(r.Samples) == 0 {
 		return nil
 	}
@@ -152,25 +152,25 @@ func (index *SegmentIndex) parse(moof []byte, offset int64) error {
 		return fmt.Errorf("%w: %w", ErrFormat, err)
 	}
 	track := &index.Video // the track that the next boxes describe; video comes first, and a tfhd box switches to audio
-	for _, box := range boxes {
-		if box.Size < box.HeaderSize {
+	for _, info := range boxes {
+		if info.Size < info.HeaderSize {
 			return ErrFormat
 		}
-		content := moof[box.Offset+box.HeaderSize : box.Offset+box.Size]
+		content := moof[info.Offset+info.HeaderSize : info.Offset+info.Size]
 		numbers := make([]uint32, len(content)/4)
 		if _, err := binary.Decode(content, binary.BigEndian, numbers); err != nil {
 			return fmt.Errorf("%w: %w", ErrFormat, err)
 		}
 		switch n := len(numbers); { // the first number is the version and flags
-		case box.Type == mp4.BoxTypeMfhd() && n == 2:
+		case info.Type == mp4.BoxTypeMfhd() && n == 2:
 			index.Sequence = numbers[1]
-		case box.Type == mp4.BoxTypeTfhd() && n == 2:
+		case info.Type == mp4.BoxTypeTfhd() && n == 2:
 			if numbers[1] == audioTrack {
 				track = &index.Audio
 			}
-		case box.Type == mp4.BoxTypeTfdt() && n == 3:
+		case info.Type == mp4.BoxTypeTfdt() && n == 3:
 			track.Start = uint64(numbers[1])<<32 | uint64(numbers[2])
-		case box.Type == mp4.BoxTypeTrun() && n > 3 && n%3 == 0: // flags, sample count, data offset; then 3 numbers per sample
+		case info.Type == mp4.BoxTypeTrun() && n > 3 && n%3 == 0: // flags, sample count, data offset; then 3 numbers per sample
 			track.Offset = offset + int64(numbers[2])
 			end := track.Offset
 			for s := range slices.Chunk(numbers[3:], 3) {

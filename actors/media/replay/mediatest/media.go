@@ -28,9 +28,11 @@ func Video(t testing.TB, seconds, width, height int) string {
 	t.Helper()
 	RequireFFmpeg(t)
 	path := filepath.Join(t.TempDir(), fmt.Sprintf("%dx%d.h264", width, height))
-	Run(t, "ffmpeg", "-v", "error", "-f", "lavfi", "-i", fmt.Sprintf("testsrc2=size=%dx%d:rate=%d:duration=%d", width, height, FrameRate, seconds),
-		"-c:v", "libx264", "-preset", "ultrafast", "-tune", "zerolatency", "-profile:v", "baseline", "-pix_fmt", "yuv420p",
-		"-threads", "1", "-bf", "0", "-g", fmt.Sprint(FrameRate), "-keyint_min", fmt.Sprint(FrameRate), "-b:v", "1M", "-bsf:v", "h264_mp4toannexb", "-f", "h264", path)
+	testPattern := fmt.Sprintf("testsrc2=size=%dx%d:rate=%d:duration=%d", width, height, FrameRate, seconds)
+	Run(t, "ffmpeg", "-v", "error", "-f", "lavfi", "-i", testPattern, "-c:v", "libx264", "-preset", "ultrafast",
+		"-tune", "zerolatency", "-profile:v", "baseline", "-pix_fmt", "yuv420p", "-threads", "1", "-bf", "0", // no B-frames
+		"-g", fmt.Sprint(FrameRate), "-keyint_min", fmt.Sprint(FrameRate), // frames from one key frame to the next
+		"-b:v", "1M", "-bsf:v", "h264_mp4toannexb", "-f", "h264", path)
 	return path
 }
 
@@ -40,7 +42,7 @@ func Audio(t testing.TB, seconds int) string {
 	RequireFFmpeg(t)
 	path := filepath.Join(t.TempDir(), "tone.ogg")
 	Run(t, "ffmpeg", "-v", "error", "-f", "lavfi", "-i", fmt.Sprintf("sine=frequency=440:sample_rate=48000:duration=%d", seconds),
-		"-ac", "2", "-c:a", "libopus", "-b:a", "64k", "-page_duration", "20000", path)
+		"-ac", "2", "-c:a", "libopus", "-b:a", "64k", "-page_duration", "20000" /* µs */, path)
 	return path
 }
 
@@ -65,7 +67,7 @@ func FrameHashes(t testing.TB, path string, inputOptions ...string) (sums []stri
 	args = append(args, "-i", path, "-map", "0:v:0", "-fps_mode", "passthrough", "-f", "framemd5", "-")
 	for line := range strings.Lines(string(Run(t, "ffmpeg", args...))) {
 		if !strings.HasPrefix(line, "#") { // "#" begins a header line; every other line is a frame, with its hash last
-			fields := strings.Split(strings.TrimSpace(line), ",")
+			fields := strings.Split(line, ",")
 			sums = append(sums, strings.TrimSpace(fields[len(fields)-1]))
 		}
 	}

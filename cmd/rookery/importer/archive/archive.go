@@ -21,8 +21,8 @@ import (
 type Archive struct {
 	// Skipped are the files that were refused when the export was opened. The caller reports them.
 	Skipped []Skipped
-	// Top is the folder inside the archive that holds the whole export, such as "export/". The caller may set it.
-	// Error reports then show "users.json" instead of "export/users.json". RemoveTop neither reads nor sets this field.
+	// Top is a prefix that error reports leave out of paths. If the caller sets it to "export/", they show "users.json"
+	// instead of "export/users.json". Unlike RemoveTop, it does not change the paths of the files.
 	Top string
 	// Incomplete is true for a zip file whose end is missing.
 	Incomplete bool
@@ -93,7 +93,7 @@ func (a *Archive) RemoveTop() {
 		folder, _, found := strings.Cut(a.files[0].Name, "/")
 		top := folder + "/"
 		// The files are sorted: if the first and the last one are in the folder, all are.
-		if !found || !hasFoldedPrefix(a.files[len(a.files)-1].Name, top) {
+		if !found || !hasPrefixIgnoringCase(a.files[len(a.files)-1].Name, top) {
 			return
 		}
 		for i := range a.files {
@@ -117,7 +117,7 @@ func (a *Archive) IncompleteOr(err error) error {
 // Close closes the export.
 func (a *Archive) Close() error { return a.close() }
 
-// Open opens a file by its path, as Find finds it. The error wraps fs.ErrNotExist if the export does not have it.
+// Open opens the file that Find returns for name. If there is none, the error wraps fs.ErrNotExist.
 func (a *Archive) Open(name string) (io.ReadCloser, error) {
 	f, found := a.Find(name)
 	if !found {
@@ -126,13 +126,13 @@ func (a *Archive) Open(name string) (io.ReadCloser, error) {
 	return a.open(f)
 }
 
-// Find returns the file with a path. It prefers an exact match, and otherwise ignores the case of ASCII letters.
+// Find returns the file whose path is name. It prefers an exact match, and otherwise ignores the case of ASCII letters.
 func (a *Archive) Find(name string) (f File, found bool) {
-	name, reason := cleanName(name)
-	if reason != "" {
+	name, whyRefused := cleanName(name)
+	if whyRefused != "" {
 		return f, false
 	}
-	for i := a.search(name); i < len(a.files) && compareFolded(a.files[i].Name, name) == 0; i++ {
+	for i := a.search(name); i < len(a.files) && compareIgnoringCase(a.files[i].Name, name) == 0; i++ {
 		if a.files[i].Name == name {
 			return a.files[i], true
 		}
@@ -148,7 +148,7 @@ func (a *Archive) Find(name string) (f File, found bool) {
 func (a *Archive) WithPrefix(prefix string) iter.Seq[File] {
 	prefix = norm.NFC.String(prefix)
 	return func(yield func(File) bool) {
-		for i := a.search(prefix); i < len(a.files) && hasFoldedPrefix(a.files[i].Name, prefix); i++ {
+		for i := a.search(prefix); i < len(a.files) && hasPrefixIgnoringCase(a.files[i].Name, prefix); i++ {
 			if !yield(a.files[i]) {
 				return
 			}
@@ -158,7 +158,7 @@ func (a *Archive) WithPrefix(prefix string) iter.Seq[File] {
 
 // search returns the index of the first file whose name is not before name.
 func (a *Archive) search(name string) int {
-	return sort.Search(len(a.files), func(i int) bool { return compareFolded(a.files[i].Name, name) >= 0 })
+	return sort.Search(len(a.files), func(i int) bool { return compareIgnoringCase(a.files[i].Name, name) >= 0 })
 }
 
 // add lists a file, unless its name is unsafe or it is clutter such as .DS_Store.
@@ -219,14 +219,14 @@ func isClutter(name string) bool {
 
 // compareNames sorts paths without regard to the case of letters. If only the case differs, it compares the bytes.
 func compareNames(a, b string) int {
-	if c := compareFolded(a, b); c != 0 {
+	if c := compareIgnoringCase(a, b); c != 0 {
 		return c
 	}
 	return strings.Compare(a, b)
 }
 
-// compareFolded compares texts without regard to the case of letters from A to Z. It returns less than 0 if a is first.
-func compareFolded(a, b string) int {
+// compareIgnoringCase compares texts without regard to the case of letters from A to Z. It returns less than 0 if a is first.
+func compareIgnoringCase(a, b string) int {
 	for i := range min(len(a), len(b)) {
 		if x, y := fold(a[i]), fold(b[i]); x != y {
 			return int(x) - int(y)
@@ -235,8 +235,8 @@ func compareFolded(a, b string) int {
 	return len(a) - len(b)
 }
 
-func hasFoldedPrefix(name, prefix string) bool {
-	return len(name) >= len(prefix) && compareFolded(name[:len(prefix)], prefix) == 0
+func hasPrefixIgnoringCase(name, prefix string) bool {
+	return len(name) >= len(prefix) && compareIgnoringCase(name[:len(prefix)], prefix) == 0
 }
 
 func fold(c byte) byte {

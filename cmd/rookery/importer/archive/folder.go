@@ -9,7 +9,8 @@ import (
 	"strings"
 )
 
-// openFolder lists the files of a folder. It follows symbolic links to files, unless they lead out of the folder.
+// openFolder adds the files of a folder and its subfolders to the archive, and sets a.open and a.close. It follows symbolic
+// links to files, unless they lead out of the folder.
 func (a *Archive) openFolder(folder string) error {
 	root, err := os.OpenRoot(folder)
 	if err != nil {
@@ -63,7 +64,8 @@ func OpenBeside(mainFile string, folders ...string) (*Beside, error) {
 	return b, nil
 }
 
-// Open opens a file by its path. The error wraps fs.ErrNotExist if there is none.
+// Open opens a file by a path that begins with one of the folders, such as "uploads/2/cat.png". The error wraps
+// fs.ErrNotExist if there is no such file.
 func (b *Beside) Open(name string) (io.ReadCloser, error) {
 	clean, refusal := cleanName(name) // refusal says why the name is not allowed, or is empty
 	folder, inside, _ := strings.Cut(clean, "/")

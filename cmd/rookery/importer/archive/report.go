@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 )
 
-// KindExport counts files of an export that cannot be read, or not to their end.
+// KindExport is the kind under which the report counts files that cannot be read completely.
 const KindExport importer.Kind = "exported files"
 
 // WrongType is the text that reports a JSON field of an unexpected type. Decode leaves such a field empty. Pass the text to
@@ -32,7 +32,8 @@ func ReadList[T any](ctx context.Context, a *Archive, name string, kind importer
 		return nil
 	}
 	defer func() { _ = file.Close() }()
-	for elements := NewElements(file); ; {
+	elements := NewElements(file)
+	for {
 		data, err := elements.Next()
 		location := fmt.Sprintf("%s: element %d", name, elements.Count())
 		switch {

@@ -10,8 +10,11 @@ import (
 	"strings"
 )
 
-// Decode decodes a value in JSON. Fields with unexpected types stay empty, and wrongField is the name of the first one.
-// A wrong type outside of any field is ignored too, unless a struct was expected there: then Decode returns an error.
+// Decode is like json.Unmarshal, but tolerates most values of the wrong type:
+//
+//   - {"age":"x"} for a struct with an int field: the field stays empty. wrongField is "age", the first such field.
+//   - "x" for a slice or a map: the value stays empty, and wrongField is "".
+//   - "x" for a struct: Decode returns an error.
 func Decode(data []byte, to any) (wrongField string, err error) {
 	err = json.Unmarshal(bytes.TrimPrefix(data, []byte("\ufeff")) /* a byte order mark */, to)
 	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
@@ -36,11 +39,12 @@ func (t *Text) UnmarshalJSON(data []byte) error {
 	switch data[0] {
 	case '"':
 		return json.Unmarshal(data, (*string)(t))
-	case 'n', '{', '[': // n: null
-	default:
+	case 'n', '{', '[': // null, an object or an array
+		return nil
+	default: // a number or a boolean
 		*t = Text(data)
+		return nil
 	}
-	return nil
 }
 
 // Number is an integer that also accepts a number in a JSON string, and a fraction, which it truncates. Anything else

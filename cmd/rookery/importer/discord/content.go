@@ -31,21 +31,22 @@ func (r *placeReader) newContent(m *message, mentions []mentioned) *content {
 // addAll adds everything that a message shows. It returns false if there is nothing.
 func (c *content) addAll(m *message) bool {
 	c.addHeading(m)
-	c.summary = c.addMarkdown(noticeTexts[m.Type] + m.Content) // noticeTexts has texts for notices that come without one
+	noticeText := noticeTexts[m.Type] // "" unless m is a notice that the exporter writes without a text
+	ownText := c.addMarkdown(noticeText + m.Content)
 	c.addFiles(m.Attachments)
 	c.addEmbeds(m.Embeds, m.Content) // leaves out the previews of links in m.Content
 	c.addStickers(m.Stickers)
-	if f := m.ForwardedMessage; f != nil {
-		forwarded := c.addForwarded(f, m.Reference)
-		c.summary = cmp.Or(c.summary, forwarded)
+	var forwardedText, fileName, pictureName string
+	if m.ForwardedMessage != nil {
+		forwardedText = c.addForwarded(m.ForwardedMessage, m.Reference)
 	}
 	if len(c.files) > 0 {
-		c.summary = cmp.Or(c.summary, c.files[0].Name)
+		fileName = c.files[0].Name
 	}
-	c.summary = cmp.Or(c.summary, c.describeExtra())
 	if len(c.pictures) > 0 {
-		c.summary = cmp.Or(c.summary, c.pictures[0].File.Name)
+		pictureName = c.pictures[0].File.Name
 	}
+	c.summary = cmp.Or(ownText, forwardedText, fileName, c.describeExtra(), pictureName)
 	return strings.TrimSpace(c.summary) != ""
 }
 
@@ -55,8 +56,8 @@ func (c *content) addHeading(m *message) {
 	p := c.reader.place
 	isInThread := p.parent != ""
 	beginsThread := isInThread && m.ID == p.channel.ID // a thread has the id of its first message
-	// A thread whose parent channel has no export counts as a forum post.
-	if beginsThread && c.reader.places[p.parent] == nil {
+	parentHasExport := c.reader.places[p.parent] != nil
+	if beginsThread && !parentHasExport { // such a thread counts as a forum post
 		c.text.AddText(threadTitle(p) + "\n")
 	}
 	if i := m.Interaction; i != nil && i.Name != "" { // a bot answers the command of a user
@@ -72,19 +73,21 @@ func (c *content) addHeading(m *message) {
 
 // addMarkdown adds text that somebody wrote. It returns the same text as a plain string, with mentions as names.
 func (c *content) addMarkdown(markdown string) string {
-	written := c.reader.newText(c.mentions)
-	written.addMarkdown(markdown)
-	for _, s := range written.Spans() {
+	spans := c.parseMarkdown(markdown)
+	for _, s := range spans {
 		c.text.Add(s)
 	}
-	return markup.Plain(written.Spans())
+	return markup.Plain(spans)
 }
 
 // plain converts Discord's Markdown to a plain string, with mentions as names. It adds nothing to the message.
-func (c *content) plain(markdown string) string {
+func (c *content) plain(markdown string) string { return markup.Plain(c.parseMarkdown(markdown)) }
+
+// parseMarkdown converts Discord's Markdown to spans: pieces of text, and mentions.
+func (c *content) parseMarkdown(markdown string) []importer.Span {
 	t := c.reader.newText(c.mentions)
 	t.addMarkdown(markdown)
-	return markup.Plain(t.Spans())
+	return t.Spans()
 }
 
 // addFile adds an attachment. name is what users see, and reference is the path or URL that the export gives. If the
@@ -96,21 +99,23 @@ func (c *content) addFile(id, name, reference string) {
 		return
 	}
 	f := importer.File{Name: cmp.Or(shorten(name, maxText), "file"), Path: filePath}
-	// The key identifies the file. If there is no key, the core uses the position of the file in the message.
+	// The core identifies a file by its key, so a second file with the same key would replace the first. Such a file
+	// gets no key. The core then identifies it by its position in the message.
 	hasSameKey := func(other importer.File) bool { return other.Key == importer.Key(id) }
 	if isID(id) && !slices.ContainsFunc(c.files, hasSameKey) {
-		f.Key = importer.Key(id) // only once: another file with the same key would replace this one
+		f.Key = importer.Key(id)
 	}
 	c.files = append(c.files, f)
 }
 
-// addPicture adds a picture of an embed or a sticker if it was downloaded. index is that of the embed or sticker.
-func (c *content) addPicture(of importer.PictureOf, index int, name, reference string) {
+// addPicture adds a picture of an embed or a sticker if it was downloaded. kind says where the picture is shown, such
+// as in the thumbnail of an embed. index is the position of the embed or sticker in c.extra.
+func (c *content) addPicture(kind importer.PictureOf, index int, name, reference string) {
 	// If the picture is missing, clients show its link, or the name of the sticker.
 	filePath, _ := c.reader.findMedia(folderOf(c.reader.file), reference)
 	if filePath != "" {
 		file := importer.File{Name: shorten(name, maxText) + path.Ext(filePath), Path: filePath}
-		c.pictures = append(c.pictures, importer.Picture{File: file, Of: of, Index: index})
+		c.pictures = append(c.pictures, importer.Picture{File: file, Of: kind, Index: index})
 	}
 }
 

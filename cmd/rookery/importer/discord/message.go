@@ -49,18 +49,18 @@ func (r *placeReader) addMessage(m *message) error {
 	if err != nil {
 		return err
 	}
-	c := r.newContent(m, mentions)
-	hasContent := c.addAll(m)          // collects the text, files and extra of m in c
-	r.contents.add(m.Type, hasContent) // counts empty messages for reportUnreadable
+	body := r.newContent(m, mentions)
+	hasContent := body.addAll(m)       // collects the text, files and extra of m
+	r.contents.add(m.Type, hasContent) // only counts, so that the import can warn if most messages are empty
 	if !hasContent {
 		r.out.LeaveOut(location, importer.KindMessage, "the export has no content of it, as for polls and buttons")
 		return nil
 	}
-	converted := r.convertMessage(m, author, c)
+	converted := r.convertMessage(m, author, body)
 	if converted.Reactions, err = r.reactions(location, m); err != nil {
 		return err
 	}
-	r.recentMessages.add(m.ID, m.Author.shownName(), c.summary) // so that later replies can quote m
+	r.recentMessages.add(m.ID, m.Author.shownName(), body.summary) // so that later replies can quote m
 	if m.IsPinned {
 		r.pins.addMessage(m.ID, location)
 	}
@@ -70,9 +70,9 @@ func (r *placeReader) addMessage(m *message) error {
 			r.pins.addNotice(importer.Pin{Message: importer.Key(m.Reference.MessageID), User: author, At: converted.SentAt})
 		}
 	case "ThreadCreated":
-		// On this server, a thread belongs to a message of the channel, its first message. If the export lacks that message,
-		// this notice takes its place. So the notice is held back until the whole channel is read, and addThreadStarts passes
-		// it on only if it is needed. If the thread was not exported, the notice is an ordinary message.
+		// On this server, every thread needs a first message in its channel. If the export lacks that message, this notice
+		// replaces it. That is known only when the whole channel is read, so the notice is held back until then.
+		// The notice of a thread that was not exported is passed on as an ordinary message.
 		if isHeld := r.holdThreadNotice(location, m.Reference, converted); isHeld {
 			return nil
 		}
@@ -101,11 +101,11 @@ func (r *placeReader) convertMessage(m *message, author importer.Key, c *content
 		converted.Channel = r.place.destination() // for a thread, the channel into which it is imported
 	}
 	// On Discord, a thread has the same id as the message on which it was started.
-	isInThread := r.place.parent != ""
+	isInThread := r.place.parent != "" // only a thread has a parent channel
 	isThreadReply := isInThread && m.ID != r.place.channel.ID
 	if isThreadReply {
 		converted.Thread = importer.Key(r.place.channel.ID)
-	} else if startedThread := r.places[m.ID]; startedThread != nil {
+	} else if startedThread := r.places[m.ID]; startedThread != nil { // r.places has all places, by id
 		startedThread.hasFirstMessage = true
 	}
 	if c.needsQuoteFromCore { // m is a reply, and the original is not among the recent messages that this package can quote
@@ -121,7 +121,8 @@ func (r *placeReader) messageAvatar(author *user) *importer.MessageAvatar {
 	if picture == nil || r.place.isDirect() {
 		return nil
 	}
-	picture.Key = importer.Key(picture.Name) // the name has a hash of the picture's address
+	// Files with the same Key are stored once. The name identifies the picture: it has a hash of the picture's address.
+	picture.Key = importer.Key(picture.Name)
 	return &importer.MessageAvatar{File: *picture, Community: importer.Key(r.place.guild.ID)}
 }
 
@@ -153,6 +154,7 @@ func (r *placeReader) invalidElementReporter(messageID, elementName string) func
 	return func() { r.reportRepair(messageID, elementName+" has a wrong type, or there are too many") }
 }
 
+// reactions passes on the users who have reacted to m, and returns one Reaction for each emoji of each user.
 func (r *placeReader) reactions(location string, m *message) (list []importer.Reaction, err error) {
 	onInvalid := r.invalidElementReporter(m.ID, "a reaction")
 	eachOf(m.Reactions, maxReactions, onInvalid, func(exported reaction) {
@@ -199,7 +201,8 @@ const minEmpty = 20
 // reportUnreadable warns if more than 90% of the messages are empty. This happens if the bot that made the export was
 // not allowed to read the content of messages.
 func (r *placeReader) reportUnreadable() {
-	if c := r.contents; c.empty >= minEmpty && c.empty > 9*c.filled {
+	empty, total := r.contents.empty, r.contents.empty+r.contents.filled
+	if empty >= minEmpty && 100*empty > 90*total {
 		r.out.LeaveOut(shortPath(r.place.path), archive.KindExport,
 			"nearly all its messages are empty: the bot that exported them needs the Message Content Intent, which its owner "+
 				"can switch on at Discord")

@@ -29,7 +29,7 @@ type place struct {
 // and 12 are threads, and 12 is a private thread.
 
 func (p *place) isDirect() bool {
-	return strings.HasPrefix(p.channel.Type, "Direct") || p.guild.ID == ""
+	return strings.HasPrefix(p.channel.Type, "Direct") || p.guild.ID == "" // direct conversations have no guild
 }
 func (p *place) isVoice() bool {
 	return p.channel.Type == "GuildVoiceChat" || p.channel.Type == "GuildStageVoice"
@@ -44,7 +44,7 @@ func (p *place) isThread() bool {
 // destination returns the key of the channel or conversation that gets the messages.
 func (p *place) destination() importer.Key { return importer.Key(cmp.Or(p.parent, p.channel.ID)) }
 
-// findPlaces groups the exports by place, fills e.channelNames, and sets the parent of each thread.
+// findPlaces groups the exports by place, indexes the channels by name, and sets the parent of each thread.
 func (e *Export) findPlaces() {
 	for _, f := range e.files {
 		p := e.places[f.channel.ID]
@@ -60,29 +60,46 @@ func (e *Export) findPlaces() {
 	}
 	for _, p := range e.places {
 		if !p.isThread() && !p.isDirect() {
-			if _, isTaken := e.channelNames[p.channel.Name]; isTaken {
-				e.channelNames[p.channel.Name] = "" // several channels have this name, so it identifies none of them
-			} else {
-				e.channelNames[p.channel.Name] = p.channel.ID
-			}
+			e.indexChannelName(p)
 		}
-		parentID := p.channel.CategoryID // for a thread, this field holds its channel
-		parent := e.places[parentID]
-		// Only a damaged export puts a thread into itself, into another thread or into a direct conversation.
-		hasInvalidParent := parentID == p.channel.ID || parent != nil && (parent.isThread() || parent.isDirect())
-		isPublicThread := p.isThread() && !p.isPrivateThread() && !p.isDirect()
-		if isPublicThread && !hasInvalidParent { // any other thread becomes a channel or conversation of its own
-			p.parent = parentID
-		}
+		p.parent = e.parentOf(p)
 	}
+}
+
+// indexChannelName makes e.channelNames map the name of the channel p to its id.
+func (e *Export) indexChannelName(p *place) {
+	if _, isTaken := e.channelNames[p.channel.Name]; isTaken {
+		e.channelNames[p.channel.Name] = "" // several channels have this name, so it identifies none of them
+	} else {
+		e.channelNames[p.channel.Name] = p.channel.ID
+	}
+}
+
+// parentOf returns the id of the channel into which p is imported as a thread. It returns "" if p becomes a channel or
+// direct conversation of its own.
+func (e *Export) parentOf(p *place) string {
+	isPublicThread := p.isThread() && !p.isPrivateThread() && !p.isDirect()
+	if !isPublicThread {
+		return ""
+	}
+	parentID := p.channel.CategoryID // for a thread, this field holds its channel
+	parent := e.places[parentID]
+	// Only a damaged export puts a thread into itself, into another thread or into a direct conversation.
+	if parentID == p.channel.ID || (parent != nil && (parent.isThread() || parent.isDirect())) {
+		return ""
+	}
+	return parentID
 }
 
 // sortedPlaces returns all places in the order of their creation, because exports do not have the order that users saw.
 // Threads that belong to a channel come last, because reading the channel shows whether they have a first message.
 func (e *Export) sortedPlaces() []*place {
 	return slices.SortedFunc(maps.Values(e.places), func(a, b *place) int {
-		if (a.parent == "") != (b.parent == "") {
-			return strings.Compare(a.parent, b.parent) // only one has a parent: the other comes first, because "" is smallest
+		switch {
+		case a.parent == "" && b.parent != "":
+			return -1
+		case a.parent != "" && b.parent == "":
+			return 1
 		}
 		return cmp.Compare(numberOf(a.channel.ID), numberOf(b.channel.ID)) // Discord's ids grow with the time of creation
 	})
@@ -103,24 +120,12 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 		if err := e.addCommunity(out, p); err != nil { // the core ignores repeated ones
 			return err
 		}
-		c := importer.Channel{
-			Key: p.destination(), Community: importer.Key(p.guild.ID), Category: importer.Key(p.channel.CategoryID),
-			Name: p.channel.Name, Topic: p.channel.Topic, Voice: p.isVoice(),
-			Private: !e.options.Public || p.isPrivateThread(), CreatedAt: timeOf(string(p.destination())),
-		}
-		if _, known := paths[c.Key]; known { // p is a thread of a channel that was added
+		if _, known := paths[p.destination()]; known { // p is a thread of a channel that was added
 			continue
 		}
-		// Threads come last, so a parent that was not added yet has no export, as with a forum. Then c, which already
-		// has the parent's key, stands in for the parent.
-		if p.parent != "" {
-			parentName := p.channel.Category // the export of a thread names its channel in this field
-			c.Name, c.Topic = parentName, "" // the parent's topic is unknown
-		}
+		c := e.destinationChannel(p)
 		paths[c.Key] = p.path
-		if p.isThread() {
-			c.Category = "" // unknown, because the CategoryID of a thread is its channel
-		} else if c.Category != "" && !categories[c.Category] {
+		if c.Category != "" && !categories[c.Category] {
 			categories[c.Category] = true
 			category := importer.Category{Key: c.Category, Community: c.Community, Name: p.channel.Category}
 			if err := out.Add(shortPath(p.path), category); err != nil {
@@ -139,6 +144,24 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 		}
 	}
 	return nil
+}
+
+// destinationChannel describes the channel that gets the messages of p. If p has a parent, that is the parent, as far as
+// the export of p describes it. This is for parents without an export of their own, such as forums.
+func (e *Export) destinationChannel(p *place) importer.Channel {
+	c := importer.Channel{
+		Key: p.destination(), Community: importer.Key(p.guild.ID), Voice: p.isVoice(),
+		Private: !e.options.Public || p.isPrivateThread(), CreatedAt: timeOf(string(p.destination())),
+	}
+	if p.parent == "" {
+		c.Name, c.Topic = p.channel.Name, p.channel.Topic
+	} else {
+		c.Name = p.channel.Category // the export of a thread names its channel in this field
+	}
+	if !p.isThread() { // the category of a thread is unknown, because its CategoryID holds its channel
+		c.Category = importer.Key(p.channel.CategoryID)
+	}
+	return c
 }
 
 func (e *Export) addCommunity(out importer.Output, p *place) error {

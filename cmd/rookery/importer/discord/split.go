@@ -48,7 +48,8 @@ func newSplitter(in io.Reader) *splitter {
 	return &splitter{in: bufio.NewReaderSize(decoded, pieceSize), lineEnded: true}
 }
 
-// fill reads the next line into s.rest if that is empty. It returns false at the end of the file.
+// fill reads the next piece into s.rest if that is empty. A piece is a line, or a part of a long line. fill returns false
+// at the end of the file.
 func (s *splitter) fill() bool {
 	for len(s.rest) == 0 && s.err == nil {
 		s.lineStart = s.lineEnded
@@ -84,10 +85,13 @@ const (
 	maxFields  = 1000 // of a document
 )
 
-// document reads the JSON document. It calls onField for each top-level field, and stops when onField returns false.
-// The value is nil for the field "messages", and for a field that is too large. It calls onMessage for each message;
-// problem is set if the message is damaged. The callbacks must not keep the byte slices, because their memory is
-// reused.
+// document reads the JSON document.
+//
+//   - It calls onField for each top-level field, and stops when onField returns false. value is nil for the array
+//     "messages", and for a field that is too large.
+//   - It calls onMessage for each element of the array "messages". problem is set if the element cannot be read.
+//
+// The callbacks must not keep the byte slices, because their memory is reused.
 func (s *splitter) document(onField func(name string, value []byte) (keepReading bool),
 	onMessage func(raw []byte, problem error) error) error {
 	if s.peek(blanks) != '{' {
@@ -180,10 +184,12 @@ func (s *splitter) endsMessages(index int) bool {
 	case s.messagePrefix == nil:
 		return true
 	case s.lineStart: // brackets inside of a message are indented further than the message
-		return index < len(s.messagePrefix)
+		messageIndent := len(s.messagePrefix) - len("{")
+		return index <= messageIndent
 	default: // it follows the last message on the same line, in a file that somebody has reformatted
 		endsLine := len(bytes.Trim(s.rest[index+1:], separators+"}")) == 0
-		return endsLine && json.Valid(s.value)
+		lastMessage := s.value
+		return endsLine && json.Valid(lastMessage)
 	}
 }
 
@@ -239,9 +245,10 @@ func (s *splitter) endError() error {
 
 // valueState is how far a value was read.
 type valueState struct {
-	depth             int // of brackets
-	inString, escaped bool
-	inLiteral         bool // a number, true, false or null
+	depth     int // of brackets
+	inString  bool
+	escaped   bool // in a string, after the backslash that escapes the next byte
+	inLiteral bool // in a number, true, false or null
 }
 
 // scan returns how many bytes of a piece belong to the value, and whether it ends there.

@@ -9,14 +9,14 @@ import (
 
 // A thread of Discord has the id of the message on which it was started. That message is in the export of the channel,
 // or, in a forum, in that of the thread. Some threads have no such message, because it was deleted or the thread was
-// started without one. On this server every thread needs a first message, so the import uses a substitute, whose key is
-// the id of the thread:
+// started without one. On this server every thread needs a first message, so the import uses a substitute. Its Key, by
+// which the replies refer to it, is the id of the thread. The substitute is:
 //
 //  1. the notice "Started a thread" in the channel, which is passed on at the end of the channel,
 //  2. otherwise a message with the name of the thread, which is passed on at the end of the thread.
 
-// maxThreadStarts is how many notices of a channel stay in memory.
-const maxThreadStarts = 100_000
+// maxHeldNotices is how many notices "Started a thread" of one channel stay in memory.
+const maxHeldNotices = 100_000
 
 // threadNotice is a notice about a new thread.
 type threadNotice struct {
@@ -24,23 +24,23 @@ type threadNotice struct {
 	message  importer.Message
 }
 
-// holdThreadNotice keeps the notice m in r.threads, for addThreadStarts, if it is about an exported thread of this channel.
-// Otherwise it returns false: the notice is an ordinary message. about.ChannelID is the id of the thread. about is nil if
-// the notice refers to nothing.
+// holdThreadNotice keeps the notice m in r.threads until the end of the channel, if it is about an exported thread of this
+// channel. Otherwise it returns false: the notice is an ordinary message. about is what the notice refers to, or nil.
 func (r *placeReader) holdThreadNotice(location string, about *reference, m importer.Message) bool {
-	if about == nil || len(r.threads) >= maxThreadStarts {
+	if about == nil || len(r.threads) >= maxHeldNotices {
 		return false
 	}
-	thread := r.places[about.ChannelID]
+	threadID := about.ChannelID // Discord treats a thread as a kind of channel
+	thread := r.places[threadID]
 	isReadingThread := r.place.parent != ""      // parent is the id of the channel into which a thread is imported
 	thisChannel := string(r.place.destination()) // the channel that gets the messages that are being read
 	isThreadOfThisChannel := thread != nil && thread.parent == thisChannel
 	if isReadingThread || !isThreadOfThisChannel {
 		return false
 	}
-	m.Key = importer.Key(about.ChannelID)
+	m.Key = importer.Key(threadID)
 	m.Text = []importer.Span{{Text: "Started a thread: " + thread.channel.Name}}
-	r.threads[about.ChannelID] = threadNotice{location, m}
+	r.threads[threadID] = threadNotice{location, m}
 	return true
 }
 
@@ -61,6 +61,11 @@ func (r *placeReader) addThreadStarts() error {
 	if !isReadingThread || r.place.hasFirstMessage || r.place.hasNotice {
 		return nil
 	}
+	return r.addTitleMessage()
+}
+
+// addTitleMessage passes on a first message for the thread that was just read. Its text is the name of the thread.
+func (r *placeReader) addTitleMessage() error {
 	// A Discord id contains the time of its creation. As a number, it also orders messages of the same millisecond.
 	id := r.place.channel.ID
 	return r.out.Add(shortPath(r.place.path), importer.Message{

@@ -53,9 +53,9 @@ type user struct {
 	Nickname  archive.Text   `json:"nickname"`
 	FirstName archive.Text   `json:"first_name"`
 	LastName  archive.Text   `json:"last_name"`
-	Position  archive.Text   `json:"position"` // job title
-	Roles     archive.Text   `json:"roles"`    // separated by spaces, here and in Teams
-	DeletedAt archive.Number `json:"delete_at"`
+	Position  archive.Text   `json:"position"`  // job title
+	Roles     archive.Text   `json:"roles"`     // separated by spaces, here and in Teams
+	DeletedAt archive.Number `json:"delete_at"` // Mattermost spells it deleted_at for channels, but not here
 	Picture   archive.Text   `json:"profile_image"`
 	Teams     []struct {
 		Name     archive.Text `json:"name"`
@@ -133,6 +133,9 @@ func (p *props) UnmarshalJSON(data []byte) error {
 	return nil
 }
 
+// kindLine is what reports call a line that has a problem, in place of a kind of record such as "users".
+const kindLine importer.Kind = "lines of the export"
+
 // eachLine decodes the lines of the JSONL file and calls onLine for each, until onLine returns false or an error. It
 // reports damaged lines and its progress to out.
 func (s *Source) eachLine(ctx context.Context, out importer.Output,
@@ -151,7 +154,7 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 			return ctx.Err()
 		case errors.Is(err, io.EOF):
 			return nil
-		case errors.Is(err, archive.ErrTooLong): // the line is not decoded, so it is only assumed to be a message
+		case errors.Is(err, archive.ErrTooLong): // the type of the line is unknown; report it as a message
 			out.LeaveOut(location, importer.KindMessage, err.Error())
 			continue
 		case err != nil:
@@ -175,5 +178,3 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 		out.Progress(lines.Offset())
 	}
 }
-
-const kindLine importer.Kind = "lines of the export"

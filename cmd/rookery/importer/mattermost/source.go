@@ -29,7 +29,7 @@ type Source struct {
 	cfg       Config
 	files     files
 	skipped   []archive.Skipped // files that cannot be read
-	top       string            // folder with the JSONL file, with a slash at its end; empty: the top of the archive
+	jsonlDir  string            // folder of the JSONL file, such as "export/"; empty: the root of the export
 	jsonlPath string            // within the export
 	jsonlSize int64             // in bytes
 	openJSONL func() (io.ReadCloser, error)
@@ -92,7 +92,7 @@ func (s *Source) openFiles() error {
 		// If the zip file is truncated, IncompleteOr reports that instead: the JSONL file may be in the missing part.
 		return fmt.Errorf("%s: %w", s.cfg.Path, a.IncompleteOr(errNoJSONL))
 	}
-	s.top, _ = path.Split(s.jsonlPath)
+	s.jsonlDir, _ = path.Split(s.jsonlPath)
 	s.files, s.skipped = a, a.Skipped
 	s.openJSONL = func() (io.ReadCloser, error) { return a.Open(s.jsonlPath) }
 	return nil
@@ -116,12 +116,12 @@ func (s *Source) Parts(context.Context) ([]importer.Part, error) {
 	return []importer.Part{{Name: importer.SizedName(s.jsonlPath, s.jsonlSize), Size: s.jsonlSize, Read: s.read}}, nil
 }
 
-// OpenFile implements importer.Source. The path of an attachment is relative either to the folder "data" or to the
-// folder of the JSONL file.
+// OpenFile implements importer.Source. It looks for an attachment first in the folder "data", and then in the folder of
+// the JSONL file, which serves names such as "bulk-export-attachments/a.png".
 func (s *Source) OpenFile(_ context.Context, name string) (io.ReadCloser, error) {
-	file, err := s.files.Open(s.top + "data/" + name)
+	file, err := s.files.Open(s.jsonlDir + "data/" + name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return s.files.Open(s.top + name)
+		return s.files.Open(s.jsonlDir + name)
 	}
 	return file, err
 }

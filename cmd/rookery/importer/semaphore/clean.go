@@ -105,9 +105,10 @@ func endTime(v value) *string {
 		return new(at.String())
 	}
 	v.change("the time at which it ends is impossible: changed to the nearest possible one")
+	// Postgres writes such times as "-infinity", "0044-03-15 00:00:00 BC", "1970-01-01 00:00:00" or "12000-01-01 00:00:00".
+	year, _, isDate := strings.Cut(*v.text, "-")
 	isMinusInfinity := strings.HasPrefix(*v.text, "-")
-	hasFourDigitYear := strings.Index(*v.text, "-") == 4 // as a text, the year 12000 would sort before 1980
-	isBefore1980 := strings.HasSuffix(*v.text, "BC") || hasFourDigitYear && *v.text < "1980"
+	isBefore1980 := strings.HasSuffix(*v.text, "BC") || (isDate && len(year) == 4 && year < "1980")
 	if isMinusInfinity || isBefore1980 {
 		return new(earliestTime.String())
 	}
@@ -133,9 +134,9 @@ func firstRunes(s string, limit int) string {
 		return s
 	}
 	count := 0
-	for i := range s {
+	for byteOffset := range s {
 		if count == limit {
-			return s[:i]
+			return s[:byteOffset]
 		}
 		count++
 	}
@@ -324,7 +325,7 @@ func roleCommunity(v value) *string {
 	case *v.text == "" && v.source.hasOtherOwners:
 		v.refuse("it gives rights in the whole instance, which has other owners")
 	}
-	return foreignKey(v)
+	return foreignKey(v) // "" becomes NULL
 }
 
 // email is the check for an e-mail address. An invalid address becomes NULL. Spaces and invisible characters make an

@@ -23,8 +23,8 @@ const (
 	maxPath        = 4096 // bytes in the path of a file on the old server
 )
 
-// files describes the table File. An unknown fileType becomes "OTHER", and a row with an unknown resourceType is refused.
-var files = table{name: "File", kind: importer.KindFile, into: persistence.ImportFiles, columns: []column{
+// fileTable describes the table File. An unknown fileType becomes "OTHER". A row with an unknown resourceType is refused.
+var fileTable = table{name: "File", kind: importer.KindFile, into: persistence.ImportFiles, columns: []column{
 	{"filename", filename}, {"mimeType", mediaType},
 	{"fileType", oneOfOrFirst("OTHER", "IMAGE", "VIDEO", "AUDIO", "DOCUMENT")}, {"size", asIs}, {"checksum", asIs},
 	{"uploadedById", foreignKey}, {"uploadedAt", pastTime},
@@ -33,10 +33,14 @@ var files = table{name: "File", kind: importer.KindFile, into: persistence.Impor
 	{"fileCommunityId", foreignKey}, {"fileMessageId", foreignKey},
 }}
 
-// Indexes into importer.Row.Values for a row of the table above. The id is at 0, and files.columns follow from 1.
+// Indexes into importer.Row.Values for a row of fileTable. The id comes first, and fileTable.columns follow.
 const (
-	fileID, fileSize, fileChecksum       = 0, 4, 5
-	fileStorage, filePath, fileThumbnail = 9, 10, 11
+	fileID        = 0
+	fileSize      = 4
+	fileChecksum  = 5
+	fileStorage   = 9  // storageType
+	filePath      = 10 // storagePath
+	fileThumbnail = 11 // thumbnailPath
 )
 
 // filename is the check for the name of a file that users see. It removes any folders in front of the name.
@@ -56,17 +60,17 @@ func filename(v value) *string {
 // mediaType is the check for the media type of a file. It removes parameters such as "; charset=utf-8", because the
 // code that serves files (protocol.SentType) recognises only bare types.
 func mediaType(v value) *string {
-	kind := ""
+	bareType := ""
 	if v.text != nil {
-		kind, _, _ = strings.Cut(*v.text, ";")
-		kind = strings.TrimSpace(kind)
+		bareType, _, _ = strings.Cut(*v.text, ";")
+		bareType = strings.TrimSpace(bareType)
 	}
-	isTooLong := len(kind) > maxName // the general limit for names
-	if isTooLong || strings.ContainsAny(kind, "\r\n") || !strings.Contains(kind, "/") {
+	isTooLong := len(bareType) > maxName // the general limit for names
+	if isTooLong || strings.ContainsAny(bareType, "\r\n") || !strings.Contains(bareType, "/") {
 		v.change("its media type is not valid: replaced")
 		return new(protocol.TypeUnknown)
 	}
-	return &kind
+	return &bareType
 }
 
 // copyFiles is the step that copies the rows of the table File, and the contents of the files. It leaves out files that
@@ -78,14 +82,14 @@ func (s *source) copyFiles(ctx context.Context, to *importer.Store) error {
 		}
 	}
 	done := int64(0)
-	return s.readBatches(ctx, s.selectTable(files, "deletedAt"), batchFiles, func(rows [][]*string) error {
-		batch := importer.Rows{Table: files.into}
+	return s.readBatches(ctx, s.selectTable(fileTable, "deletedAt"), batchFiles, func(rows [][]*string) error {
+		batch := importer.Rows{Table: fileTable.into}
 		for _, values := range rows {
 			if deletedAt := values[len(values)-1]; deletedAt != nil { // selectTable puts the extra column last
-				to.LeaveOut(locationOf("File", values[0]), importer.KindFile, "it was deleted")
+				to.LeaveOut(locationOf("File", values[fileID]), importer.KindFile, "it was deleted")
 				continue
 			}
-			if r := s.checkRow(files, to, values); r != nil { // nil: checkRow has refused and reported the row
+			if r := s.checkRow(fileTable, to, values); r != nil { // nil: checkRow has refused and reported the row
 				batch.Rows = append(batch.Rows, r)
 			}
 		}
@@ -134,7 +138,7 @@ func (s *source) copyContent(ctx context.Context, blobs *persistence.Blobs, r *i
 	if isComplete {
 		return nil // the row is stored already, so its values are not used
 	}
-	content, err := s.copyFile(ctx, blobs, oldPath, newPath)
+	content, err := s.copyBlob(ctx, blobs, oldPath, newPath)
 	if unreadable, ok := errors.AsType[*unreadableError](err); ok {
 		r.Changes = append(r.Changes, unreadable.reason+": only its name is imported")
 		return nil
@@ -155,7 +159,7 @@ func (s *source) copyContent(ctx context.Context, blobs *persistence.Blobs, r *i
 		return err
 	}
 	thumbnailPath := persistence.ThumbnailPath(protocol.FileID(id))
-	_, err = s.copyFile(ctx, blobs, oldThumbnail, thumbnailPath)
+	_, err = s.copyBlob(ctx, blobs, oldThumbnail, thumbnailPath)
 	if _, isUnreadable := errors.AsType[*unreadableError](err); isUnreadable {
 		return nil // this server will make a new thumbnail
 	}
@@ -171,8 +175,8 @@ type unreadableError struct{ reason string }
 
 func (e *unreadableError) Error() string { return e.reason }
 
-// copyFile copies a file of the old server into the storage.
-func (s *source) copyFile(ctx context.Context, blobs *persistence.Blobs, oldPath *string,
+// copyBlob copies the bytes at a path of the old server into the storage.
+func (s *source) copyBlob(ctx context.Context, blobs *persistence.Blobs, oldPath *string,
 	newPath string) (importer.Content, error) {
 	file, err := s.open(oldPath)
 	if err != nil {
@@ -182,7 +186,7 @@ func (s *source) copyFile(ctx context.Context, blobs *persistence.Blobs, oldPath
 	return importer.StoreContent(ctx, blobs, file, newPath)
 }
 
-// open opens a file by its path on the old server. Package archive refuses everything outside of Config.Files.
+// open opens a file by its path on the old server. It opens nothing outside of s.files, the old server's uploads.
 func (s *source) open(oldPath *string) (io.ReadCloser, error) {
 	if s.files == nil {
 		return nil, &unreadableError{"the files of the old server were not given"}
@@ -202,7 +206,7 @@ func (s *source) open(oldPath *string) (io.ReadCloser, error) {
 	return nil, &unreadableError{"its content is missing in the files of the old server"}
 }
 
-// relativeNames yields the paths under which a file of the old server could be in Config.Files, the most specific one
+// relativeNames yields the paths under which a file of the old server could be in the uploads, the most specific one
 // first. For /app/uploads/a.png these are app/uploads/a.png, uploads/a.png and a.png. It yields nothing for a path that
 // has a ".." element.
 func relativeNames(oldPath string) func(yield func(string) bool) {

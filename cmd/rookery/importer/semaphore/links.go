@@ -10,11 +10,18 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// idOrZero converts a foreign key of the source from text to a UUID. It returns the zero id for NULL and for "".
+func idOrZero[ID ~[16]byte](s *source, text *string) ID {
+	if text == nil || *text == "" {
+		return ID{}
+	}
+	return ID(s.idOf(*text))
+}
+
 // linkUsers is the step that sets the avatar and the banner of each user, and who has banned the user. These columns
 // refer to files and to other users, so they can only be set after those have been imported.
-//
-// Older versions of Semaphore may lack a column, which columnList then selects as NULL. idOf converts an id from text to a UUID.
 func (s *source) linkUsers(ctx context.Context, to *importer.Store) error {
+	// columnList selects NULL for a column that an older version of Semaphore lacks.
 	sql := `SELECT ` + s.columnList("User", "id", "avatarUrl", "bannerUrl", "bannedById") + ` FROM "User" t`
 	return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
 		var list []persistence.UserLinks
@@ -48,14 +55,6 @@ func (s *source) linkCommunities(ctx context.Context, to *importer.Store) error 
 		}
 		return to.Do(ctx, func(tx pgx.Tx) error { return to.Import.LinkCommunities(ctx, tx, list) })
 	})
-}
-
-// idOrZero converts a foreign key of the source. It returns the zero id for NULL and for "".
-func idOrZero[ID ~[16]byte](s *source, text *string) (id ID) {
-	if found := idOrNil[ID](s, text); found != nil {
-		id = *found
-	}
-	return id
 }
 
 // leaveOutRecordings is the step that reports each recording of a call as not imported, because its files are on the old

@@ -13,14 +13,18 @@ import (
 // copySettings is the step that copies the settings of the old server. It changes nothing if this instance already has
 // users.
 func (s *source) copySettings(ctx context.Context, to *importer.Store) error {
-	// These checks repair values. oneOfOrFirst replaces an unknown word by the first one, and pastTime replaces an impossible
-	// time by that of the import. The arguments of intInRange are the minimum, the maximum and the default.
+	// Each check repairs a bad value. The arguments of intInRange are the minimum, the maximum and the default.
 	columns := []column{
-		{"name", nameOrDefault(maxName, "Semaphore Chat")}, {"description", textUpTo(maxText)},
-		{"registrationMode", oneOfOrFirst("INVITE_ONLY", "OPEN", "CLOSED")}, {"createdAt", pastTime},
-		{"updatedAt", pastTime}, {"defaultStorageQuotaBytes", intInRange(0, maxBytes, defaultQuota)},
-		{"maxFileSizeBytes", intInRange(0, maxBytes, defaultFileSize)}, {"vapidPublicKey", textUpTo(maxName)},
-		{"vapidPrivateKey", textUpTo(maxName)}, {"vapidSubject", textUpTo(maxName)},
+		{"name", nameOrDefault(maxName, "Semaphore Chat")},
+		{"description", textUpTo(maxText)},
+		{"registrationMode", oneOfOrFirst("INVITE_ONLY", "OPEN", "CLOSED")}, // any other word becomes INVITE_ONLY
+		{"createdAt", pastTime},                                             // an impossible time becomes that of the import
+		{"updatedAt", pastTime},
+		{"defaultStorageQuotaBytes", intInRange(0, maxBytes, defaultQuota)},
+		{"maxFileSizeBytes", intInRange(0, maxBytes, defaultFileSize)},
+		{"vapidPublicKey", textUpTo(maxName)},
+		{"vapidPrivateKey", textUpTo(maxName)},
+		{"vapidSubject", textUpTo(maxName)},
 	}
 	t := table{name: "InstanceSettings", kind: kindSettings, columns: columns}
 	isFirst := true
@@ -65,10 +69,11 @@ func (s *source) replaceInstance(ctx context.Context, to *importer.Store, r *imp
 	if vapidPublic != nil && vapidPrivate != nil { // one key alone is useless
 		settings.VapidPublic, settings.VapidPrivate, settings.VapidSubject = vapidPublic, vapidPrivate, vapidSubject
 	}
+	forReport := importer.Rows{Rows: []*importer.Row{r}} // Do adds these rows to the report, with their Outcome
 	return to.Do(ctx, func(tx pgx.Tx) error {
 		outcome, err := to.Import.ReplaceInstance(ctx, tx, settings)
-		// After this function, Do adds r to the report. The report shows Reason only if the settings were refused.
-		r.Outcome, r.Reason = outcome, "this instance has users and keeps its own"
+		r.Outcome = outcome
+		r.Reason = "this instance has users and keeps its own" // the report shows it only if the settings were refused
 		return err
-	}, importer.Rows{Rows: []*importer.Row{r}})
+	}, forReport)
 }

@@ -95,8 +95,15 @@ func (s *source) steps() []step {
 const oldestFirst = `t."createdAt", t.id`
 
 // The lists below describe the source tables. In each entry, name is the table in the source, and into is the table here.
-// Each column is a pair of a source column and its check. The field order is an SQL ORDER BY list: if two rows
-// conflict, the first one wins. The optional function before runs ahead of each batch of inserts.
+// "order" is an SQL ORDER BY list, in which false sorts before true. If two rows conflict, the first one wins.
+// "before" is a function that runs ahead of each batch of inserts.
+//
+// Each column is a pair of a source column and its check. Some of the checks:
+//
+//	intInRange(0, 9, 5)     limits a number to the range from 0 to 9; NULL becomes 5
+//	oneOfOrFirst("a", "b")  replaces any other value by "a"
+//	pastTime                replaces NULL and future times by the time of the import
+//	endTime                 accepts NULL and future times
 
 var people = []table{
 	// This server stores usernames in lower case. If the source has both anna and Anna, anna comes first and keeps the name.
@@ -134,6 +141,13 @@ var people = []table{
 		}},
 }
 
+// communityOfAssignedRole is an SQL expression for a row of UserRoles. It yields the community of the role, or the empty
+// string for a role of the whole instance. It yields NULL if the role does not exist, or is assigned in a community to
+// which it does not belong. The check roleCommunity refuses such a row.
+const communityOfAssignedRole = `(
+	SELECT CASE WHEN r."communityId" IS NOT DISTINCT FROM t."communityId" THEN coalesce(r."communityId", '') END
+	FROM "Role" r WHERE r.id = t."roleId")`
+
 var communities = []table{
 	{name: "Community", kind: importer.KindCommunity, into: persistence.ImportCommunities, order: oldestFirst, columns: []column{
 		{"name", nameOrDefault(maxName, "Community")}, {"createdAt", pastTime}, {"description", textUpTo(maxText)},
@@ -145,12 +159,8 @@ var communities = []table{
 		{"name", nameOrDefault(maxName, "Role")}, {"communityId", foreignKey}, {"isDefault", boolOrDefault(false)},
 		{"actions", knownActions}, {"createdAt", pastTime},
 	}},
-	// The subquery yields the community of the role, or '' for a role of the whole instance. It yields NULL if the role
-	// does not exist, or is assigned in a community to which it does not belong. roleCommunity refuses such a row.
 	{name: "UserRoles", kind: kindAssignment, into: persistence.ImportRoleAssignments, columns: []column{
-		{"userId", foreignKey},
-		{`(SELECT CASE WHEN r."communityId" IS NOT DISTINCT FROM t."communityId" THEN coalesce(r."communityId", '') END FROM "Role" r WHERE r.id = t."roleId")`, roleCommunity},
-		{"roleId", foreignKey},
+		{"userId", foreignKey}, {communityOfAssignedRole, roleCommunity}, {"roleId", foreignKey},
 	}},
 	{name: "Channel", kind: importer.KindChannel, into: persistence.ImportChannels, order: oldestFirst, columns: []column{
 		{"name", nameOrDefault(maxName, "channel")}, {"communityId", foreignKey}, {"createdAt", pastTime},
@@ -256,7 +266,7 @@ var pushSubscriptions = table{name: "PushSubscription", kind: kindPush, into: pe
 
 // freeRoleNames lets imported instance-wide roles keep their names. It deletes the roles of this instance that have the
 // same names and are assigned to nobody, such as unused default roles.
-func freeRoleNames(ctx context.Context, s *importer.Store, tx pgx.Tx, rows []*importer.Row) error {
+func freeRoleNames(ctx context.Context, to *importer.Store, tx pgx.Tx, rows []*importer.Row) error {
 	var names []string
 	var ids []protocol.RoleID
 	for _, r := range rows {
@@ -272,5 +282,5 @@ func freeRoleNames(ctx context.Context, s *importer.Store, tx pgx.Tx, rows []*im
 	if len(names) == 0 {
 		return nil
 	}
-	return s.Import.FreeRoleNames(ctx, tx, names, ids) // with the ids it recognizes roles that are already imported
+	return to.Import.FreeRoleNames(ctx, tx, names, ids) // with the ids it recognizes roles that are already imported
 }

@@ -157,11 +157,8 @@ func (s *Source) addContent(location string, c *conversation, m *message, record
 	}
 	s.addFiles(location, c, files, record, out)
 	extra := protocol.MessageExtra{Bot: m.Bot != "" || m.Subtype == "bot_message" || s.people.isBot[string(record.Author)]}
-	usualName := cmp.Or(s.people.names[string(record.Author)], string(m.BotProfile.Name))
-	isIdentifiedByName := record.Author == botKey(m.Username) // a bot without an id has its name as its key
-	isUsualName := string(m.Username) == usualName || isIdentifiedByName
-	if extra.Bot && !isUsualName {
-		extra.Name = string(m.Username) // the bot has chosen this name only for this message
+	if extra.Bot {
+		extra.Name = s.oneTimeBotName(m, record.Author)
 	}
 	for _, card := range m.Cards {
 		if card.Text == "" {
@@ -201,6 +198,16 @@ func (s *Source) author(m *message) importer.User {
 // botKey returns the key of a bot that is in no list. If the bot has no id, the caller passes its name.
 func botKey(id archive.Text) importer.Key { return importer.Key("bot/" + id) }
 
+// oneTimeBotName returns the name that a bot has chosen only for this message, or "" if the bot uses its usual name.
+func (s *Source) oneTimeBotName(m *message, author importer.Key) string {
+	usualName := cmp.Or(s.people.names[string(author)], string(m.BotProfile.Name))
+	isKeyedByName := author == botKey(m.Username) // a bot without an id: each name is a separate author
+	if isKeyedByName || string(m.Username) == usualName {
+		return ""
+	}
+	return string(m.Username)
+}
+
 // isNotice reports whether messages of a subtype are notices.
 func isNotice(subtype string) bool {
 	switch subtype {
@@ -230,16 +237,11 @@ func parseTS(ts string) (at time.Time, order int64, ok bool) {
 	if err != nil || len(fraction) > 9 {
 		return at, 0, false
 	}
-	if fraction != "" {
-		padded := fraction + strings.Repeat("0", max(0, microDigits-len(fraction))) // ".5" means 500000 microseconds
-		if order, err = strconv.ParseInt(padded, 10, 64); err != nil || order < 0 {
-			return at, 0, false
-		}
+	digits := fraction + strings.Repeat("0", max(0, microDigits-len(fraction))) // 6 to 9 digits: ".5" becomes 500000
+	if order, err = strconv.ParseInt(digits, 10, 64); err != nil || order < 0 {
+		return at, 0, false
 	}
-	micros := order
-	for range max(0, len(fraction)-microDigits) { // drop the digits that are finer than microseconds
-		micros /= 10
-	}
-	second = max(-maxSeconds, min(second, maxSeconds)) // prevents an overflow
+	micros, _ := strconv.ParseInt(digits[:microDigits], 10, 64) // the time uses the first six digits, and order all of them
+	second = max(-maxSeconds, min(second, maxSeconds))          // prevents an overflow
 	return time.Unix(second, micros*1000), order, true
 }

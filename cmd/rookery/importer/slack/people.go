@@ -16,7 +16,7 @@ const slackbot = "USLACKBOT"
 // user is an element of users.json.
 type user struct {
 	ID         archive.Text `json:"id"`
-	Team       archive.Text `json:"team_id"`
+	Team       archive.Text `json:"team_id"` // id of the workspace
 	Name       archive.Text `json:"name"`
 	RealName   archive.Text `json:"real_name"`
 	Deleted    bool         `json:"deleted"`
@@ -25,7 +25,7 @@ type user struct {
 	IsStranger bool         `json:"is_stranger"`   // of another workspace, with which a channel is shared
 	Profile    profile      `json:"profile"`
 	Enterprise struct {
-		ID archive.Text `json:"enterprise_id"`
+		ID archive.Text `json:"enterprise_id"` // id of the organisation
 	} `json:"enterprise_user"`
 }
 
@@ -50,7 +50,7 @@ type people struct {
 	// cannotJoin has the ids of the users who must not become members of a community, even if a channel lists them:
 	// Slackbot, guests, deleted users, and users of other workspaces.
 	cannotJoin map[string]bool
-	team       string // id of the organisation or workspace to which most users belong
+	team       string // id of the organisation to which most users belong; without one, the id of their workspace
 }
 
 // userLists returns the paths of the lists of users: those in the export's main folder (s.top), and one for each workspace.
@@ -71,9 +71,10 @@ func (s *Source) listPeople(ctx context.Context) error {
 		names: map[string]string{slackbot: "Slackbot"}, userIDByBotID: map[string]string{},
 		isBot: map[string]bool{slackbot: true}, cannotJoin: map[string]bool{slackbot: true},
 	}
-	usersByTeam, usersByOrganisation, userCount := map[string]int{}, map[string]int{}, 0 // a team is a workspace
+	usersByWorkspace, usersByOrganisation, userCount := map[string]int{}, map[string]int{}, 0
+	var noReports archive.Discard
 	for _, name := range s.userLists() {
-		err := archive.ReadList(ctx, s.files, name, importer.KindUser, archive.Discard{}, func(_ string, u *user) error {
+		err := archive.ReadList(ctx, s.files, name, importer.KindUser, noReports, func(_ string, u *user) error {
 			id := string(u.ID)
 			if id == "" {
 				return nil
@@ -89,7 +90,7 @@ func (s *Source) listPeople(ctx context.Context) error {
 				s.people.userIDByBotID[string(u.Profile.Bot)] = id
 			}
 			if !u.IsStranger {
-				usersByTeam[string(u.Team)]++
+				usersByWorkspace[string(u.Team)]++
 				usersByOrganisation[string(u.Enterprise.ID)]++
 				userCount++
 			}
@@ -99,7 +100,7 @@ func (s *Source) listPeople(ctx context.Context) error {
 			return err
 		}
 	}
-	s.people.team = mostFrequent(usersByTeam)
+	s.people.team = mostFrequent(usersByWorkspace)
 	// The workspace counts as part of an organisation only if more than half of its users belong to that organisation.
 	// A few such users may only be here because of a shared channel.
 	organisation := mostFrequent(usersByOrganisation)
@@ -113,9 +114,9 @@ func (s *Source) listPeople(ctx context.Context) error {
 func mostFrequent(counts map[string]int) string {
 	delete(counts, "")
 	best := ""
-	for _, text := range slices.Sorted(maps.Keys(counts)) {
-		if counts[text] > counts[best] {
-			best = text
+	for _, key := range slices.Sorted(maps.Keys(counts)) { // sorted, so that a tie always has the same winner
+		if counts[key] > counts[best] {
+			best = key
 		}
 	}
 	return best
@@ -128,7 +129,8 @@ func (s *Source) readPeople(ctx context.Context, out importer.Output) error {
 		out.LeaveOut(f.Name, importer.KindFile, f.Reason)
 	}
 	for _, w := range s.workspaces {
-		if err := out.Add("channels.json", importer.Community{Key: w.key, Name: w.name, CreatedAt: w.createdAt}); err != nil {
+		const location = "channels.json" // a workspace has no entry of its own in the export
+		if err := out.Add(location, importer.Community{Key: w.key, Name: w.name, CreatedAt: w.createdAt}); err != nil {
 			return err
 		}
 	}
@@ -163,7 +165,8 @@ func (s *Source) convertUser(u *user) importer.User {
 		Key: importer.Key(u.ID), Username: string(u.Name), DisplayName: u.displayName(), About: string(u.Profile.Title),
 	}
 	// The avatar is the first file whose path begins with __avatars/<id>/.
-	if picture := s.firstFile(s.top+"__avatars/", string(u.ID), "/"); picture != "" {
+	folder, afterID := s.top+"__avatars/", "/"
+	if picture := s.firstFile(folder, string(u.ID), afterID); picture != "" {
 		r.Avatar = &importer.File{Name: picture, Path: picture}
 	}
 	return r

@@ -15,6 +15,7 @@ import (
 var unescape = strings.NewReplacer("&lt;", "<", "&gt;", ">", "&amp;", "&")
 
 // spans converts a text from Slack's markup to the Markdown that clients show. Each mention becomes a span of its own.
+// doubleMarks turns *bold* into **bold**.
 func (s *Source) spans(text string) []importer.Span { return s.convert(text, doubleMarks) }
 
 // plainText converts a text for a card: mentions become names, and marks such as *bold* are not converted.
@@ -22,11 +23,11 @@ func (s *Source) plainText(text string) string {
 	return markup.Plain(s.convert(text, func(text string) string { return text }))
 }
 
-// convert converts a text to spans. It calls convertMarks, which converts marks such as *bold*, for each piece of the
-// text that is not code in backticks.
+// convert converts a text to spans. Slack writes mentions and links as tags in angle brackets, such as <@U123>.
+// convertMarks converts marks such as *bold*. It gets each piece of the text that is not code in backticks.
 func (s *Source) convert(text string, convertMarks func(text string) string) []importer.Span {
 	w := &markup.SpanWriter{}
-	text = text[:min(len(text), markup.MaxText)] // MaxText is more than a message can have
+	text = text[:min(len(text), markup.MaxText)] // cuts only a text that is too long for a message anyway
 	for piece, isCode := range markup.Pieces(text) {
 		if !isCode {
 			piece = convertMarks(piece)
@@ -122,11 +123,13 @@ func doubleMarks(text string) string {
 			after, _ := utf8.DecodeRuneInString(text[i+1:])
 			opening, isOpen := openedAt[c]
 			enclosesText := isOpen && i > opening+1
+			canClose := enclosesText && !isSpace(before) && !isLetterOrDigit(after)
+			canOpen := !isLetterOrDigit(before) && !isSpace(after) && after != rune(c) // in **, only the second * can open
 			switch {
-			case enclosesText && !isSpace(before) && !isWord(after): // a closing mark
+			case canClose:
 				doubled = append(doubled, opening, i)
 				delete(openedAt, c)
-			case !isWord(before) && !isSpace(after) && after != rune(c): // an opening mark; in **, only the second * can be one
+			case canOpen:
 				openedAt[c] = i
 			}
 		}
@@ -145,4 +148,4 @@ func doubleMarks(text string) string {
 // isSpace also accepts utf8.RuneError, which doubleMarks gets at the beginning and at the end of a text.
 func isSpace(r rune) bool { return r == utf8.RuneError || unicode.IsSpace(r) }
 
-func isWord(r rune) bool { return r != utf8.RuneError && (unicode.IsLetter(r) || unicode.IsDigit(r)) }
+func isLetterOrDigit(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }

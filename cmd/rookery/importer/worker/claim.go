@@ -10,9 +10,9 @@ import (
 
 const (
 	extendInterval = 2 * time.Second // also how often clients see progress
-	// extendTimeout is how long a task goes on while its claim cannot be extended. A claim expires after ImportClaimTime,
-	// and another worker then takes the import. The task must stop before that. It may notice the timeout up to 7 seconds
-	// late: it waits for extendInterval, and storeProgress takes up to 5 seconds. Hence the margin of 8 seconds.
+	// extendTimeout is how long a task goes on while its claim cannot be extended. The task must stop before the claim
+	// expires, because another worker then takes the import. The margin of 8 seconds covers the longest time between two
+	// checks of this timeout: extendInterval (2 seconds) plus storeTimeout (5 seconds).
 	extendTimeout = persistence.ImportClaimTime - 8*time.Second
 )
 
@@ -20,16 +20,16 @@ const (
 // called. claimCtx is cancelled when the claim is lost, when ctx ends, and by stop.
 func (t *task) extendClaim(ctx context.Context) (claimCtx context.Context, stop func()) {
 	claimCtx, cancel := context.WithCancel(ctx)
-	stopped := make(chan struct{})
-	stopping := make(chan struct{}) // unlike cancel, closing it lets a running storeProgress finish
+	goroutineEnded := make(chan struct{})
+	stopRequested := make(chan struct{}) // unlike cancel, closing it lets a running storeProgress finish
 	go func() {
-		defer close(stopped)
+		defer close(goroutineEnded)
 		ticker := time.NewTicker(extendInterval)
 		defer ticker.Stop()
 		lastExtended := time.Now()
 		for {
 			select {
-			case <-stopping:
+			case <-stopRequested:
 				return
 			case <-claimCtx.Done():
 				return
@@ -41,14 +41,14 @@ func (t *task) extendClaim(ctx context.Context) (claimCtx context.Context, stop 
 				lastExtended = time.Now()
 			case err == nil: // the import was deleted, or another worker has claimed it
 				cancel()
-			case time.Since(lastExtended) > extendTimeout:
+			case time.Since(lastExtended) > extendTimeout: // storeProgress has been failing for too long
 				cancel()
 			}
 		}
 	}()
 	return claimCtx, func() {
-		close(stopping)
-		<-stopped
+		close(stopRequested)
+		<-goroutineEnded
 		cancel()
 	}
 }

@@ -67,19 +67,19 @@ func (t *task) checkSpace() error {
 func (t *task) copyPart(ctx context.Context, dst io.Writer, number int) error {
 	size := min(protocol.ImportPartSize, t.FileSize-int64(number)*protocol.ImportPartSize) // the last part can be smaller
 	blobs, path := t.Target.Blobs, persistence.ImportPartPath(t.ID, number)
-	storageType := blobs.NewFileStorageType() // the storage that receives new files also has the parts
+	storageType := blobs.NewFileStorageType() // the parts are in the storage that this server uses for new files
 	part, err := blobs.Open(ctx, storageType, path, 0 /* from the beginning */, size)
 	if err == nil {
 		defer part.Close()
 		_, err = io.CopyN(dst, part, size)
 	}
-	// A plain io.EOF from CopyN means that the stored part is too short. A wrapped one means a lost connection.
-	switch {
-	case err == nil:
+	if err == nil {
 		return nil
-	case errors.Is(err, persistence.ErrNoBlob), err == io.EOF: //nolint:errorlint // only a plain EOF must match
-		return &failure{"A part of the uploaded export is missing in the storage of files. Delete this import, and upload " +
-			"the export again.", err}
+	}
+	isTooShort := err == io.EOF //nolint:errorlint // a wrapped EOF means a lost connection instead
+	if isTooShort || errors.Is(err, persistence.ErrNoBlob) {
+		return &failure{err: err, text: "A part of the uploaded export is missing in the storage of files. Delete this " +
+			"import, and upload the export again."}
 	}
 	return fmt.Errorf("copy part %d of the export: %w", number, err)
 }

@@ -28,7 +28,7 @@ const (
 // task is the work on a claimed import: to check the export or, in the state IMPORTING, to import it.
 type task struct {
 	*Worker                  // provides Open and Target
-	*persistence.ImportClaim // provides Source, State, FileName and Parts, the number of uploaded parts
+	*persistence.ImportClaim // provides State, FileName, Source (a name such as "slack") and Parts (how many)
 
 	log      *slog.Logger
 	progress atomic.Pointer[protocol.ImportProgress]
@@ -46,8 +46,8 @@ func (t *task) showPhase(phase string) func(share float64, remaining time.Durati
 
 // checkOrImport opens the export and counts its records. In the state IMPORTING it then imports them.
 func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTaskOutcome, err error) {
-	file := "" // path of the temporary copy that deleteExport removes
-	defer t.deleteExport()
+	file := "" // path of the temporary copy of the export
+	defer t.deleteTemporaryCopy()
 	if t.Parts > 0 { // imports from Semaphore may have no file
 		if file, err = t.copyExport(ctx); err != nil {
 			return outcome, t.explain(err)
@@ -71,7 +71,7 @@ func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTas
 	if t.State == protocol.ImportChecking {
 		return outcome, nil
 	}
-	result, err := t.copyRecords(ctx, job)
+	result, err := t.importRecords(ctx, job)
 	outcome.State, outcome.Result = protocol.ImportDone, &result
 	return outcome, t.explain(err)
 }
@@ -79,7 +79,7 @@ func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTas
 // openExport opens an uploaded export, and counts what it has.
 func (t *task) openExport(ctx context.Context, file string) (job importer.Job, closeSource func(), err error) {
 	onProgress := t.showPhase(phaseChecking)
-	source, err := t.Open(ctx, t.Source, t.ImportClaim, file) // t.Source is the name of the chat program, such as "slack"
+	source, err := t.Open(ctx, t.Source, t.ImportClaim, file)
 	if err != nil {
 		return job, nil, t.explainSource(ctx, file, err)
 	}
@@ -91,9 +91,9 @@ func (t *task) openExport(ctx context.Context, file string) (job importer.Job, c
 	return job, closeSource, nil
 }
 
-// copyRecords imports the records of an export. Only one import can run at a time, so it waits while another one, such
-// as the command "rookery import", is running.
-func (t *task) copyRecords(ctx context.Context, job importer.Job) (result protocol.ImportResult, err error) {
+// importRecords imports the records of an export. Only one import can run at a time, so it waits while another one,
+// such as the command "rookery import", is running.
+func (t *task) importRecords(ctx context.Context, job importer.Job) (result protocol.ImportResult, err error) {
 	onProgress := t.showPhase(phaseImporting)
 	for {
 		result, err = importer.Copy(ctx, t.Target, job, importer.Options{OnProgress: onProgress})
@@ -140,8 +140,8 @@ func isBusyBucket(err error) bool {
 		(reply.HTTPStatusCode() >= http.StatusInternalServerError || reply.HTTPStatusCode() == http.StatusTooManyRequests)
 }
 
-// platforms has, for each source, its display name and a description of the file that the owner must upload.
-var platforms = map[string]struct{ name, file string }{
+// sourceTexts has, for each source, its display name and a description of the file that the owner must upload.
+var sourceTexts = map[string]struct{ name, file string }{
 	"slack":      {"Slack", "the ZIP file that an owner of the workspace downloads from Slack"},
 	"mattermost": {"Mattermost", "the ZIP file that mmctl export create makes, or the JSONL file in it"},
 	"discord":    {"Discord", "a ZIP file with the JSON files that DiscordChatExporter makes"},
@@ -153,18 +153,18 @@ func (t *task) explainSource(ctx context.Context, file string, err error) error 
 	if ctx.Err() != nil {
 		return err
 	}
-	for other, platform := range platforms {
+	for other, otherTexts := range sourceTexts {
 		if other == t.Source {
 			continue
 		}
 		if source, otherErr := t.Open(ctx, other, t.ImportClaim, file); otherErr == nil {
 			_ = source.Close()
 			return &failure{fmt.Sprintf("%s is an export of %s, not of %s. Delete this import, and choose %s for a new one.",
-				t.FileName, platform.name, platforms[t.Source].name, platform.name), err}
+				t.FileName, otherTexts.name, sourceTexts[t.Source].name, otherTexts.name), err}
 		}
 	}
 	return &failure{fmt.Sprintf("The server cannot read %s: %s. Delete this import, and upload %s.",
-		t.FileName, t.errorText(file, err), platforms[t.Source].file), err}
+		t.FileName, t.errorText(file, err), sourceTexts[t.Source].file), err}
 }
 
 // errorText returns the text of an error without the path of the temporary file, which means nothing to the owner.
@@ -174,8 +174,8 @@ func (*task) errorText(file string, err error) string {
 	return strings.TrimSuffix(strings.ReplaceAll(text, file, "the file"), ".")
 }
 
-// deleteExport deletes the temporary copy of the export. The uploaded parts remain.
-func (t *task) deleteExport() {
+// deleteTemporaryCopy deletes the temporary copy of the export. The uploaded parts remain.
+func (t *task) deleteTemporaryCopy() {
 	if err := os.RemoveAll(t.folder()); err != nil {
 		t.log.Warn("a temporary copy of an export could not be deleted, and needs disk space until the server restarts",
 			"error", err)

@@ -17,7 +17,7 @@ var (
 	//go:embed schema.sql
 	schema string
 	//go:embed rows.sql
-	rows string
+	rows string // has the placeholder $hash$ in place of each password hash
 )
 
 // Database creates the database and returns its URL. All users, such as "anna" and "owner", have the given password.
@@ -29,6 +29,7 @@ func Database(t testing.TB, password string) string {
 	}
 	db := pgtest.Empty(t)
 	script := schema + strings.ReplaceAll(rows, "$hash$", string(hash))
+	// Only the simple protocol allows several statements in one call.
 	if _, err := db.Pool().Exec(t.Context(), script, pgx.QueryExecModeSimpleProtocol); err != nil {
 		t.Fatal(err)
 	}
