@@ -148,6 +148,9 @@ func TestFilePaths(t *testing.T) {
 			}
 		}
 	}
+	if got := slices.Collect(relativeNames(`uploads\c`)); !slices.Equal(got, []string{`uploads\c`, "uploads/c", "c"}) {
+		t.Errorf("path of Windows: %q", got)
+	}
 	if got := slices.Collect(relativeNames("/srv/b//c")); !slices.Equal(got, []string{"srv/b/c", "b/c", "c"}) {
 		t.Errorf("names: %q", got)
 	}

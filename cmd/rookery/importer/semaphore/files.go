@@ -6,6 +6,7 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -215,13 +216,13 @@ func relativeNames(oldPath string) func(yield func(string) bool) {
 		if strings.Contains("/"+withSlashes+"/", "/../") { // the added slashes also catch ".." at either end
 			return
 		}
-		rest := strings.TrimPrefix(path.Clean("/"+oldPath), "/")
-		for rest != "" && yield(rest) {
-			_, after, found := strings.Cut(rest, "/")
-			if !found {
-				return
+		// A backslash may be a part of a name on Unix, or separate folders on Windows.
+		for _, form := range slices.Compact([]string{oldPath, withSlashes}) {
+			for rest := path.Clean("/" + form)[1:]; rest != ""; _, rest, _ = strings.Cut(rest, "/") {
+				if !yield(rest) {
+					return
+				}
 			}
-			rest = after
 		}
 	}
 }
