@@ -165,9 +165,18 @@ func (s *Socket) receive() ([]byte, error) {
 	bufferedConn := struct {
 		io.Reader
 		io.Writer // for the answers to control frames
-	}{s.in, s.conn}
+	}{s.in, lockedWriter{s}}
 	b, _, err := wsutil.ReadServerData(bufferedConn)
 	return b, err
+}
+
+// lockedWriter writes to the connection of a socket, but never between the header and the payload of a frame of send.
+type lockedWriter struct{ socket *Socket }
+
+func (w lockedWriter) Write(b []byte) (int, error) {
+	w.socket.writeMutex.Lock()
+	defer w.socket.writeMutex.Unlock()
+	return w.socket.conn.Write(b)
 }
 
 // read handles frames until the connection ends. Then it ends all calls that wait for an ack.
