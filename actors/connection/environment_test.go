@@ -46,6 +46,7 @@ type environment struct {
 	online        int               // members of every community that are online
 	onlineMembers []protocol.UserID // answer when a community is asked about certain members
 	quiet         bool              // communities publish no presence events
+	failingCounts int               // how many of the next AskOnlineCount fail
 	holdConnect   chan struct{}     // not nil: the user actor answers Connect when it is closed
 	runOperation  func(op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error)
 
@@ -299,6 +300,11 @@ func (env *environment) receiveRoom(id string, ctx actor.Context) {
 	case *protocol.AskOnlineCount:
 		env.mu.Lock()
 		defer env.mu.Unlock()
+		if env.failingCounts > 0 {
+			env.failingCounts--
+			cluster.Replier(ctx)(nil, protocol.ErrUnavailable)
+			return
+		}
 		cluster.Reply(ctx, &protocol.PresenceAnswer{Online: env.online, TooManyOnline: env.quiet})
 	case *protocol.AskOnlineMembers:
 		env.mu.Lock()

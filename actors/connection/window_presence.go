@@ -86,7 +86,7 @@ func (c *conn) onPresenceCounted(counted *presenceCounted) {
 	if counted.askedFor != nil {
 		c.sendPresenceChanges(window, counted)
 	}
-	if counted.quiet || window.wasQuiet() { // a failed request leaves counted.quiet false, but must not end the polls
+	if counted.quiet || window.wasQuiet() || counted.onlineCount < 0 { // a failed request must not end the polls
 		c.schedulePresencePoll(window)
 	}
 }

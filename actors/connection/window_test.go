@@ -53,6 +53,23 @@ func TestWindowOfAQuietCommunity(t *testing.T) {
 	c.expect(`{"id":2,"ok":null}`)
 }
 
+// The connection asks again if the community does not answer how many members are online.
+func TestWindowAfterFailedCount(t *testing.T) {
+	env := newEnvironment(t)
+	u, community := newUser(), protocol.CommunityID(newChannel())
+	env.runOperation = func(*protocol.Operation, protocol.Caller, json.RawMessage) (any, error) {
+		return json.RawMessage(`[]`), nil
+	}
+	env.update(func() {
+		env.rooms[u] = []protocol.Topic{protocol.CommunityTopic(community)}
+		env.online, env.quiet, env.failingCounts = 5000, true, 1
+	})
+	c, _ := hello(t, env.nodes[0], u)
+	c.send(fmt.Sprintf(`{"id":1,"op":"member.window","d":{"communityId":"%s","count":2}}`, community))
+	c.expect(`{"id":1,"ok":[]}`)
+	c.expect(fmt.Sprintf(`{"ev":"presence.count","d":{"communityId":"%s","online":5000}}`, community))
+}
+
 // A member who leaves a community causes no event. Windows are still updated, and the window of
 // that member is emptied.
 func TestWindowWhenMembersLeave(t *testing.T) {
