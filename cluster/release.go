@@ -55,8 +55,8 @@ func (h *hostedActor) kill() {
 	if isLate {
 		h.node.log.Warn("an actor did not stop in time and was killed; its last changes may not be stored", "actor", h.name())
 	}
-	// statusNotHere makes the askers try again. pid is nil if the actor has stopped or is starting; h.spawn stops a starting one.
-	if pid := h.removeAndAnswerAsks(askResult{status: statusNotHere}); pid != nil {
+	tryAgain := askResult{status: statusNotHere}
+	if pid := h.removeAndAnswerAsks(tryAgain); pid != nil { // nil if it has stopped or is starting; h.spawn stops the latter
 		h.node.system.Root.Stop(pid)
 	}
 }
@@ -129,7 +129,7 @@ type flushRounds struct {
 	running sync.Mutex // held during a round
 
 	mu   sync.Mutex // guards next
-	next func()     // runs the next round; all its callers share one run. Nil if no caller waits for a next round.
+	next func()     // runs the next round once, and blocks all its callers until the round ends; nil if nobody waits for it
 }
 
 // flush returns when every other node has received what this node has sent so far, or when Node.compareTimeout has
@@ -155,7 +155,7 @@ func (n *Node) runFlushRound() {
 	r.mu.Lock()
 	r.next = nil // later callers need another round
 	r.mu.Unlock()
-	// compareCounts signals how many messages were sent to a member's named actors, and waits for the confirmation. That also
-	// confirms the uncounted messages to virtual actors, which use the same connection. So select every member.
-	n.compareCounts(func(*Member) bool { return true })
+	// compareCounts sends each member a signal and waits for the confirmation. The signal uses the same connection as all
+	// earlier messages, so its confirmation shows that they have arrived.
+	n.compareCounts(func(*Member) bool { return true }) // selects every member
 }

@@ -33,7 +33,7 @@ func (s *Server) countLoginAttempt(
 	ctx context.Context, c *operationCall, username string, user protocol.UserID,
 ) (loginAttempt, error) {
 	sum := sha256.Sum256([]byte(username))                // keeps the keys short, because clients may send long names
-	accountKey := "guess|" + hex.EncodeToString(sum[:16]) // the prefix separates it from the keys of other limits
+	accountKey := "guess|" + hex.EncodeToString(sum[:16]) // password guesses; other limits have other prefixes
 	network := c.caller.Network()
 	a := loginAttempt{newNetworksKey: accountKey, networkKey: accountKey + "|" + network}
 	if s.limiter == nil { // rate limits are switched off
@@ -43,19 +43,19 @@ func (s *Server) countLoginAttempt(
 	if err := hit.errorIfRefused(attemptLimits); err != nil {
 		return a, err
 	}
-	hasLoggedIn, err := s.cfg.DB.IsKnownNetwork(ctx, user, network)
+	isKnown, err := s.cfg.DB.IsKnownNetwork(ctx, user, network)
 	if err != nil {
 		return a, err
 	}
 	// A refresh token, even one whose session has ended, proves that this browser has logged in before. Such a
 	// browser is treated as if it came from a known network. It may send two tokens, because the cookie has two names.
 	for _, token := range c.tokenCookies.refresh {
-		owner, _, err := s.cfg.Auth.ReadRefresh(token)
-		if err == nil && owner == user {
-			hasLoggedIn = true
+		tokenUser, _, err := s.cfg.Auth.ReadRefresh(token)
+		if err == nil && tokenUser == user {
+			isKnown = true
 		}
 	}
-	if hasLoggedIn {
+	if isKnown {
 		return a, nil
 	}
 	hit = s.countHit(ctx, a.newNetworksKey, newNetworkLimits)

@@ -83,11 +83,12 @@ func writeJSON(w http.ResponseWriter, r *http.Request, status int, body []byte) 
 // entityTag returns the ETag header for a body, made of its length and a hash. The prefix W/ marks the tag as weak:
 // responses with this tag may differ in their bytes, for example if one is compressed.
 func entityTag(body []byte) string {
+	const lengthBase, hashBase = 16, 36 // large bases keep the tag short
 	b := make([]byte, 0, 40)
 	b = append(b, `W/"`...)
-	b = strconv.AppendInt(b, int64(len(body)), 16)
+	b = strconv.AppendInt(b, int64(len(body)), lengthBase)
 	b = append(b, '-')
-	b = strconv.AppendUint(b, xxhash.Sum64(body), 36)
+	b = strconv.AppendUint(b, xxhash.Sum64(body), hashBase)
 	return string(append(b, '"'))
 }
 

@@ -31,9 +31,10 @@ type NewClip struct {
 
 // InsertClip stores a clip, private at first. It returns protocol.ErrQuota if the clip exceeds the user's quota.
 func (db *DB) InsertClip(ctx context.Context, c NewClip) error {
-	f := protocol.File{ // the user in UserID may always read the file. A job measures width and height later
+	f := protocol.File{ // without width and height: a job measures them later
 		ID: c.File, Filename: c.Filename, MimeType: "video/mp4", FileType: "VIDEO", Size: c.Size, Checksum: c.Checksum,
-		UploadedByID: &c.User, UploadedAt: c.At, ResourceType: protocol.FileClip, UserID: &c.User, StorageType: c.Storage,
+		UploadedByID: &c.User, UploadedAt: c.At, ResourceType: protocol.FileClip, StorageType: c.Storage,
+		UserID: &c.User, // this user may always read the file
 	}
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
 		if err := storeFile(ctx, tx, f, c.Path); err != nil {
@@ -45,7 +46,7 @@ func (db *DB) InsertClip(ctx context.Context, c NewClip) error {
 	return translateError(err, "store clip")
 }
 
-// selectClipToPost also checks who owns the file: an import may have stored a clip with the file of another user.
+// selectClipToPost requires that the user $2 owns both the clip and its file: in imported data, the owners may differ.
 var selectClipToPost = query(`
 	SELECT r.duration_seconds, (` + attachmentText + `)::json FROM replay_clip r JOIN file f ON f.id = r.file_id
 	WHERE r.id = $1 AND r.user_id = $2 AND f.user_id = $2 AND f.deleted_at IS NULL`)
@@ -81,8 +82,7 @@ var (
 
 	deleteClip = query(`DELETE FROM replay_clip WHERE id = $1 AND user_id = $2 RETURNING file_id`)
 
-	// markClipFileDeleted also records that the readers of messages with the clip must still get an event about the deletion.
-	// It changes nothing if the file is already marked as deleted. DeleteClip treats that as a missing clip.
+	// markClipFileDeleted marks the file $1 as deleted. If messages show it, it notes that their readers still need an event.
 	markClipFileDeleted = query(`
 		UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = $1 AND f.deleted_at IS NULL`)
 )
@@ -121,7 +121,7 @@ func (db *DB) DeleteClip(ctx context.Context, clip protocol.AnyID, user protocol
 		if err := tx.QueryRow(ctx, deleteClip, clip, user).Scan(&file); err != nil {
 			return ifNoRows(err, protocol.ErrNoClip)
 		}
-		return execOr(ctx, tx, protocol.ErrNoClip, markClipFileDeleted, file, at)
+		return execOr(ctx, tx, protocol.ErrNoClip, markClipFileDeleted, file, at) // fails if the file is marked already
 	})
 	return file, translateError(err, "delete clip")
 }

@@ -88,7 +88,7 @@ type (
 		User    UserID    `json:"u"`
 		Owner   bool      `json:"o"` // the user is an instance owner
 		Clip    AnyID     `json:"c"`
-		Message MessageID `json:"m"` // id of the new message, chosen by the sender
+		Message MessageID `json:"m"` // the id that the new message gets
 	}
 	// ClipPosted means that the message with the clip is stored.
 	ClipPosted struct {

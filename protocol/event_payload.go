@@ -14,31 +14,67 @@ type ThreadReplied struct {
 // EventPayloads returns the type of each event's payload, by the name of the event. The payload of readReceiptUpdated
 // can also be a PeerReadUpdated, which has more fields.
 func EventPayloads() map[string]reflect.Type {
-	return typesOf(map[string]any{
-		"newMessage": NewMessage{}, "newDirectMessage": NewMessage{}, "updateMessage": NewMessage{},
-		"deleteMessage": MessageDeleted{},
-		"reactionAdded": ReactionAdded{}, "reactionRemoved": ReactionRemoved{}, "messagePinned": MessagePinned{},
-		"messageUnpinned": MessageUnpinned{},
-		"newThreadReply":  ThreadReplied{}, "updateThreadReply": ThreadReplied{}, "deleteThreadReply": ThreadReplyDeleted{},
+	zeroPayloads := map[string]any{
+		// Messages and threads.
+		"newMessage":              NewMessage{},
+		"newDirectMessage":        NewMessage{},
+		"updateMessage":           NewMessage{},
+		"deleteMessage":           MessageDeleted{},
+		"reactionAdded":           ReactionAdded{},
+		"reactionRemoved":         ReactionRemoved{},
+		"messagePinned":           MessagePinned{},
+		"messageUnpinned":         MessageUnpinned{},
+		"newThreadReply":          ThreadReplied{},
+		"updateThreadReply":       ThreadReplied{},
+		"deleteThreadReply":       ThreadReplyDeleted{},
 		"threadReplyCountUpdated": ThreadReplyCount{},
-		"userTyping":              UserTyping{}, "readReceiptUpdated": ReadReceiptUpdated{},
-		"unreadUpdated":   Unread{},
-		"newNotification": NewNotification{}, "notificationRead": NotificationWasRead{},
-		"notificationLevelUpdated": ChannelLevel{}, "notificationSettingsUpdated": NotificationSettings{},
-		"friendshipUpdated": FriendshipUpdated{}, "blockUpdated": BlockUpdated{}, "dmGroupUpdated": GroupMembers{},
-		"userOnline": UserPresence{}, "userOffline": UserPresence{}, "userProfileUpdated": ProfileUpdated{},
-		"communityUpdated": CommunityUpdated{}, "communityDeleted": CommunityDeleted{},
-		"channelCreated": ChannelChanged{}, "channelUpdated": ChannelChanged{}, "channelDeleted": ChannelDeleted{},
+
+		// Typing, unread messages and notifications.
+		"userTyping":                  UserTyping{},
+		"readReceiptUpdated":          ReadReceiptUpdated{},
+		"unreadUpdated":               Unread{},
+		"newNotification":             NewNotification{},
+		"notificationRead":            NotificationWasRead{},
+		"notificationLevelUpdated":    ChannelLevel{},
+		"notificationSettingsUpdated": NotificationSettings{},
+
+		// Users and direct message groups.
+		"friendshipUpdated":  FriendshipUpdated{},
+		"blockUpdated":       BlockUpdated{},
+		"dmGroupUpdated":     GroupMembers{},
+		"userOnline":         UserPresence{},
+		"userOffline":        UserPresence{},
+		"userProfileUpdated": ProfileUpdated{},
+
+		// Communities.
+		"communityUpdated":       CommunityUpdated{},
+		"communityDeleted":       CommunityDeleted{},
+		"channelCreated":         ChannelChanged{},
+		"channelUpdated":         ChannelChanged{},
+		"channelDeleted":         ChannelDeleted{},
 		"channelsReordered":      ChannelsReordered{},
 		"memberAddedToCommunity": MemberAdded{},
-		"userKicked":             UserKicked{}, "userBanned": UserBanned{}, "userTimedOut": UserTimedOut{},
-		"timeoutRemoved": TimeoutRemoved{},
-		"roleCreated":    RoleChanged{}, "roleUpdated": RoleChanged{}, "roleDeleted": RoleDeleted{},
-		"roleAssigned": RoleAssigned{}, "roleUnassigned": RoleUnassigned{},
-		"voiceChannelUserJoined": VoiceJoined{}, "voiceChannelUserLeft": VoiceChanged{},
+		"userKicked":             UserKicked{},
+		"userBanned":             UserBanned{},
+		"userTimedOut":           UserTimedOut{},
+		"timeoutRemoved":         TimeoutRemoved{},
+		"roleCreated":            RoleChanged{},
+		"roleUpdated":            RoleChanged{},
+		"roleDeleted":            RoleDeleted{},
+		"roleAssigned":           RoleAssigned{},
+		"roleUnassigned":         RoleUnassigned{},
+
+		// Calls and replays.
+		"voiceChannelUserJoined":  VoiceJoined{},
+		"voiceChannelUserLeft":    VoiceChanged{},
 		"voiceChannelUserUpdated": VoiceChanged{},
-		"dmVoiceCallStarted":      CallStarted{}, "dmVoiceCallDeclined": CallDeclined{}, "dmVoiceUserJoined": CallJoined{},
-		"dmVoiceUserLeft":     CallLeft{},
-		"egressSegmentsReady": ReplayReady{}, "replayBufferStopped": ReplayEnded{}, "replayBufferFailed": ReplayEnded{},
-	})
+		"dmVoiceCallStarted":      CallStarted{},
+		"dmVoiceCallDeclined":     CallDeclined{},
+		"dmVoiceUserJoined":       CallJoined{},
+		"dmVoiceUserLeft":         CallLeft{},
+		"egressSegmentsReady":     ReplayReady{},
+		"replayBufferStopped":     ReplayEnded{},
+		"replayBufferFailed":      ReplayEnded{},
+	}
+	return typesOf(zeroPayloads)
 }

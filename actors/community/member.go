@@ -24,7 +24,7 @@ var (
 // public, the user is also stored as its member, in order to keep access if the channel becomes private later.
 func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, error) {
 	switch {
-	case s.missing:
+	case s.missing: // the community does not exist
 		return turn.Outcome{}, errNoUserOrCommunity
 	case s.roster.has(req.UserID):
 		return s.addExistingMember(req)
@@ -43,7 +43,7 @@ func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, er
 	return turn.QueryThen(func(ctx context.Context) (isInstanceOwner bool, err error) {
 		return s.db.AddMember(ctx, t.Owner, added)
 	}, func(t turn.Turn, isInstanceOwner bool) (turn.Outcome, error) {
-		s.addRole(added.Role)
+		s.addRole(added.Role) // does nothing if the role exists
 		s.roster.put(req.UserID, []protocol.RoleID{added.Role.ID})
 		s.setInstanceOwner(req.UserID, isInstanceOwner)
 		return s.publishMember(t, req.UserID, &added.Membership)
@@ -69,21 +69,22 @@ func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) 
 }
 
 // publishMember publishes a new member with the event roleAssigned, adds the member's sockets to the rooms of the
-// community, and replies. If channels may have cached the user as "not a member", the sockets join after that is invalidated.
+// community, and replies.
 func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
 	role, _ := s.roleNamed(rules.RoleMember) // zero if the community has no such role
-	e := s.roleAssignedEvent(user, role)
-	if wasRefused := s.refusedUsers.Remove(user); !wasRefused {
+	event := s.roleAssignedEvent(user, role)
+	if mayBeCachedAsNonMember := s.refusedUsers.Remove(user); !mayBeCachedAsNonMember {
 		out := s.joinRoomsThenReply(user, reply)
-		out.Events = []protocol.Event{e}
+		out.Events = []protocol.Event{event}
 		return out, nil
 	}
+	// The channels must drop their cached "not a member" before the sockets join.
 	return s.invalidateAccess(t, []protocol.UserID{user}, func(turn.Turn, error) (turn.Outcome, error) {
 		if !s.roster.has(user) { // removed in the meantime
 			return turn.Outcome{Reply: reply}, nil
 		}
 		return s.joinRoomsThenReply(user, reply), nil
-	}, e)
+	}, event)
 }
 
 func (s *State) getMember(t turn.Turn, req protocol.GetMember) (turn.Outcome, error) {
@@ -123,12 +124,9 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 			payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}
 			events = append(events, s.eventForMembers("userKicked", payload))
 		}
-		return s.memberRemoved(t, user, nil /* no alias groups */, nil /* success */, events...)
+		return s.memberRemoved(t, user, nil /* no alias groups */, nil /* reply */, events...)
 	}
 	oldActions, couldRead := s.roster.actions(user), s.canRead(user)
-	for _, members := range s.privateMembers {
-		delete(members, user)
-	}
 	ids := make([]protocol.RoleID, len(rows.Roles))
 	for i, r := range rows.Roles {
 		s.addRole(r)
@@ -136,15 +134,18 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	}
 	s.roster.put(user, ids)
 	s.setInstanceOwner(user, rows.IsInstanceOwner)
+	for _, members := range s.privateMembers {
+		delete(members, user)
+	}
 	for _, c := range rows.PrivateChannels {
 		s.recordPrivateMember(c, user)
 	}
 	if lost := oldActions &^ s.roster.actions(user); lost != 0 {
-		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{}))
+		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{} /* success */))
 		out.MoveSockets = s.updateRooms(user, couldRead) // moves sockets only if the right to read has changed
 		return out, err
 	}
-	return s.publishMember(t, user, nil /* success */)
+	return s.publishMember(t, user, nil /* reply */)
 }
 
 // authorizeClaimLink allows package dispatch to create a link with which a person can claim a placeholder. Postgres
@@ -176,9 +177,9 @@ func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteCommunityInvite) (t
 }
 
 // memberRemoved updates the state after a membership was deleted, and publishes the events. It removes the user's
-// sockets from allRooms, makes the channels drop the user's cached rights, and then replies.
+// sockets from the rooms, makes the channels drop the user's cached rights, and then replies.
 func (s *State) memberRemoved(
-	t turn.Turn, user protocol.UserID, aliases []protocol.AliasGroupID, reply any, events ...protocol.Event,
+	t turn.Turn, user protocol.UserID, aliasGroups []protocol.AliasGroupID, reply any, events ...protocol.Event,
 ) (turn.Outcome, error) {
 	s.roster.remove(user)
 	for _, members := range s.privateMembers {
@@ -190,11 +191,11 @@ func (s *State) memberRemoved(
 		if s.roster.has(user) { // the user has joined again in the meantime
 			return turn.Outcome{Reply: reply}, err
 		}
-		// The sockets have left already (see below), but one that was connecting may have joined the rooms since.
-		return askUserThenReply(user, s.leaveMessage(aliases), reply, err), nil
+		// Remove the sockets a second time: one that was connecting may have joined the rooms in the meantime.
+		return askUserThenReply(user, s.leaveMessage(aliasGroups), reply, err), nil
 	}, events...)
-	// The sockets leave at once, because a channel may take seconds to acknowledge.
-	leave := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user), Leave: s.allRooms(aliases)}
+	// Remove the sockets at once, because the function above runs only after the channels acknowledge, which may take seconds.
+	leave := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user), Leave: s.allRooms(aliasGroups)}
 	out.MoveSockets = append(out.MoveSockets, leave)
 	return out, err
 }
@@ -246,7 +247,7 @@ func (s *State) endMembership(
 	return turn.QueryThen(func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.RemoveMember(ctx, t.Owner, s.id, user, errIfOwner)
 	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
-		return s.memberRemoved(t, user, lost.Aliases, nil /* success */, e)
+		return s.memberRemoved(t, user, lost.Aliases, nil /* reply */, e)
 	})
 }
 

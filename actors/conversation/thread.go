@@ -17,7 +17,7 @@ var (
 func (s *State) sendReply(t turn.Turn, req protocol.SendThreadReply) (turn.Outcome, error) {
 	draft := &draft{
 		id: req.ID, nonce: req.Nonce, parent: req.ParentMessageID, spans: req.Spans, files: req.Attachments,
-		pendingUploads: valueOrZero(req.PendingAttachments), needs: protocol.ThreadReply.Permission, // required of the author
+		pendingUploads: valueOrZero(req.PendingAttachments), needs: protocol.ThreadReply.Permission,
 	}
 	if len(draft.spans)+len(draft.files)+draft.pendingUploads == 0 {
 		return turn.Outcome{}, errEmptyReply
@@ -36,16 +36,16 @@ func (s *State) checkReply(t turn.Turn, parent *entry) error {
 	return s.rules.CheckChange(t) // fails if the caller may not write now, for example during a timeout
 }
 
-// addReply updates the parent's reply count in memory, and adds the events and subscriptions of the new reply e to out.
-func (s *State) addReply(t turn.Turn, e, parent *entry, out *turn.Outcome) {
-	p := *parent.msg
-	isFirst := p.LastReplyAt == nil // not ReplyCount == 0, which is also true after all replies were deleted
-	p.ReplyCount++
-	p.LastReplyAt = e.msg.SentAt.Ptr()
-	s.replaceMessage(parent, &p, parent.reactions) // parent.msg now points to p
-	out.Rows = append(out.Rows, subscriptionRows(parent.msg, e.msg, isFirst)...)
-	replyEvent := s.recordEvent(t, "newThreadReply", replyPayload(e)) // recorded for clients that reconnect
-	replyEvent = asNewMessage(t, e, replyEvent)                       // relays recognize new messages by their seq and id
+// addReply updates the parent's reply count in memory, and adds the events and subscriptions of the new reply to out.
+func (s *State) addReply(t turn.Turn, reply, parent *entry, out *turn.Outcome) {
+	isFirst := parent.msg.LastReplyAt == nil // not ReplyCount == 0, which is also true after all replies were deleted
+	updated := *parent.msg
+	updated.ReplyCount++
+	updated.LastReplyAt = reply.msg.SentAt.Ptr()
+	s.replaceMessage(parent, &updated, parent.reactions) // sets parent.msg
+	out.Rows = append(out.Rows, subscriptionRows(parent.msg, reply.msg, isFirst)...)
+	replyEvent := s.recordEvent(t, "newThreadReply", replyPayload(reply)) // recorded for clients that reconnect
+	replyEvent = asNewMessage(t, reply, replyEvent)                       // adds the seq and id, which relays need
 	out.Events = []protocol.Event{replyEvent, s.replyCountEvent(t, parent.msg)}
 }
 
@@ -77,8 +77,8 @@ func (s *State) withMessageAndParent(
 	t turn.Turn, id protocol.MessageID, needs protocol.Action, run messageHandler,
 ) (turn.Outcome, error) {
 	return s.withMessage(t, id, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-		isReply := e != nil && e.msg.ParentMessageID != nil
-		if !isReply || s.availableEntry(*e.msg.ParentMessageID) != nil { // available: in memory, with no request queued for it
+		hasNoParent := e == nil || e.msg.ParentMessageID == nil
+		if hasNoParent || s.availableEntry(*e.msg.ParentMessageID) != nil { // available: in memory, with no queued request
 			return run(t, e)
 		}
 		return s.withMessage(t, *e.msg.ParentMessageID, needs, func(t turn.Turn, _ *entry) (turn.Outcome, error) {
@@ -97,7 +97,8 @@ func (s *State) listReplies(t turn.Turn, req protocol.ListReplies) (turn.Outcome
 			return turn.Outcome{}, hideNotFound(t.Caller, errNoParent)
 		}
 		g := s.threadGrant(parent)
-		g.Limit, g.Older = max(1, min(req.Limit, protocol.MaxPage)), req.Direction == "older"
+		g.Limit = max(1, min(req.Limit, protocol.MaxPage))
+		g.Older = req.Direction == "older"
 		kind, cursor, id := protocol.ReadToken(s.place, req.ContinuationToken) // the token says where the previous page ended
 		switch kind {
 		case protocol.TokenNone: // the first page
@@ -135,15 +136,13 @@ func (s *State) subscribe(t turn.Turn, req protocol.SubscribeThread) (turn.Outco
 		case parent.msg.ParentMessageID != nil:
 			return turn.Outcome{}, errNested
 		}
-		return turn.Outcome{Reply: &protocol.None{}, Rows: []persistence.Row{
-			&persistence.SubscribedRow{ID: newRowID(), User: t.Caller.UserID, Parent: parent.msg.ID, At: t.Now},
-		}}, nil
+		row := &persistence.SubscribedRow{ID: newRowID(), User: t.Caller.UserID, Parent: parent.msg.ID, At: t.Now}
+		return turn.Outcome{Reply: &protocol.None{}, Rows: []persistence.Row{row}}, nil
 	})
 }
 
 // unsubscribe ends the caller's subscription to a thread. It also succeeds if the caller is not subscribed.
 func (s *State) unsubscribe(t turn.Turn, req protocol.UnsubscribeThread) (turn.Outcome, error) {
-	return turn.Outcome{Reply: &protocol.None{}, Rows: []persistence.Row{
-		&persistence.UnsubscribedRow{User: t.Caller.UserID, Parent: req.ParentMessageID},
-	}}, nil
+	row := &persistence.UnsubscribedRow{User: t.Caller.UserID, Parent: req.ParentMessageID}
+	return turn.Outcome{Reply: &protocol.None{}, Rows: []persistence.Row{row}}, nil
 }

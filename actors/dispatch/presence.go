@@ -84,22 +84,22 @@ func (d *Dispatcher) onlineAmong(ctx context.Context, caller protocol.UserID, id
 	if err != nil {
 		return found, err
 	}
-	members := map[protocol.CommunityID][]protocol.UserID{} // by one of the communities that they share with the caller
+	byCommunity := map[protocol.CommunityID][]protocol.UserID{} // the key is a community shared with the caller; zero: none
 	for _, v := range visible {
-		members[v.Community] = append(members[v.Community], v.User)
+		byCommunity[v.Community] = append(byCommunity[v.Community], v.User)
 	}
-	others := members[protocol.CommunityID{}] // the zero id lists the users who share no community with the caller
-	delete(members, protocol.CommunityID{})
+	askDirectly := byCommunity[protocol.CommunityID{}]
+	delete(byCommunity, protocol.CommunityID{})
 	work, ctx := errgroup.WithContext(ctx)
 	work.SetLimit(maxConcurrentAsks)
-	for community, users := range members {
+	for community, users := range byCommunity {
 		if len(users) == 1 { // one request either way, and the user actor is more up to date
-			others = append(others, users[0])
+			askDirectly = append(askDirectly, users[0])
 			continue
 		}
 		work.Go(func() error { return d.askMembers(ctx, community, users, found) })
 	}
-	d.askUsers(ctx, work, others, found)
+	d.askUsers(ctx, work, askDirectly, found)
 	return found, work.Wait()
 }
 
@@ -114,7 +114,7 @@ func (d *Dispatcher) askMembers(ctx context.Context, community protocol.Communit
 	return err
 }
 
-// askUsers asks the actors of the first maxUsersAsked users, and adds those who are online to found. Wait on work for the result.
+// askUsers starts goroutines in work that ask the first maxUsersAsked user actors and add the online users to found.
 func (d *Dispatcher) askUsers(ctx context.Context, work *errgroup.Group, users []protocol.UserID, found *onlineUsers) {
 	for _, u := range users[:min(len(users), maxUsersAsked)] {
 		work.Go(func() error {
@@ -125,36 +125,6 @@ func (d *Dispatcher) askUsers(ctx context.Context, work *errgroup.Group, users [
 			return err
 		})
 	}
-}
-
-// appendUsers appends a pointer to every PublicUser inside v to list, for hideLastSeen. It skips memberships, which
-// need no hiding: only members and instance owners can read a membership, and both may see the presence of all members.
-func appendUsers(list []*protocol.PublicUser, v reflect.Value) []*protocol.PublicUser {
-	switch v.Kind() {
-	case reflect.Pointer:
-		return appendUsers(list, v.Elem())
-	case reflect.Slice:
-		if v.Type().Elem().Kind() == reflect.Uint8 { // JSON that is already encoded
-			return list
-		}
-		for i := range v.Len() {
-			list = appendUsers(list, v.Index(i))
-		}
-	case reflect.Struct:
-		switch v.Type() {
-		case reflect.TypeFor[protocol.PublicUser]():
-			return append(list, v.Addr().Interface().(*protocol.PublicUser))
-		case reflect.TypeFor[protocol.Membership](), reflect.TypeFor[protocol.ChannelMembership]():
-			return list
-		}
-		for i := range v.NumField() {
-			if field := v.Field(i); field.CanInterface() { // it is exported
-				list = appendUsers(list, field)
-			}
-		}
-	default: // contains no user
-	}
-	return list
 }
 
 // hideLastSeen removes lastSeen from the users in a reply whose presence the caller may not see. lastSeen is updated
@@ -186,4 +156,34 @@ func (d *Dispatcher) hideLastSeen(ctx context.Context, caller protocol.Caller, r
 		}
 	}
 	return nil
+}
+
+// appendUsers appends a pointer to every PublicUser inside v to list, for hideLastSeen. It skips memberships, which
+// need no hiding: only members and instance owners can read a membership, and both may see the presence of all members.
+func appendUsers(list []*protocol.PublicUser, v reflect.Value) []*protocol.PublicUser {
+	switch v.Kind() {
+	case reflect.Pointer:
+		return appendUsers(list, v.Elem())
+	case reflect.Slice:
+		if v.Type().Elem().Kind() == reflect.Uint8 { // JSON that is already encoded
+			return list
+		}
+		for i := range v.Len() {
+			list = appendUsers(list, v.Index(i))
+		}
+	case reflect.Struct:
+		switch v.Type() {
+		case reflect.TypeFor[protocol.PublicUser]():
+			return append(list, v.Addr().Interface().(*protocol.PublicUser))
+		case reflect.TypeFor[protocol.Membership](), reflect.TypeFor[protocol.ChannelMembership]():
+			return list
+		}
+		for i := range v.NumField() {
+			if field := v.Field(i); field.CanInterface() { // it is exported
+				list = appendUsers(list, field)
+			}
+		}
+	default: // contains no user
+	}
+	return list
 }

@@ -5,7 +5,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// registerVoice registers the handlers of the operations about calls, which send requests to the voice room.
+// registerVoice registers the handlers of the operations about calls. They send requests to the voice room through s.call.
 func registerVoice(k *turn.Kind[State]) {
 	turn.On(k, protocol.VoiceTokenGroup, func(s *State, t turn.Turn, _ protocol.GetGroupVoiceToken) (turn.Outcome, error) {
 		if err := s.CheckChange(t); err != nil { // fails if one of two members blocks the other
@@ -32,10 +32,10 @@ func registerVoice(k *turn.Kind[State]) {
 	turn.OnMessage(k, (*State).checkVoice)
 }
 
-// declineCall publishes to the members that the caller declines the call. It does nothing if no call can be running.
+// declineCall publishes to the members that the caller declines the call. Without a call, it only replies.
 func (s *State) declineCall(t turn.Turn, _ protocol.DeclineGroupCall) (turn.Outcome, error) {
 	out := turn.Outcome{Reply: &protocol.None{}}
-	if s.call.HasStarted {
+	if s.call.HasStarted { // a call may be running
 		e := protocol.CallDeclined{GroupID: s.id, UserID: t.Caller.UserID}
 		out.Events = []protocol.Event{turn.NewEvent("dmVoiceCallDeclined", e, protocol.GroupTopic(s.id))}
 	}
@@ -72,7 +72,7 @@ func (s *State) postClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 	return s.conversation.PostClip(t, m)
 }
 
-// asMember returns the turn with the user as its caller. Non-members get the same error as for a missing group.
+// asMember returns the turn with the user as its caller. It fails if the user is not a member or the group does not exist.
 func (s *State) asMember(t turn.Turn, user protocol.UserID) (turn.Turn, error) {
 	if !s.isMember(user) {
 		return t, protocol.ErrClipNotInGroup

@@ -30,7 +30,7 @@ type failover struct {
 
 // failoverRequest asks a shard what its sockets received from the failed owner.
 type failoverRequest struct {
-	event    *protocol.Fanout // protocol.OwnerReplaced; has the last stored Seq, and the Epoch of the next owner
+	event    *protocol.Fanout // the event OwnerReplaced: Seq is the last stored message, Epoch is that of the next owner
 	failover *failover
 }
 
@@ -64,16 +64,16 @@ func (f *front) queueForFailover(msg any, topics []protocol.Topic) bool {
 	return false
 }
 
-func (f *front) startFailover(m *protocol.Fanout) {
-	request := &failoverRequest{event: m, failover: &failover{}}
+func (f *front) startFailover(ownerReplaced *protocol.Fanout) {
+	request := &failoverRequest{event: ownerReplaced, failover: &failover{}}
 	for _, s := range f.shards {
-		if s.mayHaveSubscribers(m.Topics...) {
+		if s.mayHaveSubscribers(ownerReplaced.Topics...) {
 			f.ctx.Send(s.pid, request)
 			request.failover.unreported++
 		}
 	}
 	if request.failover.unreported > 0 {
-		f.failovers[m.Stream] = request.failover
+		f.failovers[ownerReplaced.Stream] = request.failover
 	}
 }
 
@@ -82,7 +82,7 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 	report := &failoverReport{shard: s.ref, request: m}
 	if room := s.rooms.byTopic[m.event.Stream]; room != nil {
 		lastStoredSeq, nextOwnerEpoch := m.event.Seq, m.event.Epoch
-		if room.newestBeforeRecent.Seq <= lastStoredSeq {
+		if room.newestBeforeRecent.Seq <= lastStoredSeq { // the newest message that is too old for room.recent is stored
 			report.newest = room.newestBeforeRecent
 		}
 		for _, d := range room.recent {
@@ -161,7 +161,7 @@ func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 // fetchMissed asks the next owner for the messages that shards lack. The answer arrives as *missedMessages.
 func (f *front) fetchMissed(stream protocol.Topic, running *failover) {
 	mostBehind := slices.MinFunc(running.behind, func(a, b *failoverReport) int { return cmp.Compare(a.newest.Seq, b.newest.Seq) })
-	ask := &protocol.AskMissed{LastMessage: mostBehind.newest, LastChange: protocol.RevMark{Rev: -1}} // Rev -1 means unknown
+	ask := &protocol.AskMissed{LastMessage: mostBehind.newest, LastChange: protocol.RevMark{Rev: -1}} // -1: the rev is unknown
 	root, self, node := f.ctx.ActorSystem().Root, f.ctx.Self(), f.relay.node
 	go func() {
 		ctx, cancel := context.WithTimeout(context.Background(), missedTimeout)

@@ -76,9 +76,9 @@ func (s *setup) databaseURL(ctx context.Context) string {
 }
 
 // copyRows stores n rows in a table. row returns the values of row i.
-func copyRows(ctx context.Context, db *pgx.Conn, name string, columns []string, n int, row func(i int) []any) {
+func copyRows(ctx context.Context, db *pgx.Conn, table string, columns []string, n int, row func(i int) []any) {
 	i := 0
-	must(db.CopyFrom(ctx, pgx.Identifier{name}, columns, pgx.CopyFromFunc(func() ([]any, error) {
+	must(db.CopyFrom(ctx, pgx.Identifier{table}, columns, pgx.CopyFromFunc(func() ([]any, error) {
 		if i == n {
 			return nil, nil // no more rows
 		}
@@ -88,13 +88,13 @@ func copyRows(ctx context.Context, db *pgx.Conn, name string, columns []string, 
 }
 
 // insertChannels creates n private text channels and returns their ids. membersOf returns the members of channel i.
-func (s *setup) insertChannels(ctx context.Context, db *pgx.Conn, name string, n int,
+func (s *setup) insertChannels(ctx context.Context, db *pgx.Conn, namePrefix string, n int,
 	membersOf func(i int) []user) []string {
 	ids := make([]string, n)
 	for i := range ids {
 		ids[i] = newID()
 		must(db.Exec(ctx, "INSERT INTO channel (id, name, community_id, is_private) VALUES ($1, $2, $3, true)",
-			ids[i], fmt.Sprint(name, i), s.community))
+			ids[i], fmt.Sprint(namePrefix, i), s.community))
 		for _, u := range membersOf(i) {
 			must(db.Exec(ctx, "INSERT INTO channel_membership (id, user_id, channel_id) VALUES ($1, $2, $3)",
 				newID(), u.id, ids[i]))
@@ -103,8 +103,8 @@ func (s *setup) insertChannels(ctx context.Context, db *pgx.Conn, name string, n
 	return ids
 }
 
-// eventSize returns the size of the Socket.IO packet that the server makes from a message of the given size.
-func (s *setup) eventSize(ctx context.Context, server *server, size int) int {
+// eventSize returns the size of the Socket.IO packet that the server makes from a message with textSize bytes of text.
+func (s *setup) eventSize(ctx context.Context, server *server, textSize int) int {
 	lengths := make(chan int, 1)
 	onEvent := func(name string, payload json.RawMessage) {
 		if name == "newMessage" {
@@ -117,7 +117,7 @@ func (s *setup) eventSize(ctx context.Context, server *server, size int) int {
 	author := s.users[len(s.users)-1] // the author's socket receives the event, too
 	socket := must(client.Dial(ctx, server.addr, client.Options{Token: author.token, OnEvent: onEvent}))
 	defer socket.Close()
-	must(socket.SendMessage(ctx, s.generalChannel, string(messageText(0 /* number */, size, monotonic()))))
+	must(socket.SendMessage(ctx, s.generalChannel, string(messageText(0 /* number */, textSize, monotonic()))))
 	select {
 	case length := <-lengths:
 		return length

@@ -53,7 +53,7 @@ func (s *server) openBlobs(ctx context.Context) (err error) {
 }
 
 // thumbnails configures the job that makes thumbnails of videos. Without ffmpeg, this node makes none. When a thumbnail is
-// ready, the job notifies the actor of the channel or direct conversation (m.Place) in which the video was posted.
+// ready, the job notifies the actor of the channel or direct message group in which the video was posted.
 func (s *server) thumbnails() *jobs.Thumbnails {
 	t := &jobs.Thumbnails{Blobs: s.blobs, FFmpeg: jobs.FindFFmpeg()}
 	t.OnReady = func(_ context.Context, m persistence.PlacedMessage) {

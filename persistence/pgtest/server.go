@@ -29,33 +29,11 @@ var fastSettings = map[string]string{
 	"max_connections":  "600",
 	"shared_buffers":   "64MB",
 	"max_wal_size":     "256MB",
-	// New databases have no statistics, so Postgres scans whole tables until autovacuum has run. Hence the short pause
-	// between its runs. It should not be shorter, because each run starts a process for every database.
+	// New databases have no statistics, so Postgres scans whole tables until autovacuum has run. So it runs often.
+	// It should not run even more often, because each run starts a process for every database.
 	"autovacuum_naptime":           "15s",
 	"autovacuum_vacuum_cost_delay": "0",
 }
-
-// serversDir contains the directories of all servers of this test binary. After the binary ends, a script (reaper) deletes it.
-type serversDir struct {
-	path string
-
-	// reaperInput is the reaper's standard input. It closes when this process ends, which triggers the reaper. The reference
-	// keeps the garbage collector from closing it earlier.
-	reaperInput io.WriteCloser
-}
-
-var sharedDir = sync.OnceValues(func() (serversDir, error) {
-	path, err := os.MkdirTemp("", "rookery-pgtest-")
-	if err != nil {
-		return serversDir{}, err
-	}
-	// If root runs the tests, the server runs as another user, who must be able to pass through the directory.
-	if err := os.Chmod(path, 0o711); err != nil {
-		return serversDir{}, err
-	}
-	reaperInput, err := startReaper(path)
-	return serversDir{path, reaperInput}, err
-})
 
 // reaper is a shell script. It waits for the end of its standard input, stops every server in the directory $1, and
 // deletes the directory.
@@ -69,13 +47,35 @@ done
 rm -rf "$1"`
 
 func startReaper(dir string) (input io.WriteCloser, err error) {
-	cmd := exec.CommandContext(context.Background(), "/bin/sh", "-c", reaper, "sh", dir)
+	cmd := exec.CommandContext(context.Background(), "/bin/sh", "-c", reaper, "sh" /* $0 */, dir /* $1 */)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // so that Ctrl-C in the terminal does not end the reaper
 	if input, err = cmd.StdinPipe(); err != nil {
 		return nil, err
 	}
 	return input, cmd.Start()
 }
+
+// serversDir contains the directories of all servers of this test binary. The reaper deletes it after the binary ends.
+type serversDir struct {
+	path string
+	// reaperInput closes when this process ends, which triggers the reaper. The field keeps the garbage collector from
+	// closing it earlier.
+	reaperInput io.WriteCloser
+}
+
+// sharedDir returns the serversDir. The first call creates it and starts the reaper.
+var sharedDir = sync.OnceValues(func() (serversDir, error) {
+	path, err := os.MkdirTemp("", "rookery-pgtest-")
+	if err != nil {
+		return serversDir{}, err
+	}
+	// If root runs the tests, the server runs as another user, who must be able to pass through the directory.
+	if err := os.Chmod(path, 0o711); err != nil {
+		return serversDir{}, err
+	}
+	reaperInput, err := startReaper(path)
+	return serversDir{path, reaperInput}, err
+})
 
 // SharedServer returns the URL of the server that all tests of this process share. The first call starts it, unless
 // URLVariable names one. It stops when this process ends.
@@ -100,7 +100,7 @@ var sharedServer = sync.OnceValues(func() (string, error) {
 })
 
 // Dir returns an empty directory for an embedded Postgres, which is deleted when the test ends. If root runs the tests,
-// Postgres runs as another user. Outside Linux that user needs access to the parent directories, so t.TempDir cannot be used.
+// Postgres runs as another user. Outside Linux that user needs access to the parent directories, which t.TempDir denies.
 func Dir(t testing.TB) string {
 	t.Helper()
 	parent, err := sharedDir()
@@ -199,7 +199,7 @@ func (s *Server) Kill() {
 		pid = s.postgres.PID()
 		return pid != 0
 	})
-	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil && !errors.Is(err, syscall.ESRCH) {
+	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil && !errors.Is(err, syscall.ESRCH) { // ESRCH: it has ended already
 		s.t.Fatalf("kill private Postgres: %v", err)
 	}
 }

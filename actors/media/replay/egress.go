@@ -9,7 +9,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"time"
 
 	"github.com/livekit/protocol/livekit"
@@ -58,6 +57,44 @@ func StartEgress(ctx context.Context, cfg Config, src Source, notify func(Event)
 	return e, nil
 }
 
+// findScreenShare returns the video track of a source. It waits up to publishTimeout until the participant has
+// published all tracks of the source, and returns an error if a track is not a screen share.
+func findScreenShare(ctx context.Context, cfg *Config, src Source) (*livekit.TrackInfo, error) {
+	ctx, cancel := context.WithTimeout(ctx, publishTimeout)
+	defer cancel()
+	rooms := lksdk.NewRoomServiceClient(cfg.URL, cfg.Key, cfg.Secret)
+	for {
+		// An empty update returns the participant's current state. GetParticipant could return a stale state forever, because
+		// LiveKit can store a participant's states out of order.
+		p, err := rooms.UpdateParticipant(ctx, &livekit.UpdateParticipantRequest{Room: src.Room, Identity: src.Identity})
+		if err != nil && !hasCode(err, twirp.NotFound) {
+			return nil, fmt.Errorf("look for the tracks of a participant: %w", err)
+		}
+		video, audio := findTrack(p, src.Video), findTrack(p, src.Audio)
+		if lacksAudio := src.Audio != "" && audio == nil; video != nil && !lacksAudio {
+			hasWrongAudio := audio != nil && audio.Source != livekit.TrackSource_SCREEN_SHARE_AUDIO
+			if video.Source != livekit.TrackSource_SCREEN_SHARE || hasWrongAudio {
+				return nil, ErrNoScreen
+			}
+			return video, nil
+		}
+		select {
+		case <-ctx.Done():
+			return nil, ErrNoTrack
+		case <-time.After(5 * trackPollInterval): // poll less often than a Session, because each attempt is an API request
+		}
+	}
+}
+
+func findTrack(p *livekit.ParticipantInfo, id string) *livekit.TrackInfo {
+	for _, track := range p.GetTracks() {
+		if id != "" && track.Sid == id {
+			return track
+		}
+	}
+	return nil
+}
+
 // ResumeEgress continues an import that an earlier server process began. LiveKit Egress has kept recording since then.
 func ResumeEgress(cfg Config, id string, notify func(Event)) (*Egress, error) {
 	b, err := Recover(cfg.Dir)
@@ -96,24 +133,23 @@ func StopEgress(cfg *Config, id string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
 	defer cancel()
 	_, err := lksdk.NewEgressClient(cfg.URL, cfg.Key, cfg.Secret).StopEgress(ctx, &livekit.StopEgressRequest{EgressId: id})
-	e, isAPIError := errors.AsType[twirp.Error](err)
-	hasEnded := isAPIError && e.Code() == twirp.FailedPrecondition
-	if err == nil || hasEnded || isNotFound(err) {
+	hasEnded := hasCode(err, twirp.FailedPrecondition)
+	if err == nil || hasEnded || hasCode(err, twirp.NotFound) {
 		return nil
 	}
 	return fmt.Errorf("stop LiveKit Egress: %w", err)
 }
 
-// Release stops the import without an event. It returns false: LiveKit Egress keeps recording, for another process to import.
+// Release stops only the import, so ended is always false. LiveKit Egress keeps recording, for another process to import.
 func (e *Egress) Release() (ended bool) {
-	e.finish(errDetached) // not a failure: this error suppresses the event
+	e.finish(errDetached) // not a failure: with this error, notify is not called
 	<-e.finished
 	return false
 }
 
 // run regularly imports new segments until the recording ends. If an import fails, run ends the recording.
 func (e *Egress) run() {
-	defer e.sendEnd()
+	defer e.sendEnd() // sends the last event and closes e.finished
 	tick := time.NewTicker(importInterval)
 	defer tick.Stop()
 	for {
@@ -132,13 +168,13 @@ func (e *Egress) run() {
 	}
 }
 
-// checkStatus asks LiveKit whether the recording has ended.
+// checkStatus calls e.finish if LiveKit says that the recording has ended.
 func (e *Egress) checkStatus() {
 	ctx, cancel := context.WithTimeout(context.Background(), requestTimeout)
 	defer cancel()
 	list, err := e.api.ListEgress(ctx, &livekit.ListEgressRequest{EgressId: e.ID})
 	switch {
-	case err != nil && !isNotFound(err):
+	case err != nil && !hasCode(err, twirp.NotFound):
 		e.cfg.Log.Debug("the status of a recording is checked again later", "egress", e.ID, "error", err)
 		return
 	case len(list.GetItems()) == 0: // LiveKit does not know the recording any more
@@ -154,9 +190,9 @@ func (e *Egress) checkStatus() {
 	}
 }
 
-func isNotFound(err error) bool {
-	e, isAPIError := errors.AsType[twirp.Error](err)
-	return isAPIError && e.Code() == twirp.NotFound
+func hasCode(err error, code twirp.ErrorCode) bool {
+	apiErr, isAPIError := errors.AsType[twirp.Error](err)
+	return isAPIError && apiErr.Code() == code
 }
 
 // makeSharedDir creates a directory with the permissions of its parent, because LiveKit Egress may run as another user.
@@ -181,42 +217,6 @@ const (
 	minBitrate   = 3000  // kbit/s of video
 	maxBitrate   = 20000 // kbit/s of video
 )
-
-// findScreenShare returns the video track of a source. It waits up to publishTimeout until the participant has
-// published all tracks of the source, and returns an error if a track is not a screen share.
-func findScreenShare(ctx context.Context, cfg *Config, src Source) (*livekit.TrackInfo, error) {
-	ctx, cancel := context.WithTimeout(ctx, publishTimeout)
-	defer cancel()
-	rooms := lksdk.NewRoomServiceClient(cfg.URL, cfg.Key, cfg.Secret)
-	for {
-		// An empty update returns the participant's current state. GetParticipant could return a stale state forever, because
-		// LiveKit can store a participant's states out of order.
-		p, err := rooms.UpdateParticipant(ctx, &livekit.UpdateParticipantRequest{Room: src.Room, Identity: src.Identity})
-		if err != nil && !isNotFound(err) {
-			return nil, fmt.Errorf("look for the tracks of a participant: %w", err)
-		}
-		video, audio := findTrack(p, src.Video), findTrack(p, src.Audio)
-		if video != nil && (audio != nil || src.Audio == "") {
-			hasWrongAudio := audio != nil && audio.Source != livekit.TrackSource_SCREEN_SHARE_AUDIO
-			if video.Source != livekit.TrackSource_SCREEN_SHARE || hasWrongAudio {
-				return nil, ErrNoScreen
-			}
-			return video, nil
-		}
-		select {
-		case <-ctx.Done():
-			return nil, ErrNoTrack
-		case <-time.After(5 * trackPollInterval): // poll less often than a Session, because each attempt is an API request
-		}
-	}
-}
-
-func findTrack(p *livekit.ParticipantInfo, id string) *livekit.TrackInfo {
-	if i := slices.IndexFunc(p.GetTracks(), func(t *livekit.TrackInfo) bool { return t.Sid == id && id != "" }); i >= 0 {
-		return p.Tracks[i]
-	}
-	return nil
-}
 
 // egressRequest returns a request to record in the formats that transportConverter accepts: H.264 in the baseline profile,
 // which never reorders frames, and AAC at fmp4.AudioRate.

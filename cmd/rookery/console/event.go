@@ -34,16 +34,16 @@ func events(nodes []metrics.NodeStats, names map[string]string) []protocol.Conso
 		}
 	}
 	for id, d := range departures {
-		kind := protocol.NodeFailed
+		eventType := protocol.NodeFailed
 		if d.Node.Draining { // a node drains before an orderly stop, but not before a crash
-			kind = protocol.NodeStopped
+			eventType = protocol.NodeStopped
 		}
-		list = append(list, protocol.ConsoleEvent{Type: kind, At: protocol.InstantOf(d.At), Node: id, Name: names[id]})
+		list = append(list, protocol.ConsoleEvent{Type: eventType, At: protocol.InstantOf(d.At), Node: id, Name: names[id]})
 	}
 	slices.SortFunc(list, func(a, b protocol.ConsoleEvent) int {
 		return cmp.Or(cmp.Compare(b.At, a.At), cmp.Compare(a.Node, b.Node))
 	})
-	return firstOf(list, protocol.MaxConsoleEvents) // cuts the list to this length
+	return list[:min(len(list), protocol.MaxConsoleEvents)]
 }
 
 // describeMove returns the event for actors that newNode took over. Its Channel is one of the moved channels, as an
@@ -80,7 +80,7 @@ func nodeNames(view cluster.View, nodes []metrics.NodeStats) map[string]string {
 		known[m.ID] = m
 	}
 	names := map[string]string{}
-	portsByName := map[string]map[int]bool{} // counts ports, not ids: a restarted node has a new id but the same port
+	portsByName := map[string]map[int]bool{} // a set of ports, not of ids: a restarted node has a new id but the same port
 	for id, m := range known {
 		name := cmp.Or(m.Name, m.Host, id)
 		names[id] = name

@@ -15,7 +15,7 @@ type Set struct {
 	file       *file  // its content; nil until a setting needs it
 }
 
-// setting describes one setting. Its value is not here: package cli writes that to the pointer given to Text, Int and so on.
+// setting describes one setting. Its value is stored through the pointer that was passed to Text, Int and so on.
 type setting struct {
 	name        string // of the flag and of the key in the configuration file
 	variable    string // name of the environment variable
@@ -49,7 +49,7 @@ func (s *Set) Text(value *string, name, variable, defaultValue, usage string, al
 // Secret defines a string setting, such as a key or a URL with a password. Print, which lists all settings, masks its value.
 // The value can also come from a file: for the variable JWT_SECRET, the path of that file is in JWT_SECRET_FILE.
 func (s *Set) Secret(value *string, name, variable, usage string) {
-	s.text(&setting{name: name, variable: variable, isSecret: true}, value, "", usage, nil) // without default and aliases
+	s.text(&setting{name: name, variable: variable, isSecret: true}, value, "" /* default */, usage, nil /* aliases */)
 }
 
 func (s *Set) text(item *setting, value *string, defaultValue, usage string, aliases []string) {

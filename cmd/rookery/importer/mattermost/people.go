@@ -49,7 +49,8 @@ func (s *Source) addUser(location string, u *user, out importer.Output) error {
 				return err
 			}
 		}
-		if hasRole(u.Roles, "system_guest") || hasRole(t.Roles, "team_guest") {
+		isGuest := hasRole(u.Roles, "system_guest") || hasRole(t.Roles, "team_guest")
+		if isGuest {
 			out.LeaveOut(location, importer.KindMember,
 				"as a guest it could read only some channels, but members can read all public ones")
 			continue

@@ -28,7 +28,7 @@ type table struct {
 	// name, the first row wins.
 	order string
 	// before is optional. It runs before each batch of rows is inserted, in the same transaction.
-	before func(ctx context.Context, s *importer.Store, tx pgx.Tx, rows []*importer.Row) error
+	before func(ctx context.Context, to *importer.Store, tx pgx.Tx, rows []*importer.Row) error
 }
 
 type column struct {
@@ -54,37 +54,37 @@ func (s *source) columnList(table string, columns ...string) string {
 	return strings.Join(list, ", ")
 }
 
-// selectTable returns a query for the id, t.columns and extraColumns, in this order.
-func (s *source) selectTable(t table, extraColumns ...string) string {
+// selectTable returns a query for the id, tbl.columns and extraColumns, in this order.
+func (s *source) selectTable(tbl table, extraColumns ...string) string {
 	columns := []string{"id"}
-	for _, c := range t.columns {
+	for _, c := range tbl.columns {
 		columns = append(columns, c.from)
 	}
-	return `SELECT ` + s.columnList(t.name, append(columns, extraColumns...)...) + ` FROM ` + quote(t.name) + ` t`
+	return `SELECT ` + s.columnList(tbl.name, append(columns, extraColumns...)...) + ` FROM ` + quote(tbl.name) + ` t`
 }
 
 // copyTable returns the step that copies a table.
-func (s *source) copyTable(t table) func(context.Context, *importer.Store) error {
+func (s *source) copyTable(tbl table) func(context.Context, *importer.Store) error {
 	return func(ctx context.Context, to *importer.Store) (err error) {
-		// If this instance has its own owners, imported owners become ordinary users. checkRow needs hasOtherOwners for that.
+		// If this instance has its own owners, imported owners become ordinary users. The column checks see to that.
 		if s.hasOtherOwners, err = to.Import.HasOtherOwners(ctx); err != nil {
 			return err
 		}
-		sql := s.selectTable(t)
-		if t.order != "" {
-			sql += ` ORDER BY ` + t.order
+		sql := s.selectTable(tbl)
+		if tbl.order != "" {
+			sql += ` ORDER BY ` + tbl.order
 		}
 		done := int64(0)
 		return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
-			batch := importer.Rows{Table: t.into}
+			batch := importer.Rows{Table: tbl.into}
 			for _, values := range rows {
-				if r := s.checkRow(t, to, values); r != nil {
+				if r := s.checkRow(tbl, to, values); r != nil {
 					batch.Rows = append(batch.Rows, r)
 				}
 			}
 			err := to.Do(ctx, func(tx pgx.Tx) error {
-				if t.before != nil {
-					if err := t.before(ctx, to, tx, batch.Rows); err != nil {
+				if tbl.before != nil {
+					if err := tbl.before(ctx, to, tx, batch.Rows); err != nil {
 						return err
 					}
 				}
@@ -97,15 +97,15 @@ func (s *source) copyTable(t table) func(context.Context, *importer.Store) error
 	}
 }
 
-// checkRow runs the checks on a row of the source. values has the id, followed by t.columns. If the row cannot be
+// checkRow runs the checks on a row of the source. values has the id, followed by tbl.columns. If the row cannot be
 // stored, checkRow reports that and returns nil.
-func (s *source) checkRow(t table, to *importer.Store, values []*string) *importer.Row {
-	location := locationOf(t.name, values[0])
+func (s *source) checkRow(tbl table, to *importer.Store, values []*string) *importer.Row {
+	location := locationOf(tbl.name, values[0])
 	if values[0] == nil {
-		to.LeaveOut(location, t.kind, "it has no id")
+		to.LeaveOut(location, tbl.kind, "it has no id")
 		return nil
 	}
-	r := &importer.Row{Location: location, Kind: t.kind}
+	r := &importer.Row{Location: location, Kind: tbl.kind}
 	id := s.idOf(*values[0]).String()
 	if id != strings.ToLower(*values[0]) { // idOf keeps a UUID, and derives one from any other text
 		r.ForeignID = firstRunes(*values[0], maxForeignID)
@@ -113,11 +113,11 @@ func (s *source) checkRow(t table, to *importer.Store, values []*string) *import
 	}
 	r.Values = append(r.Values, &id)
 	refused := "" // a check that refuses the row writes its reason here
-	for i, c := range t.columns {
+	for i, c := range tbl.columns {
 		r.Values = append(r.Values, c.check(value{text: values[i+1], source: s, changes: &r.Changes, refused: &refused}))
 	}
 	if refused != "" {
-		to.LeaveOut(location, t.kind, refused)
+		to.LeaveOut(location, tbl.kind, refused)
 		return nil
 	}
 	slices.Sort(r.Changes)
@@ -138,11 +138,12 @@ func locationOf(table string, id *string) string {
 func (s *source) readBatches(ctx context.Context, sql string, size int, onRows func(rows [][]*string) error) error {
 	// Without a cursor, the connection would stall in the middle of the result while onRows works, and firewalls close
 	// idle connections.
-	if _, err := s.tx.Exec(ctx, `DECLARE import NO SCROLL CURSOR FOR `+sql); err != nil {
+	if _, err := s.tx.Exec(ctx, `DECLARE import NO SCROLL CURSOR FOR `+sql); err != nil { // "import" names the cursor
 		return fmt.Errorf("read the source: %w", err)
 	}
 	for {
 		fetch := fmt.Sprintf(`FETCH %d FROM import`, size)
+		// The simple protocol keeps pgx from caching the statement, whose columns differ from one cursor to the next.
 		rows, _ := s.tx.Query(ctx, fetch, pgx.QueryExecModeSimpleProtocol) // CollectRows returns the error
 		list, err := pgx.CollectRows(rows, scanTexts)
 		if err != nil {
