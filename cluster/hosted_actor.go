@@ -28,7 +28,7 @@ type hostedActor struct {
 	kind *hostedKind // nil for a named actor
 	id   string      // the id of a virtual actor, or the name of a named actor
 
-	running sync.WaitGroup // done when the actor has stopped and was removed from activations or namedActors
+	running sync.WaitGroup // Wait returns once the actor has stopped and this node has forgotten it
 
 	mu           sync.Mutex
 	state        actorState
@@ -73,6 +73,7 @@ func awaitStopped(ctx context.Context, actors []*hostedActor) error {
 }
 
 // enqueue puts a message into the mailbox, or into the backlog until the actor has started. An ask is a *receivedAsk.
+// The result is statusDone if the message was accepted. Any other status says why it was refused.
 func (h *hostedActor) enqueue(message any) status {
 	mailbox, result := h.accept(message)
 	if mailbox != nil {
@@ -108,7 +109,7 @@ func (h *hostedActor) accept(message any) (mailbox *actor.PID, result status) {
 	}
 	if h.state == stateStarting {
 		h.backlog = append(h.backlog, message)
-		return nil, statusDone // accepted
+		return nil, statusDone
 	}
 	return h.pid, statusDone
 }
@@ -118,12 +119,12 @@ func (h *hostedActor) send(mailbox *actor.PID, message any) {
 	h.node.system.Root.Send(mailbox, &actor.MessageEnvelope{Message: message})
 }
 
-// spawn starts the actor and sends it the backlog. A released actor never starts. processName is its name in protoactor-go.
+// spawn starts the actor under processName, its name in protoactor-go, and sends it the backlog.
 func (h *hostedActor) spawn(props *actor.Props, processName string) error {
 	h.mu.Lock()
 	stillStarting := h.state == stateStarting
 	h.mu.Unlock()
-	if !stillStarting {
+	if !stillStarting { // the actor was released before it could start
 		return nil
 	}
 	h.node.spawning.Store(processName, h) // the new actor looks h up by its process name and stores it in its context
@@ -155,9 +156,8 @@ func (h *hostedActor) removeAndAnswerAsks(result askResult) (mailbox *actor.PID)
 		h.mu.Unlock()
 		return nil
 	}
-	mailbox = h.pid
 	h.state = stateStopped
-	unanswered := h.unanswered
+	mailbox, unanswered := h.pid, h.unanswered
 	h.unanswered, h.backlog = nil, nil
 	if h.releaseTimer != nil {
 		h.releaseTimer.Stop()
@@ -174,10 +174,10 @@ func (h *hostedActor) removeAndAnswerAsks(result askResult) (mailbox *actor.PID)
 func (h *hostedActor) removeAnswered(ask *receivedAsk) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	last := len(h.unanswered) - 1
-	if last < 0 { // the actor has stopped, and removeAndAnswerAsks answers the ask
+	if len(h.unanswered) == 0 { // the actor has stopped, and removeAndAnswerAsks has taken the list
 		return
 	}
+	last := len(h.unanswered) - 1
 	h.unanswered[ask.index] = h.unanswered[last] // move the last ask into the gap
 	h.unanswered[ask.index].index = ask.index
 	h.unanswered[last] = nil

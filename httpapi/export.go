@@ -26,13 +26,14 @@ var (
 // exportAccount sends all stored data of the caller as a ZIP archive. It streams the archive while it reads the data,
 // so after an error the client receives only a part of the archive.
 func (s *Server) exportAccount(x *exchange) error {
-	release, err := s.exports.acquire(x.r.Context(), x.caller.UserID) // waits for one of the node's maxExports slots
+	user := x.caller.UserID
+	release, err := s.exports.acquire(x.r.Context(), user) // waits until this node runs fewer than maxExports
 	if err != nil {
 		return err
 	}
 	defer release()
-	user, exportID := x.caller.UserID, protocol.AnyID(protocol.NewRandomID[struct{}]())
-	// A claim in Postgres limits each user to one export at a time, across all nodes.
+	exportID := protocol.AnyID(protocol.NewRandomID[struct{}]())
+	// A second limit allows each user one export at a time. It holds across all nodes, so it needs a claim in Postgres.
 	claimed, err := s.cfg.DB.ClaimExport(x.r.Context(), user, exportID, protocol.InstantOf(s.now()), exportTimeout)
 	switch {
 	case err != nil:

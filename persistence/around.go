@@ -34,17 +34,17 @@ func (db *DB) MessagesAround(ctx context.Context, in protocol.Place, id protocol
 	}
 	center := list[0].seq
 	slices.SortFunc(list, func(a, b message) int { return cmp.Compare(b.seq, a.seq) }) // newest first
-	position := slices.IndexFunc(list, func(m message) bool { return m.seq == center })
-	newest, oldest := max(position-perSide, 0), min(position+perSide, len(list)-1) // indexes of the ends of the page
+	centerIndex := slices.IndexFunc(list, func(m message) bool { return m.seq == center })
+	start, end := max(centerIndex-perSide, 0), min(centerIndex+perSide+1, len(list)) // the page is list[start:end]
 
 	builder := protocol.Around{In: in} // builds the JSON text of the page
-	if oldest < len(list)-1 {
-		builder.Older = list[oldest].seq // where the next older page continues; it stays 0 if there is no such page
+	if hasOlder := end < len(list); hasOlder {
+		builder.Older = list[end-1].seq // the next older page continues from this seq
 	}
-	if newest > 0 {
-		builder.Newer = list[newest].seq
+	if hasNewer := start > 0; hasNewer {
+		builder.Newer = list[start].seq
 	}
-	for _, m := range list[newest : oldest+1] {
+	for _, m := range list[start:end] {
 		builder.Add(m.text)
 	}
 	page.Text = builder.Text()

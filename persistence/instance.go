@@ -74,7 +74,7 @@ var (
 	deleteSetupToken = query(`
 		DELETE FROM instance_secret WHERE name = '` + setupTokenName + `' AND value = $1 AND expires_at > $2`)
 
-	// selectSetupDone also looks for invites, because all accounts of an instance may have been deleted.
+	// selectSetupDone is true if there is a user, or an invite with which somebody can register.
 	selectSetupDone = query(`
 		SELECT EXISTS (SELECT FROM app_user WHERE NOT placeholder) OR EXISTS (SELECT FROM instance_invite WHERE NOT disabled)`)
 
@@ -177,7 +177,8 @@ func (db *DB) SetUpInstance(ctx context.Context, owner Owner, n NewInstance) err
 			spans := protocol.AppendSpans(nil, []protocol.Span{{
 				ID: protocol.AnyID(protocol.NewRandomID[anyRow]()), MessageID: id, Type: protocol.SpanPlaintext, Text: &n.Welcome,
 			}})
-			b.Queue(insertWelcome, id, n.Community.Channels[0].ID, n.Admin, n.At, strings.ToLower(n.Welcome), spans)
+			searchText := strings.ToLower(n.Welcome)
+			b.Queue(insertWelcome, id, n.Community.Channels[0].ID, n.Admin, n.At, searchText, spans)
 		}
 		queueInvite(b, n.Invite)
 		return tx.SendBatch(ctx, b).Close()

@@ -23,10 +23,10 @@ type ReceiptRow struct {
 	At      protocol.Instant   // when the user has read it
 }
 
-// advanceReceipts may get several rows for one user and place, one for each message sent. It stores only the newest. It
-// sorts the rows, so that two transactions lock them in the same order and cannot deadlock.
+// advanceReceipts stores ReceiptRows: of several for one user and place, only the newest. The joins skip deleted users and
+// places, and turn a deleted message into NULL. The sorting makes all transactions lock in one order, to avoid deadlocks.
 var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
-	table := strings.TrimSuffix(column, "_id") // of the channels or groups
+	table := strings.TrimSuffix(column, "_id") // column is "channel_id" or "direct_message_group_id"
 	return newStatement(Statement{
 		Name:  "advance receipts of table " + table,
 		Stage: 4, // after messages, replies and what refers to them
@@ -48,11 +48,11 @@ var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
 // Statement implements Row.
 func (r *ReceiptRow) Statement() *Statement { return advanceReceipts.of(r.In) }
 
-// upsertReceipt moves the read receipt of a user forward. If the message was deleted, the receipt has only its seq.
+// upsertReceipt moves the read receipt of the user $2 in the place $3 forward, to the message $4 with the seq $5. If that
+// message was deleted, the receipt has only its seq.
 //
-// Reading also ends an unread mark (MarkUnread). The column unread_while has the receipt's seq from when the mark was made,
-// and the mark counts only while the receipt still has that seq. So moving the receipt ends the mark. If the user reads
-// no newer message, the receipt does not move, so "read_again" clears the mark.
+// Reading also ends an unread mark. A mark expires by itself when the receipt moves. If the receipt does not move,
+// "read_again" clears the two columns of the mark.
 var upsertReceipt = forChannelsAndGroups(func(column string) string {
 	return query(`
 	WITH read_again AS (
@@ -72,10 +72,10 @@ var selectReceipt = forChannelsAndGroups(func(column string) string {
 })
 
 // updateNotificationsRead marks the notifications of the users $1 in the place $2 as read, up to each user's read receipt.
-// All mentions in thread replies become read, too, because receipts do not cover replies, but these mentions count
-// as unread mentions of the place. THREAD_REPLY notifications stay unread. Imported notifications without a message become
-// read. The statement also stores an event for the users' devices, which includes $3: the new receipt as JSON, or null. It
-// locks rows in the order of their IDs, so that two such statements cannot deadlock.
+// It stores an event for the users' devices, which includes $3: the new receipt as JSON, or null.
+//   - All mentions in thread replies become read: they count as mentions of the place, but receipts do not cover replies.
+//   - Imported notifications without a message become read. THREAD_REPLY notifications stay unread.
+//   - Rows are locked in the order of their IDs, so that two such statements cannot deadlock.
 var updateNotificationsRead = forChannelsAndGroups(func(column string) string {
 	return query(`
 	WITH marked AS (UPDATE notification SET read = true WHERE id = ANY (ARRAY (
@@ -86,8 +86,8 @@ var updateNotificationsRead = forChannelsAndGroups(func(column string) string {
 				SELECT FROM message m JOIN read_receipt r ON r.user_id = n.user_id AND r.` + column + ` = $2 AND r.last_read_seq >= m.seq
 				WHERE m.id = n.message_id))
 		ORDER BY n.id FOR NO KEY UPDATE))
-	RETURNING user_id, id), event AS (` + storeNoLongerUnreadWith(`$3::json`, `marked`) + `)
-	SELECT FROM marked`)
+	RETURNING user_id, id),
+	event AS (` + storeNoLongerUnreadWith(`$3::json`, `marked`) + `) SELECT FROM marked`)
 })
 
 // ReadProgress says how far a user has read.
@@ -112,9 +112,8 @@ type AdvanceResult struct {
 
 // AdvanceReceipt moves the read receipt of a user forward. If the stored receipt is newer, it stays.
 //
-// If marking the notifications as read fails, AdvanceReceipt only logs the error, and the next call marks them. If it returned
-// the error, the caller would not publish the new receipt. Nor would a retry: it would find Moved false, so the other members
-// of a group would not get the receipt.
+// A failure to mark the notifications as read is only logged, and the next call marks them. The receipt has moved by then,
+// and the caller must publish it now: a retry would report Moved false.
 func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (AdvanceResult, error) {
 	r, err := db.moveReceipt(ctx, progress)
 	if err != nil || !progress.MarkNotifications {
@@ -182,12 +181,12 @@ func (db *DB) moveReceipt(ctx context.Context, progress ReadProgress) (AdvanceRe
 // selectLastRead returns the last message that the user $1 has read in the place $2. It compares two read receipts: the
 // stored one, and one that may not be in the database yet (message $3 with the seq $4).
 //
-//   - The receipt for the later message counts. If both are for the same message, the stored one counts.
-//   - If the stored receipt has an unread mark, only the messages up to the seq unread_behind count as read.
+//   - The receipt for the later message counts. If both are for the same message, one with an unread mark wins.
+//   - With an unread mark, only the messages up to the seq unread_behind count as read.
 //   - If the last read message was deleted, the result is the newest one before it. The query looks back $5 messages.
 var selectLastRead = forChannelsAndGroups(func(column string) string {
 	return query(`
-	SELECT ` + lastReadMessage("newer.message_id", "newer.seq", column, "$2", "$5") + ` FROM (
+	SELECT ` + lastReadMessage("newer.message_id", "newer.seq", column, "$2" /* place */, "$5" /* limit */) + ` FROM (
 		SELECT CASE WHEN ` + hasUnreadMark + ` THEN NULL ELSE r.last_read_message_id END AS message_id,
 			CASE WHEN ` + hasUnreadMark + ` THEN r.unread_behind ELSE r.last_read_seq END AS seq, r.last_read_seq AS receipt_seq
 		FROM read_receipt r WHERE r.user_id = $1 AND r.` + column + ` = $2

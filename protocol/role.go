@@ -47,7 +47,7 @@ type CommunityRoles struct {
 // Limits of roles.
 const (
 	MaxRoles     = 250  // per community
-	MaxRoleUsers = 1000 // users per page of ListRoleUsers; the id of the last one is the token for the next page
+	MaxRoleUsers = 1000 // users per page of ListRoleUsers
 )
 
 // Requests about the caller's own roles. For an unknown community or channel the answer has no roles.
@@ -86,12 +86,12 @@ type (
 	ListRoleUsers struct {
 		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		RoleID            RoleID      `path:"roleId" json:"roleId" rule:"pathUUID"`
-		ContinuationToken string      `query:"continuationToken" json:"continuationToken"`
+		ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // id of the last user seen
 	}
 	// ListInstanceRoleUsers returns the users who have a role of the instance.
 	ListInstanceRoleUsers struct {
 		RoleID            RoleID `path:"roleId" json:"roleId" rule:"pathUUID"`
-		ContinuationToken string `query:"continuationToken" json:"continuationToken"`
+		ContinuationToken string `query:"continuationToken" json:"continuationToken"` // id of the last user seen
 	}
 )
 
@@ -100,7 +100,8 @@ type RoleUsersGrant struct {
 	RoleID RoleID `json:"r"` // zero: the community has no such role
 }
 
-// Requests that change the roles of a community.
+// Requests that change the roles of a community. In their tags, the rule "name" removes invisible characters and extra
+// spaces, "eachAction" accepts only known actions, and "string" and "array" check the JSON type.
 type (
 	// CreateRole creates a role.
 	CreateRole struct {

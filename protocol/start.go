@@ -39,7 +39,7 @@ type StartCommunity struct {
 // StartChannel is a channel that the user may read.
 type StartChannel struct {
 	Channel
-	Unread            int        `json:"unread"` // unread messages; counting stops at MaxOverviewUnread
+	Unread            int        `json:"unread"` // unread messages; counting stops at 100 (MaxOverviewUnread)
 	Mentions          int        `json:"mentions"`
 	LastReadMessageID *MessageID `json:"lastReadMessageId"`
 	Level             *string    `json:"level" enum:"all,mentions,none"` // for notifications; null: the user's default
@@ -48,7 +48,7 @@ type StartChannel struct {
 // StartGroup is a direct message group of the user.
 type StartGroup struct {
 	DirectGroup
-	Unread            int        `json:"unread"` // unread messages; counting stops at MaxOverviewUnread
+	Unread            int        `json:"unread"` // unread messages; counting stops at 100 (MaxOverviewUnread)
 	Mentions          int        `json:"mentions"`
 	LastReadMessageID *MessageID `json:"lastReadMessageId"`
 }

@@ -56,7 +56,7 @@ const (
 // New returns an empty Recorder.
 func New() *Recorder { return &Recorder{now: time.Now} }
 
-// MessagePublished counts a new message that the actor of a conversation has published. It implements turn.Observer.
+// MessagePublished counts a new message in a channel or a direct message group. It implements turn.Observer.
 func (r *Recorder) MessagePublished(conversation protocol.Origin) {
 	now := r.now()
 	r.mu.Lock()
@@ -121,7 +121,8 @@ func (r *Recorder) Stats() Stats {
 	r.stats.History.advance(now)
 	s := r.stats
 	s.Busiest = r.busiest.list(now)
-	s.History.Counts, s.Moves, s.Departures = slices.Clone(s.History.Counts), slices.Clone(s.Moves), slices.Clone(s.Departures)
+	s.History.Counts = slices.Clone(s.History.Counts)
+	s.Moves, s.Departures = slices.Clone(s.Moves), slices.Clone(s.Departures)
 	for i := range s.Moves {
 		s.Moves[i].Actors = maps.Clone(s.Moves[i].Actors)
 	}
@@ -131,8 +132,7 @@ func (r *Recorder) Stats() Stats {
 // Period is the length of each part of a History.
 const Period = 10 * time.Second
 
-// periods is the number of parts of a History: a quarter of an hour.
-const periods = 90
+const periods = 90 // the number of parts of a History
 
 // History has the number of messages in each Period of the last quarter of an hour.
 type History struct {

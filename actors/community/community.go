@@ -20,7 +20,7 @@ func (s *State) getCommunity(turn.Turn, protocol.GetCommunity) (turn.Outcome, er
 
 // createCommunity stores a new community and makes the caller its first member and admin.
 func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn.Outcome, error) {
-	if !s.missing { // the community exists already; if the caller is a member, the request is a retry
+	if exists := !s.missing; exists { // if the caller is a member, the request is a retry
 		if !s.roster.has(t.Caller.UserID) {
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
@@ -38,7 +38,7 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 		s.setRows(persistence.CommunityRows{
 			Community: &rows.Community, Channels: rows.Channels, Roles: rows.Roles, Members: []persistence.MemberGroup{founder},
 		})
-		s.setInstanceOwner(rows.Founder, t.Caller.Owner)
+		s.setInstanceOwner(rows.Founder, t.Caller.Owner) // remembers whether the founder is an instance owner
 		row := s.row
 		return s.joinRoomsThenReply(rows.Founder, &row), nil
 	})
@@ -46,7 +46,8 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 
 // newCommunityRows returns the rows of a new community: one channel, the default roles, and the caller as its admin.
 func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (persistence.NewCommunity, error) {
-	avatar, errAvatar := rules.PictureID(protocol.Patch[string]{Value: req.Avatar}) // avatar.Value is the parsed file id, or nil
+	// PictureID takes and returns a Patch, as in an update. Here only its Value matters: the file id, or nil.
+	avatar, errAvatar := rules.PictureID(protocol.Patch[string]{Value: req.Avatar})
 	banner, errBanner := rules.PictureID(protocol.Patch[string]{Value: req.Banner})
 	roles := rules.DefaultCommunityRoles(t.Now) // the first one is Community Admin
 	rows := persistence.NewCommunity{
@@ -108,9 +109,9 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 	})
 }
 
-// deleteCommunity handles CommunityDelete and CommunityDeleteByAdmin. It marks the community; its content is deleted later.
+// deleteCommunity marks the community as deleted; its content is deleted later. It serves two operations, hence Req.
 func deleteCommunity[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error) {
-	if s.missing { // State.authorize usually checks this, but it does not run for CommunityDeleteByAdmin
+	if s.missing { // State.authorize usually checks this, but it does not run for the operation CommunityDeleteByAdmin
 		return turn.Outcome{}, errNoCommunity
 	}
 	row := s.row
@@ -125,8 +126,9 @@ func (s *State) communityDeleted(t turn.Turn, aliases []protocol.AliasGroupID) (
 	rooms, channels := s.allRooms(aliases), s.channelIDs() // before the state drops the channels
 	s.setRows(persistence.CommunityRows{})
 	clear(s.online)
-	e := s.eventForMembers("communityDeleted", protocol.CommunityDeleted{CommunityID: s.id})
-	out, err := s.invalidateAccessIn(t, channels, allUsers, replyIfAcknowledged(turn.Outcome{}), e) // also publishes e
+	event := s.eventForMembers("communityDeleted", protocol.CommunityDeleted{CommunityID: s.id})
+	reply := replyIfAcknowledged(turn.Outcome{})
+	out, err := s.invalidateAccessIn(t, channels, allUsers, reply, event) // also publishes the event
 	out.RemoveSockets = []protocol.RemoveSockets{{Topics: rooms}}
 	return out, err
 }

@@ -9,14 +9,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// rateLimit describes a token bucket, from which each event takes a token. The whole state of a bucket is one number,
+// rateLimit describes a token bucket, from which each request takes a token. The whole state of a bucket is one number,
 // fullAt: the time, by socket.Now, at which the bucket will be full again (GCRA, ITU-T I.371).
 type rateLimit struct {
 	interval int64 // nanoseconds until a bucket gets another token
 	window   int64 // nanoseconds until an empty bucket is full
 }
 
-// newRateLimit allows n events at once, and n in each window from then on.
+// newRateLimit allows n requests at once, and n in each window from then on.
 func newRateLimit(n int, window time.Duration) rateLimit {
 	return rateLimit{interval: int64(window) / int64(n), window: int64(window)}
 }
@@ -30,9 +30,9 @@ func (r rateLimit) take(fullAt, now int64) (newFullAt int64, ok bool) {
 	return newFullAt, true
 }
 
-// quota limits the events that a user sends to this node. Events of the same protocol.EventGroup share a limit.
+// quota limits the requests that a user sends to this node. Requests of the same protocol.EventGroup share a limit.
 type quota struct {
-	buckets [protocol.EventGroups]atomic.Int64 // fullAt of a token bucket for each group
+	buckets [protocol.EventGroups]atomic.Int64 // for each group, the fullAt of its token bucket
 
 	// Guarded by the mutex of quotas.
 	connections int
@@ -47,10 +47,10 @@ type quotas struct {
 	users          map[protocol.UserID]*quota
 	online         int // users with connections
 
-	refused atomic.Uint64 // events beyond a quota
+	refused atomic.Uint64 // requests beyond a quota
 }
 
-// allow counts an event of a user. It reports false when the user has sent too many.
+// allow counts a request of a user. It reports false when the user has sent too many.
 func (q *quotas) allow(userQuota *quota, group protocol.EventGroup, now int64) bool {
 	bucket := &userQuota.buckets[group]
 	for {
@@ -117,7 +117,7 @@ func (q *quotas) sweep(now int64) {
 type loginFailures struct {
 	mu     sync.Mutex
 	rate   rateLimit
-	fullAt map[string]int64 // of a token bucket for each address
+	fullAt map[string]int64 // for each address, the state of its token bucket
 }
 
 func (f *loginFailures) init(rate rateLimit) { f.rate, f.fullAt = rate, map[string]int64{} }
@@ -132,7 +132,8 @@ func (f *loginFailures) record(address string, now int64) {
 func (f *loginFailures) exceeded(address string, now int64) (retryAfter time.Duration, exceeded bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	nextTokenAt := f.fullAt[address] - f.rate.window + f.rate.interval // fullAt - window is when the bucket is empty
+	emptyAt := f.fullAt[address] - f.rate.window
+	nextTokenAt := emptyAt + f.rate.interval
 	return time.Duration(nextTokenAt - now), nextTokenAt > now
 }
 

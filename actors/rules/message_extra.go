@@ -17,7 +17,8 @@ import (
 // and drops invalid links, because a shortened message is better than none.
 // The caller must make sure that the files in extra are attachments of the message.
 func FitExtra(extra protocol.MessageExtra) *protocol.MessageExtra {
-	extra.Name, extra.FallbackSpans = fitName(extra.Name), 0 // AddFallback, below, explains and sets FallbackSpans
+	extra.Name = fitName(extra.Name)
+	extra.FallbackSpans = 0 // only AddFallback may set it
 	if extra.Forwarded != nil {
 		forwarded := *extra.Forwarded
 		forwarded.From = fitName(forwarded.From)
@@ -88,7 +89,7 @@ func fitPicture(p *protocol.EmbedPicture) *protocol.EmbedPicture {
 	return &fitted
 }
 
-// fitURL returns text without surrounding white space, or "" unless it is an http(s) link that fits and Postgres can store.
+// fitURL trims the white space around an http(s) link. It returns "" for any other text, or a link that cannot be stored.
 func fitURL(text string) string {
 	text = strings.TrimSpace(text)
 	u, err := url.Parse(text)
@@ -104,7 +105,8 @@ func fitName(text string) string { return fitText(names.Clean(text), protocol.Ma
 
 // fitText returns a text that Postgres can store, with at most limit characters. A shortened text ends with "…".
 func fitText(text string, limit int) string {
-	text = strings.TrimSpace(strings.ReplaceAll(strings.ToValidUTF8(text, "\ufffd"), "\x00", ""))
+	text = strings.ReplaceAll(strings.ToValidUTF8(text, "\ufffd"), "\x00", "") // Postgres refuses invalid UTF-8 and NUL
+	text = strings.TrimSpace(text)
 	if utf8.RuneCountInString(text) <= limit {
 		return text
 	}
@@ -142,8 +144,7 @@ func describeExtra(extra *protocol.MessageExtra) string {
 			lines = append(lines, line)
 		}
 	}
-	for i := range extra.Embeds {
-		embed := &extra.Embeds[i]
+	for _, embed := range extra.Embeds {
 		add(embed.Author)
 		add(withLink(embed.Title, embed.URL))
 		add(embed.Description)
@@ -204,22 +205,21 @@ func textOf(spans []protocol.Span) string {
 	return text.String()
 }
 
-// trimSpansSuffix removes text from the end of spans, or returns them unchanged if they do not end with it. text may
+// trimSpansSuffix removes suffix from the end of spans, or returns them unchanged if they do not end with it. The suffix may
 // extend over several spans, and white space may be missing, because clients split and trim it in their own way.
-func trimSpansSuffix(spans []protocol.Span, text string) []protocol.Span {
-	text = strings.TrimSpace(text)
+func trimSpansSuffix(spans []protocol.Span, suffix string) []protocol.Span {
+	unmatched := strings.TrimSpace(suffix) // the loop goes backwards, and cuts each span's text off the end of unmatched
 	for n := len(spans) - 1; n >= 0 && spans[n].Text != nil; n-- {
 		spanText := strings.TrimRight(*spans[n].Text, "\n ")
-		if before, found := strings.CutSuffix(spanText, text); found { // the text begins in this span
+		if before, found := strings.CutSuffix(spanText, unmatched); found { // the suffix begins in this span
 			shortened := slices.Clone(spans[:n+1])
 			shortened[n].Text = new(strings.TrimRight(before, "\n "))
 			return shortened
 		}
-		rest, found := strings.CutSuffix(text, spanText) // otherwise this whole span must be the end of the text
-		if !found {
+		if !strings.HasSuffix(unmatched, spanText) {
 			break
 		}
-		text = strings.TrimRight(rest, "\n ") // the earlier spans must end with this rest of the text
+		unmatched = strings.TrimRight(strings.TrimSuffix(unmatched, spanText), "\n ")
 	}
 	return spans
 }

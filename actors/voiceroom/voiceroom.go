@@ -7,6 +7,31 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// assignNode runs prepare on another goroutine. If prepare succeeds and the room has no usable media server, the room gets
+// the media server of this node. Then assignNode replies with the value that buildReply returns.
+func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, buildReply func() any) (turn.Outcome, error) {
+	if s.place.IsZero() { // the room belongs to no channel or group
+		return turn.Outcome{}, protocol.ErrForbidden
+	}
+	s.emptySince = 0 // 0: the room does not count as empty, because somebody is about to join
+	keepsNode := s.node != "" && s.cfg.Media.IsUsable(s.node)
+	return turn.CommitThen(func(ctx context.Context) error {
+		if err := prepare(ctx); err != nil || keepsNode {
+			return err
+		}
+		return s.db.SetVoiceRoomNode(ctx, s.id, t.Node)
+	}, func(t turn.Turn) (turn.Outcome, error) {
+		if !keepsNode {
+			if s.node != "" { // as after an outage, the participants of the previous media server have to reconnect
+				s.lastOutage = t.Now
+			}
+			s.node = t.Node
+		}
+		nextReconciliation := s.schedule(t.Now, s.cfg.ReconcileInterval)
+		return turn.Outcome{Reply: buildReply(), Timers: nextReconciliation}, nil
+	})
+}
+
 // prepareToken creates a ticket and assigns the room to a media server. The caller makes the user's token from the reply.
 func (s *State) prepareToken(t turn.Turn, m *protocol.PrepareVoiceRoom) (turn.Outcome, error) {
 	var ticket protocol.AnyID
@@ -38,36 +63,12 @@ func (s *State) findNode(t turn.Turn, m *protocol.AskVoiceNode) (turn.Outcome, e
 	}, func() any { return &protocol.VoiceNode{ID: s.node} })
 }
 
-// assignNode runs prepare on another goroutine. If prepare succeeds and the room has no usable media server, the room gets the
-// media server of this node. Then assignNode replies with the value that buildReply returns.
-func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, buildReply func() any) (turn.Outcome, error) {
-	if s.place.IsZero() { // the room belongs to no channel or group
-		return turn.Outcome{}, protocol.ErrForbidden
-	}
-	s.emptySince = 0 // 0: the room does not count as empty, because somebody is about to join
-	keepsNode := s.node != "" && s.cfg.Media.IsUsable(s.node)
-	return turn.CommitThen(func(ctx context.Context) error {
-		if err := prepare(ctx); err != nil || keepsNode {
-			return err
-		}
-		return s.db.SetVoiceRoomNode(ctx, s.id, t.Node)
-	}, func(t turn.Turn) (turn.Outcome, error) {
-		if !keepsNode {
-			if s.node != "" { // as after an outage, the participants of the previous media server have to reconnect
-				s.lastOutage = t.Now
-			}
-			s.node = t.Node
-		}
-		return turn.Outcome{Reply: buildReply(), Timers: s.schedule(t.Now, s.cfg.ReconcileInterval)}, nil // to reconcile
-	})
-}
-
 // handleHint reacts to a hint with a reconciliation. It starts one at once if the user has left, or if permissions have
 // changed (AskAtOnce). Otherwise it schedules one, unless clients already see the user in the call.
 func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome, error) {
-	sid, connected := s.connections[hint.User]
+	sid, connected := s.connections[hint.User] // sid is "" if the user has no connection
 	if hint.HasLeft {
-		if _, claimed := s.claims[hint.User]; !connected && !claimed {
+		if _, claimed := s.claims[hint.User]; !connected && !claimed { // the user was not in the call
 			return turn.Outcome{}, nil
 		}
 		s.markLeaving(t, hint.User) // hides the user for Config.LeaveTime
@@ -76,11 +77,10 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 	if hint.HasJoined && s.isUnconfirmed(hint.User) { // the client says it has joined, but the media server does not
 		s.addClaim(t, hint.User, "" /* metadata */)
 	}
-	isShown := connected && !s.isLeaving(hint.User)
-	if isShown && !hint.AskAtOnce {
+	if isShown := connected && !s.isLeaving(hint.User); isShown && !hint.AskAtOnce {
 		return turn.Outcome{}, nil
 	}
-	delete(s.leaving, sid) // undoes markLeaving, because the user is still there; sid is "" if there is no connection
+	delete(s.leaving, sid) // undoes markLeaving, because the user is still there
 	if hint.AskAtOnce {
 		return s.reconcile(t), nil
 	}
@@ -95,8 +95,7 @@ func (s *State) removeUser(t turn.Turn, m *protocol.RemoveFromCall) (turn.Outcom
 
 // endCall ends the call and clears its mutes. The actor sends itself EndVoice after Config.EmptyTime without users.
 func (s *State) endCall(_ turn.Turn, _ *protocol.EndVoice) (turn.Outcome, error) {
-	somebodyJoined := s.emptySince == 0 || len(s.users) > 0 // since EndVoice was sent
-	if somebodyJoined {
+	if s.emptySince == 0 || len(s.users) > 0 { // somebody is about to join, or has joined since EndVoice was sent
 		return turn.Outcome{}, nil
 	}
 	s.node = "" // cleared first, so that a reconciliation during the commit does not use the ended call's media server

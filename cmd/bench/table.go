@@ -106,13 +106,15 @@ func (t *resultTable) find(name string) *result {
 	return nil
 }
 
-// replaceBases makes the results of another build of the server the base of each row. It removes the goals, because
-// some of them are ratios to the former base. binary is the path of the other build.
+// replaceBases compares the table with another build of the server, whose path is binary. Each row gets that build's
+// value as its base. The row loses its goal, because some goals are ratios to the former base.
 func (t *resultTable) replaceBases(other resultTable, binary string) {
 	for i := range *t {
 		row := &(*t)[i]
-		if base := other.find(row.name); base != nil {
-			row.base, row.baseName, row.goal = base.value, binary+" ("+base.note+")", goal{}
+		if otherRow := other.find(row.name); otherRow != nil {
+			row.base = otherRow.value
+			row.baseName = binary + " (" + otherRow.note + ")"
+			row.goal = goal{}
 		}
 	}
 }
@@ -139,14 +141,15 @@ func formatNumber(v float64) string {
 	}
 }
 
-// print writes the table. If the column "others" exceeds 0.2, the results are not reliable: measure again.
+// print writes the table. If the column "others" (otherCPUs) exceeds 0.2, the results are not reliable: measure again.
 func (t *resultTable) print(w io.Writer) {
 	if len(*t) == 0 {
 		return
 	}
 	load, _ := os.ReadFile("/proc/loadavg") // its first 14 characters are three averages, such as "0.52 0.58 0.59"
 	fmt.Fprintf(w, "\nload average %.14s; others: processors that unrelated programs used\n\n", load)
-	fmt.Fprintf(w, "%-88s %9s %9s %7s %10s %6s %6s\n", "", "base", "Rookery", "ratio", "goal", "", "others")
+	fmt.Fprintf(w, "%-88s %9s %9s %7s %10s %6s %6s\n", "" /* name */, "base", "Rookery", "ratio", "goal",
+		"" /* verdict */, "others")
 	for _, row := range *t {
 		base, ratio := "", ""
 		if row.base != 0 {

@@ -22,10 +22,12 @@ func (s *server) openEdges(keys *secrets) error {
 	}
 	s.nodeDirectory = dispatch.NewNodeDirectory(s.node, s.log) // sends requests to all nodes of the cluster
 	s.dispatcher = dispatch.New(dispatch.Config{
-		Nodes: s.nodeDirectory, Console: console.New(s.node).Get, // the console shows instance owners what the cluster does
-		Cluster: s.node, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log, Machine: machine, Version: version,
-		Debug: s.cfg.debugPanel, Files: linkKey, Push: s.push, Voice: s.media, Recorders: s.recorder,
-		CheckSemaphore: checkSemaphore, // for imports from Semaphore Chat
+		Cluster: s.node, Nodes: s.nodeDirectory, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log,
+		Version: version, Debug: s.cfg.debugPanel, Push: s.push, Voice: s.media, Recorders: s.recorder,
+		Files:          linkKey,
+		Console:        console.New(s.node).Get, // shows instance owners what the cluster does
+		Machine:        machine,                 // a function that returns the load of this machine
+		CheckSemaphore: checkSemaphore,          // for imports from Semaphore Chat
 	})
 	if err := s.nodeDirectory.Serve(s.localNode()); err != nil { // answers what other nodes ask about this one
 		return err
@@ -53,7 +55,7 @@ func (s *server) newSocketServer() *connection.Server {
 			if s.http.HandlesSocketCall(op) {
 				return s.http.Call(ctx, op, caller, body)
 			}
-			return s.doTraced(ctx, op, caller, protocol.Input{Body: body})
+			return s.doTraced(ctx, op, caller, protocol.Input{Body: body}) // passes the operation to the dispatcher
 		},
 		Limits: connection.Limits{Off: s.cfg.rateLimits == "off", ResumeWindow: s.cfg.sessionWindow()},
 	})
@@ -69,8 +71,13 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 	if err != nil {
 		return nil, err
 	}
-	// The suffix of cookie names keeps the cookies of several instances on one host apart. It is not secret.
+	// keys.Cookies is not secret. As a suffix of cookie names, it keeps the cookies of several instances on one host apart.
 	cookieSuffix := keys.Cookies[:min(8, len(keys.Cookies))]
+	mediaWebhook := httpapi.Route{ // at which media servers report who joins or leaves
+		Method: http.MethodPost, Path: mediaReportPath, Handler: s.media.Reports(),
+		RawBody: true,                // the signature of a report covers the exact bytes of the body
+		Rate:    protocol.RateExempt, // a busy media server sends many reports
+	}
 	return httpapi.New(httpapi.Config{
 		Do: s.doTraced, Auth: s.authenticator, DB: s.db, Debug: s.cfg.debugPanel, Blobs: s.blobs, Files: linkKey,
 		RefusedTypes: httpapi.ParseTypes(s.cfg.refusedTypes),
@@ -80,11 +87,7 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 			return err
 		},
 		SocketIO: s.sockets.ServeSocketIO, NativeWS: s.sockets.ServeNative, Signal: s.media.Signalling(),
-		Routes: append(s.metricsRoutes(), httpapi.Route{ // the webhook at which media servers report who joins or leaves
-			Method: http.MethodPost, Path: mediaReportPath, Handler: s.media.Reports(),
-			RawBody: true,                // the signature of a report covers the exact bytes of the body
-			Rate:    protocol.RateExempt, // a busy media server sends many reports
-		}),
+		Routes:    append(s.metricsRoutes(), mediaWebhook),
 		PublicURL: s.cfg.publicURL, CORSOrigins: httpapi.ParseOrigins(s.cfg.corsOrigin), TrustProxy: proxy,
 		SecureCookies: s.cfg.secureCookies, CookieSuffix: cookieSuffix,
 		NoRateLimits: s.cfg.rateLimits == "off", Redis: s.redis, Recorders: s.recorder, Log: s.log,

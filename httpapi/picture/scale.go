@@ -21,9 +21,9 @@ const (
 // pixels, else a JPEG. It returns nil if the original should be sent instead, because it is
 // animated, not wider than width, too large to be decoded, or no picture.
 func Scale(in io.ReadSeeker, width int) ([]byte, error) {
-	h, err := readHeader(in)
-	shownWidth, _ := h.shownSize() // the width after the picture is turned upright
-	if err != nil || h.isAnimated || h.width*h.height > maxDecodedPixels || shownWidth <= width {
+	head, err := readHeader(in)
+	shownWidth, shownHeight := head.shownSize() // the size after the picture is turned upright
+	if err != nil || head.isAnimated || head.width*head.height > maxDecodedPixels || shownWidth <= width {
 		return nil, nil //nolint:nilerr // the original is sent
 	}
 	if _, err := in.Seek(0, io.SeekStart); err != nil {
@@ -33,12 +33,11 @@ func Scale(in io.ReadSeeker, width int) ([]byte, error) {
 	if err != nil {
 		return nil, nil //nolint:nilerr // the original is sent
 	}
-	// The picture is scaled first, in its proportions, and then turned upright. So size is the size before the rotation.
-	size := image.Pt(width, max(1, h.height*width/h.width))
-	if h.isSideways() { // the rotation will make the height the width
-		size = image.Pt(max(1, h.width*width/h.height), width)
+	size := image.Pt(width, max(1, shownHeight*width/shownWidth)) // keeps the proportions
+	if head.isSideways() {
+		size.X, size.Y = size.Y, size.X // the picture is scaled while it still lies on its side
 	}
-	scaled := rotateUpright(shrink(full, size), h.orientation)
+	scaled := rotateUpright(shrink(full, size), head.orientation)
 	var out bytes.Buffer
 	if scaled.Opaque() {
 		err = jpeg.Encode(&out, scaled, &jpeg.Options{Quality: jpegQuality})
@@ -64,16 +63,17 @@ func averageBlocks(full image.Image, block int) *image.RGBA {
 	out := image.NewRGBA(image.Rect(0, 0, max(1, bounds.Dx()/block), max(1, bounds.Dy()/block)))
 	// A very narrow or flat picture may be smaller than one square.
 	blockWidth, blockHeight := min(block, bounds.Dx()), min(block, bounds.Dy())
-	lines := image.NewRGBA(image.Rect(0, 0, bounds.Dx(), blockHeight)) // the current row of squares
+	strip := image.NewRGBA(image.Rect(0, 0, bounds.Dx(), blockHeight)) // the current row of squares
 	pixelsPerBlock := uint32(blockWidth * blockHeight)                 // #nosec G115 -- at most maxDecodedPixels
-	sums := make([]uint32, 4*out.Rect.Dx())                            // red, green, blue and alpha of each block
+	sums := make([]uint32, 4*out.Rect.Dx())                            // red, green, blue and alpha of each square
 	for y := range out.Rect.Dy() {
-		draw.Draw(lines, lines.Rect, full, image.Pt(bounds.Min.X, bounds.Min.Y+y*block), draw.Src)
+		draw.Draw(strip, strip.Rect, full, image.Pt(bounds.Min.X, bounds.Min.Y+y*block), draw.Src)
 		clear(sums)
-		for line := range blockHeight {
-			row := lines.Pix[line*lines.Stride:]
+		for lineIndex := range blockHeight {
+			line := strip.Pix[lineIndex*strip.Stride:] // a pixel has 4 bytes: red, green, blue and alpha
 			for x := range out.Rect.Dx() {
-				sum, pixels := sums[4*x:4*x+4], row[4*x*block:]
+				sum := sums[4*x : 4*x+4]
+				pixels := line[4*x*block:] // from the left edge of square x
 				for i := 0; i < 4*blockWidth; i += 4 {
 					sum[0] += uint32(pixels[i])
 					sum[1] += uint32(pixels[i+1])

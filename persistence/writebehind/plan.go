@@ -12,7 +12,7 @@ type execution struct {
 	rows      []persistence.Row
 }
 
-// plan merges the rows of a batch into few executions. Each owner's rows stay in order, but inserts are sorted by stage.
+// plan merges the rows of a batch into few executions. Only an owner's consecutive inserts change their order, by stage.
 //
 // It gives each row a level. Levels run one after the other; within a level all rows of a statement share an execution.
 // Example, with inserts of messages m (stage 1) and replies r (stage 2), and an update u (stage 0):
@@ -34,21 +34,19 @@ func plan(batch []queuedWrite) []execution {
 			for len(levels) <= level {
 				levels = append(levels, nil)
 			}
-			levels[level] = addRow(levels[level], row)
+			levels[level] = addToExecution(levels[level], row)
 		}
 	}
 	return slices.Concat(levels...)
 }
 
-func addRow(level []execution, row persistence.Row) []execution {
+func addToExecution(executions []execution, row persistence.Row) []execution {
 	s := row.Statement()
-	for i := range level {
-		if level[i].statement == s {
-			level[i].rows = append(level[i].rows, row)
-			return level
-		}
+	if i := slices.IndexFunc(executions, func(e execution) bool { return e.statement == s }); i >= 0 {
+		executions[i].rows = append(executions[i].rows, row)
+		return executions
 	}
-	return append(level, execution{statement: s, rows: []persistence.Row{row}})
+	return append(executions, execution{statement: s, rows: []persistence.Row{row}})
 }
 
 // ownerLevels chooses the levels of one owner's rows. The caller must pass them to next in the order of Enqueue.
@@ -60,11 +58,11 @@ type ownerLevels struct {
 	keys      map[any]struct{}       // keys of this owner's rows that share an execution with the previous row
 }
 
-// next returns the level of the owner's next row. A row of stage 0 gets a new level after all earlier rows. As an exception,
-// it shares the level of the previous row if it has the same statement and a key that is new in that execution.
+// next returns the level of the owner's next row. An insert gets the level of its stage. A row of stage 0 gets a new level
+// after all earlier rows, unless it can share the previous row's execution: it has the same statement and repeats no key.
 func (o *ownerLevels) next(row persistence.Row) int {
 	s := row.Statement()
-	if s.Stage > 0 {
+	if isInsert := s.Stage > 0; isInsert {
 		o.statement, o.keys = nil, nil
 		level := o.levelOfStage1 + s.Stage - 1
 		o.highest = max(o.highest, level)

@@ -21,7 +21,14 @@ type Range struct {
 	From, To time.Duration
 }
 
-// Capture returns a clip, which the caller must close.
+// shownRange is the part of a Buffer that a viewer has seen last (Buffer.lastShown). Its first segments may have expired.
+type shownRange struct {
+	start       int64  // position, in VideoRate
+	lastSegment uint32 // number of the last segment shown; 0: the viewer has seen nothing
+	byPlaylist  bool   // true: shown by Buffer.Playlist; false: by the summary Buffer.Info
+}
+
+// Capture cuts the range r out of the recording. The caller must close the clip.
 func (b *Buffer) Capture(r Range) (*fmp4.Clip, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -80,13 +87,6 @@ func (b *Buffer) segmentsFor(from, to int64) []Segment {
 	return b.segments[first:end]
 }
 
-// shownRange is the part of a Buffer that a viewer has seen last, even if its first segments have expired since.
-type shownRange struct {
-	start       int64  // position, in VideoRate
-	lastSegment uint32 // number of the last segment shown; 0: the viewer has seen nothing
-	byPlaylist  bool   // true: shown by Buffer.Playlist; false: by the summary Buffer.Info
-}
-
 // Playlist returns the HLS playlist of all segments, with prefix before the names of files.
 func (b *Buffer) Playlist(prefix string) (string, error) {
 	b.mu.Lock()
@@ -111,7 +111,7 @@ func (b *Buffer) Playlist(prefix string) (string, error) {
 		if i == 0 || s.hasNewInit() {
 			fmt.Fprintf(&w, "#EXT-X-MAP:URI=\"%s%s\"\n", prefix, initName(s.Init))
 		}
-		if (discontinuity || i == 0) && !s.Began.IsZero() {
+		if (discontinuity || i == 0) && !s.Began.IsZero() { // Began is the wall-clock time; zero: unknown
 			fmt.Fprintf(&w, "#EXT-X-PROGRAM-DATE-TIME:%s\n", s.Began.UTC().Format("2006-01-02T15:04:05.000Z"))
 		}
 		fmt.Fprintf(&w, "#EXTINF:%.5f,\n%s%s\n", float64(s.Duration)/fmp4.VideoRate, prefix, s.Name())

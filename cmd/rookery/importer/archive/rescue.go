@@ -34,7 +34,7 @@ type packedFile struct {
 // rescue lists the files of a zip file that has no list. A damaged file can be read up to the damage. A decompression
 // bomb is left out. If nothing says where a file ends, rescue does not find the files after it.
 func (a *Archive) rescue(file *os.File, size int64) error {
-	var contents []packedFile
+	var contents []packedFile // by File.index
 	for at := int64(0); at < size && len(contents) < maxFiles; {
 		name, content, flags, err := readLocalHeader(file, at)
 		if err != nil {
@@ -104,15 +104,25 @@ func readLocalHeader(file io.ReaderAt, at int64) (name string, content packedFil
 		return "", content, 0, err
 	}
 	content.at, content.size = at+localHeaderSize+nameSize+extraSize, int64(littleEndian.Uint32(header[packedSizeAt:]))
-	// A file of more than 4 GB has its sizes in the Zip64 extra field. Its layout is: the tag 1 (2 bytes), the length of
-	// the field (2 bytes), the unpacked size (8 bytes), the packed size (8 bytes).
-	if extra := rest[nameSize:]; content.size == unknownSize && len(extra) >= 20 && littleEndian.Uint16(extra) == 1 {
-		content.size = int64(min(littleEndian.Uint64(extra[12:]), 1<<62)) // the limit keeps the int64 from being negative
+	if content.size == unknownSize {
+		content.size = zip64PackedSize(rest[nameSize:])
 	}
 	if content.method != zip.Store && content.method != zip.Deflate {
 		return "", content, 0, zip.ErrAlgorithm
 	}
 	return string(rest[:nameSize]), content, flags, nil
+}
+
+// zip64PackedSize returns the packed size from the Zip64 extra field, which a file of more than 4 GB has. It returns
+// unknownSize if extra does not begin with that field.
+func zip64PackedSize(extra []byte) int64 {
+	// The field has a tag (2 bytes), its length (2 bytes), the unpacked size (8 bytes) and the packed size (8 bytes).
+	const zip64Tag, packedSizeAt, fieldSize = 1, 12, 20
+	if len(extra) < fieldSize || binary.LittleEndian.Uint16(extra) != zip64Tag {
+		return unknownSize
+	}
+	size := binary.LittleEndian.Uint64(extra[packedSizeAt:])
+	return int64(min(size, 1<<62)) // the limit keeps the int64 from being negative
 }
 
 // measure decompresses the content of a file to find its packed and unpacked sizes. If the content is damaged,
@@ -121,11 +131,11 @@ func measure(file io.ReaderAt, content packedFile) (packed, unpacked int64, isBo
 	from := &countingReader{r: bufio.NewReaderSize(io.NewSectionReader(file, content.at, content.size), 1<<16)}
 	unpack := flate.NewReader(from)
 	for {
-		// A bomb unpacks to more than minBomb bytes, so unpack in steps of just over that size and check after each step.
-		n, err := io.CopyN(io.Discard, unpack, minBomb+1)
+		// A bomb unpacks to more than minBomb bytes, and to more than maxRatio times its packed size.
+		n, err := io.CopyN(io.Discard, unpack, minBomb+1) // in steps, to stop early at a bomb
 		unpacked += n
 		switch {
-		case unpacked > minBomb && unpacked/maxRatio > from.count: // large, and over maxRatio times its packed size
+		case unpacked > minBomb && unpacked/maxRatio > from.count:
 			return content.size, unpacked, true
 		case errors.Is(err, io.EOF):
 			return from.count, unpacked, false
@@ -163,11 +173,13 @@ func descriptorSize(file io.ReaderAt, at int64) int64 {
 	const signatureSize = 4
 	var data [24 + signatureSize]byte // the longest descriptor, and the signature of the next header
 	n, _ := file.ReadAt(data[:], at)
-	hasSignature := string(data[:signatureSize]) == descriptor
-	for _, size := range []int{16, 24, 12, 20} {
-		includesSignature := size == 16 || size == 24
+	sizes := []int{12, 20}
+	if string(data[:signatureSize]) == descriptor {
+		sizes = []int{16, 24}
+	}
+	for _, size := range sizes {
 		headerFollows := n >= size+signatureSize && string(data[size:size+2]) == "PK" // all signatures begin with "PK"
-		if includesSignature == hasSignature && headerFollows {
+		if headerFollows {
 			return int64(size)
 		}
 	}

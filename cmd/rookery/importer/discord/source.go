@@ -17,8 +17,8 @@ type Options struct {
 type Export struct {
 	options      Options
 	archive      *archive.Archive
-	files        []*file
-	skipped      []archive.Skipped
+	files        []*file           // the exports
+	skipped      []archive.Skipped // files that are left out, with the reason
 	mediaFolders []string          // folders that contain files which the exporter has downloaded
 	places       map[string]*place // by their ids
 	channelNames map[string]string // channel name -> id, or "" if several channels have that name
@@ -70,7 +70,8 @@ func (e *Export) Parts(context.Context) ([]importer.Part, error) {
 			size += f.size
 		}
 		total += size
-		parts = append(parts, importer.Part{Name: importer.SizedName(p.path, size), Size: size, Read: p.reader(e)})
+		name := importer.SizedName(p.path, size) // such as "general.json (1234 bytes)"
+		parts = append(parts, importer.Part{Name: name, Size: size, Read: p.reader(e)})
 	}
 	// A resumed import skips the parts that it has completed, and recognises them by name. Any new export may change the
 	// list of channels, which must then be read again. So the name of the list contains the total size of the exports.
