@@ -41,8 +41,8 @@ type activations struct {
 type activationsShard struct {
 	mu     sync.Mutex
 	actors map[actorKey]*hostedActor
-	// handedOver has the actors that this node has handed over to another node. This node must not start them again,
-	// although its view may not have the new owner yet. An entry lasts for handedOverTTL or until the topology changes.
+	// handedOver marks the actors that another node has taken over. This node must not start them again, even if its view
+	// still names it as their owner. An entry lasts for handedOverTTL or until the topology changes.
 	handedOver map[actorKey]bool
 }
 
@@ -79,10 +79,10 @@ func (a *activations) deliver(key actorKey, message any) status {
 		if created {
 			a.start(h, topo) // after enqueue, so that the message is answered if the start fails
 		}
-		if result != statusLost { // enqueue returns statusLost only if the activation has already stopped
+		if hasStopped := result == statusLost; !hasStopped {
 			return result
 		}
-		a.remove(h) // it may still be in its shard; remove it and try again with a new activation
+		a.remove(h) // so that the next attempt creates a new activation
 	}
 }
 
@@ -110,7 +110,7 @@ func (a *activations) findOrCreate(key actorKey, kind *hostedKind) (h *hostedAct
 func (a *activations) start(h *hostedActor, checkedTopo *topology) {
 	key := h.key()
 	if current := a.node.topology.Load(); current != checkedTopo && !current.owns(key) {
-		h.release() // the change of topology may have come before findOrCreate, so nothing else would release h
+		h.release() // releaseNotOwned has missed h if it ran before findOrCreate
 		return
 	}
 	previous := checkedTopo.previousOwners(key)
@@ -167,6 +167,8 @@ func (a *activations) matching(match func(*hostedActor) bool) []*hostedActor {
 	return list
 }
 
+func matchAll(*hostedActor) bool { return true }
+
 func (a *activations) sendToAll(kind string, msg any) {
 	for _, h := range a.matching(func(h *hostedActor) bool { return h.kind.Name == kind }) {
 		h.enqueue(msg) // an activation that is stopping refuses the message and does not need it
@@ -205,11 +207,9 @@ func (a *activations) handOver(key actorKey) *hostedActor {
 	return h
 }
 
-func allActors(*hostedActor) bool { return true }
-
 // releaseAll releases all activations and waits until they have stopped. It returns an error if ctx ends before that.
 func (a *activations) releaseAll(ctx context.Context) error {
-	all := a.matching(allActors)
+	all := a.matching(matchAll)
 	for _, h := range all {
 		h.release()
 	}
@@ -228,7 +228,7 @@ func (a *activations) drain(ctx context.Context) error {
 
 // killAll stops every activation without letting it save its state.
 func (a *activations) killAll() {
-	for _, h := range a.matching(allActors) {
+	for _, h := range a.matching(matchAll) {
 		h.kill()
 	}
 }

@@ -30,8 +30,10 @@ func (x *exchange) logAccess() {
 		routeName = x.route.name
 	}
 	isProbe := routeName == "/healthz" || routeName == "/readyz" // load balancers send these every few seconds
-	isWantedOnSuccess := !isProbe && (isSlow || x.s.cfg.AccessLog == LogAll)
-	isWanted := hasFailed || isWantedOnSuccess
+	if isProbe && !hasFailed {
+		return
+	}
+	isWanted := hasFailed || isSlow || x.s.cfg.AccessLog == LogAll
 	if !isWanted || x.s.cfg.AccessLog == LogNone || !x.s.log.Enabled(x.r.Context(), slog.LevelInfo) {
 		return
 	}

@@ -12,7 +12,7 @@ func (s *Server) changePassword(ctx context.Context, c *operationCall) (*loginRe
 	if _, err := s.perform(ctx, c, &protocol.AccountPassword.Operation); err != nil {
 		return nil, err
 	}
-	// The operation has closed the sockets of the user's other sessions. This message will close those of the caller's session.
+	// The operation has closed the sockets of the user's other sessions. Publishing end closes those of the caller's session.
 	end := sessionEnd("Password has been changed", c.caller.Session)
 	reply, err := s.startSessionAfterChange(ctx, c)
 	if err != nil { // there is no new session, but the password has changed and the old session has ended
@@ -20,7 +20,7 @@ func (s *Server) changePassword(ctx context.Context, c *operationCall) (*loginRe
 		return nil, err
 	}
 	end.HasNewLogin = true // the client connects again at once, so the user stays online
-	reply.ended = &end     // the sockets close after the reply, because the client needs the new tokens to reconnect
+	reply.ended = &end     // end is published after the reply, because the client needs the new tokens to reconnect
 	return reply, nil
 }
 
@@ -30,17 +30,17 @@ func (s *Server) startSessionAfterChange(ctx context.Context, c *operationCall) 
 	user := c.caller.UserID
 	// The operation normally ends the caller's old session. But during an upgrade it might have run on a node of the
 	// previous release, which does not.
-	err := s.cfg.DB.LogOut(ctx, user, []protocol.SessionID{c.caller.Session}, []protocol.AnyID{c.caller.Token},
-		protocol.InstantOf(s.now()))
+	sessions, accessTokens := []protocol.SessionID{c.caller.Session}, []protocol.AnyID{c.caller.Token}
+	err := s.cfg.DB.LogOut(ctx, user, sessions, accessTokens, protocol.InstantOf(s.now()))
 	if err != nil {
 		return nil, err
 	}
-	account, err := s.cfg.DB.LoginByID(ctx, user)
+	account, err := s.cfg.DB.LoginByID(ctx, user) // has the current hash of the password
 	if err != nil {
 		return nil, err
 	}
 	password, _ := bodyFields(c.body)["newPassword"].(string)
-	isCorrect, _ /* hash is outdated */, err := s.cfg.Auth.Verify(ctx, account.Hash, password)
+	isCorrect, _, err := s.cfg.Auth.Verify(ctx, account.Hash, password)
 	switch {
 	case err != nil:
 		return nil, err

@@ -15,6 +15,7 @@ var (
 			file_retention_days
 		FROM channel WHERE community_id = $1 AND deleted_at IS NULL ORDER BY type, position, created_at, id`)
 
+	// selectPrivateChannels lists the private channels of a community, each with the ids of its members.
 	selectPrivateChannels = query(`
 		SELECT cm.channel_id, array_agg(cm.user_id) FROM channel c JOIN channel_membership cm ON cm.channel_id = c.id
 		WHERE c.community_id = $1 AND c.is_private AND c.deleted_at IS NULL GROUP BY cm.channel_id`)
@@ -41,9 +42,9 @@ var (
 
 	markChannelDeleted = query(`UPDATE channel SET deleted_at = $2 WHERE id = $1`)
 
-	// incrementTopicsVersion must run in each transaction that creates or deletes a channel, or makes it private or
+	// incrementRoomsVersion must run in each transaction that creates or deletes a channel, or makes it private or
 	// public. Only nodes of the previous release read rooms_version, to notice such a change while a client connects.
-	incrementTopicsVersion = query(`UPDATE community SET rooms_version = rooms_version + 1 WHERE id = $1`)
+	incrementRoomsVersion = query(`UPDATE community SET rooms_version = rooms_version + 1 WHERE id = $1`)
 
 	ensureChannelMembership = query(`
 		INSERT INTO channel_membership (id, joined_at, user_id, channel_id, added_by) VALUES ($1, $2, $3, $4, $5)
@@ -61,7 +62,7 @@ func queueChannel(b *pgx.Batch, c protocol.Channel, creator protocol.UserID) {
 func (db *DB) CreateChannel(ctx context.Context, owner Owner, c protocol.Channel, creator protocol.UserID) error {
 	b := &pgx.Batch{}
 	queueChannel(b, c, creator)
-	b.Queue(incrementTopicsVersion, c.CommunityID)
+	b.Queue(incrementRoomsVersion, c.CommunityID)
 	return db.fencedBatch(ctx, owner, "create channel", b)
 }
 
@@ -74,7 +75,7 @@ func (db *DB) UpdateChannel(ctx context.Context, owner Owner, old, updated proto
 	b.Queue(updateChannel, updated.ID, updated.Name, updated.Position, updated.SlowmodeSeconds, updated.IsPrivate,
 		updated.MessageRetentionDays, updated.FileRetentionDays)
 	if updated.IsPrivate != old.IsPrivate {
-		b.Queue(incrementTopicsVersion, updated.CommunityID)
+		b.Queue(incrementRoomsVersion, updated.CommunityID)
 	}
 	if updated.IsPrivate && !old.IsPrivate {
 		if !firstMember.IsZero() {
@@ -101,7 +102,7 @@ func (db *DB) DeleteChannel(ctx context.Context, owner Owner, community protocol
 	now protocol.Instant) error {
 	b := &pgx.Batch{}
 	b.Queue(markChannelDeleted, id, now)
-	b.Queue(incrementTopicsVersion, community)
+	b.Queue(incrementRoomsVersion, community)
 	return db.fencedBatch(ctx, owner, "delete channel", b)
 }
 

@@ -41,9 +41,8 @@ var ErrCommitUnknown = errors.New("the connection broke during the commit: the c
 // codeLeaseLost is the SQLSTATE that the database function actor_lease_check raises.
 const codeLeaseLost = "RKF01"
 
-// checkLeases fails unless every owner holds its lease, and locks the leases until the transaction ends. If the node
-// sends no further statement for five seconds, Postgres ends the transaction: the node has stopped or is cut off from
-// the network, and must not block the next owners. A working node needs only milliseconds.
+// checkLeases is the statement of CheckLeases. It also makes Postgres end the transaction after five idle seconds, so
+// that a frozen or disconnected node cannot block the next owners. A working node needs only milliseconds.
 var checkLeases = query(`
 	SELECT actor_lease_check($1::text[], $2::text[], $3::bigint[]), set_config('idle_in_transaction_session_timeout', '5s', true)`)
 
@@ -66,7 +65,7 @@ func LostLeases(err error) []int {
 		return nil
 	}
 	var lost []int
-	for position := range strings.SplitSeq(pe.Detail, ",") {
+	for position := range strings.SplitSeq(pe.Detail, ",") { // such as "1,3" for the first and the third owner
 		if n, err := strconv.Atoi(position); err == nil {
 			lost = append(lost, n-1) // Postgres counts from 1
 		}
@@ -87,7 +86,7 @@ func (db *DB) Fenced(ctx context.Context, owner Owner, f func(pgx.Tx) error) err
 		return fmt.Errorf("commit for %s: %w: %w", owner, ErrCommitUnknown, err)
 	}
 	if err == nil {
-		db.wakeNotificationWorkers() // they inform devices if the change has withdrawn notifications
+		db.wakeNotificationWorkers() // f may have withdrawn notifications, and the workers update the users' devices
 	}
 	return err
 }
@@ -131,14 +130,14 @@ var ErrAlreadyDone = errors.New("the effect of this command is stored already")
 const commandRetention = `interval '10 minutes'`
 
 var (
-	// insertDoneCommand stores the command number $3 with the epoch $4. It returns true if the command is a repeat:
-	//   - With a lease, the existing row must have a lower epoch: one activation may use several transactions for a command.
-	//   - Actors without a lease, such as those of users, have epoch 0 and one transaction per command. So any row from an
-	//     earlier transaction means a repeat. Its done_at is before now(), which is the start of this transaction.
+	// insertDoneCommand stores the command number $3 with the epoch $4. It returns true for a repeat, which is:
+	//   - a row with a lower epoch. The same epoch is no repeat: an activation may use several transactions for a command.
+	//   - for epoch 0, a row from before this transaction, which began at now(). Epoch 0 means an actor without a lease,
+	//     such as that of a user. These actors use one transaction per command.
 	// The update changes nothing, but makes the statement return the existing row.
 	insertDoneCommand = query(`
-		INSERT INTO done_command AS c (kind, id, command, epoch) VALUES ($1, $2, $3, $4)
-		ON CONFLICT (kind, id, command) DO UPDATE SET done_at = c.done_at RETURNING epoch < $4 OR $4 = 0 AND done_at < now()`)
+		INSERT INTO done_command AS c (kind, id, command, epoch) VALUES ($1, $2, $3, $4) ON CONFLICT (kind, id, command)
+		DO UPDATE SET done_at = c.done_at RETURNING epoch < $4 OR ($4 = 0 AND done_at < now())`)
 
 	selectDoneCommand = query(`
 		SELECT EXISTS (SELECT FROM done_command WHERE kind = $1 AND id = $2 AND command = $3 AND (epoch < $4 OR $4 = 0))`)
@@ -222,9 +221,9 @@ func (db *DB) SweepLeases(ctx context.Context, now protocol.Instant) (more bool,
 var (
 	insertUnacknowledged = query(`INSERT INTO untold_change (kind, id, change) VALUES ($1, $2, $3)`)
 
-	// insertUnacknowledgedGroups records for each of the groups $1 that its actor must still announce the new members. The
-	// change gets the number 0, which cannot collide with an Owner.Change. The row refers to the group's lease, so the
-	// statement inserts the lease if it is missing: the group's actor might never have run.
+	// insertUnacknowledgedGroups records that the actors (kind 'dm') of the groups $1 must still publish their new members.
+	// These changes get the number 0, which DB.Fenced never stores. Each needs a lease to refer to, so the statement first
+	// inserts leases for actors that have never run.
 	insertUnacknowledgedGroups = query(`
 		WITH lease AS (INSERT INTO actor_lease (kind, id, epoch, node) SELECT 'dm', id, 1, '' FROM unnest($1::uuid[]) AS id ON CONFLICT DO NOTHING)
 		INSERT INTO untold_change (kind, id, change) SELECT 'dm', id, 0 FROM unnest($1::uuid[]) AS id ON CONFLICT DO NOTHING`)
@@ -261,7 +260,7 @@ func (db *DB) UnacknowledgedChanges(ctx context.Context, kind, id string) ([]int
 	return listRows(ctx, db, "list unacknowledged changes of "+kind+" "+id, pgx.RowTo[int64], selectUnacknowledged, kind, id)
 }
 
-// ActorsWithUnacknowledged lists up to limit actors with unacknowledged changes. A protocol.Origin names an actor. Some are
+// ActorsWithUnacknowledged lists the kinds and ids of up to limit actors with unacknowledged changes. Some of them are
 // running and waiting for the acknowledgement. Others have crashed, and publish the changes again when they are loaded.
 func (db *DB) ActorsWithUnacknowledged(ctx context.Context, limit int) ([]protocol.Origin, error) {
 	return listRows(ctx, db, "list actors with unacknowledged changes", scanStruct[protocol.Origin], selectUnacknowledgedActors, limit)

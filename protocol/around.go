@@ -1,6 +1,6 @@
 package protocol
 
-// AroundMessage asks for the messages before and after a message of a channel, and the message itself.
+// AroundMessage asks for a page of a channel with one message and its older and newer neighbours.
 type AroundMessage struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
@@ -36,7 +36,7 @@ var MessageAround = DefineGranted[AroundMessage, PageGrant, AroundPage](Operatio
 
 // Around builds the JSON text of an AroundPage from messages that are JSON already.
 type Around struct {
-	In Place
+	In Place // the channel or group of the messages
 	// Older is the seq of the page's oldest message, where the next older page continues. It is 0 if there are no older
 	// messages. Newer is the same for the newest message and the next newer page.
 	Older, Newer int64

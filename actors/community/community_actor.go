@@ -10,8 +10,8 @@ import (
 
 // New describes the actors of communities for package turn, with handlers for clients (On) and for actors (OnMessage).
 //   - turn.Structural: these handlers run one at a time, and store a change before they apply it.
-//   - turn.NeedsAcknowledgement: if the change is stored but not acknowledged, redeliver invalidates all cached rights.
-//   - turn.RunsOnce: a retry must not repeat the change, so its transaction fails with persistence.ErrAlreadyDone.
+//   - turn.NeedsAcknowledgement: others must acknowledge the change (see "A member loses a right" in doc.go).
+//   - turn.RunsOnce: if the change is already stored, a retry of the request does not store it again.
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:   protocol.KindCommunity,
@@ -55,9 +55,9 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.MemberLeave, (*State).leaveCommunity, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.MemberSearch, authorizeMemberRead[protocol.SearchMembers])
 	turn.On(k, protocol.MemberGet, (*State).getMember)
-	turn.On(k, protocol.PlaceholderMemberLink, (*State).authorizeClaimLink)
-	turn.OnMessage(k, (*State).reloadMember, turn.Structural, turn.NeedsAcknowledgement)
-	turn.OnMessage(k, (*State).admitMember, turn.Structural)
+	turn.On(k, protocol.PlaceholderMemberLink, (*State).authorizeClaimLink)              // a link to claim a placeholder
+	turn.OnMessage(k, (*State).reloadMember, turn.Structural, turn.NeedsAcknowledgement) // another actor changed a member
+	turn.OnMessage(k, (*State).admitMember, turn.Structural)                             // a user accepted an invite
 	turn.OnMessage(k, (*State).updateInstanceOwner, turn.Structural)
 
 	turn.On(k, protocol.ChannelMemberAdd, (*State).addChannelMember, turn.Structural, turn.NeedsAcknowledgement)

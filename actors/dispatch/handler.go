@@ -15,8 +15,8 @@ type command[Req any] struct {
 	*protocol.Command[Req]
 }
 
-// handler is a finisher or an edge operation. cmd is a *protocol.Command[Req]. Only finishers use reply, the actor's reply.
-type handler func(ctx context.Context, cmd, reply any) (any, error)
+// handler is a finisher or an edge operation. cmd is a *protocol.Command[Req]. Only finishers use actorReply.
+type handler func(ctx context.Context, cmd, actorReply any) (any, error)
 
 func addEdgeOperation[Req, Rep any](d *Dispatcher, op *protocol.Op[Req, Rep], f func(command[Req]) (Rep, error)) {
 	d.handlers[op.Name] = func(ctx context.Context, cmd, _ any) (any, error) {
@@ -29,10 +29,10 @@ func addCallerOperation[Req, Rep any](d *Dispatcher, op *protocol.Op[Req, Rep], 
 	addEdgeOperation(d, op, func(c command[Req]) (Rep, error) { return f(c, c.Caller.UserID) })
 }
 
-// addFinisher adds the function that turns an actor's reply, which often is a grant, into the reply for the caller.
+// addFinisher adds the function that turns an actor's reply (Rep, often a grant) into the reply for the caller (Complete).
 func addFinisher[Req, Rep, Complete any](d *Dispatcher, op *protocol.Op[Req, Rep], f func(command[Req], *Rep) (Complete, error)) {
-	d.handlers[op.Name] = func(ctx context.Context, cmd, reply any) (any, error) {
-		incomplete, err := cluster.ReplyAs[Rep](reply, nil) // nil: the actor returned no error
+	d.handlers[op.Name] = func(ctx context.Context, cmd, actorReply any) (any, error) {
+		incomplete, err := cluster.ReplyAs[Rep](actorReply, nil) // nil: the actor returned no error
 		if err != nil {
 			return nil, err
 		}

@@ -7,15 +7,15 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// New returns the handlers of the actor, with which package turn runs it.
+// New describes the actor for package turn, with handlers for clients (On) and for actors and timers (OnMessage).
 func New() *turn.Kind[State] {
-	// Leased: after another node has taken over the actor, Postgres refuses writes by this one.
-	k := &turn.Kind[State]{Name: protocol.KindInstance, Leased: true}
+	k := &turn.Kind[State]{Name: protocol.KindInstance, Leased: true} // Leased: only the node that took over last may write
 	k.Load = func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) { return load(ctx, env.DB, t) }
 	k.FirstTurn = func(*State, turn.Turn) turn.Outcome {
-		// The node that ran this actor before may have failed. These timers fire at once: findDeletions resumes unfinished
-		// deletions of accounts, and NodeLost closes the sockets of ended logins, which that node may have left open.
-		return turn.Outcome{Timers: []turn.Timer{{Msg: &findDeletions{}}, {Msg: &protocol.NodeLost{}}}}
+		return turn.Outcome{Timers: []turn.Timer{ // these fire at once, in case the actor's previous node has failed
+			{Msg: &findDeletions{}},     // resumes unfinished deletions of accounts
+			{Msg: &protocol.NodeLost{}}, // closes the sockets of ended logins
+		}}
 	}
 
 	turn.On(k, protocol.OnboardingGet, (*State).onboardingStatus, turn.Structural) // may store a set-up token
@@ -40,7 +40,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.SessionRevokeAll, (*State).revokeSessions, turn.Structural)
 	turn.OnMessage(k, (*State).closeReconnectedSockets) // a timer, after a ban or a deletion
 	turn.OnMessage(k, (*State).closeEndedSessions)      // handles NodeLost
-	turn.OnMessage(k, (*State).findDeletions)
+	turn.OnMessage(k, (*State).findDeletions)           // this and the next two are timers that finish deletions of accounts
 	turn.OnMessage(k, (*State).notifyOfDeletionAgain)
 	turn.OnMessage(k, (*State).continueDeletion)
 	turn.On(k, protocol.UserErase, (*State).eraseUser, turn.Structural) // deletes an account together with its messages
@@ -50,7 +50,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.PlaceholderClaim, (*State).claimPlaceholder, turn.Structural)
 	turn.OnMessage(k, (*State).continueMerge)
 
-	turn.On(k, protocol.DebugEmit, (*State).emitEvent)
+	turn.On(k, protocol.DebugEmit, (*State).emitEvent) // lets developers send an event to test their clients
 	turn.On(k, protocol.InstanceRoleCreate, (*State).createRole, turn.Structural)
 	turn.On(k, protocol.InstanceRoleUpdate, (*State).updateRole, turn.Structural)
 	turn.On(k, protocol.InstanceRoleDelete, (*State).deleteRole, turn.Structural)

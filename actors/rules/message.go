@@ -32,7 +32,7 @@ func CheckNotEmpty(spans []protocol.Span, fileCount int) error {
 	return errEmptyMessage
 }
 
-// CanEdit reports whether a user is the author of a message. author is nil for a deleted account. A zero id never matches.
+// CanEdit reports whether a user is the author of a message. author is nil for a deleted account.
 func CanEdit(user protocol.UserID, author *protocol.UserID) bool {
 	return author != nil && !user.IsZero() && *author == user
 }
@@ -108,7 +108,7 @@ func parseOptionalID[T any](target **protocol.ID[T], text *string) (valid bool) 
 		return true
 	}
 	id, err := protocol.ParseID[T](*text)
-	*target = id.Ptr() // nil for the zero id, which ParseID also returns with an error
+	*target = id.Ptr() // nil if text is malformed or the UUID of all zeros
 	return err == nil
 }
 

@@ -19,7 +19,7 @@ type Sender struct {
 func (w *Sender) Push(s *Socket, f *Frame, number, now int64) {
 	s.mu.Lock()
 	isQuiet := s.queue == nil && now-s.lastWrite >= int64(s.poller.cfg.Tick)
-	mustFlush := s.queueEvent(f, number, now, flushPromised) // if true, the socket now relies on this Sender to flush it
+	mustFlush := s.queueEvent(f, number, now, flushPromised) // if true, this Sender has promised a flush within a tick
 	s.mu.Unlock()
 	switch {
 	case !mustFlush: // the socket is closing, blocked, or already waiting for a flush
@@ -63,7 +63,7 @@ func flushEach(list []*Socket, now int64) {
 	}
 }
 
-// beginFlush clears the flags that say that the socket is waiting for a flush. It returns false if there is nothing to
+// beginFlush notes that the socket no longer waits for a promised flush. It returns false if there is nothing to
 // write, or if the socket is blocked. The caller holds the mutex.
 func (s *Socket) beginFlush(now int64) (mustWrite bool) {
 	s.flags &^= flushPromised | lateFlushPromised
@@ -78,13 +78,13 @@ func (s *Socket) beginFlush(now int64) (mustWrite bool) {
 // all sockets takes longer than a tick. Without the budget, the next event would find every socket quiet again, and no
 // write would ever combine several frames.
 //
-// It works like a token bucket: each write moves spentUntil further into the future, by cost.
+// It works like a token bucket: each write moves fullAt further into the future, by cost.
 type budget struct {
-	cost       int64        // one second divided by the allowed writes per second, in nanoseconds; 0 for no limit
-	spentUntil atomic.Int64 // the time at which the budget will be full again
+	cost   int64        // one second divided by the allowed writes per second, in nanoseconds; 0 for no limit
+	fullAt atomic.Int64 // the time at which the budget will be full again
 }
 
-// budgetBurst is how far spentUntil may be in the future. At 25,000 writes per second, it allows 2,500 writes at once.
+// budgetBurst is how far fullAt may be in the future. At 25,000 writes per second, it allows 2,500 writes at once.
 const budgetBurst = 100 * time.Millisecond
 
 // take reports whether a frame may be written immediately. Concurrent callers may exceed the budget by a few writes.
@@ -92,10 +92,10 @@ func (b *budget) take(now int64) bool {
 	if b.cost == 0 {
 		return true
 	}
-	fullAt := max(b.spentUntil.Load(), now)
+	fullAt := max(b.fullAt.Load(), now)
 	if fullAt-now > int64(budgetBurst) {
 		return false
 	}
-	b.spentUntil.Store(fullAt + b.cost)
+	b.fullAt.Store(fullAt + b.cost)
 	return true
 }

@@ -23,7 +23,7 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 		Bio: trimmed(req.Bio), Status: trimmed(req.Status), At: t.Now,
 	}
 	if name := change.DisplayName.Value; name != nil { // the request sets a name
-		*name = strings.TrimSpace(*name) // package dispatch has already refused an empty name
+		*name = strings.TrimSpace(*name) // unlike trimmed, this never clears it; package dispatch refuses an empty name
 	}
 	return turn.QueryThen(func(ctx context.Context) (persistence.Profile, error) {
 		return s.db.ChangeProfile(ctx, s.id, change)
@@ -33,7 +33,7 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 func (s *State) publishProfile(_ turn.Turn, p persistence.Profile) (turn.Outcome, error) {
 	user := p.User
 	s.setUser(user)
-	event := s.event("userProfileUpdated", protocol.ProfileUpdated{
+	event := s.event("userProfileUpdated", protocol.ProfileUpdated{ // its first topic is the user's own devices
 		UserID: user.ID, DisplayName: user.DisplayName, AvatarID: user.AvatarID, BannerID: user.BannerID, Bio: user.Bio, Status: user.Status,
 	})
 	for _, c := range p.Communities {
@@ -56,9 +56,8 @@ func (s *State) reloadProfile(turn.Turn, *protocol.ProfileChanged) (turn.Outcome
 		s.setUser(*rows.User)
 		out := turn.Outcome{Messages: make([]turn.Message, len(rows.Communities))}
 		for i, c := range rows.Communities {
-			out.Messages[i] = turn.Message{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.OwnerChanged{
-				User: s.id, Owner: s.user.Role == protocol.RoleOwner,
-			}}
+			changed := &protocol.OwnerChanged{User: s.id, Owner: s.user.Role == protocol.RoleOwner}
+			out.Messages[i] = turn.Message{Kind: protocol.KindCommunity, ID: c.String(), Msg: changed}
 		}
 		return out, nil
 	})
@@ -66,7 +65,8 @@ func (s *State) reloadProfile(turn.Turn, *protocol.ProfileChanged) (turn.Outcome
 
 // setUser replaces s.user by a row from Postgres. It keeps a newer LastSeen, which may not be stored yet.
 func (s *State) setUser(u protocol.PublicUser) {
-	if inMemory, stored := s.user.LastSeen, u.LastSeen; inMemory != nil && (stored == nil || *inMemory > *stored) {
+	inMemory, stored := s.user.LastSeen, u.LastSeen
+	if isNewer := inMemory != nil && (stored == nil || *inMemory > *stored); isNewer {
 		u.LastSeen = inMemory
 	}
 	s.user = u

@@ -27,11 +27,11 @@ type returningClients struct {
 
 // nativeSession is what a client remembers to continue its session.
 type nativeSession struct {
-	token    string
-	lastSeen int    // the field "n" of the last event, which numbers the events of a session
-	position string // where to resume the channel: "ep" (epoch) and "seq" of the last message, such as "3,42"
-	message  int    // number in the marker of the last message; 0: none yet
-	attempts int    // reconnection attempts since the connection broke; 0: the client receives messages
+	id          string // as the server named it in "ready" or "resumed"
+	lastEvent   int    // the field "n" of the last event, which numbers the events of a session
+	position    string // where to resume the channel: "ep" (epoch) and "seq" of the last message, such as "3,42"
+	lastMessage int    // number in the marker of the last message; 0: none yet
+	attempts    int    // reconnection attempts since the connection broke; 0: the client receives messages
 }
 
 // retry is an attempt to connect again.
@@ -86,7 +86,7 @@ func (r *returningClients) awaitReturn(ctx context.Context, o returnOrder) {
 	began := monotonic()
 	for r.broken < o.Clients || r.away > 0 {
 		r.poll(ctx)
-		r.retryDue()
+		r.makeDueAttempts()
 		if monotonic()-began > int64(o.Timeout*1e9) {
 			fail("%d clients have lost a connection, and %d still receive nothing", r.broken, r.away)
 		}
@@ -124,8 +124,8 @@ func (r *returningClients) planRetry(client int) {
 	r.retries = append(r.retries, retry{client, monotonic() + int64(float64(delay)*jitter)})
 }
 
-// retryDue makes the attempts that are due, each with the next server.
-func (r *returningClients) retryDue() {
+// makeDueAttempts makes the attempts that are due. Each attempt of a client goes to another server, in turn.
+func (r *returningClients) makeDueAttempts() {
 	now := monotonic()
 	planned := r.retries
 	r.retries = nil
@@ -147,24 +147,24 @@ func (r *returningClients) resumeField(c *subscriber) string {
 	if s.position == "" { // the client has received no message yet, so there is nothing to resume
 		return ""
 	}
-	return fmt.Sprintf(`,"resume":{"session":%q,"n":%d,"at":{%q:[%s]}}`, s.token, s.lastSeen, r.stream, s.position)
+	return fmt.Sprintf(`,"resume":{"session":%q,"n":%d,"at":{%q:[%s]}}`, s.id, s.lastEvent, r.stream, s.position)
 }
 
-// remember is the onFrame hook: it updates a client's session from the frame p. It returns false for frames that are
-// not numbered events, so that subscribers handles them. The server writes the fields of an event in a fixed order:
+// remember updates a client's session from the frame p, and counts lost and repeated messages. It handles numbered events
+// itself, and leaves all other frames to subscribers. The server writes the fields of an event in a fixed order:
 //
 //	{"n":7,"ev":"newMessage","ch":"channel:<id>","ep":3,"seq":42,"rev":17,"d":{"message":{}}}
-func (r *returningClients) remember(c *subscriber, p []byte, _ int64) bool {
+func (r *returningClients) remember(c *subscriber, p []byte, _ /* now */ int64) (handled bool) {
 	s := &r.sessions[c.index]
 	isResumed := bytes.HasPrefix(p, []byte(`{"ev":"resumed"`))
 	if isResumed || bytes.HasPrefix(p, []byte(`{"ev":"ready"`)) {
-		s.token = field(p, `"session":"`, '"')
+		s.id = field(p, `"session":"`, '"')
 		switch {
 		case isResumed:
 			r.report.Resumed++
 		case s.attempts > 0:
 			r.report.New++
-			s.message = 0 // missed messages do not count as lost, because a real client would load them
+			s.lastMessage = 0 // missed messages do not count as lost, because a real client would load them
 		}
 		return false
 	}
@@ -172,20 +172,20 @@ func (r *returningClients) remember(c *subscriber, p []byte, _ int64) bool {
 	if eventNumber == "" {
 		return false
 	}
-	_, _ = fmt.Sscan(eventNumber, &s.lastSeen)
+	_, _ = fmt.Sscan(eventNumber, &s.lastEvent)
 	messageNumber, _, isMessage := parseMarker(p)
 	if !isMessage || field(p, `"ch":"`, '"') != r.stream {
 		return true
 	}
 	s.position = field(p, `"ep":`, ',') + "," + field(p, `"seq":`, ',')
 	switch {
-	case s.message == 0: // the first one
-	case messageNumber <= s.message:
+	case s.lastMessage == 0: // the first one
+	case messageNumber <= s.lastMessage:
 		r.report.Repeated++
 	default:
-		r.report.Lost += messageNumber - s.message - 1
+		r.report.Lost += messageNumber - s.lastMessage - 1
 	}
-	s.message = messageNumber
+	s.lastMessage = messageNumber
 	if s.attempts > 0 {
 		s.attempts = 0
 		r.away--

@@ -37,7 +37,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 		return err
 	}
 	s.monitor.activity = activity.New() // counts what actors do
-	// env holds what all actors on this node share. Actors call WakeNotice to wake the notice service.
+	// env holds what all actors on this node share. After storing messages, actors wake the notice service.
 	env := &turn.Env{DB: s.db, Writer: s.writer, Log: s.log, WakeNotice: s.onMessagesStored, Observer: s.monitor.activity}
 	s.node, err = cluster.Start(ctx, cluster.Config{
 		Log:       s.log,
@@ -77,8 +77,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 	return nil
 }
 
-// startNodeServices starts the authenticator and the relay, and the actors through which other nodes reach the recorder
-// and ask for the address of this node's media server. It runs before other nodes can reach this one.
+// startNodeServices starts the services that each node has. It runs before other nodes can reach this one.
 func (s *server) startNodeServices(n *cluster.Node, keys *secrets) (err error) {
 	s.authenticator, err = auth.New(auth.Config{
 		AccessSecret: []byte(keys.Access), RefreshSecret: []byte(keys.Refresh), DB: s.db, Node: n, Log: s.log,
@@ -86,10 +85,10 @@ func (s *server) startNodeServices(n *cluster.Node, keys *secrets) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := s.media.Join(n); err != nil {
+	if err := s.media.Join(n); err != nil { // lets other nodes ask for the address of this node's media server
 		return err
 	}
-	if err := s.recorder.Join(n); err != nil {
+	if err := s.recorder.Join(n); err != nil { // lets other nodes reach this node's recorder
 		return err
 	}
 	s.relay, err = relay.Start(n, relay.Config{Log: s.log, ResumeWindow: s.cfg.eventWindow()})

@@ -54,32 +54,32 @@ type Runner struct {
 // Start starts a Runner. Migrate must have run before. The Runner keeps working after ctx ends, until Stop is called.
 func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
-	rc := riverConfig(cfg)
-	chores := cfg.Chores
+	riverCfg := riverConfig(cfg)
 	if cfg.Thumbnails != nil {
-		chores = append(slices.Clip(chores), thumbnailSweep(cfg.DB)) // Clip: the caller's array must not change
+		findMissingThumbnails := thumbnailSweep(cfg.DB)
+		cfg.Chores = append(slices.Clip(cfg.Chores), findMissingThumbnails) // Clip: the caller's array must not change
 	}
-	for _, c := range chores {
+	for _, c := range cfg.Chores {
 		schedule, err := parseSchedule(c)
 		if err != nil {
 			return nil, err
 		}
-		river.AddWorkerArgs(rc.Workers, choreJob{chore: c.Name}, &choreWorker{chore: c}) // each chore is a kind of job
-		rc.PeriodicJobs = append(rc.PeriodicJobs, river.NewPeriodicJob(schedule, jobConstructor(c, schedule),
+		river.AddWorkerArgs(riverCfg.Workers, choreJob{chore: c.Name}, &choreWorker{chore: c}) // each chore is a kind of job
+		riverCfg.PeriodicJobs = append(riverCfg.PeriodicJobs, river.NewPeriodicJob(schedule, jobConstructor(c, schedule),
 			&river.PeriodicJobOpts{ID: c.Name, RunOnStart: true})) // in case it was due while no node was running
 	}
 	if t := cfg.Thumbnails; t != nil {
 		// Register the worker even without ffmpeg: river refuses to insert jobs for which the node has no worker.
-		river.AddWorker(rc.Workers, &thumbnailWorker{Thumbnails: *t, db: cfg.DB, log: cfg.Log})
+		river.AddWorker(riverCfg.Workers, &thumbnailWorker{Thumbnails: *t, db: cfg.DB, log: cfg.Log})
 		if t.FFmpeg != "" {
-			rc.Queues[thumbnailQueue] = river.QueueConfig{MaxWorkers: 1}
+			riverCfg.Queues[thumbnailQueue] = river.QueueConfig{MaxWorkers: 1}
 		}
 	}
 	if cfg.Deliver != nil {
-		river.AddWorker(rc.Workers, &pushWorker{deliver: cfg.Deliver})
-		rc.Queues[pushQueue] = river.QueueConfig{MaxWorkers: pushWorkers}
+		river.AddWorker(riverCfg.Workers, &pushWorker{deliver: cfg.Deliver})
+		riverCfg.Queues[pushQueue] = river.QueueConfig{MaxWorkers: pushWorkers}
 	}
-	client, err := river.NewClient(riverpgxv5.New(cfg.DB.Pool()), rc)
+	client, err := river.NewClient(riverpgxv5.New(cfg.DB.Pool()), riverCfg)
 	if err != nil {
 		return nil, fmt.Errorf("configure scheduled work: %w", err)
 	}
@@ -100,7 +100,7 @@ func riverConfig(cfg Config) *river.Config {
 		ErrorHandler:                errorLogger{cfg.Log},
 		FetchPollInterval:           pollInterval,
 		JobTimeout:                  rescueAfter * 5 / 6,           // a job must end before another node takes it
-		Logger:                      slog.New(slog.DiscardHandler), // river would repeat warnings of the server
+		Logger:                      slog.New(slog.DiscardHandler), // the server logs the same problems itself
 		MaxAttempts:                 choreAttempts,
 		Queues: map[string]river.QueueConfig{
 			choreQueue:         {MaxWorkers: choreWorkers},
@@ -189,17 +189,17 @@ func HasLeader(ctx context.Context, db *persistence.DB) (found bool, err error) 
 	return found, nil
 }
 
-// errorLogger is a river.ErrorHandler that logs failed jobs. Pushes go to servers that users have chosen, so a failed push
-// is not this server's fault: only its last attempt is logged as a warning. An unreachable database is also only a
-// warning, because a retry will succeed.
+// errorLogger is a river.ErrorHandler that logs failed jobs.
 type errorLogger struct{ log *slog.Logger }
 
 func (l errorLogger) HandleError(_ context.Context, job *rivertype.JobRow, err error) *river.ErrorHandlerResult {
 	level := slog.LevelError
 	switch {
-	case job.Queue == pushQueue && job.Attempt < job.MaxAttempts:
+	case job.Queue == pushQueue && job.Attempt < job.MaxAttempts: // not this server's fault: users choose the push servers
 		level = slog.LevelDebug
-	case job.Queue == pushQueue, persistence.IsUnreachable(err):
+	case job.Queue == pushQueue: // the last attempt
+		level = slog.LevelWarn
+	case persistence.IsUnreachable(err): // a retry will succeed when the database is back
 		level = slog.LevelWarn
 	}
 	l.log.Log(context.Background(), level, "scheduled work failed; it is retried up to its limit", "chore", job.Kind,

@@ -56,23 +56,23 @@ func DecodeRequest(b []byte) (Request, error) {
 		return Request{}, ErrJSON
 	}
 	// The JSON is valid, so the indexes below stay within b. Each Skip function returns the index after what it skips.
-	next := jsontext.SkipSpace(b, 0)
-	if b[next] != '{' {
+	pos := jsontext.SkipSpace(b, 0)
+	if b[pos] != '{' {
 		return Request{}, ErrShape
 	}
 	var r Request
-	next = jsontext.SkipSpace(b, next+1)
-	for b[next] != '}' {
-		keyEnd := jsontext.SkipValue(b, next)
-		key := b[next:keyEnd]
+	pos = jsontext.SkipSpace(b, pos+1)
+	for b[pos] != '}' {
+		keyEnd := jsontext.SkipValue(b, pos) // a key is a JSON string
+		key := b[pos:keyEnd]
 		colon := jsontext.SkipSpace(b, keyEnd)
 		valueStart := jsontext.SkipSpace(b, colon+1)
 		valueEnd := jsontext.SkipValue(b, valueStart)
 		if err := r.setField(key, b[valueStart:valueEnd]); err != nil {
 			return Request{}, err
 		}
-		if next = jsontext.SkipSpace(b, valueEnd); b[next] == ',' {
-			next = jsontext.SkipSpace(b, next+1)
+		if pos = jsontext.SkipSpace(b, valueEnd); b[pos] == ',' {
+			pos = jsontext.SkipSpace(b, pos+1)
 		}
 	}
 	if r.Op == "" {

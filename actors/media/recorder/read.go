@@ -18,7 +18,7 @@ func (r *Recorder) findRunning(id protocol.AnyID) *recording {
 	return r.running[id]
 }
 
-// buffer returns the segments of a recording, or protocol.ErrNoReplay if it is not on this node or is still starting.
+// buffer returns the Buffer with a recording's segments, or ErrNoReplay if the recording is starting or not on this node.
 func (r *Recorder) buffer(id protocol.AnyID) (*replay.Buffer, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -36,8 +36,8 @@ func (r *Recorder) buffer(id protocol.AnyID) (*replay.Buffer, error) {
 	return b, nil
 }
 
-// describe returns a recording's length and state. m.ForViewer is set if the user is about to select a part.
-// The buffer then keeps its present segments 50% longer than usual, so that the user has time to choose.
+// describe returns a recording's length and state. If the user will see the answer (m.ForViewer), the buffer keeps
+// its present segments 50% longer than usual. That gives the user time to select a part for a clip.
 func (r *Recorder) describe(m *protocol.AskRecording) (any, error) {
 	isRunning := r.findRunning(m.Session) != nil
 	b, err := r.buffer(m.Session)
@@ -106,11 +106,11 @@ type download struct {
 	idleTimer *time.Timer
 }
 
-// openDownload opens a part of the recording m.Session. m.ID names the download, so a repeated request gets the same one.
+// openDownload opens the download m.ID, a part of the recording m.Session. A user can have one download at a time.
 func (r *Recorder) openDownload(m *protocol.OpenReplay) (any, error) {
 	r.downloadsMu.Lock()
 	defer r.downloadsMu.Unlock()
-	if d := r.downloads[m.User]; d != nil && d.id == m.ID {
+	if d := r.downloads[m.User]; d != nil && d.id == m.ID { // a repeated request
 		return &protocol.OpenedReplay{Size: d.clip.Size}, nil
 	}
 	if err := checkCutLimits(r.downloads, m.User); err != nil { // refuses a user's second download, or too many in total

@@ -51,17 +51,16 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 	if err != nil {
 		return nil, false, err
 	}
-	// The row of a complete file serves only the report. The database knows its id and stores none of these values, so a
-	// deleted file stays deleted.
+	// A complete file keeps these defaults. Its row is reported but never stored, so a deleted file stays deleted.
 	storagePath, content, mediaType := persistence.NewBlobPath(), Content{}, protocol.TypeUnknown
 	if !complete[id] {
 		content, mediaType, err = w.copyFile(f, storagePath)
+		if missing, ok := errors.AsType[*noContentError](err); ok {
+			r.Changes = append(r.Changes, missing.reason+": only its name is imported")
+		} else if err != nil {
+			return nil, false, err
+		}
 		isMissing = content.Size == 0 // an empty file cannot be distinguished from missing content
-	}
-	if missing, ok := errors.AsType[*noContentError](err); ok {
-		r.Changes = append(r.Changes, missing.reason+": only its name is imported")
-	} else if err != nil {
-		return nil, false, err
 	}
 	r.Values = []*string{ // the id, and then the columns of persistence.ImportFiles
 		&id, name, &mediaType, new(protocol.FileTypeOf(mediaType)), new(strconv.FormatInt(content.Size, 10)),
@@ -209,9 +208,10 @@ func (w *recordWriter) addMessageAvatar(location string, a *MessageAvatar) (*pro
 const kindAttachment Kind = "attachments"
 
 // addFiles copies the uploaded files of a message, and the pictures of its embeds and stickers, into the storage. It
-// appends their rows to files and attachments. Pictures get attachment rows too, because a protocol.MessageExtra may
-// refer only to attachments of its message. addFiles also writes the file ids of the pictures into *entry.Message.Extra,
-// which the caller then stores. stored is the message's row in the spool, and entry its decoded content.
+// appends their rows to files and attachments. stored is the message's row in the spool, and entry its decoded content.
+//
+// addFiles also writes the file ids of the pictures into entry.Message.Extra, which the caller then stores. An extra may
+// refer only to attachments of its message, so the pictures get attachment rows too.
 func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage, files, attachments *Rows) error {
 	m := entry.Message
 	all := slices.Clone(m.Files)
@@ -268,13 +268,13 @@ func setPicture(e *protocol.MessageExtra, p Picture, file protocol.FileID) bool 
 	case p.Index >= len(e.Embeds):
 		return false
 	}
-	picture := &e.Embeds[p.Index].Image
+	embed := &e.Embeds[p.Index]
 	if p.Of == EmbedThumbnail {
-		picture = &e.Embeds[p.Index].Thumbnail
+		embed.Thumbnail = cmp.Or(embed.Thumbnail, &protocol.EmbedPicture{})
+		embed.Thumbnail.FileID = &file
+	} else {
+		embed.Image = cmp.Or(embed.Image, &protocol.EmbedPicture{})
+		embed.Image.FileID = &file
 	}
-	if *picture == nil {
-		*picture = &protocol.EmbedPicture{}
-	}
-	(*picture).FileID = &file
 	return true
 }

@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// Tests create accounts with REST requests, because going through the pages would take longer than most tests do.
-// TestSetUpAndFirstMessages covers those pages.
+// Tests create accounts with REST requests, because that is much faster than filling in the client's forms.
+// TestSetUpAndFirstMessages covers the forms.
 
 // Ask sends a REST request from the open page, as the user who is logged in there, and returns the answer.
 func Ask[T any](p *Person, method, path string, body any) T {
@@ -43,7 +43,7 @@ func (p *Person) SetUpInstance(name, community string) {
 		"adminUsername": name, "adminPassword": Password,
 		"instanceName": community, "defaultCommunityName": community, "createDefaultCommunity": true,
 	})
-	// On a busy machine the request can time out although the server completes the setup. So the script checks the status
+	// On a busy machine the server may answer "please retry" and still complete the setup. So the script checks the status
 	// again before each retry.
 	Eval[bool](p, fmt.Sprintf(`(async () => {
 		while (true) {

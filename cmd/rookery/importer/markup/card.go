@@ -42,11 +42,11 @@ type CardField struct {
 // Embed converts a card to an embed, which is this server's form of such a box.
 // The callback plain must remove the markup from a text.
 func (c Card) Embed(plain func(text string) string) protocol.Embed {
+	description := strings.Trim(string(c.Pretext+"\n\n"+c.Text), "\n") // no blank line if one of them is empty
 	e := protocol.Embed{
 		Author: plain(string(cmp.Or(c.AuthorName, c.Service))), AuthorURL: string(c.AuthorLink),
 		Title: plain(string(c.Title)), URL: string(cmp.Or(c.TitleLink, c.Link)),
-		Description: plain(strings.Trim(string(c.Pretext+"\n\n"+c.Text), "\n")),
-		Color:       Color(string(c.Color)), Footer: plain(string(c.Footer)),
+		Description: plain(description), Color: Color(string(c.Color)), Footer: plain(string(c.Footer)),
 	}
 	for _, f := range c.Fields {
 		e.Fields = append(e.Fields,
@@ -80,7 +80,8 @@ func Color(text string) int {
 	case "danger":
 		return 0xa30200
 	}
-	color, err := strconv.ParseUint(strings.TrimPrefix(text, "#"), 16, 24)
+	const base, bits = 16, 24
+	color, err := strconv.ParseUint(strings.TrimPrefix(text, "#"), base, bits)
 	if err != nil {
 		return 0
 	}
