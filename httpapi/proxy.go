@@ -72,22 +72,21 @@ func parseNetwork(s string) (netip.Prefix, error) {
 // Client returns the address of the client. Each proxy appends the address that connected to it to
 // X-Forwarded-For, so Client reads the header from its end, as long as the proxies are trusted.
 func (t TrustProxy) Client(r *http.Request) netip.Addr {
-	client := parseAddrPort(r.RemoteAddr)
+	addr := parseAddrPort(r.RemoteAddr)
 	if t.trustsNone() {
-		return client
+		return addr
 	}
 	forwarded := strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")
 	slices.Reverse(forwarded) // the entry of the nearest proxy comes first
-	for hop := 0; hop < len(forwarded) && t.trusts(client, hop); hop++ {
-		// The address in client belongs to a trusted proxy. That proxy has appended the address that connected to it,
-		// which is the real client or another proxy.
-		previous := parseForwarded(strings.TrimSpace(forwarded[hop]))
-		if !previous.IsValid() {
+	for hop := 0; hop < len(forwarded) && t.trusts(addr, hop); hop++ {
+		// addr is a trusted proxy, so believe its report of who connected to it: the client or another proxy.
+		reported := parseForwarded(strings.TrimSpace(forwarded[hop]))
+		if !reported.IsValid() {
 			break
 		}
-		client = previous
+		addr = reported
 	}
-	return client
+	return addr
 }
 
 func (t TrustProxy) trustsNone() bool { return t.hops == 0 && t.networks == nil }
@@ -127,7 +126,8 @@ func (t TrustProxy) Origin(r *http.Request) string {
 	if r.TLS != nil {
 		scheme = "https"
 	}
-	if !t.trustsNone() && t.trusts(parseAddrPort(r.RemoteAddr), 0) { // 0: no proxy is between it and this server
+	const nearestHop = 0
+	if !t.trustsNone() && t.trusts(parseAddrPort(r.RemoteAddr), nearestHop) {
 		if proto := lastItem(r.Header.Values("X-Forwarded-Proto")); proto == "http" || proto == "https" {
 			scheme = proto
 		}

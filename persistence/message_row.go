@@ -7,7 +7,7 @@ type MessageRow struct {
 	Message *protocol.Message
 }
 
-// selectNewMessages selects the ten columns that all inserts of messages share. The subquery is NULL for a deleted author.
+// selectNewMessages selects the ten columns that all inserts share from n, the new messages. A deleted author becomes NULL.
 const selectNewMessages = `SELECT n.id, n.channel_id, n.group_id, n.seq, (SELECT u.id FROM app_user u WHERE u.id = n.author_id),
 			n.sent_at, n.deleted_at, nullif(n.nonce, ''), n.pending, n.search_text`
 
@@ -51,7 +51,7 @@ var insertAnyMessages = `
 		FROM (SELECT parent_message_id, count(*)::int AS replies, (array_agg(sent_at ORDER BY seq DESC))[1] AS at
 			FROM added WHERE parent_message_id IS NOT NULL GROUP BY 1) AS c
 		WHERE p.id = c.parent_message_id
-	)` + insertMentions(`$14::uuid[], $15::uuid[], $16::uuid[], $17::text[]`, `added`)
+	)` + insertMentions(`$14::uuid[], $15::uuid[], $16::uuid[], $17::text[]`, `added` /* only for these messages */)
 
 func anyMessageArgs(rows []Row) []any {
 	args := append(messageArgs(rows), Column(rows, func(r *MessageRow) *protocol.MessageID { return r.Message.ParentMessageID }),
@@ -114,7 +114,7 @@ type EditRow struct {
 }
 
 // updateMessages replaces the text and the mentions of messages. The DELETE does not see the mentions that the same
-// statement inserts, so these stay. "reviewed" makes ReviewNotifications delete notifications of users no longer mentioned.
+// statement inserts, so these stay. "reviewed" makes a job withdraw the notifications of users who are no longer mentioned.
 var updateMessages = newStatement(Statement{
 	Name: "edit messages",
 	SQL: `
@@ -156,16 +156,15 @@ type DeleteMessageRow struct {
 	At protocol.Instant
 }
 
-// deleteMessages deletes most messages of $1 at once ("deleted"). A message with more than 500 replies or 1000
-// notifications is only marked as deleted ("marked"), because deleting so many rows would delay the conversation's other
-// writes. PurgeDeleted deletes it later ("to_purge"). With more than 1000 notifications, ReviewNotifications withdraws them
-// later ("reviewed"). A reply is never marked, however many notifications it has: PurgeDeleted deletes replies with this
-// statement, and would find a marked reply again and again. EXISTS (... OFFSET n) means that there are more than n rows.
-//
-// Files must lose their reference to the message first. Otherwise the foreign key would delete their rows, and no job
-// would find the bytes to delete. A file stays if another message shows it, because two conversations may attach the
-// same file at the same time. Clips stay in the library of the user who has cut them from a screen share.
-// "unindexed" makes a job remove the words of the deleted messages from the search index.
+// deleteMessages deletes the messages $1 at the time $2. EXISTS (... OFFSET n) means that there are more than n rows.
+//   - "decided": a message with many replies or notifications is only marked as deleted, because deleting so many rows
+//     would delay the conversation's other writes. "to_purge" leaves it to PurgeDeleted. A reply is never marked:
+//     PurgeDeleted deletes replies with this statement, and would find a marked reply again and again.
+//   - "deleted" lists the other messages and their replies. "unindexed" makes a job remove them from the search index.
+//   - "files" detaches their files. Otherwise the foreign key would delete the rows, and no job would find the bytes to
+//     delete. A file stays if another message shows it, because two conversations may attach it at the same time.
+//     Clips stay in the library of the user who has cut them from a screen share.
+//   - withdrawnAs withdraws the notifications at once. If a message has many, "reviewed" leaves that to a job instead.
 var deleteMessages = newStatement(Statement{
 	Name: "delete messages",
 	SQL: `
@@ -233,7 +232,8 @@ type AttachedRow struct {
 	Position int // among the files that are attached at the same time; 0: the first
 }
 
-// insertAttachments takes the fields of AttachedRow as $1 to $4. "shared" clears message_id of a file with several messages.
+// insertAttachments takes the fields of AttachedRow as $1 to $4. "shared" clears file.message_id if the file
+// was uploaded for another message, so that deleting that message does not delete the file.
 var insertAttachments = newStatement(Statement{
 	Name:  "insert attachments",
 	Stage: 3, // after messages and replies

@@ -15,7 +15,7 @@ import (
 // maxAcquaintances limits the friends in selectPresenceAudience, and the users that selectAcquaintances returns.
 const maxAcquaintances = 2000
 
-// acquaintances is a query for the user $1, the user's friends, and the members of the user's groups.
+// acquaintances selects user IDs in three parts: the friends of the user $1, the members of $1's groups, and $1 itself.
 const acquaintances = `
 	SELECT friend FROM ` + friendships + `
 	UNION SELECT other.user_id FROM direct_message_group_member own JOIN direct_message_group_member other ON other.group_id = own.group_id
@@ -29,7 +29,7 @@ var (
 		SELECT 4, group_id FROM direct_message_group_member WHERE user_id = $1
 		UNION ALL (SELECT 1, friend FROM ` + friendships + ` LIMIT $2)`))
 
-	// selectVisibleUsers returns VisibleUsers: those of the users $2 whose presence the user $1 may see.
+	// selectVisibleUsers returns those of the users $2 who share a community with the viewer $1, or are acquaintances.
 	selectVisibleUsers = query(`
 		SELECT id, community_id FROM (
 			SELECT u.id, (SELECT m.community_id FROM membership m JOIN membership own ON own.community_id = m.community_id
@@ -48,11 +48,11 @@ var (
 // PresenceAudience lists the topics of a user's friends and groups of direct messages, to which changes of the user's
 // presence are published. The user's communities receive them too, but are not in the list.
 func (db *DB) PresenceAudience(ctx context.Context, user protocol.UserID) ([]protocol.Topic, error) {
-	audience, _, err := db.presenceAudiences.get(ctx, user) // calls readPresenceAudiences; not found means an empty list
+	audience, _, err := db.presenceAudiences.get(ctx, user) // concurrent calls share one query
 	return slices.Clone(audience), translateError(err, "list friends and groups of "+user.String())
 }
 
-// readPresenceAudiences reads the topics for concurrent calls of PresenceAudience, which db.presenceAudiences has batched.
+// readPresenceAudiences runs the shared query of PresenceAudience. Users without topics are not in the result.
 func (db *DB) readPresenceAudiences(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]protocol.Topic, error) {
 	audiences := map[protocol.UserID][]protocol.Topic{}
 	var user protocol.UserID
@@ -107,7 +107,7 @@ const (
 // seenUsers holds the last-seen times that are waiting for FlushSeen to store them.
 type seenUsers struct {
 	mu    sync.Mutex
-	times map[protocol.UserID]protocol.Instant // nil: no timer is running that calls FlushSeen
+	times map[protocol.UserID]protocol.Instant // nil while empty; the first entry starts a timer for FlushSeen
 	flush sync.Mutex                           // held during FlushSeen, so that only one call writes at a time
 }
 

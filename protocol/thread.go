@@ -47,8 +47,8 @@ type ThreadMetadata struct {
 	IsSubscribed    bool      `json:"isSubscribed"`
 }
 
-// ThreadGrant means that the caller may read a thread. The owner sends it only after Postgres has stored all replies
-// that were sent before the request. The edge then reads the thread from Postgres.
+// ThreadGrant means that the caller may read a thread. The edge then reads the thread from Postgres. So the owner
+// sends the grant only after all earlier messages of the thread are stored.
 type ThreadGrant struct {
 	In          Place     `json:"p"`
 	Parent      MessageID `json:"m"` // the message that the thread belongs to
@@ -58,8 +58,8 @@ type ThreadGrant struct {
 	// Only for ListReplies.
 	Empty  bool  `json:"e"` // the page has no replies, because the token is invalid
 	Limit  int   `json:"i"` // largest number of replies
-	Older  bool  `json:"o"` // the page contains the replies before Cursor; false: those after Cursor
-	Cursor int64 `json:"c"` // seq of a reply; 0: the page contains the oldest replies, or the newest ones if Older is set
+	Older  bool  `json:"o"` // the page goes backwards from Cursor; false: forwards
+	Cursor int64 `json:"c"` // the page starts next to this seq; 0: at the newest reply if Older, else at the oldest
 	// A continuation token contains either a seq, which becomes Cursor, or the id of a reply, which becomes CursorID.
 	CursorID MessageID `json:"a"` // if set, the edge looks up the seq of this reply and uses it as Cursor
 }

@@ -20,7 +20,7 @@ const (
 	loadTimeout = 5 * time.Second
 	// verifiedLifetime is how long the cache of verified tokens keeps a token that nobody uses.
 	verifiedLifetime = 10 * time.Second
-	// maxVerifiedTokens limits each of the two generations of that cache (see type recent). A token takes about 250 bytes.
+	// maxVerifiedTokens limits that cache, which holds at most twice this number. A token takes about 250 bytes.
 	maxVerifiedTokens = 8192
 )
 
@@ -88,7 +88,7 @@ func (a *Authenticator) authorize(ctx context.Context, caller protocol.Caller) (
 	if err != nil {
 		return protocol.Caller{}, err
 	}
-	if err := checkAccount(account, caller.Token, caller.Session); err != nil {
+	if err := checkAccount(account, caller.Token, caller.Session); err != nil { // deleted, banned, or token revoked
 		return protocol.Caller{}, err
 	}
 	caller.Owner, caller.Actions = account.Role == protocol.RoleOwner, account.Actions

@@ -35,15 +35,13 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 	case s.canAccess(c, req.UserID):
 		return turn.Outcome{}, errAlreadyChannelMember
 	}
-	m := protocol.ChannelMembership{
-		ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), UserID: req.UserID, ChannelID: c.ID, JoinedAt: t.Now,
-		AddedBy: &t.Caller.UserID,
-	}
+	id := protocol.AnyID(protocol.NewRandomID[struct{}]()) // struct{}: memberships have no id type of their own
+	m := protocol.ChannelMembership{ID: id, UserID: req.UserID, ChannelID: c.ID, JoinedAt: t.Now, AddedBy: &t.Caller.UserID}
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.AddChannelMember(ctx, t.Owner, m)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.recordPrivateMember(c.ID, m.UserID)
-		// Go on even if the channel does not acknowledge. At worst, it refuses the new member for a few more seconds.
+		// Go on even if the channel keeps the user's cached rights. At worst, it refuses the user for a few more seconds.
 		afterInvalidating := func(turn.Turn, error) (turn.Outcome, error) { return s.channelMemberAdded(m), nil }
 		return s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{m.UserID}, afterInvalidating)
 	})
@@ -154,14 +152,11 @@ func (s *State) channelMemberRemoved(id protocol.ChannelID, user protocol.UserID
 	return askUserThenReply(user, &protocol.ChannelClosed{Community: s.id, Channel: id}, nil /* empty reply */, err), nil
 }
 
-// maxObservers limits how many users observerTopics selects. The others see a change when they reload their channels.
-const maxObservers = 1024
-
 func (s *State) channelEvent(name string, c protocol.Channel) protocol.Event {
 	return s.eventAboutChannel(c, name, protocol.ChannelChanged{CommunityID: s.id, Channel: c})
 }
 
-// eventAboutChannel returns an event for all members. For a private channel, only its room and its observers get it.
+// eventAboutChannel returns an event for all members. For a private channel, only members who see it in their list get it.
 func (s *State) eventAboutChannel(c protocol.Channel, name string, payload any) protocol.Event {
 	e := s.eventForMembers(name, payload)
 	if c.IsPrivate {
@@ -170,8 +165,11 @@ func (s *State) eventAboutChannel(c protocol.Channel, name string, payload any) 
 	return e
 }
 
-// observerTopics returns the topics of the observers of a private channel: members who see it in their list, but whose
-// sockets are not in its room. These are channel members without the right to read, and members who may manage channels.
+// maxObservers limits how many observers get an event. The others see a change when they reload their channels.
+// The observers of a private channel see it in their list, but their sockets are not in its room.
+const maxObservers = 1024
+
+// observerTopics returns the topics of the observers: channel members who may not read, and others who may manage channels.
 func (s *State) observerTopics(c protocol.Channel) []protocol.Topic {
 	var topics []protocol.Topic
 	for u := range s.privateMembers[c.ID] {
@@ -199,7 +197,7 @@ func (s *State) channelMadePrivate(t turn.Turn, c protocol.Channel, members []pr
 	}
 	deleted := s.eventForMembers("channelDeleted", protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID})
 	deleted.Without = room // the sockets that remain in the room do not get this event
-	// In this order, because the clients of observers get both events: they remove the channel and then add it again.
+	// Observers are outside the room, so they get both events. In this order, they remove the channel and add it again.
 	events := []protocol.Event{deleted, s.channelEvent("channelUpdated", c)}
 	afterInvalidating := replyIfAcknowledged(turn.Outcome{Reply: &c}) // only the reply waits for the channel, not the events
 	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, afterInvalidating, events...)

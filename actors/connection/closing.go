@@ -41,10 +41,9 @@ func (c *conn) onLoginRevoked(reason string, hasNewLogin bool) {
 	}
 	c.endSession()
 	switch {
-	case c.state == stateClosing && c.closeAfterRequests == nil: // the socket is closing and does not wait for requests
+	case c.state == stateClosing && c.closeAfterRequests == nil: // the socket is already being closed: nothing to do
 	case c.requests.isRunning(&protocol.AccountPassword.Operation):
-		// This client is changing the password, and needs the new tokens in the reply. The actor sends the
-		// frame in closeAfterRequests only when all requests are answered.
+		// This client is changing the password and needs the new tokens in the reply, so close only after the replies.
 		c.state, c.closeAfterRequests = stateClosing, &closeFrame{rookeryws.CloseBadToken, reason}
 	default:
 		c.closeAfterRequests = nil // close now, even if requests are still running
@@ -52,10 +51,10 @@ func (c *conn) onLoginRevoked(reason string, hasNewLogin bool) {
 	}
 }
 
-// onNodeDraining closes the connection after its requests are answered. A parked session stays, for another node to take.
+// onNodeDraining makes the actor close the socket with frame, once all requests are answered.
+// A parked session stays, for another node to take.
 func (c *conn) onNodeDraining(frame closeFrame) {
 	if c.state != stateClosing && c.state != stateParked {
-		c.state = stateClosing
-		c.closeAfterRequests = &frame
+		c.state, c.closeAfterRequests = stateClosing, &frame
 	}
 }

@@ -12,7 +12,7 @@ import (
 var errNoMessage = protocol.NotFound("Message not found")
 
 // hideNotFound returns the error for a missing message in operations on threads and reactions. Only instance owners get
-// notFound. Everybody else gets "forbidden", the same error as for a message that they may not read.
+// notFound. Everybody else gets "forbidden", so that they cannot tell a missing message from one that they may not read.
 func hideNotFound(c protocol.Caller, notFound error) error {
 	if c.Owner {
 		return notFound
@@ -52,7 +52,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 		if err != nil {
 			return turn.Outcome{}, err
 		}
-		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // keeps the text that older clients show for, say, a sticker
+		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // fallback: what old clients show instead of a sticker
 		edited.Spans, edited.SearchText, edited.EditedAt = spans, rules.SearchText(spans), t.Now.Ptr()
 		rows = append(rows, &persistence.EditRow{ID: edited.ID, EditedAt: *edited.EditedAt, SearchText: edited.SearchText, Spans: edited.Spans})
 	}
@@ -78,7 +78,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 	}, nil
 }
 
-// checkOwnMessage returns an error unless the message exists, and the caller wrote it and may make changes now.
+// checkOwnMessage returns an error unless the message exists and the caller wrote it.
 func (s *State) checkOwnMessage(t turn.Turn, e *entry) error {
 	switch {
 	case e == nil:
@@ -86,7 +86,7 @@ func (s *State) checkOwnMessage(t turn.Turn, e *entry) error {
 	case !rules.CanEdit(t.Caller.UserID, e.msg.AuthorID):
 		return protocol.ErrForbidden
 	}
-	return s.rules.CheckChange(t)
+	return s.rules.CheckChange(t) // also fails if the caller may not change anything at present, as during a timeout
 }
 
 // deleteMessage deletes a message of the caller, or of anybody if the caller is a moderator.
@@ -96,7 +96,7 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 		needs = protocol.ActionNone
 	}
 	return s.withMessageAndParent(t, req.ID, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-		if e == nil { // check the permission even in a group, because non-members must not learn which messages exist
+		if e == nil { // non-members get "forbidden", also in a group, so that they do not learn which messages exist
 			if s.rules.CheckStillAllowed(t.Caller, protocol.MessageDelete.Permission) != nil {
 				return turn.Outcome{}, protocol.ErrForbidden
 			}
@@ -149,6 +149,7 @@ func (s *State) removeWithReplies(e *entry) {
 	}
 }
 
+// updateEvents returns the events about a changed message. recordEvent also keeps them for clients that reconnect.
 func (s *State) updateEvents(t turn.Turn, e *entry) []protocol.Event {
 	events := []protocol.Event{s.recordEvent(t, "updateMessage", e.payload())}
 	if e.msg.ParentMessageID != nil { // for clients that show the thread

@@ -17,7 +17,7 @@ type Recorders interface {
 	// Stop ends a recording and deletes its segments. A recorder that has already stopped is no error, unless
 	// m.OnlyIfRunning is set: then Stop returns protocol.ErrNoReplay. Any node can stop a recording of LiveKit Egress.
 	Stop(ctx context.Context, node string, m *protocol.StopRecording) error
-	// RecordingNode returns the node that must record a call whose media server belongs to mediaServerNode.
+	// RecordingNode returns the node that records a call: mediaServerNode, or this node if that one has left the cluster.
 	RecordingNode(mediaServerNode string) string
 }
 
@@ -41,7 +41,7 @@ func New(cfg Config) *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name: protocol.KindReplay,
 		Load: func(_ context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-			id, err := protocol.ParseID[struct{}](t.Self.ID) // the actor's id is the user's id
+			id, err := protocol.ParseID[struct{}](t.Self.ID) // the actor's id is the user's id; struct{} has no meaning
 			return &State{cfg: &cfg, db: env.DB, ask: env.Node.Ask, user: protocol.UserID(id)}, err
 		},
 		IdleAfter:      time.Minute,
@@ -51,6 +51,6 @@ func New(cfg Config) *turn.Kind[State] {
 	turn.OnMessage(k, (*State).recorderReported, turn.Structural)
 	turn.OnMessage(k, (*State).endAfterUserLeft, turn.Structural)
 	turn.OnMessage(k, (*State).expire, turn.Structural)
-	turn.On(k, protocol.ReplayStop, (*State).stop, turn.Structural)
+	turn.On(k, protocol.ReplayStop, (*State).stop, turn.Structural) // a client's operation; the others come from the server
 	return k
 }

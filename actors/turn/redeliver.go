@@ -11,12 +11,12 @@ import (
 // redeliverAfter is the pause before an activation sends unacknowledged changes again.
 const redeliverAfter = 20 * time.Second
 
-// finishDeliveryAfterReply wraps the Commit and the reply function of a change (given by its number) that others must
-// acknowledge. If Commit succeeds, finishDelivery runs after the reply. If the reply is an error, somebody has not acknowledged.
+// finishDeliveryAfterReply wraps commit and reply so that finishDelivery runs after the reply, if commit has succeeded.
+// An error in such a reply means that somebody has not acknowledged the change. change is the number of the change.
 func (a *activation[S]) finishDeliveryAfterReply(
 	change int64, commit func(context.Context) (Continuation, error), reply replyFunc,
 ) (func(context.Context) (Continuation, error), replyFunc) {
-	isStored := false
+	isStored := false // set by the first returned function, read by the second
 	recordingCommit := func(ctx context.Context) (Continuation, error) {
 		continuation, err := commit(ctx)
 		isStored = err == nil
@@ -48,8 +48,8 @@ func (a *activation[S]) finishDelivery(changes []int64, err error) {
 	}
 	if a.env.Writer.Enqueue(write) != nil { // the deletion was not even queued
 		a.finishWork()
-		// Retry the deletion later. There may never be a next activation to do it: while the rows exist, a periodic job
-		// keeps sending messages to this actor, so this activation never stops for being idle.
+		// Retry later. We cannot leave the deletion to the next activation, because this one may never become idle:
+		// while the rows exist, a periodic job keeps sending it messages.
 		a.postAfter(redeliverAfter, func(a *activation[S]) { a.finishDelivery(changes, nil) })
 	}
 }
@@ -60,7 +60,7 @@ func (a *activation[S]) redeliver(onResult func(changes []int64, err error)) {
 	changes := a.unacknowledged
 	a.unacknowledged = nil
 	out, err := a.kind.Redeliver(a.state, a.newTurn())
-	a.perform(out, err, hot, func(_ any, err error) { onResult(changes, err) }) // carries out the Outcome, as for a hot handler
+	a.perform(out, err, hot, func(_ any, err error) { onResult(changes, err) }) // treats out like the Outcome of a hot handler
 }
 
 // redeliverAfterLoad sends changes that previous activations left unacknowledged. Structural requests wait for

@@ -14,7 +14,6 @@ const (
 	recentlySeen     = 2 * time.Minute // a user seen this recently may be online, even if no socket has registered yet
 )
 
-// Timer messages.
 type (
 	gracePeriodTimer struct{ end protocol.Instant } // the grace period that ends at this time is over
 	presenceTimer    struct{}                       // publish whether the user is online
@@ -25,7 +24,8 @@ func nextTurn(msg any) turn.Timer { return turn.Timer{Msg: msg} }
 
 // goOnline makes the user online, because a client has connected. The returned timer publishes the change.
 func (s *State) goOnline() []turn.Timer {
-	s.online, s.gracePeriodEnd, s.offlineWhenSettled = true, 0, false // pending timers no longer make the user offline
+	s.online = true
+	s.gracePeriodEnd, s.offlineWhenSettled = 0, false // cancels both ways of going offline: their timers now do nothing
 	if s.publishedOnline {
 		return nil
 	}
@@ -45,7 +45,7 @@ func (s *State) startGracePeriodIfNoClient(t turn.Turn) []turn.Timer {
 		// An earlier activation may have published the user as online. Correct that once this activation is settled.
 		s.offlineWhenSettled = true
 		sinceLoad := time.Duration(t.Now-s.loadedAt) * time.Millisecond
-		return []turn.Timer{{After: deadAfter - sinceLoad, Msg: &settleTimer{}}}
+		return []turn.Timer{{After: deadAfter - sinceLoad, Msg: &settleTimer{}}} // publishes that the user is offline
 	}
 	if s.gracePeriodEnd != 0 { // a grace period is running; heartbeats and removals of parked sockets must not prolong it
 		return nil
@@ -55,7 +55,7 @@ func (s *State) startGracePeriodIfNoClient(t turn.Turn) []turn.Timer {
 }
 
 // goOfflineIfNoClient runs after clients have closed their connections on purpose. The user is offline at once, unless
-// another client is connected or may come back.
+// another client is connected, or has lost its connection a moment ago and may come back.
 func (s *State) goOfflineIfNoClient(t turn.Turn) []turn.Timer {
 	mayComeBack := s.connectionLostAt != 0 && t.Now-s.connectionLostAt < milliseconds(gracePeriod)
 	if connected, _ := s.countClients(); connected == 0 && s.online && !mayComeBack && !s.mayHaveUnknownSockets(t) {
@@ -124,8 +124,8 @@ func (s *State) presenceReported(online bool, communities []protocol.CommunityID
 	if !mustPublish {
 		return s.endPublishing(turn.Outcome{})
 	}
-	// For a deleted account, the handler closeDeletedAccount may add CloseSockets to our result. Package turn ignores that
-	// field next to a Commit, so skip the Commit below. The actor that deletes the account notifies the user's groups instead.
+	// A deleted account must not return a Commit: its outcome also closes the sockets, and package turn ignores that next
+	// to a Commit. So friends and groups are not read. The actor that deletes the account notifies the groups instead.
 	if s.noAccount {
 		return s.endPublishing(s.presenceEvent(online, topics))
 	}
@@ -159,15 +159,15 @@ func (s *State) presenceEvent(online bool, topics []protocol.Topic) turn.Outcome
 // refreshPresence updates last_seen if lastSeenInterval has passed. If reportInterval has passed, it also
 // reports to the communities again that the user is online, because communities forget that when they are loaded again.
 func (s *State) refreshPresence(t turn.Turn) turn.Outcome {
-	var out turn.Outcome
 	if t.Now-s.lastSeenWritten >= milliseconds(lastSeenInterval) {
 		s.recordSeen(t.Now)
 	}
-	// A publication that is pending or in progress makes its own report.
-	if t.Now-s.reportedAt < milliseconds(reportInterval) || !s.publishedOnline || s.publishingPresence {
-		return out
+	publicationWillReport := !s.publishedOnline || s.publishingPresence // a publication is pending or in progress
+	if publicationWillReport || t.Now-s.reportedAt < milliseconds(reportInterval) {
+		return turn.Outcome{}
 	}
 	s.reportedAt = t.Now
+	var out turn.Outcome
 	for _, id := range s.communities {
 		out.Messages = append(out.Messages, s.onlineReport(id))
 	}

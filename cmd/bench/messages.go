@@ -23,6 +23,7 @@ const (
 
 // insertMessages stores a range of messages. Message n is in channel n % longChannels, and its text ends with a word
 // that no other message has, such as "number42". The messages are one second apart, and the last of all is sent now.
+// The id of a message is made from n. Its seq skips those that messages of clients have taken in each channel.
 const insertMessages = `
 	INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments, search_text, spans)
 	SELECT id,
@@ -52,46 +53,46 @@ type storedMessages struct {
 // goal is that durations grow no faster than the number of messages, with 20 % allowed for noise.
 func messageCounts(ctx context.Context, s *setup) {
 	m := &storedMessages{setup: s}
-	base := s.targetMessages / sizeFactor // targetMessages is the flag --messages
-	base -= base % longChannels           // so that all channels get the same number
-	few := m.timeSteps(ctx, base)
+	smallCount := s.targetMessages / sizeFactor // targetMessages is the flag --messages
+	smallCount -= smallCount % longChannels     // so that all channels get the same number
+	few := m.timeSteps(ctx, smallCount)
 	baseName := fmt.Sprintf("with %d messages", m.count)
-	many := m.timeSteps(ctx, base*sizeFactor)
+	many := m.timeSteps(ctx, smallCount*sizeFactor)
 	for i, step := range messageSteps {
 		s.compareSizes(ctx, fmt.Sprintf("%s, with %d messages", step.name, m.count), baseName, few[i], many[i])
 	}
 	m.measurePartitioning(ctx) // partitions the Postgres table of messages, and measures how long that delays a sender
 }
 
-// messageSteps are the requests to measure. Each step runs once per channel: round is the index of the channel.
+// messageSteps are the requests to measure. Each step runs once per channel, given as an index into m.channels.
 var messageSteps = []struct {
 	name string
-	run  func(m *storedMessages, ctx context.Context, round int)
+	run  func(m *storedMessages, ctx context.Context, channel int)
 }{
-	{"a channel opens that is not in memory", func(m *storedMessages, ctx context.Context, round int) {
-		m.get(ctx, "/api/messages/channel/"+m.channels[round]+"?limit=50")
+	{"a channel opens that is not in memory", func(m *storedMessages, ctx context.Context, channel int) {
+		m.get(ctx, "/api/messages/channel/"+m.channels[channel]+"?limit=50")
 	}},
-	{"a page in the middle", func(m *storedMessages, ctx context.Context, round int) {
+	{"a page in the middle", func(m *storedMessages, ctx context.Context, channel int) {
 		beforeSeq := m.count / longChannels / 2
-		m.get(ctx, pagePath(m.channels[round], beforeSeq, pageSize))
+		m.get(ctx, pagePath(m.channels[channel], beforeSeq, pageSize))
 	}},
-	{"the first page", func(m *storedMessages, ctx context.Context, round int) {
+	{"the first page", func(m *storedMessages, ctx context.Context, channel int) {
 		const beforeSeq = pageSize + 1 // the oldest messages of the channel
-		m.get(ctx, pagePath(m.channels[round], beforeSeq, pageSize))
+		m.get(ctx, pagePath(m.channels[channel], beforeSeq, pageSize))
 	}},
-	{"a search for a word of one message", func(m *storedMessages, ctx context.Context, round int) {
-		n := m.count/3 + round // the number of a stored message, a different one in each round
+	{"a search for a word of one message", func(m *storedMessages, ctx context.Context, channel int) {
+		n := m.count/3 + channel // the number of a stored message, a different one in each call
 		m.get(ctx, fmt.Sprintf("/api/messages/search/community/%s?q=number%d", m.community, n))
 	}},
-	{"a search for a frequent word", func(m *storedMessages, ctx context.Context, round int) {
+	{"a search for a frequent word", func(m *storedMessages, ctx context.Context, channel int) {
 		mostFrequentWord := word(0)
-		m.get(ctx, "/api/messages/search/channel/"+m.channels[round]+"?q="+url.QueryEscape(mostFrequentWord))
+		m.get(ctx, "/api/messages/search/channel/"+m.channels[channel]+"?q="+url.QueryEscape(mostFrequentWord))
 	}},
 	{"the unread counts", func(m *storedMessages, ctx context.Context, _ int) {
 		m.get(ctx, "/api/read-receipts/unread-counts")
 	}},
-	{"a message", func(m *storedMessages, ctx context.Context, round int) {
-		must(m.socket.SendMessage(ctx, m.channels[round], "hello"))
+	{"a message", func(m *storedMessages, ctx context.Context, channel int) {
+		must(m.socket.SendMessage(ctx, m.channels[channel], "hello"))
 	}},
 }
 
@@ -106,7 +107,7 @@ func (m *storedMessages) connectReader(ctx context.Context, server *server) {
 }
 
 // timeSteps stores messages until the database has the given count, and restarts the server. It returns the
-// durations by step and round.
+// durations by step and channel.
 func (m *storedMessages) timeSteps(ctx context.Context, count int) [][]time.Duration {
 	m.store(ctx, count)
 	server := m.startServer(ctx)
@@ -115,9 +116,9 @@ func (m *storedMessages) timeSteps(ctx context.Context, count int) [][]time.Dura
 	defer m.socket.Close()
 	times := make([][]time.Duration, len(messageSteps))
 	for i, step := range messageSteps {
-		for round := range m.channels {
+		for channel := range m.channels {
 			start := time.Now()
-			step.run(m, ctx, round)
+			step.run(m, ctx, channel)
 			times[i] = append(times[i], time.Since(start))
 		}
 	}
@@ -139,7 +140,8 @@ func (m *storedMessages) store(ctx context.Context, count int) {
 				fmt.Sprint("long", i), m.community))
 		}
 	}
-	began, first := time.Now(), m.count
+	began := time.Now()
+	first, added := m.count, count-m.count // messages are numbered from 0, so the new ones are first to count-1
 	middle := (first + count) / 2
 	together(2, func(i int) { // to use two processors
 		if i == 0 {
@@ -149,13 +151,13 @@ func (m *storedMessages) store(ctx context.Context, count int) {
 		}
 	})
 	must(db.Exec(ctx, "VACUUM ANALYZE message"))
-	progress("messages: stored %d in %.0f s", count-first, time.Since(began).Seconds())
+	progress("messages: stored %d in %.0f s", added, time.Since(began).Seconds())
 	began = time.Now()
 	m.index(ctx)
 	m.count = count
 	seconds := time.Since(began).Seconds()
 	m.results.add(result{
-		name: fmt.Sprintf("indexed per second, %d messages", count-first), value: float64(count-first) / seconds,
+		name: fmt.Sprintf("indexed per second, %d messages", added), value: float64(added) / seconds,
 		note: indexSize(ctx, db),
 	})
 }

@@ -20,6 +20,8 @@ const (
 	modeEgress   = "egress"   // LiveKit Egress records them
 )
 
+// defineReplay defines the settings of replays. Each has a flag, an environment variable, a default and a help text.
+// The help shows the word in backquotes as the flag's value: --recordings number.
 func (c *config) defineReplay(s *settings.Set) {
 	s.Text(&c.replayMode, "replay-mode", "ROOKERY_REPLAY_MODE", modeRecorder,
 		"who records screen shares for replays: `recorder` means this server, and egress means LiveKit Egress next to the "+
@@ -41,7 +43,7 @@ func (c *config) checkReplay() error {
 	if c.recordings < 0 || c.recordingsPerCommunity < 0 {
 		return errors.New("--recordings and --recordings-per-community can't be negative")
 	}
-	if err := c.checkEgress(); err != nil {
+	if err := c.checkReplayMode(); err != nil {
 		return err
 	}
 	if c.replaySegmentLength < time.Second || c.replaySegmentLength > time.Minute {
@@ -50,7 +52,8 @@ func (c *config) checkReplay() error {
 	return nil
 }
 
-func (c *config) checkEgress() error {
+// checkReplayMode checks --replay-mode, and the settings that the mode egress needs.
+func (c *config) checkReplayMode() error {
 	switch {
 	case c.replayMode != modeRecorder && c.replayMode != modeEgress:
 		return fmt.Errorf("--replay-mode is %q, must be %s or %s", c.replayMode, modeRecorder, modeEgress)

@@ -2,7 +2,6 @@ package fulltext
 
 import (
 	"hash/fnv"
-	"slices"
 	"strings"
 )
 
@@ -16,6 +15,7 @@ const (
 	pair   rune = 0x110001 // in the term of two dense characters
 )
 
+// termOf packs three characters of 21 bits each into one number, and hashes that.
 func termOf(a, b, c rune) Term {
 	x := uint64(a)<<42 | uint64(b)<<21 | uint64(c)
 	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9 // as splitmix64 mixes the bits
@@ -37,7 +37,7 @@ func Tag(name string) Term {
 func AppendTerms(list []Term, folded string) []Term {
 	for r := range runsOf(folded) {
 		if r.kind == dense {
-			previous := edge // none
+			previous := edge // the character before c; edge at the start of the run
 			for _, c := range r.text {
 				list = append(list, termOf(c, single, single))
 				if previous != edge {
@@ -95,10 +95,13 @@ func AppendPieces(list []int32, folded string) []int32 {
 func PiecesOf(part string) []int32 {
 	list := []int32{} // nil would be NULL in SQL
 	r := []rune(part)
-	for len(r) == 1 || len(r) == 2 {
-		r = slices.Insert(r, 0, edge) // pads to three characters, as AppendPieces does for shorter pieces
+	switch len(r) {
+	case 1:
+		return append(list, hashPiece(edge, edge, r[0]))
+	case 2:
+		return append(list, hashPiece(edge, r[0], r[1]))
 	}
-	for i := range len(r) - 2 {
+	for i := 0; i+2 < len(r); i++ { // "anna" has the pieces "ann" and "nna"
 		list = append(list, hashPiece(r[i], r[i+1], r[i+2]))
 	}
 	return list

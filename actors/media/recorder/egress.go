@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// LiveKit Egress writes segments into a directory that all nodes share. One node imports them into the replay.Buffer
-// from which clips are cut. If that node fails, LiveKit Egress keeps recording, and another node takes over the import.
+// LiveKit Egress writes segments into a directory that all nodes share. One node runs the import: it adds them to the
+// replay.Buffer from which clips are cut. If that node fails, LiveKit Egress keeps recording, and another node takes over.
 
 // TakeOverRecordings continues the recordings of nodes that have left the cluster. Each recording goes to the node that runs
 // its user's actor. Only recordings of LiveKit Egress can be continued.
@@ -21,8 +21,8 @@ func (r *Recorder) TakeOverRecordings(ctx context.Context) {
 		return
 	}
 	_ = r.forEachActive(ctx, func(row *persistence.Replay) { // after an error, the next call tries again
-		_, actorRunsHere := r.node.Owner(string(protocol.KindReplay), row.User.String())
-		if !actorRunsHere || r.isMember(row.Node) { // isMember: the recording's node is still in the cluster
+		_, userActorRunsHere := r.node.Owner(string(protocol.KindReplay), row.User.String())
+		if !userActorRunsHere || r.isMember(row.Node) { // isMember: the recording's node is still in the cluster
 			return
 		}
 		if err := r.takeOver(ctx, row); err != nil {
@@ -49,9 +49,8 @@ func (r *Recorder) takeOver(ctx context.Context, row *persistence.Replay) error 
 	}
 	rec := &recording{user: row.User, started: make(chan struct{})}
 	r.mu.Lock()
-	// A node that is shutting down (closed) leaves the recording to another node. The import may also be running here
-	// already, if this node has rejoined the cluster under a new id. Then it is enough that MoveReplay has stored that id.
-	if r.closed || r.running[row.ID] != nil {
+	alreadyImporting := r.running[row.ID] != nil // this node has rejoined the cluster under a new id, which the row now has
+	if r.closed || alreadyImporting {            // closed: this node is shutting down, so another one takes over
 		r.mu.Unlock()
 		return nil
 	}

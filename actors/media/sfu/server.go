@@ -16,7 +16,7 @@ type Server struct {
 	cfg Config
 	log *slog.Logger
 
-	needed     chan struct{}      // closed by the first AwaitReady, see IsIdle
+	needed     chan struct{}      // closed when somebody first needs the server; then the child starts
 	markNeeded func()             // closes needed
 	cancel     context.CancelFunc // stops the child and the goroutine that supervises it
 	stopped    chan struct{}      // closed when no child runs and none will be started
@@ -27,8 +27,8 @@ type Server struct {
 	childChanged chan struct{} // closed and replaced when api changes
 }
 
-// Start uses the external server at cfg.URL, if that is set. Otherwise the first AwaitReady runs cfg.Command as a child, and
-// not earlier, because many installations never have a call. If neither is set, Configured returns false.
+// Start uses the external server at cfg.URL, or else cfg.Command as a child. If neither is set, there is no server.
+// The child starts only with the first AwaitReady, because many installations never have a call.
 func Start(cfg Config) (*Server, error) {
 	if err := cfg.Check(); err != nil {
 		return nil, err

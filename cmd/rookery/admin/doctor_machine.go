@@ -44,9 +44,8 @@ func (e *examination) checkFiles(context.Context) {
 	}
 }
 
-// findForeignFile returns the first file in the data directory that does not belong to serverUID, or "" if there is
-// none. e.Postgres is the directory of the embedded Postgres. Its subdirectories are skipped, because Postgres may run as
-// a different user. The search also skips lost+found, which the file system of a volume creates.
+// findForeignFile returns the first file in the data directory that does not belong to serverUID. It returns "" if there
+// is none among the first maxExamined files.
 func (e *examination) findForeignFile(serverUID int) (foreign string, err error) {
 	examined := 0
 	err = filepath.WalkDir(e.Data, func(path string, entry fs.DirEntry, err error) error {
@@ -55,11 +54,11 @@ func (e *examination) findForeignFile(serverUID int) (foreign string, err error)
 			return nil // the server deleted the file during the walk
 		case err != nil:
 			return err
-		case entry.IsDir() && filepath.Dir(path) == e.Postgres: // a subdirectory; e.Postgres itself is still checked
+		case entry.IsDir() && filepath.Dir(path) == e.Postgres: // the embedded Postgres may run as another user
 			return filepath.SkipDir
 		case path == e.Data: // may belong to root, as a Kubernetes volume does
 			return nil
-		case path == filepath.Join(e.Data, "lost+found"):
+		case path == filepath.Join(e.Data, "lost+found"): // the file system of a volume creates it
 			return filepath.SkipDir
 		}
 		if info, err := entry.Info(); err == nil && uidOf(info) != serverUID {
@@ -95,16 +94,16 @@ func (e *examination) checkDisks(context.Context) {
 // checkOpenFiles checks that the limit on open files allows the server enough client connections.
 func (e *examination) checkOpenFiles(context.Context) {
 	const subject = "open files"
-	limit, process := OpenFileLimit(), "a server that is started here"
+	limit, who := OpenFileLimit(), "a server that is started here" // it would inherit the limit of this process
 	if e.server != nil {
-		limit, process = e.server.OpenFileLimit, "the server"
+		limit, who = e.server.OpenFileLimit, "the server"
 	}
 	if limit < minOpenFiles {
 		e.problem(subject, "set LimitNOFILE=1048576 in the systemd unit, or run ulimit -n 1048576 before the server",
-			"%s may have only %d, and each client needs one", process, limit)
+			"%s may have only %d, and each client needs one", who, limit)
 		return
 	}
-	e.ok(subject, "%s may have %d", process, limit)
+	e.ok(subject, "%s may have %d", who, limit)
 }
 
 // OpenFileLimit returns how many files and connections this process may have open, or 0 if that is unknown.

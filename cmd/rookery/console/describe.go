@@ -64,7 +64,7 @@ func describeNode(n metrics.NodeStats, view cluster.View, names map[string]strin
 	for _, c := range firstOf(s.Activity.Busiest, protocol.MaxConsoleRates) {
 		d.Rates = append(d.Rates, c.PerMinute) // messages per minute in one of the node's busiest channels
 	}
-	// Add the figures instead of assigning them, so that d.Figures.Actors is never nil.
+	// d.Figures is still zero. Adding keeps its empty map Actors, which an assignment could replace with nil.
 	addFigures(&d.Figures, protocol.ConsoleFigures{
 		Connections: s.Sockets.Open, Resumable: int64(s.Sessions.Parked), Actors: s.Cluster.Activations,
 		Calls: s.Voice.Rooms, Recordings: s.Voice.Recordings,
@@ -128,7 +128,7 @@ func sumHistories(histories []activity.History) (lastPeriod int64, counts []int6
 	for _, h := range histories {
 		periodsBehind := int(lastPeriod - h.Last) // not always 0, because the clocks of the nodes differ
 		for i, count := range h.Counts {
-			index := i - periodsBehind
+			index := i - periodsBehind // if h is one period behind, its last count goes to the last element but one
 			if index >= 0 && index < len(counts) {
 				counts[index] += count
 			}

@@ -71,9 +71,18 @@ func cleanWord(name string, limit int, fallback string) string {
 // placeholderSuffix ends the usernames of placeholders, so that the names stay free for people who register.
 const placeholderSuffix = "-imported"
 
-// The functions below queue rows with addRow. Rows that have no key in the export, such as memberships, use
-// addRowWithoutKey. Both return false if the row was already added. Their last arguments are the values of the columns
-// after the id, in the order of persistence/import_schema.go.
+// Names in the report for rows that are not records themselves, such as the roles that come with a community.
+const (
+	kindRole               Kind = "roles"
+	kindAssignment         Kind = "roles of users"
+	kindAliasMember        Kind = "members of groups of users"
+	kindConversationMember Kind = "members of direct conversations"
+)
+
+// The functions below queue rows with addRow(table, location, kind, key, id, changes, values...). location, kind, key and
+// changes describe the record. The values are the columns after the id, in the order of persistence/import_schema.go.
+// Rows that have no key in the export, such as memberships, use addRowWithoutKey(table, location, kind, id, values...).
+// Both return false if the row was already added.
 //
 // idOf derives an id from a table name and keys. optionalID returns such an id as a column value: nil for an empty key.
 
@@ -111,7 +120,7 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 		name, w.timeOrImportStart(c.CreatedAt), optionalText(c.Description, maxAbout)) {
 		return nil
 	}
-	for _, role := range rules.DefaultCommunityRoles(0) { // 0: the creation time of the result is not used
+	for _, role := range rules.DefaultCommunityRoles(0 /* creation time, not used here */) {
 		w.addRowWithoutKey(persistence.ImportRoles, location, kindRole, w.roleOf(c.Key, role.Name),
 			&role.Name, new(id.String()), new("true") /* default role */, new("{"+strings.Join(role.Actions, ",")+"}"),
 			w.timeOrImportStart(c.CreatedAt))
@@ -131,14 +140,6 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 	return err
 }
 
-// Kinds of rows that the core adds for a record of another kind.
-const (
-	kindRole               Kind = "roles"
-	kindAssignment         Kind = "roles of users"
-	kindAliasMember        Kind = "members of groups of users"
-	kindConversationMember Kind = "members of direct conversations"
-)
-
 // roleOf returns the id of a default role of a community.
 func (w *recordWriter) roleOf(community Key, name string) protocol.AnyID {
 	return w.idOf("role", community, Key(name))
@@ -152,8 +153,8 @@ func (w *recordWriter) addMember(location string, m Member) {
 
 // mayJoin reports whether the import may give a user a new membership. If not, it reports the membership as left out.
 //
-// It refuses users who have claimed their placeholder with a link from a community's administrator. That link may have
-// gone to the wrong person, so later imports must not give them more access. They keep their existing memberships.
+// A community's administrator can make claim links too, and may have given one to the wrong person. So a placeholder that was
+// claimed with such a link (communityClaims) gets no more access from later imports, but keeps existing memberships.
 func (w *recordWriter) mayJoin(location string, kind Kind, user protocol.AnyID) bool {
 	if w.communityClaims[user] {
 		w.LeaveOut(location, kind, "an administrator of a community has made the link for this person: nothing new is added")

@@ -41,35 +41,40 @@ func (s *Source) spans(text string, team archive.Text) []importer.Span {
 // parseMention returns the mention at the start of word, and the number of bytes of word that it covers. If word
 // mentions nothing, the span is the whole word as ordinary text.
 //
-// A name can end with ".", "_" or "-", but these can also be punctuation. So for "@mia." it tries "mia." first, and
-// then "mia".
+// A name can end with ".", "_" or "-", but these can also be punctuation. So for "@mia." parseMention tries "mia."
+// first, and then "mia".
 func (s *Source) parseMention(word string, team archive.Text) (importer.Span, int) {
-	sign := word[:1] // "@" or "~"
-	for name := word[1:]; name != ""; {
-		span := importer.Span{Text: sign + name}
-		lower, length := strings.ToLower(name), len(sign)+len(name)
-		if sign == "~" {
-			if key := channelKey(team, archive.Text(lower)); s.known.channels[key] != nil {
-				span.Channel, span.Text = key, "#"+s.known.channels[key].title
-				return span, length
-			}
-		} else if displayName, known := s.known.users[lower]; known {
-			span.User, span.Text = importer.Key(lower), "@"+displayName
-			return span, length
-		}
-		switch {
-		case sign == "@" && lower == "here":
-			span.Here = true // mentions everybody who is online
-			return span, length
-		case sign == "@" && (lower == "channel" || lower == "all"):
-			span.Everyone = true
-			return span, length
-		}
-		shorter := strings.TrimRight(name, "._-")
-		if shorter == name {
+	sign, fullName := word[:1], word[1:] // sign is "@" or "~"
+	for _, name := range []string{fullName, strings.TrimRight(fullName, "._-")} {
+		if name == "" {
 			break
 		}
-		name = shorter
+		if span, found := s.findMentioned(sign, name, team); found {
+			return span, len(sign) + len(name)
+		}
 	}
 	return importer.Span{Text: word}, len(word)
+}
+
+// findMentioned returns the span for sign+name if that names a channel of the team, a user, or a group such as @here.
+func (s *Source) findMentioned(sign, name string, team archive.Text) (span importer.Span, found bool) {
+	lower := strings.ToLower(name)
+	if sign == "~" {
+		key := channelKey(team, archive.Text(lower))
+		channel := s.known.channels[key]
+		if channel == nil {
+			return importer.Span{}, false
+		}
+		return importer.Span{Channel: key, Text: "#" + channel.title}, true
+	}
+	if displayName, known := s.known.users[lower]; known {
+		return importer.Span{User: importer.Key(lower), Text: "@" + displayName}, true
+	}
+	switch lower {
+	case "here": // everybody who is online
+		return importer.Span{Here: true, Text: "@" + name}, true
+	case "channel", "all":
+		return importer.Span{Everyone: true, Text: "@" + name}, true
+	}
+	return importer.Span{}, false
 }
