@@ -37,11 +37,11 @@ func (n *Node) HasJoined() bool {
 	if n.membership == nil || len(n.cfg.Join) == 0 { // no gossip, or no seeds
 		return true
 	}
-	g := n.membership
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	servesAlone := g.joinProgress.reachedSelf && time.Since(g.joinProgress.startedAt) > soloStartDelay
-	return g.joinProgress.joined || servesAlone
+	n.membership.mu.Lock()
+	defer n.membership.mu.Unlock()
+	progress := n.membership.joinProgress
+	servesAlone := progress.reachedSelf && time.Since(progress.startedAt) > soloStartDelay
+	return progress.joined || servesAlone
 }
 
 // contactAddresses joins the gossip of the nodes at all addresses at once. It returns when each has answered or failed.
@@ -78,7 +78,7 @@ func (g *membership) logIfAlone() {
 	defer g.mu.Unlock()
 	join := g.node.cfg.Join
 	switch {
-	case len(join) == 0 || !g.isAlone():
+	case len(join) == 0 || !g.isAlone(): // no seeds, or another node was found: no warning
 	case g.joinProgress.reachedSelf:
 		g.node.log.Warn("no other node answers at the addresses to join; this node starts the cluster", "join", join)
 	default:
@@ -91,7 +91,7 @@ func (g *membership) logIfAlone() {
 // finishJoining waits at most admissionTimeout until all nodes in gossip are admitted. Then this node may own actors.
 func (g *membership) finishJoining(ctx context.Context) error {
 	for deadline := time.Now().Add(admissionTimeout); !g.allAdmitted() && time.Now().Before(deadline); {
-		sleep(ctx, viewDelay) // a short pause between checks
+		sleep(ctx, viewDelay) // a pause of 20 ms between checks
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
 		}
@@ -120,21 +120,20 @@ func (g *membership) admitAfterHello(m Member) {
 	m.idHash, m.endpoint = hashNode(m.ID), endpointOf(m.Address()) // needed for sending; m is not in a view yet
 	for try := 0; n.ctx.Err() == nil; try++ {
 		ctx, cancel := context.WithTimeout(n.ctx, helloTimeout)
-		result := n.requestSignal(ctx, &m, &wirepb.Envelope{Type: signalHello})
+		answered := n.requestSignal(ctx, &m, &wirepb.Envelope{Type: signalHello}).status == statusDone
 		g.mu.Lock()
 		giveUp := g.stopped || !g.delegate.isAlive(m.ID)
-		if answered := result.status == statusDone; answered || giveUp {
-			if giveUp {
-				delete(g.admitted, m.ID) // the entry was false, which means "waiting for its answer"
-			} else {
-				g.admitted[m.ID] = true
-			}
-			g.mu.Unlock()
+		if giveUp {
+			delete(g.admitted, m.ID) // the entry was false, which means "waiting for its answer"
+		} else if answered {
+			g.admitted[m.ID] = true
+		}
+		g.mu.Unlock()
+		if giveUp || answered {
 			cancel()
 			g.requestUpdate() // a new view will be built
 			return
 		}
-		g.mu.Unlock()
 		if try%20 == 2 { // on the third try, then every 20 tries (ten seconds)
 			n.log.Warn("a node takes part in gossip but does not answer over remoting, so it is not admitted; "+
 				"check its address, firewall and certificate", "node", m.ID, "address", m.Address())

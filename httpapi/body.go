@@ -66,8 +66,8 @@ func readLimited(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	if r.ContentLength > maxBody {
 		return nil, protocol.ErrTooLarge
 	}
-	// The deadline applies only to the body, because net/http clears it at the end of the body. That matters because net/http
-	// then keeps reading to detect a disconnect, and a timeout in that read would cancel all requests on the connection.
+	// net/http clears the deadline at the end of the body. So it cannot hit the later read with which net/http detects a
+	// disconnect. A timeout in that read would cancel all requests on the connection.
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTimeout)) // fails in tests without a connection
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	_, isTooLarge := errors.AsType[*http.MaxBytesError](err)
@@ -82,8 +82,8 @@ func readLimited(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	return body, nil
 }
 
-// discardedByServer is the most unread bytes of a body that net/http discards itself. If more remain, it closes the
-// connection.
+// After a handler returns, net/http discards up to discardedByServer unread bytes of the body. If more remain, it closes
+// the connection.
 const discardedByServer = 256 << 10
 
 // discardBody must be called after an error response was written. It flushes the response, and then reads the rest of

@@ -10,7 +10,7 @@ import (
 var securityHeaders = http.Header{
 	"Cross-Origin-Opener-Policy":        {"same-origin"},
 	"Cross-Origin-Resource-Policy":      {"same-origin"},
-	"Origin-Agent-Cluster":              {"?1"},
+	"Origin-Agent-Cluster":              {"?1"}, // "?1" means true
 	"Referrer-Policy":                   {"no-referrer"},
 	"Strict-Transport-Security":         {"max-age=31536000; includeSubDomains"},
 	"X-Content-Type-Options":            {"nosniff"},
@@ -18,7 +18,7 @@ var securityHeaders = http.Header{
 	"X-Download-Options":                {"noopen"},
 	"X-Frame-Options":                   {"SAMEORIGIN"},
 	"X-Permitted-Cross-Domain-Policies": {"none"},
-	"X-Xss-Protection":                  {"0"},
+	"X-Xss-Protection":                  {"0"}, // turns off the XSS filter of old browsers, which is itself unsafe
 	"Access-Control-Allow-Credentials":  {"true"},
 	"Vary":                              {"Origin"},
 }

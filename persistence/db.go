@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/hex"
@@ -29,7 +30,7 @@ const (
 )
 
 // prepareSession sets timeouts: if this node is unreachable or a transaction stays idle, Postgres ends the connection and
-// releases its locks within a minute. It also returns the ID of the Postgres process, which a pooler such as PgBouncer may hide.
+// releases its locks within a minute. It also selects the Postgres process ID, because PgBouncer gives pgx a fake one.
 var prepareSession = query(`
 	SELECT pg_backend_pid(), set_config('tcp_keepalives_idle', '20', false),
 		set_config('tcp_keepalives_interval', '5', false), set_config('tcp_keepalives_count', '4', false),
@@ -41,7 +42,7 @@ var selectIsWritable = query(`SELECT current_setting('transaction_read_only') = 
 // Config describes the database to open. Only URL is required.
 type Config struct {
 	URL      string          // a Postgres connection URL or keyword/value string
-	MaxConns int             // size of the pool; 0: pool_max_conns in URL (default 20) minus connsOutsidePool
+	MaxConns int             // size of the pool; 0: pool_max_conns in URL (default 20) minus 2 used outside the pool
 	Log      *slog.Logger    // receives messages for the operator; nil: nothing is logged
 	Tracer   pgx.QueryTracer // is called for every statement of the pool; may be nil
 }
@@ -60,7 +61,7 @@ type DB struct {
 	users             joinedRead[protocol.UserID, UserRows]
 	topics            joinedRead[protocol.UserID, []protocol.Topic]
 	presenceAudiences joinedRead[protocol.UserID, []protocol.Topic]  // topics of a user's friends and groups
-	overviews         joinedRead[protocol.UserID, protocol.Overview] // not for instance owners or users with unstored receipts
+	overviews         joinedRead[protocol.UserID, protocol.Overview] // a user's communities and unread counts
 
 	searchSlots chan struct{} // has an element for each running search
 
@@ -75,10 +76,8 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 	if err != nil {
 		return nil, OneLine(fmt.Errorf("read database URL: %w", err))
 	}
-	db := &DB{log: cfg.Log, searchSlots: make(chan struct{}, maxSearches)}
-	if db.log == nil {
-		db.log = slog.New(slog.DiscardHandler)
-	}
+	log := cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
+	db := &DB{log: log, searchSlots: make(chan struct{}, maxSearches)}
 	db.setJoinedReads()
 	if err := db.configure(pc, cfg); err != nil {
 		return nil, err
@@ -114,18 +113,15 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 	db.pingBrokenConns(pc)
 	db.failover.configure(pc)
 	pc.PingTimeout = pingTimeout
-	if pc.MaxConnLifetimeJitter == 0 {
-		pc.MaxConnLifetimeJitter = pc.MaxConnLifetime / 10 // so that the pool does not renew all connections at once
-	}
-	if pc.ConnConfig.ConnectTimeout == 0 {
-		pc.ConnConfig.ConnectTimeout = connectTimeout
-	}
+	// The jitter keeps the pool from renewing all connections at once.
+	pc.MaxConnLifetimeJitter = cmp.Or(pc.MaxConnLifetimeJitter, pc.MaxConnLifetime/10)
+	pc.ConnConfig.ConnectTimeout = cmp.Or(pc.ConnConfig.ConnectTimeout, connectTimeout)
 	pc.ConnConfig.RuntimeParams["timezone"] = "UTC"
 	pc.ConnConfig.RuntimeParams["client_encoding"] = "UTF8" // pgx requires it for the simple protocol, used below
 	pc.ConnConfig.Tracer = cfg.Tracer
-	// Each session gets a unique name, by which EndServerSession and operators find it in pg_stat_activity.
+	// Each connection gets a unique name, by which it can be found in pg_stat_activity.
 	pc.BeforeConnect = func(_ context.Context, cc *pgx.ConnConfig) error {
-		cc.RuntimeParams["application_name"] = sessionName(cc.RuntimeParams["application_name"])
+		cc.RuntimeParams["application_name"] = connectionName(cc.RuntimeParams["application_name"])
 		return nil
 	}
 	pc.AfterConnect = func(ctx context.Context, c *pgx.Conn) error {
@@ -139,12 +135,10 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 	return nil
 }
 
-// sessionName returns a unique name that begins with the application_name of the URL.
-func sessionName(application string) string {
+// connectionName adds a random suffix to the application_name of the URL. An example is "rookery/9f3a61c0".
+func connectionName(application string) string {
 	const maxLength = 40 // leaves enough space for the suffix: Postgres cuts names after 63 bytes
-	if application == "" {
-		application = "rookery"
-	}
+	application = cmp.Or(application, "rookery")
 	return application[:min(len(application), maxLength)] + "/" + randomHex(4)
 }
 
@@ -179,11 +173,12 @@ func (db *DB) Pool() *pgxpool.Pool { return db.pool }
 func (db *DB) CheckWritable(ctx context.Context) error {
 	err := db.pool.AcquireFunc(ctx, func(conn *pgxpool.Conn) error {
 		var writable bool
-		if err := conn.QueryRow(ctx, selectIsWritable).Scan(&writable); err != nil || writable {
-			return err // nil if the database is writable
+		err := conn.QueryRow(ctx, selectIsWritable).Scan(&writable)
+		if err == nil && !writable {
+			_ = conn.Conn().Close(ctx) // the next connection may lead to a server that accepts writes
+			return errors.New("it is read-only")
 		}
-		_ = conn.Conn().Close(ctx) // the next connection may lead to a server that accepts writes
-		return errors.New("it is read-only")
+		return err
 	})
 	if err != nil {
 		return OneLine(fmt.Errorf("check database: %w", err))
@@ -214,13 +209,13 @@ func (e *lineError) Error() string { return e.text }
 func (e *lineError) Unwrap() error { return e.err }
 
 // OneLine returns an error that wraps err and whose text has one line. It leaves out repeated lines: errors of the
-// driver may have a line for each attempt to connect.
+// driver may have a line for each attempt to connect. For example, "failed:\n\ta\n\ta\n\tb" becomes "failed: a; b".
 func OneLine(err error) error {
 	if err == nil || !strings.Contains(err.Error(), "\n") {
 		return err
 	}
-	unindentedLines := strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' || r == '\t' })
-	text := strings.Join(slices.Compact(unindentedLines), "; ")
+	parts := strings.FieldsFunc(err.Error(), func(r rune) bool { return r == '\n' || r == '\t' })
+	text := strings.Join(slices.Compact(parts), "; ")
 	return &lineError{text: strings.ReplaceAll(text, ":; ", ": "), err: err} // a line that ends with ":" needs no ";"
 }
 

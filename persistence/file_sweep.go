@@ -15,12 +15,24 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// A backup holds the advisory lock (backupLock, 0). pg_locks shows such a pair as classid and objid, with objsubid = 2.
+const backupLock = 0x6261636b // "back" in ASCII
+
+// noBackupIsRunning is an SQL condition for statements that select bytes to delete. Files that are deleted while a backup
+// runs keep their bytes until it ends, because the backup's copy of the database still has them.
+//
+// The backup takes its lock before it reads the database. So if a statement sees a deleted file and no lock, any later
+// backup also sees the file as deleted, and does not need its bytes.
+var noBackupIsRunning = fmt.Sprintf(`NOT EXISTS (SELECT FROM pg_locks
+	WHERE locktype = 'advisory' AND classid = %d AND objid = 0 AND objsubid = 2
+		AND database = (SELECT oid FROM pg_database WHERE datname = current_database()))`, backupLock)
+
 var (
 	selectDeletedFiles = query(`
 		SELECT id, storage_type, storage_path, coalesce(thumbnail_path, ''), file_type = 'IMAGE' FROM file
-		WHERE deleted_at IS NOT NULL AND id > $1 AND ` + noBackupRuns + ` ORDER BY id LIMIT $2`)
+		WHERE deleted_at IS NOT NULL AND id > $1 AND ` + noBackupIsRunning + ` ORDER BY id LIMIT $2`)
 
-	// deleteFileRows keeps a row, for one day at most, while events about the deletion are unpublished (untold_after is set).
+	// deleteFileRows skips a file whose deletion is not published yet (untold_after is set), but for one day at most.
 	deleteFileRows = query(`
 		DELETE FROM file
 		WHERE id = ANY ($1) AND deleted_at IS NOT NULL AND (untold_after IS NULL OR deleted_at < now() - interval '1 day')`)
@@ -29,7 +41,7 @@ var (
 	// of uploaded parts of imports are in no column, but contain the ID of the file or import.
 	selectOrphanPaths = query(`
 		SELECT b.path FROM unnest($1::text[]) AS b (path)
-		WHERE ` + noBackupRuns + `
+		WHERE ` + noBackupIsRunning + `
 			AND NOT EXISTS (SELECT FROM file f WHERE f.storage_path = b.path)
 			AND NOT EXISTS (SELECT FROM file f WHERE f.thumbnail_path = b.path)
 			AND NOT EXISTS (SELECT FROM file f WHERE f.id = substring(b.path FROM '^thumbnails/([0-9a-f-]{36})-[0-9]+$')::uuid)
@@ -64,8 +76,8 @@ type deletedFile struct {
 }
 
 // SweepDeleted deletes the bytes and thumbnails of the next files that are marked as deleted, and then their rows. It
-// skips files whose bytes cannot be deleted. more is false at the end of a pass over all files. That last call returns
-// the error of the first skipped file, and the next call begins a new pass, which retries the skipped files.
+// skips files whose bytes cannot be deleted. At the end of a pass over all files, it returns false and the error of the
+// first skipped file. The next call begins a new pass, which retries the skipped files.
 func (s *FileSweeper) SweepDeleted(ctx context.Context, _ protocol.Instant) (more bool, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -108,10 +120,12 @@ func (s *FileSweeper) deleteBytes(ctx context.Context, f deletedFile) error {
 	return err
 }
 
-// serverBlobPath matches the paths of this server's files, thumbnails, scaled images and imports, even if half-written (.tmp).
-// SweepOrphans must not delete anything else, because the operator may keep other files in the same place.
-var serverBlobPath = regexp.MustCompile(`^(?:[0-9a-f]{2}/[0-9a-f]{30}|thumbnails/[0-9a-f-]{36}(?:\.jpg|-[0-9]+)|` +
-	`imports/[0-9a-f-]{36}/[0-9]+)(?:\.[0-9a-f]+\.tmp)?$`)
+// serverBlobPath matches this server's own paths. SweepOrphans must spare all others: they may be the operator's files.
+var serverBlobPath = regexp.MustCompile(`^(?:` +
+	`[0-9a-f]{2}/[0-9a-f]{30}|` + // a file
+	`thumbnails/[0-9a-f-]{36}(?:\.jpg|-[0-9]+)|` + // a thumbnail (ID.jpg) or a scaled image (ID-width)
+	`imports/[0-9a-f-]{36}/[0-9]+` + // an uploaded part of an import (ID/number)
+	`)(?:\.[0-9a-f]+\.tmp)?$`) // any of them may be half-written
 
 // blobFolders has the folders of a storage: 256 for files (see NewBlobPath), one for thumbnails and one for imports.
 var blobFolders = func() []string {
@@ -159,19 +173,6 @@ func (s *FileSweeper) sweepFolder(ctx context.Context, storageType, prefix strin
 		return nil
 	})
 }
-
-// backupLock is the first part of the key of the advisory lock that a backup holds ("back" in ASCII). The second part
-// is 0. In the view pg_locks, classid and objid are the two parts, and objsubid is 2 for keys of two parts.
-const backupLock = 0x6261636b
-
-// noBackupRuns is an SQL condition for statements that select bytes to delete. Files that are deleted while a backup
-// runs keep their bytes until it ends, because the backup's copy of the database still has them.
-//
-// The backup takes its lock before it reads the database. So if a statement sees a deleted file and no lock, any later
-// backup also sees the file as deleted, and does not need its bytes.
-var noBackupRuns = fmt.Sprintf(`NOT EXISTS (SELECT FROM pg_locks
-	WHERE locktype = 'advisory' AND classid = %d AND objid = 0 AND objsubid = 2
-		AND database = (SELECT oid FROM pg_database WHERE datname = current_database()))`, backupLock)
 
 var lockForBackup = query(`SELECT pg_advisory_lock_shared($1::integer, 0)`)
 

@@ -37,8 +37,7 @@ func openRedis(ctx context.Context, address string) (redis.UniversalClient, erro
 			return nil, err
 		}
 		client := redis.NewClient(opts)
-		isClusterNode := client.ClusterInfo(ctx).Err() == nil // other servers refuse this command
-		if !isClusterNode {
+		if client.ClusterInfo(ctx).Err() != nil { // a single server: only cluster nodes accept this command
 			return client, nil
 		}
 		_ = client.Close() // a cluster needs another kind of client

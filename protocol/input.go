@@ -12,16 +12,16 @@ type Input struct {
 	Body  json.RawMessage   // valid JSON, or empty
 }
 
-type requestKey struct{}
+type requestIDKey struct{}
 
 // WithRequestID adds a request's id to the context. Log lines about the request contain this id.
 func WithRequestID(ctx context.Context, id string) context.Context {
-	return context.WithValue(ctx, requestKey{}, id)
+	return context.WithValue(ctx, requestIDKey{}, id)
 }
 
 // RequestID returns the id from WithRequestID, or an empty string.
 func RequestID(ctx context.Context) string {
-	id, _ := ctx.Value(requestKey{}).(string)
+	id, _ := ctx.Value(requestIDKey{}).(string)
 	return id
 }
 

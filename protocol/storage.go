@@ -69,7 +69,7 @@ type Machine struct {
 // Requests about storage.
 type (
 	// ListStorage returns the users who use at least MinPercentUsed of their quota, those with the highest percentage first.
-	// It leaves out the first Skip users, and returns at most Take. Skip and MinPercentUsed may be 0, but Take may not.
+	// It leaves out the first Skip users, and returns at most Take. The rule queryOffset allows 0, but queryInt does not.
 	ListStorage struct {
 		Skip           int `query:"skip" json:"skip" rule:"queryOffset=0"`
 		Take           int `query:"take" json:"take" rule:"queryInt=20"`
@@ -82,7 +82,7 @@ type (
 	// SetUserQuota sets how much a user may store.
 	SetUserQuota struct {
 		UserID     UserID `path:"userId" json:"userId" rule:"pathUUID"`
-		QuotaBytes int64  `json:"quotaBytes" rule:"min=0,number,whole"`
+		QuotaBytes int64  `json:"quotaBytes" rule:"min=0,number,whole"` // "number,whole": the JSON value must be an integer
 	}
 	// RecountUserStorage replaces the stored total of a user by the sum of the user's files.
 	RecountUserStorage GetUserStorage

@@ -18,13 +18,6 @@ const ActorName = "gate"
 
 const acknowledgeTimeout = 2 * time.Second
 
-// InvalidateAccount is InvalidateAccounts for one user. It first drops the account from this node's cache directly,
-// so this node stops using the old account even if a message is lost.
-func (a *Authenticator) InvalidateAccount(ctx context.Context, user protocol.UserID) {
-	a.accounts.invalidate(user)
-	InvalidateAccounts(ctx, a.cfg.Node, a.cfg.Log, user)
-}
-
 // InvalidateAccounts drops accounts from the caches of all nodes. It waits for their acknowledgements, but at most for
 // acknowledgeTimeout. It ignores a canceled ctx: the nodes must learn of the change even if the client has disconnected.
 func InvalidateAccounts(ctx context.Context, node *cluster.Node, log *slog.Logger, users ...protocol.UserID) {
@@ -43,6 +36,13 @@ func InvalidateAccounts(ctx context.Context, node *cluster.Node, log *slog.Logge
 		})
 	}
 	all.Wait()
+}
+
+// InvalidateAccount is InvalidateAccounts for one user. It first drops the account from this node's cache directly,
+// so this node stops using the old account even if a message is lost.
+func (a *Authenticator) InvalidateAccount(ctx context.Context, user protocol.UserID) {
+	a.accounts.invalidate(user)
+	InvalidateAccounts(ctx, a.cfg.Node, a.cfg.Log, user)
 }
 
 // actorProps describes the actor that drops data from the caches of this node at the request of any node.

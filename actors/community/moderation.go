@@ -41,11 +41,11 @@ func (s *State) logEntry(t turn.Turn, target protocol.UserID, action string, rea
 	}
 }
 
-// refuseModeration refuses a request about a user who is not a member. Postgres knows whether the user is an instance owner,
-// whom nobody outranks. If so, the error is errRank. Otherwise it is errNotMember.
+// refuseModeration refuses a request about a user who is not a member. The error is errRank if the user is an instance
+// owner, whom nobody outranks. Otherwise it is errNotMember.
 func (s *State) refuseModeration(user protocol.UserID, errRank error) (turn.Outcome, error) {
 	isOwner := func(ctx context.Context) (bool, error) { return s.db.IsInstanceOwner(ctx, user) }
-	return refuseDependingOn(isOwner, errRank, errNotMember)
+	return refuseDependingOn(isOwner, errRank /* if true */, errNotMember /* if false */)
 }
 
 // banMember removes a member from the community and its alias groups. The members and the banned user get an
@@ -69,11 +69,12 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 	return turn.QueryThen(func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.BanMember(ctx, t.Owner, entry, until)
 	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
-		e := s.eventForMembersAnd(entry.Target, "userBanned", protocol.UserBanned{
+		event := s.eventForMembersAnd(entry.Target, "userBanned", protocol.UserBanned{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
 			ExpiresAt: req.ExpiresAt,
 		})
-		return s.memberRemoved(t, entry.Target, lost.Aliases, moderationReply("User banned successfully"), e)
+		// memberRemoved takes the user out of the state and its rooms. lost.Aliases are the user's former alias groups.
+		return s.memberRemoved(t, entry.Target, lost.Aliases, moderationReply("User banned successfully"), event)
 	})
 }
 
@@ -99,10 +100,10 @@ func (s *State) kickMember(t turn.Turn, req protocol.KickMember) (turn.Outcome, 
 	return turn.QueryThen(func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.KickMember(ctx, t.Owner, entry)
 	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
-		e := s.eventForMembersAnd(entry.Target, "userKicked", protocol.UserKicked{
+		event := s.eventForMembersAnd(entry.Target, "userKicked", protocol.UserKicked{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
 		})
-		return s.memberRemoved(t, entry.Target, lost.Aliases, moderationReply("User kicked successfully"), e)
+		return s.memberRemoved(t, entry.Target, lost.Aliases, moderationReply("User kicked successfully"), event)
 	})
 }
 
@@ -122,12 +123,12 @@ func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Out
 		return s.db.TimeoutMember(ctx, t.Owner, entry, until)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.timeouts[entry.Target] = until
-		e := s.eventForMembers("userTimedOut", protocol.UserTimedOut{
+		event := s.eventForMembers("userTimedOut", protocol.UserTimedOut{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
 			DurationSeconds: req.DurationSeconds, ExpiresAt: until,
 		})
 		success := turn.Outcome{Reply: moderationReply("User timed out successfully")}
-		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), e)
+		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), event)
 	})
 }
 
@@ -142,11 +143,11 @@ func (s *State) removeTimeout(t turn.Turn, req protocol.RemoveTimeout) (turn.Out
 		return s.db.RemoveTimeout(ctx, t.Owner, entry)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		delete(s.timeouts, entry.Target)
-		e := s.eventForMembers("timeoutRemoved", protocol.TimeoutRemoved{
+		event := s.eventForMembers("timeoutRemoved", protocol.TimeoutRemoved{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
 		})
 		success := turn.Outcome{Reply: moderationReply("Timeout removed successfully")}
-		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), e)
+		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), event)
 	})
 }
 

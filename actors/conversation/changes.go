@@ -6,7 +6,7 @@ import (
 )
 
 const (
-	maxChanges     = 128
+	maxChanges     = 128 // a changeLog evicts its oldest changes to stay within these three limits
 	maxChangeBytes = 64 << 10
 	maxChangeAge   = protocol.Instant(5 * 60 * 1000) // ms
 )
@@ -66,22 +66,19 @@ type changeLog struct {
 	//   - Rev: the rev of the newest change
 	//   - FirstRevEpoch (5): the epoch in which the revs started at 1
 	//   - SeqAtStart (11): the newest stored seq when FirstRevEpoch started
-	//   - ConfirmedEpoch (3): from this epoch on, the only owner that crashed is the one just before FirstRevEpoch
+	//   - ConfirmedEpoch (3): from this epoch on, there was no crash except the last one (epoch 4)
 	mark persistence.ChangeMark
 
-	// The newest change that was evicted from the list.
-	evictedRev      int64
-	evictedAfterSeq int64
-
-	// The greatest seq of an evicted thread reply. Clients that have not received this reply must fetch everything.
-	evictedReplySeq int64
+	evictedRev      int64 // rev of the newest change that was evicted from the list
+	evictedAfterSeq int64 // afterSeq of that change
+	evictedReplySeq int64 // seq of the newest evicted thread reply; clients that have missed it must fetch everything
 }
 
 // start initializes the log. last is the mark of the last owner that stopped cleanly; last.Epoch is 0 if no owner has.
 func (c *changeLog) start(epoch int64, last persistence.ChangeMark, lastSeq int64) {
 	c.mark = persistence.ChangeMark{FirstRevEpoch: epoch, SeqAtStart: lastSeq, ConfirmedEpoch: epoch - 1} // as after a crash
 	switch last.Epoch {
-	case 0: // no mark is stored. This case keeps the cases below from matching when epoch is 1 or 2
+	case 0: // no owner has stopped cleanly, so the values above remain
 	case epoch - 1: // the previous owner stopped cleanly
 		c.mark = last
 		c.evictedRev, c.evictedAfterSeq = last.Rev, lastSeq // the changes of the previous owner are not in the list
@@ -96,8 +93,8 @@ func (c *changeLog) sawOnlyStored(seen protocol.SeqMark) bool {
 	if seen.Seq == 0 || seen.Epoch >= c.mark.FirstRevEpoch { // no message, or only from after the last crash
 		return true
 	}
-	mayPrecedeEarlierCrash := seen.Epoch < c.mark.ConfirmedEpoch    // the log knows only what the last crash lost
-	return !mayPrecedeEarlierCrash && seen.Seq <= c.mark.SeqAtStart // the last crash lost no message up to SeqAtStart
+	// The last crash lost no message up to SeqAtStart. But a crash before ConfirmedEpoch may have lost any message.
+	return seen.Epoch >= c.mark.ConfirmedEpoch && seen.Seq <= c.mark.SeqAtStart
 }
 
 func (c *changeLog) add(added change) {
@@ -115,19 +112,10 @@ func (c *changeLog) add(added change) {
 	}
 }
 
-// since returns the changes after rev. A negative rev means that the client does not know its rev; it then gets the changes
-// made after message seq was sent. isComplete is false if some of the changes were evicted, or rev does not exist.
+// since returns the changes after rev. isComplete is false if some of them were evicted, or rev does not exist.
 func (c *changeLog) since(seq, rev int64) (missed []change, isComplete bool) {
-	if rev < 0 {
-		if anyEvicted := c.evictedRev > 0; anyEvicted && c.evictedAfterSeq >= seq {
-			return nil, false
-		}
-		for i := range c.list {
-			if c.list[i].afterSeq >= seq {
-				return c.list[i:], true
-			}
-		}
-		return nil, true
+	if rev < 0 { // the client does not know its rev
+		return c.sinceMessage(seq)
 	}
 	if rev < c.evictedRev || rev > c.mark.Rev {
 		return nil, false
@@ -135,9 +123,21 @@ func (c *changeLog) since(seq, rev int64) (missed []change, isComplete bool) {
 	return c.list[rev-c.evictedRev:], true // list[0] has rev evictedRev+1, and the revs have no gaps
 }
 
-// sinceReplyAfter returns the first thread reply after seq and all later changes. revBefore is the last rev that
-// it skips. If changeLog.since has no complete result, this method still gives the client the replies that it
-// missed. The log has each reply as it was first sent, so the client needs the later changes too.
+// sinceMessage is like since, for the changes made after message seq was sent.
+func (c *changeLog) sinceMessage(seq int64) (missed []change, isComplete bool) {
+	if anyEvicted := c.evictedRev > 0; anyEvicted && c.evictedAfterSeq >= seq {
+		return nil, false
+	}
+	for i := range c.list {
+		if c.list[i].afterSeq >= seq {
+			return c.list[i:], true
+		}
+	}
+	return nil, true
+}
+
+// sinceReplyAfter returns the first thread reply after seq and all later changes, which may have altered that reply.
+// revBefore is the rev just before them. So a client gets its missed replies even if since has no complete result.
 func (c *changeLog) sinceReplyAfter(seq int64) (missed []change, revBefore int64) {
 	for i := range c.list {
 		if c.list[i].replySeq() > seq {

@@ -20,8 +20,11 @@ func (d *Dispatcher) listInvites(c command[protocol.None]) ([]protocol.Invite, e
 // to. Only members may read a community's avatar, so AvatarLink is a signed link in the name of the invite's creator.
 func (d *Dispatcher) publicInvite(c command[protocol.GetInvite]) (protocol.Invite, error) {
 	invite, err := d.cfg.DB.InvitePublic(c, c.Req.Code)
-	isValid := invite.IsOpen(now())            // not disabled, expired or used up
-	for i := range invite.DefaultCommunities { // empty after an error
+	if err != nil {
+		return invite, err
+	}
+	isValid := invite.IsOpen(now()) // not disabled, expired or used up
+	for i := range invite.DefaultCommunities {
 		community := invite.DefaultCommunities[i].Community
 		if !isValid {
 			invite.DefaultCommunities[i].Community = nil
@@ -29,10 +32,10 @@ func (d *Dispatcher) publicInvite(c command[protocol.GetInvite]) (protocol.Invit
 			community.AvatarLink = &d.cfg.Files.Link(*community.Avatar, *invite.CreatedByID, time.Now()).URL
 		}
 	}
-	return invite, err
+	return invite, nil
 }
 
-// communityInvites returns the caller's invites that lead to a community.
+// communityInvites is a finisher. It returns the caller's invites that lead to a community.
 func (d *Dispatcher) communityInvites(c command[protocol.ListCommunityInvites], _ *protocol.InvitesGrant) ([]protocol.Invite, error) {
 	isRequested := func(to protocol.InviteCommunity) bool { return to.CommunityID == c.Req.CommunityID }
 	leadsElsewhere := func(i protocol.Invite) bool { return !slices.ContainsFunc(i.DefaultCommunities, isRequested) }
@@ -72,8 +75,8 @@ func (d *Dispatcher) admit(ctx context.Context, community protocol.CommunityID, 
 
 // communityPage returns a page of all communities, for administrators. It reads one extra to see if there is a next page.
 func (d *Dispatcher) communityPage(c command[protocol.ListCommunities]) (page protocol.CommunityPage, err error) {
-	list, err := readPage(c.Req.ContinuationToken, func(after protocol.CommunityID) ([]protocol.CommunityStats, error) {
-		return d.cfg.DB.CommunityPage(c, c.Req.Search, after, c.Req.Limit+1)
+	list, err := readPage(c.Req.ContinuationToken, func(idInToken protocol.CommunityID) ([]protocol.CommunityStats, error) {
+		return d.cfg.DB.CommunityPage(c, c.Req.Search, idInToken, c.Req.Limit+1)
 	})
 	if len(list) > c.Req.Limit {
 		list = list[:c.Req.Limit]

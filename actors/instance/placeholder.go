@@ -34,9 +34,9 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 		afterAnswers := turn.Outcome{Reply: &protocol.Success{Success: true}}
 		out := turn.AskThen(asks, afterAnswers) // the timer and the messages below do not wait for the answers
 		out.Timers = []turn.Timer{{After: 0, Msg: &continueMerge{begun.Merge}}}
-		reloadMembers := &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into} // with MergedInto: a merge
+		merged := &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into} // makes a group reload members
 		for _, g := range begun.Groups {
-			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindDM, ID: g.String(), Msg: reloadMembers})
+			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindDM, ID: g.String(), Msg: merged})
 		}
 		return out, nil
 	})
@@ -52,7 +52,7 @@ func (s *State) continueMerge(t turn.Turn, m *continueMerge) (turn.Outcome, erro
 		return false, s.db.FinishMerge(ctx, t.Owner, m.Merge, t.Now)
 	}, func(t turn.Turn, more bool) (turn.Outcome, error) {
 		if more {
-			return turn.Outcome{Timers: []turn.Timer{{Msg: m}}}, nil
+			return turn.Outcome{Timers: []turn.Timer{{After: 0, Msg: m}}}, nil
 		}
 		// FinishMerge has closed the placeholder's account, which marks it for deletion. No caller waits for the deletion.
 		out := s.deleteClosedAccount(t, m.Placeholder, noReply)

@@ -27,7 +27,7 @@ type loop struct {
 
 	mu      sync.Mutex
 	byFD    map[int]*Socket // the sockets of the loop by descriptor
-	toCheck []*Socket       // sockets that wait for checkFlags
+	toCheck []*Socket       // sockets whose flags have changed, for example to close or to resume reading
 }
 
 const (
@@ -59,10 +59,9 @@ func (p *Poller) stopLoops() {
 func (p *Poller) loopFor(conn net.Conn) *loop {
 	switch conn.(type) {
 	case *net.TCPConn, *net.UnixConn:
-	default:
-		return nil
+		return p.loops[p.nextLoop.Add(1)%uint64(len(p.loops))]
 	}
-	return p.loops[p.nextLoop.Add(1)%uint64(len(p.loops))]
+	return nil
 }
 
 // newLoop creates an epoll set and its eventfd. The caller must start the goroutine loop.run.
@@ -78,8 +77,7 @@ func newLoop(p *Poller) (*loop, error) {
 	}
 	l := &loop{poller: p, fd: fd, wakeFD: wakeFD, buf: make([]byte, readBuffer), byFD: map[int]*Socket{}}
 	// os.NewFile uses the runtime's poller only for a non-blocking descriptor.
-	err = errors.Join(unix.SetNonblock(fd, true), l.control(unix.EPOLL_CTL_ADD, wakeFD, unix.EPOLLIN))
-	if err != nil {
+	if err := errors.Join(unix.SetNonblock(fd, true), l.control(unix.EPOLL_CTL_ADD, wakeFD, unix.EPOLLIN)); err != nil {
 		return nil, errors.Join(err, unix.Close(fd), unix.Close(wakeFD))
 	}
 	l.file = os.NewFile(uintptr(fd), "epoll")
@@ -180,7 +178,8 @@ func (l *loop) handleEvents(fd int, events uint32) {
 		s.onWritable()
 	}
 	if events&^unix.EPOLLOUT != 0 { // there is data, or the connection is broken
-		l.read(s, events&(unix.EPOLLHUP|unix.EPOLLERR) != 0)
+		isBroken := events&(unix.EPOLLHUP|unix.EPOLLERR) != 0
+		l.read(s, isBroken)
 	}
 }
 
@@ -197,7 +196,7 @@ func (l *loop) read(s *Socket, isBroken bool) {
 	}
 	s.mu.Unlock()
 	s.parseStash()
-	n, errno := read(int(s.fd), l.buf)
+	n, errno := rawRead(int(s.fd), l.buf)
 	switch {
 	case errno == unix.EAGAIN || errno == unix.EINTR: // epoll reports the socket again when there is data
 	case errno != 0:
@@ -210,7 +209,7 @@ func (l *loop) read(s *Socket, isBroken bool) {
 	}
 }
 
-// makeReaderCheckFlags makes the reading goroutine call checkFlags. The caller holds the mutex.
+// makeReaderCheckFlags makes the reading goroutine call checkFlags. The caller holds s.mu.
 func (s *Socket) makeReaderCheckFlags() {
 	if s.fallback != nil {
 		s.fallback.makeReaderCheckFlags(s)
@@ -280,7 +279,7 @@ func (l *loop) release(s *Socket) {
 	s.freeMemory()
 }
 
-// setEpollEvents sets which events epoll reports for the socket. The caller holds the mutex.
+// setEpollEvents sets which events epoll reports for the socket. The caller holds s.mu.
 func (s *Socket) setEpollEvents() {
 	var events uint32
 	if !s.isAny(readDisarmed) {
@@ -296,7 +295,7 @@ func (s *Socket) setEpollEvents() {
 
 // The system calls below never block and therefore do not notify the scheduler.
 
-func read(fd int, b []byte) (int, unix.Errno) {
+func rawRead(fd int, b []byte) (int, unix.Errno) {
 	n, _, errno := unix.RawSyscall(unix.SYS_READ, uintptr(fd), uintptr(unsafe.Pointer(&b[0])), uintptr(len(b)))
 	if errno != 0 {
 		return 0, errno

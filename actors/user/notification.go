@@ -31,7 +31,9 @@ func (s *State) dismissNotification(_ turn.Turn, req protocol.DismissNotificatio
 }
 
 func (s *State) deleteNotification(_ turn.Turn, req protocol.DeleteNotification) (turn.Outcome, error) {
-	return turn.CommitThen(func(ctx context.Context) error { return s.db.DeleteNotification(ctx, s.id, req.ID) }, turn.ReplyWith(&protocol.None{}))
+	return turn.CommitThen(func(ctx context.Context) error {
+		return s.db.DeleteNotification(ctx, s.id, req.ID)
+	}, turn.ReplyWith(&protocol.None{}))
 }
 
 func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotifications) (turn.Outcome, error) {
@@ -42,17 +44,17 @@ func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotification
 }
 
 // updateNotificationSettings changes the notification settings. If the user wants to be notified of every message, it
-// informs the communities: their channels create such notifications only if a member wants them.
+// informs the communities: a channel notifies of every message only if some member wants that.
 func (s *State) updateNotificationSettings(t turn.Turn, req protocol.UpdateNotificationSettings) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (protocol.NotificationSettings, error) {
 		return s.db.ChangeNotificationSettings(ctx, s.id, req, t.Now)
 	}, func(_ turn.Turn, settings protocol.NotificationSettings) (turn.Outcome, error) {
 		out := turn.Outcome{Reply: &settings, Events: []protocol.Event{s.event("notificationSettingsUpdated", settings)}}
-		if settings.DefaultChannelLevel != protocol.LevelAll {
-			return out, nil
-		}
-		for _, c := range s.communities {
-			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.AllMessagesMayNotify{}})
+		if settings.DefaultChannelLevel == protocol.LevelAll {
+			for _, c := range s.communities {
+				m := turn.Message{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.AllMessagesMayNotify{}}
+				out.Messages = append(out.Messages, m)
+			}
 		}
 		return out, nil
 	})

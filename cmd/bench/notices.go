@@ -27,37 +27,40 @@ func notices(ctx context.Context, s *setup) {
 	socket := must(client.Dial(ctx, server.addr, client.Options{Token: s.users[0].token}))
 	defer socket.Close()
 
-	var plainAcks []time.Duration // of messages without a mention, to compare with
+	var plainAckTimes []time.Duration // how long the server takes to acknowledge (ack) a message without a mention
 	for range 200 {
-		plainAcks = append(plainAcks, timeMessage(ctx, socket, client.MessageBody(s.generalChannel, "to nobody")))
+		plainAckTimes = append(plainAckTimes, timeMessage(ctx, socket, client.MessageBody(s.generalChannel, "to nobody")))
 	}
 	check(server.waitUntilIdle(ctx))
 	transactionsBefore := s.countTransactions(ctx)
 	cpuBefore := server.cpuUsage()
 	statsBefore := server.stats(ctx)
-	acks, stored := s.mentionEverybody(ctx, db, socket)
+	ackTimes, storeTimes := s.mentionEverybody(ctx, db, socket)
 	transactions := s.countTransactions(ctx) - transactionsBefore
 	cpu := server.cpuUsage().since(cpuBefore) // in seconds
+	heapBeforeMB, heapAfterMB := float64(statsBefore.Heap)/1e6, float64(server.stats(ctx).Heap)/1e6
+
+	transactionsEach := float64(transactions) / mentionCount
+	serverMsEach, postgresMsEach := 1000*cpu.server/mentionCount, 1000*cpu.postgres/mentionCount
 	s.results.add(result{
 		name:  "@channel to 10,000: ms until all notifications are stored, p50",
-		value: medianMs(stored), base: medianMs(plainAcks), baseName: "ack of a plain message",
+		value: medianMs(storeTimes), base: medianMs(plainAckTimes), baseName: "ack of a plain message",
 		note: fmt.Sprintf("ack p50 %.2f ms; %.0f transactions each, including those of bench itself; "+
 			"CPU %.0f ms of the server, %.0f ms of Postgres; heap %.1f MB before, %.1f MB after",
-			medianMs(acks), float64(transactions)/mentionCount, 1000*cpu.server/mentionCount, 1000*cpu.postgres/mentionCount,
-			float64(statsBefore.Heap)/1e6, float64(server.stats(ctx).Heap)/1e6),
+			medianMs(ackTimes), transactionsEach, serverMsEach, postgresMsEach, heapBeforeMB, heapAfterMB),
 	})
 }
 
 // mentionEverybody sends messages that mention everybody. For each it returns the time until the
 // ack, and the time until Postgres contains all notifications.
 func (s *setup) mentionEverybody(ctx context.Context, db *pgx.Conn,
-	socket *client.Socket) (acks, stored []time.Duration) {
+	socket *client.Socket) (ackTimes, storeTimes []time.Duration) {
 	body := client.MessageBody(s.generalChannel, "to everybody")
 	body["spans"] = append(body["spans"].([]map[string]string),
 		map[string]string{"type": "SPECIAL_MENTION", "text": "@channel", "specialKind": "channel"})
 	for sent := 1; sent <= mentionCount; sent++ {
 		start := time.Now()
-		acks = append(acks, timeMessage(ctx, socket, body))
+		ackTimes = append(ackTimes, timeMessage(ctx, socket, body))
 		want := sent * (len(s.users) - 1) // each message so far notifies everybody but the author
 		for {
 			var unprocessed, notifications int // the table notice lists the messages that still need notifications
@@ -68,9 +71,9 @@ func (s *setup) mentionEverybody(ctx context.Context, db *pgx.Conn,
 			}
 			check(pause(ctx, 5*time.Millisecond))
 		}
-		stored = append(stored, time.Since(start))
+		storeTimes = append(storeTimes, time.Since(start))
 	}
-	return acks, stored
+	return ackTimes, storeTimes
 }
 
 // timeMessage sends a message and returns the time until its ack.

@@ -15,6 +15,7 @@ import (
 // partSize is the size in bytes after which a partWriter ends its entry, at the next end of a line.
 const partSize = 4 << 20
 
+// writer writes the entries of an archive, and the lists of their checksums.
 type writer struct {
 	compressed *zstd.Encoder
 	tar        *tar.Writer
@@ -28,24 +29,22 @@ func newWriter(output io.Writer, now time.Time) (*writer, error) {
 		return nil, fmt.Errorf("compress archive: %w", err)
 	}
 	w := &writer{compressed: compressed, tar: tar.NewWriter(compressed), now: now}
-	w.checksums = &partWriter{folder: checksumsFolder, suffix: ".sha256", store: w.storeEntry}
+	w.checksums = &partWriter{folder: checksumsFolder, suffix: ".sha256", store: w.addWithoutChecksum}
 	return w, nil
 }
 
 // add writes an entry to the archive, and adds its checksum to the current list of checksums.
 func (w *writer) add(name string, size int64, content io.Reader) error {
 	sum := sha256.New()
-	if err := w.storeEntry(name, size, io.TeeReader(content, sum)); err != nil {
+	if err := w.addWithoutChecksum(name, size, io.TeeReader(content, sum)); err != nil {
 		return err
 	}
 	_, err := w.checksums.Write(checksumLine(sum.Sum(nil), name))
 	return err
 }
 
-// storeEntry writes an entry without a checksum.
-func (w *writer) storeEntry(name string, size int64, content io.Reader) error {
-	err := w.tar.WriteHeader(&tar.Header{Name: name, Size: size, Mode: 0o600, ModTime: w.now})
-	if err != nil {
+func (w *writer) addWithoutChecksum(name string, size int64, content io.Reader) error {
+	if err := w.tar.WriteHeader(&tar.Header{Name: name, Size: size, Mode: 0o600, ModTime: w.now}); err != nil {
 		return fmt.Errorf("write archive: %w", err)
 	}
 	n, err := io.Copy(w.tar, content)

@@ -107,10 +107,12 @@ func (*thumbnailWorker) Timeout(*river.Job[thumbnailJob]) time.Duration { return
 func (w *thumbnailWorker) Work(ctx context.Context, job *river.Job[thumbnailJob]) error {
 	video, err := w.db.Video(ctx, job.Args.File)
 	switch {
-	case errors.Is(err, protocol.ErrFileNotFound), err == nil && video.Thumbnail != "": // deleted, or already done
+	case errors.Is(err, protocol.ErrFileNotFound): // deleted
 		return nil
 	case err != nil:
 		return err
+	case video.Thumbnail != "": // already done
+		return nil
 	}
 	if withinLimit, err := w.db.CountThumbnailTry(ctx, video.File.ID); err != nil || !withinLimit {
 		return err // nil if the video has had its five attempts: the job is then done
@@ -134,7 +136,7 @@ func (w *thumbnailWorker) Work(ctx context.Context, job *river.Job[thumbnailJob]
 		w.log.Info("a video has no thumbnail, because ffmpeg cannot read it", "file", video.File.ID, "error", err)
 		return w.db.MarkThumbnailFailed(ctx, video.File.ID)
 	}
-	return w.store(ctx, &video, thumbnail)
+	return w.storeAndAnnounce(ctx, &video, thumbnail)
 }
 
 // localPath returns the path of a local file with the video. It copies videos from buckets, because ffmpeg must seek.
@@ -170,25 +172,26 @@ func (w *thumbnailWorker) extractFrame(ctx context.Context, video, dir string) (
 }
 
 // ffmpegArgs returns the arguments to extract one frame. ffmpeg may open only local files, and only of the listed
-// formats: a playlist could otherwise make it read any file or address. "-an -sn -dn" omit audio, subtitles and data.
-// The filters after -vf scale the video to a width of 480 pixels, and choose the most typical of the first 50 frames.
+// formats: a playlist could otherwise make it read any file or address.
 func ffmpegArgs(video, thumbnail string) []string {
 	return []string{
 		"-nostdin", "-hide_banner", "-loglevel", "error", "-threads", "1",
 		"-protocol_whitelist", "file", "-format_whitelist", "mov,mp4,m4a,3gp,3g2,mj2,matroska,webm,ogg,avi",
-		"-max_pixels", "67108864", "-i", "file:" + video, "-map", "0:v:0", "-frames:v", "1",
-		"-an", "-sn", "-dn", "-vf", "scale=480:-1,thumbnail=50", "-q:v", "5", "-threads", "1", "-f", "mjpeg", "-y", "file:" + thumbnail,
+		"-max_pixels", "67108864", "-i", "file:" + video, // input: frames of at most 8192 * 8192 pixels
+		"-map", "0:v:0", "-frames:v", "1", "-an", "-sn", "-dn", // one frame of the first video stream, and nothing else
+		"-vf", "scale=480:-1,thumbnail=50", // 480 pixels wide; the most typical of the first 50 frames
+		"-q:v", "5", "-threads", "1", "-f", "mjpeg", "-y", "file:" + thumbnail, // output: a JPEG of good quality
 	}
 }
 
-// runFFmpeg runs ffmpeg with the limits of runLimited. After ffmpegTimeout it kills all processes of the group.
+// runFFmpeg runs ffmpeg with the limits of runLimited. After ffmpegTimeout it kills ffmpeg and its child processes.
 func (w *thumbnailWorker) runFFmpeg(ctx context.Context, dir string, args []string) error {
 	ctx, cancel := context.WithTimeout(ctx, ffmpegTimeout)
 	defer cancel()
 	args = append([]string{"-c", runLimited, w.FFmpeg}, args...)
 	cmd := exec.CommandContext(ctx, "/bin/sh", args...) // #nosec G204 -- users cannot choose the paths
 	cmd.Dir, cmd.Env = dir, []string{"LC_ALL=C"}
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} // a new process group, which Kill addresses by the negative pid
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 	cmd.WaitDelay = time.Second // after the kill, do not wait longer for output
 	out, err := cmd.CombinedOutput()
@@ -201,7 +204,7 @@ func (w *thumbnailWorker) runFFmpeg(ctx context.Context, dir string, args []stri
 	return nil
 }
 
-func (w *thumbnailWorker) store(ctx context.Context, video *protocol.FileGrant, thumbnail []byte) error {
+func (w *thumbnailWorker) storeAndAnnounce(ctx context.Context, video *protocol.FileGrant, thumbnail []byte) error {
 	storageType, path := video.File.StorageType, persistence.ThumbnailPath(video.File.ID)
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -223,8 +226,7 @@ func (w *thumbnailWorker) store(ctx context.Context, video *protocol.FileGrant, 
 	if err != nil || w.OnReady == nil {
 		return err
 	}
-	fromStart := protocol.MessageID{}
-	messages, err := w.db.MessagesWithFile(ctx, video.File.ID, fromStart, maxReadyMessages)
+	messages, err := w.db.MessagesWithFile(ctx, video.File.ID, protocol.MessageID{} /* from the start */, maxReadyMessages)
 	for _, m := range messages {
 		w.OnReady(ctx, m)
 	}

@@ -17,7 +17,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const storeTimeout = 45 * time.Second // for storing a clip; the requester waits longer (cutTimeout), so it gets the error
+const storeTimeout = 45 * time.Second // for a clip; shorter than cutTimeout, for which the requester waits
 
 // makeClip stores a part of a recording as a clip of the user. While it works, the user is listed in r.clipMakers.
 func (r *Recorder) makeClip(request *protocol.MakeClip) (any, error) {
@@ -42,12 +42,12 @@ func (r *Recorder) makeClip(request *protocol.MakeClip) (any, error) {
 
 const maxCuts = 4 // a node makes at most this many clips at a time, and has at most this many downloads open
 
-// checkCutLimits returns an error if cuts (the clips or the downloads in progress) is full or already has one of this user.
-func checkCutLimits[T any](cuts map[protocol.UserID]T, user protocol.UserID) error {
-	if _, exists := cuts[user]; exists {
+// checkCutLimits refuses a new clip or download if the user already has one in progress, or if maxCuts users have.
+func checkCutLimits[T any](inProgress map[protocol.UserID]T, user protocol.UserID) error {
+	if _, exists := inProgress[user]; exists {
 		return protocol.ErrReplayCutting
 	}
-	if len(cuts) >= maxCuts {
+	if len(inProgress) >= maxCuts {
 		return protocol.ErrReplayCutsFull
 	}
 	return nil

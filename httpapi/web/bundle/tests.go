@@ -28,7 +28,7 @@ func buildTests(client string) (map[string][]byte, error) {
 	}
 	files := map[string][]byte{}
 	for _, f := range result.OutputFiles {
-		if filepath.Ext(f.Path) == ".mjs" {
+		if filepath.Ext(f.Path) == ".mjs" { // esbuild also outputs the styles, which Node does not need
 			files[filepath.Base(f.Path)] = f.Contents
 		}
 	}

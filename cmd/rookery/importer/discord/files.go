@@ -30,7 +30,8 @@ type file struct {
 	exportedAt time.Time // zero: unknown
 }
 
-// mediaName matches the end of the name of a downloaded file: a hash, which older exporters write in upper case.
+// mediaName matches the hash and extension that end the name of a downloaded file, as in cat-0123456789abcdef.png.
+// Older exporters write a short hash in upper case, as in cat-1A2B3.png.
 var mediaName = regexp.MustCompile(`-(?:[0-9A-F]{5}|[0-9a-f]{16})\.[^.]*$`)
 
 // isMedia reports whether a name is that of a file which the exporter has downloaded, such as an attachment. The
@@ -73,10 +74,11 @@ func (e *Export) findFiles(ctx context.Context) error {
 				e.skip(entry.Name, err.Error())
 				continue
 			}
-			if guilds[*f.guild] == nil {
+			if shared, isKnown := guilds[*f.guild]; isKnown {
+				f.guild = shared
+			} else {
 				guilds[*f.guild] = f.guild
 			}
-			f.guild = guilds[*f.guild]
 			e.files = append(e.files, f)
 		}
 	}
@@ -99,10 +101,10 @@ func (e *Export) addMedia(folder, name string) {
 	if len(e.mediaFolders) < maxMediaFolders && !slices.Contains(e.mediaFolders, folder) {
 		e.mediaFolders = append(e.mediaFolders, folder)
 	}
-	isASCII := !strings.ContainsFunc(name, func(r rune) bool { return r >= utf8.RuneSelf })
 	// Zip programs may garble a name that is not ASCII. Such a file can still be found by the hash in its name.
-	// longHash matches only the hashes of 16 digits, because the shorter ones are not unique.
-	if hash := longHash.FindString(name); hash != "" && !isASCII {
+	mayBeGarbled := strings.ContainsFunc(name, func(r rune) bool { return r >= utf8.RuneSelf })
+	hash := longHash.FindString(name) // only a hash of 16 digits; the short ones are not unique
+	if mayBeGarbled && hash != "" {
 		e.byHash[hash] = name
 	}
 }
@@ -196,8 +198,8 @@ func (e *Export) explainNoExports(others map[string]int) error {
 	return errors.New("there are no JSON files of DiscordChatExporter: " + remedy)
 }
 
-// maxPath is how many characters of a path a report shows. A report locates a message by a path followed by the message
-// id, and shortens that text if it is too long. The limit leaves room for the id.
+// maxPath is how many characters of a path the import's report shows. The report cuts off long texts, and a message id
+// must still fit after the path.
 const maxPath = 120
 
 // shortPath returns the end of a path.
