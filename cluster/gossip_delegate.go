@@ -24,18 +24,18 @@ type gossipMeta struct {
 	Name     string   `json:"n,omitempty"` // Config.Name
 }
 
-// gossipDelegate receives the events of one memberlist instance: it is its Delegate and EventDelegate. memberlist holds
-// locks while it calls these methods, so they only record what happened. They copy each Node, as memberlist changes it later.
+// gossipDelegate is the Delegate and EventDelegate of one memberlist instance. memberlist holds locks while it calls these
+// methods, so they only record what happened. membership.requestUpdate then has another goroutine update the view.
 type gossipDelegate struct {
 	membership *membership
 
 	mu    sync.Mutex                 // no other lock is taken while it is held
-	alive map[string]memberlist.Node // by id
+	alive map[string]memberlist.Node // by id, which memberlist calls Name; copies, as it changes its Nodes
 	lost  map[string]time.Time       // id -> when gossip lost the node; it stays in alive while confirmDeath runs
 }
 
-func newGossipDelegate(g *membership) *gossipDelegate {
-	return &gossipDelegate{membership: g, alive: map[string]memberlist.Node{}, lost: map[string]time.Time{}}
+func newGossipDelegate(m *membership) *gossipDelegate {
+	return &gossipDelegate{membership: m, alive: map[string]memberlist.Node{}, lost: map[string]time.Time{}}
 }
 
 // aliveMembers returns the nodes in gossip, including this one.
@@ -92,8 +92,8 @@ func (d *gossipDelegate) confirmDeath(id string, lostAt time.Time, remotingAddr 
 	d.removeLost(id, lostAt)
 }
 
-// processExists reports whether a process listens at an address. The operating system accepts connections for a process
-// even while it gets no processor time. A proxy for an ended process accepts too, but then closes, which the Read detects.
+// processExists reports whether a process listens at an address, even one that gets no processor time: the operating system
+// accepts connections for it. A proxy also accepts them if the process behind it has ended, but then closes them.
 func processExists(ctx context.Context, address string) bool {
 	conn, err := (&net.Dialer{Timeout: 500 * time.Millisecond}).DialContext(ctx, "tcp", address)
 	if err != nil {
@@ -125,13 +125,12 @@ func (d *gossipDelegate) removeLost(id string, lostAt time.Time) {
 
 // NodeMeta returns the gossipMeta of this node.
 func (d *gossipDelegate) NodeMeta(limit int) []byte {
-	g := d.membership
-	g.mu.Lock()
-	self := g.selfMember()
-	g.mu.Unlock()
+	d.membership.mu.Lock()
+	self := d.membership.selfMember()
+	d.membership.mu.Unlock()
 	b, err := json.Marshal(gossipMeta{self.Host, self.Port, self.Draining, self.kinds, self.Name})
 	if err != nil || len(b) > limit {
-		g.node.log.Error("the description of this node is too long for gossip, so other nodes ignore it; "+
+		d.membership.node.log.Error("the description of this node is too long for gossip, so other nodes ignore it; "+
 			"use fewer or shorter kind names", "bytes", len(b), "limit", limit)
 		return nil
 	}

@@ -29,11 +29,11 @@ func normalizeRange(r *http.Request, size int64) (start int64) {
 	ranges := match[1]
 	r.Header.Set("Range", "bytes="+ranges) // http.ServeContent accepts the unit only in lower case
 	firstRange, _, _ := strings.Cut(ranges, ",")
-	first, last, _ := strings.Cut(firstRange, "-")
-	if first != "" {
-		start, _ = strconv.ParseInt(first, 10, 64) // only digits, because the syntax was checked
+	from, to, _ := strings.Cut(firstRange, "-")
+	if from != "" {
+		start, _ = strconv.ParseInt(from, 10, 64) // only digits, because the syntax was checked
 		return start
 	}
-	suffixLength, _ := strconv.ParseInt(last, 10, 64)
+	suffixLength, _ := strconv.ParseInt(to, 10, 64) // "-100" means the last 100 bytes
 	return max(size-suffixLength, 0)
 }

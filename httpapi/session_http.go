@@ -19,15 +19,17 @@ func (s *Server) loginHandler(op *protocol.Operation, run loginOperation) handle
 		if err != nil {
 			return err
 		}
-		if reply.ended != nil { // the operation has ended sessions
-			// Close their sockets only after the response, because the client may need new tokens from it to reconnect.
+		hasEndedSessions := reply.ended != nil
+		if hasEndedSessions {
+			// publishSessionEnd closes their sockets. The response must be sent first, because the client may need the
+			// new tokens in it to reconnect.
 			defer s.publishSessionEnd(x.r.Context(), &x.operationCall, x.caller.UserID, *reply.ended)
 		}
 		s.setTokenCookies(x.w.Header(), reply)
 		if err := writeReply(x.w, x.r, op.SuccessStatus(), reply.body); err != nil {
 			return err
 		}
-		if reply.ended != nil { // send the response before the sockets are closed
+		if hasEndedSessions { // send the response now, before the deferred call
 			_ = http.NewResponseController(x.w).Flush() // if it fails, the client has disconnected
 		}
 		return nil

@@ -20,7 +20,8 @@ var (
 
 	selectSpooled = query(`
 		SELECT id, place_id, sent_at, position, data FROM import_message
-		WHERE run_id = $1 AND (place_id, sent_at, position, id) > ($2, coalesce($3::timestamptz, 'epoch'), $4, $5) ORDER BY place_id, sent_at, position, id LIMIT $6`)
+		WHERE run_id = $1 AND (place_id, sent_at, position, id) > ($2, coalesce($3::timestamptz, 'epoch'), $4, $5)
+		ORDER BY place_id, sent_at, position, id LIMIT $6`)
 
 	deleteSpooled = query(`DELETE FROM import_message WHERE id = ANY ($1)`)
 )

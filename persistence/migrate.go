@@ -29,10 +29,11 @@ const (
 
 	// migrationRetry is the time between two attempts of a migration that does not get a table lock. It is much longer
 	// than lock_timeout in the migrations, so that other nodes can use the table most of the time.
-	migrationRetry = 5 * time.Second
+	migrationRetry  = 5 * time.Second
+	codeLockTimeout = "55P03" // the SQLSTATE of such a migration's error
 
-	// migrationConns is how many connections package goose needs to run a migration without a transaction. They are opened
-	// outside the pool. The pool is still nearly empty at that time, so the process stays within its limit of connections.
+	// migrationConns is how many connections package goose needs to run a migration without a transaction. They come on
+	// top of the pool, but the pool is nearly empty during a migration. So the process stays within its connection limit.
 	migrationConns = 2
 )
 
@@ -107,8 +108,8 @@ func (db *DB) migrate(ctx context.Context, version int64) error {
 	}
 }
 
-// awaitLock polls an advisory lock instead of waiting for it in Postgres. A waiting statement would hold a snapshot, and
-// CREATE INDEX CONCURRENTLY in the migration of another node would wait for that snapshot.
+// awaitLock takes an advisory lock by repeating the query tryLock until it selects true. A query that waits for the lock
+// would hold a snapshot, and CREATE INDEX CONCURRENTLY in the migration of another node would wait for that snapshot.
 func awaitLock(ctx context.Context, conn *pgx.Conn, tryLock string, key int64) error {
 	for {
 		var locked bool
@@ -129,11 +130,7 @@ func Migrations() fs.FS {
 	return files
 }
 
-// codeLockTimeout is the SQLSTATE after lock_timeout.
-const codeLockTimeout = "55P03"
-
-// versionTable has the numbers of the applied migrations, which package goose records.
-const versionTable = "schema_migration"
+const versionTable = "schema_migration" // in which package goose records the numbers of the applied migrations
 
 // compatibilityComment is the format of the SQL COMMENT on versionTable, which a migration sets if it removes something.
 // A server cannot use the schema if its newest migration is below the number in the comment. See migrations/README.md.
@@ -142,7 +139,7 @@ const compatibilityComment = "oldest compatible schema: %d"
 // selectTables lists the tables and views in the schema that the server uses, without those of extensions.
 var selectTables = query(`
 	SELECT c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
-	WHERE n.nspname = current_schema() AND c.relkind IN ('r', 'p', 'v', 'm', 'f')
+	WHERE n.nspname = current_schema() AND c.relkind IN ('r', 'p', 'v', 'm', 'f') -- all kinds of tables and views
 		AND NOT EXISTS (SELECT FROM pg_depend d WHERE d.classid = 'pg_class'::regclass AND d.objid = c.oid AND d.deptype = 'e')
 	ORDER BY c.relname`)
 
@@ -179,7 +176,8 @@ func (db *DB) checkVersion(ctx context.Context, provider *goose.Provider) error 
 		return OneLine(fmt.Errorf("read which servers can use the schema: %w", err))
 	}
 	var oldest int64
-	if _, err := fmt.Sscanf(comment, compatibilityComment, &oldest); err == nil && own < oldest { // no SQL COMMENT: no limit
+	_, err = fmt.Sscanf(comment, compatibilityComment, &oldest) // fails if no migration has set a limit
+	if err == nil && own < oldest {
 		return fmt.Errorf("a newer Rookery has upgraded the database, and this one is too old for it: "+
 			"start a newer one, or restore a backup from before the upgrade "+
 			"(the schema is %d and needs a server of schema %d, this one has %d)", schema, oldest, own)

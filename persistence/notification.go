@@ -12,19 +12,20 @@ const notificationColumns = `n.id, n.user_id, n.type, n.message_id, n.channel_id
 	n.read, n.dismissed, n.created_at`
 
 // updateNotification returns a statement that applies a SET clause to the notification $1 of the user $2. If the notification
-// was unread and not dismissed ("counted"), the statement also stores an event that lowers the unread count on the devices.
+// counted as unread until now, the statement also stores an event that lowers the unread count on the user's devices.
 func updateNotification(set string) string {
 	return `
 	WITH changed AS (
 		UPDATE notification n SET ` + set + `
-		FROM (SELECT id, NOT read AND NOT dismissed AS counted FROM notification WHERE id = $1 AND user_id = $2 FOR UPDATE) AS old
-		WHERE n.id = old.id RETURNING old.counted, ` + notificationColumns + `
-	), event AS (` + storeNoLongerUnreadFrom(`changed WHERE counted`) + `)
+		FROM (SELECT id, NOT read AND NOT dismissed AS was_unread
+			FROM notification WHERE id = $1 AND user_id = $2 FOR UPDATE) AS old
+		WHERE n.id = old.id RETURNING old.was_unread, ` + notificationColumns + `
+	), event AS (` + storeNoLongerUnreadFrom(`changed WHERE was_unread`) + `)
 	SELECT ` + notificationColumns + ` FROM changed n`
 }
 
 // selectShownNotifications ends a query that begins with WITH listed AS (<notifications>). It selects these notifications as
-// clients get them, with the text of the message if the user may still read it.
+// clients get them, with the text of the message if the user may still read it (conversationReadable).
 var selectShownNotifications = `
 	SELECT ` + notificationColumns + `, a.id, a.username, a.display_name, a.avatar_file_id,
 		m.id, m.spans, m.channel_id, m.direct_message_group_id, c.community_id
@@ -34,15 +35,15 @@ var selectShownNotifications = `
 	ORDER BY n.created_at DESC, n.id DESC`
 
 var (
+	// selectNotifications and countNotifications leave out read notifications if $2, unreadOnly, is true.
 	selectNotifications = query(`
 		WITH listed AS (
 			SELECT * FROM notification WHERE user_id = $1 AND NOT dismissed AND NOT (read AND $2::boolean)
 			ORDER BY created_at DESC, id DESC LIMIT $3 OFFSET $4
 		)` + selectShownNotifications)
 
-	// countNotifications returns the total for selectNotifications, and the unread count. Both queries take unreadOnly as $2.
 	countNotifications = query(`
-		SELECT count(*) FILTER (WHERE NOT (read AND $2::boolean)), count(*) FILTER (WHERE NOT read)
+		SELECT count(*) FILTER (WHERE NOT (read AND $2::boolean)) AS total, count(*) FILTER (WHERE NOT read) AS unread
 		FROM notification WHERE user_id = $1 AND NOT dismissed`)
 
 	countUnreadNotifications = query(`SELECT count(*) FROM notification WHERE user_id = $1 AND NOT read AND NOT dismissed`)
@@ -55,19 +56,19 @@ var (
 		), event AS (` + storeNoLongerUnreadFrom(`changed`) + `)
 		SELECT count(*) FROM changed`)
 
-	deleteNotification = withdrawBatch(`SELECT id FROM notification WHERE id = $1 AND user_id = $2`)
+	deleteNotification = withdrawBatch(`SELECT id FROM notification WHERE id = $1 AND user_id = $2`) // deletes that row
 
 	insertTestNotification = query(`
 		WITH listed AS (
 			INSERT INTO notification (id, user_id, type, author_id, created_at) VALUES ($1, $2, $3, $2, $4) RETURNING *
 		)` + selectShownNotifications)
 
-	// withdrawBatch makes a whole statement; withdrawnAs makes only a part, named "withdrawn", which returns the deleted rows.
+	// withdrawnAs withdraws the selected notifications, and gives the deleted rows the name "withdrawn".
 	clearNotifications = query(`
 		WITH ` + withdrawnAs(`SELECT id FROM notification WHERE user_id = $1`) + `,
-			s AS (DELETE FROM user_notification_settings WHERE user_id = $1 RETURNING 1),
-			o AS (DELETE FROM channel_notification_override WHERE user_id = $1 RETURNING 1)
-		SELECT (SELECT count(*) FROM withdrawn), (SELECT count(*) FROM s), (SELECT count(*) FROM o)`)
+			settings AS (DELETE FROM user_notification_settings WHERE user_id = $1 RETURNING 1),
+			overrides AS (DELETE FROM channel_notification_override WHERE user_id = $1 RETURNING 1)
+		SELECT (SELECT count(*) FROM withdrawn), (SELECT count(*) FROM settings), (SELECT count(*) FROM overrides)`)
 )
 
 var errNoNotification = protocol.NotFound("Notification not found")
@@ -75,13 +76,13 @@ var errNoNotification = protocol.NotFound("Notification not found")
 func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification, err error) {
 	var m protocol.NoticeMessage // the part of the message that the notification shows
 	var spans []byte
-	var message *protocol.MessageID // nil: the notification has no message, or the user may not read it
-	fields := fieldsOf(&n.Notification, &n.Author, &message, &spans, &m.ChannelID, &m.DirectMessageGroupID, &n.CommunityID)
+	var messageID *protocol.MessageID // nil: the notification has no message, or the user may not read it
+	fields := fieldsOf(&n.Notification, &n.Author, &messageID, &spans, &m.ChannelID, &m.DirectMessageGroupID, &n.CommunityID)
 	if err := row.Scan(fields...); err != nil {
 		return n, err
 	}
-	if message != nil {
-		m.ID, m.Spans = *message, spans
+	if messageID != nil {
+		m.ID, m.Spans = *messageID, spans
 		n.Message = &m
 	}
 	if n.CommunityID != nil {
@@ -246,9 +247,9 @@ func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (
 	return tag.RowsAffected() == sweepBatch, translateError(err, "sweep old notifications")
 }
 
-// SweepNotifications deletes notifications beyond a user's newest protocol.MaxNotifications: up to sweepBatch per user, so a
-// later sweep may have to delete the rest. Each call checks one page of users, and returns the last of them as "after" for the
-// next call. Zero: all users are done. The unused time is part of the signature that package jobs expects.
+// SweepNotifications deletes all but the newest protocol.MaxNotifications of each user, for one page of users. It deletes
+// at most sweepBatch per user, and leaves the rest to a later sweep. It returns the last user of the page, or zero when all
+// users are done. The unused time is part of the signature that package jobs expects.
 func (db *DB) SweepNotifications(ctx context.Context, _ protocol.Instant, after protocol.UserID) (last protocol.UserID, err error) {
 	const checkedUsers = 500
 	return readValue[protocol.UserID](ctx, db, "sweep notifications", sweepManyNotifications, after, checkedUsers,

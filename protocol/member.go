@@ -35,8 +35,8 @@ type AddMember struct {
 // ListMembers returns at most MaxMembers members of a community. They are in the order in which they joined.
 type ListMembers struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-	// After is "<joinedAt>,<id>" of the last membership on the previous page, which is what the pattern checks. It is
-	// empty for the first page.
+	// After is the joinedAt and the id of the last membership on the previous page, such as
+	// "2025-03-01T12:00:00.000Z,<uuid>". It is empty for the first page. In the rule, \\, stands for a literal comma.
 	After string `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"`
 	Limit int    `query:"limit" json:"limit" rule:"queryWindow=1000"` // 1000 is both the default and the maximum
 }
@@ -70,7 +70,8 @@ type SearchMembers struct {
 	ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // last user id of the previous page
 }
 
-// ListMemberships returns the memberships of a user. UserID must be the caller's own id.
+// ListMemberships returns the memberships of a user. UserID must be the caller's own id, so the operation MemberOf
+// returns the same as MemberMine.
 type ListMemberships struct {
 	UserID UserID `path:"userId" json:"userId" rule:"pathUUID"`
 }
@@ -199,9 +200,9 @@ type OwnerChanged struct {
 	Owner bool   `json:"o"` // whether the user is an instance owner now
 }
 
-// NotMember notifies a user actor that a community does not know the user as a member, although the user actor has
-// reported the user as online there (MemberPresence). One of the two actors is out of date, so the user actor reads the
-// memberships from Postgres. If the user is a member after all, the user actor sends ReloadMember to the community.
+// NotMember is a community's message to a user actor that has reported a non-member as online. One of the two actors is
+// out of date, so the user actor reads the memberships from Postgres. If the user is a member after all, it sends
+// ReloadMember to the community.
 type NotMember struct {
 	Community CommunityID `json:"c"`
 }

@@ -15,8 +15,7 @@ const (
 	// presenceStaleAfter is the age of a report after which the community asks the member's actor for a new one.
 	presenceStaleAfter    = 5 * time.Minute
 	presenceCheckInterval = time.Minute
-	// maxPresenceRequests bounds how many user actors one run of checkPresence asks for a report.
-	maxPresenceRequests = 1000
+	maxPresenceRequests   = 1000 // how many user actors one run of checkPresence may ask for a report
 )
 
 // recordPresence records that a user is online or offline. The user's actor reports each change, and repeats "online"
@@ -29,18 +28,18 @@ func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (tu
 		}
 		return out, nil
 	}
-	reportedAt, wasOnline := s.online[report.User]
-	// When the community loads, it estimates s.online from Postgres. The estimate may differ from what clients show. So the
-	// first report of each member counts as a change. Offline members have no entry, so all their early reports count.
+	// A member's first report always counts as a change. Until then, s.online has only an estimate, which the community
+	// made when it loaded. Clients may show something else.
+	previousReportAt, wasOnline := s.online[report.User]
 	var changed bool
 	if report.Online {
 		s.online[report.User] = t.Now
-		isFirstReport := reportedAt <= s.loadedAt // the estimated entries have the time loadedAt
-		changed = !wasOnline || isFirstReport
+		wasEstimate := previousReportAt <= s.loadedAt // estimated entries have the time loadedAt
+		changed = !wasOnline || wasEstimate
 	} else {
 		delete(s.online, report.User)
-		isEarlyReport := t.Now-s.loadedAt < milliseconds(presenceStaleAfter) // it may be the member's first
-		changed = wasOnline || isEarlyReport
+		mayBeFirstReport := t.Now-s.loadedAt < milliseconds(presenceStaleAfter) // offline members have no entry that tells
+		changed = wasOnline || mayBeFirstReport
 	}
 	answer := s.countOnline()
 	answer.Changed = changed
@@ -65,11 +64,11 @@ func (s *State) answerOnlineMembers(_ turn.Turn, m *protocol.AskOnlineMembers) (
 	return turn.Outcome{Reply: reply}, nil
 }
 
-// forwardToChannels notifies the channels in use that a user now wants notifications for all messages. A channel that
-// has found no such user may be skipping the notifications for messages without a mention, and must stop doing so.
+// forwardToChannels tells the channels that a user now wants notifications for all messages. While nobody wants that, a
+// channel may skip the notifications for messages without a mention.
 func (s *State) forwardToChannels(_ turn.Turn, m *protocol.AllMessagesMayNotify) (turn.Outcome, error) {
 	var out turn.Outcome
-	for id := range s.cachingChannels { // a channel counts as in use if it may have cached rights
+	for id := range s.cachingChannels { // the channels in use: those that have asked for rights
 		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindChannel, ID: id.String(), Msg: m})
 	}
 	return out, nil

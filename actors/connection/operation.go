@@ -13,7 +13,7 @@ import (
 
 // runAfterGreeting runs a request now, or after the greeting if that has not been sent yet.
 func (c *conn) runAfterGreeting(r *request) {
-	if awaitsGreeting := c.handshake != nil; awaitsGreeting {
+	if c.handshake != nil { // the handshake ends with the greeting
 		c.handshake.earlyRequests = append(c.handshake.earlyRequests, r)
 		return
 	}
@@ -26,6 +26,7 @@ func (c *conn) enqueueRequest(r *request) {
 	c.startRunnableRequests()
 }
 
+// startRunnableRequests starts a goroutine for each request that need not wait for an earlier one any more.
 func (c *conn) startRunnableRequests() {
 	c.requests.startRunnable(func(r *request) {
 		c.goroutines++ // the actor does not stop until this goroutine has posted its result
@@ -50,7 +51,7 @@ func (s *Server) runRequest(r *request) {
 		r.err = err
 	} else {
 		if revision != r.accountRevision {
-			changed := caller // a copy: &caller would cost an allocation for every request, not only in this rare case
+			changed := caller // &caller would move caller to the heap in every request; this copy is rarely made
 			r.caller, r.accountRevision, r.accountChanged = &changed, revision, true
 		}
 		r.result, r.err = s.runOperation(ctx, r, caller)
@@ -119,9 +120,9 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 	if json.Unmarshal(payload, &m) != nil {
 		return
 	}
-	kind, idText := protocol.TopicKindGroup, m.Group
-	if m.Group == nil {
-		kind, idText = protocol.TopicKindChannel, m.Channel
+	kind, idText := protocol.TopicKindChannel, m.Channel
+	if m.Group != nil {
+		kind, idText = protocol.TopicKindGroup, m.Group
 	}
 	if idText == nil {
 		return

@@ -26,7 +26,7 @@ type Rules interface {
 // Register registers the handlers that all conversations have. S is the state of the actor, and stateOf returns the
 // conversation in that state. A request marked turn.WritesRows is refused while too many rows are waiting to be stored.
 func Register[S any](k *turn.Kind[S], stateOf func(*S) *State) {
-	k.MustStayInMemory = func(s *S) bool { return len(stateOf(s).pendingReceipts) > 0 } // until storeReceipts runs
+	k.MustStayInMemory = func(s *S) bool { return len(stateOf(s).pendingReceipts) > 0 }
 	k.LastTurn = func(s *S, t turn.Turn) turn.Outcome { return stateOf(s).stop(t) }
 	onOperation(k, protocol.MessageSend, stateOf, (*State).sendMessage, turn.WritesRows)
 	onOperation(k, protocol.MessageGet, stateOf, (*State).getMessage)
@@ -95,6 +95,7 @@ func onMessage[S, M any](k *turn.Kind[S], stateOf func(*S) *State, handle func(*
 	turn.OnMessage(k, func(s *S, t turn.Turn, m *M) (turn.Outcome, error) { return handle(stateOf(s), t, m) }, opts...)
 }
 
+// ifExists wraps a handler so that it fails if the conversation does not exist.
 func ifExists[Req any](handle func(*State, turn.Turn, Req) (turn.Outcome, error)) func(*State, turn.Turn, Req) (turn.Outcome, error) {
 	return func(s *State, t turn.Turn, req Req) (turn.Outcome, error) {
 		if err := s.rules.CheckExists(); err != nil {
@@ -104,7 +105,7 @@ func ifExists[Req any](handle func(*State, turn.Turn, Req) (turn.Outcome, error)
 	}
 }
 
-// LoadScope says how much to read from Postgres for New. Recent sends are read to recognize a client's retries.
+// LoadScope says how much to read from Postgres for New. RecentSends are the messages that a client may still retry.
 func LoadScope(now protocol.Instant) persistence.LogScope {
 	return persistence.LogScope{
 		MaxMessages: maxRecent, MaxRecentSends: maxSends, RecentSendsSince: now - sendsKeptFor, Now: now,
@@ -117,16 +118,16 @@ func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *
 		db: env.DB, writer: env.Writer, owner: t.Owner, place: place,
 		pageCache: env.DB.NewCachedPages(), log: env.Log.With("in", place.String()), wakeNotice: env.WakeNotice,
 	})
-	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // stored.Mark: the last rev at the last clean stop
+	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev, which stop has stored
 	return s
 }
 
 // Start is the first turn of an activation. If the previous owner crashed, Start sends the last stored seq to the
 // relays. They then withdraw the messages that the crashed owner published but did not store.
 func (s *State) Start(t turn.Turn) turn.Outcome {
-	// An owner continues the revs of the previous owner. It begins at rev 1 only if it is the first owner or follows a crash.
-	countsRevsFromOne := s.changes.mark.FirstRevEpoch == t.Owner.Epoch // FirstRevEpoch: of the owner that began at rev 1
-	isAfterCrash := countsRevsFromOne && t.Owner.Epoch > 1
+	// After a clean stop, the next owner continues the revs. After a crash, it starts them again at 1.
+	startedRevsAtOne := s.changes.mark.FirstRevEpoch == t.Owner.Epoch
+	isAfterCrash := startedRevsAtOne && t.Owner.Epoch > 1 // the very first owner starts at 1 too
 	if s.isDeleted() || !isAfterCrash {
 		return turn.Outcome{}
 	}
@@ -139,8 +140,8 @@ func (s *State) Start(t turn.Turn) turn.Outcome {
 // events about reactions and erased messages. It also stores the last rev (in a ChangeMark), where the next owner continues.
 func (s *State) stop(t turn.Turn) turn.Outcome {
 	out, _ := s.storeReceipts(t, &receiptTimer{}) // never returns an error
-	for id := range s.throttled {
-		reactions, _ := s.publishThrottledReactions(t, &reactionTimer{id}) // never returns an error
+	for messageID := range s.throttled {
+		reactions, _ := s.publishThrottledReactions(t, &reactionTimer{messageID}) // never returns an error
 		out.Events = append(out.Events, reactions.Events...)
 	}
 	erased, _ := s.endErasureInterval(t, &erasureTimer{}) // never returns an error

@@ -21,9 +21,8 @@ const (
 )
 
 type deliveryLimits struct {
-	now func() time.Time
-
-	slowUntil *lru.Cache[protocol.AnyID, time.Time] // by the id of the subscription
+	now       func() time.Time
+	slowUntil *lru.Cache[protocol.AnyID, time.Time] // subscription id -> end of the pause of its slow endpoint
 
 	mu      sync.Mutex
 	running map[protocol.UserID]int // number of running deliveries
@@ -47,7 +46,7 @@ func (l *deliveryLimits) start(user protocol.UserID, subscription protocol.AnyID
 	}
 	l.running[user]++
 	began := l.now()
-	return func() {
+	return func() { // end: pauses the endpoint if it was slow, and unregisters the delivery
 		if now := l.now(); now.Sub(began) >= slowThreshold {
 			l.slowUntil.Add(subscription, now.Add(slowPause))
 		}

@@ -33,26 +33,27 @@ func (s *Socket) PushLater(f *Frame, number, now int64) (mustFlush bool) {
 	return s.queueEvent(f, number, now, lateFlushPromised)
 }
 
-// queueEvent queues an event. The caller holds the mutex. If nothing else will write the event in time, the caller must
-// flush. promise says when: within a tick (flushPromised) or later (lateFlushPromised, see PushLater).
+// queueEvent queues an event; the mutex must be held. It returns true if the caller has to flush the socket. It then sets
+// the flag promise, which says when the caller will do so: within a tick (flushPromised) or later (lateFlushPromised).
 func (s *Socket) queueEvent(f *Frame, number, now int64, promise flag) (mustFlush bool) {
 	if s.isAny(closing) {
 		return false
 	}
 	isOpen := s.enqueue(s.entryFor(f, number), now)
-	if !isOpen || s.isAny(blocked|flushPromised|promise) { // a flush promised earlier writes this event in time
+	willBeWritten := s.isAny(blocked | flushPromised | promise) // when it is unblocked, or by a flush promised earlier
+	if !isOpen || willBeWritten {
 		return false
 	}
 	s.flags |= promise
 	return true
 }
 
-// entryFor adapts an event to the client. It may remove the offset (Socket.IO's event id) and shorten reactions' user lists.
+// entryFor returns the queue entry for an event, in the form that this client needs.
 func (s *Socket) entryFor(f *Frame, number int64) entry {
-	if s.isAny(withoutOffsets) {
+	if s.isAny(withoutOffsets) { // an offset is Socket.IO's event id
 		f = f.withoutOffset()
 	}
-	if s.isAny(reactionCounts) {
+	if s.isAny(reactionCounts) { // the client wants counts instead of full lists of the users who reacted
 		f = f.withReactionCounts()
 	}
 	return entry{f, number}
@@ -65,7 +66,7 @@ func (s *Socket) Send(payload []byte) { s.send(ws.OpText, payload, 0) }
 // peer is not closed as a slow reader. While more than MaxQueueBytes of replies wait, the socket reads no requests.
 func (s *Socket) SendReply(payload []byte) { s.send(ws.OpText, payload, len(payload)) }
 
-// send sends a frame to this socket alone. replyBytes is the size of the payload if it is a reply, and 0 otherwise.
+// send sends a private frame: one for this socket alone. replyBytes is len(payload) for a reply, and 0 otherwise.
 func (s *Socket) send(op ws.OpCode, payload []byte, replyBytes int) {
 	now := Now()
 	s.mu.Lock()
@@ -84,6 +85,7 @@ func (s *Socket) send(op ws.OpCode, payload []byte, replyBytes int) {
 	}
 }
 
+// countReply counts the bytes of a reply that has to wait. If too many wait, the socket stops reading requests.
 func (s *Socket) countReply(replyBytes int) {
 	if s.queue == nil {
 		return

@@ -78,9 +78,7 @@ type replyFunc = func(value any, err error)
 func noReply(any, error) {}
 
 // callback is a message that an activation sends to itself. It carries a function to run on the actor's goroutine.
-type callback[S any] struct {
-	run func(a *activation[S])
-}
+type callback[S any] struct{ run func(a *activation[S]) }
 
 // post queues a function in the mailbox, so that it runs on the actor's goroutine. Any goroutine may call post.
 func (a *activation[S]) post(run func(a *activation[S])) {
@@ -102,7 +100,7 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 		if a.cancelLoad != nil {
 			a.cancelLoad()
 		}
-	case *protocol.Prune: // ignored; a job sends it just to start the activation, which then resends unacknowledged changes
+	case *protocol.Prune: // only serves to start the activation, so that it resends its unacknowledged changes
 	case *protocol.Graft: // obsolete, but during a rolling upgrade older nodes still send it and wait for a reply
 		cluster.Replier(ctx)(&protocol.Done{}, nil)
 	case actor.SystemMessage, actor.AutoReceiveMessage: // other messages of protoactor-go
@@ -112,6 +110,7 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 	a.stopIfDone()
 }
 
+// load runs readData on another goroutine, and then finishLoad on the goroutine of the actor.
 func (a *activation[S]) load() {
 	ctx, cancel := context.WithTimeout(context.Background(), loadTimeout)
 	a.cancelLoad = cancel
@@ -166,7 +165,7 @@ func (a *activation[S]) finishLoad(data loadedData[S], err error) {
 	a.state, a.epoch, a.unacknowledged = data.state, data.epoch, data.unacknowledged
 	a.reportMove()
 	if a.kind.FirstTurn != nil {
-		a.perform(a.kind.FirstTurn(a.state, a.newTurn()), nil /* no error */, hot, noReply) // carries out the Outcome
+		a.perform(a.kind.FirstTurn(a.state, a.newTurn()), nil /* no error */, hot, noReply) // as for a hot handler's Outcome
 	}
 	if len(a.unacknowledged) > 0 {
 		a.redeliverAfterLoad()
@@ -205,7 +204,7 @@ func (a *activation[S]) isBusy() bool {
 	return a.kind.MustStayInMemory != nil && a.kind.MustStayInMemory(a.state)
 }
 
-// stopAfterLastTurn stops the activation when pending work has finished and then Kind.LastTurn has run.
+// stopAfterLastTurn marks the activation as stopping. stopIfDone later runs Kind.LastTurn and ends it.
 func (a *activation[S]) stopAfterLastTurn() {
 	if !a.stopping.Load() { // a second call must not schedule the last turn again
 		a.lastTurnDue = a.kind.LastTurn != nil && a.state != nil
@@ -213,7 +212,7 @@ func (a *activation[S]) stopAfterLastTurn() {
 	}
 }
 
-// stopWithoutLastTurn stops an activation that has lost its lease: it can store nothing more.
+// stopWithoutLastTurn marks an activation that has lost its lease as stopping. A last turn could store nothing.
 func (a *activation[S]) stopWithoutLastTurn() {
 	a.lastTurnDue = false
 	a.stopping.Store(true)
@@ -221,11 +220,11 @@ func (a *activation[S]) stopWithoutLastTurn() {
 
 // refuseWaiting answers all waiting requests with ErrMoving, which makes package cluster retry them at the next activation.
 func (a *activation[S]) refuseWaiting() {
-	queues := [][]request{a.waitingForLoad, a.waitingForStructural}
+	waiting := slices.Concat(a.waitingForLoad, a.waitingForStructural)
 	for _, queue := range a.waitingForVerdict {
-		queues = append(queues, queue)
+		waiting = append(waiting, queue...)
 	}
-	for _, r := range slices.Concat(queues...) {
+	for _, r := range waiting {
 		r.reply(nil, cluster.ErrMoving)
 	}
 	a.waitingForLoad, a.waitingForStructural, a.waitingForVerdict = nil, nil, nil
@@ -279,7 +278,7 @@ func (a *activation[S]) clientError(err error) error {
 	case errors.Is(err, persistence.ErrFenced): // a newer activation has the lease; package cluster retries there
 		return cluster.ErrMoving
 	case errors.Is(err, persistence.ErrAlreadyDone): // a repeated command that is already stored
-		return protocol.ErrUnavailable // successIfStored replaces this with success if the operation's reply has no data
+		return protocol.ErrUnavailable // its reply is lost; if the reply has no data, successIfStored reports success
 	case persistence.IsUnreachable(err):
 		a.log().Warn("Postgres is unreachable, the request failed and the caller may repeat it", "error", err)
 		return protocol.ErrUnavailable

@@ -117,16 +117,35 @@ func (c *simulatedCluster) stop() {
 	together(len(c.nodes), func(i int) { _ = c.nodes[i].Stop(ctx) }) // the process ends anyway
 }
 
+// usage is what all nodes together have used during a measurement.
+type usage struct {
+	cpu, seconds float64 // processor time and elapsed time, both in seconds
+	events       float64 // that were published
+	bytes        float64 // over the loopback interface
+	otherCPUs    float64 // processors that unrelated programs used
+}
+
+// usageDuring calls f, and returns what was used during the call. It does not count events.
+func usageDuring(f func()) usage {
+	otherLoad := watchOtherLoad()
+	began, cpuBefore, bytesBefore := time.Now(), cpuSeconds(), loopbackBytes()
+	f()
+	return usage{
+		cpu: cpuSeconds() - cpuBefore, seconds: time.Since(began).Seconds(), bytes: loopbackBytes() - bytesBefore,
+		otherCPUs: otherLoad.cpus(),
+	}
+}
+
 // measure adds three results for the cluster's current size: the cost of a node without events, with a steady rate of
 // events, and per event in bursts. Each measurement takes the duration d.
 func (c *simulatedCluster) measure(ctx context.Context, results *resultTable, d time.Duration) {
 	nodes := float64(len(c.nodes))
 	perNodeAndSecond := func(total, seconds float64) float64 { return total / nodes / seconds }
 
-	idle := c.spend(func() { check(pause(ctx, d)) }) // what the nodes use while no events are sent
+	idle := usageDuring(func() { check(pause(ctx, d)) })
 	results.add(result{
 		name:  fmt.Sprintf("%.0f nodes: a node at rest: CPU ms per second", nodes),
-		value: perNodeAndSecond(idle.cpu, idle.seconds) * 1e3, otherCPUs: idle.others,
+		value: perNodeAndSecond(idle.cpu, idle.seconds) * 1e3, otherCPUs: idle.otherCPUs,
 		note: fmt.Sprintf("%.1f KB per second from other nodes, %.1f MiB of memory",
 			perNodeAndSecond(idle.bytes, idle.seconds)/1e3, float64(memoryInUse())/nodes/(1<<20)),
 	})
@@ -134,7 +153,7 @@ func (c *simulatedCluster) measure(ctx context.Context, results *resultTable, d 
 	steady := c.publishFor(ctx, d, 1 /* event per node */, time.Second/steadyRate)
 	results.add(result{
 		name:  fmt.Sprintf("%.0f nodes: a node, each sends %d events per second to all: CPU ms per second", nodes, steadyRate),
-		value: perNodeAndSecond(steady.cpu, steady.seconds) * 1e3, otherCPUs: steady.others,
+		value: perNodeAndSecond(steady.cpu, steady.seconds) * 1e3, otherCPUs: steady.otherCPUs,
 		note: fmt.Sprintf("%.1f KB per second from other nodes", perNodeAndSecond(steady.bytes, steady.seconds)/1e3),
 	})
 
@@ -142,23 +161,23 @@ func (c *simulatedCluster) measure(ctx context.Context, results *resultTable, d 
 	cpuPerEvent, bytesPerEvent := bursts.cpu/bursts.events, bursts.bytes/bursts.events
 	results.add(result{
 		name:  fmt.Sprintf("%.0f nodes: an event to all: CPU µs per node", nodes),
-		value: cpuPerEvent / nodes * 1e6, otherCPUs: bursts.others,
+		value: cpuPerEvent / nodes * 1e6, otherCPUs: bursts.otherCPUs,
 		note: fmt.Sprintf("%.2f KB per node; %.0f events per second, each to all nodes", bytesPerEvent/nodes/1e3,
 			bursts.events/bursts.seconds),
 	})
 }
 
 // publishFor publishes events again and again for the duration d. It pauses for the duration gap after each repetition.
-func (c *simulatedCluster) publishFor(ctx context.Context, d time.Duration, eventsPerNode int, gap time.Duration) spending {
-	rounds := 0
-	spent := c.spend(func() {
-		for began := time.Now(); time.Since(began) < d; rounds++ {
+func (c *simulatedCluster) publishFor(ctx context.Context, d time.Duration, eventsPerNode int, gap time.Duration) usage {
+	repetitions := 0
+	used := usageDuring(func() {
+		for began := time.Now(); time.Since(began) < d; repetitions++ {
 			c.publish(ctx, eventsPerNode)
 			check(pause(ctx, gap))
 		}
 	})
-	spent.events = float64(rounds * eventsPerNode * len(c.nodes))
-	return spent
+	used.events = float64(repetitions * eventsPerNode * len(c.nodes))
+	return used
 }
 
 // publish makes every node send events to all nodes, as the actor of a channel does with a new message. It returns when
@@ -168,13 +187,7 @@ func (c *simulatedCluster) publish(ctx context.Context, eventsPerNode int) {
 	for i, n := range c.nodes {
 		ids[i] = n.ID()
 	}
-	// Size is the size of the text in bytes, and EventSize that of the whole event.
-	sample := load{Rate: 1, Size: messageSize, EventSize: 2 * messageSize}
-	likeMessage := sample.event(0 /* number */, 0 /* start time */) // only its size matters
-	event := &protocol.Fanout{Event: protocol.Event{
-		Name: "newMessage", Topics: []protocol.Topic{{Kind: protocol.TopicKindChannel, ID: protocol.AnyID{1}}}, Seq: 1,
-		Payload: likeMessage, Message: protocol.MessageID{1},
-	}}
+	event := sampleEvent()
 	published := eventsPerNode * len(ids)
 	expected := c.received.Load() + int64(published*len(ids)) // every node receives every event, also its own
 	for _, n := range c.nodes {
@@ -190,23 +203,13 @@ func (c *simulatedCluster) publish(ctx context.Context, eventsPerNode int) {
 	}
 }
 
-// spending is what all nodes have used together.
-type spending struct {
-	cpu, seconds float64 // processor time and elapsed time, both in seconds
-	events       float64 // that were published
-	bytes        float64 // over the loopback interface
-	others       float64 // processors that unrelated programs used
-}
-
-// spend calls f, and returns the resources that were used during the call.
-func (c *simulatedCluster) spend(f func()) spending {
-	others := watchOtherLoad()
-	began, cpuBefore, bytesBefore := time.Now(), cpuSeconds(), loopbackBytes()
-	f()
-	return spending{
-		cpu: cpuSeconds() - cpuBefore, seconds: time.Since(began).Seconds(), bytes: loopbackBytes() - bytesBefore,
-		others: others.cpus(),
-	}
+// sampleEvent returns an event that is as large as that of a new chat message. Only its size matters.
+func sampleEvent() *protocol.Fanout {
+	const textSize, payloadSize = messageSize, 2*messageSize - eventOverhead // the whole event is twice as large as its text
+	return &protocol.Fanout{Event: protocol.Event{
+		Name: "newMessage", Topics: []protocol.Topic{{Kind: protocol.TopicKindChannel, ID: protocol.AnyID{1}}}, Seq: 1,
+		Payload: payload(0 /* number */, textSize, payloadSize, 0 /* due time */), Message: protocol.MessageID{1},
+	}}
 }
 
 // loopbackBytes returns how many bytes all programs have sent over the loopback interface. Run bench in a network

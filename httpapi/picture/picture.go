@@ -15,8 +15,8 @@ const bufferSize = 64<<10 + 16
 // Reader returns a picture without its metadata.
 type Reader struct {
 	in *bufio.Reader
-	// next handles one part of the picture, and sets the fields out, unchanged and zeroed. It assigns a new function to
-	// next if the following part needs one. Strip sets next to a function that checks the format, such as gifStart.
+	// next is the function for the next part of the picture. It sets out, unchanged and zeroed, and may replace itself.
+	// The first such function, for example gifStart, checks the format.
 	next func(*Reader) error
 
 	// What Read returns, in this order:
@@ -28,7 +28,7 @@ type Reader struct {
 	hasOrientation bool   // an orientation was found; later ones are ignored
 	riffRemaining  int64  // WebP: bytes until the end of the picture
 	offset         int64  // HEIC and AVIF: where the next part begins in the file
-	metadata       []span // HEIC and AVIF: the byte ranges of metadata after the index, ordered by offset
+	metadata       []span // HEIC and AVIF: the byte ranges that the index lists as metadata, ordered by offset
 }
 
 // Strip returns a Reader that removes the metadata of a picture. It returns nil if it does not

@@ -121,7 +121,7 @@ func (e *examination) checkServer(ctx context.Context) {
 	} else {
 		e.ok(subject, "it runs at %s", c.URL)
 	}
-	if c.Token == "" {
+	if c.Token == "" { // connect gets the token of an owner, if there is one
 		e.note(subject, "open "+c.URL, "the instance has no owner yet")
 		return
 	}
@@ -130,6 +130,7 @@ func (e *examination) checkServer(ctx context.Context) {
 	}
 }
 
+// firstLine returns the first line of the error's text, or a stand-in if the text is empty.
 func firstLine(err error) string {
 	line, _, _ := strings.Cut(strings.TrimSpace(err.Error()), "\n")
 	return cmp.Or(line, "it gives no reason")

@@ -54,8 +54,8 @@ func Open(ctx context.Context, cfg Config) (job importer.Job, closeSource func()
 	if err := s.connect(ctx); err != nil {
 		return job, nil, persistence.OneLine(err)
 	}
-	// The old server may still be receiving uploads. connect has taken a snapshot of the database, and only now does
-	// archive.Open list the files. In this order, the snapshot cannot refer to an upload that is newer than the list.
+	// List the files only after connect has taken the snapshot of the database. The old server may still be receiving
+	// uploads, so an earlier list could lack a file that the snapshot refers to.
 	if cfg.Files != "" {
 		if s.files, err = archive.Open(cfg.Files); err != nil {
 			return job, nil, &FilesError{err}
@@ -125,7 +125,7 @@ func (s *source) readColumns(ctx context.Context) error {
 	return err
 }
 
-// job counts the rows of all tables, and lists the steps of the import.
+// job counts the rows of all tables, and lists the steps of the import. It also sets s.now and s.origin.
 func (s *source) job(ctx context.Context) (importer.Job, error) {
 	job := importer.Job{}
 	var now int64

@@ -61,19 +61,19 @@ type conversation struct {
 	size                  int64  // of all day files, in bytes
 }
 
-// listConversations fills w.conversations from the lists of the workspace, before the import begins. It ignores invalid
-// entries, because readConversations reads the lists again and reports them.
+// listConversations reads the lists of a workspace before the import begins, and sets w.conversations, w.createdAt and the
+// names in s.channels. It ignores invalid entries, because readConversations reads the lists again and reports them.
 func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 	seen := map[string]bool{}
 	for _, list := range conversationLists {
 		file := w.folder + list.file
-		err := archive.ReadList(ctx, s.files, file, importer.KindChannel, archive.Discard{}, func(_ string, l *listEntry) error {
+		err := archive.ReadList(ctx, s.files, file, importer.KindChannel, archive.Discard{}, func(_ string, e *listEntry) error {
 			c := &conversation{
-				id: string(l.ID), name: string(l.Name), isDirect: list.isDirect, isGeneral: l.General, isArchived: l.Archived,
-				hasPins: len(l.Pins) > 0 && !list.isDirect,
+				id: string(e.ID), name: string(e.Name), isDirect: list.isDirect, isGeneral: e.General, isArchived: e.Archived,
+				hasPins: len(e.Pins) > 0 && !list.isDirect,
 			}
 			// The workspace counts as created when its oldest conversation was.
-			at := unixTime(l.Created)
+			at := unixTime(e.Created)
 			isOldestSoFar := w.createdAt.IsZero() || at.Before(w.createdAt)
 			if !at.IsZero() && isOldestSoFar {
 				w.createdAt = at
@@ -118,7 +118,8 @@ var dayFileName = regexp.MustCompile(`(?i)^\d{4}-\d\d-\d\d.*\.json$`)
 
 // isDayFile reports whether f, a file below w.folder, is a day file in a direct subfolder of w.folder.
 func (w *workspace) isDayFile(f archive.File) bool {
-	depth := strings.Count(f.Name, "/") - strings.Count(w.folder, "/") // 1 for general/2024-01-31.json
+	// For teams/acme/general/2024-01-31.json below teams/acme/, the depth is 3 - 2.
+	depth := strings.Count(f.Name, "/") - strings.Count(w.folder, "/")
 	return depth == 1 && dayFileName.MatchString(path.Base(f.Name))
 }
 
@@ -144,7 +145,7 @@ func (s *Source) findFolder(w *workspace, c *conversation, taken map[string]bool
 	}
 }
 
-// readConversations returns a function for importer.Part.Read that passes on the conversations of a workspace.
+// readConversations returns the function that the core calls to read the lists. It passes on the conversations of w.
 func (s *Source) readConversations(w *workspace) func(ctx context.Context, out importer.Output) error {
 	return func(ctx context.Context, out importer.Output) error {
 		known := make(map[string]*conversation, len(w.conversations))
@@ -156,17 +157,17 @@ func (s *Source) readConversations(w *workspace) func(ctx context.Context, out i
 			if list.isDirect {
 				kind = importer.KindConversation
 			}
-			err := archive.ReadList(ctx, s.files, w.folder+list.file, kind, out, func(location string, l *listEntry) error {
-				c := known[string(l.ID)]
+			err := archive.ReadList(ctx, s.files, w.folder+list.file, kind, out, func(location string, e *listEntry) error {
+				c := known[string(e.ID)]
 				if c == nil { // listConversations has kept every entry that has an id
 					out.LeaveOut(location, kind, "it has no id")
 					return nil
 				}
 				if list.isDirect {
 					return out.Add(location,
-						importer.Conversation{Key: importer.Key(l.ID), Members: keys(l.Members), CreatedAt: unixTime(l.Created)})
+						importer.Conversation{Key: importer.Key(e.ID), Members: keys(e.Members), CreatedAt: unixTime(e.Created)})
 				}
-				return s.addChannel(location, w, list, l, c.position, out)
+				return s.addChannel(location, w, list, e, c.position, out)
 			})
 			if err != nil {
 				return err
@@ -178,18 +179,18 @@ func (s *Source) readConversations(w *workspace) func(ctx context.Context, out i
 }
 
 // addChannel passes on a channel with its members and its pins.
-func (s *Source) addChannel(location string, w *workspace, list conversationList, l *listEntry, position int,
+func (s *Source) addChannel(location string, w *workspace, list conversationList, e *listEntry, position int,
 	out importer.Output) error {
-	key := importer.Key(l.ID)
+	key := importer.Key(e.ID)
 	err := out.Add(location, importer.Channel{
-		Key: key, Community: w.key, Name: string(l.Name), Topic: string(cmp.Or(l.Topic.Value, l.Purpose.Value)),
-		Position: position, Private: list.isPrivate, CreatedAt: unixTime(l.Created),
+		Key: key, Community: w.key, Name: string(e.Name), Topic: string(cmp.Or(e.Topic.Value, e.Purpose.Value)),
+		Position: position, Private: list.isPrivate, CreatedAt: unixTime(e.Created),
 	})
 	if err != nil {
 		return err
 	}
 	_, hasUsers := s.files.Find(w.folder + "users.json")
-	for _, member := range keys(l.Members) {
+	for _, member := range keys(e.Members) {
 		if list.isPrivate {
 			if err := out.Add(location, importer.ChannelMember{Channel: key, User: member}); err != nil {
 				return err
@@ -203,11 +204,11 @@ func (s *Source) addChannel(location string, w *workspace, list conversationList
 			}
 		}
 	}
-	for _, pin := range l.Pins {
+	for _, pin := range e.Pins {
 		if pin.ID == "" {
 			continue // a pinned file
 		}
-		if err := out.Add(location, importer.Pin{Message: messageKey(string(l.ID), pin.ID), User: importer.Key(pin.User),
+		if err := out.Add(location, importer.Pin{Message: messageKey(string(e.ID), pin.ID), User: importer.Key(pin.User),
 			At: unixTime(pin.Created)}); err != nil {
 			return err
 		}
