@@ -33,8 +33,8 @@ type deadNotice struct {
 // notifyDeadMembers sends a deadNotice to each node that was declared dead and is alive in gossip.
 func (g *membership) notifyDeadMembers() {
 	g.mu.Lock()
-	notDead := func(m memberlist.Node) bool { return !g.declaredDead[m.Name] }
-	receivers := slices.DeleteFunc(g.delegate.aliveMembers(), notDead)
+	alive := g.delegate.aliveMembers()
+	receivers := slices.DeleteFunc(alive, func(m memberlist.Node) bool { return !g.declaredDead[m.Name] })
 	g.mu.Unlock()
 	view := g.node.topology.Load().view
 	for _, m := range receivers {
@@ -75,31 +75,27 @@ func (v *View) winsAgainst(notice deadNotice) bool {
 	return v.Members[0].ID < notice.SmallestID
 }
 
-// rejoin joins again under a new id:
-//
-//  1. This node stops owning actors (g.joining). It kills its activations without letting them save their state,
-//     because other nodes have newer activations of the same actors.
-//  2. Gossip restarts (g.rejoining). The view is frozen during the restart, so that named actors can still reach the others.
-//  3. Like a new node, this node waits until all nodes are admitted. Then it owns actors again.
-//
-// The OnLoss functions run twice. They run after step 2, so that clients recover from lost messages without waiting for
-// step 3. They run again after step 3, because more messages may have been lost in between.
+// rejoin joins again under a new id, in three steps. The OnLoss functions run after step 2, so that clients recover from lost
+// messages without waiting for step 3. They run again after step 3, because more messages may have been lost in between.
 func (g *membership) rejoin(ctx context.Context) {
 	n := g.node
 	n.counters.rejoins.Add(1)
+
+	// Step 1: stop owning actors. Kill the activations without saving their state, because other nodes have newer ones.
 	n.activations.closed.Store(true) // refuse new activations first, because arriving messages may still be routed by the old view
 	g.mu.Lock()
 	seeds := slices.Clone(n.cfg.Join)
 	for _, m := range g.delegate.aliveMembers() {
 		seeds = append(seeds, m.Address())
 	}
-	g.id, g.joining = shortuuid.New(), true
+	g.id, g.joining = shortuuid.New(), true // a joining node owns no actors
 	g.mu.Unlock()
-	g.updateView() // in the new view, this node owns no actors
+	g.updateView()
 	n.activations.killAll()
 
+	// Step 2: restart gossip.
 	g.mu.Lock()
-	g.rejoining = true
+	g.rejoining = true // freezes the view, so that named actors can still reach the other nodes
 	// The other nodes are alive; only this node was cut off. So forget which of them it declared dead. Also forget the
 	// members of the last view, or updateView would declare them dead if the restarted gossip has not found them yet.
 	wereDeclaredDead := g.declaredDead
@@ -116,6 +112,8 @@ func (g *membership) rejoin(ctx context.Context) {
 	g.mu.Unlock()
 	n.callOnLoss()
 	g.updateView() // catch up on the changes that happened while the view was frozen
+
+	// Step 3: like a new node, wait until all nodes are admitted. Then own actors again.
 	go func() {
 		if err := g.finishJoining(ctx); err != nil { // fails only when the node is stopping
 			return
@@ -152,11 +150,11 @@ func (g *membership) restartGossip(ctx context.Context) bool {
 }
 
 // reportLossTo makes the members with these ids call their OnLoss functions. This node had wrongly declared them dead,
-// so they missed messages of its actors. A member detects a loss if it has received fewer messages than the sender counted.
+// so they missed messages of its actors. A member calls these functions when it has received fewer messages than were sent.
 func (n *Node) reportLossTo(ids map[string]bool) {
 	for _, m := range n.topology.Load().view.Members {
 		if ids[m.ID] {
-			m.sent.count.Add(1) // one more than was really sent, so the next comparison shows a loss
+			m.sent.count.Add(1) // count a message that the member never receives
 		}
 	}
 }
@@ -174,8 +172,8 @@ func (g *membership) contactLostMembers() {
 	if g.isAlone() {
 		addresses = append(addresses, g.node.cfg.Join...)
 	}
-	for address, at := range g.lastSeen {
-		if at != now { // not updated above, so no node in gossip has this address
+	for address, seenAt := range g.lastSeen {
+		if isLost := seenAt != now; isLost { // the addresses of alive members were set to now above
 			addresses = append(addresses, address)
 		}
 	}

@@ -18,8 +18,8 @@ var gzipWriters = sync.Pool{New: func() any {
 	return w
 }}
 
-// writeCompressed writes a JSON body with gzip. If the response has an entity tag, the tag must be weak, because the
-// compressed and the uncompressed response share it.
+// writeCompressed writes a JSON body with gzip. It does not change the header ETag. So the caller may only set a weak
+// one (W/"..."), which the compressed and the uncompressed response can share.
 func writeCompressed(w http.ResponseWriter, status int, body []byte) {
 	buf := buffers.Get().(*bytes.Buffer)
 	buf.Reset()

@@ -7,6 +7,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// listSessions lists the caller's sessions and marks the current one. Like all functions in this file that return a
+// loginReply, it is a login operation.
 func (s *Server) listSessions(ctx context.Context, c *operationCall) (*loginReply, error) {
 	rows, err := s.cfg.DB.Sessions(ctx, c.caller.UserID, protocol.InstantOf(s.now()))
 	if err != nil {
@@ -37,7 +39,8 @@ func (s *Server) currentSession(ctx context.Context, c *operationCall) (protocol
 	return c.caller.Session, nil
 }
 
-// revokeSession ends one session of the caller. Clients identify it by the id of its refresh token.
+// revokeSession ends one session of the caller. Despite its name, the parameter sessionId is the id of the session's
+// refresh token.
 func (s *Server) revokeSession(ctx context.Context, c *operationCall) (*loginReply, error) {
 	tokenID, err := protocol.ParseID[struct{}](c.params["sessionId"])
 	if err != nil {
@@ -55,9 +58,9 @@ func (s *Server) revokeSession(ctx context.Context, c *operationCall) (*loginRep
 	if err != nil {
 		return nil, err
 	}
-	// When a client logs in again, its new session replaces the previous one, whose access tokens still work. So EndSession
-	// also ends the sessions that the chosen session has replaced, except those in keep.
-	keep := []protocol.SessionID{current, c.caller.Session} // the sessions that this request uses
+	// The session may have replaced an earlier login of the same client, whose access tokens still work. So EndSession
+	// ends such replaced sessions too, except those in keep.
+	keep := []protocol.SessionID{current, c.caller.Session} // of this request's refresh token and access token
 	ended, err := s.cfg.DB.EndSession(ctx, user, session, keep, now)
 	if err != nil {
 		return nil, err
@@ -81,9 +84,8 @@ func (s *Server) revokeOtherSessions(ctx context.Context, c *operationCall) (*lo
 	if err != nil {
 		return nil, err
 	}
-	allButCurrent := protocol.Logins{Except: current}
-	end := protocol.EndSessions{Logins: allButCurrent, Reason: "session revoked"}
-	s.publishSessionEnd(ctx, c, user, end)
+	allButCurrent := protocol.EndSessions{Logins: protocol.Logins{Except: current}, Reason: "session revoked"}
+	s.publishSessionEnd(ctx, c, user, allButCurrent)
 	text := fmt.Sprintf("Revoked %d sessions", count)
 	if count == 1 {
 		text = "Revoked 1 session"

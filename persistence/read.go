@@ -68,6 +68,7 @@ func readRow[T any](ctx context.Context, db *DB, operation string, errNone error
 	return row, translateError(ifNoRows(err, errNone), operation)
 }
 
+// readRowOrZero is like readRow, but returns the zero value if there is no row.
 func readRowOrZero[T any](ctx context.Context, db *DB, operation string, scan pgx.RowToFunc[T], sql string, args ...any) (T, error) {
 	return readRow(ctx, db, operation, nil /* errNone */, scan, sql, args...)
 }
@@ -116,11 +117,11 @@ func firstOf[T any](ctx context.Context, q querier, scan pgx.RowToFunc[T], sql s
 	return &list[0], nil
 }
 
-// execOr runs a statement and returns errNoRows if it has changed no row.
-func execOr(ctx context.Context, q querier, errNoRows error, sql string, args ...any) error {
+// execOr runs a statement and returns errUnchanged if it has changed no row.
+func execOr(ctx context.Context, q querier, errUnchanged error, sql string, args ...any) error {
 	tag, err := q.Exec(ctx, sql, args...)
 	if err == nil && tag.RowsAffected() == 0 {
-		return errNoRows
+		return errUnchanged
 	}
 	return err
 }

@@ -11,12 +11,12 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The search index has a row in search_state for each conversation: a channel or a group of direct messages, whose ID
-// is the column context_id. The row says up to which seq the messages are indexed. They are divided into segments of
-// consecutive messages, each with a row in search_segment. A term is the hash of something to search for: up to three letters
-// of a word, an author or a file type. The hash selects the segment's row in search_shard that lists the term's messages.
-// When a message changes, a trigger writes its seq to search_changed. Searches then read the message itself until its
-// segment is built again.
+// The search index lists the messages that have each term. A term is the hash of something to search for: up to three
+// letters of a word, an author or a file type. In all its tables, context_id is the ID of a conversation.
+//   - search_state says up to which seq a conversation is indexed.
+//   - search_segment divides the indexed messages into segments: ranges of consecutive seqs.
+//   - search_shard has the terms of a segment with their messages, divided into several rows by the term's hash.
+//   - search_changed lists changed messages; a trigger fills it. Until a rebuild, searches read these messages directly.
 const (
 	// minSegmentMessages is the smallest number of new messages for which a segment is built.
 	minSegmentMessages = 64
@@ -67,7 +67,7 @@ var (
 		FROM ` + messagesInRange)
 
 	// selectSegmentEnd returns the seq at which the texts from seq $2 on reach $4 bytes together, or $3 if they stay below.
-	// The message that crosses the limit still belongs to the segment.
+	// text_before is the size of all texts before a message. So min(seq) is the first message of the next segment.
 	selectSegmentEnd = query(`
 		SELECT coalesce(min(seq) - 1, $3) FROM (
 			SELECT seq, sum(octet_length(search_text)) OVER (ORDER BY seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS text_before
@@ -77,10 +77,12 @@ var (
 	insertSearchSegment = query(`
 		INSERT INTO search_segment (context_id, first_seq, last_seq, oldest_at, newest_at, shards, version) VALUES ($1, $2, $3, $4, $5, $6, $7)`)
 
+	// insertSearchShards stores each element of $3 as a shard. Shards are numbered from 0, but ORDINALITY counts from 1.
 	insertSearchShards = query(`
 		INSERT INTO search_shard (context_id, first_seq, shard, data)
 		SELECT $1, $2, n - 1, data FROM unnest($3::bytea[]) WITH ORDINALITY AS list (data, n)`)
 
+	// selectUnindexedConversations returns up to $2 conversations that have at least $1 messages to index.
 	selectUnindexedConversations = query(`
 		SELECT conversation.id FROM (
 			SELECT id, (SELECT max(seq) FROM message WHERE channel_id = channel.id) AS seq FROM channel WHERE deleted_at IS NULL
@@ -122,7 +124,7 @@ const searchConversationDeleted = `NOT EXISTS (SELECT FROM channel WHERE id = en
 
 // recordDeletedForSearch is an INSERT for WITH queries that delete messages and return their IDs from a part named "deleted".
 // It makes a job rebuild the segments of these messages, so that their words disappear from the index. DO UPDATE changes
-// nothing but locks the row. A concurrent rebuild still sees the message, but leaves locked rows for the next rebuild.
+// nothing but locks the row. Without the lock, a concurrent rebuild could delete the row and index the message again.
 const recordDeletedForSearch = `
 		INSERT INTO search_changed (context_id, seq)
 		SELECT coalesce(m.channel_id, m.direct_message_group_id), m.seq FROM message m
@@ -147,7 +149,7 @@ func (db *DB) indexConversation(ctx context.Context, id protocol.AnyID) error {
 			return ifNoRows(err, nil)
 		}
 		if err := tx.QueryRow(ctx, selectNewestSeq, id).Scan(&newest); err != nil || newest-indexed < minSegmentMessages {
-			return err
+			return err // nil if there are too few new messages
 		}
 		last, err := segmentEnd(ctx, tx, id, indexed+1, min(indexed+fulltext.MaxTexts, newest)) // MaxTexts: a full segment
 		if err != nil {
@@ -178,7 +180,7 @@ func mergeStart(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last i
 		if previousSize > maxMergeRatio*newSize || previousSize+newSize > fulltext.MaxTexts {
 			break
 		}
-		if end, err := segmentEnd(ctx, tx, id, start, last); err != nil || end < last { // too much text
+		if end, err := segmentEnd(ctx, tx, id, start, last); err != nil || end < last { // end < last: too much text to merge
 			return first, err
 		}
 		first = start
@@ -244,7 +246,7 @@ func buildSegment(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last
 		for _, fileType := range fileTypes {
 			terms = append(terms, fileTerm(fileType), fileTerm(""))
 		}
-		builder.Add(int(seq-first), terms)
+		builder.Add(int(seq-first), terms) // a segment numbers its messages from 0
 		return nil
 	})
 	if err != nil || newest == 0 { // 0: there was no row
@@ -265,7 +267,7 @@ func buildSegment(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last
 //  3. Build a segment again that has many or old changes, or that an earlier version has built.
 func (db *DB) IndexMessages(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	if folded, err := db.FoldMissingNames(ctx); err != nil || folded > 0 {
-		return err == nil, err
+		return err == nil /* more */, err
 	}
 	const conversationsPerStep = 256 // large, because each step has to scan all conversations
 	ids, err := listRows(ctx, db, "list conversations with messages to index", pgx.RowTo[protocol.AnyID], selectUnindexedConversations,
@@ -311,12 +313,12 @@ func (db *DB) rebuildSegment(ctx context.Context, id protocol.AnyID, first int64
 	return translateError(err, "rebuild a search segment of "+id.String())
 }
 
-// SweepSearch deletes up to limit index rows of deleted conversations. more reports whether there may be others.
+// SweepSearch deletes up to limit rows of deleted conversations from one index table. more is true if it has deleted any.
 func (db *DB) SweepSearch(ctx context.Context, limit int) (more bool, err error) {
 	for _, sql := range sweepSearch {
 		tag, err := db.pool.Exec(ctx, sql, limit)
 		if err != nil || tag.RowsAffected() > 0 {
-			return err == nil, translateError(err, "sweep search")
+			return err == nil /* more */, translateError(err, "sweep search")
 		}
 	}
 	return false, nil

@@ -13,7 +13,7 @@ type Invite struct {
 	// CreatedBy is a double pointer, because its JSON has three forms. With nil the key is absent, as in the answer to
 	// CreateInvite. A pointer to nil gives null: the creator's account was deleted. Otherwise it is the creator.
 	CreatedBy          **InviteCreator   `json:"createdBy,omitempty" cbor:"-"`
-	DefaultCommunities []InviteCommunity `json:"defaultCommunities"`
+	DefaultCommunities []InviteCommunity `json:"defaultCommunities"` // users of the invite join them
 	Usages             []InviteUsage     `json:"usages"`
 
 	// AllowsRegistration says whether new users can register with the invite. If not, it is only for
@@ -61,14 +61,14 @@ type InviteUsage struct {
 	UsedAt   Instant  `json:"usedAt"`
 }
 
-// CreateInvite creates an invite. ValidUntil is a date as text, or milliseconds since 1970. A date without a time means
-// the end of that day.
+// CreateInvite creates an invite. ValidUntil is milliseconds since 1970, or a date as text that JavaScript can parse
+// (jsDate). A date without a time means the end of that day (endOfDay).
 type CreateInvite struct {
 	ID InviteID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 
 	MaxUses      *int          `json:"maxUses" rule:"optional,min=1,int"`
 	ValidUntil   *Instant      `json:"validUntil" rule:"optional,jsDate,endOfDay"`
-	CommunityIDs []CommunityID `json:"communityIds" rule:"eachUUID,array"`
+	CommunityIDs []CommunityID `json:"communityIds" rule:"eachUUID,array"` // users of the invite join them
 }
 
 // GetInvite returns the invite that has this code.
@@ -136,7 +136,7 @@ var (
 	})
 	InvitePublic = Define[GetInvite, Invite](Operation{
 		Name: "invite.public", Method: "GET", Path: "/api/invite/public/{code}",
-		Home: KindEdge, Public: true, Rate: RateInvite,
+		Home: KindEdge, Public: true, Rate: RateInvite, // Public: callers need no login
 	})
 	InviteAccept = Define[AcceptInvite, AcceptedInvite](Operation{
 		Name: "invite.accept", Method: "POST", Path: "/api/invite/{code}/accept", Home: KindEdge, Rate: RateInvite,

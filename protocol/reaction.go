@@ -31,7 +31,7 @@ func (r Reacted) Same(o Reacted) bool { return r.User == o.User && SameEmoji(r.E
 func GroupReactions(reactions []Reacted) []Reaction {
 	groups := []Reaction{}
 	groupOf := map[string]int{}       // index in groups, by emoji as it was sent
-	hasSeveralForms := map[int]bool{} // by index in groups; a user may have sent two forms, but is listed once
+	hasSeveralForms := map[int]bool{} // by index in groups
 	for _, r := range reactions {
 		i, isKnown := groupOf[r.Emoji]
 		if !isKnown {
@@ -45,6 +45,7 @@ func GroupReactions(reactions []Reacted) []Reaction {
 			groupOf[r.Emoji] = i
 		}
 		g := &groups[i]
+		// A user can occur twice in a group only by sending two forms of the emoji. So other groups need no search.
 		if isDuplicate := hasSeveralForms[i] && slices.Contains(g.UserIDs, r.User); !isDuplicate {
 			g.UserIDs = append(g.UserIDs, r.User)
 		}
@@ -52,7 +53,7 @@ func GroupReactions(reactions []Reacted) []Reaction {
 	return groups
 }
 
-// NamedReactions is how many user ids CountReactions keeps for each emoji.
+// NamedReactions is how many users of each emoji CountReactions lists by their ids. It only counts the others.
 const NamedReactions = 10
 
 // userListStart begins the JSON list of the users who chose an emoji, unless that list is empty. The text of a message
@@ -62,9 +63,12 @@ var userListStart = []byte(`"userIds":["`)
 // bytesPerUser is the length of one entry in a list of users, with the comma that follows it.
 const bytesPerUser = len(`"00000000-0000-0000-0000-000000000000",`)
 
-// CountReactions shortens the reactions in the JSON text of messages, for native clients that ask for it. It keeps the
-// first NamedReactions users of each emoji, and adds the total number of users. If the user id me is not zero, it also
-// adds "me":true to each emoji that this user has chosen.
+// CountReactions shortens the reactions in the JSON text of messages. It keeps the first NamedReactions users of each
+// emoji, and adds the total number of users. If the user id me is not zero, it also adds "me":true to each emoji that
+// this user has chosen:
+//
+//	before: "userIds":[25 ids]
+//	after:  "userIds":[10 ids],"count":25,"me":true
 //
 // The JSON must be compact, without white space between tokens.
 func CountReactions(text []byte, me UserID) []byte {
@@ -78,9 +82,8 @@ func CountReactions(text []byte, me UserID) []byte {
 		if !hasList || end < 0 {
 			return append(out, text...)
 		}
-		users := list[:end] // for example ID","ID","ID"
-		// Such a list is 2 bytes shorter than its full entries: it lacks the first quote and the last comma.
-		const missing = 2
+		users := list[:end]                 // for example ID","ID","ID"
+		const missing = len(`"`) + len(`,`) // users lacks the quote before its first entry, and the comma after its last
 		count := (len(users) + missing) / bytesPerUser
 		keptBytes := min(count, NamedReactions)*bytesPerUser - missing
 		out = append(append(out, before...), userListStart...)

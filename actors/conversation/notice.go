@@ -30,7 +30,7 @@ func (n *noticeFilter) row(m *protocol.Message) persistence.Row {
 	return &persistence.NoticeRow{Message: m.ID}
 }
 
-// hasMentions reports whether a message has a mention that can notify users.
+// hasMentions reports whether a message mentions a user, a named list of users (AliasID), or @here or @channel (SpecialKind).
 func hasMentions(spans []protocol.Span) bool {
 	for i := range spans {
 		if s := &spans[i]; s.UserID != nil || s.AliasID != nil || s.SpecialKind != nil { // a mention of a community notifies nobody
@@ -57,7 +57,8 @@ func (s *State) turnOnNoticeFilter(t turn.Turn, _ *protocol.OnlyMentionsNotify) 
 	return turn.Outcome{}, nil
 }
 
-// An override is a user's notification level for this channel. These handlers return a grant; dispatch does the read or write.
+// An override is a user's notification level for this channel, such as "all". The following handlers only return a grant.
+// The caller's node then reads or writes the override in Postgres.
 
 func (s *State) getOverride(turn.Turn, protocol.GetChannelOverride) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.OverrideGrant{Channel: s.place.Channel}}, nil

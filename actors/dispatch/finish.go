@@ -12,8 +12,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// addFinishers registers the finishers: the functions that complete the replies of actors. addFinisher registers a typed
-// function. A finisher that serves several operations or accepts several reply types goes into d.handlers directly.
+// addFinishers registers the finishers: the functions that complete the replies of actors. Most take the typed command and
+// grant. Those that serve several operations or reply types take both as any, and go into d.handlers directly.
 func (d *Dispatcher) addFinishers() {
 	db := d.cfg.DB
 	d.handlers[protocol.MessageSend.Name] = d.finishSend
@@ -164,7 +164,7 @@ func (d *Dispatcher) messagePage(ctx context.Context, place protocol.Place, gran
 	if err != nil {
 		return nil, err
 	}
-	return page.Text, nil // JSON
+	return page.Text, nil // the page, encoded as JSON
 }
 
 func (d *Dispatcher) threadReplies(c command[protocol.ListReplies], grant *protocol.ThreadGrant) (json.RawMessage, error) {
@@ -194,8 +194,8 @@ func (d *Dispatcher) finishGroup(ctx context.Context, _, reply any) (any, error)
 	return toReply(d.cfg.DB.DirectGroup(ctx, grant.ID))
 }
 
-// finishFirstScreen completes the user actor's data for a client's first screen. If messages are unstored, it waits and asks
-// again, so that the unread counts include them. It adds the users in each voice call, and the server's time and version.
+// finishFirstScreen completes the user actor's data for a client's first screen (protocol.Start). It makes the unread counts
+// include unstored messages. Then it adds the users in each voice call, and the server's time and version.
 func (d *Dispatcher) finishFirstScreen(ctx context.Context, cmd, reply any) (any, error) {
 	start, err := cluster.ReplyAs[protocol.Start](d.finishUnreadCounts(ctx, cmd, reply))
 	if err != nil {
@@ -206,8 +206,8 @@ func (d *Dispatcher) finishFirstScreen(ctx context.Context, cmd, reply any) (any
 		asks.Go(func() {
 			call := &start.Calls[i]
 			place, _ := protocol.PlaceOf(call.ChannelID, call.DirectMessageGroupID) // a call has one of the two ids
-			reply, _ := d.cfg.Cluster.Ask(ctx, string(protocol.KindVoiceRoom), place.ID().String(), &protocol.AskVoice{})
-			if view, ok := reply.(*protocol.VoiceView); ok { // otherwise the call is omitted below
+			answer, _ := d.cfg.Cluster.Ask(ctx, string(protocol.KindVoiceRoom), place.ID().String(), &protocol.AskVoice{})
+			if view, ok := answer.(*protocol.VoiceView); ok { // otherwise the call is omitted below
 				call.Users = view.Users
 			}
 		})

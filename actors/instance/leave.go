@@ -10,8 +10,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A conversation is a channel or a direct message group. The traces of an account are its name and its clips (videos
-// that the user has recorded in calls) in the messages of conversations.
+// A conversation is a channel or a direct message group. The traces of an account are the data that refers to it, such
+// as mentions, reactions and the author of a message. A clip is a video that a user has recorded in a call.
 //
 // An account may have so many messages that its deletion takes minutes. So it has steps, and Postgres stores the
 // progress. Ada has written 100,000 messages, and an administrator deletes her account:
@@ -38,7 +38,7 @@ const (
 	deletionSearchInterval = 10 * time.Minute // between two runs of findDeletions
 	defaultStepDuration    = 5 * time.Second  // how long one step of a deletion or merge may run
 
-	// abandonedAfter is the time without progress after which a deletion is started again.
+	// abandonedAfter is the time without progress, in milliseconds, after which a deletion is started again.
 	abandonedAfter = protocol.Instant(2 * time.Minute / time.Millisecond)
 )
 
@@ -82,7 +82,7 @@ func (s *State) closeAccount(
 	}, next)
 }
 
-// deleteClosedAccount closes the sockets of a closed account, and starts to remove its traces.
+// deleteClosedAccount closes the sockets of a closed account, and starts to remove its traces. reply is for the caller.
 func (s *State) deleteClosedAccount(t turn.Turn, user protocol.UserID, reply any) turn.Outcome {
 	s.progressAt[user] = t.Now // records progress, so that findDeletions does not start this deletion a second time
 	return turn.Outcome{
@@ -113,8 +113,8 @@ func (s *State) eraseOwnAccount(t turn.Turn, _ protocol.EraseAccount) (turn.Outc
 // sockets again (closeReconnectedLater), because a client can reconnect while an auth cache still has the account.
 func (s *State) eraseAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
 	return s.closeAccount(t, user, s.db.BeginAccountErasure, func(turn.Turn) (turn.Outcome, error) {
-		toUserActor, reply := &protocol.AccountDeleted{Reason: reasonDeleted}, &protocol.Success{Success: true}
-		return closeSockets(user, toUserActor, reply, closeReconnectedLater(user, reasonDeleted)), nil
+		request := &protocol.AccountDeleted{Reason: reasonDeleted} // for the user's actor
+		return closeSockets(user, request, &protocol.Success{Success: true}, closeReconnectedLater(user, reasonDeleted)), nil
 	})
 }
 
@@ -132,9 +132,10 @@ func (s *State) removeTraces(t turn.Turn, user protocol.UserID, reply any) (turn
 		if more, err = s.db.DetachDeletedUser(ctx, user, s.stepDuration); more || err != nil {
 			return more, err
 		}
-		if clips, err = s.db.MessagesWithClips(ctx, user); err == nil { // they cannot be found after DeleteUser
-			memberOf, err = s.db.DeleteUser(ctx, t.Owner, user, t.Now)
+		if clips, err = s.db.MessagesWithClips(ctx, user); err != nil { // read now: after DeleteUser they cannot be found
+			return false, err
 		}
+		memberOf, err = s.db.DeleteUser(ctx, t.Owner, user, t.Now)
 		return false, err
 	}, func(_ turn.Turn, more bool) (turn.Outcome, error) {
 		if !more {
@@ -160,32 +161,30 @@ func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.Form
 		Timers:          []turn.Timer{closeReconnectedLater(user, reasonDeleted)},
 	}
 	for _, kind := range []protocol.Kind{protocol.KindChannel, protocol.KindDM} {
-		// Without an ID, the message goes to all conversations in memory. With SentToAll, they update messages, not members.
+		// A message without an ID goes to all actors of this kind that are in memory.
 		final.Messages = append(final.Messages, turn.Message{Kind: kind, Msg: &protocol.AuthorDeleted{User: user, SentToAll: true}})
 	}
-	for _, c := range clips {
+	for _, c := range clips { // remove the user's clips from the messages that show them
 		deleted := &protocol.FilesDeleted{Files: []protocol.FileID{c.File}, Messages: []protocol.MessageID{c.Message.ID}}
 		final.Messages = append(final.Messages, turn.Message{Kind: c.Message.Place.Kind(), ID: c.Message.Place.ID().String(), Msg: deleted})
 	}
-	if len(memberOf.Communities)+len(memberOf.Groups) == 0 {
-		return s.finishDeletion(user, final)
-	}
-	out := turn.Outcome{
-		OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
-			if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
-				return final, nil // the deletion stays unfinished
-			}
-			return s.finishDeletion(user, final)
-		},
-	}
+	var asks []turn.Ask
 	for _, c := range memberOf.Communities {
 		reload := &protocol.ReloadMember{User: user, AccountDeleted: true}
-		out.Asks = append(out.Asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: reload})
+		asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: reload})
 	}
 	for _, g := range memberOf.Groups {
-		out.Asks = append(out.Asks, turn.Ask{Kind: protocol.KindDM, ID: g.String(), Msg: &protocol.AuthorDeleted{User: user}})
+		asks = append(asks, turn.Ask{Kind: protocol.KindDM, ID: g.String(), Msg: &protocol.AuthorDeleted{User: user}})
 	}
-	return out, nil
+	if len(asks) == 0 {
+		return s.finishDeletion(user, final)
+	}
+	return turn.Outcome{Asks: asks, OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
+		if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
+			return final, nil // the deletion stays unfinished
+		}
+		return s.finishDeletion(user, final)
+	}}, nil
 }
 
 // finishDeletion stores that all communities and groups have acknowledged a deletion. Then it returns final.
@@ -208,7 +207,7 @@ func (s *State) findDeletions(_ turn.Turn, timer *findDeletions) (turn.Outcome, 
 		return func(t turn.Turn) (turn.Outcome, error) {
 			timers := []turn.Timer{{After: deletionSearchInterval, Msg: timer}}
 			restartIfAbandoned := func(user protocol.UserID, msg any) {
-				if last, begun := s.progressAt[user]; !begun || t.Now-last >= abandonedAfter {
+				if progressAt, isKnown := s.progressAt[user]; !isKnown || t.Now-progressAt >= abandonedAfter {
 					timers = append(timers, turn.Timer{Msg: msg})
 				}
 			}

@@ -2,8 +2,8 @@ package rules
 
 import "github.com/rookery-chat/rookery/protocol"
 
-// PictureID parses the id of a picture in a request. An empty text removes the picture, as null does. An invalid id
-// gets the same error as a missing file.
+// PictureID parses the picture field of an update request. For null or an empty text, the result has a nil Value, which
+// removes the picture. An invalid id gets the same error as a missing file.
 func PictureID(text protocol.Patch[string]) (protocol.Patch[protocol.FileID], error) {
 	picture := protocol.Patch[protocol.FileID]{Given: text.Given} // Given: the request has the field, even as null
 	if text.Value == nil || *text.Value == "" {

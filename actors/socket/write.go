@@ -8,7 +8,8 @@ import "github.com/gobwas/ws"
 // wait, the socket gets a queue with a copy of the payload.
 func (s *Socket) writePrivate(op ws.OpCode, payload []byte, now int64) {
 	var buf [ws.MaxHeaderSize]byte
-	written, mustQueueRest := s.writeParts(appendHeader(buf[:0], op, len(payload)), payload)
+	header := appendHeader(buf[:0], op, len(payload))
+	written, mustQueueRest := s.writeParts(header, payload)
 	if !mustQueueRest {
 		return
 	}
@@ -35,7 +36,7 @@ func (s *Socket) enqueue(e entry, now int64) (open bool) {
 }
 
 // queueExceedsLimits reports whether too many bytes wait. The first frame does not count, so a frame can have any size.
-// Replies, and the missed events of a resumed session, raise the limit: they come in bulk, so they pile up even for a fast peer.
+// Replies and the events that a resumed session has missed raise the limit, because they pile up even for a fast peer.
 func (s *Socket) queueExceedsLimits() bool {
 	cfg, q := &s.poller.cfg, s.queue
 	maxBytes := cfg.MaxQueueBytes + q.missedBytes + min(q.replyBytes, cfg.MaxReplyBytes)
@@ -54,7 +55,7 @@ func (s *Socket) flush(now int64) {
 }
 
 func (s *Socket) onQueueWritten() {
-	s.queue.release()
+	s.queue.release() // returns the empty queue to its pool
 	s.queue = nil
 	s.endPause(tooManyReplies) // reads requests again if unwritten replies had paused the socket
 	if s.isAny(closing) {

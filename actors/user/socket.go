@@ -21,7 +21,7 @@ func (s *State) connect(_ turn.Turn, m *protocol.Connect) (turn.Outcome, error) 
 }
 
 // loadRooms reads the user's rooms from Postgres and then calls next. It returns the outcome of next, with the rooms as
-// the reply. If the rooms change during the read, it reads them again. Otherwise a connecting socket could join outdated ones.
+// the reply. If the rooms change during the read, it reads them again, so that no socket joins outdated rooms.
 func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
 	version := s.roomsVersion
 	return turn.QueryThen(func(ctx context.Context) ([]protocol.Topic, error) {
@@ -45,8 +45,7 @@ func checksumOf(topics []protocol.Topic) (sum int64) {
 	return sum
 }
 
-// register adds a socket or renews its registration, and updates the user's presence. It also maintains s.connectionLostAt:
-// for gracePeriod after that time, a lost client may come back, so closing the other clients does not make the user offline.
+// register adds a socket or renews its registration, and updates the user's presence.
 func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -59,13 +58,13 @@ func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, 
 		s.sockets = append(s.sockets, socket{})
 		sock = &s.sockets[len(s.sockets)-1]
 		if !request.Parked { // a client has connected, perhaps the one whose connection broke
-			s.connectionLostAt = 0
+			s.connectionLostAt = 0 // stop waiting for that client
 		}
 	case sock.closing: // its login has ended
 		return turn.Outcome{}, protocol.ErrUnauthorized
 	}
 	if request.Parked && !sock.Parked { // the client has just lost its connection
-		s.connectionLostAt = t.Now
+		s.connectionLostAt = t.Now // the user stays online for gracePeriod, even if all other clients close
 	}
 	*sock = socket{Connect: *request, heartbeatAt: t.Now}
 	var out turn.Outcome
@@ -114,8 +113,8 @@ func (s *State) disconnect(t turn.Turn, m *protocol.Disconnect) (turn.Outcome, e
 	return turn.Outcome{Timers: s.startGracePeriodIfNoClient(t)}, nil
 }
 
-// settleTimer fires when the activation becomes settled. startGracePeriodIfNoClient starts it and sets s.offlineWhenSettled if
-// the user has no client, but an earlier activation may have left the user published as online.
+// settleTimer fires when the activation becomes settled. It is started, and s.offlineWhenSettled is set, when a new
+// activation has no client. The reason: an earlier activation may have left the user published as online.
 type settleTimer struct{}
 
 // isSettled reports whether all sockets of the user have had time to register with this activation.
@@ -198,8 +197,8 @@ func (s *State) leaveChannel(_ turn.Turn, m *protocol.ChannelClosed) (turn.Outco
 	}, nil
 }
 
-// recheckMembership runs when a community has replied that the user is not a member. If s.communities says otherwise,
-// Postgres decides which actor is right. If the user is a member, this actor asks the community to reload that member.
+// recheckMembership runs when a community has replied that the user is not a member. If s.communities contains that
+// community, it reloads s.communities from Postgres. If the user is a member, it asks the community to reload that member.
 func (s *State) recheckMembership(_ turn.Turn, m *protocol.NotMember) (turn.Outcome, error) {
 	if !slices.Contains(s.communities, m.Community) {
 		return turn.Outcome{}, nil

@@ -20,7 +20,8 @@ import (
 )
 
 // The export has as many channels and authors as a large community. Its ids are made up, but have Discord's format:
-// id>>22 is the time of creation, in milliseconds since discordEpoch.
+// id>>22 is the time of creation, in milliseconds since discordEpoch. The ids of authors, channels and messages count up
+// from their first id. The constants only keep all ids apart.
 const (
 	exportChannels = 50
 	exportAuthors  = 1000
@@ -37,25 +38,27 @@ const (
 // of the import.
 func importing(ctx context.Context, s *setup) {
 	fresh := &setup{binary: s.binary, dataDir: filepath.Join(s.dataDir, "import")} // a data directory without the shared users
+	// Postgres may run as another user, who must be able to enter the directory.
 	check(os.Mkdir(fresh.dataDir, 0o711))
 	export := filepath.Join(s.dataDir, "export.zip")
-	writeExport(export, s.targetMessages)
+	messages := s.targetMessages // the flag --messages
+	writeExport(export, messages)
 	server := fresh.startServer(ctx)
 	defer server.stop()
 	must((client.API{Base: "http://" + server.addr}).Setup(ctx)) // creates the first user and community
-	progress("import: %d messages", s.targetMessages)
-	other, began := watchOtherLoad(), time.Now()
+	progress("import: %d messages", messages)
+	otherPrograms, began := watchOtherLoad(), time.Now()
 	peak, cpu := runImport(ctx, s.binary, "import", "discord", export, "--data", fresh.dataDir)
-	seconds, otherCPUs := time.Since(began).Seconds(), other.cpus()
+	seconds, otherCPUs := time.Since(began).Seconds(), otherPrograms.cpus()
 	stored := fresh.queryNumber(ctx, "SELECT count(*) FROM import_row WHERE kind = 'message'")
-	if stored != s.targetMessages {
-		fail("the import has stored %d of %d messages", stored, s.targetMessages)
+	if stored != messages {
+		fail("the import has stored %d of %d messages", stored, messages)
 	}
 	s.results.add(result{
-		name: "imported messages per second, from an export of Discord", value: float64(s.targetMessages) / seconds,
+		name: "imported messages per second, from an export of Discord", value: float64(messages) / seconds,
 		otherCPUs: otherCPUs,
 		note: fmt.Sprintf("%d messages in %.0f s; the import used %.0f s of processor time, without Postgres",
-			s.targetMessages, seconds, cpu.Seconds()),
+			messages, seconds, cpu.Seconds()),
 	})
 	s.results.add(result{
 		name: "highest memory of the import, MB", value: float64(peak) / 1e6, otherCPUs: otherCPUs,

@@ -48,26 +48,28 @@ func loadSecrets(ctx context.Context, cfg *config, vault secretVault) (*secrets,
 	case !errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("read secrets: %w", err)
 	}
-	for _, v := range []struct {
-		name  string
-		value *string
-		given string // the value from the settings; empty: not set
+	all := []struct {
+		nameInVault  string
+		field        *string // points into s, which so far has the values from the file
+		fromSettings string  // empty: not set
 	}{
-		{"jwt", &s.Access, cfg.jwtSecret},
-		{"jwt-refresh", &s.Refresh, cfg.jwtRefreshSecret},
-		{"cluster", &s.Cluster, cfg.clusterSecret},
-		{"voice", &s.Voice, ""},
-		{"cookies", &s.Cookies, ""},
-	} {
-		if v.given != "" {
-			*v.value = v.given
+		{nameInVault: "jwt", field: &s.Access, fromSettings: cfg.jwtSecret},
+		{nameInVault: "jwt-refresh", field: &s.Refresh, fromSettings: cfg.jwtRefreshSecret},
+		{nameInVault: "cluster", field: &s.Cluster, fromSettings: cfg.clusterSecret},
+		{nameInVault: "voice", field: &s.Voice},
+		{nameInVault: "cookies", field: &s.Cookies},
+	}
+	for _, secret := range all {
+		if secret.fromSettings != "" {
+			*secret.field = secret.fromSettings
 			continue
 		}
-		if *v.value == "" {
-			*v.value = newSecret()
+		offer := *secret.field
+		if offer == "" {
+			offer = newSecret()
 		}
 		// If the database already has this secret, its value replaces ours.
-		if *v.value, err = vault.AgreeSecret(ctx, v.name, *v.value); err != nil {
+		if *secret.field, err = vault.AgreeSecret(ctx, secret.nameInVault, offer); err != nil {
 			return nil, err
 		}
 	}
@@ -103,7 +105,7 @@ func writePrivate(path string, content []byte) error {
 
 // gossipKey returns the key that encrypts gossip between nodes.
 func (s *secrets) gossipKey() ([]byte, error) {
-	key, err := hkdf.Key(sha256.New, []byte(s.Cluster), nil, "rookery gossip", 32)
+	key, err := hkdf.Key(sha256.New, []byte(s.Cluster), nil /* salt */, "rookery gossip", 32 /* bytes */)
 	if err != nil {
 		return nil, fmt.Errorf("derive gossip key: %w", err)
 	}
@@ -116,7 +118,7 @@ func (s *secrets) linkKey() ([]byte, error) {
 	if s.fileLinks != "" {
 		return []byte(s.fileLinks), nil
 	}
-	key, err := hkdf.Key(sha256.New, []byte(s.Access), nil, "rookery file links", 32)
+	key, err := hkdf.Key(sha256.New, []byte(s.Access), nil /* salt */, "rookery file links", 32 /* bytes */)
 	if err != nil {
 		return nil, fmt.Errorf("derive key of links to files: %w", err)
 	}

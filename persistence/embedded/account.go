@@ -19,7 +19,7 @@ import (
 type account struct {
 	user *syscall.Credential // nil: the user of this process, and the other fields are not used
 	name string
-	dir  *os.File // the open Config.Dir; shareDir passes it to programs that run as this user
+	dir  *os.File // the open Config.Dir, which contains the Postgres data
 }
 
 // serverAccount returns an unprivileged user if this process runs as root, because Postgres refuses to run as root. dir
@@ -74,8 +74,8 @@ func (a account) chownTree(dir string) error {
 	return nil
 }
 
-// checkAccess checks that the account can run Postgres. Its error names the cause and the remedy, whereas the error of a
-// failed server start would not.
+// checkAccess checks that the account can run Postgres in a.dir. It exists for its error, which names the cause and the
+// remedy. The error of a failed server start does not.
 func (a account) checkAccess(ctx context.Context, b binaries) error {
 	if a.user == nil {
 		return nil
@@ -96,7 +96,7 @@ func (a account) command(ctx context.Context, name string, args ...string) *exec
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Credential: a.user}
 	dieWithParent(cmd.SysProcAttr)
 	if a.user != nil {
-		shareDir(cmd, a.dir)
+		shareDir(cmd, a.dir) // on Linux, the program then needs no access to the parents of a.dir
 	}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) } // negative: the whole process group
 	return cmd

@@ -42,8 +42,8 @@ func ParseVersion0(text string) Query { return parseFolded(FoldVersion0(text)) }
 
 func parseFolded(folded string) Query {
 	var q Query
-	rest := q.takePhrases(folded)
-	for _, r := range runsWithDots(rest) {
+	outsidePhrases := q.takePhrases(folded) // fills q.phrases
+	for _, r := range runsWithDots(outsidePhrases) {
 		w := word{text: r.text, kind: r.kind, stem: stemOf(r.text)}
 		if len(q.words) < maxWords && !slices.Contains(q.words, w) {
 			q.words = append(q.words, w)
@@ -59,10 +59,11 @@ func parseFolded(folded string) Query {
 // runsWithDots returns the runs of a text. It joins words that have only a dot between them.
 func runsWithDots(text string) (list []run) {
 	for r := range runsOf(text) {
-		if len(list) > 0 && list[len(list)-1].kind == letter && r.kind == letter {
-			last := &list[len(list)-1]
-			if end := last.start + len(last.text); text[end:r.start] == "." {
-				last.text = text[last.start : r.start+len(r.text)]
+		if len(list) > 0 {
+			previous := &list[len(list)-1]
+			between := text[previous.start+len(previous.text) : r.start]
+			if previous.kind == letter && r.kind == letter && between == "." {
+				previous.text = text[previous.start : r.start+len(r.text)]
 				continue
 			}
 		}
@@ -78,9 +79,9 @@ func (q Query) Empty() bool { return len(q.words) == 0 && len(q.phrases) == 0 }
 func (q Query) Terms() (partTerms, wholeTerms []Term) {
 	perWord := max(2, maxTerms/max(1, len(q.words)+len(q.phrases))) // words and phrases share maxTerms, but each gets at least 2
 	for _, w := range q.words {
-		inner, edges := w.terms()
-		partTerms = append(partTerms, sample(inner, perWord)...)
-		wholeTerms = append(wholeTerms, edges...)
+		certain, ifWhole := w.terms()
+		partTerms = append(partTerms, sample(certain, perWord)...)
+		wholeTerms = append(wholeTerms, ifWhole...)
 	}
 	for _, p := range q.phrases {
 		partTerms = append(partTerms, sample(p.terms(), perWord)...)
@@ -88,34 +89,32 @@ func (q Query) Terms() (partTerms, wholeTerms []Term) {
 	return sortUnique(partTerms), sortUnique(wholeTerms)
 }
 
-// terms returns the terms that every matching text has (inner), and those that are only certain if the text has w as a
-// whole word (edges). A match may have other letters before and after w: 1.2.3 matches v1.2.3. But words of one or two
-// letters match only the beginning of a word.
-func (w word) terms() (inner, edges []Term) {
+// terms returns the terms that every matching text has (certain), and those that a text with w as a whole word also has
+// (ifWhole). A match may have other letters before and after w: 1.2.3 matches v1.2.3.
+func (w word) terms() (certain, ifWhole []Term) {
 	if w.kind == dense {
 		return denseTerms([]rune(w.text)), nil
 	}
-	openStart := utf8.RuneCountInString(w.text) > 2 // a match may have other letters before w
+	openStart := utf8.RuneCountInString(w.text) > 2 // words of one or two letters match only the beginning of a word
 	parts := strings.Split(w.text, ".")
 	for i, part := range parts {
 		isFirst, isLast := i == 0, i == len(parts)-1
-		innerOfPart, edgesOfPart := wordTerms(part, openStart && isFirst, isLast /* openEnd */)
-		inner, edges = append(inner, innerOfPart...), append(edges, edgesOfPart...)
+		inner, edges := wordTerms(part, openStart && isFirst, isLast /* openEnd */)
+		certain, ifWhole = append(certain, inner...), append(ifWhole, edges...)
 	}
 	if s := w.stem.text; s != "" {
-		// "walking" also matches "walked", so only the terms of the stem are certain: wal and alk. They come first in inner,
-		// because a word begins with its stem. The others (lki, kin, ing) move to edges.
+		// "walking" also matches "walked". So of wal, alk, lki, kin and ing, only the first two, those of the stem, are certain.
 		termsOfStem := len(s) - 2 // n letters have n-2 trigrams; a stem has at least three letters, all ASCII
-		edges = append(edges, inner[termsOfStem:]...)
-		inner = inner[:termsOfStem]
+		ifWhole = append(ifWhole, certain[termsOfStem:]...)
+		certain = certain[:termsOfStem]
 	}
-	return inner, edges
+	return certain, ifWhole
 }
 
 // denseTerms returns a term for each pair of neighbours, or one for a lone character.
 func denseTerms(r []rune) (terms []Term) {
 	if len(r) == 1 {
-		return []Term{termOf(r[0], single, single)} // a term needs three runes; the constants single and pair are padding
+		return []Term{termOf(r[0], single, single)} // termOf needs three runes; single and pair are fillers that no text has
 	}
 	for i := range len(r) - 1 {
 		terms = append(terms, termOf(r[i], r[i+1], pair))
@@ -200,9 +199,9 @@ func (w word) find(text string) Match {
 		start := from + i
 		end := start + len(w.text)
 		before, _ := utf8.DecodeLastRuneInString(text[:start])
-		after, size := utf8.DecodeRuneInString(text[end:])
+		after, _ := utf8.DecodeRuneInString(text[end:])
 		beginsWord := start == 0 || kindOf(before) != letter
-		endsWord := size == 0 || kindOf(after) != letter
+		endsWord := end == len(text) || kindOf(after) != letter
 		switch {
 		case beginsWord && endsWord:
 			return WholeMatch

@@ -111,29 +111,29 @@ func decodeEvent(namespace string, b []byte) (Packet, error) {
 
 // splitEvent returns the name and the argument of the event ["name",argument] or ["name"]. b must be valid JSON.
 func splitEvent(b []byte) (name string, argument json.RawMessage, err error) {
-	start := jsontext.SkipSpace(b, 0)
-	if b[start] != '[' {
+	bracket := jsontext.SkipSpace(b, 0)
+	if b[bracket] != '[' {
 		return "", nil, ErrEventShape
 	}
-	start = jsontext.SkipSpace(b, start+1)
-	end := jsontext.SkipValue(b, start) // if the array is empty, b[start:end] is "]", which Unquote refuses
-	name, ok := jsontext.Unquote(b[start:end])
+	nameStart := jsontext.SkipSpace(b, bracket+1)
+	nameEnd := jsontext.SkipValue(b, nameStart)
+	name, ok := jsontext.Unquote(b[nameStart:nameEnd]) // also fails if the array is empty
 	if !ok {
 		return "", nil, ErrEventShape
 	}
 	if isReserved(name) {
 		return "", nil, ErrEventReserved
 	}
-	afterName := jsontext.SkipSpace(b, end)
+	afterName := jsontext.SkipSpace(b, nameEnd) // the index of a comma or of the closing bracket
 	if b[afterName] == ']' {
 		return name, nil, nil
 	}
-	start = jsontext.SkipSpace(b, afterName+1) // after the comma
-	end = jsontext.SkipValue(b, start)
-	if b[jsontext.SkipSpace(b, end)] != ']' {
+	argumentStart := jsontext.SkipSpace(b, afterName+1)
+	argumentEnd := jsontext.SkipValue(b, argumentStart)
+	if b[jsontext.SkipSpace(b, argumentEnd)] != ']' {
 		return "", nil, ErrEventArgs
 	}
-	return name, json.RawMessage(b[start:end]), nil
+	return name, json.RawMessage(b[argumentStart:argumentEnd]), nil
 }
 
 // isReserved reports whether clients must not use an event name. The list is RESERVED_EVENTS of socket.io-parser.

@@ -10,22 +10,22 @@ import (
 )
 
 func main() {
-	dir := flag.String("dir", "httpapi/web", "folder of the web client")
-	out := flag.String("out", "", "write the built files to this folder only, to try them with rookery serve --web")
-	tests := flag.String("tests", "", "write the client's tests to this folder only, for node --test")
+	webDir := flag.String("dir", "httpapi/web", "folder of the web client")
+	outDir := flag.String("out", "", "write the built files to this folder only, to try them with rookery serve --web")
+	testsDir := flag.String("tests", "", "write the client's tests to this folder only, for node --test")
 	flag.Parse()
-	client := filepath.Join(*dir, "client")
+	clientDir := filepath.Join(*webDir, "client")
 	var err error
 	switch {
-	case *tests != "":
-		err = buildInto(*tests, client, buildTests)
-	case *out != "":
-		err = buildInto(*out, client, build)
-	default:
+	case *testsDir != "":
+		err = buildInto(*testsDir, clientDir, buildTests)
+	case *outDir != "":
+		err = buildInto(*outDir, clientDir, build)
+	default: // update the committed files
 		// The client imports these types, so they must be written before it is built.
-		err = os.WriteFile(filepath.Join(*dir, typesFile), []byte(clientTypes()), 0o644) //nolint:gosec // a source file
+		err = os.WriteFile(filepath.Join(*webDir, typesFile), []byte(clientTypes()), 0o644) //nolint:gosec // a source file
 		if err == nil {
-			err = buildInto(filepath.Join(*dir, "dist"), client, build)
+			err = buildInto(filepath.Join(*webDir, "dist"), clientDir, build)
 		}
 	}
 	if err != nil {

@@ -42,7 +42,7 @@ func (p *place) reader(e *Export) func(ctx context.Context, out importer.Output)
 			Export: e, place: p, out: out,
 			addedUsers: map[string]bool{}, participants: map[string]bool{}, threads: map[string]threadNotice{},
 			recentMessages: recentMessages{quotes: map[string]quotable{}},
-			pins:           pins{map[string]string{}, map[string]importer.Pin{}},
+			pins:           pins{pinned: map[string]string{}, notices: map[string]importer.Pin{}},
 		}
 		for _, f := range p.files {
 			r.file = f
@@ -63,9 +63,9 @@ func (r *placeReader) addLastRecords() error {
 	if err := r.addPins(); err != nil {
 		return err
 	}
-	r.reportUnreadable() // warns if nearly all messages are empty: the exporter was probably not allowed to read them
+	r.reportUnreadable() // warns if nearly all messages are empty: Discord probably hid their content from the exporter
 	if r.place.isDirect() {
-		return r.addConversation()
+		return r.addConversation() // its members are known only now: the users who wrote or reacted
 	}
 	return nil
 }
@@ -81,9 +81,8 @@ func (r *placeReader) readFile(ctx context.Context) error {
 	counted := &countingReader{Reader: in}
 	var fatalErr error // stops the whole import, while an error of the splitter ends only this file
 	damaged := 0
-	// The splitter calls skipField for each top-level field of the file, and the second function for each message.
-	skipField := func(string, []byte) (keepReading bool) { return true }
-	err = newSplitter(counted).document(skipField, func(raw []byte, problem error) error {
+	// problem is the reason why this one message cannot be imported. An error result ends the reading of the file.
+	onMessage := func(raw []byte, problem error) error {
 		r.out.Progress(r.done + counted.n)
 		var m *message
 		if problem == nil {
@@ -98,7 +97,9 @@ func (r *placeReader) readFile(ctx context.Context) error {
 		}
 		fatalErr = errors.Join(ctx.Err(), r.addMessage(m))
 		return fatalErr
-	})
+	}
+	skipTopLevelField := func(string, []byte) (keepReading bool) { return true }
+	err = newSplitter(counted).document(skipTopLevelField, onMessage)
 	if fatalErr != nil {
 		return fatalErr
 	}
@@ -170,7 +171,9 @@ var firstID = regexp.MustCompile(`"id"\s*:\s*"([^"]*)"`)
 // idOf finds the id of a message that cannot be decoded, or returns "". It takes the first "id" field, because later
 // ones belong to users and files.
 func idOf(raw []byte) string {
-	if found := firstID.FindSubmatch(raw[:min(len(raw), 1024)]); found != nil && isID(string(found[1])) {
+	const searchedBytes = 1024 // the id is at the beginning of a message
+	found := firstID.FindSubmatch(raw[:min(len(raw), searchedBytes)])
+	if found != nil && isID(string(found[1])) {
 		return string(found[1])
 	}
 	return ""
