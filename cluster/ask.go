@@ -15,7 +15,7 @@ import (
 // Ask sends msg to the virtual actor and returns its reply. It waits until the deadline of ctx, or for five seconds if
 // ctx has none.
 //
-// Ask sends msg again when the owner left, and when the connection to it may have lost msg or the reply. So msg must be
+// Ask sends msg again if the owner leaves the cluster, or if msg or the reply may have been lost. So msg must be
 // idempotent or carry an id by which the actor recognizes it.
 //
 // The error is a *protocol.Error: the actor's own; protocol.ErrDeadline if no reply came in time although the actor may
@@ -47,8 +47,7 @@ type NodeAnswer struct {
 	Err   error
 }
 
-// AskAllNodes calls AskNode for all members at the same time, including this node, and returns the results
-// in the order of the members' ids.
+// AskAllNodes calls AskNode for all members in parallel, this node included. The results are sorted by member id.
 func (n *Node) AskAllNodes(ctx context.Context, name string, msg any) []NodeAnswer {
 	members := n.View().Members
 	answers := make([]NodeAnswer, len(members))
@@ -141,10 +140,11 @@ func (n *Node) askOwner(ctx context.Context, key actorKey, outgoing *outgoingMes
 func (n *Node) askMember(ctx context.Context, m *Member, key actorKey, outgoing *outgoingMessage) askResult {
 	if m.isSelf {
 		pending := newPendingAsk()
-		if result := n.deliver(key, &receivedAsk{message: outgoing.value, localAsker: pending}); result != statusDone {
-			return askResult{status: result} // not delivered; for deliver, statusDone only means "delivered"
+		delivery := n.deliver(key, &receivedAsk{message: outgoing.value, localAsker: pending})
+		if isDelivered := delivery == statusDone; !isDelivered {
+			return askResult{status: delivery}
 		}
-		return n.awaitAnswer(ctx, pending, nil) // no resend: this package answers even if the actor stops
+		return n.awaitAnswer(ctx, pending, nil) // no resend: a local ask gets a result even if the actor stops
 	}
 	env, err := outgoing.envelopeFor(n, key, m)
 	if err != nil {
@@ -153,7 +153,7 @@ func (n *Node) askMember(ctx context.Context, m *Member, key actorKey, outgoing 
 	pending := n.pendingAsks.add(m)
 	defer n.pendingAsks.remove(pending)
 	send := func() error {
-		return n.enqueue(m.endpoint, env, n.answerAddress(pending.request), false /* not urgent */)
+		return n.enqueue(m.endpoint, env, n.answerAddress(pending.request) /* reply to */, false /* not urgent */)
 	}
 	if err := send(); err != nil {
 		return askResult{status: statusDone, err: err}
@@ -210,7 +210,7 @@ func (n *Node) decodeReply(env *wirepb.Envelope) (any, error) {
 type pendingAsk struct {
 	result chan askResult // capacity 1
 
-	// Only if another node must answer:
+	// pendingAsks.add sets these if another node must answer:
 	request uint32 // id that the answer refers to
 	address string // of the other node
 }

@@ -24,7 +24,11 @@ const (
 
 // upgradeLimits are the rate limits for the upgrade requests of one network. The server refuses an excess upgrade
 // instead of accepting it and then closing the socket, because Socket.IO clients retry only after a refused upgrade.
-var upgradeLimits = []Limit{{"short", 200, time.Second}, {"medium", 600, 10 * time.Second}, {"long", 1200, time.Minute}}
+var upgradeLimits = []Limit{
+	{Name: "short", Max: 200, Per: time.Second},
+	{Name: "medium", Max: 600, Per: 10 * time.Second},
+	{Name: "long", Max: 1200, Per: time.Minute},
+}
 
 // socketCounts counts the open sockets of this node by network.
 type socketCounts struct {
@@ -71,12 +75,15 @@ func (c *socketCounts) isFull(network string) bool {
 }
 
 // serveSocketIO upgrades a request to a Socket.IO connection. It answers all other requests with the error codes of
-// the original Socket.IO server. It also serves voice signaling at /socket.io/voice (protocol.SignalPath), because
-// some proxies forward websockets only for paths below /socket.io.
+// the original Socket.IO server.
+//
+// It also serves voice signaling, because some proxies forward websockets only for paths below /socket.io. A request for
+// /socket.io/voice/rtc goes to Config.Signal as /rtc.
 func (s *Server) serveSocketIO(x *exchange) {
 	q := x.r.URL.Query()
+	signalPath := strings.TrimPrefix(x.r.URL.Path, protocol.SignalPath) // removes "/socket.io/voice"
 	switch {
-	case s.cfg.Signal != nil && isSignal(strings.TrimPrefix(x.r.URL.Path, protocol.SignalPath)):
+	case s.cfg.Signal != nil && isSignal(signalPath):
 		s.upgrade(x, http.StripPrefix(protocol.SignalPath, s.cfg.Signal).ServeHTTP)
 	case s.cfg.SocketIO == nil:
 		x.fail(unknownRoute(x.r))
@@ -151,7 +158,7 @@ func (s *Server) upgrade(x *exchange, accept http.HandlerFunc) {
 	}
 	ctx := protocol.WithPeer(protocol.WithRequestID(x.r.Context(), x.requestID), protocol.Peer{
 		Address: addressText(x.address), Agent: x.r.UserAgent(),
-		CountSocket: func() func() { return s.sockets.add(network) },
+		CountSocket: func() (release func()) { return s.sockets.add(network) },
 	})
 	x.response.status = http.StatusSwitchingProtocols // for the log; accept writes to the connection, not to x.response
 	accept(x.response.ResponseWriter, x.r.WithContext(ctx))

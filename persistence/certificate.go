@@ -112,20 +112,21 @@ func (c *Certificates) List(ctx context.Context, path string, recursive bool) ([
 
 // find describes the value of a key and all values below it, sorted by key. It returns fs.ErrNotExist if there is none.
 func (c *Certificates) find(ctx context.Context, key string) ([]certmagic.KeyInfo, error) {
-	found, err := collect(ctx, c.db.pool, func(row pgx.CollectableRow) (certmagic.KeyInfo, error) {
+	scanInfo := func(row pgx.CollectableRow) (certmagic.KeyInfo, error) {
 		info := certmagic.KeyInfo{IsTerminal: true} // the key has a value, and is not like a directory
 		err := row.Scan(&info.Key, &info.Modified, &info.Size)
 		info.Key = strings.TrimPrefix(info.Key, certificatePrefix)
 		return info, err
-	}, listCertificates, certificatePrefix+key)
+	}
+	found, err := collect(ctx, c.db.pool, scanInfo, listCertificates, certificatePrefix+key)
 	if err == nil && len(found) == 0 {
 		return nil, fs.ErrNotExist
 	}
 	return found, translateError(err, "find certificates")
 }
 
-// Lock implements certmagic.Storage. It waits until the lock is free, even if this process holds it. The lock is a row.
-// An advisory lock would occupy a connection until Unlock, and certmagic may retry a failing order for days before it unlocks.
+// Lock implements certmagic.Storage. It waits until the lock is free, even if this process holds it. The lock is a row,
+// because an advisory lock would occupy a connection until Unlock. That can take days if an order keeps failing.
 func (c *Certificates) Lock(ctx context.Context, name string) error {
 	for {
 		locked, err := readValue[bool](ctx, c.db, "lock certificates",

@@ -9,23 +9,22 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A placeholder is a user without an account: the author of imported messages. If a person with an account claims it,
-// everything that it owns moves to the account. There can be millions of such traces (messages, reactions, etc.), so this has
-// three steps. BeginMerge moves the memberships and marks the placeholder. MoveTraces moves the traces in small batches.
-// FinishMerge marks the placeholder for deletion (leave.go).
+// An account that claims a placeholder takes over its traces: its messages, its reactions and so on. There can
+// be millions, so this has three steps. BeginMerge moves the memberships and marks the placeholder. MoveTraces moves the
+// traces in small batches. FinishMerge marks the placeholder for deletion (leave.go).
 
 var (
 	markMerging = query(`UPDATE app_user SET merging_into = $2 WHERE id = $1`)
 
-	// recordClaim records that the account $2 has claimed the placeholder $1, which will be deleted. A later import
-	// then gives new messages of the placeholder to the account. run_id is 0, because the row belongs to no import.
+	// recordClaim records that the account $2 (foreign_id) has claimed the placeholder $1. A later import then gives
+	// new messages of the placeholder to the account. run_id is 0, because the row belongs to no import.
 	recordClaim = query(`
 		INSERT INTO import_row (kind, id, run_id, foreign_id) VALUES ('` + claimedPlaceholder + `', $1, 0, $2::uuid::text) ON CONFLICT DO NOTHING`)
 
 	selectMerges = query(`SELECT id, merging_into FROM app_user WHERE merging_into IS NOT NULL AND leaving_at IS NULL ORDER BY id`)
 
 	// selectIsMerging returns whether traces are being moved from or to the user $1.
-	selectIsMerging = query(`SELECT EXISTS (SELECT FROM app_user WHERE merging_into = $1 OR id = $1 AND merging_into IS NOT NULL)`)
+	selectIsMerging = query(`SELECT EXISTS (SELECT FROM app_user WHERE merging_into = $1 OR (id = $1 AND merging_into IS NOT NULL))`)
 
 	// awaitUnmoved returns a row if a message still refers to the placeholder $1. If another transaction has locked
 	// that message, the statement waits. This cannot cause a deadlock, because it locks only one row.
@@ -42,8 +41,8 @@ var (
 		UPDATE app_user SET merging_into = NULL, banned = true, banned_at = $2, leaving_at = $2
 		WHERE id = $1 AND merging_into IS NOT NULL`)
 
-	// moveMemberships makes the user $2 a member of the communities of the placeholder $1, with the role named $4. It
-	// leaves out communities that have banned the user. Where the user is a member already, nothing changes.
+	// moveMemberships makes the user $2 a member of the communities of the placeholder $1, at the time $3, with the role
+	// named $4. It leaves out communities that have banned the user. Where the user is a member already, nothing changes.
 	moveMemberships = query(`
 		WITH former AS (
 			DELETE FROM membership WHERE user_id = $1 RETURNING community_id
@@ -115,6 +114,7 @@ var moveStatements = []string{
 		SELECT seq FROM moved`),
 	moveRows("message", "pinned_by"),
 	moveRows("file", "uploaded_by"),
+	// A mention is stored twice: in the JSON of the message's spans, and in message_mention.
 	query(`
 		WITH mentioning AS (
 			SELECT id FROM message WHERE id = ANY (ARRAY (SELECT message_id FROM message_mention WHERE user_id = $1 LIMIT $2))
@@ -158,11 +158,11 @@ func (db *DB) BeginMerge(
 	ctx context.Context, owner Owner, token string, account protocol.UserID, memberRole string, now protocol.Instant,
 ) (begun BegunMerge, err error) {
 	err = db.fencedTx(ctx, owner, "claim placeholder", func(tx pgx.Tx) error {
-		c, err := findClaim(ctx, tx, token, now)
-		switch {
-		case err != nil:
+		c, err := findClaim(ctx, tx, token, now) // nil if the link is not valid
+		if err != nil {
 			return err
-		case c == nil, !c.MergingInto.IsZero() && c.MergingInto != account: // no valid link, or another account has used it
+		}
+		if c == nil || (!c.MergingInto.IsZero() && c.MergingInto != account) { // not valid, or used by another account
 			return errBadClaim
 		}
 		begun.Merge = Merge{Placeholder: c.Placeholder, Into: account}
@@ -174,7 +174,7 @@ func (db *DB) BeginMerge(
 			return err
 		}
 		b := &pgx.Batch{}
-		prepareClaim(b, c, memberRole) // drops roles and private channels that the link's creator may have no right to give
+		prepareClaim(b, c, memberRole) // removes the roles and private channels that the link must not pass on
 		queueList(b, &begun.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, c.Placeholder)
 		queueList(b, &begun.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, c.Placeholder)
 		b.Queue(moveMemberships, c.Placeholder, account, now, memberRole)
@@ -187,7 +187,7 @@ func (db *DB) BeginMerge(
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err
 		}
-		_, err = tx.Exec(ctx, insertUnacknowledgedGroups, begun.Groups) // records that their actors must publish the new members
+		_, err = tx.Exec(ctx, insertUnacknowledgedGroups, begun.Groups) // each group's actor must announce its new member
 		return err
 	})
 	return begun, err

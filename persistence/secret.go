@@ -9,7 +9,7 @@ import (
 )
 
 // agreeSecret stores $2 as the value of the secret $1, unless it has a value already, and returns the stored value.
-// After DO NOTHING, RETURNING would have no row. So DO UPDATE sets the old value again.
+// The update changes nothing. It is needed because RETURNING returns only inserted or updated rows.
 var agreeSecret = query(`
 	INSERT INTO instance_secret AS s (name, value) VALUES ($1, $2)
 	ON CONFLICT (name) DO UPDATE SET value = s.value RETURNING value`)

@@ -18,7 +18,7 @@ type Console struct {
 	// Messages counts the new messages of the last 15 minutes, in periods of 10 seconds. The last period is still
 	// running.
 	Messages    []int64        `json:"messages"`
-	LastPeriod  int64          `json:"lastPeriod"`  // number of the last period in Messages; periods are numbered since 1970
+	LastPeriod  int64          `json:"lastPeriod"`  // number of the last period in Messages: its Unix time divided by 10 s
 	MailboxWait ConsoleTimes   `json:"mailboxWait"` // how long requests waited in the mailbox of their actor
 	CommitTime  ConsoleTimes   `json:"commitTime"`  // how long Postgres took to store queued rows
 	Events      []ConsoleEvent `json:"events"`      // the last 12, newest first
@@ -79,7 +79,7 @@ type ConsoleEvent struct {
 	From      string           `json:"from,omitempty"`      // id of the node on which the actors ran before
 	FromName  string           `json:"fromName,omitempty"`  // name of the node in From
 	Actors    map[string]int64 `json:"actors,omitempty"`    // number of moved actors by kind
-	Channel   *ChannelID       `json:"channel,omitempty"`   // the channel that moved last
+	Channel   *ChannelID       `json:"channel,omitempty"`   // the last channel whose actor moved
 	SlowestMs int64            `json:"slowestMs,omitempty"` // the longest time that one of the actors needed to load
 }
 

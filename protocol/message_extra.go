@@ -27,7 +27,7 @@ const (
 // attachments, and never load a picture from another server.
 type MessageExtra struct {
 	Name          string     `json:"name,omitempty"`     // shown in place of the author's name
-	AvatarID      *FileID    `json:"avatarId,omitempty"` // shown in place of the author's picture: a file with the resource type MESSAGE_AVATAR
+	AvatarID      *FileID    `json:"avatarId,omitempty"` // shown in place of the author's picture; a FileMessageAvatar
 	Bot           bool       `json:"bot,omitempty"`      // a program has written the message
 	Forwarded     *Forwarded `json:"forwarded,omitempty"`
 	Embeds        []Embed    `json:"embeds,omitempty"`

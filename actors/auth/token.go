@@ -38,36 +38,37 @@ func (a *Authenticator) IssueAccess(
 ) (string, error) {
 	return sign(a.cfg.AccessSecret, accessClaims{
 		Username: username, Role: role, Session: session.String(),
-		RegisteredClaims: a.newClaims(user, protocol.AccessTokenLifetime),
+		RegisteredClaims: a.newClaims(user, randomID(), protocol.AccessTokenLifetime),
 	})
 }
 
 // operatorLifetime is the lifetime of the tokens of IssueOperator, longer than any command takes.
 const operatorLifetime = 15 * time.Minute
 
-// IssueOperator returns an access token for commands that are run on this machine. They act as the given instance owner.
-// Unlike a normal token, this one may reset that owner's password. Nobody logs in to get it, so its session id is random.
+// IssueOperator returns an access token with which a command-line tool on this machine acts as an instance owner. Unlike
+// a normal token, it may reset that owner's password. It belongs to no login, so its session id is made up.
 func (a *Authenticator) IssueOperator(owner protocol.UserID, username string) (string, error) {
 	return sign(a.cfg.AccessSecret, accessClaims{
-		Username: username, Role: protocol.RoleOwner, Session: protocol.NewRandomID[struct{}]().String(), Operator: true,
-		RegisteredClaims: a.newClaims(owner, operatorLifetime),
+		Username: username, Role: protocol.RoleOwner, Session: randomID().String(), Operator: true,
+		RegisteredClaims: a.newClaims(owner, randomID(), operatorLifetime),
 	})
 }
 
 // IssueRefresh returns a new refresh token and its random id.
 func (a *Authenticator) IssueRefresh(user protocol.UserID) (token string, id protocol.AnyID, err error) {
-	claims := a.newClaims(user, protocol.RefreshLifetime)
-	if token, err = sign(a.cfg.RefreshSecret, claims); err == nil {
-		_, id, err = parseIDs(claims) // the id that newClaims chose
-	}
+	id = randomID()
+	token, err = sign(a.cfg.RefreshSecret, a.newClaims(user, id, protocol.RefreshLifetime))
 	return token, id, err
 }
 
-// newClaims returns the claims that access and refresh tokens have in common, with a new random id for the token.
-func (a *Authenticator) newClaims(user protocol.UserID, lifetime time.Duration) jwt.RegisteredClaims {
+// randomID returns a random UUID. The type parameter has no meaning.
+func randomID() protocol.AnyID { return protocol.AnyID(protocol.NewRandomID[struct{}]()) }
+
+// newClaims returns the claims that access and refresh tokens have in common. id identifies the token.
+func (a *Authenticator) newClaims(user protocol.UserID, id protocol.AnyID, lifetime time.Duration) jwt.RegisteredClaims {
 	now := a.cfg.Now()
 	return jwt.RegisteredClaims{
-		Subject: user.String(), ID: protocol.NewRandomID[struct{}]().String(),
+		Subject: user.String(), ID: id.String(),
 		IssuedAt: jwt.NewNumericDate(now), ExpiresAt: jwt.NewNumericDate(now.Add(lifetime)),
 	}
 }
@@ -85,9 +86,11 @@ func sign(secret []byte, claims jwt.Claims) (string, error) {
 func (a *Authenticator) ReadRefresh(token string) (user protocol.UserID, id protocol.AnyID, err error) {
 	var c jwt.RegisteredClaims
 	err = a.parse(token, &c, a.cfg.RefreshSecret, jwt.WithExpirationRequired())
-	if imported := a.importedKeys.Load(); imported != nil {
-		for i := 0; err != nil && i < len(*imported); i++ { // while the token is refused, try the next imported key
-			err = a.parse(token, &c, []byte((*imported)[i]), jwt.WithExpirationRequired())
+	if imported := a.importedKeys.Load(); err != nil && imported != nil {
+		for _, key := range *imported {
+			if err = a.parse(token, &c, []byte(key), jwt.WithExpirationRequired()); err == nil {
+				break
+			}
 		}
 	}
 	if err != nil {
@@ -156,12 +159,9 @@ func (a *Authenticator) parse(token string, into jwt.Claims, secret []byte, expi
 	return nil
 }
 
-func parseIDs(c jwt.RegisteredClaims) (user protocol.UserID, id protocol.AnyID, err error) {
-	if err := user.UnmarshalText([]byte(c.Subject)); err != nil {
-		return user, id, errInvalidToken
+func parseIDs(c jwt.RegisteredClaims) (user protocol.UserID, tokenID protocol.AnyID, err error) {
+	if user.UnmarshalText([]byte(c.Subject)) != nil || tokenID.UnmarshalText([]byte(c.ID)) != nil {
+		return user, tokenID, errInvalidToken
 	}
-	if err := id.UnmarshalText([]byte(c.ID)); err != nil {
-		return user, id, errInvalidToken
-	}
-	return user, id, nil
+	return user, tokenID, nil
 }

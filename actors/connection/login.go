@@ -39,8 +39,8 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 	c.state = stateLoggingIn
 	c.goroutines++ // keeps the actor running until onLoginDone
 	ctx, cancel := context.WithCancel(c.server.ctx)
-	c.handshake.cancelLogin, c.handshake.toResume = cancel, toResume
-	c.handshake.timer.Reset(c.server.cfg.Limits.ConnectTimeout) // covers the wait for other logins and the login itself
+	c.handshake.cancelLogin, c.handshake.toResume = cancel, toResume // handshake holds what is needed until the greeting
+	c.handshake.timer.Reset(c.server.cfg.Limits.ConnectTimeout)      // covers the wait for other logins and the login itself
 	l := &loginAttempt{
 		server: c.server, codec: c.codec, socket: c.socket, conn: c, token: strings.TrimPrefix(token, "Bearer "),
 		toResume: toResume, withoutUnread: c.handshake.withoutUnread,
@@ -51,7 +51,7 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 	go func() {
 		defer cancel()
 		l.err = l.run(ctx)
-		l.suspicious = l.err != nil && !retryable(l.err) && !l.server.cfg.Issued(l.token)
+		l.suspicious = l.err != nil && !retryable(l.err) && !l.server.cfg.Issued(l.token) // refused, and not our token
 		l.conn.post(func(c *conn) { c.onLoginDone(l) })
 	}()
 }
@@ -104,7 +104,7 @@ func (l *loginAttempt) authenticate(ctx context.Context) error {
 		return protocol.ErrUnauthorized
 	}
 	caller.Conn, caller.Address, caller.Agent = l.caller.Conn, l.caller.Address, l.caller.Agent
-	if caller != *l.caller { // otherwise keep the pointer, which register has shared with the relay
+	if caller != *l.caller { // an unchanged caller keeps its pointer, because register has given that to the relay
 		l.caller = &caller
 	}
 	return nil
@@ -142,9 +142,9 @@ func (c *conn) onLoginDone(l *loginAttempt) {
 			l.err = errTooManyConnections
 		}
 	}
+	hasResumed := l.err == nil && l.resumed != nil
 	switch {
-	case l.err == nil && l.resumed != nil && c.socketClosed && !c.sessionEnded:
-		// The login has resumed a session, but the socket broke during the login. Park the session so it can be resumed again.
+	case hasResumed && c.socketClosed && !c.sessionEnded: // the socket broke; park the session so it can be resumed again
 		c.startSession(l)
 		c.onGreetingSent()    // starts the requests that arrived during the login; a parked connection would drop them
 		c.onSocketClosed(nil) // nil: the client did not leave on purpose
@@ -176,15 +176,16 @@ func (c *conn) startSession(l *loginAttempt) {
 	c.state = stateLive
 	c.stopLoginTimer()
 	c.roomsVersion = l.connected.Version
-	c.refreshedAt = socket.Now()
-	c.refreshCount = l.caller.Conn[0] // every 16th refresh reloads the account; a random start spreads out these reloads
+	c.refreshedAt = socket.Now()      // a refresh periodically checks the login; every 16th also reloads the account
+	c.refreshCount = l.caller.Conn[0] // a random byte, so that connections do not all reload their accounts at once
 	if c.server.keepsSessions() && c.codec.canResume() {
 		c.session = &session{
 			key: l.sessionKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(),
 			caller: l.caller, socket: c.socket, conn: c,
 		}
 		if l.resumed != nil {
-			c.session.socketID, c.session.takenBy = l.resumed.SocketID, l.resumed.RequestIDs // requests that resumed it
+			c.session.socketID = l.resumed.SocketID
+			c.session.takenBy = l.resumed.RequestIDs // so that a repeated request cannot resume the session twice
 		}
 		c.server.sessions.add(c.session)
 	}
@@ -200,7 +201,7 @@ func (c *conn) startSession(l *loginAttempt) {
 	} else { // Socket.IO clients send nothing before they have the greeting
 		c.handshake = nil
 	}
-	c.server.cfg.Relay.Open(c.socket, c.caller, l.greeting, l.resumed, onSent)
+	c.server.cfg.Relay.Open(c.socket, c.caller, l.greeting, l.resumed, onSent) // sends the greeting, then the events
 }
 
 // onLoginTimedOut closes the connection if its client is not logged in yet.

@@ -5,10 +5,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Call sends requests to the voice room, the actor that knows who is in the call. Check permissions before using it.
+// Call is the voice call of a conversation. Its methods contact the voice room, the actor that knows who is in the call.
+// They do not check the caller's permissions.
 type Call struct {
 	VoiceRoom  protocol.AnyID // the id of the channel or group
-	HasStarted bool           // a call may be running, so the voice room must be notified when permissions change
+	HasStarted bool           // true if a call might be running; then the voice room must learn of changed permissions
 }
 
 // RequestVoiceGrant returns an outcome whose reply is a protocol.VoiceGrant, which allows the caller to join the call.

@@ -10,7 +10,7 @@ import (
 // Clients receive messages before Postgres has stored them. Unread counts and the list of groups are read from
 // Postgres, so they would miss those messages. The functions below wait until the messages are stored.
 
-// maxRecentPlaces limits Dispatcher.recent, which maps each place to the last message that this node received from it.
+// maxRecentPlaces limits Dispatcher.recent, an LRU cache. It has the id of the last message received from each place.
 const maxRecentPlaces = 4096
 
 // UnstoredPlaces lists the places that the user may read and from which this node has received an unstored message.
@@ -31,8 +31,8 @@ func (d *Dispatcher) UnstoredPlaces(ctx context.Context, user protocol.UserID) (
 	return d.cfg.DB.PlacesWithUnstoredMessage(ctx, user, places, lastMessages)
 }
 
-// awaitUnstored waits until the unstored messages in the caller's groups are stored; with alsoChannels, those in channels too.
-// It reports whether there were any such messages.
+// awaitUnstored waits until the unstored messages in the caller's groups are stored. With alsoChannels, it also waits
+// for those in channels. It reports whether there were any such messages.
 func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller, alsoChannels bool) (waited bool) {
 	var asks sync.WaitGroup
 	for _, place := range d.cfg.Nodes.unstoredPlaces(ctx, caller.UserID) { // calls UnstoredPlaces on every node
@@ -50,7 +50,7 @@ func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller, 
 	return waited
 }
 
-// finishUnreadCounts returns the user actor's reply to cmd. If messages are unstored, it waits for them and sends cmd again.
+// finishUnreadCounts returns reply, the caller's unread counts. If messages are unstored, it waits and asks again.
 func (d *Dispatcher) finishUnreadCounts(ctx context.Context, cmd, reply any) (any, error) {
 	caller := cmd.(protocol.AnyCommand).By()
 	if !d.awaitUnstored(ctx, caller, true /* alsoChannels */) {

@@ -27,7 +27,7 @@ func (s *State) begin(t turn.Turn, request *protocol.BeginReplay) (turn.Outcome,
 	recording := persistence.Replay{
 		ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), User: s.user, Channel: request.Channel, StartedAt: t.Now,
 	}
-	recording.EgressID = "EG_" + recording.ID.String() // the API always has an Egress id; startRecorder may set a real one
+	recording.EgressID = "EG_" + recording.ID.String() // made up, as replies need one; startRecorder may set a real one
 	return turn.CommitThen(func(ctx context.Context) error {
 		if err := s.checkAndChooseNode(ctx, &recording); err != nil {
 			return err
@@ -84,8 +84,7 @@ func (s *State) checkAndChooseNode(ctx context.Context, recording *persistence.R
 	if err := s.awaitUser(ctx, recording.Channel); err != nil {
 		return err
 	}
-	withoutJoinCheck := &protocol.AskVoiceNode{} // names no user, because the user is already in the call
-	voiceNode, err := cluster.ReplyAs[protocol.VoiceNode](s.askRoom(ctx, recording.Channel, withoutJoinCheck))
+	voiceNode, err := cluster.ReplyAs[protocol.VoiceNode](s.askRoom(ctx, recording.Channel, &protocol.AskVoiceNode{}))
 	if err != nil {
 		return err
 	}
@@ -125,7 +124,7 @@ func (s *State) awaitUser(ctx context.Context, channel protocol.ChannelID) error
 	}
 }
 
-// undoStart stops and deletes a recording whose start failed. It returns the error for the client.
+// undoStart stops a recording whose start failed, and marks its row as ended. It returns the error for the client.
 func (s *State) undoStart(ctx context.Context, now protocol.Instant, recording *persistence.Replay, cause error) error {
 	m := &protocol.StopRecording{Session: recording.ID, EgressID: recording.EgressID}
 	stopErr := s.cfg.Recorders.Stop(ctx, recording.Node, m)
@@ -169,7 +168,7 @@ func (s *State) endRecording(ctx context.Context, now protocol.Instant, e endOpt
 
 func anyRecording(*persistence.Replay) bool { return true }
 
-// stop ends the recording at the request of the user.
+// stop ends the recording at the request of the user. Despite its name, turn.QueryThen may also write.
 func (s *State) stop(t turn.Turn, _ protocol.None) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
 		return s.endRecording(ctx, t.Now, endOptions{matches: anyRecording})

@@ -26,8 +26,7 @@ type Socket struct {
 	fd           int32      // -1 for a fallback socket, and after release
 	framing      Framing
 	flags        flag
-
-	maxMessage int32 // size limit of an inbound message, in bytes
+	maxMessage   int32 // size limit of an inbound message, in bytes
 }
 
 type flag uint16
@@ -45,7 +44,7 @@ const (
 	writeShut                          // all frames are written and the write side is shut down
 	closeReported                      // OnClose was called
 	released                           // the descriptor is closed
-	withoutOffsets                     // Socket.IO events omit their offset, which only clients that resume need
+	withoutOffsets                     // Socket.IO events omit their id (offset), which a client needs only to resume
 	reactionCounts                     // see UseReactionCounts
 )
 
@@ -55,7 +54,7 @@ func (s *Socket) isAny(flags flag) bool { return s.flags&flags != 0 }
 // longAgo is the lastWrite of a new socket, which makes it quiet. The time since then must not overflow an int64.
 const longAgo = math.MinInt64 / 2
 
-// UseReactionCounts shortens the reactions in all further events: each names only its first ten users, and has their total.
+// UseReactionCounts shortens all further events: an emoji reaction lists only its first ten users and the number of all.
 func (s *Socket) UseReactionCounts() {
 	s.mu.Lock()
 	s.flags |= reactionCounts

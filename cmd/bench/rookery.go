@@ -38,23 +38,23 @@ type server struct {
 
 // startServer starts the server and waits until it is ready. It logs only warnings and errors.
 func startServer(ctx context.Context, binary, data string, flags ...string) *server {
-	server := &server{
+	s := &server{
 		dataDir: data, exited: make(chan error, 1), addr: must(freeport.Addr()), debugAddr: must(freeport.Addr()),
 	}
-	args := []string{"serve", "--voice", "off", "--listen", server.addr, "--profile-listen", server.debugAddr,
+	args := []string{"serve", "--voice", "off", "--listen", s.addr, "--profile-listen", s.debugAddr,
 		"--data", data, "--rate-limits", "off", "--log-level", "warn", "--log-format", "json"}
-	server.cmd = exec.CommandContext(ctx, binary, append(args, flags...)...)
-	server.cmd.Stderr = os.Stderr
-	server.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM}
-	server.cmd.Cancel = func() error { return server.cmd.Process.Signal(syscall.SIGTERM) }
-	server.cmd.WaitDelay = 30 * time.Second
-	check(server.cmd.Start())
-	go func() { server.exited <- server.cmd.Wait() }()
-	if err := catch(func() { server.waitUntilReady(ctx) }); err != nil {
-		server.stop()
+	s.cmd = exec.CommandContext(ctx, binary, append(args, flags...)...)
+	s.cmd.Stderr = os.Stderr
+	s.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM} // stops the server if bench dies
+	s.cmd.Cancel = func() error { return s.cmd.Process.Signal(syscall.SIGTERM) }
+	s.cmd.WaitDelay = 30 * time.Second
+	check(s.cmd.Start())
+	go func() { s.exited <- s.cmd.Wait() }()
+	if err := catch(func() { s.waitUntilReady(ctx) }); err != nil {
+		s.stop()
 		check(err)
 	}
-	return server
+	return s
 }
 
 // waitUntilReady waits until the server answers requests, and finds the process id of its Postgres.
@@ -185,16 +185,16 @@ func (s *server) startCPUProfile(ctx context.Context, name string, seconds float
 	go func() {
 		f, err := os.Create(filepath.Join(s.profileDir, name+".cpu.pprof"))
 		if err == nil {
-			err = errors.Join(get(ctx, fmt.Sprintf("http://%s/debug/pprof/profile?seconds=%d", s.debugAddr, int(seconds)), f),
-				f.Close())
+			url := fmt.Sprintf("http://%s/debug/pprof/profile?seconds=%d", s.debugAddr, int(seconds))
+			err = errors.Join(get(ctx, url, f), f.Close())
 		}
 		done <- err
 	}()
 	return func() { check(<-done) }
 }
 
-// writeHeapProfile writes a heap profile of the server. Call it after the measurement, because it makes the server
-// collect its garbage.
+// writeHeapProfile writes a heap profile of the server to profileDir, which must be set. Call it after the measurement,
+// because it makes the server collect its garbage.
 func (s *server) writeHeapProfile(ctx context.Context, name string) {
 	f := must(os.Create(filepath.Join(s.profileDir, name+".heap.pprof")))
 	check(errors.Join(get(ctx, "http://"+s.debugAddr+"/debug/pprof/heap?gc=1", f), f.Close()))

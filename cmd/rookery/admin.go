@@ -23,20 +23,18 @@ import (
 
 // adminCommands returns the commands of package admin. Each of them accepts all settings of the server.
 func adminCommands() []*cli.Command {
-	// admin.Commands calls configure for each command. The action of a command calls Host.Start if it needs a temporary server.
-	configure := func(command cli.Command, action admin.Action) *cli.Command {
-		run := func(ctx context.Context, c *config, command *cli.Command) error {
-			host := &admin.Host{
-				Settings: c.adminSettings(),
-				Start: func(ctx context.Context, socketDir string) (func(), error) {
-					return startForCommand(ctx, *c, socketDir)
-				},
-			}
-			return action(ctx, host, command)
+	return admin.Commands(completeAdminCommand)
+}
+
+// completeAdminCommand adds the settings of the server to an admin command as flags, and makes the command run action.
+func completeAdminCommand(command cli.Command, action admin.Action) *cli.Command {
+	run := func(ctx context.Context, c *config, parsed *cli.Command) error {
+		startTemporaryServer := func(ctx context.Context, socketDir string) (stop func(), err error) {
+			return startForCommand(ctx, *c, socketDir)
 		}
-		return withConfig(command, run, "data") // adds the settings as flags; the help lists only --data
+		return action(ctx, &admin.Host{Settings: c.adminSettings(), Start: startTemporaryServer}, parsed)
 	}
-	return admin.Commands(configure)
+	return withConfig(command, run, "data") // of these flags, the help lists only --data
 }
 
 // serveAdmin lets admin commands reach the server through a Unix socket in dir, until stop is called. If the socket
@@ -76,7 +74,8 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 		return nil, fmt.Errorf("no server has run with the data directory %s: name another with --data", cfg.data)
 	}
 	// cfg is a copy, so these changes affect only the temporary server.
-	cfg.voice, cfg.recordings = "off", 0
+	cfg.voice = "off"
+	cfg.recordings = 0 // how many recordings may run at once
 	cfg.profileListen, cfg.monitoring.listen = "", ""
 	log := commandLogger()
 	addr, err := net.ResolveTCPAddr("tcp", cfg.listen) // only for URLs: nothing listens there
@@ -143,9 +142,11 @@ func (c *config) adminSettings() admin.Settings {
 	data := absolute(c.data)
 	s := admin.Settings{
 		Data: data, Postgres: filepath.Join(data, postgresDir), Secrets: filepath.Join(data, secretsFile),
-		DatabaseURL: c.databaseURL, Files: absolute(c.filesDir), Blobs: c.blobConfig(), Join: c.seeds(), PublicURL: c.publicURL,
+		DatabaseURL: c.databaseURL, Files: absolute(c.filesDir), Blobs: c.blobConfig(), PublicURL: c.publicURL,
+		Join:     c.seeds(), // the addresses of --join
 		HasVoice: c.livekitURL != "" || (c.voice == "on" && sfu.Embedded),
-		Push:     persistence.VAPID{PublicKey: c.vapidPublic, PrivateKey: c.vapidPrivate, Subject: c.vapidSubject},
+		// The keys for web push notifications.
+		Push: persistence.VAPID{PublicKey: c.vapidPublic, PrivateKey: c.vapidPrivate, Subject: c.vapidSubject},
 	}
 	s.Blobs.Dir = absolute(s.Blobs.Dir)
 	ports := []admin.Port{

@@ -9,10 +9,10 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// TakeLease takes the lease of an actor and returns the Owner that the test needs to write as that actor.
+// TakeLease takes an actor's lease, the right to write its rows. It returns the Owner that such writes need.
 func TakeLease(t testing.TB, db *persistence.DB, kind, id string) persistence.Owner {
 	t.Helper()
-	epoch, err := db.TakeLease(t.Context(), kind, id, "test")
+	epoch, err := db.TakeLease(t.Context(), kind, id, "test" /* node name */)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -31,7 +31,7 @@ func Recover(dir string) (*Buffer, error) {
 		if match == nil || !e.Type().IsRegular() {
 			continue
 		}
-		initNumber, segmentNumber := match[1], match[2] // one of them is empty
+		initNumber, segmentNumber := match[1], match[2] // init-1.mp4 gives "1", ""; segment_00007.m4s gives "", "00007"
 		number, err := strconv.ParseUint(cmp.Or(initNumber, segmentNumber), 10, 32)
 		if err != nil {
 			continue
@@ -53,11 +53,10 @@ func Recover(dir string) (*Buffer, error) {
 	return buffer, nil
 }
 
-// recoverSegment describes a segment from its file and its entry in index.json, which may be empty. It returns false if
-// the segment cannot be used.
+// recoverSegment describes a segment from its file and its entry in index.json, if any. ok is false if it is unusable.
 func (b *Buffer) recoverSegment(number uint32, entry Segment) (s Segment, ok bool) {
 	s = Segment{Number: number, Discontinuous: entry.Discontinuous, Began: entry.Began}
-	header, err := fmp4.ReadSegmentIndex(filepath.Join(b.dir, s.Name())) // lists the frames (samples) in the file
+	header, err := fmp4.ReadSegmentIndex(filepath.Join(b.dir, s.Name())) // the file's own list of its frames (samples)
 	if err != nil {
 		return s, false
 	}
@@ -76,11 +75,11 @@ func (b *Buffer) recoverSegment(number uint32, entry Segment) (s Segment, ok boo
 }
 
 func readInit(path string) (*fmp4.Init, error) {
-	text, err := readSmallFile(path, maxInitSize)
+	data, err := readSmallFile(path, maxInitSize)
 	if err != nil {
 		return nil, err
 	}
-	init, err := fmp4.ParseInit(text)
+	init, err := fmp4.ParseInit(data)
 	if err != nil {
 		return nil, err
 	}

@@ -21,7 +21,7 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 	if err != nil {
 		return job, err
 	}
-	found := survey{counts: map[Kind]int64{}, seen: map[uint64]bool{}, seed: maphash.MakeSeed()}
+	tally := survey{counts: map[Kind]int64{}, seen: map[uint64]bool{}, seed: maphash.MakeSeed()}
 	steps := make([]Step, len(parts))
 	for i, p := range parts {
 		steps[i] = Step{Name: "checking " + p.Name, Size: p.Size}
@@ -29,31 +29,34 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 	status := newStatus(options, steps, nil /* steps from before an interruption */) // shows the progress
 	defer status.clearLine()
 	for i, p := range parts {
-		recordsBefore := found.records
-		found.progress = func(done int64) { status.show(steps[i], done) }
-		if err := p.Read(ctx, &found); err != nil {
+		recordsBefore := tally.records
+		tally.progress = func(done int64) { status.show(steps[i], done) }
+		if err := p.Read(ctx, &tally); err != nil {
 			return job, fmt.Errorf("%s: %w", p.Name, err)
 		}
 		status.completeStep(steps[i])
-		job.Steps = append(job.Steps, readPart(source, p, found.records-recordsBefore))
+		job.Steps = append(job.Steps, readingStep(source, p, tally.records-recordsBefore))
 	}
-	for _, kind := range slices.Sorted(maps.Keys(found.counts)) {
-		job.Found = append(job.Found, Found{kind, found.counts[kind]})
+	for _, kind := range slices.Sorted(maps.Keys(tally.counts)) {
+		job.Found = append(job.Found, Found{kind, tally.counts[kind]})
 	}
-	messages := found.counts[KindMessage]
-	// The last two steps store and index the messages.
-	// Size: one unit is the work of reading one record. Storing a message costs about 2 units, and indexing it about 0.1.
-	// Repeats: the step runs again after an interruption even if it was complete, because the import may be continued with
-	// a newer export, which has more messages.
-	// DeletesInput: the step deletes stored messages from the spool.
-	job.Steps = append(job.Steps,
-		Step{Name: "messages", Size: 2 * messages, Run: storeMessages(source), DeletesInput: true, Repeats: true},
-		Step{Name: "search index", Size: messages / 10, Run: UpdateSearch, Repeats: true})
+	messages := tally.counts[KindMessage]
+	// Both steps repeat: an interrupted import may be continued with a newer export, which has more messages.
+	store := Step{
+		Name: "messages", Run: storeMessages(source), Repeats: true,
+		Size:         2 * messages, // storing a message is about twice the work of reading a record
+		DeletesInput: true,         // it deletes stored messages from the spool
+	}
+	index := Step{
+		Name: "search index", Run: UpdateSearch, Repeats: true,
+		Size: messages / 10, // indexing a message is about a tenth of the work of reading a record
+	}
+	job.Steps = append(job.Steps, store, index)
 	return job, nil
 }
 
-// readPart returns the step that reads a part of an export with this number of records.
-func readPart(source Source, p Part, records int64) Step {
+// readingStep returns the step that reads a part of an export with this number of records.
+func readingStep(source Source, p Part, records int64) Step {
 	return Step{Name: "reading " + p.Name, Size: records, Run: func(ctx context.Context, s *Store) error {
 		w, err := newRecordWriter(ctx, s, source)
 		if err != nil {

@@ -21,16 +21,19 @@ const (
 // rookery, such as ROOKERY_SERVICE_HOST and ROOKERY_PORT_3000_TCP_ADDR. Check allows them.
 var kubernetesVariable = regexp.MustCompile(`^ROOKERY_([A-Z0-9_]+_)?(SERVICE_(HOST|PORT)|PORT(_[0-9]+_(TCP|UDP|SCTP)|$))`)
 
-// Check returns the first problem that it finds: an unreadable or invalid file, an unknown key in the configuration file,
-// or a wrong environment variable.
+// Check returns the first problem that it finds: a configuration file or a file with a secret that cannot be read, an
+// unknown key in the configuration file, or a wrong environment variable.
 func (s *Set) Check() error {
 	if errs := s.configFile().errs; len(errs) > 0 {
 		return errs[0]
 	}
-	for name := range s.configFile().values {
-		if !slices.ContainsFunc(s.all, func(item *setting) bool { return item.name == name }) {
-			return fmt.Errorf("%s: there is no setting %q%s", s.configPath, name,
-				didYouMean(name, s.names(func(item *setting) string { return item.name })))
+	var knownKeys []string
+	for _, item := range s.all {
+		knownKeys = append(knownKeys, item.name)
+	}
+	for key := range s.configFile().values {
+		if !slices.Contains(knownKeys, key) {
+			return fmt.Errorf("%s: there is no setting %q%s", s.configPath, key, didYouMean(key, knownKeys))
 		}
 	}
 	return s.checkVariables()
@@ -38,7 +41,11 @@ func (s *Set) Check() error {
 
 // checkVariables returns an error for an unknown ROOKERY_ variable, or for a secret that is set as both X and X_FILE.
 func (s *Set) checkVariables() error {
-	known := append(s.names(func(item *setting) string { return item.variable }), configVariable) // the variable of --config
+	var known []string
+	for _, item := range s.all {
+		known = append(known, item.variable)
+	}
+	known = append(known, configVariable) // the variable of --config
 	for _, item := range s.all {
 		if item.isSecret {
 			known = append(known, item.variable+fileSuffix)
@@ -56,15 +63,6 @@ func (s *Set) checkVariables() error {
 		return fmt.Errorf("there is no variable %s%s", name, didYouMean(name, known))
 	}
 	return nil
-}
-
-// names returns the result of nameOf for each setting: the name of its flag, or that of its variable.
-func (s *Set) names(nameOf func(*setting) string) []string {
-	names := make([]string, len(s.all))
-	for i, item := range s.all {
-		names[i] = nameOf(item)
-	}
-	return names
 }
 
 // didYouMean returns ", did you mean X?", where X is the known name most similar to the wrong name. It returns "" if no

@@ -8,12 +8,12 @@ import (
 )
 
 //go:embed emoji.txt
-var emojiNames string
+var emojiFile string
 
-// emoji returns the characters by name.
-var emoji = sync.OnceValue(func() map[string]string {
+// emojiByName returns a map from names to characters, such as "wave" to "👋". A character can have several code points.
+var emojiByName = sync.OnceValue(func() map[string]string {
 	characters := map[string]string{}
-	for line := range strings.Lines(emojiNames) {
+	for line := range strings.Lines(emojiFile) {
 		name, character, _ := strings.Cut(strings.TrimSpace(line), " ")
 		characters[name] = character
 	}
@@ -32,13 +32,13 @@ var tones = []struct{ suffix, character string }{
 // unknown name, such as that of a custom emoji.
 func Emoji(name string) (character string, found bool) {
 	name = strings.ReplaceAll(strings.ToLower(name), "-", "_")
-	if character, found = emoji()[name]; found {
+	if character, found = emojiByName()[name]; found {
 		return character, true
 	}
 	name = withoutSecondTone(name)
 	for _, tone := range tones {
 		if base, ok := strings.CutSuffix(name, tone.suffix); ok {
-			if character, found = emoji()[base]; found {
+			if character, found = emojiByName()[base]; found {
 				return withTone(character, tone.character), true
 			}
 		}
@@ -57,8 +57,8 @@ func withoutSecondTone(name string) string {
 	return name
 }
 
-// withTone puts a skin tone after the first character of an emoji. If U+FE0F ("show as an emoji") follows that
-// character, the tone replaces it.
+// withTone puts a skin tone after the first code point of an emoji. If U+FE0F ("show as an emoji") follows that
+// code point, the tone replaces it.
 func withTone(character, tone string) string {
 	runes := []rune(character)
 	return string(runes[0]) + tone + strings.TrimPrefix(string(runes[1:]), "\ufe0f")
@@ -84,11 +84,11 @@ func ReplaceEmoji(text string) string {
 	}
 	var b strings.Builder
 	for {
-		found := emojiInText.FindStringSubmatchIndex(text)
-		if found == nil {
+		match := emojiInText.FindStringSubmatchIndex(text)
+		if match == nil {
 			return b.String() + text
 		}
-		start, end, name := found[0], found[1], text[found[2]:found[3]] // start and end include the colons
+		start, end, name := match[0], match[1], text[match[2]:match[3]] // start and end include the colons
 		character, known := Emoji(name)
 		if !known { // the closing colon may begin the next name
 			b.WriteString(text[:end-1])

@@ -63,13 +63,16 @@ func (s *Source) addMessage(location string, p *post, m importer.Message, out im
 		out.LeaveOut(location, importer.KindMessage, "it is empty")
 		return nil
 	}
-	if err := out.Add(location, m); err != nil || !p.Pinned {
+	if err := out.Add(location, m); err != nil {
 		return err
 	}
-	return out.Add(location, importer.Pin{Message: m.Key})
+	if p.Pinned {
+		return out.Add(location, importer.Pin{Message: m.Key})
+	}
+	return nil
 }
 
-// convertPost converts everything but the channel, the key and the order of a message.
+// convertPost converts the author, the times and the content of a post. addThread sets the other fields of the message.
 func (s *Source) convertPost(p *post) importer.Message {
 	m := importer.Message{Author: importer.Key(p.User), SentAt: millis(p.CreatedAt),
 		Text: s.spans(string(p.Message), p.Team)}
@@ -125,11 +128,11 @@ func conversationKey(members []archive.Text) importer.Key {
 	return importer.Key("direct/" + hex.EncodeToString(sum[:16]))
 }
 
+// maxMillis caps Unix times so that they cannot overflow. It is after the year 9999, so the core still recognises a
+// capped time as impossible, and repairs it.
+const maxMillis = 1e15
+
 // millis converts a time in milliseconds since 1970.
 func millis(at archive.Number) time.Time {
 	return time.UnixMilli(max(-maxMillis, min(int64(at), maxMillis)))
 }
-
-// maxMillis caps Unix times so that they cannot overflow. It is after the year 9999, so the core still recognises a
-// capped time as impossible, and repairs it.
-const maxMillis = 1e15
