@@ -51,9 +51,9 @@ func (n *Node) sendToMember(m *Member, key actorKey, outgoing *outgoingMessage) 
 	if err != nil {
 		return
 	}
-	isToNamedActor := key.kind == ""
+	isToNamedActor := key.kind == "" // sender and receiver both count such messages, to detect losses
 	if isToNamedActor {
-		env.Tally = m.sent.pair // the id under which sender and receiver count these messages, to detect losses
+		env.Tally = m.sent.pair // the id of this pair of nodes, which selects the receiver's counter
 	}
 	_ = n.enqueue(m.endpoint, env, nil /* no answer is expected */, false /* not urgent */)
 	if isToNamedActor {
@@ -80,6 +80,7 @@ type outgoingMessage struct {
 	encoded *wirepb.Envelope // without a receiver; nil until the first envelopeFor
 }
 
+// envelopeFor addresses the message to an actor of m. If encoding fails, it logs that and counts the message as dropped.
 func (o *outgoingMessage) envelopeFor(n *Node, key actorKey, m *Member) (*wirepb.Envelope, error) {
 	if o.encoded == nil {
 		env, err := encode(o.value)

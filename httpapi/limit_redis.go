@@ -18,8 +18,8 @@ const (
 // hitScript counts a hit in Redis, as memoryLimiter does in memory, but with the clock of Redis. A limit allows Max hits in
 // a window of the length Per. One more hit starts a block: all hits are refused for the time Per.
 //
-// The state of a key is a hash with the fields h (hits), e (end of the window) and b (blocked until) for each limit. The
-// field names end with the index of the limit, as in h0. The hash expires when its last window or block ends.
+// The state of a key is a hash. Each limit has the fields h (hits), e (end of the window) and b (end of the block, or 0).
+// The field names end with the index of the limit, as in h0. The hash expires when its last window or block ends.
 //
 // KEYS[1] is the key. ARGV has two numbers for each limit: Max, and Per in milliseconds.
 //
@@ -28,43 +28,44 @@ const (
 var hitScript = redis.NewScript(`
 local time = redis.call('TIME') -- seconds and microseconds
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
-local last = now -- when the last window or block ends
-local refused = -1
+local lastEnd = now -- when the last window or block ends
+local refusedBy = -1
 local out = {}
 for i = 0, (#ARGV / 2) - 1 do
 	local max, per = tonumber(ARGV[2 * i + 1]), tonumber(ARGV[2 * i + 2])
 	local state = redis.call('HMGET', KEYS[1], 'h' .. i, 'e' .. i, 'b' .. i)
-	local hits, ends, blocked = tonumber(state[1] or 0), tonumber(state[2] or 0), tonumber(state[3] or 0)
-	if blocked > now then
-		last = math.max(last, blocked)
-		refused = i
+	local hits, windowEnd, blockEnd = tonumber(state[1] or 0), tonumber(state[2] or 0), tonumber(state[3] or 0)
+	if blockEnd > now then
+		lastEnd = math.max(lastEnd, blockEnd)
+		refusedBy = i
 		out[#out + 1] = 0
-		out[#out + 1] = blocked - now
+		out[#out + 1] = blockEnd - now
 		break
 	end
-	if blocked ~= 0 or ends <= now then
-		hits, ends, blocked = 0, now + per, 0
+	if blockEnd ~= 0 or windowEnd <= now then -- a block or the window is over: start a new window
+		hits, windowEnd, blockEnd = 0, now + per, 0
 	end
 	hits = hits + 1
 	if hits > max then
-		blocked = now + per
+		blockEnd = now + per
 	end
-	redis.call('HSET', KEYS[1], 'h' .. i, hits, 'e' .. i, ends, 'b' .. i, blocked)
-	last = math.max(last, ends, blocked)
+	redis.call('HSET', KEYS[1], 'h' .. i, hits, 'e' .. i, windowEnd, 'b' .. i, blockEnd)
+	lastEnd = math.max(lastEnd, windowEnd, blockEnd)
 	if hits > max then
-		refused = i
+		refusedBy = i
 		out[#out + 1] = 0
 		out[#out + 1] = per
 		break
 	end
 	out[#out + 1] = max - hits
-	out[#out + 1] = ends - now
+	out[#out + 1] = windowEnd - now
 end
-local ttl = redis.call('PTTL', KEYS[1]) -- never shorten it: after a refusal, limits that were not read may end later
-if last - now > ttl then
-	redis.call('PEXPIRE', KEYS[1], math.max(1, last - now))
+-- Never shorten the life of the hash. A refusal skips the remaining limits, and their windows may end after lastEnd.
+local ttl = redis.call('PTTL', KEYS[1])
+if lastEnd - now > ttl then
+	redis.call('PEXPIRE', KEYS[1], math.max(1, lastEnd - now))
 end
-table.insert(out, 1, refused)
+table.insert(out, 1, refusedBy)
 return out`)
 
 // redisLimiter counts the hits of all nodes together in Redis. When Redis fails, each node counts its

@@ -41,6 +41,8 @@ var (
 			community_id = excluded.community_id, expires_at = excluded.expires_at`)
 
 	// selectClaim returns the link with the token hash $1, if it is valid at the time $2 and its creator could still create it.
+	// The creator u must be an instance owner, or have UPDATE_USER in the instance (for a link without a community), or
+	// have UPDATE_COMMUNITY in the link's community.
 	selectClaim = query(`
 		SELECT c.user_id, c.created_by, c.community_id, p.merging_into, ` + mayCreateInvites("c.created_by") + `
 		FROM placeholder_claim c JOIN app_user p ON p.id = c.user_id JOIN app_user u ON u.id = c.created_by AND NOT u.banned
@@ -59,8 +61,8 @@ var (
 
 	selectRegistrationMode = query(`SELECT registration_mode FROM instance_settings`)
 
-	// useClaim makes a link unusable: it overwrites the token hash $1 with $2, the hash of NewUser.ID. A retry of the
-	// registration request carries the same ID, and finds its account by that hash, until sweepClaims deletes the link.
+	// useClaim makes a link unusable: it overwrites the token hash $1 with $2, the hash of the registration's ID (NewUser.ID).
+	// A retry of the registration has the same ID, so it finds its account by that hash until sweepClaims deletes the link.
 	useClaim = query(`UPDATE placeholder_claim SET token_hash = $2 WHERE token_hash = $1`)
 
 	sweepClaims = query(`DELETE FROM placeholder_claim WHERE expires_at < $1`)
@@ -78,7 +80,7 @@ var (
 			AND NOT EXISTS (SELECT FROM channel_membership own WHERE own.user_id = $2 AND own.channel_id = c.id)
 			AND NOT EXISTS (SELECT FROM app_user o WHERE o.id = $2 AND o.role = 'OWNER')`)
 
-	// import_row also holds the list that Import.CommunityClaims returns. These rows belong to no import, so run_id is 0.
+	// recordCommunityClaim records that $1 was claimed with a link from a community's administrator. run_id 0: no import.
 	recordCommunityClaim = query(`
 		INSERT INTO import_row (kind, id, run_id) VALUES ('placeholder claimed in community', $1, 0) ON CONFLICT DO NOTHING`)
 	selectCommunityClaims = query(`SELECT id FROM import_row WHERE kind = 'placeholder claimed in community'`)
@@ -174,8 +176,8 @@ func (db *DB) Claim(ctx context.Context, token string, now protocol.Instant) (sh
 	return shown, translateError(err, "describe claim link")
 }
 
-// prepareClaim queues statements that take from a placeholder the roles and private channels that the link must not pass on
-// to the person who claims it. memberRole is the name of the role that stays.
+// prepareClaim queues statements that take all roles from the placeholder, except the one named memberRole. For a link from
+// a community's administrator, they also record the claim and take the private channels that this administrator cannot enter.
 func prepareClaim(b *pgx.Batch, c *claim, memberRole string) {
 	b.Queue(dropPlaceholderRoles, c.Placeholder, memberRole)
 	if !c.Community.IsZero() {

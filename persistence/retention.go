@@ -14,7 +14,7 @@ import (
 // of each conversation, which Postgres finds quickly by an index.
 
 var (
-	// expiredMessages returns the next $4 messages of the conversation $1 after the seq $2, as oldMessage. Messages sent
+	// expiredMessages returns the next $4 messages of the conversation $1 after the seq $2, as checkedMessage. Those sent
 	// before $3 are too old. rowExists means EXISTS, but keeps Postgres from reading the replies of all conversations.
 	expiredMessages = forChannelsAndGroups(func(column string) string {
 		return query(`
@@ -22,18 +22,18 @@ var (
 			FROM message m WHERE m.` + column + ` = $1 AND m.seq > $2 ORDER BY m.seq LIMIT $4`)
 	})
 
-	// selectChannelPeriods and selectGroupPeriods return the next $3 ExpiringPlaces after $1. $2 is the present time.
-	selectChannelPeriods = query(`
+	// These two queries return the next $3 ExpiringPlaces after $1, at the time $2. In a deleted conversation nothing expires.
+	selectExpiringChannels = query(`
 		SELECT c.id, NULL::uuid, ` + tooOldBefore(`CASE WHEN c.deleted_at IS NULL AND co.deleted_at IS NULL
 			THEN least(i.message_retention_days, co.message_retention_days, c.message_retention_days) END`, "channel_id") + `
 		FROM channel c JOIN community co ON co.id = c.community_id CROSS JOIN instance_settings i
 		WHERE c.id > coalesce($1, '00000000-0000-0000-0000-000000000000'::uuid) ORDER BY c.id LIMIT $3`)
-
-	selectGroupPeriods = query(`
+	selectExpiringGroups = query(`
 		SELECT NULL::uuid, c.id, ` + tooOldBefore(`CASE WHEN c.deleted_at IS NULL THEN i.message_retention_days END`, "direct_message_group_id") + `
 		FROM direct_message_group c CROSS JOIN instance_settings i
 		WHERE c.id > coalesce($1, '00000000-0000-0000-0000-000000000000'::uuid) ORDER BY c.id LIMIT $3`)
 
+	// deleteOldModerationLogs deletes up to $2 entries that, at the time $1, are older than their log retention period.
 	deleteOldModerationLogs = query(`
 		DELETE FROM moderation_log WHERE id IN (
 			SELECT l.id FROM instance_settings i CROSS JOIN community co CROSS JOIN LATERAL (
@@ -44,7 +44,7 @@ var (
 )
 
 // tooOldBefore returns an SQL expression for ExpiringPlace.Before: the current time $2 minus the retention period, or
-// null if no message is that old. days is an SQL expression for the period, and is null if the period is unlimited. The
+// null if even the first message is newer than that. days is an SQL expression for the period (null: unlimited). The
 // conversation must have the table alias c. column is the column of the table message that refers to c.id.
 func tooOldBefore(days, column string) string {
 	return `(SELECT kept_since FROM (SELECT $2::timestamptz - make_interval(days => ` + days + `) AS kept_since) AS period
@@ -60,13 +60,13 @@ type ExpiringPlace struct {
 // ExpiringPlaces lists a page of all conversations, with or without old messages: first the channels, then the groups.
 func (db *DB) ExpiringPlaces(ctx context.Context, now protocol.Instant, after protocol.Place, limit int) ([]ExpiringPlace, error) {
 	if after.Group.IsZero() { // there may be more channels
-		list, err := listRows(ctx, db, "look for channels with old messages", scanStruct[ExpiringPlace], selectChannelPeriods,
+		list, err := listRows(ctx, db, "look for channels with old messages", scanStruct[ExpiringPlace], selectExpiringChannels,
 			after.Channel, now, limit)
 		if len(list) > 0 || err != nil {
 			return list, err
 		}
 	}
-	return listRows(ctx, db, "look for groups with old messages", scanStruct[ExpiringPlace], selectGroupPeriods,
+	return listRows(ctx, db, "look for groups with old messages", scanStruct[ExpiringPlace], selectExpiringGroups,
 		after.Group, now, limit)
 }
 
@@ -80,7 +80,7 @@ type ExpiredBatch struct {
 // ExpiredMessages checks the next limit messages whose seq is greater than after. It returns those that were sent before the
 // cutoff, except messages that are pinned or have replies.
 func (db *DB) ExpiredMessages(ctx context.Context, in protocol.Place, after int64, cutoff protocol.Instant, limit int) (ExpiredBatch, error) {
-	list, err := listByIndex(ctx, db, "look for old messages in "+in.String(), scanStruct[oldMessage], expiredMessages.of(in),
+	list, err := listByIndex(ctx, db, "look for old messages in "+in.String(), scanStruct[checkedMessage], expiredMessages.of(in),
 		in.ID(), after, cutoff, limit)
 	b := ExpiredBatch{Through: after, More: len(list) == limit}
 	for _, m := range list {
@@ -96,8 +96,8 @@ func (db *DB) ExpiredMessages(ctx context.Context, in protocol.Place, after int6
 	return b, err
 }
 
-// oldMessage is a row of expiredMessages.
-type oldMessage struct {
+// checkedMessage is a row of expiredMessages.
+type checkedMessage struct {
 	ID    protocol.MessageID
 	Seq   int64
 	IsOld bool // too old

@@ -19,6 +19,14 @@ var shownTypes = []string{
 // IsShownType reports whether browsers can safely display files of a media type.
 func IsShownType(mimeType string) bool { return slices.Contains(shownTypes, mimeType) }
 
+// documentTypes are the media types of PDF and office files.
+var documentTypes = []string{
+	"application/pdf", "application/msword", "application/vnd.ms-excel", "application/vnd.ms-powerpoint",
+	"application/vnd.openxmlformats-officedocument.wordprocessingml.document",
+	"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+	"application/vnd.openxmlformats-officedocument.presentationml.presentation",
+}
+
 // harmlessTypes are further media types that cannot run scripts in a browser. Browsers save most of these files.
 var harmlessTypes = append([]string{
 	"text/plain", "text/csv",
@@ -41,15 +49,7 @@ func SentType(stored string) (sent string, inline bool) {
 	}
 }
 
-// documentTypes are the media types with the FileType "DOCUMENT".
-var documentTypes = []string{
-	"application/pdf", "application/msword", "application/vnd.ms-excel", "application/vnd.ms-powerpoint",
-	"application/vnd.openxmlformats-officedocument.wordprocessingml.document",
-	"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
-	"application/vnd.openxmlformats-officedocument.presentationml.presentation",
-}
-
-// FileTypeOf returns the FileType that clients see for a media type.
+// FileTypeOf returns the category of a media type, which clients get in the field fileType.
 func FileTypeOf(mimeType string) string {
 	switch kind, _, _ := strings.Cut(mimeType, "/"); {
 	case kind == "image":

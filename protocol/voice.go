@@ -81,8 +81,8 @@ type (
 	// VoiceGrant means that the caller may join a call. The edge makes a VoiceToken from it.
 	VoiceGrant struct {
 		Muted bool `json:"m"` // the user may not use the microphone
-		// Ticket is a random id for this permission to join, and becomes part of the token. The ticket expires when the
-		// user's login ends, and the user must then leave the call.
+		// Ticket is a random id that ties the token to the user's login. When the login ends, the ticket becomes invalid,
+		// and the user is removed from the call.
 		Ticket AnyID `json:"t"`
 	}
 	// VoiceToken contains what a client needs to join a call.
@@ -244,12 +244,12 @@ type (
 	}
 	// LeaveCalls is a message of a user actor to itself: remove the user from all calls.
 	LeaveCalls struct {
-		OnlyOfEndedLogins bool `json:"e"` // only from calls that the user joined with a login that has ended
+		OnlyOfEndedLogins bool `json:"e"` // the user stays in calls that were joined with a login that is still valid
 	}
 	// EndVoice ends the call.
 	EndVoice struct{}
-	// AskVoiceNode asks which node's media server has the room. The answer is *VoiceNode. If User
-	// is set, the answer is ErrForbidden when this user may not join.
+	// AskVoiceNode asks which node's media server has the room; each node can run its own. The answer is *VoiceNode.
+	// If User is set, the answer is ErrForbidden when this user may not join.
 	AskVoiceNode struct {
 		User   UserID `json:"u"`
 		Ticket string `json:"t"` // see VoiceGrant
@@ -270,7 +270,7 @@ type (
 	}
 	// AskMediaServerAddress asks a node for the address of its media server. The answer is *MediaServerAddress.
 	AskMediaServerAddress struct {
-		// The request starts a media server that is still idle. With LeaveIdle, the server stays idle instead.
+		// A media server is idle until it is started. This request starts it, unless LeaveIdle is set.
 		LeaveIdle bool `json:"i,omitempty"`
 	}
 	// MediaServerAddress answers AskMediaServerAddress.

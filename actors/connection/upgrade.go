@@ -30,7 +30,8 @@ const maxUserAgentBytes = 256
 func (s *Server) ServeSocketIO(w http.ResponseWriter, r *http.Request) {
 	if s.mayConnect(w, r) {
 		s.upgrade(w, r, upgradeOptions{
-			codec: socketIO{supportsRecovery(r)}, framing: socket.SocketIO, loginTimeout: s.cfg.Limits.ConnectTimeout,
+			codec:   socketIO{supportsRecovery: supportsRecovery(r)},
+			framing: socket.SocketIO, loginTimeout: s.cfg.Limits.ConnectTimeout,
 			firstFrame: socketio.AppendOpen(nil, socketio.Open{
 				SID: newEngineID(), PingInterval: pingInterval, PingTimeout: pingTimeout, MaxPayload: socket.MaxSocketIOMessage,
 			}),
@@ -79,6 +80,7 @@ type upgradeOptions struct {
 	loginTimeout time.Duration
 }
 
+// upgrade turns the request into a websocket, and starts an actor for it, which waits for the login.
 func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgradeOptions) {
 	tcp, buffered, _, err := ws.HTTPUpgrader{Protocol: options.subprotocol}.Upgrade(r, w)
 	if err != nil { // Upgrade has answered the request
@@ -100,7 +102,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 			authorization: strings.Clone(r.Header.Get("Authorization")),
 		},
 	}
-	c.pid = s.root.Spawn(s.props)   // starts the connection's actor; before conns.add, because heartbeats need the pid
+	c.pid = s.root.Spawn(s.props)   // starts the actor; others may send to c.pid as soon as c is in s.conns
 	s.root.Send(c.pid, &started{c}) // gives the new actor its conn
 	if !s.conns.add(c) {            // the node has begun to drain
 		c.releaseAddress()

@@ -54,9 +54,9 @@ type field struct {
 	query     string // name of the query parameter; empty: not in the query
 	index     int    // in the request type
 	rules     *ruleSet
-	queryText bool // a query parameter of type string; a socket sends it in the body, maybe as a boolean or number
-	patch     bool // a protocol.Patch, which distinguishes null from a missing field
-	set       setter
+	queryText bool   // a query parameter of type string; a socket sends it in the body, maybe as a boolean or number
+	patch     bool   // a protocol.Patch, which distinguishes null from a missing field
+	set       setter // stores a value in the field; returns false if it does not fit the Go type
 }
 
 // newPlan creates the plan of an operation. It panics when the request type does not fit the operation.
@@ -65,7 +65,8 @@ func newPlan(op *protocol.Operation) *plan {
 		op: op, deadline: defaultDeadline, command: op.Command(),
 		byName: map[string]int{}, keyField: -1, groupField: -1, newIDField: -1,
 	}
-	writesToPlace := (op.Home == protocol.KindChannel || op.Home == protocol.KindDM) && op.Method != "GET" // Home: kind of actor
+	actorKind := op.Home
+	writesToPlace := (actorKind == protocol.KindChannel || actorKind == protocol.KindDM) && op.Method != "GET"
 	if writesToPlace || slowOperations[op.Name] {
 		p.deadline = longDeadline
 	}
@@ -73,12 +74,13 @@ func newPlan(op *protocol.Operation) *plan {
 	p.reqField, p.invalidField = fieldIndex(p.command, "Req"), fieldIndex(p.command, "Invalid")
 	p.compile(op.Request())
 	keyIsField := !strings.HasPrefix(string(op.Key), "@") // Key names a request field, or is a constant such as "@caller"
-	if op.Home != protocol.KindEdge && keyIsField && p.keyField < 0 {
+	if actorKind != protocol.KindEdge && keyIsField && p.keyField < 0 {
 		panic(fmt.Sprintf("dispatch: %s has no field %q", op.Name, op.Key))
 	}
 	return p
 }
 
+// compile fills p.fields, and the indexes that refer to the request, from the struct tags of the request type.
 func (p *plan) compile(request reflect.Type) {
 	for i := range request.NumField() {
 		f := request.Field(i)
@@ -92,7 +94,7 @@ func (p *plan) compile(request reflect.Type) {
 		if protocol.Key(name) == p.op.Key {
 			p.keyField = len(p.fields)
 		}
-		if p.op.Locate == protocol.LocatePlace && name == "directMessageGroupId" { // LocatePlace: a channel id or a group id
+		if p.op.Locate == protocol.LocatePlace && name == "directMessageGroupId" { // the request may name a channel or a group
 			p.groupField = len(p.fields)
 		}
 		p.byName[name] = len(p.fields)
@@ -134,7 +136,7 @@ func (p *plan) decode(caller protocol.Caller, in protocol.Input) decoded {
 	*cmd.Field(p.callerField).Addr().Interface().(*protocol.Caller) = caller
 	req := cmd.Field(p.reqField)
 	inBody := p.splitBody(in.Body)
-	var all faults
+	var errs faults
 	for i := range p.fields {
 		field := &p.fields[i]
 		v := field.valueIn(in, inBody[i])
@@ -144,12 +146,12 @@ func (p *plan) decode(caller protocol.Caller, in protocol.Input) decoded {
 		case p.groupField:
 			result.group = v.Str
 		}
-		field.decode(v, req.Field(field.index), &all)
+		field.decode(v, req.Field(field.index), &errs)
 	}
 	if hasNUL(in.Body) { // field.convert checks only top-level strings, not those inside arrays and objects
-		all.parameter = errNUL
+		errs.parameter = errNUL
 	}
-	result.fault = cmp.Or(all.parameter, protocol.Invalid(all.fields))
+	result.fault = cmp.Or(errs.parameter, protocol.Invalid(errs.fields))
 	*cmd.Field(p.invalidField).Addr().Interface().(**protocol.Error) = result.fault
 	if p.newIDField >= 0 {
 		result.newID = protocol.AnyID(protocol.NewID[struct{}]())
@@ -159,20 +161,20 @@ func (p *plan) decode(caller protocol.Caller, in protocol.Input) decoded {
 	return result
 }
 
-// decode checks the value of a field and stores it in dst, the field of the request. It records errors in *all.
-func (f *field) decode(v value, dst reflect.Value, all *faults) {
-	v, ok := f.convert(v, all)
+// decode checks the value of a field and stores it in dst, the field of the request. It records errors in *errs.
+func (f *field) decode(v value, dst reflect.Value, errs *faults) {
+	v, ok := f.convert(v, errs)
 	if !ok {
 		return
 	}
 	if failed := f.rules.failures(f.name, v); failed != nil {
-		all.fields = append(all.fields, failed...)
+		errs.fields = append(errs.fields, failed...)
 		return
 	}
-	// Null and missing fields both have the type Null, and are skipped. But a null sent for a Patch deletes the stored value.
-	hasValue := v.Type != gjson.Null || (v.Exists() && f.patch)
-	if hasValue && !f.set(dst, v) {
-		all.fields = append(all.fields, protocol.FieldError{Field: f.name, Rule: "isValid", Message: f.name + " is not valid"})
+	isNullOrMissing := v.Type == gjson.Null
+	mustSet := !isNullOrMissing || (f.patch && v.Exists()) // a null sent for a Patch deletes the stored value
+	if mustSet && !f.set(dst, v) {
+		errs.fields = append(errs.fields, protocol.FieldError{Field: f.name, Rule: "isValid", Message: f.name + " is not valid"})
 	}
 }
 
@@ -207,8 +209,8 @@ func (f *field) valueIn(in protocol.Input, inBody value) value {
 }
 
 // convert prepares a value for the rules: it cleans text, checks ids, and reads numbers and dates from text. ok is false
-// when the field must stay empty. If the reason is an error, convert records it in *all.
-func (f *field) convert(v value, all *faults) (converted value, ok bool) {
+// when the field must stay empty. If the reason is an error, convert records it in *errs.
+func (f *field) convert(v value, errs *faults) (converted value, ok bool) {
 	if f.rules.trim {
 		v.Str = strings.TrimSpace(v.Str)
 	}
@@ -220,20 +222,20 @@ func (f *field) convert(v value, all *faults) (converted value, ok bool) {
 	}
 	switch {
 	case strings.IndexByte(v.Str, 0) >= 0:
-		all.parameter = errNUL
+		errs.parameter = errNUL
 		return v, false
 	case f.rules.pathUUID && !isID(v): // pathUUID refuses a malformed id in the path, whereas pathID tolerates it
-		all.parameter = protocol.ErrBadPathUUID
+		errs.parameter = protocol.ErrBadPathUUID
 		return v, false
 	case f.rules.pathID && !isID(v), f.rules.queryUUID && isBlank(v): // not an error: the field keeps the zero id
 		return v, false
 	case f.rules.queryUUID && !isID(v):
-		all.parameter = protocol.ErrBadUUIDInQuery
+		errs.parameter = protocol.ErrBadUUIDInQuery
 		return v, false
 	case f.rules.queryInt != nil: // the field is an integer in the query
 		n, isValid := f.rules.queryInt.read(v)
 		if !isValid {
-			all.parameter = protocol.ErrBadQueryInt
+			errs.parameter = protocol.ErrBadQueryInt
 		}
 		return value{Type: gjson.Number, Num: n}, true
 	case f.rules.numeric: // a number may be sent as text, such as "12"

@@ -97,19 +97,18 @@ func CheckInstanceActions(actions, before []string) error {
 // which Instance Admin lacks, but an Instance Admin may still assign User Manager. The exception covers only the differences
 // between the roles as DefaultInstanceRoles defines them. Later edits of roles do not widen it.
 func CheckRoleAssignment(isInstanceOwner bool, callerRoles []protocol.Role, role protocol.Role) error {
-	actions := actionsOf(callerRoles...)
+	grantable := actionsOf(callerRoles...)
 	isInstanceAdmin := func(r protocol.Role) bool { return r.IsDefault && r.Name == RoleInstanceAdmin }
 	if role.IsDefault && slices.ContainsFunc(callerRoles, isInstanceAdmin) {
 		defaults := DefaultInstanceRoles(0) // 0: the time of creation does not matter here
 		originalAdmin := defaults[0]
 		for _, original := range defaults {
 			if original.Name == role.Name {
-				waived := actionsOf(original) &^ actionsOf(originalAdmin)
-				actions |= waived
+				grantable |= actionsOf(original) &^ actionsOf(originalAdmin)
 			}
 		}
 	}
-	return CheckGrant(isInstanceOwner, actions, role.Actions)
+	return CheckGrant(isInstanceOwner, grantable, role.Actions)
 }
 
 // CheckAccountChange returns an error if the caller may not change or delete an account. The caller must be allowed to

@@ -73,7 +73,7 @@ func (p *Poller) remove(s *Socket) {
 	p.openSockets.Done()
 }
 
-// newSocket creates a socket that has no connection yet.
+// newSocket creates a quiet socket that has no connection yet, and so no file descriptor.
 func (p *Poller) newSocket(o Options) *Socket {
 	s := &Socket{
 		poller: p, handler: o.Handler, framing: o.Framing, fd: -1, lastWrite: longAgo, maxMessage: MaxSocketIOMessage,
@@ -103,6 +103,7 @@ func (p *Poller) Stats() Stats {
 	return Stats{Open: len(p.sockets), SlowReaders: p.slowReaders.Load(), Writes: p.writes.Load(), BytesIn: p.bytesIn.Load()}
 }
 
+// appendSockets appends all open sockets to list.
 func (p *Poller) appendSockets(list []*Socket) []*Socket {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -11,13 +11,15 @@ import (
 )
 
 var commands = map[string]func(ctx context.Context, args []string){
+	// The commands of child processes.
 	"floor":       runFloor,
 	"transport":   runTransport,
 	"subscribers": runSubscribers,
 	"senders":     runSenders,
 	"returning":   runReturning,
-	"fanout":      runFanout, // compares floor and transport, without a server
-	"nodes":       runNodes,  // what the nodes of a large cluster cost each other
+
+	"fanout": runFanout, // compares floor and transport, without a server
+	"nodes":  runNodes,  // what the nodes of a large cluster cost each other
 
 	"all": measure("all", memory, storm, serverFanout, serverHighest, sends, history, searches, notices, recording,
 		importing),
@@ -33,12 +35,13 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"search":         measure("search", searches),
 	"notices":        measure("notices", notices), // a mention of everybody
 
-	// The command sizes compares a small community with a large one, and then runs the two measurements below.
+	// The command sizes compares a small community with a large one, and then runs "memberships" and "messages".
 	"sizes":       measure("sizes", sizes, memberships, messageCounts),
 	"memberships": measure("memberships", memberships), // a user in few and in many communities
 	"messages":    measure("messages", messageCounts),  // few and many messages in the database
-	"recording":   measure("recording", recording),     // shared screens
-	"import":      measure("import", importing),        // the history of another server
+
+	"recording": measure("recording", recording), // shared screens
+	"import":    measure("import", importing),    // the history of another server
 }
 
 // measure returns a command that runs measurements of the whole server.

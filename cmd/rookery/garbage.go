@@ -15,7 +15,7 @@ const (
 	governPeriod      = 3 * time.Second
 	busyCollections   = 5  // the server counts as busy from this many garbage collections per period
 	stormSockets      = 60 // this many new connections per period count as a connection storm
-	calmGrowthPercent = 15 // on a calm server, this much growth since the last release of memory causes another one
+	calmGrowthPercent = 15 // a calm server releases memory again when it has grown this much since the last release
 )
 
 // governGarbage lets the server spend memory while it is busy, and return the memory to the system when it is calm. It
@@ -74,8 +74,8 @@ func readHeapState(sockets int) heapState {
 //	6       2            0                180 MB  wait: not calm yet
 //	7       0            0                150 MB  releaseMemory
 type governor struct {
-	previous heapState // at the end of the previous period
-	released heapState // after the last release
+	previous     heapState // at the end of the previous period
+	afterRelease heapState // after the last release of memory
 }
 
 type decision uint8
@@ -90,8 +90,8 @@ const (
 func (g *governor) decide(now heapState) decision {
 	collections, newSockets := now.collections-g.previous.collections, now.sockets-g.previous.sockets
 	g.previous = now
-	collectedSinceRelease := now.collections != g.released.collections // if so, there may be free memory to return
-	hasGrown := now.bytes > g.released.bytes*(100+calmGrowthPercent)/100
+	collectedSinceRelease := now.collections != g.afterRelease.collections // if so, there may be free memory to return
+	hasGrown := now.bytes > g.afterRelease.bytes*(100+calmGrowthPercent)/100
 	switch {
 	case collections >= busyCollections && newSockets < stormSockets:
 		return raiseGOGC
@@ -103,4 +103,4 @@ func (g *governor) decide(now heapState) decision {
 }
 
 // recordRelease records the state after a release. A release runs the collector, which must not count as load.
-func (g *governor) recordRelease(now heapState) { g.previous, g.released = now, now }
+func (g *governor) recordRelease(now heapState) { g.previous, g.afterRelease = now, now }

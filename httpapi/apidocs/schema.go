@@ -25,9 +25,13 @@ type schemas struct {
 	err        error             // the first error that occurred
 }
 
-const inRequest, inReply = true, false // for the argument isRequest
-
 func newSchemas() *schemas { return &schemas{components: map[string]object{}} }
+
+// Values for the argument isRequest of schemas.of.
+const (
+	inRequest = true
+	inReply   = false
+)
 
 // of returns the schema of a type. In a request, the validation rules of the fields say which fields are required and
 // which values are valid. In a reply, the rules are ignored, and every field is required unless its JSON tag has
@@ -123,7 +127,7 @@ func arrayOf(items *jsonschema.Schema) *jsonschema.Schema {
 }
 
 // rawJSON is the type of fields whose JSON the server does not decode. They contain an object, null, or the spans of a
-// message.
+// message: the parts of its text.
 var rawJSON = reflect.TypeFor[json.RawMessage]()
 
 // spansSchema returns the schema for fields of the type rawJSON that contain the spans of a message.
@@ -132,6 +136,7 @@ func spansSchema() jsonschema.Schema {
 	return *arrayOf(&jsonschema.Schema{Ref: &ref})
 }
 
+// actionNames are the names of all permissions, such as "KICK_USER".
 var actionNames = func() (names []any) {
 	for _, a := range protocol.AllActions() {
 		names = append(names, a.String())
@@ -187,7 +192,7 @@ func completeProperty(p jsonschema.InterceptPropParams, isRequest bool) error {
 		return nil
 	}
 	*p.PropertySchema = fieldSchema(p)
-	p.PropertySchema.RemoveType(jsonschema.Null) // the reflector allows null in all maps and slices, which is too many
+	p.PropertySchema.RemoveType(jsonschema.Null) // the reflector allows null in every map and slice; we decide that below
 	t := valueType(p.Field)
 	isRawObject := t == rawJSON && p.Name != "spans"
 	isNullable := t.Kind() == reflect.Pointer || isRawObject
@@ -224,7 +229,7 @@ func applyRules(p jsonschema.InterceptPropParams, isNullable bool) {
 		switch name {
 		case "optional", "optionalBlank": // the server treats null like an absent field
 			isRequired, isNullable = false, true
-		case "queryInt", "queryOffset", "queryWindow", "queryUUID": // but not queryLimit, which clients must send
+		case "queryInt", "queryOffset", "queryWindow", "queryUUID": // parameters that clients may omit, unlike queryLimit
 			isRequired = false
 		}
 		applyRule(p.PropertySchema, name, argument)

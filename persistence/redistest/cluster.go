@@ -3,7 +3,6 @@ package redistest
 import (
 	"context"
 	"fmt"
-	"net"
 	"strconv"
 	"strings"
 	"testing"
@@ -30,10 +29,7 @@ func NewCluster(t testing.TB) []*Server {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, clusterPort, err := net.SplitHostPort(clusterAddr)
-		if err != nil {
-			t.Fatal(err)
-		}
+		_, clusterPort, _ := strings.Cut(clusterAddr, ":") // the address is like 127.0.0.1:20123
 		servers[i] = start(t, "--cluster-enabled", "yes", "--cluster-port", clusterPort, "--dir", t.TempDir())
 		c := servers[i].Client()
 		firstSlot, lastSlot := i*slotCount/len(servers), (i+1)*slotCount/len(servers)-1
@@ -45,10 +41,7 @@ func NewCluster(t testing.TB) []*Server {
 			continue
 		}
 		// Connect the server with the first one, which then connects it with the others.
-		host, port, err := net.SplitHostPort(servers[0].addr)
-		if err != nil {
-			t.Fatal(err)
-		}
+		host, port, _ := strings.Cut(servers[0].addr, ":")
 		if err := c.Do(ctx, "CLUSTER", "MEET", host, port, firstClusterPort).Err(); err != nil {
 			t.Fatal(err)
 		}
@@ -68,7 +61,7 @@ func (s *Server) awaitCluster(ctx context.Context, servers int) {
 		if err != nil {
 			s.t.Fatalf("redis cluster does not form: %v", err)
 		}
-		if strings.Contains(info, fmt.Sprintf("cluster_size:%d\r", servers)) && isUp(ctx, c) {
+		if strings.Contains(info, fmt.Sprintf("cluster_size:%d\r", servers)) && isUp(ctx, c) { // \r ends the line
 			return
 		}
 	}

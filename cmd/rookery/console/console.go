@@ -62,7 +62,7 @@ func (c *Console) processorShares(nodes []metrics.NodeStats) map[string]float64 
 	shares, latest := map[string]float64{}, map[string]processorTime{}
 	for _, n := range nodes {
 		s := n.Stats
-		if s == nil || s.Processors == 0 {
+		if s == nil || s.Processors == 0 { // s is nil if the node has not answered
 			continue
 		}
 		before, known := c.previous[n.Node]

@@ -18,15 +18,15 @@ const maxLocations = 3
 // report counts what has happened to the records of an import, or of one of its steps.
 type report map[Kind]*counts
 
-// counts is about the records of one kind. Each record counts once: as Added, as Known or in LeftOut. A change is a
-// repair of a record. The keys of the maps are the texts of the reasons.
+// counts is about the records of one kind. Each record counts once: as Added, as Known or in LeftOut. The keys of the
+// maps are the texts of the reasons.
 type counts struct {
 	Added         int64             `json:"added"`
 	Known         int64             `json:"known,omitempty"`   // were stored before this import
 	Changed       int64             `json:"changed,omitempty"` // how many of the added records the core has repaired
-	Changes       map[string]reason `json:"changes,omitempty"` // by the core; a record may have several
+	Changes       map[string]reason `json:"changes,omitempty"` // repairs by the core; a record may have several
 	LeftOut       map[string]reason `json:"leftOut,omitempty"`
-	SourceChanges map[string]reason `json:"sourceChanges,omitempty"` // by the source: see Output.Repaired
+	SourceChanges map[string]reason `json:"sourceChanges,omitempty"` // repairs by the source
 }
 
 // reason is why some records were repaired or left out.
@@ -124,13 +124,15 @@ func (c *counts) allChanges() map[string]reason {
 	return all
 }
 
+// writeReasons prints the title, and a line for each reason of each kind. It prints nothing if there are no reasons.
 func writeReasons(out io.Writer, title string, kinds []Kind, reasons func(Kind) map[string]reason) {
+	titlePrinted := false
 	for _, kind := range kinds {
 		list := reasons(kind)
 		for _, text := range slices.Sorted(maps.Keys(list)) {
-			if title != "" {
+			if !titlePrinted {
 				fmt.Fprintf(out, "\n%s\n", title)
-				title = "" // print it only above the first reason
+				titlePrinted = true
 			}
 			why := list[text]
 			more := ""

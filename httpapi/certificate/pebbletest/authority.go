@@ -87,7 +87,7 @@ func Start(t *testing.T, validity time.Duration) *Authority {
 			t.Logf("log of the authority:\n%s", a.log.String())
 		}
 	})
-	pgtest.Eventually(t, "the authority answers", func() bool {
+	pgtest.Eventually(t, "the authority answers", func() bool { // polls until the function returns true
 		_, err := a.get(t, a.Directory)
 		return err == nil
 	})
@@ -138,9 +138,9 @@ func startDNS(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := &dns.Server{Listener: listener, Handler: dns.HandlerFunc(func(w dns.ResponseWriter, question *dns.Msg) {
-		answer := new(dns.Msg).SetReply(question)
-		q := question.Question[0]
+	server := &dns.Server{Listener: listener, Handler: dns.HandlerFunc(func(w dns.ResponseWriter, request *dns.Msg) {
+		answer := new(dns.Msg).SetReply(request)
+		q := request.Question[0]
 		switch {
 		case q.Name != Domain+".":
 			answer.Rcode = dns.RcodeNameError
@@ -202,11 +202,11 @@ func (o *output) String() string {
 }
 
 // NewPool returns a pool that contains the given PEM certificate.
-func NewPool(t *testing.T, pem []byte) *x509.CertPool {
+func NewPool(t *testing.T, certPEM []byte) *x509.CertPool {
 	t.Helper()
 	pool := x509.NewCertPool()
-	if !pool.AppendCertsFromPEM(pem) {
-		t.Fatalf("no certificate: %s", pem)
+	if !pool.AppendCertsFromPEM(certPEM) {
+		t.Fatalf("no certificate: %s", certPEM)
 	}
 	return pool
 }

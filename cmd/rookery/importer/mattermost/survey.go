@@ -22,7 +22,7 @@ type knownChannel struct {
 	title     string
 	isPrivate bool
 	rank      int // for sorting: -1 for the default channel, 1 for archived channels, 0 for all others
-	position  int // among all channels
+	position  int // index among all channels, sorted by rank and then by title
 }
 
 var errNotExport = errors.New("it is no bulk export of Mattermost: it has neither teams nor direct conversations")
@@ -34,7 +34,7 @@ func (s *Source) readSurvey(ctx context.Context) error {
 	var channels []*knownChannel
 	isExport := false
 	noReports := archive.Discard{}
-	err := s.eachLine(ctx, noReports, func(_ string, _ int, l *line) (keepReading bool, err error) {
+	err := s.eachLine(ctx, noReports, func(_ /* location */ string, _ /* number */ int, l *line) (keepReading bool, err error) {
 		isExport = isExport || l.Team != nil || l.Post != nil || l.DirectChannel != nil || l.DirectPost != nil
 		switch {
 		case l.User != nil:

@@ -26,7 +26,7 @@ type Config struct {
 // Source is an open export. It implements importer.Source.
 type Source struct {
 	files      *archive.Archive
-	top        string // folder with the lists, with a slash at its end; empty: the top of the archive
+	top        string // folder with the lists, with a slash at its end; empty: the root of the archive
 	workspaces []*workspace
 	people     people
 	channels   map[string]string // names of all channels by id
@@ -135,8 +135,8 @@ func (cfg Config) communityName(top string) string {
 
 // Origin implements importer.Source. It identifies the Slack workspace or organisation from which the export comes.
 func (s *Source) Origin() string {
-	id := s.people.team
-	if id == "" { // older exports have no team id: use the id of the general channel, or else of the first conversation
+	id := s.people.team // Slack's id of the organisation or workspace
+	if id == "" {       // older exports have none: use the id of the general channel, or else of the first conversation
 		for _, w := range s.workspaces {
 			for _, c := range w.conversations {
 				if id == "" || c.isGeneral {
@@ -163,11 +163,11 @@ func (s *Source) Parts(context.Context) ([]importer.Part, error) {
 	}
 	add("users", s.sizeOf(s.userLists()), s.readPeople)
 	for _, w := range s.workspaces {
-		var names []string
+		var listPaths []string
 		for _, l := range conversationLists {
-			names = append(names, w.folder+l.file)
+			listPaths = append(listPaths, w.folder+l.file)
 		}
-		add(strings.TrimPrefix(w.folder, s.top)+"channels", s.sizeOf(names), s.readConversations(w))
+		add(strings.TrimPrefix(w.folder, s.top)+"channels", s.sizeOf(listPaths), s.readConversations(w))
 	}
 	for _, w := range s.workspaces {
 		for _, c := range w.conversations {
@@ -179,9 +179,10 @@ func (s *Source) Parts(context.Context) ([]importer.Part, error) {
 	return parts, nil
 }
 
-func (s *Source) sizeOf(names []string) (size int64) {
-	for _, name := range names {
-		f, _ := s.files.Find(name)
+// sizeOf returns the total size of the files with these paths. A missing file counts as empty.
+func (s *Source) sizeOf(paths []string) (size int64) {
+	for _, p := range paths {
+		f, _ := s.files.Find(p)
 		size += f.Size
 	}
 	return size
