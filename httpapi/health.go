@@ -10,6 +10,7 @@ import (
 )
 
 const (
+	// healthTimeout is how long a check may take.
 	healthTimeout = 3 * time.Second
 	// healthCacheTime is how long the results of checks are reused. This limits the work that requests can
 	// cause, because the routes that show these results have no rate limit.
@@ -73,14 +74,14 @@ func (s *Server) checkHealth(ctx context.Context) report {
 
 // serveHealth answers 200 if all parts are up, else 503. The body has the status of each part.
 func (s *Server) serveHealth(x *exchange) error {
-	r := s.health.get(x.r.Context(), s.now(), s.checkHealth)
-	r.InstanceName = s.instance(x.r.Context()).Name
+	body := s.health.get(x.r.Context(), s.now(), s.checkHealth)
+	body.InstanceName = s.instance(x.r.Context()).Name
 	x.w.Header()["Cache-Control"] = []string{"no-cache, no-store, must-revalidate"}
 	status := http.StatusOK
-	if r.Status != "ok" {
+	if body.Status != "ok" {
 		status = http.StatusServiceUnavailable
 	}
-	return writeReply(x.w, x.r, status, r)
+	return writeReply(x.w, x.r, status, body)
 }
 
 // instance returns the name of the instance and whether it needs setup. The result is at most healthCacheTime old.

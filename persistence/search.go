@@ -20,8 +20,8 @@ import (
 //
 //  1. searchUnindexed reads the messages that are not in the index yet, and those that have changed since they were
 //     indexed, and compares them with the query.
-//  2. searchSegments goes through the segments of the index (ranges of messages), newest first. Their terms (hashes of a few
-//     letters) lead to candidates: messages that probably match. It reads them and compares them with the query, too.
+//  2. searchSegments goes through the segments of the index (ranges of messages), newest first. Each segment yields
+//     candidates: messages that probably match. The search reads the candidates and compares them with the query.
 //  3. loadMessages reads the best matches as clients get them.
 //
 // A message is a fulltext.WholeMatch if it has all words of the query as whole words. If some are only parts of longer
@@ -30,12 +30,12 @@ import (
 // Limits of a search, which hardly any search reaches.
 const (
 	maxSearches       = 4      // at the same time on a node
-	maxUnindexedRows  = 65_536 // messages to read that are not in the index yet, shared equally by the conversations
-	minUnindexedRows  = 4096   // minimum share; with many conversations, the total may rise to 2*maxUnindexedRows
+	maxUnindexedRows  = 65_536 // messages to read that are not in the index yet; each conversation gets an equal share
+	minUnindexedRows  = 4096   // the smallest share; all shares together are limited to 2*maxUnindexedRows
 	maxChangedRows    = 20_000 // messages to read that have changed since they were indexed
 	maxCandidateRows  = 30_000 // candidates to read
 	candidatesPerRead = 128    // candidates of each segment that one query reads
-	segmentsPerRead   = 64     // segments whose terms one query reads
+	segmentsPerRead   = 64     // segments that one query reads
 )
 
 // These are variables, because tests set longer timeouts, to find all matches on slow machines.
@@ -116,8 +116,8 @@ type search struct {
 	sql           searchStatements
 	filters       []any // the request's filters, such as the author: $1 to $5 of the statements in sql
 
-	terms         searchTerms // for segments of the present version of the index
-	termsVersion0 searchTerms // for segments that an earlier release has built, with other terms
+	terms         searchTerms // the keys to look up in the index, such as hashes of three letters of the query
+	termsVersion0 searchTerms // the same for segments that an earlier release has built, which have other keys
 
 	started  time.Time
 	rowsRead int       // candidates that were read so far
@@ -163,14 +163,14 @@ func (s *search) searchUnindexed(ctx context.Context) error {
 	return s.tx.SendBatch(ctx, b).Close()
 }
 
-// addHits compares the messages in rows with the query and keeps the best matches in s.hits. sources maps each message
-// that the index has found to the set of candidates that it came from.
+// addHits compares the messages in rows with the query and keeps the best matches in s.hits. If the messages are
+// candidates from the index, sources maps each one to the set of candidates that it was taken from.
 func (s *search) addHits(rows pgx.Rows, sources map[messageKey]*candidates) error {
 	var h hit
 	var text string
 	_, err := pgx.ForEachRow(rows, []any{&h.conversation, &h.seq, &h.id, &h.sentAt, &text}, func() error {
 		if source := sources[h.messageKey]; source != nil {
-			// Candidates are read newest first, so the remaining ones are no newer. source.newest records that bound.
+			// Candidates are read newest first, so those that remain in the set are no newer than this one.
 			source.newest = min(source.newest, h.sentAt)
 		}
 		if _, known := s.isHit[h.messageKey]; known { // a changed message may also be a candidate
@@ -182,14 +182,13 @@ func (s *search) addHits(rows pgx.Rows, sources map[messageKey]*candidates) erro
 		}
 		return nil
 	})
-	for match := range s.hits {
-		slices.SortFunc(s.hits[match], newestFirst)
-		if len(s.hits[match]) > s.wanted {
-			for _, h := range s.hits[match][s.wanted:] {
-				delete(s.isHit, h.messageKey)
-			}
-			s.hits[match] = s.hits[match][:s.wanted]
+	for match, hits := range s.hits {
+		slices.SortFunc(hits, newestFirst)
+		keep := min(len(hits), s.wanted)
+		for _, dropped := range hits[keep:] {
+			delete(s.isHit, dropped.messageKey)
 		}
+		s.hits[match] = hits[:keep]
 	}
 	return err
 }
@@ -211,6 +210,7 @@ func (s *search) limitReached() bool {
 	return s.rowsRead >= maxCandidateRows || time.Since(s.started) > searchSoftTimeout
 }
 
+// loadMessages ranks the hits, whole matches first, and reads those of the requested page. It returns them newest first.
 func (s *search) loadMessages(ctx context.Context) ([]protocol.Message, error) {
 	hits := slices.Concat(s.hits[fulltext.WholeMatch], s.hits[fulltext.PartMatch])
 	hits = hits[min(len(hits), s.request.Offset):min(len(hits), s.wanted)]
@@ -223,7 +223,7 @@ func (s *search) loadMessages(ctx context.Context) ([]protocol.Message, error) {
 	for i, h := range hits {
 		ids[i], positions[h.id] = h.id, i
 	}
-	found, err := collect(ctx, s.tx, scanMessage, selectMessages, ids)
+	found, err := collect(ctx, s.tx, scanMessage, selectMessages, ids) // in any order
 	if err != nil {
 		return nil, err
 	}

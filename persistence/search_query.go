@@ -37,11 +37,11 @@ var searches = forChannelsAndGroups(func(column string) searchStatements {
 })
 
 var (
-	// setSearchTimeout limits each statement until the transaction ends.
+	// setSearchTimeout limits each statement to $1 milliseconds. "true" makes the setting end with the transaction.
 	setSearchTimeout = query(`SELECT set_config('statement_timeout', $1, true)`)
 
 	// selectSearchSegments returns the segments of the conversations $1 that may have messages from between $2 and $3.
-	// A segment indexes a range of messages of one conversation (context_id). It is stored in rows called shards.
+	// A segment indexes a range of messages of one conversation (context_id). Its data is split into rows called shards.
 	selectSearchSegments = query(`
 		SELECT context_id, first_seq, shards, newest_at, version FROM search_segment
 		WHERE context_id = ANY ($1::uuid[]) AND ($2::timestamptz IS NULL OR newest_at > $2) AND ($3::timestamptz IS NULL OR oldest_at < $3)

@@ -30,7 +30,7 @@ var (
 
 	countFullestUsers = query(`SELECT count(*) FROM app_user u WHERE ` + fullness + ` >= $1::float8 / 100`)
 
-	selectDistribution = query(`
+	countUsersByFullness = query(`
 		SELECT count(*), count(*) FILTER (WHERE f < 0.25), count(*) FILTER (WHERE f >= 0.25 AND f < 0.5),
 			count(*) FILTER (WHERE f >= 0.5 AND f < 0.75), count(*) FILTER (WHERE f >= 0.75 AND f < 0.9), count(*) FILTER (WHERE f >= 0.9)
 		FROM (SELECT ` + fullness + ` AS f FROM app_user u) AS user_fullness`)
@@ -45,9 +45,8 @@ var (
 
 	setUserQuota = query(`UPDATE app_user SET storage_quota_bytes = $2 WHERE id = $1`)
 
-	// lockForRecount locks the next $2 users after $1. When a file is added or deleted, a trigger changes
-	// storage_used_bytes of the user in the same transaction. So neither the files nor the stored sum can change while
-	// the user is locked.
+	// lockForRecount locks the next $2 users after $1. When a file is added or deleted, a trigger updates the user's
+	// storage_used_bytes. So neither the files nor this stored sum can change while the user is locked.
 	lockForRecount = query(`SELECT id FROM app_user WHERE id > coalesce($1, '00000000-0000-0000-0000-000000000000'::uuid)
 		ORDER BY id LIMIT $2 FOR NO KEY UPDATE`)
 
@@ -86,9 +85,10 @@ func (db *DB) UsersByStorage(ctx context.Context, q protocol.ListStorage) (l pro
 
 // InstanceStorage adds up what all users store. It is slow: it reads all users and files. It leaves the field Server empty.
 func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, err error) {
-	users := &s.UserStorageDistribution // numbers of users by the part of the quota that they have used
+	userCounts := &s.UserStorageDistribution // by the part of the quota that the users have used
 	b := &pgx.Batch{}
-	b.Queue(selectDistribution).QueryRow(func(row pgx.Row) error { return row.Scan(fieldsOf(&s.TotalUserCount, users)...) })
+	scanUserCounts := func(row pgx.Row) error { return row.Scan(fieldsOf(&s.TotalUserCount, userCounts)...) }
+	b.Queue(countUsersByFullness).QueryRow(scanUserCounts)
 	queueList(b, &s.StorageByType, scanStruct[protocol.TypeStorage], selectStorageByType)
 	b.Queue(selectStorageLimits).QueryRow(func(row pgx.Row) error { return row.Scan(&s.DefaultQuotaBytes, &s.MaxFileSizeBytes) })
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
@@ -101,7 +101,8 @@ func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, 
 	if s.TotalUserCount > 0 {
 		s.AverageStoragePerUserBytes = int64(math.Round(float64(s.TotalStorageUsedBytes) / float64(s.TotalUserCount)))
 	}
-	s.UsersApproachingQuota, s.UsersOverQuota = users.Under90Percent, users.Over90Percent // Under90Percent: only 75 to 90 %
+	s.UsersApproachingQuota = userCounts.Under90Percent // from 75 to 90 %
+	s.UsersOverQuota = userCounts.Over90Percent
 	return s, nil
 }
 
@@ -112,7 +113,7 @@ func (db *DB) SetUserQuota(ctx context.Context, owner Owner, user protocol.UserI
 	return db.changeStorage(ctx, owner, "set quota of user", b, user)
 }
 
-// RecountUserStorage adds up the files of a user again, corrects the stored sum, and returns it.
+// RecountUserStorage adds up the files of a user again, corrects the stored sum, and returns how much the user stores.
 func (db *DB) RecountUserStorage(ctx context.Context, owner Owner, user protocol.UserID) (protocol.UserStorage, error) {
 	b := &pgx.Batch{}
 	b.Queue(lockAccount, user)

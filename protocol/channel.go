@@ -21,12 +21,12 @@ type Channel struct {
 	IsPrivate       bool        `json:"isPrivate"`
 
 	// The retention periods: messages, or only their files, are deleted after this many days. null means that the
-	// channel has no period of its own. Those of its community and of the instance apply in any case.
+	// channel has no period of its own. The periods of the community and of the instance always apply as well.
 	MessageRetentionDays *int `json:"messageRetentionDays"`
 	FileRetentionDays    *int `json:"fileRetentionDays"`
 }
 
-// CreateChannel adds a channel to a community.
+// CreateChannel adds a channel to a community. The rule "name" removes invisible characters and extra spaces.
 type CreateChannel struct {
 	IsPrivate       bool        `json:"isPrivate" rule:"nonempty,bool"` // nonempty means required; false is allowed
 	Name            string      `json:"name" rule:"name,max=100,nonempty,string"`
@@ -114,19 +114,19 @@ var (
 	})
 )
 
-// ChannelChanged is the payload of channelCreated and channelUpdated.
+// ChannelChanged is the payload of the events channelCreated and channelUpdated.
 type ChannelChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 	Channel     Channel     `json:"channel"`
 }
 
-// ChannelDeleted is the payload of channelDeleted.
+// ChannelDeleted is the payload of the event channelDeleted.
 type ChannelDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 	ChannelID   ChannelID   `json:"channelId"`
 }
 
-// ChannelsReordered is the payload of channelsReordered. It contains only public channels. For each
+// ChannelsReordered is the payload of the event channelsReordered. It contains only public channels. For each
 // private channel, its readers receive channelUpdated.
 type ChannelsReordered struct {
 	CommunityID CommunityID `json:"communityId"`

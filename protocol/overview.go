@@ -17,8 +17,8 @@ type Overview struct {
 type CommunityOverview struct {
 	ID       CommunityID `json:"id"`
 	Name     string      `json:"name"`
-	Unread   *int        `json:"unread,omitempty"` // messages in all channels that the user may read
-	Mentions *int        `json:"mentions,omitempty"`
+	Unread   *int        `json:"unread,omitempty"`   // messages in all channels that the user may read
+	Mentions *int        `json:"mentions,omitempty"` // unread mentions of the user
 }
 
 // GroupOverview is a direct message group in the event "ready" of the native protocol.

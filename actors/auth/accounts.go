@@ -16,7 +16,7 @@ import (
 const (
 	// accountLifetime is how long a loaded account is used before it is loaded again.
 	accountLifetime = 10 * time.Second
-	// maxAccounts limits each of the two generations (newer and older entries) of the cache. An account takes about 300 bytes.
+	// maxAccounts limits the cache, which has two maps of at most this size. An account takes about 300 bytes.
 	maxAccounts = 1 << 16
 	// revisionCounters is the number of counters in accounts.revisions. Users share counters, so invalidating one user
 	// also invalidates 1/4096 of all other users. That is harmless: their accounts are just loaded again.
@@ -40,7 +40,7 @@ func checkAccount(account *persistence.AccountState, tokenID protocol.AnyID, ses
 type accounts struct {
 	now   func() time.Time
 	load  func(protocol.UserID) (*persistence.AccountState, error) // returns nil if the user does not exist
-	cache recent[protocol.UserID, cachedAccount]
+	cache recent[protocol.UserID, cachedAccount]                   // drops the entries that were not used recently
 	loads singleflight.Group
 	// revisions count invalidations. A cached account may be used only while the counter of its user has not changed.
 	revisions [revisionCounters]atomic.Uint32

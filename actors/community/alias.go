@@ -13,8 +13,8 @@ import (
 
 var errNotInCommunity = protocol.BadRequest("User is not a member of this community")
 
-// Only Postgres stores alias groups, so only a transaction can find the errors "unknown group" and "name taken". Clients expect
-// these to win over "not a member". So handlers pass "not a member" to the transaction, which checks for the other two first.
+// Handlers do not return the error "not a member" themselves, but pass it to the transaction. The transaction first checks
+// for "unknown group" and "name taken", because clients expect that order. Only Postgres knows the alias groups.
 
 func (s *State) nonMembersError(users []protocol.UserID) error {
 	var ids []string
@@ -36,14 +36,16 @@ func (s *State) createAlias(t turn.Turn, req protocol.CreateAlias) (turn.Outcome
 	return turn.QueryThen(func(ctx context.Context) (*protocol.AliasGroup, error) {
 		return s.db.CreateAlias(ctx, t.Owner, g, members, errMembers)
 	}, func(_ turn.Turn, stored *protocol.AliasGroup) (turn.Outcome, error) {
-		return s.moveGroupMembers(g.ID, persistence.AliasChange{Joined: members}, stored), nil
+		out := s.aliasChangeOutcome(g.ID, persistence.AliasChange{Joined: members})
+		out.Reply = stored
+		return out, nil
 	})
 }
 
-// moveGroupMembers moves the sockets of the users who joined or left an alias group. A nil reply means plain success.
-func (s *State) moveGroupMembers(group protocol.AliasGroupID, c persistence.AliasChange, reply any) turn.Outcome {
+// aliasChangeOutcome returns an Outcome that moves the sockets of the users who joined or left an alias group.
+func (s *State) aliasChangeOutcome(group protocol.AliasGroupID, c persistence.AliasChange) turn.Outcome {
 	room := []protocol.Topic{protocol.AliasTopic(group)}
-	out := turn.Outcome{Reply: reply}
+	var out turn.Outcome
 	for _, u := range c.Joined {
 		out.MoveSockets = append(out.MoveSockets, protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: room})
 	}
@@ -66,8 +68,8 @@ func (s *State) renameAlias(t turn.Turn, req protocol.RenameAlias) (turn.Outcome
 	}, func(_ turn.Turn, g *protocol.AliasGroup) (turn.Outcome, error) { return turn.Outcome{Reply: g}, nil })
 }
 
-// deleteAlias deletes a group and empties its room. Any chat message may mention the group, so deleteAlias notifies all
-// channels and direct message groups in memory: a turn.Message without an ID goes to every actor of its Kind.
+// deleteAlias deletes an alias group and empties its room. It notifies all conversations in memory, because any of them
+// may have a mention of the group. A turn.Message without an ID goes to every actor of its Kind.
 func (s *State) deleteAlias(t turn.Turn, req protocol.DeleteAlias) (turn.Outcome, error) {
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.DeleteAlias(ctx, t.Owner, s.id, req.GroupID)
@@ -89,7 +91,7 @@ func (s *State) addAliasMember(t turn.Turn, req protocol.AddAliasMember) (turn.O
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.AddAliasMember(ctx, t.Owner, s.id, req.GroupID, req.UserID, errMember)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		return s.moveGroupMembers(req.GroupID, persistence.AliasChange{Joined: []protocol.UserID{req.UserID}}, nil), nil
+		return s.aliasChangeOutcome(req.GroupID, persistence.AliasChange{Joined: []protocol.UserID{req.UserID}}), nil
 	})
 }
 
@@ -97,7 +99,7 @@ func (s *State) removeAliasMember(t turn.Turn, req protocol.RemoveAliasMember) (
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.RemoveAliasMember(ctx, t.Owner, s.id, req.GroupID, req.UserID)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		return s.moveGroupMembers(req.GroupID, persistence.AliasChange{Left: []protocol.UserID{req.UserID}}, nil), nil
+		return s.aliasChangeOutcome(req.GroupID, persistence.AliasChange{Left: []protocol.UserID{req.UserID}}), nil
 	})
 }
 
@@ -107,6 +109,6 @@ func (s *State) setAliasMembers(t turn.Turn, req protocol.SetAliasMembers) (turn
 	return turn.QueryThen(func(ctx context.Context) (persistence.AliasChange, error) {
 		return s.db.SetAliasMembers(ctx, t.Owner, s.id, req.GroupID, members, errMembers)
 	}, func(_ turn.Turn, c persistence.AliasChange) (turn.Outcome, error) {
-		return s.moveGroupMembers(req.GroupID, c, nil), nil
+		return s.aliasChangeOutcome(req.GroupID, c), nil
 	})
 }

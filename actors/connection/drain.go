@@ -27,11 +27,11 @@ func (s *Server) Drain(ctx context.Context) error {
 				return ctx.Err()
 			}
 		}
-		frame := c.codec.drainFrame(rand.Float64()) // asks a native client to reconnect after a random delay
+		frame := c.codec.drainFrame(rand.Float64() /* jitter */) // tells a native client to reconnect after a random delay
 		c.post(func(c *conn) { c.onNodeDraining(frame) })
 	}
 	select {
-	case <-s.conns.empty:
+	case <-s.conns.empty: // the last connection has closed
 		return s.awaitSessionsTaken(ctx, toHandOver)
 	case <-ctx.Done():
 		return ctx.Err()
@@ -46,14 +46,14 @@ func (s *Server) awaitSessionsTaken(ctx context.Context, sessions []*session) er
 	timeout := time.NewTimer(lingerTimeout)
 	defer timeout.Stop()
 	for len(s.cfg.Node.View().Members) > 1 {
-		held, isSendingMissedEvents := s.sessions.stillHeld(sessions)
-		if len(held) == 0 && !isSendingMissedEvents {
+		remaining, isSendingMissedEvents := s.sessions.stillHeld(sessions)
+		if len(remaining) == 0 && !isSendingMissedEvents {
 			return nil
 		}
-		if len(held) < len(sessions) { // some were taken or have ended
+		if len(remaining) < len(sessions) { // some were taken or have ended
 			timeout.Reset(lingerTimeout)
 		}
-		sessions = held
+		sessions = remaining
 		select {
 		case <-poll.C:
 		case <-timeout.C:

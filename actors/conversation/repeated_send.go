@@ -2,8 +2,8 @@ package conversation
 
 import "github.com/rookery-chat/rookery/protocol"
 
-// A send is retried when its reply is lost: the caller's node retries with the same id, the client with the same nonce.
-// The functions in this file find the original message, so that it does not appear twice.
+// If the reply to a send is lost, the send is retried. A node repeats the message's id. A client repeats its nonce, a text
+// that it has chosen for this message. recentSends finds the original message, so that it does not appear twice.
 
 const (
 	sendsKeptFor = protocol.Instant(10 * 60 * 1000) // how long a send is remembered, in ms
@@ -13,7 +13,7 @@ const (
 type sentMessage struct {
 	id     protocol.MessageID
 	author protocol.UserID
-	nonce  string // chosen by the client, may be empty
+	nonce  string // may be empty
 	at     protocol.Instant
 }
 
@@ -42,8 +42,7 @@ func (s *recentSends) add(m sentMessage) {
 
 // expire removes sends that are too old, and the oldest sends while there are more than limit.
 func (s *recentSends) expire(now protocol.Instant, limit int) {
-	keepFrom := now - sendsKeptFor
-	for len(s.list) > 0 && (len(s.list) > limit || s.list[0].at < keepFrom) {
+	for len(s.list) > 0 && (len(s.list) > limit || s.list[0].at < now-sendsKeptFor) {
 		m := s.list[0]
 		delete(s.byKey, sendKey{author: m.author, message: m.id})
 		delete(s.byKey, sendKey{author: m.author, nonce: m.nonce})

@@ -19,10 +19,10 @@ type Jobs struct {
 	Log  *slog.Logger
 
 	// The progress of ExpireMessages.
-	mu       sync.Mutex
-	finished protocol.Place // this run is done with all places up to this one, in the order of ExpiringPlaces
-	current  protocol.Place // the place whose messages are being deleted
-	seq      int64          // the last seq that was checked in the current place
+	mu         sync.Mutex
+	finished   protocol.Place // this run is done with all places up to this one, in the order of ExpiringPlaces
+	current    protocol.Place // the place whose messages are being deleted
+	checkedSeq int64          // the messages of the current place are checked up to this seq
 }
 
 const (
@@ -44,7 +44,7 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 		j.finished, j.current = protocol.Place{}, protocol.Place{} // the next run starts with the first place again
 		return false, nil
 	}
-	hasExpired := func(p persistence.ExpiringPlace) bool { return p.Before != nil } // messages older than Before have expired
+	hasExpired := func(p persistence.ExpiringPlace) bool { return p.Before != nil } // nil: no message has expired
 	next := slices.IndexFunc(list, hasExpired)
 	if next < 0 {
 		j.finished = list[len(list)-1].Place
@@ -52,9 +52,9 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 	}
 	p := list[next]
 	if p.Place != j.current {
-		j.current, j.seq = p.Place, 0
+		j.current, j.checkedSeq = p.Place, 0
 	}
-	batch, err := j.DB.ExpiredMessages(ctx, p.Place, j.seq, *p.Before, protocol.MaxErased)
+	batch, err := j.DB.ExpiredMessages(ctx, p.Place, j.checkedSeq, *p.Before, protocol.MaxErased /* limit */)
 	if err != nil {
 		return false, err
 	}
@@ -65,7 +65,7 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 			batch.More = false // so that the next call continues with another place
 		}
 	}
-	j.seq = batch.Through // the next batch of this place starts after this seq
+	j.checkedSeq = batch.Through
 	if !batch.More {
 		j.finished = p.Place
 	}
@@ -87,9 +87,9 @@ func (j *Jobs) EraseAccounts(ctx context.Context, now protocol.Instant) (more bo
 	}
 }
 
-// eraseSome deletes a batch of an account's messages, or the account itself if no messages remain.
+// eraseSome deletes a batch of an account's messages. If none remain, it tells the instance actor to delete the account.
 func (j *Jobs) eraseSome(ctx context.Context, account persistence.ErasingAccount, now protocol.Instant) (progressed bool, err error) {
-	messages, err := j.DB.MessagesToErase(ctx, account.User, protocol.MaxErased)
+	messages, err := j.DB.MessagesToErase(ctx, account.User, protocol.MaxErased /* limit */)
 	if err != nil {
 		return false, err
 	}
@@ -139,7 +139,7 @@ func (j *Jobs) LoadUnacknowledged(ctx context.Context) {
 		return
 	}
 	for _, a := range list {
-		if _, isThisNode := j.Node.Owner(string(a.Kind), a.ID); isThisNode {
+		if _, runsOnThisNode := j.Node.Owner(string(a.Kind), a.ID); runsOnThisNode {
 			j.Node.Send(string(a.Kind), a.ID, &protocol.Prune{}) // this message has no effect except to load the actor
 		}
 	}

@@ -10,14 +10,15 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// updateInterval is the shortest time between two "unread" events about one channel, and between two
-// *protocol.MemberListChanged about one community. It is in nanoseconds, like socket.Now.
+// updateInterval is the shortest time between two "unread" events about one channel, and between two notifications
+// that the member list of one community has changed. It is in nanoseconds, like socket.Now.
 const updateInterval = int64(time.Second)
 
 // Limits of the events that the shard keeps for one session in focused mode.
 const (
 	maxSentFrames = 1024
 	maxSentBytes  = 1 << 20
+	maxIdleSent   = 64 // the largest capacity that an empty list of these events keeps
 )
 
 // focusState belongs to a session in focused mode. Such a session receives messages only of the channels in focus,
@@ -34,7 +35,7 @@ type focusState struct {
 	sent      []*socket.Frame // events that the client has not acknowledged, oldest first
 	sentBytes int             // size of their payloads
 
-	authorField []byte // occurs in the JSON of each message that the user has written
+	authorField []byte // `"authorId":"<the user's id>"`, to recognize the JSON of the user's own messages
 }
 
 // unread is the payload of the event "unread".
@@ -44,7 +45,7 @@ type unread struct {
 	Mentions int   `json:"mentions"`
 
 	sentAt int64 // socket.Now() of the last "unread" event
-	due    bool  // an "unread" event waits for shard.sendUpdates
+	due    bool  // the counts have changed, and a timer will send them
 }
 
 // recordSent keeps an event until the client acknowledges it. Beyond the limits it drops the oldest events, but never
@@ -57,9 +58,6 @@ func (fs *focusState) recordSent(f *socket.Frame) {
 		fs.sent = withoutFirst(fs.sent) // does not move the remaining events, so it takes constant time
 	}
 }
-
-// maxIdleSent is the largest capacity that focusState.sent keeps when it is empty.
-const maxIdleSent = 64
 
 func (fs *focusState) dropOldest(n int) {
 	for _, f := range fs.sent[:n] {
@@ -92,13 +90,11 @@ func (fs *focusState) setFocus(f *protocol.Focus) {
 	fs.community = protocol.CommunityTopic(f.Community)
 }
 
-// receives reports whether the session receives an event. It receives a channel's events only while the channel is in
-// focus. It receives a presence event (userOnline, userOffline) only if one of the event's topics is:
+// receives reports whether the session receives an event. There are only two restrictions. The events of a channel
+// need the channel to be in focus. A presence event (userOnline, userOffline) needs one of these topics:
 //   - a community that is in focus or that the connection watches;
 //   - the topic of the session's own user, which means that the event is about a friend;
 //   - a direct message group that the subscriber is in.
-//
-// The session receives all other events.
 func (fs *focusState) receives(sub *subscriber, d *delivery) bool {
 	isPresence := d.name == "userOnline" || d.name == "userOffline"
 	return slices.ContainsFunc(d.topics, func(t protocol.Topic) bool {
@@ -119,7 +115,8 @@ func (fs *focusState) receives(sub *subscriber, d *delivery) bool {
 // channels that are not in focus, and sends them to the client.
 func (s *shard) passesFocus(sub *subscriber, d *delivery, now int64) bool {
 	if !sub.focus.receives(sub, d) {
-		if d.frame.Event().Seq != 0 && len(d.topics) == 1 { // a new message: it has a seq, and its only topic is its channel
+		isNewMessage := d.frame.Event().Seq != 0 && len(d.topics) == 1 // its only topic is its channel
+		if isNewMessage {
 			s.countUnread(sub, d, now)
 		}
 		return false
@@ -180,13 +177,13 @@ func (fs *focusState) clearRead(user protocol.UserID, d *delivery) {
 	if len(fs.unread) == 0 {
 		return
 	}
-	var m struct {
+	var receipt struct {
 		UserID    protocol.UserID    `json:"userId"` // who has read; missing when it is the receiver
 		ChannelID protocol.ChannelID `json:"channelId"`
 	}
-	err := json.Unmarshal(d.frame.Event().Payload, &m)
-	if isOwn := m.UserID.IsZero() || m.UserID == user; err == nil && isOwn {
-		delete(fs.unread, protocol.ChannelTopic(m.ChannelID))
+	err := json.Unmarshal(d.frame.Event().Payload, &receipt)
+	if err == nil && (receipt.UserID.IsZero() || receipt.UserID == user) {
+		delete(fs.unread, protocol.ChannelTopic(receipt.ChannelID))
 	}
 }
 
@@ -200,7 +197,7 @@ func (s *shard) sendUnread(sub *subscriber, channel protocol.Topic, u *unread, n
 	s.push(sub, socket.NewFrame(event), now)
 }
 
-// updateLater adds a subscriber to the next run of sendUpdates, and starts the timer for it unless that is already running.
+// updateLater adds a subscriber to the next run of sendUpdates. It starts a timer for that run, unless s.updateTimerRuns.
 func (s *shard) updateLater(sub *subscriber) {
 	s.updatesDue[sub] = true
 	s.startTimer(&s.updateTimerRuns, time.Duration(updateInterval), (*shard).sendUpdates)
@@ -265,7 +262,7 @@ func (s *shard) acknowledge(sock *socket.Socket, number int64) {
 	if sub == nil || sub.focus == nil {
 		return
 	}
-	lastDropped := sub.lastNumber - int64(len(sub.focus.sent)) // focus.sent holds the events after this number
+	lastDropped := sub.lastNumber - int64(len(sub.focus.sent)) // 7 if focus.sent holds the events 8, 9 and 10
 	lastAcknowledged := min(max(number, lastDropped), sub.lastNumber)
 	sub.focus.dropOldest(int(lastAcknowledged - lastDropped))
 }

@@ -25,7 +25,7 @@ func (dispatcher) Throughput() int { return 300 }
 
 // pool has the idle workers. Each waits on a channel of its own for its next function.
 type pool struct {
-	sweepInterval time.Duration
+	sweepInterval time.Duration // a sweep ends the workers that have had no work since the previous sweep
 
 	mu           sync.Mutex
 	idle         []chan func() // the worker that was busy most recently comes last
@@ -77,7 +77,8 @@ func (p *pool) sweep() {
 		close(worker)
 	}
 	p.idle = slices.Delete(p.idle, 0, p.unused)
-	p.unused, p.sweepPlanned = len(p.idle), false // the next sweep ends these workers, unless they get work first
+	p.unused = len(p.idle) // the next sweep ends these workers, unless they get work first
+	p.sweepPlanned = false
 	if len(p.idle) > 0 {
 		p.planSweep()
 	}

@@ -18,7 +18,7 @@ const (
 // belongs to another user.
 func memory(ctx context.Context, s *setup) {
 	progress("memory: %d idle connections", idleClients)
-	bare := measureBareMemory(ctx)
+	bareKiB := measureBareMemory(ctx)
 	server := s.startServer(ctx)
 	defer server.stop()
 	target := &serverTarget{setup: s, server: server}
@@ -28,24 +28,25 @@ func memory(ctx context.Context, s *setup) {
 	check(server.waitUntilIdle(ctx))
 	check(pause(ctx, memoryRest))
 	empty := server.processSize(ctx)
-	others := watchOtherLoad() // measures the processor use of unrelated programs
-	session := openSession(ctx, target, idleClients, defaultHandshakes /* at a time */)
-	defer session.close()
+	otherLoad := watchOtherLoad() // measures the processor use of unrelated programs
+	clients := openSession(ctx, target, idleClients, defaultHandshakes /* at a time */)
+	defer clients.close()
 	justConnected := server.processSize(ctx)
 	check(pause(ctx, memoryRest))
 	rested := server.processSize(ctx)
 	s.results.add(result{
-		name: "memory of an empty server: MiB", value: float64(empty.rss) / (1 << 20), otherCPUs: others.cpus(),
+		name: "memory of an empty server: MiB", value: float64(empty.rss) / (1 << 20), otherCPUs: otherLoad.cpus(),
 		note: fmt.Sprintf("%d MiB of it are pages of the program file, which the system can drop", empty.fileRSS>>20),
 	})
 	s.results.add(result{
 		name:  fmt.Sprintf("memory per idle connection, %d users: KiB", idleClients),
-		value: kibPerClient(rested.rss - empty.rss), base: bare, baseName: bareLoop, goal: atMost(2.5), otherCPUs: others.cpus(),
-		note: fmt.Sprintf("%.1f KiB right after connecting", kibPerClient(justConnected.rss-empty.rss)),
+		value: kibPerClient(rested.rss - empty.rss), base: bareKiB, baseName: bareLoop, goal: atMost(2.5),
+		otherCPUs: otherLoad.cpus(),
+		note:      fmt.Sprintf("%.1f KiB right after connecting", kibPerClient(justConnected.rss-empty.rss)),
 	})
 	s.results.add(result{
 		name:  fmt.Sprintf("goroutines per %d idle connections", idleClients),
-		value: float64(rested.goroutines - empty.goroutines), goal: atMost(100), otherCPUs: others.cpus(),
+		value: float64(rested.goroutines - empty.goroutines), goal: atMost(100), otherCPUs: otherLoad.cpus(),
 		note: fmt.Sprintf("%d before, %d with all", empty.goroutines, rested.goroutines),
 	})
 	if s.profileDir != "" {
@@ -58,8 +59,8 @@ func memory(ctx context.Context, s *setup) {
 func measureBareMemory(ctx context.Context) float64 {
 	bare := childTarget{command: "floor"}.start(ctx)
 	empty, _ := rss(bare.pid()) // bytes of resident memory
-	session := connectClients(ctx, bare, idleClients, defaultHandshakes)
-	defer session.close() // also stops the bare loop
+	clients := connectClients(ctx, bare, idleClients, defaultHandshakes /* at a time */)
+	defer clients.close() // also stops the bare loop
 	full, _ := rss(bare.pid())
 	return kibPerClient(full - empty)
 }

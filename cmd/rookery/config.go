@@ -83,9 +83,12 @@ type config struct {
 	settings *settings.Set
 }
 
-// define adds all settings of the server to s. The arguments of each call are the field that receives the value, the flag,
-// the environment variable, the default (secrets have none) and the help text. The help shows the words in backquotes as
-// the placeholder for the value: --listen host:port.
+// define adds all settings of the server to s. The calls have these forms:
+//
+//	s.Text(field, flag, environment variable, default, help text)
+//	s.Secret(field, flag, environment variable, help text)
+//
+// The help shows the words in backquotes as the placeholder for the value: --listen host:port.
 func (c *config) define(s *settings.Set) {
 	s.Text(&c.listen, "listen", "ROOKERY_LISTEN", "127.0.0.1:3000", "`host:port` for clients")
 	s.Text(&c.publicURL, "public-url", "ROOKERY_PUBLIC_URL", "",
@@ -158,11 +161,13 @@ func (c *config) defineCluster(s *settings.Set) {
 	s.Text(&c.join, "join", "ROOKERY_JOIN", "", "comma-separated gossip `addresses` of other nodes")
 }
 
-// defaultDocs returns the default of --api-docs. If $ENABLE_SWAGGER is set, the default is on only if its value is "true".
-// If it is not set, the default is on unless $NODE_ENV is "production".
+// defaultDocs returns the default of --api-docs.
 func defaultDocs() string {
-	enabled, isSet := os.LookupEnv("ENABLE_SWAGGER")
-	if enabled == "true" || (!isSet && os.Getenv("NODE_ENV") != "production") {
+	enabled := os.Getenv("NODE_ENV") != "production"
+	if value, isSet := os.LookupEnv("ENABLE_SWAGGER"); isSet {
+		enabled = value == "true"
+	}
+	if enabled {
 		return "on"
 	}
 	return "off"
@@ -183,7 +188,7 @@ func withConfig(command cli.Command, run func(ctx context.Context, c *config, co
 		if !takesArguments && command.Args().Present() {
 			return fmt.Errorf("unexpected argument %q, %w", command.Args().First(), errUsage)
 		}
-		if err := c.settings.Check(); err != nil {
+		if err := c.settings.Check(); err != nil { // finds mistakes in the configuration file and the environment
 			return fmt.Errorf("%w, %w", err, errUsage)
 		}
 		// The public URL determines --cors-origin and --secure-cookies, unless the operator has set them.
@@ -205,10 +210,10 @@ func printConfig(_ context.Context, c *config, command *cli.Command) error {
 
 // check finds invalid values and contradictions before anything is opened.
 func (c *config) check() error {
-	for _, check := range []func() error{
+	for _, checkPart := range []func() error{
 		c.checkAddresses, c.checkHTTPS, c.checkClients, c.checkCluster, c.checkReplay, c.checkVoice, c.monitoring.check,
 	} {
-		if err := check(); err != nil {
+		if err := checkPart(); err != nil {
 			return err
 		}
 	}

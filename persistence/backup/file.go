@@ -33,12 +33,12 @@ const (
 
 // listFiles adds up the number and size of the files, and opens the cursor from which addFiles reads their paths.
 func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
-	var storage string
+	var storageType string
 	var count, size int64
 	rows, _ := tx.Query(ctx, countFiles) // ForEachRow returns the error
-	_, err := pgx.ForEachRow(rows, []any{&storage, &count, &size}, func() error {
-		if !slices.Contains(c.Blobs.StorageTypes(), storage) {
-			return fmt.Errorf("some files are in a storage of type %s: give its --blob-url", storage)
+	_, err := pgx.ForEachRow(rows, []any{&storageType, &count, &size}, func() error {
+		if !slices.Contains(c.Blobs.StorageTypes(), storageType) {
+			return fmt.Errorf("some files are in a storage of type %s: give its --blob-url", storageType)
 		}
 		c.summary.Files += count
 		c.fileBytes += size
@@ -51,7 +51,7 @@ func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 	return err
 }
 
-// addFiles copies the files of the cursor into the archive. Files that the storage lacks are listed in missing/.
+// addFiles copies the files that listFiles has found into the archive. It lists those that the storage lacks in missing/.
 func (c *creator) addFiles(ctx context.Context) error {
 	copied := &counter{ctx: ctx, report: c.Progress, step: stepFiles, total: c.fileBytes} // reports the bytes written to it
 	missing := &partWriter{folder: missingFolder, suffix: ".txt", store: c.archive.add}   // writes missing/000001.txt and so on

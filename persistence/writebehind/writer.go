@@ -34,7 +34,7 @@ type Config struct {
 }
 
 func (c Config) withDefaults(poolSize int) Config {
-	c.Lanes = cmp.Or(c.Lanes, min(4, max(2, runtime.GOMAXPROCS(0)))) // default: 2 to 4; more lanes make smaller batches
+	c.Lanes = cmp.Or(c.Lanes, min(4, max(2, runtime.GOMAXPROCS(0)))) // one per CPU, but 2 to 4: more make smaller batches
 	c.Lanes = max(1, min(c.Lanes, poolSize/2))                       // the other half of the pool is for reads
 	c.MaxBatchRows = cmp.Or(c.MaxBatchRows, 1000)
 	c.MaxRows = cmp.Or(c.MaxRows, 100_000)
@@ -51,8 +51,7 @@ type Write struct {
 	// CanUndo says that the owner undoes its change if the rows are refused. When the disk of the database is full, such a
 	// write fails at once, because somebody may wait for its result. Writes without CanUndo wait until there is space.
 	CanUndo bool
-	// Done receives the result, exactly once. It runs on a goroutine of the Writer and must not block. It may be nil.
-	// The result is one of these:
+	// Done may be nil. It runs exactly once, on a goroutine of the Writer, and must not block. It gets one of these results:
 	//
 	//   - nil: the rows are committed.
 	//   - persistence.ErrFenced: the owner has lost its lease. The rows are usually not stored, but an earlier
@@ -104,19 +103,19 @@ func (w *Writer) Enqueue(write Write) error {
 	for _, r := range write.Rows {
 		q.size += persistence.SizeOf(r)
 	}
-	rows, bytes := w.rows.Add(int64(q.countedRows())), w.bytes.Add(int64(q.size)) // release undoes this if q is refused
+	totalRows, totalBytes := w.rows.Add(int64(q.countedRows())), w.bytes.Add(int64(q.size))
 	var err error
 	switch {
 	case len(write.Rows) > w.cfg.MaxRows || q.size > w.cfg.MaxBytes:
 		err = protocol.ErrTooLarge
-	case rows > int64(w.cfg.MaxRows) || bytes > int64(w.cfg.MaxBytes):
+	case totalRows > int64(w.cfg.MaxRows) || totalBytes > int64(w.cfg.MaxBytes):
 		err = errFull
 	case !w.laneOf(write.Owner).push(q):
 		err = errClosing
 	default:
 		return nil
 	}
-	w.release(q)
+	w.release(q) // subtracts q from the totals again
 	w.counters.refused.Add(1)
 	return err
 }

@@ -37,7 +37,8 @@ func (s *Session) join(ctx context.Context, cfg Config) error {
 		return fmt.Errorf("sign the token of a recorder: %w", err)
 	}
 	s.room = lksdk.NewRoom(s.callbacks())
-	err = s.room.JoinWithContextAndToken(ctx, cfg.URL, token, lksdk.WithConnectTimeout(joinTimeout), // the default of 5 seconds is too short for a busy server
+	timeout := lksdk.WithConnectTimeout(joinTimeout) // the default of 5 seconds is too short for a busy server
+	err = s.room.JoinWithContextAndToken(ctx, cfg.URL, token, timeout,
 		lksdk.WithAutoSubscribe(false), lksdk.WithLogger(logger.GetDiscardLogger()))
 	if err != nil {
 		return fmt.Errorf("join the room as a recorder: %w", err)
@@ -82,14 +83,14 @@ func (s *Session) awaitVideo(ctx context.Context, subscribe func(*lksdk.RemoteTr
 	}
 }
 
-// awaitTracks waits until the tracks of the screen share are published, and returns them. Browsers may publish mono sound in
-// the codec RED, which is Opus with redundancy. LiveKit converts it to Opus for a recorder.
+// awaitTracks waits until the tracks of the screen share are published. s.source has their ids.
 func (s *Session) awaitTracks(ctx context.Context) ([]*lksdk.RemoteTrackPublication, error) {
 	video, err := s.awaitTrack(ctx, s.source.Video, livekit.TrackSource_SCREEN_SHARE, webrtc.MimeTypeH264)
 	if err != nil || s.source.Audio == "" {
 		return []*lksdk.RemoteTrackPublication{video}, err
 	}
-	audio, err := s.awaitTrack(ctx, s.source.Audio, livekit.TrackSource_SCREEN_SHARE_AUDIO, webrtc.MimeTypeOpus, "audio/red")
+	const red = "audio/red" // Opus with redundancy, which browsers may use for mono sound; LiveKit converts it to Opus
+	audio, err := s.awaitTrack(ctx, s.source.Audio, livekit.TrackSource_SCREEN_SHARE_AUDIO, webrtc.MimeTypeOpus, red)
 	return []*lksdk.RemoteTrackPublication{video, audio}, err
 }
 
@@ -166,7 +167,7 @@ func (s *Session) callbacks() *lksdk.RoomCallback {
 // Otherwise the recording ends. The recording counts as failed if the recorder has lost its connection.
 func (s *Session) onShareEnded() {
 	switch {
-	case !s.receiving.Load():
+	case !s.receiving.Load(): // no video yet
 		s.endAwaitVideo(errUnpublished)
 	case s.reconnecting.Load():
 		s.finish(ErrDisconnected)

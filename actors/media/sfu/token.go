@@ -16,7 +16,7 @@ type Token struct {
 	Name     string // the user's name, as the other participants see it
 	Room     string // id of the channel or group
 	Muted    bool   // the participant may not publish from the microphone
-	Ticket   string // optional: a random id that becomes invalid when the user's login ends
+	Ticket   string // optional: a random id by which Rookery refuses the token once the user's login has ended
 	Expires  time.Time
 }
 
@@ -27,7 +27,7 @@ type tokenClaims struct {
 
 const ticketAttribute = "rookery.ticket" // the participant attribute that holds Token.Ticket
 
-// sourcesOfMuted are the sources from which a muted participant may publish.
+// sourcesOfMuted are what a muted participant may publish: everything but the microphone.
 var sourcesOfMuted = []livekit.TrackSource{
 	livekit.TrackSource_CAMERA, livekit.TrackSource_SCREEN_SHARE, livekit.TrackSource_SCREEN_SHARE_AUDIO,
 }

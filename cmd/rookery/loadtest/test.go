@@ -107,8 +107,9 @@ func Run(ctx context.Context, cfg Config) (err error) {
 
 // grow runs rounds with more and more users until the latency is too high, and prints how many users the server can
 // handle. The arguments add and measure are t.add and t.measure, except in unit tests.
-func (t *test) grow(ctx context.Context, add func(context.Context, int) error,
-	measure func(context.Context, int) (result, error)) error {
+func (t *test) grow(ctx context.Context, add func(ctx context.Context, newUsers int) error,
+	measure func(ctx context.Context, users int) (result, error)) error {
+	// This is the head of a table, to which measure adds one row each time.
 	t.print("99 %% of all waits are at most so long:\n%8s %12s %12s %12s", "users", "a message", "storing", "a page")
 	var good result // the last round without a problem; zero if there was none yet
 	for users := firstUsers; ; users = t.nextUsers(good) {
@@ -144,8 +145,8 @@ func (t *test) grow(ctx context.Context, add func(context.Context, int) error,
 	}
 }
 
-// nextUsers returns the number of users for the next round: 25 % more than in the last good round. While all latencies
-// are below half of the limit, it adds 50 % to save time, because each round takes about half a minute.
+// nextUsers returns the number of users for the next round: 25 % more than in the last good round. While the worst latency
+// is below half of the limit, it adds 50 % to save time, because each round takes about half a minute.
 func (t *test) nextUsers(good result) int {
 	more := good.users / 4
 	if good.worst() < t.cfg.MaxLatency/2 {
@@ -180,11 +181,11 @@ func (t *test) add(ctx context.Context, n int) error {
 	group.SetLimit(parallelRequests)
 	for range n {
 		group.Go(func() error {
-			a, err := t.fixture.register(addCtx)
+			account, err := t.fixture.register(addCtx)
 			if err != nil {
 				return err
 			}
-			u, err := t.connect(addCtx, a)
+			u, err := t.connect(addCtx, account)
 			if err != nil {
 				return err
 			}
@@ -195,18 +196,17 @@ func (t *test) add(ctx context.Context, n int) error {
 	return group.Wait()
 }
 
-// measure collects the latencies of one round and prints them as a row of the table.
+// measure collects the latencies of one round and prints them as a row of the table. users only labels the result.
 func (t *test) measure(ctx context.Context, users int) (result, error) {
 	if err := pause(ctx, settleTime); err != nil {
 		return result{}, err
 	}
-	t.latencies.take(users) // discard what was measured while users were added
+	t.latencies.take(users) // discards the latencies so far, which were measured while users were added
 	// Two intervals are long enough for every user to send a message.
 	if err := pause(ctx, max(minMeasureTime, 2*t.cfg.Interval)); err != nil {
 		return result{}, err
 	}
-	r := t.latencies.take(users) // the latencies since the previous take; users is only copied into r
-
+	r := t.latencies.take(users)
 	toDeliver, toStore, toLoadPage := r.waits[arrival], r.waits[storage], r.waits[history] // 99th percentiles
 	t.print("%8d %12s %12s %12s", users, milliseconds(toDeliver), milliseconds(toStore), milliseconds(toLoadPage))
 	return r, nil

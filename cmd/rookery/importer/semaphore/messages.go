@@ -50,8 +50,9 @@ func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
 	return s.readBatches(ctx, s.selectMessages(), batchMessages, func(rows [][]*string) error {
 		batch := make([]*importer.MessageRow, 0, len(rows))
 		for _, values := range rows {
-			location := locationOf("Message", values[0])
-			if values[0] == nil {
+			id := values[0]
+			location := locationOf("Message", id) // names the row in the report
+			if id == nil {
 				to.LeaveOut(location, importer.KindMessage, "it has no id")
 				continue
 			}
@@ -68,11 +69,13 @@ func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
 func (s *source) message(location string, values []*string) *importer.MessageRow {
 	m := &importer.MessageRow{Location: location}
 	get := func(column string) *string { return values[slices.Index(messageColumns, column)] }
-	// checked runs the check c on a column and collects its notes in m.Changes. c must never refuse the row: that is ignored.
+	// checked runs the check c on a column and collects its notes in m.Changes. Use only checks that never
+	// refuse a row, because nobody reads the field refused.
 	checked := func(column string, c check) *string {
 		return c(value{text: get(column), source: s, changes: &m.Changes, refused: new("")})
 	}
 	m.ID = protocol.MessageID(s.idOf(*get("id"))) // idOf keeps a UUID, and derives one from any other text
+	// This only tests whether the id is a UUID, so the type parameter does not matter.
 	if _, err := protocol.ParseID[struct{}](*get("id")); err != nil {
 		m.Changes = append(m.Changes, "its id is not a UUID: it got a new one")
 	}
@@ -126,8 +129,7 @@ func (s *source) sentAt(m *importer.MessageRow, text *string) protocol.Instant {
 		}
 	}
 	m.Changes = append(m.Changes, "its time is impossible: changed to the nearest possible one")
-	// The check endTime is meant for times at which something ends, but it also finds the nearest possible time.
-	// Its own note for the report is discarded, in favour of the one above.
+	// The check endTime returns the nearest possible time. Its note for the report does not fit a message, and is discarded.
 	unreported := value{text: text, source: s, changes: new([]string), refused: new("")}
 	if nearest := endTime(unreported); nearest != nil { // nil only if text is NULL
 		return min(*parseCheckedTime(nearest), s.now)
