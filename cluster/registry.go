@@ -11,11 +11,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
-// typesByName has the Go types that messages between nodes may have, by their names in Envelope.Type. Nodes of different
-// releases work together, so a name must never change; the Go type may be renamed.
-//
-// The receiver of a value gets a value, and the receiver of a pointer gets a pointer. The encoding must not lose a
-// field, such as an unexported one; a test checks that.
+// These maps hold the Go types that messages between nodes may have, and their names in Envelope.Type. Nodes of different
+// releases work together, so a name must never change; the Go type may be renamed. A test checks that the encoding loses
+// no field, such as an unexported one.
 var (
 	typesByName = map[string]reflect.Type{}
 	namesByType = map[reflect.Type]string{}
@@ -49,6 +47,7 @@ func encode(v any) (*wirepb.Envelope, error) {
 	return &wirepb.Envelope{Type: prefix + name, Body: body}, nil
 }
 
+// decode reverses encode. It returns a pointer if a pointer was encoded, and otherwise a value.
 func decode(e *wirepb.Envelope) (any, error) {
 	if e.GetType() == "" {
 		return nil, nil

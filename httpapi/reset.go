@@ -24,9 +24,8 @@ type resetView struct {
 	Done    bool   // the password was changed
 }
 
-// serveResetPage serves the page to which a reset link leads. If the server uses its built-in web client, the page is that
-// client, which shows a translated form. Browsers without scripts show the form of reset.html in its place. If the server
-// has another web client or none, the page is reset.html.
+// serveResetPage serves the page to which a reset link leads. That is the built-in web client, which has a translated
+// form. If the server has another web client or none, the page is reset.html.
 func (s *Server) serveResetPage(x *exchange) error {
 	view := resetView{Token: x.r.URL.Query().Get("token")}
 	if s.cfg.Web == nil || !s.cfg.Web.IsBuiltIn() {
@@ -36,7 +35,7 @@ func (s *Server) serveResetPage(x *exchange) error {
 	if err := resetPage.ExecuteTemplate(&form, "form", view); err != nil {
 		return err
 	}
-	noScriptHTML := form.Bytes()
+	noScriptHTML := form.Bytes()          // browsers without scripts show the form of reset.html instead
 	allowedAddresses := s.cfg.WebConnects // other servers to which the web client may connect
 	s.cfg.Web.ServePage(x.w, x.r, noScriptHTML, allowedAddresses)
 	return nil
@@ -72,5 +71,6 @@ func (s *Server) writeResetPage(x *exchange, status int, view resetView) error {
 	}
 	// Use the Content-Security-Policy of the front page, but allow the form to be submitted to this server.
 	policy := strings.Replace(frontPolicy, "form-action 'none'", "form-action 'self'", 1)
-	return writePage(x, status, page.Bytes(), policy, "no-store")
+	const cacheControl = "no-store"
+	return writePage(x, status, page.Bytes(), policy, cacheControl)
 }

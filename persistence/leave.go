@@ -26,6 +26,11 @@ var (
 		UPDATE app_user SET banned = true, banned_at = coalesce(banned_at, $2), leaving_at = coalesce(leaving_at, $2)
 		WHERE id = $1 AND erasing_at IS NULL`)
 
+	// markErasing skips a leaving user: their messages may already have no author, so the erasure would miss them.
+	markErasing = query(`
+		UPDATE app_user SET banned = true, banned_at = coalesce(banned_at, $2), erasing_at = coalesce(erasing_at, $2)
+		WHERE id = $1 AND leaving_at IS NULL`)
+
 	selectLeaving = query(`SELECT id FROM app_user WHERE leaving_at IS NOT NULL ORDER BY leaving_at`)
 
 	// lockLeaving waits for transactions that are inserting rows that refer to the account.
@@ -34,7 +39,7 @@ var (
 	// markUserFilesDeleted marks as deleted the files that belong to the user, such as the avatar, and the user's unused uploads.
 	markUserFilesDeleted = query(`
 		UPDATE file f SET deleted_at = coalesce(f.deleted_at, $2), user_id = NULL
-		WHERE f.user_id = $1 OR f.uploaded_by = $1 AND ` + fileNotShown)
+		WHERE f.user_id = $1 OR (f.uploaded_by = $1 AND ` + fileNotShown + `)`)
 
 	deleteUser = query(`DELETE FROM app_user WHERE id = $1`)
 
@@ -49,25 +54,25 @@ var (
 	deletePublishedUserDeletion    = query(`DELETE FROM gone_user WHERE user_id = $1`)
 )
 
-// fileNotShown is an SQL condition: the file f belongs to no user, community or message, and none of them shows it.
+// fileNotShown is an SQL condition: the file f belongs to no user, community or message, and is no attachment or picture.
 const fileNotShown = `f.user_id IS NULL AND f.community_id IS NULL AND f.message_id IS NULL
 	AND NOT EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id) AND NOT ` + isPicture
 
 // detachStatements are the statements of DetachDeletedUser. Each removes the user $1 from at most $2 rows of a table.
 // Foreign keys would do the same when the row of the user is deleted, but in a single transaction, which could take
 // hours. So only tables with few rows per user are left to the foreign keys.
-//
 // The statements skip rows that other transactions have locked, to avoid deadlocks. Foreign keys handle those rows later.
 var detachStatements = []string{
 	setNull("message", "author_id"),
 	setNull("message", "pinned_by"),
 	setNull("message", "deleted_by"),
-	removeMentions("user_id" /* column */, "userId" /* field in the JSON of the message */),
+	removeMentions("user_id", "userId"), // the column of message_mention, and the JSON field of a span
 	deleteRows("message_reaction", "user_id"),
 	deleteRows("thread_subscriber", "user_id"),
 	deleteRows("read_receipt", "user_id"),
 	deleteRows("notification", "user_id"), // not withdrawn, because the user has no device to inform any more
 	withdrawBatch(`SELECT id FROM notification WHERE author_id = $1 LIMIT $2 FOR UPDATE SKIP LOCKED`), // caused by the user
+	// The user's uploads lose their uploader. The unused ones are also marked as deleted.
 	query(`
 		UPDATE file f SET uploaded_by = NULL,
 			deleted_at = CASE WHEN ` + fileNotShown + ` THEN coalesce(f.deleted_at, now()) ELSE f.deleted_at END
@@ -144,15 +149,16 @@ func (db *DB) beginDeletion(ctx context.Context, owner Owner, d AccountDeletion,
 // checkDeletable locks the account and all instance owners. It returns an error if the account cannot be deleted now.
 func checkDeletable(ctx context.Context, tx pgx.Tx, d AccountDeletion) error {
 	role, otherOwners, err := lockWithInstanceOwners(ctx, tx, d.User)
-	if err == nil {
-		err = refuseIf(ctx, tx, errMerging, selectIsMerging, d.User) // while a placeholder is merged into an account
+	if err != nil {
+		return err
 	}
-	switch {
-	case err != nil || role != protocol.RoleOwner:
-		return err // may be nil: the remaining checks apply only to instance owners
-	case d.User != d.By:
+	if err := refuseIf(ctx, tx, errMerging, selectIsMerging, d.User); err != nil { // a placeholder is being merged
+		return err
+	}
+	if role == protocol.RoleOwner && d.User != d.By {
 		return protocol.Forbidden("Cannot delete an instance owner")
-	case len(otherOwners) == 0:
+	}
+	if role == protocol.RoleOwner && len(otherOwners) == 0 {
 		return protocol.Forbidden("Cannot delete the last owner. Promote another user first.")
 	}
 	return nil
@@ -225,9 +231,8 @@ func (db *DB) RecordPublishedAccountDeletion(ctx context.Context, user protocol.
 	return db.exec(ctx, "record the published deletion of a user", deletePublishedUserDeletion, user)
 }
 
-// DeleteUser deletes a leaving user, marks the user's files and empty groups as deleted, and returns the communities
-// and groups of the user. The caller must publish the deletion there and then call RecordPublishedAccountDeletion. A
-// repeated call succeeds.
+// DeleteUser deletes a leaving user, and marks the user's files and empty groups as deleted. A repeated call succeeds.
+// The caller must publish the deletion to the returned communities and groups, then call RecordPublishedAccountDeletion.
 func (db *DB) DeleteUser(ctx context.Context, owner Owner, user protocol.UserID,
 	at protocol.Instant) (FormerMemberships, error) {
 	var former FormerMemberships
@@ -258,11 +263,6 @@ func (db *DB) DeleteUser(ctx context.Context, owner Owner, user protocol.UserID,
 const minErasureDuration = 10 * time.Second
 
 var (
-	// markErasing refuses a leaving user, whose messages may have lost their author already and could not be found.
-	markErasing = query(`
-		UPDATE app_user SET banned = true, banned_at = coalesce(banned_at, $2), erasing_at = coalesce(erasing_at, $2)
-		WHERE id = $1 AND leaving_at IS NULL`)
-
 	selectErasing = query(`
 		SELECT id, erasing_at FROM app_user WHERE erasing_at IS NOT NULL ORDER BY erasing_at, id LIMIT 1 OFFSET $1`)
 

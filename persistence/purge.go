@@ -11,10 +11,6 @@ import (
 
 // Channels, groups, communities and long threads are only marked as deleted at first. PurgeDeleted deletes their rows
 // later, in steps that are small enough not to slow down other users. Clips of screen shares stay in users' libraries.
-//
-// Two tables list long threads by their first message. buried_thread has deleted threads with over 500 replies or over 1000
-// notifications: PurgeDeleted deletes the whole thread. removed_thread has threads that a moderator has removed, if they have
-// over 500 replies: the messages stay as a record, and PurgeDeleted deletes only their notifications and files.
 
 // purge has the statements that delete one kind of object, such as channels, after it was marked as deleted. In them, $1 is
 // the ID of the object, and $2 the maximum number of rows for one step.
@@ -26,10 +22,12 @@ type purge struct {
 	self     string   // deletes the object after its rows and messages; takes only $1
 }
 
-// Messages are selected from the newest to the oldest, so that replies are deleted before the message that they reply
-// to. The notifications are deleted first: otherwise the foreign key would delete all those of a message in one huge step.
+// purges are worked through in this order. Each withdraws notifications first, or else a foreign key would delete all those
+// of a message in one huge step. Messages go from the newest to the oldest, so that replies go before their parent.
 var purges = []purge{
 	{
+		// The table removed_thread lists threads with over 500 replies that a moderator has removed. Their messages
+		// stay as a record. Only the notifications and files of the replies are deleted.
 		kind: "removed thread",
 		next: query(`SELECT message_id FROM removed_thread LIMIT 1`),
 		rows: []string{
@@ -90,7 +88,7 @@ var (
 		FROM buried_thread b JOIN message m ON m.id = b.message_id LIMIT 1`)
 
 	selectRepliesToPurge     = query(threadReplies + ` ORDER BY seq DESC LIMIT $2`)
-	purgeThreadNotifications = withdrawBatch(`SELECT id FROM notification WHERE message_id = $1 LIMIT $2`)
+	purgeParentNotifications = withdrawBatch(`SELECT id FROM notification WHERE message_id = $1 LIMIT $2`)
 
 	// purgeMessageFiles marks the files of messages as deleted, except clips, and detaches them. The foreign key
 	// would delete the rows of attached files with their messages, and FileSweeper would not know which bytes to delete.
@@ -125,7 +123,7 @@ func (db *DB) PurgeDeleted(ctx context.Context, limit int) (more bool, err error
 func (db *DB) purgeStep(ctx context.Context, p purge, id protocol.AnyID, limit int) error {
 	for _, sql := range p.rows {
 		tag, err := db.pool.Exec(ctx, sql, id, limit)
-		if err != nil || tag.RowsAffected() > 0 {
+		if err != nil || tag.RowsAffected() > 0 { // a step ends with the first statement that changes rows
 			return err
 		}
 	}
@@ -145,13 +143,14 @@ func (db *DB) purgeStep(ctx context.Context, p purge, id protocol.AnyID, limit i
 	return err
 }
 
-// purgeDeletedThread deletes up to limit replies in a thread of buried_thread or, when there are none left, the message
-// with which the thread began. found is false if the table is empty.
+// purgeDeletedThread deletes up to limit replies of a deleted thread or, when there are none left, its first message.
+// It takes the thread from buried_thread, which lists the deleted threads with over 500 replies or over 1000
+// notifications. found is false if that table is empty.
 func (db *DB) purgeDeletedThread(ctx context.Context, limit int) (found bool, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		var parent protocol.MessageID
 		now := protocol.InstantOf(time.Now())
-		// The conversation's newest message may be deleted below. This row reserves its seq, so that the seq is not reused.
+		// The conversation's newest message may be deleted below. An empty message then keeps its seq from being reused.
 		keepSeq := &KeepSeqRow{ID: protocol.MessageID(protocol.NewID[anyRow]()), At: now}
 		err := tx.QueryRow(ctx, selectDeletedThread).Scan(&parent, &keepSeq.In.Channel, &keepSeq.In.Group, &keepSeq.Seq)
 		if err != nil {
@@ -163,9 +162,8 @@ func (db *DB) purgeDeletedThread(ctx context.Context, limit int) (found bool, er
 			return err
 		}
 		if len(messages) == 0 {
-			// Only the parent is left. Delete its notifications first, because the statement deleteMessages keeps
-			// the row of a message that has more than 1000 notifications.
-			withdrawn, err := tx.Exec(ctx, purgeThreadNotifications, parent, limit)
+			// Only the parent is left. Its notifications go first: deleteMessages keeps a message that has over 1000.
+			withdrawn, err := tx.Exec(ctx, purgeParentNotifications, parent, limit)
 			if err != nil || withdrawn.RowsAffected() > 0 {
 				return err
 			}

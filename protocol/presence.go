@@ -31,6 +31,12 @@ type Presences struct {
 // AskOnline asks a user actor whether its user is online. The answer is *IsOnline.
 type AskOnline struct{}
 
+// IsOnline answers AskOnline.
+type IsOnline struct {
+	Online bool `json:"o"`
+	Active bool `json:"a"` // the user is active (not idle) in at least one client
+}
+
 // AskOnlineCount asks a community how many of its members are online. The answer is *PresenceAnswer, whose field Online
 // holds the count.
 type AskOnlineCount struct{}
@@ -39,13 +45,7 @@ type AskOnlineCount struct{}
 // within a node. Topic.ID is the id of the community.
 type MemberListChanged struct{ Topic Topic }
 
-// IsOnline answers AskOnline.
-type IsOnline struct {
-	Online bool `json:"o"`
-	Active bool `json:"a"` // the user is active (not idle) in at least one client
-}
-
-// Operations on presence.
+// Operations on presence. RateBurst selects the rate limits for requests that clients repeat often.
 var (
 	PresenceGet = Define[GetPresence, PresenceOf](Operation{
 		Name: "presence.get", Method: "GET", Path: "/api/presence/user/{userId}", Rate: RateBurst, Home: KindEdge,

@@ -3,8 +3,8 @@ package protocol
 // Limits of push subscriptions.
 const (
 	MaxSubscriptions   = 20   // per user; a new one replaces the oldest
-	MaxEndpoint        = 2048 // bytes
-	MaxSubscriptionKey = 512  // bytes
+	MaxEndpoint        = 2048 // bytes in the URL of the push service
+	MaxSubscriptionKey = 512  // bytes in each of the SubscriptionKeys
 )
 
 // PushKey is the server's public key for web push (VAPID, RFC 8292), which browsers need to subscribe.
@@ -37,12 +37,12 @@ type DebugSubscriptions struct {
 	PushEnabled   bool               `json:"pushEnabled"`
 }
 
-// Requests about push subscriptions.
+// Requests about push subscriptions. The rule atMost limits the length of a string.
 type (
 	// Subscribe makes a browser receive the caller's push messages. It replaces another user's subscription of that browser.
 	Subscribe struct {
 		Endpoint  string           `json:"endpoint" rule:"atMost=2048,nonempty,string"`
-		Keys      SubscriptionKeys `json:"keys" rule:"object,strings=p256dh;auth"` // its members p256dh and auth must be strings
+		Keys      SubscriptionKeys `json:"keys" rule:"object,strings=p256dh;auth"` // both keys must be strings
 		UserAgent *string          `json:"userAgent" rule:"optional,atMost=500,string"`
 	}
 	// Unsubscribe stops push messages to a browser of the caller.

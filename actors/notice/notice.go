@@ -43,9 +43,9 @@ type Service struct {
 	wakeSender  chan struct{}
 	goroutines  sync.WaitGroup // the workers and the sender
 
-	running     context.Context // canceled when Stop is called, so that no new step begins
+	running     context.Context // Stop cancels it at once, so that no new step begins
 	stop        context.CancelFunc
-	stepContext context.Context // parent context of all steps; canceled at most stopTimeout later
+	stepContext context.Context // parent context of all steps; Stop cancels it after at most stopTimeout
 	cancelSteps context.CancelFunc
 }
 
@@ -99,17 +99,15 @@ func (s *Service) Stop() {
 // random delay keeps the nodes from polling at the same time. loop returns when Stop is called.
 func (s *Service) loop(wake <-chan struct{}, step func() (more bool)) {
 	for {
-		for s.running.Err() == nil && step() { // step does the work
+		for more := true; more && s.running.Err() == nil; {
+			more = step()
 		}
-		idle := time.NewTimer(pollInterval + rand.N(pollInterval))
 		select {
 		case <-wake:
-		case <-idle.C:
+		case <-time.After(pollInterval + rand.N(pollInterval)):
 		case <-s.running.Done():
-			idle.Stop()
 			return
 		}
-		idle.Stop()
 	}
 }
 
@@ -160,11 +158,10 @@ func (s *Service) notifyUsers(ctx context.Context) bool {
 	return true
 }
 
-// handleResult wakes the sender if there are new notifications. If the message was only for users with the level "all"
-// and its channel has none, handleResult asks the channel to store no NoticeRow for messages without mentions for a while.
+// handleResult wakes the sender if there are new notifications. If the channel turns out to have no user with the level
+// "all", handleResult tells it so. For a while, the channel then stores no NoticeRow for messages without mentions.
 func (s *Service) handleResult(r *persistence.NotifyStepResult) {
-	// n.Deleted means that the message, its author or its channel was deleted.
-	if n := &r.Notice; n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers && !n.Deleted {
+	if n := &r.Notice; !n.Deleted && n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers {
 		s.cfg.Node.Send(string(protocol.KindChannel), n.In.Channel.String(), &protocol.OnlyMentionsNotify{})
 	}
 	if len(r.Items) > 0 { // the new notifications

@@ -17,7 +17,7 @@ type shard struct {
 	front         *actor.PID
 	rooms         *rooms // the same as ref.rooms
 	history       history
-	greetingBytes int // size of the missed events that resumed sessions got after their greeting and the shard still keeps
+	greetingBytes int // size of the missed events that the shard keeps for resumed sessions
 
 	self *actor.PID
 	root *actor.RootContext // sends messages to actors, also from the goroutines of timers
@@ -79,7 +79,7 @@ func (s *shard) handle(ctx actor.Context) {
 	case *delivery:
 		s.deliver(m)
 	case *protocol.MoveSockets:
-		defer s.ref.joinsHandled.Add(1) // until this count catches up, the front sends this shard every event
+		defer s.ref.joinsHandled.Add(1) // while a join is not yet handled, the front sends this shard every event
 		s.rooms.move(m)
 	case *protocol.RemoveSockets:
 		for _, t := range m.Topics {
@@ -115,12 +115,13 @@ func (s *shard) deliver(d *delivery) {
 	now := socket.Now()
 	delivered := uint64(0)
 	changesMembers := changesMemberList[d.name] // whether a member list may look different after this event
+	hasExceptRoom := d.exceptRoom.Kind != 0
 	s.rooms.eachSubscriber(d.topics, func(sub *subscriber) {
-		isExcepted := sub.connID == d.exceptConn || (d.exceptRoom.Kind != 0 && sub.isIn(d.exceptRoom))
-		if isExcepted || sub.resumption.received(d) { // received: an earlier socket of the session already got the event
-			return
-		}
 		switch {
+		case sub.connID == d.exceptConn, hasExceptRoom && sub.isIn(d.exceptRoom):
+			return
+		case sub.resumption.received(d): // an earlier socket of the session already got the event
+			return
 		case !sub.greeted:
 			s.holdBack(sub, d)
 		case sub.focus != nil && !s.passesFocus(sub, d, now): // out of focus: at most an unread count is sent
@@ -165,7 +166,10 @@ const answerTimeout = 20 * time.Millisecond
 // the answer to the subscriber's request.
 func (s *shard) pushWithAnswer(sub *subscriber, f *socket.Frame, now int64) {
 	s.assignNumber(sub, f)
-	if mustFlush := !sub.parked && sub.socket.PushLater(f, sub.lastNumber, now); mustFlush { // in case no answer comes
+	if sub.parked {
+		return
+	}
+	if mustFlush := sub.socket.PushLater(f, sub.lastNumber, now); mustFlush { // the answer may never come
 		s.awaitingAnswer = append(s.awaitingAnswer, sub.socket)
 		s.startTimer(&s.answerTimerRuns, answerTimeout, (*shard).flushUnanswered)
 	}
@@ -184,8 +188,8 @@ func (s *shard) holdBack(sub *subscriber, d *delivery) {
 	sub.heldBack = append(sub.heldBack, d)
 }
 
-// writePushed writes the pushed frames of quiet sockets, which have had no recent write. Other sockets wait for flushInterval.
-// Only one timer runs for them at a time. A busy shard handles that timer late, and so combines more frames in each write.
+// writePushed writes the pushed frames: at once to quiet sockets, which have had no recent write, and by a timer to
+// the rest. A busy shard handles that timer late, and so combines more frames in each write.
 func (s *shard) writePushed() {
 	if othersWait := s.sender.WriteQuiet(); othersWait {
 		s.startTimer(&s.flushTimerRuns, flushInterval, func(s *shard) { s.sender.WriteRest() })
@@ -237,7 +241,7 @@ func (s *shard) typing(sock *socket.Socket, topic protocol.Topic, active bool) {
 	}
 }
 
-// closeSockets forwards m to the user's connections whose login session m selects. They close their sockets.
+// closeSockets forwards m to the user's connections whose login is in m.Logins. They close their sockets.
 func (s *shard) closeSockets(ctx actor.Context, m *protocol.CloseSockets) {
 	s.rooms.eachSubscriber([]protocol.Topic{protocol.UserTopic(m.User)}, func(sub *subscriber) {
 		if m.Has(sub.caller.Session) {
@@ -249,7 +253,7 @@ func (s *shard) closeSockets(ctx actor.Context, m *protocol.CloseSockets) {
 // abortAll aborts all sockets, because the shard stops or restarts.
 func (s *shard) abortAll() {
 	for _, sub := range s.rooms.subscribers {
-		s.removeFromStats(sub) // first, so that Stats is right when the owner of the socket learns of the abort
+		s.removeFromStats(sub) // first, so that Stats is right when the connection learns of the abort
 		sub.socket.Abort()
 	}
 	s.rooms.clear()

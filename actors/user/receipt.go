@@ -11,7 +11,7 @@ import (
 
 // A read position is the last message in a place that the user has read. The seq of a message is its number there.
 
-const maxPositions = 64 // in State.unstoredPositions
+const maxPositions = 64 // how many read positions State.unstoredPositions holds at most
 
 // addPosition records a read position that the actor of the place will store later. If there are too many positions, it
 // drops the oldest one, assuming that Postgres has it by now.
@@ -46,7 +46,7 @@ func receiptEvent(place protocol.Place, message protocol.MessageID, at protocol.
 
 // countUnread counts unread messages in all conversations that the user may read.
 func (s *State) countUnread(t turn.Turn, _ protocol.ListUnread) (turn.Outcome, error) {
-	positions := slices.Clone(s.unstoredPositions)
+	positions := slices.Clone(s.unstoredPositions) // they may be newer than the ones in Postgres
 	return turn.QueryAndReply(func(ctx context.Context) ([]protocol.Unread, error) {
 		return s.db.Unread(ctx, s.id, t.Caller.Owner, positions)
 	})
@@ -66,8 +66,8 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 	})
 }
 
-// markUnread marks a message and all later ones as unread, and notifies the user's devices. It first stores m.UnstoredPosition,
-// which Postgres may lack. It ignores s.unstoredPositions, because only the actor of the place knows the exact position.
+// markUnread marks a message and all later ones as unread, and notifies the user's devices. It first stores the user's
+// latest read position. That position comes from m and not from s, because only the actor of the place knows it exactly.
 func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -83,8 +83,8 @@ func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.
 // the event for the user's devices.
 func (s *State) publishRead(request *protocol.AdvanceReadPosition, stored persistence.AdvanceResult, event protocol.ReadReceiptUpdated) turn.Outcome {
 	out := turn.Outcome{Reply: &stored.Receipt}
-	// If notifications were marked as read, package notice publishes readReceiptUpdated instead, after one event for each of them.
-	// The order matters: clients decrement a counter for each notification, and set that counter to 0 on readReceiptUpdated.
+	// Clients decrement a counter for each notification that is marked as read, and set it to 0 on readReceiptUpdated.
+	// So readReceiptUpdated must come last. If notifications were marked, package notice publishes it after their events.
 	if stored.MarkedNotifications == 0 {
 		out.Events = append(out.Events, s.event("readReceiptUpdated", event))
 	}

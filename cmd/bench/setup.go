@@ -23,7 +23,7 @@ import (
 const (
 	allUsers = 10_000
 	senders  = 64 // users with a private channel of their own
-	readers  = 16 // users of the channel with the long history
+	readers  = 16 // members of the channel with the long history of messages
 )
 
 // Limits of the flag --messages. Ten million messages take 10 GB on the disk.
@@ -44,11 +44,11 @@ type setup struct {
 	generalChannel   string // id of a public channel that all users are members of
 	users            []user
 	senderChannels   []string     // ids of the private channels of the senders
-	plainSQLChannels []string     // ids of channels without members, which only bench writes to
+	plainSQLChannels []string     // ids of channels without members, into which bench inserts messages with plain SQL
 	historyChannel   string       // id of the channel with the long history
 	hasHistory       bool         // the long history is stored
 	generalMessages  int          // how many messages failover.go has sent to generalChannel; used to number them
-	targetMessages   int          // the flag --messages: how many the measurements "import" and "messages" store
+	targetMessages   int          // the flag --messages: the number of messages to import, or to store as history
 	results          *resultTable // of the build that is being measured
 }
 
@@ -61,13 +61,12 @@ type user struct {
 // measurement measures one subject, and adds its results to setup.results.
 type measurement = func(context.Context, *setup)
 
-// runMeasurements creates a setup, runs each of parts on it and prints the results. name and args are the name of the
-// command and its arguments.
-func runMeasurements(ctx context.Context, name string, args []string, parts ...measurement) {
-	flags := flag.NewFlagSet(name, flag.ExitOnError)
+// runMeasurements creates a setup, runs the measurements on it and prints the results.
+func runMeasurements(ctx context.Context, command string, args []string, measurements ...measurement) {
+	flags := flag.NewFlagSet(command, flag.ExitOnError)
 	s := &setup{}
 	flags.StringVar(&s.binary, "rookery", "bin/rookery", "the server's binary")
-	other := flags.String("compare", "", "another build of the server, which takes the place of the base in the table")
+	otherBinary := flags.String("compare", "", "another build of the server, which takes the place of the base in the table")
 	runs := flags.Int("runs", 1, "how often to measure; the table has the medians")
 	keep := flags.Bool("keep", false, "leave the data directory behind")
 	flags.StringVar(&s.profileDir, "profiles", "",
@@ -89,13 +88,13 @@ func runMeasurements(ctx context.Context, name string, args []string, parts ...m
 	}()
 	s.create(ctx)
 	binaries := []string{s.binary}
-	if *other != "" {
-		binaries = append(binaries, *other)
+	if *otherBinary != "" {
+		binaries = append(binaries, *otherBinary)
 	}
-	tables, failed := s.measureInTurns(ctx, parts, binaries, *runs)
+	tables, failed := s.measureInTurns(ctx, measurements, binaries, *runs)
 	table := tables[0].medians()
-	if *other != "" {
-		table.replaceBases(tables[1].medians(), *other)
+	if *otherBinary != "" {
+		table.replaceBases(tables[1].medians(), *otherBinary)
 	}
 	table.print(os.Stdout)
 	if failed > 0 {
@@ -105,14 +104,16 @@ func runMeasurements(ctx context.Context, name string, args []string, parts ...m
 
 // measureInTurns runs each measurement several times with each build of the server. The builds take turns, so that a
 // change in the machine's load affects all of them. It returns a table for each build, and the number of failures.
-func (s *setup) measureInTurns(ctx context.Context, parts []measurement, binaries []string, runs int) ([]resultTable, int) {
+func (s *setup) measureInTurns(
+	ctx context.Context, measurements []measurement, binaries []string, runs int,
+) ([]resultTable, int) {
 	tables, failed := make([]resultTable, len(binaries)), 0
-	for _, part := range parts {
+	for _, measure := range measurements {
 		for range runs {
 			for i, binary := range binaries {
 				s.binary, s.results = binary, &tables[i]
-				err := catch(func() { part(ctx, s) })
-				check(ctx.Err())
+				err := catch(func() { measure(ctx, s) })
+				check(ctx.Err()) // an interruption ends the command, a failed measurement does not
 				if err != nil {
 					fmt.Fprintln(os.Stderr, "bench:", err)
 					failed++
@@ -160,7 +161,8 @@ func (s *setup) writeTokens() {
 	for i := range s.users {
 		u := &s.users[i]
 		token := jwt.NewWithClaims(jwt.SigningMethodHS256, jwt.MapClaims{
-			"username": username(i), "role": "USER", "sub": u.id, "sid": newID(), "jti": newID(),
+			"username": username(i), "role": "USER", "sub": u.id,
+			"sid": newID(), "jti": newID(), // ids of the login and of this token
 			"iat": now.Unix(), "exp": now.Add(time.Hour).Unix(),
 		})
 		u.token = must(token.SignedString([]byte(secrets.AccessTokens)))

@@ -31,7 +31,7 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 		return fmt.Errorf("there is no database in %s: name the directory with --data, or the database with --database-url",
 			cfg.data)
 	}
-	db, err := openOrCreateDatabase(ctx, cfg)
+	db, err := openOrCreateDatabase(ctx, cfg) // only opens: there is a database
 	if err != nil {
 		return err
 	}
@@ -165,8 +165,9 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 
 // printSummary prints what an archive contains and what it lacks. The output begins with headline, such as "backed up".
 func printSummary(out io.Writer, headline string, s *backup.Summary) error {
+	archivedFiles := s.Files - s.Missing
 	_, err := fmt.Fprintf(out, "%s: users %d, messages %d, files %d, as of %s\n",
-		headline, s.Rows("app_user"), s.Rows("message"), s.Files-s.Missing, s.Created.Local().Format("2006-01-02 15:04:05 MST"))
+		headline, s.Rows("app_user"), s.Rows("message"), archivedFiles, s.Created.Local().Format("2006-01-02 15:04:05 MST"))
 	if s.Missing > 0 {
 		fmt.Fprintf(out, "%d more files were already missing in the storage: missing/ in the archive lists them\n", s.Missing)
 	}

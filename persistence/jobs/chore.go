@@ -41,8 +41,8 @@ func parseSchedule(c Chore) (schedule, error) {
 
 // lastDue returns the latest due time that is not after now, or the zero time if there was none for more than a day.
 func (s schedule) lastDue(now time.Time) (last time.Time) {
-	const period = 26 * time.Hour // more than a day, even if the clocks go back
-	for due := s.Next(now.Add(-period)); !due.IsZero() && !due.After(now); due = s.Next(due) {
+	const lookBack = 26 * time.Hour // more than a day, even if the clocks go back
+	for due := s.Next(now.Add(-lookBack)); !due.IsZero() && !due.After(now); due = s.Next(due) {
 		last = due
 	}
 	return last
@@ -51,7 +51,7 @@ func (s schedule) lastDue(now time.Time) (last time.Time) {
 // purgeLimit is the largest number of rows that one step of a purge deletes. That takes much less than a second.
 const purgeLimit = 2000
 
-// Chores returns the scheduled work on the database.
+// Chores returns the scheduled work on the database. singleStep does a chore at once, and walk does it batch by batch.
 func Chores(db *persistence.DB) []Chore {
 	return []Chore{
 		{"session.sweep", "0 6 * * *", singleStep(db.SweepSessions)},
@@ -59,7 +59,7 @@ func Chores(db *persistence.DB) []Chore {
 		{"lease.sweep", "30 4 * * *", db.SweepLeases},               // ownership records of deleted users, channels and so on
 		{"notice.sweep", "15 * * * *", db.SweepNotices},             // messages whose notifications still fail after a day
 		{"notification.expire", "35 * * * *", db.SweepOldNotifications},
-		{"notification.sweep", "45 * * * *", walk(db.SweepNotifications)}, // trims users who have too many
+		{"notification.sweep", "45 * * * *", walk(db.SweepNotifications)}, // all but each user's newest notifications
 		{"push.sweep", "*/10 * * * *", sweepPushes(db)},                   // push jobs that have ended
 		{"upload.sweep", "40 3 * * *", walk(db.SweepUploads)},             // uploads that nothing uses
 		{"file.expire", "50 * * * *", walk(db.ExpireFiles)},               // files past their retention period
@@ -125,11 +125,12 @@ func MeasureFiles(
 		for _, f := range files {
 			width, height := 0, 0
 			content, err := blobs.Open(ctx, f.File.StorageType, f.Path, 0, f.File.Size) // 0: from the start
-			isUnreadable := errors.Is(err, persistence.ErrNoBlob) || errors.Is(err, protocol.ErrFileUnsupported)
-			if err == nil {
+			switch {
+			case err == nil:
 				width, height = measure(&f.File, content)
 				content.Close()
-			} else if !isUnreadable { // any other error ends the step, whereas an unreadable file gets the size 0 x 0
+			case errors.Is(err, persistence.ErrNoBlob), errors.Is(err, protocol.ErrFileUnsupported): // gets the size 0 x 0
+			default:
 				return false, err
 			}
 			if ctx.Err() != nil { // measure may have read only a part of the file

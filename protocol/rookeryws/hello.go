@@ -1,7 +1,6 @@
 package rookeryws
 
 import (
-	"cmp"
 	"encoding/json"
 	"slices"
 )
@@ -94,11 +93,12 @@ func DecodeHello(d json.RawMessage) (Hello, error) {
 	default:
 		return Hello{}, ErrMode
 	}
-	resume := cmp.Or(h.Resume, &Resume{}) // h.Resume may be nil; an empty Resume passes the checks
 	switch {
-	case resume.N < 0:
+	case h.Resume != nil && h.Resume.N < 0:
 		return Hello{}, ErrContent
-	case len(h.Focus) > MaxFocus, len(resume.At) > MaxResumeAt:
+	case h.Resume != nil && len(h.Resume.At) > MaxResumeAt:
+		return Hello{}, ErrLimit
+	case len(h.Focus) > MaxFocus:
 		return Hello{}, ErrLimit
 	}
 	return h, nil

@@ -19,8 +19,8 @@ var ErrTransport = errors.New("unusable MPEG-TS")
 const (
 	aacPacketSamples  = mpeg4audio.SamplesPerAccessUnit                    // per channel
 	aacPacketDuration = aacPacketSamples * fmp4.VideoRate / fmp4.AudioRate // in VideoRate
-	// maxFrameGap is the largest gap between the frames of two segments: one second. A larger gap means a restarted clock.
-	maxFrameGap = fmp4.VideoRate
+	// maxFrameGap is the largest gap between the frames of two segments. A larger gap means a restarted clock.
+	maxFrameGap = 1 * fmp4.VideoRate // one second
 )
 
 // transportSegment is the content of an MPEG-TS segment.
@@ -42,7 +42,7 @@ type transportConverter struct {
 	aac       []byte             // the latest AAC decoder configuration
 }
 
-// newTransportConverter returns a converter whose first segment starts at a position of the recording.
+// newTransportConverter returns a converter whose first segment starts at the given position, in VideoRate.
 func newTransportConverter(position int64) *transportConverter {
 	c := &transportConverter{}
 	const unlimited = time.Hour // the segmenter must never cut by itself: each MPEG-TS segment becomes exactly one segment
@@ -70,10 +70,10 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 	for _, frame := range content.video {
 		s.addFrame(frame, began)
 	}
-	// The segmenter aligns audio with video by sender reports, which pair a track's timestamp with a wall-clock time. In
-	// MPEG-TS both tracks share one clock, so report the first frame's timestamp for both, with the same arbitrary time.
-	s.videoClock.report(uint32(content.start), time.Time{})
-	s.audio.clock.report(uint32(content.start*fmp4.AudioRate/fmp4.VideoRate), time.Time{})
+	// To align audio with video, the segmenter must know the timestamp of each track at one moment: here, the first frame.
+	var sameMoment time.Time // any value will do
+	s.videoClock.report(uint32(content.start), sameMoment)
+	s.audio.clock.report(uint32(content.start*fmp4.AudioRate/fmp4.VideoRate), sameMoment)
 	s.endWithLastFrame(s.frameDuration) // as if the last frame lasts as long as the one before
 	converted := c.converted
 	c.converted = nil
@@ -89,7 +89,7 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 	return segment, nil
 }
 
-// demux reads all samples of a segment.
+// demux reads all video frames and audio packets of a segment.
 func (c *transportConverter) demux(input io.Reader) (*transportSegment, error) {
 	reader := mpegts.Reader{R: input}
 	if err := reader.Initialize(); err != nil {
@@ -114,7 +114,7 @@ func (c *transportConverter) demux(input io.Reader) (*transportSegment, error) {
 	return nil, fmt.Errorf("%w: too many samples", ErrTransport)
 }
 
-// collectTrack registers callbacks with which reader.Read appends the samples of a track to content. It ignores tracks
+// collectTrack registers callbacks with which reader.Read appends the data of a track to content. It ignores tracks
 // other than H.264 and AAC. The callbacks copy the data, because the reader reuses its buffer.
 func (c *transportConverter) collectTrack(reader *mpegts.Reader, track *mpegts.Track, content *transportSegment) error {
 	switch codec := track.Codec.(type) {
@@ -127,13 +127,13 @@ func (c *transportConverter) collectTrack(reader *mpegts.Reader, track *mpegts.T
 			if pts != dts { // presentation time and decoding time
 				return fmt.Errorf("%w: frames come in another order than they are shown in", ErrTransport)
 			}
-			content.end = c.clock.Decode(pts)
+			ticks := c.clock.Decode(pts)
 			if len(content.video) == 0 {
-				content.start = content.end
+				content.start = ticks
 			}
 			frame := fmp4.NewFrame(nals)
-			frame.Timestamp = uint32(content.end)
-			content.video = append(content.video, frame)
+			frame.Timestamp = uint32(ticks)
+			content.video, content.end = append(content.video, frame), ticks
 			return nil
 		})
 	case *mpegts.CodecMPEG4Audio:
@@ -149,8 +149,9 @@ func (c *transportConverter) collectTrack(reader *mpegts.Reader, track *mpegts.T
 		reader.OnDataMPEG4Audio(track, func(pts int64, frames [][]byte) error {
 			start := c.clock.Decode(pts)
 			for i, data := range frames {
-				ticks := start + int64(i)*aacPacketDuration // in VideoRate; an audioPacket needs its time in AudioRate
-				content.audio = append(content.audio, audioPacket{ticks * fmp4.AudioRate / fmp4.VideoRate, bytes.Clone(data)})
+				ticks := start + int64(i)*aacPacketDuration
+				inAudioRate := ticks * fmp4.AudioRate / fmp4.VideoRate
+				content.audio = append(content.audio, audioPacket{time: inAudioRate, data: bytes.Clone(data)})
 			}
 			return nil
 		})

@@ -14,10 +14,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The parameter api is the API URL of the server that has the room, perhaps on another node. All servers share key and secret.
-
+// roomService returns a client of a LiveKit server. Here and below, api is the URL of the server that has the room,
+// perhaps on another node. All servers share key and secret.
 func (s *Server) roomService(api string) *lksdk.RoomServiceClient {
-	if s.ExternalURL() == "" { // a server of the cluster
+	if isInCluster := s.ExternalURL() == ""; isInCluster {
 		bypassProxy(api) // from now on, requests to this host skip the HTTP proxy
 	}
 	return lksdk.NewRoomServiceClient(api, s.cfg.Key, s.cfg.Secret)

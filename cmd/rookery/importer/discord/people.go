@@ -16,13 +16,13 @@ const (
 func (u *user) shownName() string { return cmp.Or(strings.TrimSpace(u.Nickname), u.Name, "unknown") }
 
 // isWebhook returns whether the author is a webhook: a bot that chooses a name and a picture for each message. Only
-// webhooks have the discriminator 0000.
+// webhooks have the discriminator 0000, the number in a name such as mia#1234.
 func (u *user) isWebhook() bool {
 	isAllZeros := strings.Trim(u.Discriminator, "0") == "" && u.Discriminator != ""
 	return u.IsBot && isAllZeros
 }
 
-// key returns the key of a user; empty: there is none.
+// key returns the key by which records refer to the user. It is empty if the user has no valid id.
 func (u *user) key() importer.Key {
 	if !isID(u.ID) {
 		return ""
@@ -30,45 +30,60 @@ func (u *user) key() importer.Key {
 	return importer.Key(u.ID)
 }
 
-// addUser passes on a user as a member of the community, and returns their key. canRead is true if the export proves
-// that the user can read the place. In a private channel, the user then becomes a member of the channel too.
+// addUser passes on a user, and returns their key. location says where the user appears in the export. canRead is true
+// if the export proves that the user can read the place.
 func (r *placeReader) addUser(location string, u *user, canRead bool) (importer.Key, error) {
 	key := u.key()
 	if key == "" {
 		return "", nil
 	}
-	if !r.addedUsers[string(key)] {
-		if len(r.addedUsers) >= maxRemembered {
-			clear(r.addedUsers)
-		}
-		r.addedUsers[string(key)] = true
-		r.rememberRoles(u.Roles)
-		if err := r.out.Add(location, importer.User{
-			Key: key, Username: u.Name, DisplayName: u.shownName(), Avatar: r.picture(folderOf(r.file), u.AvatarURL),
-		}); err != nil {
-			return "", err
-		}
-		if !r.place.isDirect() {
-			if err := r.out.Add(location, importer.Member{Community: importer.Key(r.place.guild.ID), User: key}); err != nil {
-				return "", err
-			}
-		}
+	if err := r.addUserOnce(location, key, u); err != nil {
+		return "", err
 	}
-	if !canRead || r.participants[string(key)] { // participants are the users who are known to be able to read the place
+	if !canRead {
 		return key, nil
+	}
+	return key, r.addParticipant(location, key)
+}
+
+// addUserOnce passes on a user, unless that was done before. In a guild, the user becomes a member of the community.
+func (r *placeReader) addUserOnce(location string, key importer.Key, u *user) error {
+	if r.addedUsers[string(key)] {
+		return nil
+	}
+	if len(r.addedUsers) >= maxRemembered {
+		clear(r.addedUsers)
+	}
+	r.addedUsers[string(key)] = true
+	r.rememberRoles(u.Roles)
+	if err := r.out.Add(location, importer.User{
+		Key: key, Username: u.Name, DisplayName: u.shownName(), Avatar: r.picture(folderOf(r.file), u.AvatarURL),
+	}); err != nil {
+		return err
+	}
+	if r.place.isDirect() {
+		return nil
+	}
+	return r.out.Add(location, importer.Member{Community: importer.Key(r.place.guild.ID), User: key})
+}
+
+// addParticipant records that a user can read the place. In a private channel, the user becomes a member of the channel.
+func (r *placeReader) addParticipant(location string, key importer.Key) error {
+	if r.participants[string(key)] {
+		return nil
 	}
 	if len(r.participants) >= maxRemembered {
 		clear(r.participants)
 	}
 	r.participants[string(key)] = true
 	if r.place.isDirect() {
-		return key, nil // addConversation passes on the members later
+		return nil // addConversation passes on the members later
 	}
 	if r.options.Public && !r.place.isPrivateThread() {
-		return key, nil // a public channel needs no members: the whole community can read it
+		return nil // a public channel needs no members: the whole community can read it
 	}
 	channel := r.place.destination() // the channel that gets the messages of the place
-	return key, r.out.Add(location, importer.ChannelMember{Channel: channel, User: key})
+	return r.out.Add(location, importer.ChannelMember{Channel: channel, User: key})
 }
 
 // rememberRoles stores the names of a user's roles, for mentions of them.

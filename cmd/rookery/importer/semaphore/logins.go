@@ -11,17 +11,19 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// logins is the table of refresh tokens. The old server stores only their bcrypt hashes. bcrypt reads only the first
-// 72 bytes of a token, which are the same in all tokens of one user. So the hashes are not imported, and this server
-// recognises an imported token by its signature and its id.
+// logins is the table of refresh tokens. The old server stores only their bcrypt hashes, which cannot tell a user's
+// tokens apart: bcrypt reads only the first 72 bytes, and these are the same in all of them. So the hashes are not
+// imported, and this server recognises an imported token by its signature and its id.
 //
 // Each entry of columns is a column of the source, or an SQL expression in parentheses, with its check. The entries fill
-// the columns of persistence.ImportLogins in order: user_id, family_id, token_hash, and so on. A family is all tokens of
-// one login. The check foreignKey converts an id to a UUID. The check pastTime replaces a missing, impossible or future
-// time by the time of the import.
+// the columns of persistence.ImportLogins in order. The check foreignKey converts an id to a UUID. The check pastTime
+// replaces a missing, impossible or future time by the time of the import.
 var logins = table{name: "RefreshToken", kind: kindLogin, into: persistence.ImportLogins, columns: []column{
-	{"userId", foreignKey}, {`(coalesce(t."familyId", t.id))`, foreignKey}, {`(t.id)`, tokenHash},
+	{"userId", foreignKey},
+	{`(coalesce(t."familyId", t.id))`, foreignKey}, // family_id: the same in all tokens of one login
+	{`(t.id)`, tokenHash},                          // token_hash
 	{"createdAt", pastTime}, {"expiresAt", unexpiredEndTime}, {"lastUsedAt", pastTime},
+	// consumed_at: when the token was exchanged for a new one
 	{`(CASE WHEN t.consumed THEN coalesce(t."consumedAt", t."createdAt") END)`, pastTimeOrNull},
 	{"deviceName", textUpTo(maxAgent)}, {"userAgent", textUpTo(maxAgent)}, {"ipAddress", textUpTo(maxName)},
 }}
@@ -56,5 +58,6 @@ func (s *source) copyLogins(ctx context.Context, to *importer.Store) error {
 			return err
 		}
 	}
-	return s.copyTable(logins)(ctx, to)
+	copyRows := s.copyTable(logins)
+	return copyRows(ctx, to)
 }

@@ -26,7 +26,7 @@ type block struct {
 // escape escapes the three characters that are special in Slack's markup.
 var escape = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
 
-// textOfBlocks returns the text of blocks in Slack's markup.
+// textOfBlocks returns the text of blocks in Slack's markup. It skips blocks that cannot be decoded.
 func textOfBlocks(blocks []json.RawMessage) string {
 	var lines []string
 	for _, data := range blocks {
@@ -45,11 +45,11 @@ func textOfBlocks(blocks []json.RawMessage) string {
 func (b *block) markup() string {
 	switch b.Type {
 	case "text", "plain_text":
-		return escape.Replace(textOf(b.Text))
+		return escape.Replace(decodeString(b.Text))
 	case "mrkdwn":
-		return textOf(b.Text)
+		return decodeString(b.Text)
 	case "link":
-		return "<" + string(b.URL) + "|" + escape.Replace(textOf(b.Text)) + ">"
+		return "<" + string(b.URL) + "|" + escape.Replace(decodeString(b.Text)) + ">"
 	case "user":
 		return "<@" + string(b.User) + ">"
 	case "channel":
@@ -96,8 +96,8 @@ func (b *block) joinChildren(separator string) string {
 	return strings.Join(texts, separator)
 }
 
-// textOf decodes a JSON string. It returns "" for any other JSON value.
-func textOf(data json.RawMessage) string {
+// decodeString decodes a JSON string. It returns "" for any other JSON value.
+func decodeString(data json.RawMessage) string {
 	var text string
 	if len(data) == 0 || json.Unmarshal(data, &text) != nil {
 		return ""
