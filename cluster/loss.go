@@ -26,7 +26,7 @@ const (
 
 // sentMessages counts the messages from this node to the named actors of another one.
 type sentMessages struct {
-	pair      uint64 // hash of both node ids, equal on both nodes; sent in the field Tally to select the receiver's counter
+	pair      uint64 // hash of both node ids; the other node gets it as Envelope.Tally and finds its counter by it
 	count     atomic.Int64
 	confirmed atomic.Int64 // the value of count that the other node compared last
 }
@@ -40,12 +40,11 @@ type lossDetector struct {
 	lastRecovery    atomic.Int64 // unix nanoseconds
 }
 
-// ignoreLosses prevents recoveries for lost messages from a former member. Such a node may have been paused and still
-// send messages, because it does not know that others own its actors now. s is that member's Member.sent. It is needed
-// only for s.pair, which is the key of the member's counter in l.received.
-func (l *lossDetector) ignoreLosses(s *sentMessages) {
+// ignoreLosses prevents recoveries for lost messages from a former member. That node may still send messages, because it
+// may not know yet that others own its actors. Of the argument, only the key of the member's counter is used.
+func (l *lossDetector) ignoreLosses(toMember *sentMessages) {
 	const moreThanSent = math.MaxInt64 / 2 // so no message ever seems missing; halved, because later messages add to it
-	l.received.counter(s.pair).Store(moreThanSent)
+	l.received.counter(toMember.pair).Store(moreThanSent)
 }
 
 // compareNewCounts sends the counts that have changed since they were confirmed.
@@ -107,9 +106,9 @@ func (n *Node) Recovering() bool { return n.lossDetector.openRecoveries.Load() >
 
 // OnLoss registers f to be called when messages to named actors of this node may have been lost.
 //
-// A node that was declared dead kills its activations and rejoins under a new ID. It calls f twice: for the messages that
-// were lost before the rejoin, and for those lost during it. Its named actors and client connections continue, so f must
-// resend whatever other nodes have stored under the old ID. For example, user actors store the node ID of each socket.
+// A node that was declared dead rejoins under a new ID, without its activations. Its named actors and client connections
+// continue, so f must resend what other nodes have stored under the old ID, such as the node of each socket. Such a node
+// calls f twice: for the messages that were lost before the rejoin, and for those lost during it.
 func (n *Node) OnLoss(f func()) {
 	n.onLossMu.Lock()
 	defer n.onLossMu.Unlock()

@@ -49,11 +49,13 @@ func newPictureScaler(blobs *persistence.Blobs) *pictureScaler {
 	return &pictureScaler{blobs: blobs, known: known, slot: make(chan struct{}, 1)}
 }
 
-// scaledOrOriginal returns the content for a request: a version with the width in its query, or the original.
+// scaledOrOriginal returns the smaller version that the request asks for, as in ?w=320, or else the original. f is the
+// row of the file in Postgres, and original describes its content in the storage.
 func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original storedFile) storedFile {
 	width := scaledWidth(x.r.URL.Query().Get("w"))
-	isScalable := f.FileType == "IMAGE" && f.MimeType != "image/svg+xml" && // browsers scale SVG well
-		f.MimeType != "image/gif" // may be animated
+	isVector := f.MimeType == "image/svg+xml" // browsers scale it well
+	mayBeAnimated := f.MimeType == "image/gif"
+	isScalable := f.FileType == "IMAGE" && !isVector && !mayBeAnimated
 	if width == 0 || !isScalable {
 		return original
 	}
@@ -117,7 +119,7 @@ func (s *pictureScaler) findOrMake(
 	defer cancel()
 	scaled.size, err = s.blobs.Size(ctx, original.storage, path)
 	if errors.Is(err, persistence.ErrNoBlob) {
-		scaled.size, err = s.make(ctx, original, path, width)
+		scaled.size, err = s.scaleAndStore(ctx, original, path, width)
 	}
 	if err == nil && scaled.size > 0 {
 		scaled.mimeType, err = s.typeOfStored(ctx, original.storage, path, scaled.size)
@@ -143,9 +145,9 @@ func (s *pictureScaler) typeOfStored(ctx context.Context, storage, path string, 
 	return http.DetectContentType(head[:n]), nil
 }
 
-// make scales a picture, stores the result and returns its size. If the result is not smaller than the original, or the
-// picture cannot be scaled, it stores an empty file, so that no node tries again.
-func (s *pictureScaler) make(ctx context.Context, original storedFile, path string, width int) (size int64, err error) {
+// scaleAndStore scales a picture, stores the result and returns its size. If the result is not smaller than the original,
+// or the picture cannot be scaled, it stores an empty file, so that no node tries again.
+func (s *pictureScaler) scaleAndStore(ctx context.Context, original storedFile, path string, width int) (int64, error) {
 	select {
 	case s.slot <- struct{}{}:
 		defer func() { <-s.slot }()

@@ -34,12 +34,13 @@ var (
 		SELECT EXISTS (SELECT FROM user_block
 			WHERE blocker_id = $1 AND blocked_id = ANY ($2) OR blocked_id = $1 AND blocker_id = ANY ($2))`)
 
-	selectGroupsFull = query(`SELECT count(*) >= $2 FROM direct_message_group_member WHERE user_id = $1`)
+	selectHasMaxGroups = query(`SELECT count(*) >= $2 FROM direct_message_group_member WHERE user_id = $1`)
 
 	insertGroup = query(`
 		INSERT INTO direct_message_group (id, name, created_at, is_group, pair_low, pair_high)
 		VALUES ($1, $2, $3, $4, least($5::uuid, $6::uuid), greatest($5::uuid, $6::uuid))`)
 
+	// insertGroupMembers adds the users $2 to the group $1 at the time $3. $4 has a new row ID for each user.
 	insertGroupMembers = query(`
 		INSERT INTO direct_message_group_member (id, group_id, user_id, joined_at)
 		SELECT n.id, $1, n.user_id, $3 FROM unnest($4::uuid[], $2::uuid[]) AS n (id, user_id)
@@ -128,12 +129,11 @@ type NewGroup struct {
 	Creator protocol.UserID
 	Members []protocol.UserID // including the creator
 	Name    *string
-	IsGroup bool // false means one-to-one only if there are exactly two Members
+	IsGroup bool // a one-to-one conversation has IsGroup false and exactly two Members
 	At      protocol.Instant
 }
 
-// pair returns the two users of a one-to-one conversation, and zero IDs for other groups. Clients may send IsGroup =
-// false with any number of users, so pair also counts the members.
+// pair returns the two users of a one-to-one conversation, or else zero IDs. Clients may send IsGroup false for any group.
 func (n NewGroup) pair() (a, b protocol.UserID) {
 	if n.IsGroup || len(n.Members) != 2 {
 		return a, b
@@ -157,11 +157,11 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 			selectExisting, args = selectGroupOfPair, []any{a, b}
 		}
 		if err := tx.QueryRow(ctx, selectExisting, args...).Scan(&id); !errors.Is(err, pgx.ErrNoRows) {
-			return err // nil if the group exists
+			return err // either the query failed, or the group exists: then err is nil and id is set
 		}
 		// The limit applies only to the creator, who could do nothing about another member having too many groups.
 		errFull := protocol.Conflict("You are a member of as many DM groups as you can be")
-		if err := refuseIf(ctx, tx, errFull, selectGroupsFull, n.Creator, protocol.MaxGroups); err != nil {
+		if err := refuseIf(ctx, tx, errFull, selectHasMaxGroups, n.Creator, protocol.MaxGroups); err != nil {
 			return err
 		}
 		id = n.ID
@@ -216,7 +216,7 @@ func (db *DB) AddToGroup(ctx context.Context, owner Owner, id protocol.GroupID, 
 }
 
 // UpdateGroup stores the new name and picture of a group. A new picture must be user's upload of a group avatar.
-// The old picture is marked as deleted, unless something else shows it.
+// The old picture is marked as deleted, unless this group or anything else still shows it.
 func (db *DB) UpdateGroup(ctx context.Context, owner Owner, id protocol.GroupID, old, updated Group,
 	user protocol.UserID, now protocol.Instant) error {
 	return db.fencedTx(ctx, owner, "update direct message group", func(tx pgx.Tx) error {

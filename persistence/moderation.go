@@ -78,17 +78,17 @@ func (db *DB) KickMember(ctx context.Context, owner Owner, act ModerationAct) (l
 
 // UnbanMember ends a ban, even an expired one. The user does not become a member again.
 func (db *DB) UnbanMember(ctx context.Context, owner Owner, act ModerationAct) error {
-	return db.endRestriction(ctx, owner, act, endBan)
+	return db.endBanOrTimeout(ctx, owner, act, endBan)
 }
 
 // RemoveTimeout ends a timeout. It also succeeds for an expired one, whose row still exists.
 func (db *DB) RemoveTimeout(ctx context.Context, owner Owner, act ModerationAct) error {
-	return db.endRestriction(ctx, owner, act, deleteTimeout)
+	return db.endBanOrTimeout(ctx, owner, act, deleteTimeout)
 }
 
-func (db *DB) endRestriction(ctx context.Context, owner Owner, act ModerationAct, sql string) error {
+func (db *DB) endBanOrTimeout(ctx context.Context, owner Owner, act ModerationAct, statement string) error {
 	b := &pgx.Batch{}
-	b.Queue(sql, act.Community, act.Target).Exec(func(done pgconn.CommandTag) error {
+	b.Queue(statement, act.Community, act.Target).Exec(func(done pgconn.CommandTag) error {
 		if done.RowsAffected() == 0 {
 			return act.ErrIfAbsent
 		}
@@ -109,12 +109,23 @@ func (db *DB) IsInstanceOwner(ctx context.Context, user protocol.UserID) (bool, 
 	return readValue[bool](ctx, db, "read role of "+user.String(), selectIsInstanceOwner, user)
 }
 
-// In these queries, b is the ban or timeout, u is the target user, and o is the moderator. Either user may be missing.
+// selectBansOrTimeouts returns the query for up to $4 rows of the community $1, after the row $3. $2 is the current time.
+// b is the ban or timeout, u its target user, and o the moderator.
+func selectBansOrTimeouts(table, condition string) string {
+	return query(`
+		SELECT b.id, b.community_id, b.user_id, b.moderator_id, b.reason, b.created_at, b.expires_at, ` + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
+		FROM ` + table + ` b LEFT JOIN app_user u ON u.id = b.user_id LEFT JOIN app_user o ON o.id = b.moderator_id
+		WHERE b.community_id = $1 AND ` + condition + `
+			AND ($3::uuid IS NULL OR (b.created_at, b.id) < (SELECT p.created_at, p.id FROM ` + table + ` p WHERE p.id = $3))
+		ORDER BY b.created_at DESC, b.id DESC LIMIT $4`)
+}
+
 var (
-	selectBanList       = selectRestrictions("community_ban", `b.active AND (b.expires_at IS NULL OR b.expires_at > $2)`)
-	selectTimeoutList   = selectRestrictions("community_timeout", `b.expires_at > $2`)
+	selectBanList       = selectBansOrTimeouts("community_ban", `b.active AND (b.expires_at IS NULL OR b.expires_at > $2)`)
+	selectTimeoutList   = selectBansOrTimeouts("community_timeout", `b.expires_at > $2`)
 	selectTimeoutReason = query(`SELECT reason FROM community_timeout WHERE community_id = $1 AND user_id = $2`)
 
+	// In selectModerationLog, u is the target user and o the moderator. Either user may be missing.
 	selectModerationLog = query(`
 		SELECT l.id, l.community_id, l.moderator_id, l.target_user_id, l.target_message_id, l.action, l.reason, coalesce(l.metadata, 'null'), l.created_at,
 			` + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
@@ -125,18 +136,8 @@ var (
 	countModerationLog = query(`SELECT count(*) FROM moderation_log WHERE community_id = $1 AND ($2 = '' OR action = $2)`)
 )
 
-// selectRestrictions returns the query for up to $4 bans or timeouts of the community $1, after the row $3. $2 is now.
-func selectRestrictions(table, condition string) string {
-	return query(`
-		SELECT b.id, b.community_id, b.user_id, b.moderator_id, b.reason, b.created_at, b.expires_at, ` + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
-		FROM ` + table + ` b LEFT JOIN app_user u ON u.id = b.user_id LEFT JOIN app_user o ON o.id = b.moderator_id
-		WHERE b.community_id = $1 AND ` + condition + `
-			AND ($3::uuid IS NULL OR (b.created_at, b.id) < (SELECT p.created_at, p.id FROM ` + table + ` p WHERE p.id = $3))
-		ORDER BY b.created_at DESC, b.id DESC LIMIT $4`)
-}
-
-// joinedUserColumns returns the columns of a protocol.PublicUser from a table of a LEFT JOIN. If there is no such user,
-// the columns are null. Only username, role and placeholder are empty or false instead: their Go fields cannot hold null.
+// joinedUserColumns returns the columns of a protocol.PublicUser for a LEFT JOIN, which gives nulls for a missing user.
+// Three Go fields cannot hold null, so their columns get a default: u.role becomes coalesce(u.role, ...).
 func joinedUserColumns(table string) string {
 	username, role, placeholder := table+".username", table+".role", table+".placeholder"
 	return strings.NewReplacer(username, "coalesce("+username+", '')", role, "coalesce("+role+", '')",
@@ -145,13 +146,13 @@ func joinedUserColumns(table string) string {
 
 // scanWithUsers scans the first columns into fields, and the rest into user and moderator. A missing user stays nil.
 func scanWithUsers(row pgx.CollectableRow, user, moderator **protocol.PublicUser, fields ...any) error {
-	var u, o protocol.PublicUser
-	err := row.Scan(fieldsOf(append(fields, &u, &o)...)...)
+	var u, mod protocol.PublicUser
+	err := row.Scan(fieldsOf(append(fields, &u, &mod)...)...)
 	if !u.ID.IsZero() {
 		*user = &u
 	}
-	if !o.ID.IsZero() {
-		*moderator = &o
+	if !mod.ID.IsZero() {
+		*moderator = &mod
 	}
 	return err
 }

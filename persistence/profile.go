@@ -24,8 +24,8 @@ var (
 	selectGroupIDs = query(`SELECT group_id FROM direct_message_group_member WHERE user_id = $1 ORDER BY group_id`)
 )
 
-// ProfileChange has the new values of a profile. A field changes only if its Patch.Given is true. If Patch.Value is nil,
-// that change removes the old value. If the display name is removed, the username becomes the display name.
+// ProfileChange has the new values of a profile. A field changes only if its patch is Given. A given patch with a nil
+// Value clears the field. A cleared display name is replaced by the username.
 type ProfileChange struct {
 	DisplayName protocol.Patch[string]
 	Avatar      protocol.Patch[protocol.FileID]
@@ -81,24 +81,23 @@ func applyProfile(ctx context.Context, tx pgx.Tx, u *protocol.PublicUser, c Prof
 		u.DisplayName = &u.Username
 	}
 	u.Bio, u.Status = c.Bio.Or(u.Bio), c.Status.Or(u.Status)
+	avatar, banner := c.Avatar.Or(u.AvatarID), c.Banner.Or(u.BannerID)
 	pictures := []struct {
-		kind   string
-		change protocol.Patch[protocol.FileID]
-		field  **protocol.FileID // points to u.AvatarID or u.BannerID
-	}{{protocol.FileUserAvatar, c.Avatar, &u.AvatarID}, {protocol.FileUserBanner, c.Banner, &u.BannerID}}
-	for _, picture := range pictures {
-		before, after := *picture.field, picture.change.Value // nil: no picture
-		if !picture.change.Given || sameFile(before, after) {
+		kind          string
+		before, after *protocol.FileID // nil: no picture
+	}{{protocol.FileUserAvatar, u.AvatarID, avatar}, {protocol.FileUserBanner, u.BannerID, banner}}
+	for _, p := range pictures {
+		if sameFile(p.before, p.after) {
 			continue
 		}
-		if err := checkPicture(ctx, tx, after, u.ID, picture.kind, protocol.CommunityID{} /* for no community */); err != nil {
+		if err := checkPicture(ctx, tx, p.after, u.ID, p.kind, protocol.CommunityID{} /* for no community */); err != nil {
 			return nil, err
 		}
-		if before != nil {
-			replaced = append(replaced, *before)
+		if p.before != nil {
+			replaced = append(replaced, *p.before)
 		}
-		*picture.field = after
 	}
+	u.AvatarID, u.BannerID = avatar, banner
 	return replaced, nil
 }
 

@@ -35,7 +35,9 @@ func (i Instant) append(b []byte) []byte { return i.Time().AppendFormat(b, insta
 // MarshalJSON returns the time with three digits for milliseconds.
 func (i Instant) MarshalJSON() ([]byte, error) {
 	buffer := make([]byte, 0, len(instantLayout)+len(`""`))
-	return appendInstant(buffer, &i), nil // appends the JSON form with quotes
+	buffer = append(buffer, '"')
+	buffer = i.append(buffer)
+	return append(buffer, '"'), nil
 }
 
 // UnmarshalJSON accepts every RFC 3339 time. Null leaves the value unchanged.

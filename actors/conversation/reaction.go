@@ -13,6 +13,13 @@ import (
 
 var errTooManyEmoji = protocol.BadRequest(fmt.Sprintf("A message can have at most %d different reactions", rules.MaxReactionKinds))
 
+// A reaction event lists all users who reacted. So a popular message is throttled: it gets at most one event per interval.
+const (
+	throttleThreshold   = 100         // a message with more reactions than this is throttled
+	throttleInterval    = time.Second // the shortest interval; it grows with the reactions: 500 reactions give 5 s
+	maxThrottleInterval = 30 * time.Second
+)
+
 // addReaction adds the caller's reaction to a message. If the reaction already exists, it only publishes the event
 // again. The same emoji can be written with or without invisible characters; all these forms count as one reaction.
 func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome, error) {
@@ -79,8 +86,8 @@ func (s *State) checkReact(t turn.Turn, e *entry, id protocol.MessageID) error {
 }
 
 func (s *State) setReactions(e *entry, reactions []protocol.Reacted) {
-	m := *e.msg
-	m.Reactions = protocol.GroupReactions(reactions)
+	m := *e.msg                                      // a copy, because earlier replies and events point to the old message
+	m.Reactions = protocol.GroupReactions(reactions) // groups them by emoji
 	s.replaceMessage(e, &m, reactions)
 }
 
@@ -99,8 +106,8 @@ func (s *State) reactionsChanged(e *entry, rows []persistence.Row, emoji string)
 		Rows: rows, ReplyWhenStored: true,
 		OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(m.ID) },
 	}
-	if r := s.throttled[m.ID]; r != nil { // an interval is running for this message (see throttleReactions)
-		r.entry, r.emoji = e, emoji
+	if pending := s.throttled[m.ID]; pending != nil { // an interval is running for this message
+		pending.entry, pending.emoji = e, emoji
 		return out, true
 	}
 	if len(e.reactions) > throttleThreshold {
@@ -108,13 +115,6 @@ func (s *State) reactionsChanged(e *entry, rows []persistence.Row, emoji string)
 	}
 	return out, false
 }
-
-// A reaction event lists the ids of all users who reacted, so a popular message gets at most one event per interval.
-const (
-	throttleThreshold   = 100         // a message with more reactions than this is throttled
-	throttleInterval    = time.Second // per throttleThreshold reactions: 500 reactions give 5 s
-	maxThrottleInterval = 30 * time.Second
-)
 
 // throttledReactions records whether the reactions of a message have changed during the current interval.
 type throttledReactions struct {
@@ -133,14 +133,14 @@ func (s *State) throttleReactions(e *entry) []turn.Timer {
 }
 
 // publishThrottledReactions ends an interval. If the reactions have changed, it publishes them and starts a new interval.
-func (s *State) publishThrottledReactions(t turn.Turn, m *reactionTimer) (turn.Outcome, error) {
-	r := s.throttled[m.message]
-	delete(s.throttled, m.message)
-	if r == nil || r.entry == nil || s.isDeleted() { // nothing has changed, or the conversation was deleted
+func (s *State) publishThrottledReactions(t turn.Turn, timer *reactionTimer) (turn.Outcome, error) {
+	pending := s.throttled[timer.message]
+	delete(s.throttled, timer.message)
+	if pending == nil || pending.entry == nil || s.isDeleted() { // nothing has changed, or the conversation was deleted
 		return turn.Outcome{}, nil
 	}
-	e := s.allReactionsEvent(t, r.entry, r.emoji, nil /* several users */)
-	return turn.Outcome{Events: []protocol.Event{e}, Timers: s.throttleReactions(r.entry)}, nil
+	event := s.allReactionsEvent(t, pending.entry, pending.emoji, nil /* several users */)
+	return turn.Outcome{Events: []protocol.Event{event}, Timers: s.throttleReactions(pending.entry)}, nil
 }
 
 // allReactionsEvent returns a reactionRemoved event. That event lists all current reactions, so it can also report

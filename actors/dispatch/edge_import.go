@@ -9,18 +9,18 @@ func (d *Dispatcher) addImportOperations() {
 	addEdgeOperation(d, protocol.ImportCreate, func(c command[protocol.CreateImport]) (protocol.Import, error) {
 		return db.CreateImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req)
 	})
-	addEdgeOperation(d, protocol.ImportSemaphore, func(c command[protocol.CreateSemaphoreImport]) (i protocol.Import, err error) {
+	addEdgeOperation(d, protocol.ImportSemaphore, func(c command[protocol.CreateSemaphoreImport]) (protocol.Import, error) {
 		dbAddressAndName, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL) // tests the URL; the result has no password
 		if err != nil {
-			return i, err
+			return protocol.Import{}, err
 		}
 		return db.CreateSemaphoreImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req, dbAddressAndName)
 	})
 	addEdgeOperation(d, protocol.ImportPart, d.authorizeImportPart)
-	addEdgeOperation(d, protocol.ImportStart, func(c command[protocol.StartImport]) (i protocol.Import, err error) {
-		if c.Req.DatabaseURL != "" { // a failed import deletes its stored URL, so a retry brings the URL again
+	addEdgeOperation(d, protocol.ImportStart, func(c command[protocol.StartImport]) (protocol.Import, error) {
+		if c.Req.DatabaseURL != "" { // to retry a failed import, the client sends the URL again: the failure has deleted it
 			if _, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL); err != nil {
-				return i, err
+				return protocol.Import{}, err
 			}
 		}
 		return db.StartImportTask(c, c.Req)

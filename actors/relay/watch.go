@@ -9,15 +9,15 @@ import (
 
 // WatchMembers sets the communities whose member lists the client shows. When such a list may have changed, the
 // connection's actor receives *protocol.MemberListChanged, at most once a second for each community.
-func (r *Relay) WatchMembers(s *socket.Socket, caller *protocol.Caller, topics []protocol.Topic) {
-	r.onShard(caller, func(sh *shard) { sh.watch(s, topics) })
+func (r *Relay) WatchMembers(sock *socket.Socket, caller *protocol.Caller, topics []protocol.Topic) {
+	r.onShard(caller, func(s *shard) { s.watch(sock, topics) })
 }
 
 // watched is a community that a connection watches.
 type watched struct {
 	topic      protocol.Topic
 	notifiedAt int64 // socket.Now() of the last notification
-	due        bool  // a notification is postponed until the shard's timer calls sendUpdates
+	due        bool  // a notification is postponed until the shard's timer fires
 }
 
 // changesMemberList has the names of the events after which a member list may look different.
@@ -73,7 +73,7 @@ func (s *shard) notify(sub *subscriber, w *watched, now int64) {
 	s.root.Send(sub.conn, &protocol.MemberListChanged{Topic: w.topic})
 }
 
-// notifyOfLeaving notifies the watchers of the communities in m.Leave. No event reports that a member has left by choice.
+// notifyOfLeaving notifies the watchers of the communities in m.Leave, because no event reports a voluntary leave.
 func (f *front) notifyOfLeaving(m *protocol.MoveSockets) {
 	for _, t := range m.Leave {
 		if t.Kind != protocol.TopicKindCommunity {

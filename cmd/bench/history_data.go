@@ -15,10 +15,10 @@ const historySize = 1_000_000
 // Measurements read pages backwards, starting at the newest message, at middleSeq or at oldestSeq. So only the messages
 // just before these three seqs are complete: they have mentions, reactions and attachments.
 const (
-	completeRows = 8000 // a page begins at most this many messages before one of the three seqs
-	largestPage  = 100  // messages in the largest page; those of the earliest page must be complete too
+	completeRows = 8000 // how far measurements go back from each of the three seqs
+	largestPage  = 100  // the last page that they read reaches at most this many messages further back
 	middleSeq    = historySize / 2
-	oldestSeq    = completeRows + largestPage // just enough room to read backwards
+	oldestSeq    = completeRows + largestPage // the lowest start: reading backwards from it reaches the first message
 )
 
 // The id of a message is computed from its seq n (historyID), so that the statements below need not read ids. The last
@@ -32,7 +32,8 @@ const (
 		INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments)
 		SELECT ` + historyID + `, $1, n, $2, now() - make_interval(secs => $4 - n), 0 FROM generate_series($3::bigint, $4::bigint) n`
 
-	// insertSpans gives each message a text and a mention of the user $1.
+	// insertSpans gives each message a text and a mention of the user $1. It writes them as a JSON array of two
+	// objects: the text at the position p = 0, and the mention at p = 1.
 	insertSpans = `
 		UPDATE message SET spans = (
 			SELECT ('[' || string_agg('{"id":"' || gen_random_uuid() || '","messageId":"' || message.id || '","position":' || p || ',"type":"'
@@ -83,21 +84,17 @@ func (s *setup) insertHistoryPart(ctx context.Context, url string, from, to int)
 	defer db.Close(context.WithoutCancel(ctx))
 	must(db.Exec(ctx, "SET synchronous_commit = off"))
 	must(db.Exec(ctx, insertHistoryMessages, s.historyChannel, s.users[0].id, from, to))
+	mentionedUser := s.users[1].id
 	reactingUsers := []string{s.users[1].id, s.users[2].id}
 	for _, last := range []int{oldestSeq, middleSeq, historySize} {
 		if last < from || last > to { // this seq is in the other part
 			continue
 		}
 		first := max(last-completeRows-largestPage, 1)
-		for _, statement := range []struct {
-			sql  string
-			args []any
-		}{
-			{insertSpans, []any{s.users[1].id, first, last}}, {insertMentions, []any{s.users[1].id, first, last}},
-			{insertReactions, []any{reactingUsers, first, last}},
-			{insertFiles, []any{first, last}}, {insertAttachments, []any{first, last}},
-		} {
-			must(db.Exec(ctx, statement.sql, statement.args...))
-		}
+		must(db.Exec(ctx, insertSpans, mentionedUser, first, last))
+		must(db.Exec(ctx, insertMentions, mentionedUser, first, last))
+		must(db.Exec(ctx, insertReactions, reactingUsers, first, last))
+		must(db.Exec(ctx, insertFiles, first, last))
+		must(db.Exec(ctx, insertAttachments, first, last))
 	}
 }

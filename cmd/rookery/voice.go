@@ -22,6 +22,8 @@ const (
 	mediaReportPath = "/api/livekit/webhook"
 )
 
+// defineVoice defines the settings for calls. Each has a flag, an environment variable, a default (unless it is a secret)
+// and a help text. The help shows the words in backquotes as the flag's argument, as in "--livekit-url URL".
 func (c *config) defineVoice(s *settings.Set) {
 	s.Text(&c.voice, "voice", "ROOKERY_VOICE", "on",
 		"`on or off`: run a media server for voice, unless --livekit-url names one")
@@ -69,39 +71,41 @@ func (c *config) externalMedia() sfu.Config {
 // mediaConfig describes the external media server, or the one that this process starts. addr is where this server
 // listens for clients. The media server sends its reports to the same address.
 func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
-	cfg := s.cfg.externalMedia()
-	cfg.Log, cfg.Webhook = s.log, clientURL(addr)+mediaReportPath
-	if cfg.URL != "" { // an external media server
-		return cfg, nil
+	media := s.cfg.externalMedia()
+	ownURL := clientURL(addr) // how programs on this machine reach this server
+	media.Log = s.log
+	media.Webhook = ownURL + mediaReportPath
+	if media.URL != "" { // an external media server
+		return media, nil
 	}
-	cfg.MediaAddress, cfg.UDPPort, cfg.TCPPort = s.cfg.mediaIP(), s.cfg.mediaUDP, s.cfg.mediaTCP
+	media.MediaAddress, media.UDPPort, media.TCPPort = s.cfg.mediaIP(), s.cfg.mediaUDP, s.cfg.mediaTCP
 	if host, _, err := net.SplitHostPort(s.node.GossipAddr()); err == nil { // a single server has no gossip address
-		cfg.SignalAddress = net.ParseIP(host) // other nodes forward the signalling of their clients to this address
+		media.SignalAddress = net.ParseIP(host) // other nodes forward the signalling of their clients to this address
 	}
-	if s.cfg.voice != "on" { // cfg.Command stays empty, so this node has no media server
-		return cfg, nil
+	if s.cfg.voice != "on" { // media.Command stays empty, so this node has no media server
+		return media, nil
 	}
 	if !sfu.Embedded {
 		s.log.Warn("there are no calls, because this build has no media server: set --livekit-url to use another one")
-		return cfg, nil
+		return media, nil
 	}
 	executable, err := os.Executable()
 	if err != nil {
-		return cfg, fmt.Errorf("find this executable: %w", err)
+		return media, fmt.Errorf("find this executable: %w", err)
 	}
-	cfg.Command = []string{executable, "sfu"}
-	if cfg.Key == "" || cfg.Secret == "" {
-		cfg.Key, cfg.Secret = mediaKey, keys.Voice // keys.Voice is this server's own secret for its media server
+	media.Command = []string{executable, "sfu"}
+	if media.Key == "" || media.Secret == "" {
+		media.Key, media.Secret = mediaKey, keys.Voice // keys.Voice is this server's own secret for its media server
 	}
-	if cfg.MediaAddress.IsLoopback() && s.cfg.trustProxy != "" { // --trust-proxy suggests clients on other machines
+	if media.MediaAddress.IsLoopback() && s.cfg.trustProxy != "" { // --trust-proxy suggests clients on other machines
 		s.log.Warn("calls work only for browsers on this machine: set --media-address to its public address", "address",
-			cfg.MediaAddress.String())
+			media.MediaAddress.String())
 	}
-	if cfg.MediaAddress.IsPrivate() && s.cfg.https.domain != "" { // --domain suggests clients on the internet
+	if media.MediaAddress.IsPrivate() && s.cfg.https.domain != "" { // --domain suggests clients on the internet
 		s.log.Warn("calls work only in the local network: set --media-address to the public address", "address",
-			cfg.MediaAddress.String())
+			media.MediaAddress.String())
 	}
-	return cfg, nil
+	return media, nil
 }
 
 // mediaIP returns the IP address to which browsers send voice and video. It prefers --media-address, then the address at

@@ -26,6 +26,9 @@ var dist embed.FS
 // page is the name of the client's only HTML page.
 const page = "index.html"
 
+// noTime makes http.ServeContent send no modification time. Browsers compare entity tags instead.
+var noTime time.Time
+
 // Site is a web client.
 type Site struct {
 	files     fs.FS
@@ -122,16 +125,16 @@ func (s *Site) serveOther(w http.ResponseWriter, r *http.Request, name string) {
 	http.ServeContent(w, r, name, info.ModTime(), content)
 }
 
-// ServePage sends the page of the client. noScript is HTML that browsers without scripts show. The parameter connect lists
+// ServePage sends the page of the client. noScript is HTML that browsers without scripts show. allowedURLs lists
 // the addresses, besides this server, to which the client may connect.
-func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, noScript []byte, connect []string) {
+func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, noScript []byte, allowedURLs []string) {
 	content, _ := fs.ReadFile(s.files, page) // empty if the file was deleted while the server runs
 	w.Header().Set("Cache-Control", "no-cache")
 	if !s.isBuiltIn {
 		http.ServeContent(w, r, page, noTime, bytes.NewReader(appendNoScript(content, noScript)))
 		return
 	}
-	w.Header().Set("Content-Security-Policy", policy(connect))
+	w.Header().Set("Content-Security-Policy", policy(allowedURLs))
 	// The built-in page has an empty <noscript> element. Fill it.
 	content = bytes.Replace(content, []byte("<noscript>"), append([]byte("<noscript>"), noScript...), 1)
 	send(w, r, page, newFile(content)) // not cached like other files, because noScript can change
@@ -147,10 +150,10 @@ func appendNoScript(content, noScript []byte) []byte {
 }
 
 // policy returns the Content-Security-Policy of the built-in client.
-func policy(connect []string) string {
+func policy(allowedURLs []string) string {
 	return "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; " +
 		"font-src 'self'; worker-src 'self' blob:; manifest-src 'self'; " +
-		"connect-src " + strings.Join(append([]string{"'self'"}, connect...), " ") + "; " +
+		"connect-src " + strings.Join(append([]string{"'self'"}, allowedURLs...), " ") + "; " +
 		"base-uri 'none'; form-action 'self'; frame-ancestors 'self'"
 }
 
@@ -212,6 +215,3 @@ func typeOf(name string) string {
 	extension := path.Ext(name)
 	return cmp.Or(clientTypes[extension], mime.TypeByExtension(extension), unknownType)
 }
-
-// noTime makes http.ServeContent send no modification time. Browsers compare entity tags instead.
-var noTime time.Time

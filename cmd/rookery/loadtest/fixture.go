@@ -35,7 +35,7 @@ type fixture struct {
 }
 
 // logInOwner logs in an owner of the instance and returns the account. Only owners may test a server.
-// The password is api.Password. onLimited is called whenever a rate limit refuses a request.
+// api has the server's URL and the password. onLimited is called whenever a rate limit refuses a request.
 func logInOwner(ctx context.Context, api load.API, name string, onLimited func()) (*account, error) {
 	owner := &account{name: name, api: api, onLimited: onLimited}
 	if err := owner.login(ctx); err != nil {
@@ -92,7 +92,7 @@ func (f *fixture) register(ctx context.Context) (*account, error) {
 	name := fmt.Sprintf("%s-%d", f.prefix, len(f.users)+1)
 	u := &account{name: name, api: f.owner.api, onLimited: f.owner.onLimited}
 	u.api.Password = rand.Text()
-	f.users = append(f.users, u) // before the request, which may create the user even if it fails
+	f.users = append(f.users, u) // remember u now, because even a failed request may create the user
 	f.mu.Unlock()
 	// retryLimited repeats the request for as long as a rate limit refuses it.
 	err := u.retryLimited(ctx, func(ctx context.Context) error {

@@ -96,16 +96,16 @@ func (s *Stats) distributions() []distribution {
 		{"mailbox_wait_seconds", "How long requests waited in the mailbox of their actor. One in 16 is measured.", nanosecond,
 			s.Cluster.MailboxWait},
 		{"commit_seconds", "How long Postgres took for a commit of the write queue.", nanosecond, s.Writer.CommitTime},
-		{"commit_rows", "Rows of each commit of the write queue.", 1, s.Writer.CommitRows},
+		{"commit_rows", "Rows of each commit of the write queue.", 1 /* scale */, s.Writer.CommitRows},
 	}
 }
 
 func floats[N int64 | uint64](values map[string]N) map[string]float64 {
-	list := make(map[string]float64, len(values))
+	converted := make(map[string]float64, len(values))
 	for label, value := range values {
-		list[label] = float64(value)
+		converted[label] = float64(value)
 	}
-	return list
+	return converted
 }
 
 // collector implements prometheus.Collector.
@@ -127,8 +127,8 @@ func (c collector) Collect(metrics chan<- prometheus.Metric) {
 		metrics <- prometheus.MustNewConstMetric(newDesc(f.name, f.help), prometheus.CounterValue, f.value)
 	}
 	for _, f := range s.families() {
-		for label, value := range f.values {
-			metrics <- prometheus.MustNewConstMetric(newDesc(f.name, f.help, f.label), f.kind, value, label)
+		for labelValue, value := range f.values {
+			metrics <- prometheus.MustNewConstMetric(newDesc(f.name, f.help, f.label), f.kind, value, labelValue)
 		}
 	}
 	for _, d := range s.distributions() {

@@ -13,8 +13,7 @@ import (
 )
 
 // isLate reports whether a style file is late: it loads together with the script that imports it, not with the first
-// page. Most late styles are late because the first page does not need them. embed.module.css is late because few
-// conversations contain an embed (a card in a message).
+// page. The lists name what the first page seldom or never needs, such as embeds (cards in messages).
 func isLate(style string) bool {
 	lateFolders := []string{"console", "import", "manage", "settings"}
 	lateFiles := []string{"embed.module.css", "cut.module.css", "clips.module.css"}
@@ -59,8 +58,11 @@ func styleScript(path string) (string, error) {
 	for _, name := range slices.Sorted(maps.Keys(classes)) {
 		fmt.Fprintf(&script, "export const %s = %q;\n", name, classes[name])
 	}
-	text, err := json.Marshal(rules) // a string literal for the script; err is returned below
-	fmt.Fprintf(&script, "const sheet = new CSSStyleSheet();\nsheet.replaceSync(%s);\n", text)
+	rulesLiteral, err := json.Marshal(rules) // a JSON string is also a string literal of JavaScript
+	if err != nil {
+		return "", err
+	}
+	fmt.Fprintf(&script, "const sheet = new CSSStyleSheet();\nsheet.replaceSync(%s);\n", rulesLiteral)
 	script.WriteString("document.adoptedStyleSheets.push(sheet);\n")
-	return script.String(), err
+	return script.String(), nil
 }

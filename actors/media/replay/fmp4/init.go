@@ -33,12 +33,13 @@ func (i *Init) Bytes() []byte {
 	if i.Channels > 0 {
 		tracks = append(tracks, &track{number: audioTrack, rate: AudioRate, channels: i.Channels, aac: i.AAC})
 	}
-	var defaults [][]byte // content of the mvex box, which announces media segments: default values for each track's samples
+	var defaults [][]byte // default values for each track's samples; they go into mvex, which announces media segments
 	for _, t := range tracks {
 		defaults = append(defaults, box(&mp4.Trex{TrackID: t.number, DefaultSampleDescriptionIndex: 1}))
 	}
 	moov := movie(tracks, 0 /* duration */, 0 /* dataOffset */, box(&mp4.Mvex{}, defaults...)) // this segment has no samples
-	return append(rawBox("ftyp", []byte("iso6\x00\x00\x00\x00iso6mp41dashhlsf")), moov...)     // four letters per standard
+	const mainStandard, version, allStandards = "iso6", "\x00\x00\x00\x00", "iso6" + "mp41" + "dash" + "hlsf"
+	return append(rawBox("ftyp", []byte(mainStandard+version+allStandards)), moov...)
 }
 
 // movie encodes a moov box with the tracks and extraBoxes. duration is in VideoRate. dataOffset is where the samples start.
@@ -62,7 +63,7 @@ func ParseInit(b []byte) (Init, error) {
 		inDescriptions(mp4.BoxTypeMp4a()), inDescriptions(mp4.BoxTypeMp4a(), mp4.BoxTypeEsds()), // AAC and its configuration
 	})
 	var init Init
-	for _, found := range boxes { // none after an error
+	for _, found := range boxes { // empty if err is not nil
 		switch fields := found.Payload.(type) {
 		case *mp4.AVCDecoderConfiguration:
 			sps, pps := fromLibrarySets(fields.SequenceParameterSets), fromLibrarySets(fields.PictureParameterSets)

@@ -39,9 +39,8 @@ func (t *text) addMarkdown(content string) {
 		if next < 0 {
 			break
 		}
-		atStart := next == 0 // the character begins the message, or directly follows what the last iteration consumed
-		previous, _ := utf8.DecodeLastRuneInString(content[:next])
-		t.AddText(content[:next])
+		textBefore := content[:next] // empty at the start of the message, and directly after markup
+		t.AddText(textBefore)
 		content = content[next:]
 		length := 0 // bytes of content that the switch consumes
 		switch content[0] {
@@ -55,7 +54,9 @@ func (t *text) addMarkdown(content string) {
 			length = t.addTag(content)
 		case '@', '#':
 			const punctuationBeforeWord = `([{*_~|"'>,`
-			beginsWord := atStart || unicode.IsSpace(previous) || strings.ContainsRune(punctuationBeforeWord, previous)
+			previous, _ := utf8.DecodeLastRuneInString(textBefore)
+			followsSeparator := unicode.IsSpace(previous) || strings.ContainsRune(punctuationBeforeWord, previous)
+			beginsWord := textBefore == "" || followsSeparator
 			if beginsWord { // inside a word, the character belongs to an email address or a URL
 				length = t.addName(content)
 			}
@@ -105,17 +106,18 @@ func codeLength(content string) int {
 	return backticks
 }
 
-const maxTag = 2048 // bytes; the longest are links
+// A tag is markup in angle brackets, such as <@123> for a user. The longest tags are links.
+const maxTagBytes = 2048
 
 // addTag converts the tag at the start of content, such as <@123>, and appends the result. It returns the length of the
 // tag, or 0 if content does not begin with a tag.
 func (t *text) addTag(content string) int {
-	end := strings.IndexByte(content[:min(len(content), maxTag)], '>')
+	end := strings.IndexByte(content[:min(len(content), maxTagBytes)], '>')
 	if end < 2 { // there is no >, or nothing between < and >
 		return 0
 	}
 	inner := content[1:end]
-	kind, value, _ := strings.Cut(inner, ":")
+	kind, value, _ := strings.Cut(inner, ":") // for <t:1700000000:R>, these are "t" and "1700000000:R"
 	switch {
 	case strings.HasPrefix(inner, "@&"): // a role
 		if !isID(inner[2:]) {
@@ -227,7 +229,7 @@ func (t *text) addName(content string) int {
 	if end := strings.IndexFunc(name, endsName); end >= 0 {
 		name = name[:end]
 	}
-	id := t.export.channelNames[name]
+	id := t.export.channelNames[name] // "" unless exactly one channel has this name
 	if name == "" || id == "" {
 		return 0
 	}

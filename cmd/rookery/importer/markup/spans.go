@@ -23,17 +23,18 @@ func (w *SpanWriter) Add(span importer.Span) {
 		w.AddText(span.Text)
 		return
 	}
-	w.endText()
+	w.flushText()
 	w.spans = append(w.spans, span)
 }
 
 // Spans returns everything that was added.
 func (w *SpanWriter) Spans() []importer.Span {
-	w.endText()
+	w.flushText()
 	return w.spans
 }
 
-func (w *SpanWriter) endText() {
+// flushText turns the collected plain text into a span.
+func (w *SpanWriter) flushText() {
 	if w.text.Len() > 0 {
 		w.spans = append(w.spans, importer.Span{Text: w.text.String()})
 		w.text.Reset()

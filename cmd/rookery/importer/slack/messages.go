@@ -100,7 +100,8 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 		record.EditedAt = edited
 	}
 	author := s.author(m)
-	if author.DisplayName != "" { // no list has the author
+	isUnlisted := author.DisplayName != "" // the lists of users do not have this author
+	if isUnlisted {
 		if err := out.Add(location, author); err != nil {
 			return err
 		}
@@ -122,7 +123,7 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	if err := out.Add(location, record); err != nil {
 		return err
 	}
-	if c.hasPins { // the list of channels names this channel's pins, and they were passed on with the channel
+	if c.hasPins { // the pins were already passed on together with the channel
 		return nil
 	}
 	for _, conversationID := range m.PinnedTo {
@@ -188,7 +189,7 @@ func (s *Source) author(m *message) importer.User {
 		p := m.UserProfile
 		name := string(cmp.Or(p.DisplayName, p.RealName, p.Name, archive.Text(id)))
 		return importer.User{Key: importer.Key(id), Username: string(cmp.Or(p.Name, archive.Text(id))), DisplayName: name}
-	case m.Bot != "", id == "" && m.Username != "": // a bot that has an id, or only a name
+	case m.Bot != "" || (id == "" && m.Username != ""): // a bot that has an id, or only a name
 		name := string(cmp.Or(m.BotProfile.Name, m.Username, "Bot"))
 		return importer.User{Key: botKey(cmp.Or(m.Bot, m.Username)), Username: name, DisplayName: name}
 	}
@@ -241,7 +242,7 @@ func parseTS(ts string) (at time.Time, order int64, ok bool) {
 	if order, err = strconv.ParseInt(digits, 10, 64); err != nil || order < 0 {
 		return at, 0, false
 	}
-	micros, _ := strconv.ParseInt(digits[:microDigits], 10, 64) // the time uses the first six digits, and order all of them
-	second = max(-maxSeconds, min(second, maxSeconds))          // prevents an overflow
-	return time.Unix(second, micros*1000), order, true
+	second = min(max(second, -maxSeconds), maxSeconds) // clamps an absurd time, so that it cannot overflow
+	micros, _ := strconv.ParseInt(digits[:microDigits], 10, 64)
+	return time.Unix(second, micros*int64(time.Microsecond)), order, true
 }
