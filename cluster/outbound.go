@@ -35,8 +35,8 @@ var statusSignals = []string{
 	statusNotHere: "!moved", statusLost: "!lost", statusFull: "!full", statusUnknownKind: "!unknown",
 }
 
-// enqueue passes an envelope to remoting, which writes it to another node. It fails if the envelope is too large or too
-// many wait. Answers and signals are urgent, so more of them may wait. replyTo gets the answer; it is nil if none is expected.
+// enqueue passes an envelope to remoting, which writes it to another node. It fails if the envelope is too large or the
+// queue to that node is full. Answers and signals are urgent, which raises the limit. replyTo gets the answer, if any.
 func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, replyTo *actor.PID, urgent bool) error {
 	const overhead = 64 // estimated bytes of the envelope's other fields
 	size := int64(len(env.Body) + len(env.Type) + len(env.Kind) + len(env.Id) + overhead)
@@ -65,8 +65,9 @@ func (n *Node) sendAnswer(asker *actor.PID, result askResult) {
 	if asker == nil {
 		return
 	}
-	if err := n.enqueue(asker, n.encodeResult(result), nil, true /* urgent */); errors.Is(err, protocol.ErrTooLarge) {
-		_ = n.enqueue(asker, encodeError(protocol.ErrTooLarge), nil, true /* urgent */)
+	err := n.enqueue(asker, n.encodeResult(result), nil /* replyTo */, true /* urgent */)
+	if errors.Is(err, protocol.ErrTooLarge) { // send the error instead of the answer
+		_ = n.enqueue(asker, encodeError(protocol.ErrTooLarge), nil /* replyTo */, true /* urgent */)
 	}
 }
 
@@ -92,6 +93,7 @@ func encodeError(err error) *wirepb.Envelope {
 	return &wirepb.Envelope{Type: signalError, Body: body}
 }
 
+// queuedEnvelope wraps an envelope, so that its peerQueue learns when it leaves remoting's queue.
 type queuedEnvelope struct {
 	envelope *wirepb.Envelope
 	queue    *peerQueue // counts the envelope while it waits in remoting's queue
@@ -107,8 +109,7 @@ func (q *queuedEnvelope) Serialize() (remote.RootSerialized, error) {
 // serializedEnvelope is what remoting writes.
 type serializedEnvelope struct{ *wirepb.Envelope }
 
-// Deserialize exists only to satisfy remote.RootSerialized. It is never called, because the receiving node decodes a
-// plain wirepb.Envelope.
+// Deserialize implements remote.RootSerialized. It is never called: the receiving node decodes a plain wirepb.Envelope.
 func (s serializedEnvelope) Deserialize() (remote.RootSerializable, error) { return nil, nil }
 
 // peerQueues limits the messages that wait in remoting's queue to each other node, because remoting does not.

@@ -51,8 +51,8 @@ func (u *upload) receive() (err error) {
 	if kind != "multipart/form-data" {
 		return protocol.ErrFileRequired
 	}
-	// body.budget is how many more bytes the client may send. Reading beyond it fails with errBudget.
-	// Reading also fails if the client is too slow.
+	// Reading from body fails if the client is too slow, which body detects with deadlines on the connection.
+	// It also fails, with errBudget, beyond body.budget: the number of bytes that the client may still send.
 	body, resetDeadlines := u.s.receiveBody(u.x, maxPartHeaders /* the first budget */)
 	defer resetDeadlines()
 	defer func() {
@@ -162,7 +162,8 @@ func (u *upload) receiveContent(part *multipart.Part) error {
 	if stripped := picture.Strip(detectedTypeName(head), content); stripped != nil { // package picture supports this type
 		content = stripped
 	}
-	buffered := bufio.NewWriterSize(storageWriter{u}, writeSize) // writes through upload.Write, below
+	storage := storageWriter{Writer: u} // upload.Write appends to the stored content
+	buffered := bufio.NewWriterSize(storage, writeSize)
 	if _, err = buffered.ReadFrom(content); err == nil {
 		err = buffered.Flush()
 	}
@@ -192,9 +193,10 @@ func (c *countingReader) Read(p []byte) (int, error) {
 // only counts the bytes, and returns no error: upload.check refuses the file later.
 func (u *upload) Write(p []byte) (int, error) {
 	u.size += int64(len(p))
-	exceedsQuota := u.size > u.allowance.Remaining
-	exceedsFileLimit := u.received.n > u.allowance.Limit
-	if exceedsQuota || exceedsFileLimit { // then also true in all later calls, because both sizes only grow
+	exceedsQuota := u.size > u.allowance.Remaining       // the quota counts stored bytes, without metadata
+	exceedsFileLimit := u.received.n > u.allowance.Limit // the limit counts received bytes
+	// Both sizes only grow, so once this condition is true, it is true in all later calls.
+	if exceedsQuota || exceedsFileLimit {
 		u.discard() // has no effect after the first time
 		return len(p), nil
 	}

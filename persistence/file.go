@@ -37,8 +37,18 @@ var (
 	readsChannel = `coalesce((
 			SELECT true FROM (` + readableChannels(isInstanceOwner) + `) AS read WHERE read.id = m.channel_id), false)`
 
+	// seesAttachment is an SQL condition: the user $1 may read a message that shows the file f.
+	seesAttachment = `EXISTS (SELECT FROM message_attachment a JOIN message m ON m.id = a.message_id
+		WHERE a.file_id = f.id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND (
+			EXISTS (SELECT FROM direct_message_group_member s WHERE s.user_id = $1 AND s.group_id = m.direct_message_group_id)
+			OR ` + readsChannel + `))`
+
+	// showingCommunity is an SQL expression: a community whose picture is the file f, preferably one with the member $1.
+	showingCommunity = `(SELECT o.id FROM community o WHERE o.avatar_file_id = f.id OR o.banner_file_id = f.id
+		ORDER BY o.deleted_at IS NULL
+			AND EXISTS (SELECT FROM membership s WHERE s.user_id = $1 AND s.community_id = o.id) DESC LIMIT 1)`
+
 	// selectFileAccess returns the fields of FileAccess for the user $1 and the file $2. "home" is the file's community.
-	// For a picture without a community_id, home is a community that shows it, preferably one of which the user is a member.
 	selectFileAccess = query(`
 		SELECT ` + grantColumns + `,
 			m.id IS NOT NULL AND m.deleted_at IS NULL AND ` + threadVisible + ` AS message_visible,
@@ -52,28 +62,21 @@ var (
 			home.id IS NOT NULL AS has_community,
 			EXISTS (SELECT FROM membership s JOIN community o ON o.id = s.community_id
 				WHERE s.user_id = $1 AND s.community_id = home.id AND o.deleted_at IS NULL) AS community_member,
-			(f.resource_type = 'REPLAY_CLIP' OR f.resource_type = 'MESSAGE_ATTACHMENT' AND f.message_id IS NULL) AND (
-				EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id AND r.is_public)
-				OR EXISTS (SELECT FROM message_attachment a JOIN message m ON m.id = a.message_id
-					WHERE a.file_id = f.id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND (
-						EXISTS (SELECT FROM direct_message_group_member s WHERE s.user_id = $1 AND s.group_id = m.direct_message_group_id)
-						OR ` + readsChannel + `)))
+			(f.resource_type = 'REPLAY_CLIP' OR (f.resource_type = 'MESSAGE_ATTACHMENT' AND f.message_id IS NULL))
+				AND (EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id AND r.is_public) OR ` + seesAttachment + `)
 			OR f.resource_type = 'GROUP_AVATAR' AND EXISTS (SELECT FROM direct_message_group g
 				JOIN direct_message_group_member s ON s.group_id = g.id AND s.user_id = $1 WHERE g.avatar_file_id = f.id) AS shared
 		FROM file f
 		LEFT JOIN message m ON m.id = f.message_id
 		LEFT JOIN channel c ON c.id = m.channel_id
 		LEFT JOIN LATERAL (SELECT coalesce(f.community_id, c.community_id,
-			CASE WHEN f.resource_type IN ('COMMUNITY_AVATAR', 'COMMUNITY_BANNER') THEN (
-				SELECT o.id FROM community o WHERE o.avatar_file_id = f.id OR o.banner_file_id = f.id
-				ORDER BY o.deleted_at IS NULL
-					AND EXISTS (SELECT FROM membership s WHERE s.user_id = $1 AND s.community_id = o.id) DESC LIMIT 1)
-			END) AS id) AS home ON true
+			CASE WHEN f.resource_type IN ('COMMUNITY_AVATAR', 'COMMUNITY_BANNER') THEN ` + showingCommunity + ` END) AS id
+		) AS home ON true
 		WHERE f.id = $2 AND f.deleted_at IS NULL`)
 
 	lockFile = query(`SELECT uploaded_by FROM file WHERE id = $1 AND deleted_at IS NULL FOR UPDATE`)
 
-	// selectPictureUsed must run after lockFile, because a community may make the file its picture while lockFile waits.
+	// selectPictureUsed must run after lockFile: a community or group may make the file its picture while lockFile waits.
 	selectPictureUsed = query(`SELECT ` + isPicture + ` FROM file f WHERE f.id = $1`)
 
 	markFileDeleted = query(`
@@ -175,12 +178,8 @@ const recordUnpublishedDeletion = `untold_after = CASE
 	WHEN EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id)
 	THEN '00000000-0000-0000-0000-000000000000'::uuid END`
 
-var (
-	selectUnpublishedDeletions = query(`
-		SELECT id, untold_after FROM file WHERE untold_after IS NOT NULL AND deleted_at <= $1 ORDER BY id LIMIT $2`)
-
-	updateDeletionProgress = query(`UPDATE file SET untold_after = $2 WHERE id = $1 AND untold_after IS NOT NULL`)
-)
+var selectUnpublishedDeletions = query(`
+	SELECT id, untold_after FROM file WHERE untold_after IS NOT NULL AND deleted_at <= $1 ORDER BY id LIMIT $2`)
 
 // UnpublishedFileDeletion is a deleted file whose deletion has not been published to all readers yet.
 type UnpublishedFileDeletion struct {
@@ -196,25 +195,25 @@ func (db *DB) UnpublishedFileDeletions(ctx context.Context, before protocol.Inst
 		scanStruct[UnpublishedFileDeletion], selectUnpublishedDeletions, before, limit)
 }
 
+var updateDeletionProgress = query(`UPDATE file SET untold_after = $2 WHERE id = $1 AND untold_after IS NOT NULL`)
+
 // RecordPublishedFileDeletion records that the readers of all messages up to last have received the event about the
 // deletion of a file. If last is nil, all readers have received it, and later calls change nothing.
 func (db *DB) RecordPublishedFileDeletion(ctx context.Context, id protocol.FileID, last *protocol.MessageID) error {
 	return db.exec(ctx, "record progress of publishing a deleted file", updateDeletionProgress, id, last)
 }
 
-var (
-	// selectUnmeasured must have the same condition as the index file_unmeasured_idx, so that Postgres uses that index.
-	selectUnmeasured = query(`
-		SELECT ` + grantColumns + ` FROM file f
-		WHERE f.file_type IN ('IMAGE', 'VIDEO') AND f.width IS NULL AND f.deleted_at IS NULL ORDER BY f.id LIMIT $1`)
-
-	updateDimensions = query(`UPDATE file SET width = $2, height = $3 WHERE id = $1`)
-)
+// selectUnmeasured must have the same condition as the index file_unmeasured_idx, so that Postgres uses that index.
+var selectUnmeasured = query(`
+	SELECT ` + grantColumns + ` FROM file f
+	WHERE f.file_type IN ('IMAGE', 'VIDEO') AND f.width IS NULL AND f.deleted_at IS NULL ORDER BY f.id LIMIT $1`)
 
 // UnmeasuredFiles lists at most limit images and videos whose width and height were never measured.
 func (db *DB) UnmeasuredFiles(ctx context.Context, limit int) ([]protocol.FileGrant, error) {
 	return listRows(ctx, db, "list files without size", scanStruct[protocol.FileGrant], selectUnmeasured, limit)
 }
+
+var updateDimensions = query(`UPDATE file SET width = $2, height = $3 WHERE id = $1`)
 
 // SetFileDimensions stores the width and height of an image or video in pixels. Zeros mean that it cannot be measured.
 func (db *DB) SetFileDimensions(ctx context.Context, id protocol.FileID, width, height int) error {
@@ -250,9 +249,9 @@ func (db *DB) StaleUploads(ctx context.Context, before protocol.Instant, limit i
 	return listRows(ctx, db, "list pending uploads", scanStruct[PlacedMessage], selectStaleUploads, before, limit)
 }
 
-// selectAttachable returns each existing file of $1 as a protocol.Attachment in JSON, and whether the user $2 may attach it to
-// a message. The user must have uploaded it as an attachment. An upload that is older than attachWindow (24 hours) and that no
-// message shows cannot be attached any more, because a job may delete it at any moment.
+// selectAttachable returns a StoredFile for each existing file of $1. The user $2 may attach a file that they uploaded as
+// an attachment. The file must also be newer than attachWindow (24 hours), or be shown by a message: a job may delete
+// other uploads at any moment.
 var selectAttachable = query(`
 	SELECT (` + attachmentText + `)::json, coalesce(f.uploaded_by = $2, false) AND f.resource_type = 'MESSAGE_ATTACHMENT'
 		AND (f.uploaded_at > now() - ` + attachWindow + ` OR EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id))

@@ -9,6 +9,7 @@ import (
 // The table login_place has the known networks of each user, such as those of earlier logins. A network is an IPv4
 // address, or the first 64 bits of an IPv6 address. If too many logins of an account fail, the server refuses logins from
 // unknown networks. Known networks are exempt from that limit, so that an attacker cannot lock the user out.
+
 const maxNetworks = 20 // of one user; trimNetworks keeps those that were used last
 
 var (
@@ -22,7 +23,7 @@ var (
 			SELECT network FROM login_place WHERE user_id = $1 ORDER BY used_at DESC, network OFFSET $2)`)
 
 	deleteNetworks     = query(`DELETE FROM login_place WHERE user_id = $1`)
-	sweepNetworks      = query(`DELETE FROM login_place WHERE used_at < ` + ipCutoff(`90 days`)) // or a shorter log retention
+	sweepNetworks      = query(`DELETE FROM login_place WHERE used_at < ` + ipCutoff(`90 days`)) // at most as long as logs
 	selectNetworkKnown = query(`SELECT EXISTS (SELECT FROM login_place WHERE user_id = $1 AND network = $2)`)
 )
 

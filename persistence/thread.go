@@ -7,7 +7,7 @@ import (
 )
 
 // KeepSeqRow reserves a seq by storing an empty message that is marked as deleted, unless a message with this seq exists.
-// Deleting the newest message can remove its row. Without a KeepSeqRow, the next owner of the conversation would reuse its seq.
+// It accompanies each deletion: if the newest message had no row any more, the next owner would reuse its seq.
 type KeepSeqRow struct {
 	ID  protocol.MessageID
 	In  protocol.Place
@@ -29,7 +29,7 @@ var keepSeqs = newStatement(Statement{
 // Statement implements Row.
 func (*KeepSeqRow) Statement() *Statement { return keepSeqs }
 
-// Key implements Keyed. Two rows with the same place and seq need separate runs of keepSeqs, as one run would insert both.
+// Key implements Keyed. The key is the place and the seq, because one run of keepSeqs would not notice a duplicate.
 func (r *KeepSeqRow) Key() any { return protocol.Cursor{In: r.In, Seq: r.Seq} }
 
 // SubscribedRow stores that a user wants notifications for the replies to a message.
@@ -72,16 +72,14 @@ var deleteSubscribers = newStatement(Statement{
 // Statement implements Row.
 func (*UnsubscribedRow) Statement() *Statement { return deleteSubscribers }
 
-const (
-	// repliesTo begins a query for the replies to the message $1.
-	repliesTo = `SELECT ` + messageColumns + messageTable + ` WHERE m.parent_message_id = $1 AND m.deleted_at IS NULL`
+// repliesTo begins a query for the replies to the message $1.
+const repliesTo = `SELECT ` + messageColumns + messageTable + ` WHERE m.parent_message_id = $1 AND m.deleted_at IS NULL`
 
-	// seqOfReply is the seq of the reply $4. It is null if that message is not in the thread: then the page is empty.
-	seqOfReply = `(SELECT t.seq FROM message t WHERE t.id = $4 AND t.parent_message_id = $1)`
-)
+// seqOfReply is the seq of the reply with the ID $4. It is null if that message is not in the thread: then the page is empty.
+const seqOfReply = `(SELECT t.seq FROM message t WHERE t.id = $4 AND t.parent_message_id = $1)`
 
-// A page has up to $2 replies that are newer or older than the reply $4 or, if $4 is null, than the seq $3. In
-// selectOlderReplies, the seq 0 starts the page at the newest reply.
+// A page has up to $2 replies that are newer or older than the reply $4 or, if $4 is null, than the seq $3.
+// selectOlderReplies replaces the seq 0 by the largest bigint, so that the page starts at the newest reply.
 var (
 	selectNewerReplies = query(repliesTo + `
 		AND m.seq > CASE WHEN $4::uuid IS NULL THEN $3::bigint ELSE ` + seqOfReply + ` END ORDER BY m.seq LIMIT $2`)

@@ -81,12 +81,12 @@ type UploadGrant struct {
 	MessageID   *MessageID
 }
 
-// UploadForMessage checks before an upload whether the caller may add a file to a message. Only its author can.
+// UploadForMessage asks whether the caller may upload a file for a message. Only the message's author may.
 type UploadForMessage struct {
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 }
 
-// UploadForCommunity checks whether the caller may upload an avatar or banner for a community.
+// UploadForCommunity asks whether the caller may upload an avatar or banner for a community.
 type UploadForCommunity struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
@@ -102,7 +102,7 @@ type GetFile struct {
 	ID FileID `path:"id" json:"id" rule:"pathID"`
 }
 
-// GetContent returns the content of a file. A picture that is not animated is scaled to the smallest of ScaledWidths
+// GetContent requests the content of a file. A picture that is not animated is scaled to the smallest of ScaledWidths
 // that is at least Width. If there is no such width, the client gets the original.
 type GetContent struct {
 	ID    FileID `path:"id" json:"id" rule:"pathID"`
@@ -134,7 +134,7 @@ type SignedURL struct {
 
 // Operations on files. FileGet, FileThumbnail and FileMetadataGet also accept a signed link instead of a token.
 // Multipart names the form field that contains the file. Serves is the media type of a response that is not JSON.
-// RESTOnly operations are not available over sockets.
+// Such an operation has the reply type None. RESTOnly operations are not available over sockets.
 var (
 	FileUpload = DefineGranted[UploadFile, UploadGrant, File](Operation{
 		Name: "file.upload", Method: "POST", Path: "/api/file-upload", RESTOnly: true, Home: KindEdge, Multipart: "file",

@@ -23,7 +23,8 @@ type DrainNode struct {
 	ID string `path:"id" json:"id" rule:"trim"`
 }
 
-// Operations on the nodes of the cluster.
+// Operations on the nodes of the cluster. OwnersOnly restricts them to instance owners: a role with the Permission is
+// not enough.
 var (
 	NodeList = Define[None, []ClusterNode](Operation{
 		Name: "node.list", Method: "GET", Path: "/api/instance/nodes",

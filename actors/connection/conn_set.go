@@ -2,7 +2,7 @@ package connection
 
 import "sync"
 
-// heartbeatGroups is the number of groups of connections. Server.runHeartbeats refreshes one group at a time.
+// heartbeatGroups is the number of groups of connections. To spread their periodic checks, the groups take turns.
 const heartbeatGroups = 30
 
 // connSet holds all connections of a Server.
@@ -11,8 +11,8 @@ type connSet struct {
 	isParked  map[*conn]bool // has a key for every connection, open (false) or parked (true)
 	open      int            // connections that are not parked
 	nextGroup uint8          // conn.heartbeatGroup of the next connection
-	closed    bool
-	empty     chan struct{} // closed when the connSet is closed and no connection is open
+	closed    bool           // add refuses new connections
+	empty     chan struct{}  // signals that no connection is open any more, after close; parked ones may remain
 }
 
 func (s *connSet) init() { s.isParked, s.empty = map[*conn]bool{}, make(chan struct{}) }
@@ -31,6 +31,7 @@ func (s *connSet) add(c *conn) bool {
 	return true
 }
 
+// park marks c as parked. c must be open.
 func (s *connSet) park(c *conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -9,22 +9,22 @@ import (
 // their current version, including edits. The reply has no events if some missed messages are not in memory, or if the
 // client may have received messages that were never stored. The client must then fetch the conversation again.
 func (s *State) replyWithMissedEvents(t turn.Turn, request *protocol.AskMissed) (turn.Outcome, error) {
-	answer := &protocol.Missed{Epoch: t.Owner.Epoch, Seq: s.lastSeq, Rev: s.changes.mark.Rev} // Rev: that of the newest change
+	answer := &protocol.Missed{Epoch: t.Owner.Epoch, Seq: s.lastSeq, Rev: s.changes.mark.Rev} // the newest seq and rev
 	if s.isDeleted() || !s.hasAllSince(t.Owner.Epoch, request.LastMessage, request.LastChange) {
 		return turn.Outcome{Reply: answer}, nil
 	}
 	answer.HasAllMessages = true
+	clientSeq, clientRev := request.LastMessage.Seq, request.LastChange.Rev // clientRev is negative if the client has no rev
 	var changes []change
 	// Revs start at 1 again after a crash. FirstRevEpoch is the epoch in which they last did, so earlier revs are useless.
 	if request.LastChange.Epoch >= s.changes.mark.FirstRevEpoch {
-		changes, answer.HasAllChanges = s.changes.since(request.LastMessage.Seq, request.LastChange.Rev) // uses Seq if Rev < 0
+		changes, answer.HasAllChanges = s.changes.since(clientSeq, clientRev) // uses clientSeq only if the client has no rev
 	}
-	rev := max(request.LastChange.Rev, 0) // negative: the client does not know it
-	if !answer.HasAllChanges {
-		// Thread replies count as changes. Send at least the first missed reply and all changes after it.
-		changes, rev = s.changes.sinceReplyAfter(request.LastMessage.Seq) // rev: the one just before these changes
+	revBeforeChanges := max(clientRev, 0)
+	if !answer.HasAllChanges { // thread replies count as changes: send at least the first missed reply and all later changes
+		changes, revBeforeChanges = s.changes.sinceReplyAfter(clientSeq)
 	}
-	answer.Events = s.missedEvents(t.Owner.Epoch, request.LastMessage.Seq, rev, changes)
+	answer.Events = s.missedEvents(t.Owner.Epoch, clientSeq, revBeforeChanges, changes)
 	return turn.Outcome{Reply: answer}, nil
 }
 

@@ -31,7 +31,8 @@ func setterOf(t reflect.Type) setter {
 		return setSpans
 	case reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]()): // such as ids, which parse their own text
 		return func(dst reflect.Value, v value) bool {
-			return v.Type == gjson.String && dst.Addr().Interface().(encoding.TextUnmarshaler).UnmarshalText([]byte(v.Str)) == nil
+			field := dst.Addr().Interface().(encoding.TextUnmarshaler)
+			return v.Type == gjson.String && field.UnmarshalText([]byte(v.Str)) == nil
 		}
 	}
 	switch t.Kind() {
@@ -50,7 +51,7 @@ func setterOf(t reflect.Type) setter {
 			dst.SetFloat(v.Num)
 			return v.Type == gjson.Number
 		}
-	default: // only for fields of the body: path and query parameters have no JSON in v.Raw, so they are refused
+	default: // such as booleans and lists. This fails for path and query parameters, which have no JSON in v.Raw
 		return func(dst reflect.Value, v value) bool {
 			return json.Unmarshal([]byte(v.Raw), dst.Addr().Interface()) == nil
 		}
@@ -80,13 +81,13 @@ func setInstant(dst reflect.Value, v value) bool {
 	return ok
 }
 
-// setSpans stores the spans of a message. They have been validated already.
+// setSpans stores the spans of a message.
 func setSpans(dst reflect.Value, v value) bool {
 	spans := []protocol.SpanInput{}
 	v.ForEach(func(_, element value) bool {
-		span, _ := readSpan(element)
+		span, _ := readSpan(element) // no error: the spans have been validated already
 		spans = append(spans, span)
-		return true
+		return true // go on with the next element
 	})
 	dst.Set(reflect.ValueOf(spans))
 	return v.IsArray()

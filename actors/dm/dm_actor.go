@@ -19,9 +19,7 @@ type State struct {
 	call         conversation.Call  // sends requests to the voice room
 }
 
-// New describes the actors of groups for package turn, with the handler of each operation and message. Handlers with
-// turn.Structural run their transactions one after the other. With turn.NeedsAcknowledgement, success means that all
-// nodes have acknowledged the change. With turn.WritesRows, requests are refused while too many rows wait to be stored.
+// New describes the actors of groups for package turn, with the handler of each operation and message.
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:      protocol.KindDM,
@@ -49,6 +47,8 @@ func New() *turn.Kind[State] {
 		return s.conversation.List(t, req.Limit, req.ContinuationToken, req.Direction)
 	})
 	turn.On(k, protocol.DirectGet, (*State).getGroup)
+	// Structural handlers run their transactions one after the other. With NeedsAcknowledgement, success means that all
+	// nodes have acknowledged the change.
 	turn.On(k, protocol.DirectUpdate, (*State).updateGroup, turn.Structural)
 	turn.On(k, protocol.DirectAdd, (*State).addMembers, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.DirectLeave, (*State).leaveGroup, turn.Structural, turn.NeedsAcknowledgement)
@@ -57,8 +57,8 @@ func New() *turn.Kind[State] {
 	// updateBlock reads from Postgres whether a block applies. With Structural, an older read cannot finish after a newer one.
 	turn.OnMessage(k, (*State).updateBlock, turn.Structural)
 	registerVoice(k)
-	turn.OnMessage(k, (*State).checkClipTarget) // a clip is a video that a user has cut from a recording of a call
-	turn.OnMessage(k, (*State).postClip, turn.WritesRows)
+	turn.OnMessage(k, (*State).checkClipTarget)           // a clip is a video cut from the recording of a call
+	turn.OnMessage(k, (*State).postClip, turn.WritesRows) // WritesRows: refused while too many rows wait to be stored
 	turn.On(k, protocol.MessagePin, refuse[protocol.PinMessage](errPin))
 	turn.On(k, protocol.MessageUnpin, refuse[protocol.UnpinMessage](errUnpin))
 	turn.On(k, protocol.MessageDeleteByModerator, refuse[protocol.RemoveMessage](errModerate))
@@ -66,16 +66,16 @@ func New() *turn.Kind[State] {
 }
 
 func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-	id, err := protocol.ParseID[struct{}](t.Self.ID) // the actor's id is the group's id
+	id, err := protocol.ParseID[struct{}](t.Self.ID) // an untyped UUID; the actor's id is the group's id
 	if err != nil {
 		return nil, err
 	}
-	g, messages, err := env.DB.GroupLog(ctx, protocol.GroupID(id), conversation.LoadScope(t.Now)) // only the newest messages
+	group, messages, err := env.DB.GroupLog(ctx, protocol.GroupID(id), conversation.LoadScope(t.Now)) // newest messages only
 	if err != nil {
 		return nil, err
 	}
-	call := conversation.Call{VoiceRoom: protocol.AnyID(id), HasStarted: g != nil && g.HasCall}
-	s := &State{id: protocol.GroupID(id), db: env.DB, group: g, call: call}
+	call := conversation.Call{VoiceRoom: protocol.AnyID(id), HasStarted: group != nil && group.HasCall}
+	s := &State{id: protocol.GroupID(id), db: env.DB, group: group, call: call}
 	s.conversation = conversation.New(env, t, protocol.InGroup(s.id), s /* as conversation.Rules */, messages)
 	return s, nil
 }

@@ -56,8 +56,9 @@ func (s *shard) expireDeliveries(now int64) {
 	maxBytes, maxEvents := cfg.MaxHistoryBytes/cfg.Shards, maxHistory/cfg.Shards
 	for len(history.all) > 0 {
 		d := history.all[0]
-		if d.at >= now-int64(cfg.ResumeWindow) && history.bytes <= maxBytes && len(history.all) <= maxEvents {
-			break // the oldest event is recent enough, and the history is within both limits
+		isWithinLimits := history.bytes <= maxBytes && len(history.all) <= maxEvents
+		if isRecent := d.at >= now-int64(cfg.ResumeWindow); isRecent && isWithinLimits {
+			break
 		}
 		history.all = withoutFirst(history.all)
 		history.firstEncoded = max(history.firstEncoded-1, 0)
@@ -91,7 +92,8 @@ func (r *room) expire(d *delivery) {
 // newerMessage returns the message of an event if it is newer than m, otherwise m. It compares the epochs first,
 // because the next owner uses the seqs of withdrawn messages again.
 func newerMessage(m protocol.SeqMark, ev socket.Event) protocol.SeqMark {
-	if isMessage := ev.Seq != 0; isMessage && (ev.Epoch > m.Epoch || (ev.Epoch == m.Epoch && ev.Seq > m.Seq)) {
+	isNewer := ev.Epoch > m.Epoch || (ev.Epoch == m.Epoch && ev.Seq > m.Seq)
+	if isMessage := ev.Seq != 0; isMessage && isNewer {
 		return protocol.SeqMark{Epoch: ev.Epoch, Seq: ev.Seq}
 	}
 	return m
@@ -107,17 +109,17 @@ func (r *room) newestMessage() protocol.SeqMark {
 	return r.newestBeforeRecent
 }
 
-// seedNewestMessage gives a room that knows no message the last one that a resumed session has received (received, by stream).
+// seedNewestMessage sets the newest message of a room that knows none, to the last one that a resumed session has received.
 // That is the room's only evidence of what its clients have. A failover resends the stored messages after it.
-func (r *room) seedNewestMessage(received map[string]protocol.SeqMark) {
-	if len(received) > 0 && r.newestMessage().Seq == 0 {
-		r.newestBeforeRecent = received[r.topic.String()]
+func (r *room) seedNewestMessage(lastByStream map[string]protocol.SeqMark) {
+	if len(lastByStream) > 0 && r.newestMessage().Seq == 0 {
+		r.newestBeforeRecent = lastByStream[r.topic.String()]
 	}
 }
 
 func (s *shard) startSweepTimer() {
-	interval := max(s.relay.cfg.ResumeWindow/8, time.Second) // an event can outlive ResumeWindow by this much
-	s.startTimer(&s.sweepTimerRuns, interval, (*shard).sweep)
+	interval := max(s.relay.cfg.ResumeWindow/8, time.Second)  // an event can outlive ResumeWindow by this much
+	s.startTimer(&s.sweepTimerRuns, interval, (*shard).sweep) // does nothing if the timer already runs
 }
 
 // sweep expires events even when no new events arrive. It also frees what subscribers remember about expired events.

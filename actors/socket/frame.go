@@ -28,11 +28,11 @@ type Event struct {
 	Name    string
 	Payload json.RawMessage // valid JSON; nil for none
 
-	// Native framing only: Stream names the event's conversation. Seq numbers its messages, and Rev their changes, such as edits.
-	Stream string // for example "channel:" and an id; empty for none
+	// Native framing only:
+	Stream string // the event's conversation, for example "channel:" and an id; empty for none
 	Epoch  int64  // changes when a new actor takes over the conversation
-	Seq    int64  // negative for none; in an event with a Rev, 0 also means none
-	Rev    int64  // 0 for none
+	Seq    int64  // numbers the conversation's messages; left out if negative, or if it is 0 and Rev is set
+	Rev    int64  // numbers the changes of messages, such as edits; 0 for none
 
 	Offset string // Socket.IO only: a client that reconnects sends its last offset to get the events it missed; empty for none
 }
@@ -47,7 +47,7 @@ type Frame struct {
 	offsetRemoved    atomic.Pointer[Frame]
 	reactionsCounted atomic.Pointer[Frame]
 
-	// raw is a complete frame for one socket: a reply, ping, pong or close frame. All other fields are then empty.
+	// raw is a complete frame that is not an event: a reply, ping, pong or close frame. All other fields are then empty.
 	raw []byte
 }
 
@@ -83,15 +83,11 @@ func (f *Frame) withoutOffset() *Frame {
 	})
 }
 
-// reactionStart is how a reaction begins in a payload. Payloads without it must not go through protocol.CountReactions,
-// which would shorten every list named "userIds", even one that belongs to no reaction.
-var reactionStart = []byte(`{"emoji":`)
-
 // withReactionCounts returns the event with the number of users per reaction, and the ids of only its first ten users.
 func (f *Frame) withReactionCounts() *Frame {
 	return cached(&f.reactionsCounted, func() *Frame {
-		if !bytes.Contains(f.event.Payload, reactionStart) {
-			return f
+		if hasReaction := bytes.Contains(f.event.Payload, []byte(`{"emoji":`)); !hasReaction {
+			return f // CountReactions would shorten every list named "userIds", even one that belongs to no reaction
 		}
 		event := f.event
 		nobody := protocol.UserID{} // all receivers share the result, so it is computed for no particular user
@@ -130,9 +126,9 @@ const maxNativeHead = ws.MaxHeaderSize + len(`{"n":9223372036854775807,`)
 // appendNativeHead appends what differs between receivers: websocket header and event number. The tail follows it.
 func appendNativeHead(dst []byte, number int64, tailLength int) []byte {
 	var buf [maxNativeHead]byte
-	head := rookeryws.AppendEventHead(buf[:0], number)
-	dst = appendHeader(dst, ws.OpText, len(head)+tailLength)
-	return append(dst, head...)
+	jsonStart := rookeryws.AppendEventHead(buf[:0], number) // for example {"n":7,
+	dst = appendHeader(dst, ws.OpText, len(jsonStart)+tailLength)
+	return append(dst, jsonStart...)
 }
 
 // appendHeader appends the header of an unfragmented and unmasked frame.
@@ -152,7 +148,7 @@ func encodeFrame(op ws.OpCode, payload []byte) []byte {
 	return append(appendHeader(make([]byte, 0, ws.MaxHeaderSize+len(payload)), op, len(payload)), payload...)
 }
 
-// privateFrame copies a payload into a frame for one socket.
+// privateFrame copies a payload into a frame that is not an event, such as a reply or a ping.
 func privateFrame(op ws.OpCode, payload []byte) *Frame { return &Frame{raw: encodeFrame(op, payload)} }
 
 // closeFrame creates a close frame. With code 0 it is empty, as the close frames of the official Socket.IO server are.

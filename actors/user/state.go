@@ -14,8 +14,8 @@ import (
 type State struct {
 	db       *persistence.DB
 	id       protocol.UserID
-	nodes    func() []string // returns the ids of all nodes of the cluster
-	sendPush func(ctx context.Context, notification protocol.AnyID) error
+	nodes    func() []string                                              // returns the ids of all nodes
+	sendPush func(ctx context.Context, notification protocol.AnyID) error // sends a notification by web push
 
 	loadedAt     protocol.Instant
 	noAccount    bool // there is no such account
@@ -33,7 +33,7 @@ type State struct {
 	reportedAt         protocol.Instant // when the user's presence was last reported to the communities
 	gracePeriodEnd     protocol.Instant // 0: there is no grace period
 	connectionLostAt   protocol.Instant // when a client last lost its connection; 0: none did, or a client has connected since
-	offlineWhenSettled bool             // settleTimer will publish that the user is offline; a new client clears this
+	offlineWhenSettled bool             // publish the user as offline once the activation is settled; a new client clears this
 	lastSeenWritten    protocol.Instant // the last value that this activation wrote to last_seen; 0: none
 
 	unstoredPositions []persistence.UnstoredReceipt // read positions that may not be stored yet, oldest first
@@ -117,4 +117,5 @@ func (s *State) event(name string, payload any) protocol.Event {
 	return turn.NewEvent(name, payload, protocol.UserTopic(s.id))
 }
 
+// milliseconds converts a duration, so that it can be added to an Instant or compared with a difference of Instants.
 func milliseconds(d time.Duration) protocol.Instant { return protocol.Instant(d.Milliseconds()) }

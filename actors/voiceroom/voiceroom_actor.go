@@ -66,11 +66,11 @@ type State struct {
 	node  string         // the node whose media server has the room; empty: not assigned
 
 	users       []protocol.VoiceUser                 // in the call, as last published
-	connections map[protocol.UserID]string           // the media server's id (SID) of each user's connection; the user's id if unknown
+	connections map[protocol.UserID]string           // the SID of each user's connection; the user's id if unknown
 	leaving     map[string]protocol.Instant          // by SID: until when to ignore the connection of a user who left
 	deafened    map[protocol.UserID]deafening        // whether each user has turned off the sound of the call
 	muted       map[protocol.UserID]bool             // users whom a moderator has muted
-	timeouts    map[protocol.UserID]protocol.Instant // when the timeouts of users in the call end
+	timeouts    map[protocol.UserID]protocol.Instant // until when a moderator has timed out users in the call
 
 	claims       map[protocol.UserID]claim
 	missingSince map[protocol.UserID]protocol.Instant // users whom the media server does not list but who are still shown
@@ -85,7 +85,7 @@ type State struct {
 	emptySince  protocol.Instant // when the last user left; 0: somebody is in the call or about to join
 }
 
-// New describes the voice room actor to package turn. A Structural handler waits until the slow work of the previous one is done.
+// New describes the voice room actor to package turn.
 func New(cfg Config) *turn.Kind[State] {
 	cfg.setDefaults()
 	k := &turn.Kind[State]{
@@ -102,6 +102,7 @@ func New(cfg Config) *turn.Kind[State] {
 		MustStayInMemory: func(s *State) bool { return len(s.users) > 0 || s.reconciling },
 		IdleAfter:        2 * time.Minute,
 	}
+	// A Structural handler waits until the slow work of the previous Structural handler is done.
 	turn.OnMessage(k, (*State).prepareToken, turn.Structural)
 	turn.OnMessage(k, (*State).listUsers)
 	turn.OnMessage(k, (*State).handleHint)
@@ -121,7 +122,7 @@ func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State,
 		connections: map[protocol.UserID]string{}, leaving: map[string]protocol.Instant{}, deafened: map[protocol.UserID]deafening{},
 		muted: map[protocol.UserID]bool{}, timeouts: map[protocol.UserID]protocol.Instant{}, claims: map[protocol.UserID]claim{},
 	}
-	id, err := protocol.ParseID[struct{}](t.Self.ID)
+	id, err := protocol.ParseID[struct{}](t.Self.ID) // parses the actor's id as an untyped UUID
 	if err != nil {
 		return s, nil //nolint:nilerr // an invalid id has no call
 	}
@@ -134,9 +135,8 @@ func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State,
 	for _, u := range room.Muted {
 		s.muted[u] = true
 	}
-	for i := range s.users {
-		u := &s.users[i]
-		u.IsServerMuted = s.muted[u.ID]
+	for i, u := range s.users {
+		s.users[i].IsServerMuted = s.muted[u.ID]
 		s.connections[u.ID] = u.ID.String() // stands in for the SID until the media server lists the connection
 	}
 	return s, nil

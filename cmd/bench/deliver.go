@@ -56,7 +56,7 @@ func (r *runningServer) send(ctx context.Context, load load) {
 	r.dial(ctx)
 	r.startStats = r.server.stats(ctx)
 	r.waitForProfile = func() {}
-	if load.Seconds > 4 { // rounds that warm up or search the highest rate are shorter, and need no profile
+	if isLongRound := load.Seconds > 4; isLongRound { // short rounds, such as a warm-up, need no profile
 		r.waitForProfile = r.server.startCPUProfile(ctx, r.profileName, load.Seconds)
 	}
 	r.startUsage = r.server.cpuUsage()
@@ -146,7 +146,8 @@ func (s *setup) measureFanout(ctx context.Context, conns int, goal goal) {
 	floor := runOnce(ctx, childTarget{command: "floor"}, load)
 	printRowHead()
 	printRow(floor, 1 /* ratio to itself */)
-	serverCPU, floorCPU := measured.sent.perMillion(), floor.sent.perMillion() // seconds per million deliveries
+	// All three are seconds of processor time per million deliveries.
+	serverCPU, floorCPU := measured.sent.perMillion(), floor.sent.perMillion()
 	postgresCPU := measured.sent.Postgres / float64(measured.sent.Deliveries) * 1e6
 	ratio := serverCPU / floorCPU
 	printRow(measured, ratio)
@@ -170,7 +171,8 @@ func serverHighest(ctx context.Context, s *setup) {
 	progress("highest rate: floor")
 	floor := findHighestRate(ctx, childTarget{command: "floor"}, conns, load)
 	progress("highest rate: server")
-	load.Rate = 3 * floor.load.Rate // the server is expected to reach about this rate, so the search starts there
+	// Start the search well above the floor's rate: the server writes several events at once, so it reaches higher rates.
+	load.Rate = 3 * floor.load.Rate
 	target := &serverTarget{setup: s, server: server, profileName: "highest"}
 	highest := findHighestRate(ctx, target, conns, load)
 	ratio := highest.load.Rate / floor.load.Rate

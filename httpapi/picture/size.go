@@ -18,8 +18,8 @@ import (
 const (
 	// maxHeader is how many bytes are searched for the orientation and for an animation.
 	maxHeader = 128 << 10
-	// maxSizeOffset is how many further bytes may be read to find the width and height.
-	maxSizeOffset = 4 << 20
+	// maxAfterHeader is how many further bytes may be read to find the width and height.
+	maxAfterHeader = 4 << 20
 )
 
 // header is what the beginning of a picture says about it.
@@ -54,11 +54,11 @@ func Size(in io.Reader) (width, height int, err error) {
 // isAnimated for an animated WebP, because image.Decode refuses such a file anyway.
 func readHeader(in io.Reader) (header, error) {
 	start, _ := io.ReadAll(io.LimitReader(in, maxHeader)) // a read error matters only if DecodeConfig needs more bytes
-	c, format, err := image.DecodeConfig(io.MultiReader(bytes.NewReader(start), io.LimitReader(in, maxSizeOffset)))
+	c, format, err := image.DecodeConfig(io.MultiReader(bytes.NewReader(start), io.LimitReader(in, maxAfterHeader)))
 	h := header{width: c.Width, height: c.Height}
 	switch format {
 	case "jpeg":
-		_, tiff, _ := bytes.Cut(start, exifHeader) // EXIF data have the format TIFF
+		_, tiff, _ := bytes.Cut(start, exifHeader) // the EXIF data, which have the format TIFF, follow the text "Exif"
 		h.orientation = readOrientation(tiff)
 	case "png":
 		beforePixels, _, _ := bytes.Cut(start, []byte("IDAT")) // the chunk IDAT has the pixels, and acTL marks an animation

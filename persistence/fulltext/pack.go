@@ -11,10 +11,10 @@ import (
 const MaxTexts = 4096
 
 const (
-	// shardBytes is the target size of a shard, which holds some of the terms. Postgres stores such small values inline.
+	// shardBytes is the target size of a shard, which holds some of the terms. Postgres keeps so small a value in its row.
 	shardBytes = 1800
 	maxShards  = 1024
-	bitmapSize = MaxTexts / 8
+	bitmapSize = MaxTexts / 8 // bytes for one bit per text
 )
 
 var errCorrupt = errors.New("the shard of a search index is corrupt")
@@ -46,8 +46,8 @@ func (b *Builder) Build() [][]byte {
 	slices.Sort(b.pairs)
 	b.pairs = slices.Compact(b.pairs) // several calls of Add may have added the same term of a text
 	shards := make([]shard, shardsFor(len(b.pairs)))
-	for start := 0; start < len(b.pairs); {
-		term := b.pairs[start] >> 16
+	for start := 0; start < len(b.pairs); { // each iteration adds all pairs of one term
+		term := b.pairs[start] >> 16 // drops the number of the text
 		end := start + 1
 		for end < len(b.pairs) && b.pairs[end]>>16 == term {
 			end++
@@ -56,8 +56,7 @@ func (b *Builder) Build() [][]byte {
 		start = end
 	}
 	packed := make([][]byte, len(shards))
-	for i := range shards {
-		s := &shards[i]
+	for i, s := range shards {
 		packed[i] = binary.AppendUvarint(make([]byte, 0, len(s.terms)+len(s.sets)+2), uint64(s.count)) // 2 bytes for the count
 		packed[i] = append(append(packed[i], s.terms...), s.sets...)
 	}
@@ -87,22 +86,23 @@ type shard struct {
 // add adds a term with its pairs. Terms must be added in ascending order, and pairs must be sorted.
 func (s *shard) add(term uint64, pairs []uint64) {
 	start := len(s.sets)
-	lastText, isBitmap := uint64(0), uint64(0) // isBitmap is 0 or 1
+	var lastText uint16
 	for _, p := range pairs {
-		text := p & 0xffff
-		s.sets = binary.AppendUvarint(s.sets, text-lastText)
+		text := uint16(p) // the lower 16 bits
+		s.sets = binary.AppendUvarint(s.sets, uint64(text-lastText))
 		lastText = text
 	}
-	if len(s.sets)-start > bitmapSize { // a bitmap is smaller, so replace the differences
-		isBitmap = 1
+	sizeAndKind := 2 * (len(s.sets) - start) // see Build
+	if len(s.sets)-start > bitmapSize {      // a bitmap is smaller, so replace the differences
+		sizeAndKind = 2*bitmapSize + 1
 		s.sets = append(s.sets[:start], make([]byte, bitmapSize)...)
 		for _, p := range pairs {
-			text := p & 0xffff
+			text := uint16(p)
 			s.sets[start+int(text/8)] |= 1 << (text % 8)
 		}
 	}
 	s.terms = binary.AppendUvarint(s.terms, term-s.lastTerm)
-	s.terms = binary.AppendUvarint(s.terms, uint64(len(s.sets)-start)<<1|isBitmap)
+	s.terms = binary.AppendUvarint(s.terms, uint64(sizeAndKind))
 	s.lastTerm, s.count = term, s.count+1
 }
 
@@ -134,7 +134,7 @@ func (s *Set) AndNot(other *Set) {
 func (s *Set) Pop() int {
 	for i := len(s) - 1; i >= 0; i-- {
 		if s[i] != 0 {
-			bit := 63 - bits.LeadingZeros64(s[i])
+			bit := bits.Len64(s[i]) - 1 // the highest bit that is set
 			s[i] &^= 1 << bit
 			return 64*i + bit
 		}

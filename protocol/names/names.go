@@ -15,8 +15,9 @@ func Clean(name string) string { return strings.Join(strings.Fields(Readable(nam
 // as a line break, with a space. The result is empty when no visible character remains.
 func Readable(text string) string {
 	text = norm.NFC.String(strings.ToValidUTF8(text, "\uFFFD"))
-	// Removing a character can bring accents together, and normalisation then composes or reorders them. That can give a
-	// joiner a new neighbour, next to which it has no effect. So both steps repeat until the text no longer changes.
+	// Removing a character can bring accents together, and normalisation then composes or reorders them. An invisible
+	// character that was kept because it affects its neighbours may then have other neighbours, and must go too.
+	// So both steps repeat until the text no longer changes.
 	for {
 		cleaned := norm.NFC.String(removeInvisible(text))
 		if cleaned == text {
@@ -75,7 +76,9 @@ func isInvisible(r rune) bool {
 const (
 	nonJoiner = 0x200c // separates two letters that would otherwise be connected
 	joiner    = 0x200d // connects letters, or emoji to one picture, such as 👩 and 💻
-	virama    = 9      // canonical combining class (CCC) of viramas: marks that connect two letters in Indian scripts
+
+	// viramaClass is the canonical combining class (CCC) of viramas: marks that connect two letters in Indian scripts.
+	viramaClass = 9
 
 	// The flag of a region such as Scotland is a black flag, followed by invisible letters (tags) that name the region,
 	// and a tag that ends the name.
@@ -98,7 +101,7 @@ func affectsNeighbours(before []rune, r rune, after []rune) bool {
 		return last == blackFlag || (last >= firstTag && last < endTag)
 	case r != joiner && r != nonJoiner: // the remaining cases are about these two
 		return false
-	case norm.NFC.PropertiesString(string(last)).CCC() == virama: // r decides how the letters around the virama connect
+	case norm.NFC.PropertiesString(string(last)).CCC() == viramaClass: // r decides how the letters around the virama connect
 		return true
 	case len(after) == 0:
 		return false
@@ -115,9 +118,12 @@ func affectsNeighbours(before []rune, r rune, after []rune) bool {
 // of the common scripts listed below.
 func usesJoiners(r rune) bool {
 	const arabic = 0x600 // the first character of the Arabic script; no script before it uses joiners
-	return r >= arabic && (unicode.IsLetter(r) || unicode.IsMark(r)) && !unicode.In(r, unicode.Variation_Selector,
-		unicode.Latin, unicode.Greek, unicode.Cyrillic, unicode.Georgian,
+	if r < arabic || unicode.Is(unicode.Variation_Selector, r) {
+		return false
+	}
+	isCommonScript := unicode.In(r, unicode.Latin, unicode.Greek, unicode.Cyrillic, unicode.Georgian,
 		unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Hangul)
+	return (unicode.IsLetter(r) || unicode.IsMark(r)) && !isCommonScript
 }
 
 // isEmoji reports whether r is an emoji or the skin colour of one. Other symbols, such as ©, count as emoji, too.

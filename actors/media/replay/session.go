@@ -40,7 +40,7 @@ func (e CodecError) Error() string {
 
 // Session is a recording that this process makes as a hidden participant of the room.
 type Session struct {
-	recording // has the Buffer. s.finish cancels the context s.ending; s.finished is closed after the last Event
+	recording // has the Buffer, and finish, which tells the recording to end by canceling the context s.ending
 	source    Source
 	room      *lksdk.Room
 
@@ -98,7 +98,7 @@ func (s *Session) Release() (ended bool) { return s.Stop() == nil }
 
 // onTrackSubscribed starts to read a track. For the video track, it also wakes Start, which waits in awaitVideo.
 func (s *Session) onTrackSubscribed(track *webrtc.TrackRemote, pub *lksdk.RemoteTrackPublication, sharer *lksdk.RemoteParticipant) {
-	switch pub.SID() {
+	switch pub.SID() { // the id of the track
 	case s.source.Video:
 		s.mediaMu.Lock()
 		s.videoSSRC = track.SSRC()
@@ -108,7 +108,7 @@ func (s *Session) onTrackSubscribed(track *webrtc.TrackRemote, pub *lksdk.Remote
 		s.endAwaitVideo(nil /* no error */)
 		go func() {
 			s.readPackets(track, s.onVideoPacket)
-			s.onShareEnded()
+			s.onShareEnded() // ends the recording
 		}()
 	case s.source.Audio:
 		s.mediaMu.Lock()
@@ -121,8 +121,8 @@ func (s *Session) onTrackSubscribed(track *webrtc.TrackRemote, pub *lksdk.Remote
 }
 
 // readPackets passes the packets of a track to onPacket, in order, and returns when the track ends.
-func (s *Session) readPackets(track *webrtc.TrackRemote, onPacket func(p *rtp.Packet, lost bool)) {
-	var order reorderBuffer
+func (s *Session) readPackets(track *webrtc.TrackRemote, onPacket func(p *rtp.Packet, afterGap bool)) {
+	var reorderer reorderBuffer
 	for {
 		p, _, err := track.ReadRTP()
 		if err != nil {
@@ -130,23 +130,23 @@ func (s *Session) readPackets(track *webrtc.TrackRemote, onPacket func(p *rtp.Pa
 		}
 		s.mediaMu.Lock()
 		if s.ending.Err() == nil { // once the recording is ending, packets are dropped, and supervise ends the last segment
-			order.push(p, onPacket)
+			reorderer.push(p, onPacket)
 		}
 		s.mediaMu.Unlock()
 	}
 }
 
-// onVideoPacket adds a packet of video. lost means that packets before it are missing.
-func (s *Session) onVideoPacket(p *rtp.Packet, lost bool) {
-	if lost {
+// onVideoPacket adds a packet of video. afterGap means that packets before it are missing.
+func (s *Session) onVideoPacket(p *rtp.Packet, afterGap bool) {
+	if afterGap {
 		s.depacketizer.PacketsLost()
 	}
 	s.addFrame(s.depacketizer.Push(p.Timestamp, p.Payload))
 }
 
-// addFrame passes the depacketizer's result on. f is nil if no frame is complete yet. lost means that a frame was lost.
-func (s *Session) addFrame(f *fmp4.Frame, lost bool) {
-	if lost {
+// addFrame passes the depacketizer's result on. f is nil if no frame is complete yet.
+func (s *Session) addFrame(f *fmp4.Frame, frameLost bool) {
+	if frameLost {
 		s.segmenter.framesLost()
 	}
 	if f != nil {
