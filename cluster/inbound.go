@@ -12,7 +12,7 @@ import (
 )
 
 // inboundEndpoint receives everything that other nodes send. It implements actor.Process. Its methods run on the
-// goroutine that reads the connection and must not block. So the goroutine of the receiving actor decodes the message.
+// goroutine that reads the connection and must not block. So they leave the decoding to the receiving actor.
 type inboundEndpoint struct{ node *Node }
 
 // SendUserMessage receives a message. If the target has a request id, the message answers an ask of this node.
@@ -47,8 +47,7 @@ func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
 		return // nodes of the previous release send this before the real answer
 	}
 	result := askResult{encodedReply: env}
-	// A failed ask is answered with a signal such as "!full", whose index in statusSignals is the status.
-	// Index 0 is statusDone. Its entry is "", which matches the Type of a nil reply, so it must not count as a failure.
+	// A failed ask is answered with a signal such as "!full". Its index in statusSignals is the status; 0 means success.
 	if i := slices.Index(statusSignals, env.Type); i > 0 {
 		result = askResult{status: status(i)}
 	}
@@ -58,7 +57,7 @@ func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
 // handleMessage delivers a message to its actor, or handles a signal. sender is nil if no answer is expected.
 func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID) {
 	n := e.node
-	if env.Node != n.topology.Load().self().idHash { // the sender addressed another node id: a former node at this address
+	if isForThisNode := env.Node == n.topology.Load().self().idHash; !isForThisNode { // a former node had this address
 		n.sendAnswer(sender, askResult{status: statusNotHere})
 		return
 	}
@@ -70,7 +69,7 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 		n.activations.sendToAll(env.Kind, env)
 		return
 	}
-	if env.Tally != 0 { // only messages to named actors have a Tally: the key under which both nodes count them, to detect losses
+	if env.Tally != 0 { // a message to a named actor: both nodes count it under the key env.Tally, to detect losses
 		n.lossDetector.received.counter(env.Tally).Add(1)
 	}
 	target := actorKey{env.Kind, env.Id}
@@ -99,7 +98,7 @@ func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) 
 			if released != nil {
 				released.running.Wait() // until the activation has stopped
 			}
-			n.flush() // wait until the actor's last messages have arrived; even an actor that had stopped may have some under way
+			n.flush() // wait until the actor's last messages have arrived, even if it had stopped earlier
 			n.sendAnswer(sender, askResult{status: statusDone})
 		}()
 	case signalSentCount: // the sender reports how many messages it has sent to this node's named actors

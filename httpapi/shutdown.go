@@ -62,8 +62,9 @@ func (p *pendingConns) recordResponse(r *http.Request) {
 func (p *pendingConns) closeUnused() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for c, accepted := range p.accepted {
-		if !accepted.IsZero() && time.Since(accepted) > p.requestTimeout {
+	for c, acceptedAt := range p.accepted {
+		hasRequest := acceptedAt.IsZero()
+		if !hasRequest && time.Since(acceptedAt) > p.requestTimeout {
 			_ = c.Close()
 			delete(p.accepted, c)
 		}
@@ -82,7 +83,7 @@ func (s *Server) Serve(l net.Listener) error {
 	if !s.draining.Load() {
 		return err
 	}
-	return http.ErrServerClosed // FinishRequests has closed the listener, for which http.Server returns another error
+	return http.ErrServerClosed // err only says that the listener is closed, which FinishRequests has done
 }
 
 // Drain makes /readyz fail, so that load balancers send no more clients to this node. Each response from now on closes

@@ -9,25 +9,25 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// If a message was edited on the other server, an import replaces its text, unless the message was deleted or edited here.
-// A message counts as edited here if its edited_at is later than the start of the run that stored its text. But a run that
-// starts at 10:00 can copy an edit made on the other server at 10:05. So when a run replaces a text, it saves the copied
-// edited_at in the column foreign_id of an import_row of the kind importedText. That edited_at does not count as an edit here.
+// importedText is the kind of the import_row that records a replaced text. Its foreign_id holds the copied edited_at.
 const importedText = "text of a message"
 
 var (
 	// selectTextState returns an ImportOutcome for each message $2 that was edited on the other server at the time $3.
-	// 1 (ImportAdded): replace the text. 2 (ImportCounted): this run, $1, has already replaced it. 3 (ImportKnown): keep it.
-	// r is the import_row of the message, t that of its last replaced text, and s the run that stored the present text.
+	//   - 2 (ImportCounted): this run, $1, has already replaced the text.
+	//   - 1 (ImportAdded): replace the text, because it is older and nobody has deleted or edited the message here.
+	//   - 3 (ImportKnown): keep the text.
+	// An edit was made here if it is later than the start of the run that stored the text, unless that run has copied it:
+	// a run that starts at 10:00 can copy an edit made on the other server at 10:05.
 	selectTextState = query(`
-		SELECT CASE WHEN t.run_id = $1 THEN 2 WHEN EXISTS (
-			SELECT FROM message m JOIN import_run s ON s.id = coalesce(t.run_id, r.run_id)
-			WHERE m.id = u.id AND m.deleted_at IS NULL AND (m.edited_at IS NULL OR m.edited_at < u.edited_at
-				AND (m.edited_at <= s.started_at OR m.edited_at = t.foreign_id::timestamptz))
+		SELECT CASE WHEN replaced.run_id = $1 THEN 2 WHEN EXISTS (
+			SELECT FROM message m JOIN import_run run ON run.id = coalesce(replaced.run_id, imported.run_id)
+			WHERE m.id = theirs.id AND m.deleted_at IS NULL AND (m.edited_at IS NULL OR (m.edited_at < theirs.edited_at
+				AND (m.edited_at <= run.started_at OR m.edited_at = replaced.foreign_id::timestamptz)))
 		) THEN 1 ELSE 3 END
-		FROM unnest($2::uuid[], $3::timestamptz[]) WITH ORDINALITY AS u (id, edited_at, n)
-		LEFT JOIN import_row r ON r.kind = 'message' AND r.id = u.id
-		LEFT JOIN import_row t ON t.kind = '` + importedText + `' AND t.id = u.id ORDER BY u.n`)
+		FROM unnest($2::uuid[], $3::timestamptz[]) WITH ORDINALITY AS theirs (id, edited_at, n)
+		LEFT JOIN import_row imported ON imported.kind = 'message' AND imported.id = theirs.id
+		LEFT JOIN import_row replaced ON replaced.kind = '` + importedText + `' AND replaced.id = theirs.id ORDER BY theirs.n`)
 
 	// recordTexts records that the run $1 has replaced texts. It also sets extra ($3), such as embeds, which users cannot edit.
 	recordTexts = query(`
@@ -39,19 +39,21 @@ var (
 )
 
 // updateEdited replaces the texts of messages that were edited on the other server since they were imported.
+// It takes the leases of their places, so that no actor keeps an old text in memory, and adds them to leases.
 func (i *Import) updateEdited(ctx context.Context, tx pgx.Tx, messages []*ImportMessage, leases map[protocol.Place]Owner) error {
 	var edited []*ImportMessage
 	for _, m := range messages {
-		hasPlace := (m.ChannelID == nil) != (m.DirectMessageGroupID == nil) // takeLeases needs exactly one
-		if m.Outcome == ImportKnown && m.EditedAt != nil && m.DeletedAt == nil && hasPlace {
-			edited = append(edited, m) // ImportKnown means that the message was stored before this run
+		hasPlace := (m.ChannelID == nil) != (m.DirectMessageGroupID == nil) // a channel or a group, not both
+		storedBeforeThisRun := m.Outcome == ImportKnown
+		if storedBeforeThisRun && m.EditedAt != nil && m.DeletedAt == nil && hasPlace {
+			edited = append(edited, m)
 		}
 	}
 	edited, err := i.findOutdated(ctx, tx, edited)
 	if err != nil || len(edited) == 0 {
 		return err
 	}
-	if err := i.takeLeases(ctx, tx, edited, leases); err != nil { // from the actors, so that none keeps an old text in memory
+	if err := i.takeLeases(ctx, tx, edited, leases); err != nil {
 		return err
 	}
 	edited, err = i.findOutdated(ctx, tx, edited) // again, because users could edit them until the leases were taken

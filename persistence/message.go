@@ -27,7 +27,7 @@ const messageTable = ` FROM message m LEFT JOIN LATERAL (
 		FROM (SELECT emoji, user_id FROM message_reaction WHERE message_id = m.id ORDER BY created_at, id) AS made
 	) AS r ON true`
 
-// attachmentText is an SQL expression: a protocol.Attachment for a file f, as JSON for clients.
+// attachmentText is an SQL expression. It writes the file f as the JSON of a protocol.Attachment: {"id":"…", …}.
 const attachmentText = `'{"id":"' || f.id || '","filename":' || to_json(f.filename) || ',"mimeType":' || to_json(f.mime_type)
 	|| ',"fileType":"' || f.file_type || '","size":' || f.size || ',"hasThumbnail":'
 	|| CASE WHEN f.thumbnail_path IS NULL THEN 'false' ELSE 'true' END
@@ -40,10 +40,10 @@ type logQueries struct {
 	older, newer  string // the messages just before or just after the seq $3; the oldest page comes after the seq 0
 	before, after string // the messages just before or just after the message with the ID $3
 
-	around  string // the page around a message, for MessagesAround
-	lastSeq string // the largest seq that was ever used
-	sends   string // for Log.RecentSends: the newest $2 messages, without those sent before the time $3
-	removed string // whether the message $2 is marked as deleted
+	around      string // the page around a message, for MessagesAround
+	lastSeq     string // the largest seq that was ever used
+	recentSends string // the newest $2 messages, without those sent before the time $3
+	removed     string // whether the message $2 is marked as deleted
 }
 
 var messageQueries = forChannelsAndGroups(func(column string) *logQueries {
@@ -60,7 +60,7 @@ var messageQueries = forChannelsAndGroups(func(column string) *logQueries {
 		after:  query(history + ` AND m.seq > ` + seqOfMessage + ` ORDER BY m.seq LIMIT $2`),
 
 		// Here $2 is a message and $3 a count. The anchor is that message or, for a reply, the first message of its thread.
-		// The rows are the anchor and $3+1 messages on each side. The extra message shows whether there is a further page.
+		// With $3 = 10, the rows are the anchor with 11 older messages, and 11 newer ones. An 11th shows that there are more.
 		around: query(`WITH anchor AS (SELECT t.seq FROM message t
 				WHERE t.id = coalesce((SELECT r.parent_message_id FROM message r WHERE r.id = $2 AND r.deleted_at IS NULL), $2)
 					AND t.` + column + ` = $1 AND t.parent_message_id IS NULL AND t.deleted_at IS NULL)
@@ -68,13 +68,13 @@ var messageQueries = forChannelsAndGroups(func(column string) *logQueries {
 			UNION ALL
 			(` + history + ` AND m.seq > (SELECT seq FROM anchor) ORDER BY m.seq LIMIT $3 + 1)`),
 
-		// If the newest message was deleted, a new one must not get its seq: read receipts may still have it.
+		// If the newest message was deleted, a new one must not get its seq: a read receipt would mark it as read.
 		lastSeq: query(`
 			SELECT coalesce(greatest(
 					(SELECT max(seq) FROM message WHERE ` + column + ` = $1),
 					(SELECT max(last_read_seq) FROM read_receipt WHERE ` + column + ` = $1)), 0)`),
 
-		sends: query(`
+		recentSends: query(`
 			SELECT id, author_id, coalesce(nonce, ''), sent_at FROM (
 				SELECT id, author_id, nonce, sent_at, seq FROM message WHERE ` + column + ` = $1 ORDER BY seq DESC LIMIT $2
 			) AS newest WHERE sent_at >= $3 ORDER BY seq`),
@@ -96,7 +96,7 @@ var (
 	selectChannelSettings = query(`
 		SELECT community_id, slowmode_seconds, is_private, false, type = 'VOICE' FROM channel WHERE id = $1 AND deleted_at IS NULL`)
 
-	// In a channel with slow mode, a user must wait after each message, except replies, before sending the next one.
+	// In a channel with slow mode, a user must wait between two messages. Replies do not count.
 	// selectLastSends returns the users who must wait in the channel $1 at the time $3, and when each last sent a message.
 	// It reads only the newest $2 messages, so it may miss users in a very busy channel.
 	selectLastSends = query(`
@@ -135,7 +135,7 @@ type Log struct {
 	LastSeq          int64                  // the largest seq that was ever used; 0: none
 	RecentSends      []RecentSend           // oldest first
 	LastSends        []LastSend             // only for channels with slow mode
-	Mark             ChangeMark             // has the number of the last change, such as an edit; zero: none is stored
+	Mark             ChangeMark             // identifies the last stored change, such as an edit; may be zero
 }
 
 // LogScope limits how much of a conversation is loaded into a Log.
@@ -157,17 +157,18 @@ func (l *Log) queue(b *pgx.Batch, in protocol.Place, scope LogScope) {
 		return err
 	})
 	queueRow(b, &l.LastSeq, q.lastSeq, in.ID())
-	queueList(b, &l.RecentSends, scanStruct[RecentSend], q.sends, in.ID(), scope.MaxRecentSends, scope.RecentSendsSince)
+	queueList(b, &l.RecentSends, scanStruct[RecentSend], q.recentSends, in.ID(), scope.MaxRecentSends, scope.RecentSendsSince)
 	queueRow(b, &l.Mark, selectChangeMark, string(in.Kind()), in.ID().String())
 }
 
 // ChannelLog reads the settings and the newest messages of a channel in one round trip.
 func (db *DB) ChannelLog(ctx context.Context, channel protocol.ChannelID, scope LogScope) (protocol.ChannelSettings, *Log, error) {
+	const maxScanned = 5000 // of the newest messages, to find the users who must wait in slow mode
 	settings, log := protocol.ChannelSettings{Missing: true}, &Log{} // Missing stays true if there is no such channel
 	b := &pgx.Batch{}
 	queueRow(b, &settings, selectChannelSettings, channel)
 	log.queue(b, protocol.InChannel(channel), scope)
-	queueList(b, &log.LastSends, scanStruct[LastSend], selectLastSends, channel, 5000 /* messages to read */, scope.Now)
+	queueList(b, &log.LastSends, scanStruct[LastSend], selectLastSends, channel, maxScanned, scope.Now)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
 		return settings, nil, translateError(err, "load channel "+channel.String())
 	}

@@ -9,8 +9,7 @@ const (
 // CreateDirect creates a direct message group with other users. If UserIDs names one other user and IsGroup is not true,
 // it returns the existing conversation of the two users, if they have one.
 //
-// The rule "name" removes invisible characters and extra spaces. The rule "atMost" limits the length, as "max" does,
-// but ignores a value of the wrong type. The rule "string" reports such a value.
+// The rule "name" removes invisible characters and extra spaces. The rule "atMost" limits the length of a string.
 type CreateDirect struct {
 	UserIDs []UserID `json:"userIds" rule:"arrayMax=50,eachUUID,array"`
 	Name    *string  `json:"name" rule:"optional,name,atMost=100,string"`
@@ -94,8 +93,8 @@ type LastDirectMessage struct {
 	DirectMessageGroupID *GroupID  `json:"directMessageGroupId,omitempty"` // only in lists of groups
 }
 
-// GroupMembers is the payload of the event dmGroupUpdated: a user has created or reopened a group with CreateDirect, or
-// its members, name or picture have changed.
+// GroupMembers is the payload of the event dmGroupUpdated: CreateDirect has returned a new or existing group, or
+// the members, name or picture of a group have changed.
 type GroupMembers struct {
 	DirectMessageGroupID GroupID  `json:"directMessageGroupId"`
 	UserIDs              []UserID `json:"userIds"` // all members; a receiver who is not among them has left
@@ -111,9 +110,10 @@ type DirectGrant struct {
 // Operations on direct messages. Members of a group have every permission there, and others have none. So any
 // Permission below, such as ActionDeleteMessage for leaving, only requires that the caller is a member.
 var (
-	// EventGroup is unrelated to direct message groups. It names the Socket.IO events that share a rate limit.
 	DirectSend = Define[SendMessage, Message](Operation{
-		Name: "dm.send", Event: "sendDirectMessage", EventGroup: MessageEvents, AckHasReply: true,
+		Name: "dm.send", Event: "sendDirectMessage", AckHasReply: true,
+		EventGroup: MessageEvents, // the Socket.IO events that share a rate limit with this one
+
 		Home: KindDM, Key: "directMessageGroupId", Permission: ActionCreateMessage,
 	})
 	DirectHistory = DefineGranted[ListGroupMessages, PageGrant, MessagePage](Operation{
@@ -148,7 +148,7 @@ var (
 	})
 )
 
-// GroupOpened notifies a group that a user has created or reopened it with CreateDirect. All Users become members, even
+// GroupOpened notifies a group that CreateDirect has created it or found it again. All Users become members, even
 // those who had left, and their sockets join the group's topic. The answer is *Done when the members are stored.
 type GroupOpened struct {
 	Users []UserID `json:"u"`

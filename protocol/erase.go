@@ -1,7 +1,7 @@
 package protocol
 
 // EraseMessages asks a conversation to delete messages, because their retention period has ended or because their
-// author erases them. It answers with *Done when they are deleted in Postgres.
+// author erases them. The answer is *Done when they are deleted in Postgres.
 type EraseMessages struct {
 	Messages []MessageID `json:"m"` // at most MaxErased
 	Expired  bool        `json:"e"` // true if retention is the reason; then pinned messages and those with replies stay

@@ -46,7 +46,7 @@ func (c *conn) onFrame(data []byte) {
 		return
 	}
 	r.weight = weightOf(data)
-	c.runAfterGreeting(r)
+	c.runAfterGreeting(r) // r waits only if the greeting has not been sent yet
 }
 
 // reduceBacklog subtracts the weight of a finished frame. When the backlog falls to resumeBacklog, reading resumes.

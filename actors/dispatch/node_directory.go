@@ -25,7 +25,7 @@ const (
 
 // LocalNode has the functions with which this node answers requests from any node, including itself.
 type LocalNode struct {
-	Load func() protocol.NodeLoad
+	Load func() protocol.NodeLoad // how busy this node is
 	// Drain moves the actors and clients of this node to the other nodes. Later calls return the result of the first.
 	Drain func() error
 	// Reload drops everything that this node has cached from the database. It returns when that is done.
@@ -96,8 +96,7 @@ func (d *NodeDirectory) Reload(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// unstoredPlaces asks every node in which of the user's places it knows of an unstored message, and joins the answers.
-// It ignores nodes that do not reply in time.
+// unstoredPlaces asks all nodes for the user's places that have unstored messages. It ignores nodes that reply too late.
 func (d *NodeDirectory) unstoredPlaces(ctx context.Context, user protocol.UserID) (places []protocol.Place) {
 	ctx, cancel := context.WithTimeout(ctx, unstoredTimeout)
 	defer cancel()

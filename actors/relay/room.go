@@ -17,7 +17,7 @@ type room struct {
 	recent             []*delivery      // latest events of the topic, oldest first, see history.go
 	expiredUpTo        uint64           // position of the last event that was removed from recent
 	newestBeforeRecent protocol.SeqMark // epoch and seq of the newest message that is too old to be in recent; zero: not known
-	repairedUpTo       uint64           // position at the last failover; later failovers withdraw only messages after it
+	repairedUpTo       uint64           // position at the last failover, so that the next one withdraws no message twice
 }
 
 // member is an entry in a room, and joinedRoom the matching entry in the subscriber. Each has the index of the other,
@@ -39,8 +39,7 @@ type rooms struct {
 	byTopic      map[protocol.Topic]*room // has no empty rooms
 	subscribers  map[*socket.Socket]*subscriber
 	lastPosition uint64 // position of the last event that the shard has delivered
-
-	lastStamp uint64 // see newStamp
+	lastStamp    uint64 // see newStamp
 }
 
 // newStamp returns a value that no room and no subscriber has as its stamp. A method tags rooms or subscribers with
@@ -69,12 +68,12 @@ func (rs *rooms) hasSubscribers(topics []protocol.Topic) bool {
 
 // join adds a subscriber to a room, which must not contain the subscriber yet.
 func (rs *rooms) join(s *subscriber, r *room) {
-	s.joined = append(s.joined, joinedRoom{r, rs.lastPosition, uint32(len(r.members))})
-	r.members = append(r.members, member{s, uint32(len(s.joined) - 1)})
+	s.joined = append(s.joined, joinedRoom{room: r, after: rs.lastPosition, memberIndex: uint32(len(r.members))})
+	r.members = append(r.members, member{subscriber: s, joinedIndex: uint32(len(s.joined) - 1)})
 }
 
 // leave removes a subscriber from the room of s.joined[i]. The last room of s.joined moves to index i.
-// s.endedStays records the positions at which the subscriber joined and left.
+// s.endedStays remembers which of the room's events the subscriber was there for.
 func (rs *rooms) leave(s *subscriber, i uint32) {
 	left := s.joined[i]
 	s.endedStays = append(s.endedStays, stay{room: left.room, after: left.after, upTo: rs.lastPosition})
@@ -129,18 +128,19 @@ func (rs *rooms) setTopics(s *subscriber, topics []protocol.Topic) {
 	}
 	for _, t := range topics {
 		r := rs.room(t)
-		if r.stamp != joinedBefore && r.stamp != wanted { // a room is wanted already if topics names it twice
+		if isMember := r.stamp == joinedBefore || r.stamp == wanted; !isMember { // wanted: topics names it twice
 			rs.join(s, r)
 		}
 		r.stamp = wanted
 	}
 	for i := len(s.joined) - 1; i >= 0; i-- {
-		if s.joined[i].room.stamp == joinedBefore { // and not stamped as wanted since
+		if s.joined[i].room.stamp != wanted {
 			rs.leave(s, uint32(i))
 		}
 	}
 }
 
+// remove takes a subscriber out of all its rooms and out of the shard.
 func (rs *rooms) remove(s *subscriber) {
 	for i := len(s.joined) - 1; i >= 0; i-- {
 		rs.leave(s, uint32(i))
@@ -179,6 +179,7 @@ func setOf(users []protocol.UserID) map[protocol.UserID]bool {
 	return set
 }
 
+// joinAll adds each subscriber to those rooms of the topics that it is not in yet.
 func (rs *rooms) joinAll(list []*subscriber, topics []protocol.Topic) {
 	if len(topics) == 0 {
 		return
@@ -216,8 +217,8 @@ func (rs *rooms) leaveAll(list []*subscriber, topics []protocol.Topic) {
 	}
 }
 
-func (rs *rooms) removeAllExcept(t protocol.Topic, keep []protocol.UserID) {
-	kept := setOf(keep)
+func (rs *rooms) removeAllExcept(t protocol.Topic, usersWhoStay []protocol.UserID) {
+	kept := setOf(usersWhoStay)
 	rs.removeMembers(t, func(s *subscriber) bool { return !kept[s.caller.UserID] })
 }
 

@@ -30,7 +30,7 @@ func dialHTTP(ctx context.Context, addr string) *httpConn {
 
 func (c *httpConn) close() { _ = c.conn.Close() }
 
-// request returns the bytes of a request. Body may be nil.
+// request encodes a request for do, without sending it. token may be empty, and body may be nil.
 func (c *httpConn) request(method, path, token string, body []byte) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "%s %s HTTP/1.1\r\nHost: %s\r\n", method, path, c.host)
@@ -54,6 +54,7 @@ const (
 )
 
 // do sends a request and returns the response. The body is valid until the next call.
+// A response with a body must have a Content-Length header.
 func (c *httpConn) do(request []byte) (status int, body []byte) {
 	must(c.conn.Write(request))
 	length := 0

@@ -35,9 +35,10 @@ func openArgument(ctx context.Context, command *cli.Command) (job importer.Job, 
 		return job, nil, fmt.Errorf("name one export: %s, %w", command.ArgsUsage, errUsage)
 	}
 	// A subcommand has only one of the flags --name, --server and --public; the other two read as zero values.
-	// An ImportClaim is the database record of an import. Here it only carries these options to openExport.
-	options := &persistence.ImportClaim{Name: cmp.Or(command.String("name"), command.String("server")),
-		Public: command.Bool("public")}
+	options := &persistence.ImportClaim{ // not stored; it only carries the flags to openExport
+		Name:   cmp.Or(command.String("name"), command.String("server")),
+		Public: command.Bool("public"),
+	}
 	source, err := openExport(ctx, command.Name, options, command.Args().First())
 	if err != nil {
 		return job, nil, err
@@ -96,5 +97,5 @@ func checkSemaphore(ctx context.Context, url string) (displayName string, err er
 	if err := semaphore.Check(ctx, database); err != nil {
 		return "", protocol.BadRequest(semaphore.Explain(err, database))
 	}
-	return semaphore.Place(database), nil
+	return semaphore.Place(database), nil // "host:port/name"
 }

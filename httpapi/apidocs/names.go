@@ -45,7 +45,7 @@ var schemaAliases = map[string]string{
 	"ThreadReplyDto": "EnrichedMessageDto",
 }
 
-// schemaNames has the names of schemas by Go type.
+// schemaNames maps the name of a Go type to that of its schema, where appending "Dto" does not give it.
 var schemaNames = map[string]string{
 	"AccountPage": "AdminUserListResponseDto", "AddAliasMember": "AddMemberDto",
 	"AddChannelMember": "CreateChannelMembershipDto", "AddDirectMembers": "AddMembersDto",

@@ -59,8 +59,7 @@ func FewConnections(url string) string {
 
 func open(t testing.TB, dsn string) *persistence.DB {
 	t.Helper()
-	const maxConns = 16 // few, because many tests share the server
-	db, err := persistence.Open(t.Context(), persistence.Config{URL: dsn, MaxConns: maxConns})
+	db, err := persistence.Open(t.Context(), persistence.Config{URL: dsn, MaxConns: 16}) // few: many tests share the server
 	if err != nil {
 		t.Fatalf("open test database: %v", err)
 	}
@@ -114,8 +113,9 @@ func drop(ctx context.Context, c *pgx.Conn, name string) error {
 	defer tick.Stop()
 	for {
 		_, err := c.Exec(ctx, "DROP DATABASE "+name+" WITH (FORCE)")
-		if refused, ok := errors.AsType[*pgconn.PgError](err); !ok || refused.Code != insufficientPrivilege {
-			return err // success, or an error that an autovacuum has not caused
+		pgErr, ok := errors.AsType[*pgconn.PgError](err)
+		if hasAutovacuum := ok && pgErr.Code == insufficientPrivilege; !hasAutovacuum {
+			return err
 		}
 		select {
 		case <-tick.C:
@@ -128,7 +128,7 @@ func drop(ctx context.Context, c *pgx.Conn, name string) error {
 // migratedTemplate makes the migrated database that URL clones, unless it exists, and returns its name. The name has a
 // checksum of the migrations. So a server that has templates of earlier versions never provides an old schema.
 var migratedTemplate = sync.OnceValues(func() (string, error) {
-	sum, err := schemaSum()
+	sum, err := migrationsChecksum()
 	if err != nil {
 		return "", err
 	}
@@ -169,7 +169,7 @@ func makeTemplate(ctx context.Context, c *pgx.Conn, name string) error {
 	return err
 }
 
-func schemaSum() (string, error) {
+func migrationsChecksum() (string, error) {
 	h := sha256.New()
 	err := fs.WalkDir(persistence.Migrations(), ".", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
@@ -185,7 +185,7 @@ func schemaSum() (string, error) {
 	return hex.EncodeToString(h.Sum(nil)[:8]), err
 }
 
-// withAdmin runs f on a new connection to the main database of the server.
+// withAdmin runs f on a new connection to the shared server, for creating and dropping databases.
 func withAdmin(f func(context.Context, *pgx.Conn) error) error {
 	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
 	defer cancel()

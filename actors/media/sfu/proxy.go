@@ -33,6 +33,7 @@ func proxyFor(r *http.Request) (*url.URL, error) {
 	return http.ProxyFromEnvironment(r)
 }
 
+// bypassProxy adds the host of a URL to internalHosts.
 func bypassProxy(serverURL string) {
 	if u, err := url.Parse(serverURL); err == nil && u.Hostname() != "" {
 		internalHosts.Store(u.Hostname(), struct{}{})

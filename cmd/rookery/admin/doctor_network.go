@@ -54,16 +54,16 @@ func tryListen(ctx context.Context, p Port) error {
 }
 
 // checkCluster checks that this node can reach the other nodes. A node that reaches none gets only a note, because it
-// may be the first node of a new cluster. If it is not the first node, its /readyz fails, and checkServer reports that
-// problem.
+// may be the first node of a new cluster. If it is not the first, another check reports that it is not ready.
 func (e *examination) checkCluster(ctx context.Context) {
 	const (
 		subject = "gossip"
 		remedy  = "nothing, if this is the first node; otherwise open its port for TCP and UDP, and the next port for TCP, " +
 			"between all nodes"
 	)
+	// e.nodes are the nodes that the running server lists. If doctor could not ask the server, it tries the seeds itself.
 	switch {
-	case len(e.nodes) > 1: // the nodes that the running server lists; empty if doctor could not ask it
+	case len(e.nodes) > 1:
 		e.ok(subject, "the cluster has %d nodes", len(e.nodes))
 	case len(e.Join) == 0:
 		e.ok(subject, "this server is the only node")

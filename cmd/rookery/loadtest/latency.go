@@ -27,7 +27,7 @@ type latencies struct {
 
 func (l *latencies) add(k kind, d time.Duration) {
 	l.mu.Lock()
-	l.waits[k].Add(int64(d))
+	l.waits[k].Add(d.Nanoseconds())
 	l.mu.Unlock()
 }
 
@@ -54,7 +54,8 @@ func (l *latencies) take(users int) result {
 	defer l.mu.Unlock()
 	r := result{users: users, failed: l.failed, err: l.err}
 	for k := range l.waits {
-		r.waits[k] = time.Duration(l.waits[k].Quantile(0.99) * float64(time.Millisecond)) // Quantile returns milliseconds
+		milliseconds := l.waits[k].Quantile(0.99)
+		r.waits[k] = time.Duration(milliseconds * float64(time.Millisecond))
 		l.waits[k] = load.Histogram{}
 	}
 	l.failed, l.err = 0, nil

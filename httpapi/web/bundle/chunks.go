@@ -13,16 +13,20 @@ import (
 // shell is the module with the frame of the page. It is loaded before any module is imported dynamically.
 const shell = "view/app.tsx"
 
+// dynamicImport matches import("./settings"), and captures the relative path.
 var dynamicImport = regexp.MustCompile(`\bimport\("(\.[^"]+)"\)`)
 
 // fewChunks returns a plugin that bundles all scripts of the first page into one file. esbuild calls such files chunks.
 // client is the directory with the sources of the web client.
 //
 // By default, esbuild puts two modules into the same file only if the same entry points import them. A module that is
-// imported dynamically counts as an entry point, so the first page would load dozens of files. The plugin makes every
-// dynamically imported module import the shell. Now all entry points import each module of the first page, through the shell.
-// These modules no longer differ in their entry points, so they share one file. At run time the extra import has no effect:
-// the shell is already loaded.
+// imported dynamically counts as an entry point. Suppose the first page has a button and a menu, and a dynamically imported
+// dialog uses only the button. Then the button and the menu go into different files. In this way the first page would
+// load dozens of files.
+//
+// The plugin makes the dialog, and every other dynamically imported module, import the shell. Through the shell, they all
+// import both the button and the menu, which therefore share one file. At run time the extra import has no effect: the shell
+// is already loaded.
 func fewChunks(client string) (api.Plugin, error) {
 	isDynamic, err := findDynamicImports(client)
 	if err != nil {

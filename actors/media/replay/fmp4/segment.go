@@ -30,7 +30,7 @@ type TrackRun struct {
 func WriteSegment(w io.Writer, sequence uint32, video, audio TrackRun) (size int64, err error) {
 	videoSize, audioSize := video.size(), audio.size()
 	var index []byte
-	for range 2 { // the index contains offsets that depend on its own size, which is known after the first pass
+	for range 2 { // the first pass finds the size of the index; the second needs that size to write the right offsets
 		dataOffset := len(index) + 8 // the samples start after the index and the 8-byte header of the mdat box
 		videoTraf, audioTraf := video.encodeTraf(videoTrack, dataOffset), audio.encodeTraf(audioTrack, dataOffset+videoSize)
 		index = box(&mp4.Moof{}, box(&mp4.Mfhd{SequenceNumber: sequence}), videoTraf, audioTraf) // box(fields, inner boxes...)
@@ -45,11 +45,11 @@ func WriteSegment(w io.Writer, sequence uint32, video, audio TrackRun) (size int
 	return int64(len(header) + videoSize + audioSize), out.Flush()
 }
 
-func (r *TrackRun) size() (bytes int) {
+func (r *TrackRun) size() (sum int) {
 	for _, s := range r.Samples {
-		bytes += len(s.Data)
+		sum += len(s.Data)
 	}
-	return bytes
+	return sum
 }
 
 // Flags of samples and boxes. The previous release can read a segment only if it has exactly these values.
@@ -139,9 +139,9 @@ func ReadSegmentIndex(path string) (index *SegmentIndex, err error) {
 	return index, index.parse(moof, int64(found[0].Offset))
 }
 
-// parse reads a moof box, which starts at an offset in the file. Its boxes contain only 32-bit numbers, which parse
-// decodes itself: the library would need a hundred times as long for all samples.
-func (index *SegmentIndex) parse(moof []byte, offset int64) error {
+// parse reads a moof box, which starts at moofOffset in the file. Its boxes contain only 32-bit numbers, which parse
+// decodes itself: package mp4 would need a hundred times as long for all samples.
+func (index *SegmentIndex) parse(moof []byte, moofOffset int64) error {
 	boxes, err := mp4.ExtractBoxes(bytes.NewReader(moof), nil /* not inside a box */, []mp4.BoxPath{
 		{mp4.BoxTypeMoof(), mp4.BoxTypeMfhd()},
 		{mp4.BoxTypeMoof(), mp4.BoxTypeTraf(), mp4.BoxTypeTfhd()},
@@ -171,7 +171,7 @@ func (index *SegmentIndex) parse(moof []byte, offset int64) error {
 		case info.Type == mp4.BoxTypeTfdt() && n == 3:
 			track.Start = uint64(numbers[1])<<32 | uint64(numbers[2])
 		case info.Type == mp4.BoxTypeTrun() && n > 3 && n%3 == 0: // flags, sample count, data offset; then 3 numbers per sample
-			track.Offset = offset + int64(numbers[2])
+			track.Offset = moofOffset + int64(numbers[2])
 			end := track.Offset
 			for s := range slices.Chunk(numbers[3:], 3) {
 				duration, size, flags := s[0], s[1], s[2]

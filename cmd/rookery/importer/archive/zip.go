@@ -9,9 +9,10 @@ import (
 )
 
 const (
-	maxDirectory = 1 << 30 // bytes of the list of files at the end of a zip file
-	// A file that is larger than minBomb, and more than maxRatio times its packed size, is a decompression bomb. Deflate
-	// reaches a ratio of 1032; messages and pictures stay below 100.
+	maxListSize = 1 << 30 // bytes of the list of files at the end of a zip file
+
+	// A file counts as a decompression bomb if it unpacks to more than minBomb bytes, and to more than maxRatio times
+	// its packed size. Deflate reaches a ratio of 1032; messages and pictures stay below 100.
 	minBomb  = 64 << 20
 	maxRatio = 300
 )
@@ -29,7 +30,7 @@ func (a *Archive) openZip(name string, size int64) error {
 	if err != nil {
 		return err
 	}
-	limited := &limitedReaderAt{file: file, remaining: maxDirectory}
+	limited := &limitedReaderAt{file: file, remaining: maxListSize}
 	r, err := zip.NewReader(limited, size)
 	if err == nil {
 		err = a.listZip(r, size)
@@ -45,7 +46,7 @@ func (a *Archive) openZip(name string, size int64) error {
 		_ = file.Close()
 		return err
 	}
-	limited.remaining = -1 // the limit is only for the list of files, which zip.NewReader has read
+	limited.unlimited = true // the limit is only for the list of files, which zip.NewReader has read
 	a.close = file.Close
 	a.open = func(f File) (io.ReadCloser, error) {
 		from := r.File[f.index]
@@ -89,15 +90,17 @@ func (a *Archive) listZip(r *zip.Reader, size int64) error {
 // limitedReaderAt limits how much is read from a file.
 type limitedReaderAt struct {
 	file      io.ReaderAt
-	remaining int64 // bytes that may still be read; negative: no limit
+	remaining int64 // bytes that may still be read
+	unlimited bool  // if true, remaining is ignored
 }
 
 func (r *limitedReaderAt) ReadAt(b []byte, at int64) (int, error) {
-	if r.remaining >= 0 {
-		if r.remaining -= int64(len(b)); r.remaining < 0 {
-			r.remaining = 0 // a negative value would lift the limit
+	if !r.unlimited {
+		if int64(len(b)) > r.remaining {
+			r.remaining = 0 // later reads fail too
 			return 0, errLongList
 		}
+		r.remaining -= int64(len(b))
 	}
 	return r.file.ReadAt(b, at)
 }

@@ -139,9 +139,10 @@ type (
 
 // eachOf decodes at most limit elements of a JSON array, and calls f for each. If a field of an element has the wrong
 // type, eachOf calls onInvalid, and f still gets the other fields. eachOf also calls onInvalid if list has more than
-// limit elements, or is not an array.
+// limit elements, is not an array, or is not valid JSON. In these cases it stops.
 func eachOf[T any](list json.RawMessage, limit int, onInvalid func(), f func(v T)) {
-	if len(list) <= len("[]") || bytes.Equal(list, []byte("null")) { // empty or missing
+	tooShortForAnElement := len(list) <= len("[]") // also true for a missing list
+	if tooShortForAnElement || bytes.Equal(list, []byte("null")) {
 		return
 	}
 	d := json.NewDecoder(bytes.NewReader(list))

@@ -21,15 +21,15 @@ func Pieces(text string) iter.Seq2[string, bool] {
 				break
 			}
 			at += next
-			length := countBackticks(text[at:])
+			backticks := countBackticks(text[at:])
 			end := -1 // index after the closing backticks; -1: there are none
-			if !neverClosed[length] {
-				end = findCodeEnd(text, at+length, length)
-				searchedAllLines := length > 2 // for one or two backticks, findCodeEnd searches only the current line
-				neverClosed[length] = end < 0 && searchedAllLines
+			if !neverClosed[backticks] {
+				end = findCodeEnd(text, at+backticks, backticks)
+				searchedAllLines := backticks > 2 // for one or two backticks, findCodeEnd searches only the current line
+				neverClosed[backticks] = end < 0 && searchedAllLines
 			}
 			if end < 0 {
-				at += length
+				at += backticks
 				continue
 			}
 			if at > begin && !yield(text[begin:at], false) {

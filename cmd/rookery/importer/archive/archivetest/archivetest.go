@@ -1,5 +1,6 @@
 // Package archivetest helps to test importers. An export is the data that another chat server has written to files, and a
-// source (importer.Source) reads it. The package writes exports, and collects what a source reads from them.
+// source (importer.Source) reads it in parts, such as one for each channel. The package writes exports, and collects what
+// a source reads from them.
 package archivetest
 
 import (
