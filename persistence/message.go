@@ -163,11 +163,11 @@ func (l *Log) queue(b *pgx.Batch, in protocol.Place, scope LogScope) {
 
 // ChannelLog reads the settings and the newest messages of a channel in one round trip.
 func (db *DB) ChannelLog(ctx context.Context, channel protocol.ChannelID, scope LogScope) (protocol.ChannelSettings, *Log, error) {
-	const maxScanned = 5000 // of the newest messages, to find the users who must wait in slow mode
 	settings, log := protocol.ChannelSettings{Missing: true}, &Log{} // Missing stays true if there is no such channel
 	b := &pgx.Batch{}
 	queueRow(b, &settings, selectChannelSettings, channel)
 	log.queue(b, protocol.InChannel(channel), scope)
+	const maxScanned = 5000 // of the newest messages, to find the users who must wait in slow mode
 	queueList(b, &log.LastSends, scanStruct[LastSend], selectLastSends, channel, maxScanned, scope.Now)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
 		return settings, nil, translateError(err, "load channel "+channel.String())

@@ -93,8 +93,7 @@ type LastDirectMessage struct {
 	DirectMessageGroupID *GroupID  `json:"directMessageGroupId,omitempty"` // only in lists of groups
 }
 
-// GroupMembers is the payload of the event dmGroupUpdated: CreateDirect has returned a new or existing group, or
-// the members, name or picture of a group have changed.
+// GroupMembers is the payload of the event dmGroupUpdated: the members, name or picture of a group have changed.
 type GroupMembers struct {
 	DirectMessageGroupID GroupID  `json:"directMessageGroupId"`
 	UserIDs              []UserID `json:"userIds"` // all members; a receiver who is not among them has left
