@@ -39,7 +39,7 @@ type Node struct {
 	peerQueues     *peerQueues    // limits the messages that wait for each other node
 	flushRounds    flushRounds    // lets concurrent calls of flush wait for the same confirmations from other nodes
 	lossDetector   lossDetector   // notices lost messages to named actors
-	connectionEnds connectionEnds // keeps a new connection open when the previous one ends
+	connectionEnds connectionEnds // keeps a failed connection from also closing its successor
 	counters       counters
 
 	resendDelay    time.Duration // until an unanswered ask is sent again; only tests change it
@@ -126,8 +126,8 @@ func (n *Node) listen(ctx context.Context) error {
 		return err
 	}
 	n.membership = gossip
-	if gossip.gossipBindPort != 0 { // a fixed port: test it here, because memberlist's error would not wrap syscall.EADDRINUSE
-		if _, err := freePort(ctx, gossip.bindHost, gossip.gossipBindPort); err != nil { // fails if the port is in use
+	if gossip.gossipBindPort != 0 { // check that a fixed port is free: memberlist's error would not wrap syscall.EADDRINUSE
+		if _, err := freePort(ctx, gossip.bindHost, gossip.gossipBindPort); err != nil {
 			return fmt.Errorf("cluster: listen for gossip: %w", err)
 		}
 	}
@@ -191,8 +191,8 @@ func (n *Node) Owner(kind, id string) (nodeID string, isSelf bool) {
 	return owner.ID, owner.isSelf
 }
 
-// FormerOwner returns the node that ran the virtual actor before this one, if the actor moved within the last 15
-// seconds, and otherwise nil. That node may have failed since.
+// FormerOwner returns the node from which the virtual actor has moved to this node. That node may have failed since.
+// The result is nil if the actor has not moved within the last 15 seconds.
 func (n *Node) FormerOwner(kind, id string) *Member {
 	return n.topology.Load().lastOtherOwner(actorKey{kind, id})
 }

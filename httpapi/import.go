@@ -17,7 +17,7 @@ var errStorageFull = protocol.Unavailable("The server has no disk space for the 
 // returns the state of the import. The state names the part that the client should send next. So a reply that got lost,
 // or a part that was sent twice, does no harm.
 func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
-	// The operation ImportPart decides whether the caller may upload, and whether this is the part that comes next.
+	// The operation ImportPart checks that the caller may upload. It sets grant.Size to 0 if this is not the next part.
 	grant, err := performAs[protocol.ImportPartGrant](x, &protocol.ImportPart.Operation)
 	if err != nil {
 		return nil, err
@@ -25,7 +25,7 @@ func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
 	if err := s.storeImportPart(x, grant); err != nil {
 		return nil, err
 	}
-	if grant.Size == 0 { // not the next part, so it was discarded and the state is unchanged
+	if grant.Size == 0 { // the part was discarded, so the state is unchanged
 		return s.cfg.DB.FindImport(x.r.Context(), grant.ID)
 	}
 	return s.cfg.DB.CountImportPart(x.r.Context(), grant.ID, grant.Number) // records the part and returns the new state
@@ -39,8 +39,7 @@ func (s *Server) storeImportPart(x *exchange, grant *protocol.ImportPartGrant) e
 	if grant.Size > 0 && isLengthKnown && x.r.ContentLength != grant.Size {
 		return wrongPartSize(grant)
 	}
-	// After budget bytes, every read of body fails with errBudget. The budget is one byte more than the largest part, so
-	// that the read after such a part returns io.EOF instead.
+	// Reading body fails with errBudget once budget bytes have been read. The extra byte lets a full part reach io.EOF.
 	const budget = protocol.ImportPartSize + 1
 	body, resetDeadlines := s.receiveBody(x, budget)
 	defer resetDeadlines()

@@ -16,8 +16,8 @@ var (
 		SELECT r.id::text FROM import_row r WHERE r.kind = 'file' AND r.id = ANY ($1::uuid[])
 			AND NOT EXISTS (SELECT FROM file f WHERE f.id = r.id AND f.size = 0 AND f.deleted_at IS NULL)`)
 
-	// addContent also resets width, height and thumbnail_tries, so that the server measures files and makes thumbnails.
-	addContent = query(`
+	// fillEmptyFiles adds the content. Its last three assignments make the server measure the files and create thumbnails.
+	fillEmptyFiles = query(`
 		UPDATE file f SET size = c.size::bigint, checksum = c.checksum, mime_type = c.mime_type, file_type = c.file_type, storage_type = c.storage_type,
 			storage_path = c.storage_path, thumbnail_path = c.thumbnail_path, width = NULL, height = NULL, thumbnail_tries = 0
 		FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::text[], $8::text[])
@@ -42,7 +42,7 @@ func setOf[T comparable](list []T) map[T]bool {
 // addContents completes files that an earlier import stored without content. rows belong to the table ImportFiles.
 func (i *Import) addContents(ctx context.Context, tx pgx.Tx, rows []*ImportRow) error {
 	isNewOrRefused := func(r *ImportRow) bool { return r.Outcome == ImportAdded || r.Outcome == ImportRefused }
-	existing := slices.DeleteFunc(slices.Clone(rows), isNewOrRefused)
+	existing := slices.DeleteFunc(slices.Clone(rows), isNewOrRefused) // the files that were stored before
 	if len(existing) == 0 {
 		return nil
 	}
@@ -50,12 +50,12 @@ func (i *Import) addContents(ctx context.Context, tx pgx.Tx, rows []*ImportRow) 
 	for _, name := range []string{"id", "size", "checksum", "mime_type", "file_type", "storage_type", "storage_path", "thumbnail_path"} {
 		args = append(args, valuesOf(existing, ImportFiles.index(name)))
 	}
-	changed, err := collect(ctx, tx, pgx.RowTo[string], addContent, args...)
+	changed, err := collect(ctx, tx, pgx.RowTo[string], fillEmptyFiles, args...)
 	if err != nil {
 		return fmt.Errorf("add contents of files: %w", err)
 	}
 	for _, r := range rows {
-		isFromEarlierImport := r.Outcome == ImportKnown // the other existing files were stored and counted by this run
+		isFromEarlierImport := r.Outcome == ImportKnown // a file that this run has stored is already counted in the report
 		if isFromEarlierImport && slices.Contains(changed, *r.Values[0] /* ID */) {
 			r.Outcome = ImportAdded
 			r.recordChange("only its name was here: its content is added")

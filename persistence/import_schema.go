@@ -9,7 +9,7 @@ import (
 // are stored by Import.InsertMessages. The second argument of newImportTable is a function that resolves a conflict with
 // an existing row, for example by changing a name that is taken. If it is nil, a conflicting row is refused.
 // A reference is a foreign key. If the row that it refers to is missing, mayBeMissing stores null, while mustExist and
-// mustExistIfSet refuse the imported row. mustExistIfSet accepts a null reference. referenceKind explains the other kinds.
+// mustExistIfSet refuse the imported row. mustExistIfSet accepts a null reference.
 var (
 	ImportUsers = newImportTable("app_user", freeUsername,
 		column("username", "text"), column("email", "text"), column("verified", "boolean"), column("password_hash", "text"), column("role", "text"),
@@ -149,7 +149,7 @@ func lastReadColumn(column string) string {
 		= coalesce(i.channel_id, i.direct_message_group_id))`
 }
 
-// The following functions resolve conflicts (ImportTable.variant). r is a fresh copy of the refused row, and n is the
+// The following functions resolve a conflict with an existing row. r is a fresh copy of the refused row, and n is the
 // number of the attempt, starting at 1. They change r and describe the change, or return "" to give up.
 
 // freeUsername first removes the e-mail address (n = 1). Then it tries each new username twice: name_2 with the address
@@ -164,7 +164,7 @@ func freeUsername(t *ImportTable, r *ImportRow, n int) string {
 		return "another user has its e-mail address: left empty"
 	}
 	const maxLength = 32 // of a username
-	r.Values[name] = new(withSuffix(*r.Values[name], "_"+r.uniqueSuffix(n, n/2+1), maxLength))
+	r.Values[name] = new(withSuffix(*r.Values[name], "_"+r.uniqueSuffix(n, n/2+1 /* 2, 2, 3, 3, ... */), maxLength))
 	if n%2 == 0 {
 		return "its username was taken: changed"
 	}
@@ -172,7 +172,7 @@ func freeUsername(t *ImportTable, r *ImportRow, n int) string {
 	return "its username and e-mail address were taken: changed"
 }
 
-// freeName appends the separator and a number to the name of a row.
+// freeName appends the separator and a number to the name of a row: 2 in the first attempt, then 3, and so on.
 func freeName(separator string) func(*ImportTable, *ImportRow, int) string {
 	return func(t *ImportTable, r *ImportRow, n int) string {
 		name := r.Values[t.index("name")]

@@ -13,6 +13,7 @@ import (
 const publicUserColumns = `u.id, u.username, u.role, u.avatar_file_id, u.banner_file_id, u.last_seen, u.display_name, u.bio,
 	u.status, u.placeholder`
 
+// userColumns returns publicUserColumns with another table alias than u.
 func userColumns(alias string) string { return strings.ReplaceAll(publicUserColumns, "u.", alias+".") }
 
 var (
@@ -33,8 +34,8 @@ var (
 	// becomes the first.
 	lockInstance = query(`SELECT registration_mode, default_storage_quota_bytes FROM instance_settings FOR NO KEY UPDATE`)
 
-	// selectRegistered finds the user that an earlier attempt of a registration has stored. $1 is NewUser.ID. If that
-	// attempt claimed a placeholder, the user has another ID. The attempt then stored $2, the hash of NewUser.ID, in the claim.
+	// selectRegistered finds the user that an earlier attempt of a registration has stored. $1 is NewUser.ID and $2 its hash.
+	// A claimed placeholder keeps its own ID, so an attempt that claims one leaves $2 in the claim's token_hash.
 	selectRegistered = query(`SELECT id FROM app_user WHERE id = $1 UNION ALL SELECT user_id FROM placeholder_claim WHERE token_hash = $2`)
 
 	// insertUser stores a new user. The first one becomes an owner of the instance.
@@ -45,7 +46,7 @@ var (
 		RETURNING ` + publicUserColumns)
 
 	// joinInvitedCommunities adds the new user $2 to the communities of the invite $1, at the time $3. It skips communities
-	// in which the creator of the invite has lost the right to invite, for example after a ban.
+	// into which the invite's creator u may no longer invite (mayInviteInto), for example after a ban.
 	joinInvitedCommunities = query(`
 		INSERT INTO membership (id, joined_at, user_id, community_id)
 		SELECT gen_random_uuid(), $3, $2, c.id
@@ -53,9 +54,9 @@ var (
 		JOIN instance_invite_default_community d ON d.invite_id = i.id JOIN community c ON c.id = d.community_id
 		WHERE i.id = $1 AND c.deleted_at IS NULL AND ` + mayInviteInto)
 
-	// restoreInvitedRoles creates the default role for members (name $2, actions $3, time $4) in those communities of the
-	// new user $1 that have no role with this name.
-	restoreInvitedRoles = query(`
+	// insertMissingMemberRoles creates the default role for members (name $2, actions $3, time $4) in those communities
+	// of the new user $1 that have no role with this name.
+	insertMissingMemberRoles = query(`
 		INSERT INTO role (id, name, community_id, is_default, actions, created_at)
 		SELECT gen_random_uuid(), $2, m.community_id, true, $3, $4 FROM membership m WHERE m.user_id = $1
 		ON CONFLICT (community_id, name) WHERE community_id IS NOT NULL DO NOTHING`)
@@ -94,7 +95,7 @@ type UserRows struct {
 
 // User reads a user with the IDs of the user's communities.
 func (db *DB) User(ctx context.Context, id protocol.UserID) (UserRows, error) {
-	r, _, err := db.users.get(ctx, id)          // one call of readUsers serves many concurrent callers
+	r, _, err := db.users.get(ctx, id)          // calls readUsers, once for many concurrent callers; r is zero if not found
 	r.Communities = slices.Clone(r.Communities) // other callers may have got the same slice
 	return r, translateError(err, "read user "+id.String())
 }
@@ -163,8 +164,7 @@ func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Regis
 // storage quota of new users.
 func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int64, r *Registered) error {
 	var invite protocol.InviteID
-	// With open registration an invite is optional. If there is one, its creator needs only the right to invite to a community.
-	if isOpen := mode == RegistrationOpen; n.InviteCode != "" || !isOpen {
+	if isOpen := mode == RegistrationOpen; n.InviteCode != "" || !isOpen { // with open registration an invite is optional
 		if err := tx.QueryRow(ctx, redeemInvite, n.InviteCode, n.At, isOpen).Scan(&invite); err != nil {
 			return ifNoRows(err, errNoSuchInvite)
 		}
@@ -179,7 +179,7 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 	b := &pgx.Batch{}
 	b.Queue(insertInviteUsage, protocol.NewRandomID[anyRow](), invite, n.ID, n.At)
 	b.Queue(joinInvitedCommunities, invite, n.ID, n.At)
-	b.Queue(restoreInvitedRoles, n.ID, n.MemberRole.Name, n.MemberRole.Actions, n.At)
+	b.Queue(insertMissingMemberRoles, n.ID, n.MemberRole.Name, n.MemberRole.Actions, n.At)
 	b.Queue(assignInvitedRoles, n.ID, n.MemberRole.Name)
 	b.Queue(enterInvitedChannels, n.ID, n.At, n.ChannelName)
 	queueList(b, &r.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, n.ID)

@@ -60,10 +60,10 @@ func CheckInstanceLimit(size, limit int64) error {
 	return &Error{Code: CodeFileTooLarge, Message: "File exceeds maximum size of " + formatBytes(limit)}
 }
 
-// ErrQuota returns the error for an upload that exceeds the user's quota. The parameter unused is the remaining quota in
-// bytes. It is negative if the quota was reduced below what the user already stores.
-func ErrQuota(unused int64) error {
-	text := "Upload would exceed storage quota. " + formatBytes(max(unused, 0)) + " remaining"
+// ErrQuota returns the error for an upload that exceeds the user's quota. remainingBytes is negative if the quota was
+// reduced below what the user already stores.
+func ErrQuota(remainingBytes int64) error {
+	text := "Upload would exceed storage quota. " + formatBytes(max(remainingBytes, 0)) + " remaining"
 	return &Error{Code: CodeFileTooLarge, Message: text}
 }
 

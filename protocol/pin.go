@@ -33,7 +33,7 @@ type PinnedMessage struct {
 }
 
 // Operations of moderators on messages. Moderators may use them even on messages of users with a higher role.
-// The reply Moderated confirms a moderator's action. A TimedGrant also holds the time, but PinList does not use it.
+// The reply Moderated confirms a moderator's action. PinList ignores the current time that its TimedGrant carries.
 var (
 	MessagePin = Define[PinMessage, Moderated](Operation{
 		Name: "message.pin", Method: "POST", Path: "/api/moderation/pin/{messageId}", Status: 200,

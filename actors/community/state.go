@@ -57,7 +57,7 @@ func load(ctx context.Context, db *persistence.DB, id protocol.CommunityID, t tu
 	refused, _ := simplelru.NewLRU[protocol.UserID, struct{}](maxRefusedUsers, nil /* onEvict */) // never fails
 	s := &State{
 		db: db, id: id,
-		accessVersion:   t.Owner.Epoch << 32, // greater than all versions of the previous activation
+		accessVersion:   t.Owner.Epoch << 32, // the low 32 bits count changes, so it exceeds all earlier versions
 		cachingChannels: map[protocol.ChannelID]int64{},
 		refusedUsers:    refused,
 		online:          map[protocol.UserID]protocol.Instant{},
@@ -65,7 +65,7 @@ func load(ctx context.Context, db *persistence.DB, id protocol.CommunityID, t tu
 		namesReadAt:     t.Now,
 	}
 	s.setRows(rows)
-	for _, u := range rows.Order.RecentlyOnline {
+	for _, u := range rows.Order.RecentlyOnline { // rows.Order has the data for sorting the member list
 		s.online[u] = t.Now
 	}
 	for _, c := range s.channels { // any channel may have cached rights from a previous activation
@@ -115,10 +115,9 @@ func (s *State) actions(user protocol.UserID, isInstanceOwner bool) protocol.Act
 }
 
 // authorize reports whether the caller's roles allow an operation. Package turn calls it before the handler, unless the
-// operation needs no permission or an instance-wide one, as creating a community does. Handlers check access to private channels.
-// Only instance owners learn that a community is missing. Others are simply refused, because a missing community has no members.
+// operation needs no permission or an instance-wide one. Access to private channels is left to the handlers.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
-	if s.missing && t.Caller.Owner {
+	if s.missing && t.Caller.Owner { // only instance owners learn this; others are refused below as non-members
 		return turn.Verdict{Err: errNoCommunity}
 	}
 	return turn.Verdict{Allowed: s.actions(t.Caller.UserID, t.Caller.Owner).Has(op.Permission)}

@@ -40,9 +40,10 @@ func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTake
 	if asked == 0 {
 		return nil
 	}
-	notAskedStreams := slices.AppendSeq([]string{}, maps.Keys(notAsked))                 // not nil, which would be null in JSON
-	gap := protocol.Gap{Messages: notAskedStreams, Changes: []string{}, OtherData: true} // both lists hold streams
-	taken := &protocol.SessionTaken{
+	// gap.Messages lists the streams that may lack messages, and gap.Changes those that may lack only changes, such as edits.
+	notAskedStreams := slices.AppendSeq([]string{}, maps.Keys(notAsked)) // not nil, which would be null in JSON
+	gap := protocol.Gap{Messages: notAskedStreams, Changes: []string{}, OtherData: true}
+	session := &protocol.SessionTaken{
 		Fate: protocol.SessionResumed, Seqs: map[string]protocol.SeqMark{}, Revs: map[string]protocol.RevMark{},
 		Events: make([]protocol.MissedEvent, 1), // reserved for the gap event, which is set at the end
 	}
@@ -54,25 +55,25 @@ func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTake
 		for i := range missed.Events {
 			bytes += len(missed.Events[i].Payload)
 		}
-		tooMany := len(taken.Events)+len(missed.Events) > maxMissedEvents || totalBytes+bytes > maxMissedBytes
+		tooMany := len(session.Events)+len(missed.Events) > maxMissedEvents || totalBytes+bytes > maxMissedBytes
 		if !missed.HasAllMessages || tooMany {
 			gap.Messages = append(gap.Messages, stream)
 			continue
 		}
 		totalBytes += bytes
-		taken.Events = append(taken.Events, missed.Events...)
-		taken.Seqs[stream] = protocol.SeqMark{Epoch: missed.Epoch, Seq: missed.Seq} // the session has all messages up to here
+		session.Events = append(session.Events, missed.Events...)
+		session.Seqs[stream] = protocol.SeqMark{Epoch: missed.Epoch, Seq: missed.Seq} // it has all messages up to here
 		if missed.HasAllChanges {
-			taken.Revs[stream] = protocol.RevMark{Epoch: missed.Epoch, Rev: missed.Rev}
+			session.Revs[stream] = protocol.RevMark{Epoch: missed.Epoch, Rev: missed.Rev}
 		} else {
 			gap.Changes = append(gap.Changes, stream)
 		}
 	}
-	taken.Newest = taken.Seqs        // the session has every message up to the newest of each stream
+	session.Newest = session.Seqs    // Newest has the newest message of each stream; here no earlier one is missing
 	payload, _ := json.Marshal(&gap) // cannot fail for these types
-	taken.Events[0] = protocol.MissedEvent{Name: "gap", Payload: payload}
-	taken.LastEvent = l.toResume.lastEvent + int64(len(taken.Events)) // the client's numbers continue
-	return taken
+	session.Events[0] = protocol.MissedEvent{Name: "gap", Payload: payload}
+	session.LastEvent = l.toResume.lastEvent + int64(len(session.Events)) // the client's numbers continue
+	return session
 }
 
 // askOwners queries the owner of each conversation that the client named and the user may read. asked is the number of
@@ -121,7 +122,6 @@ func conversationKind(t protocol.Topic) (kind protocol.Kind, isConversation bool
 		return protocol.KindChannel, true
 	case protocol.TopicKindGroup:
 		return protocol.KindDM, true
-	default:
-		return "", false
 	}
+	return "", false
 }

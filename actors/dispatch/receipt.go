@@ -12,7 +12,8 @@ func (d *Dispatcher) markRead(c command[protocol.MarkRead], g *protocol.ReadGran
 	if m.Seq, m.SentAt, err = d.messagePosition(c, m.Message, g); err != nil {
 		return nil, err
 	}
-	m.ReadByWriting = g.UnstoredPosition.Seq >= m.Seq // the caller sent this or a later message, so others need no read event
+	lastSentSeq := g.UnstoredPosition.Seq  // of the caller's own last message; 0 once Postgres has stored that position
+	m.ReadByWriting = lastSentSeq >= m.Seq // then others already know that the caller has read this far, and get no event
 	return d.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), m)
 }
 

@@ -48,8 +48,8 @@ func (s *Service) sendStep() (more bool) {
 	return more
 }
 
-// prepareEvents runs at startup. It creates the missing events for notifications that nodes of the previous release withdrew.
-// If this is the only node, it then drops all events, because every client must reconnect and fetch its counts anyway.
+// prepareEvents runs at startup. Nodes of the previous release withdraw notifications without an event, so it adds those
+// events. If this is the only node, it then drops all events, because clients must reconnect and fetch their counts anyway.
 func (s *Service) prepareEvents() {
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
 	defer cancel()
@@ -85,15 +85,14 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 }
 
 // receiptEvent returns the event that informs a user's devices that the user has read messages and their notifications.
-// After a crash, another node may send the event again. Duplicates are recognized by their Serial, the id of an event, so
-// every node must compute the same one. It is made from the first half of a notification's id, because the relay uses the
-// second half for the events newNotification and notificationRead.
+// After a crash, another node may send it again. Every node must compute the same eventID, so that relays drop the duplicate.
 func receiptEvent(e *persistence.NotificationEvent) *protocol.Fanout {
 	first := &e.NoLongerUnread[0]
 	topics := []protocol.Topic{protocol.UserTopic(first.User)}
+	eventID := binary.LittleEndian.Uint64(first.ID[:8]) // the second half of first.ID identifies the notification's own events
 	return &protocol.Fanout{
 		Event: protocol.Event{Name: "readReceiptUpdated", Topics: topics, Payload: e.Receipt},
 		// N normally counts the events of an actor. For the relay, MaxUint64 marks an event about a notification.
-		Serial: protocol.Serial{From: binary.LittleEndian.Uint64(first.ID[:8]), N: math.MaxUint64},
+		Serial: protocol.Serial{From: eventID, N: math.MaxUint64},
 	}
 }

@@ -30,8 +30,8 @@ type subscriber struct {
 	heldBack      []*delivery  // events that wait for the greeting
 	startPosition uint64       // position of the last event before it subscribed
 	joined        []joinedRoom // its rooms, in no order
-	endedStays    []stay       // in rooms that the subscriber has left, latest last
-	droppedStays  uint64       // a position: the last event received during any stay that dropStaysEndedBefore removed
+	endedStays    []stay       // when it was in the rooms that it has left, latest last
+	droppedUpTo   uint64       // position of the last event that it received in a stay since dropped from endedStays
 }
 
 func (s *subscriber) isIn(t protocol.Topic) bool {
@@ -50,7 +50,7 @@ func (s *subscriber) dropStaysEndedBefore(oldest uint64) {
 		if st.upTo >= oldest {
 			return false
 		}
-		s.droppedStays = max(s.droppedStays, st.lastReceived())
+		s.droppedUpTo = max(s.droppedUpTo, st.lastReceived())
 		return true
 	})
 }
@@ -87,12 +87,12 @@ func (s *subscriber) stays(yield func(stay) bool) {
 // hasExpiredAfter reports whether an event that the subscriber received after a position may have expired.
 func (s *subscriber) hasExpiredAfter(position uint64) bool {
 	for st := range s.stays {
-		after, expiredUpTo := max(position, st.after), min(st.room.expiredUpTo, st.upTo) // both limited to the stay
-		if expiredUpTo > after {
+		lastExpired := min(st.room.expiredUpTo, st.upTo) // or the end of the stay, if that is earlier
+		if lastExpired > position && lastExpired > st.after {
 			return true
 		}
 	}
-	return s.droppedStays > position
+	return s.droppedUpTo > position
 }
 
 // wasIn reports whether the subscriber was in the room of a topic when the shard delivered the event with a position.
@@ -150,7 +150,7 @@ func (s *subscriber) serialMarks() []protocol.SerialMark {
 	marks := map[markKey]uint64{}
 	if r := s.resumption; r != nil { // keep the marks of the session's earlier sockets
 		for k, n := range r.lastSerials {
-			if n != notificationSerial { // this value means a notification. Each has its own key, so their marks would pile up
+			if n != notificationSerial { // skip notifications: each has its own key, so their marks would pile up
 				marks[k] = n
 			}
 		}

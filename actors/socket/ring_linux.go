@@ -18,8 +18,8 @@ import (
 type ring struct {
 	fd       int
 	layout   ringParams
-	queues   []byte // shared memory: head and tail of both queues, the completions, and the submission queue's slots
-	requests []byte // shared memory: a submission struct for each request; the slots in queues hold indexes into this array
+	queues   []byte // shared memory: both queues; a slot of the submission queue holds an index into requests
+	requests []byte // shared memory: an array of submission structs, one for each request
 
 	sends [maxSocketsPerCall]ringSend
 }
@@ -80,16 +80,17 @@ func newRing() (*ring, error) {
 	}
 	r.fd = int(fd)
 	const access = unix.PROT_READ | unix.PROT_WRITE
+	const indexSize = 4 // bytes
 	var queuesErr, requestsErr error
-	indexesEnd := r.layout.submissions.indexes + 4*r.layout.submissionEntries // the last part of queues; 4 bytes per index
-	r.queues, queuesErr = unix.Mmap(r.fd, 0 /* IORING_OFF_SQ_RING */, int(indexesEnd), access, unix.MAP_SHARED)
+	queuesSize := r.layout.submissions.indexes + indexSize*r.layout.submissionEntries // the indexes come last
+	r.queues, queuesErr = unix.Mmap(r.fd, 0 /* IORING_OFF_SQ_RING */, int(queuesSize), access, unix.MAP_SHARED)
 	r.requests, requestsErr = unix.Mmap(r.fd, offsetOfRequests, maxSocketsPerCall*int(unsafe.Sizeof(submission{})), access, unix.MAP_SHARED)
 	if queuesErr != nil || requestsErr != nil || r.layout.features&featureNativeWork == 0 {
 		r.close()
 		return nil, errors.Join(errors.ErrUnsupported, queuesErr, requestsErr)
 	}
 	for i := range uint32(maxSocketsPerCall) { // slot i of the submission queue always refers to request i
-		r.word(r.layout.submissions.indexes + 4*i).Store(i)
+		r.word(r.layout.submissions.indexes + indexSize*i).Store(i)
 	}
 	return r, nil
 }

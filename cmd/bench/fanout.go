@@ -16,8 +16,10 @@ func runFanout(ctx context.Context, args []string) {
 	highest := flags.Bool("highest", false, "find the highest rate without loss and delay")
 	_ = flags.Parse(args)
 	targets := []target{
-		childTarget{command: "floor"}, childTarget{"floor", []string{"--tick=5ms"}},
-		childTarget{"transport", []string{"--no-io-uring"}}, childTarget{command: "transport"},
+		childTarget{command: "floor"},
+		childTarget{command: "floor", options: []string{"--tick=5ms"}},
+		childTarget{command: "transport", options: []string{"--no-io-uring"}},
+		childTarget{command: "transport"},
 	}
 	printRowHead()
 	floorFigure := 0.0 // the other targets are compared with the floor
@@ -99,6 +101,7 @@ func findHighestRate(ctx context.Context, t target, conns int, load load) (best 
 	}
 	low, high := 0.0, 0.0 // highest reached and lowest missed rate; 0: none yet
 	isAccurate := func() bool { return low != 0 && high != 0 && high/low <= rateAccuracy }
+	const minRate = 0.5 // events per second; below this the search gives up
 	for !isAccurate() {
 		if isReached() {
 			low = load.Rate
@@ -113,7 +116,7 @@ func findHighestRate(ctx context.Context, t target, conns int, load load) (best 
 		default:
 			load.Rate = (low + high) / 2
 		}
-		if load.Rate < 0.5 {
+		if load.Rate < minRate {
 			fail("%s: loses or delays events even at %g events per second", t.name(), load.Rate)
 		}
 	}

@@ -52,23 +52,27 @@ func heifBox(r *Reader) error {
 		size, header = int64(min(binary.BigEndian.Uint64(b[boxHeader:]), math.MaxInt64)), longBoxHeader // #nosec G115 -- bounded
 	}
 	kind := string(b[4:boxHeader])
+	maxSize := math.MaxInt64 - r.offset // r.offset is where this box begins in the file
 	switch {
 	case size == 0: // up to the end of the file
-		size = math.MaxInt64 - r.offset
-	case size < header, size > math.MaxInt64-r.offset:
+		size = maxSize
+	case size < header, size > maxSize:
 		return ErrFormat
 	}
 	if kind != "meta" {
 		r.unchanged = size
-		r.offset += size // where the next box begins in the file
+		r.offset += size
 		return nil
 	}
 	if size > maxHEIFIndex {
 		return ErrFormat
 	}
 	index, err := io.ReadAll(io.LimitReader(r.in, size))
-	if err != nil || int64(len(index)) < size { // io.ReadAll returns no error at the end of the file
-		return eofToFormat(cmp.Or(err, io.EOF))
+	if err != nil {
+		return eofToFormat(err)
+	}
+	if int64(len(index)) < size { // the file ends inside the index
+		return ErrFormat
 	}
 	inIndex, inFile, err := findMetadata(index[header:])
 	if err != nil {
@@ -128,6 +132,9 @@ func findMetadata(index []byte) (inIndex, inFile []span, err error) {
 // metadataItems returns the ids of the items that are EXIF or XMP.
 func metadataItems(infos []byte) (ids map[uint64]bool, err error) {
 	ids = map[uint64]bool{}
+	if len(infos) == 0 { // the index has no box iinf
+		return ids, nil
+	}
 	f := fieldReader{b: infos}
 	countSize := 2
 	if f.uint(1) > 0 { // version
@@ -145,12 +152,13 @@ func metadataItems(infos []byte) (ids map[uint64]bool, err error) {
 		}
 		item.take(3) // flags
 		id := item.uint(idSize)
-		item.take(2)                                                                    // protection
-		if itemType := string(item.take(4)); itemType == "Exif" || itemType == "mime" { // XMP has the type mime
+		item.take(2) // the field item_protection_index
+		itemType := string(item.take(4))
+		if itemType == "Exif" || itemType == "mime" { // XMP has the type mime
 			ids[id] = true
 		}
 	}
-	if f.failed && len(infos) > 0 { // without a box iinf, infos is empty: the reads fail, but that is no error
+	if f.failed {
 		return nil, ErrFormat
 	}
 	return ids, nil
@@ -206,7 +214,7 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 			}
 			e := extent{span: span{int64(offset), int64(offset + length)}, isMetadata: ids[id]} // #nosec G115 -- bounded
 			switch {
-			case method == relativeToFile && e.to == 0: // an empty item: offset 0 is the box ftyp, so no data can be there
+			case method == relativeToFile && e.to == 0: // offset and length are 0: the extent is empty, so skip it
 			case method == relativeToFile:
 				fileExtents = append(fileExtents, e)
 			case method == relativeToIdat && e.to <= itemData.to-itemData.from: // and it fits into idat

@@ -49,24 +49,23 @@ type loader struct {
 	undoStatements []string // undo the schema changes of prepare; they must run in reverse order
 }
 
-// selectSchemaChanges returns pairs of statements to run before and after the rows are copied. They remove and restore
-// foreign keys (which form cycles), indexes (which are faster to build at the end) and triggers (whose effects are already
-// in the rows). The pairs for identity columns do nothing before; afterwards they set the sequence to the highest value plus one.
+// selectSchemaChanges returns pairs of statements to run before and after the rows are copied. Most pairs remove something
+// from the schema and restore it. The column "place" only orders the four kinds of pairs.
 const selectSchemaChanges = `
-	SELECT before, after FROM (
+	SELECT before, after FROM ( -- foreign keys, because they form cycles
 		SELECT 1 AS place, format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) AS before,
 			format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid)) AS after
 		FROM pg_constraint WHERE contype = 'f' AND connamespace = current_schema()::regnamespace
-		UNION ALL
+		UNION ALL -- indexes, because they are faster to build at the end
 		SELECT 2, format('DROP INDEX %s', i.indexrelid::regclass), pg_get_indexdef(i.indexrelid)
 		FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid
 		WHERE c.relnamespace = current_schema()::regnamespace
 			AND NOT EXISTS (SELECT FROM pg_constraint WHERE conindid = i.indexrelid) -- primary keys and unique constraints stay
-		UNION ALL
+		UNION ALL -- triggers, because their effects are already in the rows
 		SELECT 3, format('ALTER TABLE %s DISABLE TRIGGER USER', t.oid::regclass),
 			format('ALTER TABLE %s ENABLE TRIGGER USER', t.oid::regclass)
 		FROM pg_class t WHERE t.relnamespace = current_schema()::regnamespace AND t.relkind = 'r' AND t.relhastriggers
-		UNION ALL
+		UNION ALL -- identity columns: nothing before; afterwards the sequence continues after the highest value
 		SELECT 4, '', format('SELECT setval(%L, coalesce(max(%I), 0) + 1, false) FROM %s',
 			pg_get_serial_sequence(attrelid::regclass::text, attname::text), attname, attrelid::regclass)
 		FROM pg_attribute JOIN pg_class t ON t.oid = attrelid
@@ -107,7 +106,8 @@ func (l *loader) prepare(ctx context.Context) error {
 	var statements []string
 	rows, _ := l.tx.Query(ctx, selectSchemaChanges) // ForEachRow returns the error
 	_, err = pgx.ForEachRow(rows, []any{&before, &after}, func() error {
-		statements, l.undoStatements = append(statements, before), append(l.undoStatements, after)
+		statements = append(statements, before)
+		l.undoStatements = append(l.undoStatements, after)
 		return nil
 	})
 	if err != nil {

@@ -77,7 +77,7 @@ func newSegmenter(target time.Duration, emit func(pendingSegment)) *segmenter {
 	}
 }
 
-// addFrame records a frame if a player can decode it. After lost frames, blank frames or a pause, that takes a key frame.
+// addFrame records a frame if a player can decode it. After lost or blank frames or a pause, it waits for a key frame.
 func (s *segmenter) addFrame(frame *fmp4.Frame, now time.Time) {
 	params := s.updateParameters(frame)
 	if params == nil || len(frame.Data) == 0 || len(frame.Data) > maxFrameSize {
@@ -142,7 +142,7 @@ func (s *segmenter) isSegmentDue(isKey bool, params *fmp4.Parameters, position i
 }
 
 func (s *segmenter) startSegment(timestamp int64, params *fmp4.Parameters, now time.Time) {
-	if s.end == 0 || s.afterPause { // the first segment, or the first after a pause: map this timestamp to position s.end
+	if s.end == 0 || s.afterPause { // the first segment, or the first after a pause: it begins where the recording ends
 		s.startTimestamp = timestamp - s.end
 		s.audio.restart(s.end, now) // the audio must be aligned with the video again
 	}
@@ -152,7 +152,7 @@ func (s *segmenter) startSegment(timestamp int64, params *fmp4.Parameters, now t
 	s.afterPause = false
 }
 
-// endSegment emits the current segment, with the audio until its end position. take aligns that audio with the video clock.
+// endSegment ends the current segment at position, adds the audio of the same period, and emits the segment.
 func (s *segmenter) endSegment(position int64) {
 	s.end = position
 	s.current.audio = s.audio.take(s.segmentStart, position, s.startTimestamp, &s.videoClock)

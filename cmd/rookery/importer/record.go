@@ -54,8 +54,8 @@ type Community struct {
 	CreatedAt   time.Time // zero: unknown
 }
 
-// Category is a heading above channels. This server has no categories, so a source should give the channels of a
-// category adjacent positions.
+// Category is a heading above channels. This server has no categories, so the core only reports that it is left out.
+// To keep the channels of a category together, a source should give them adjacent positions.
 type Category struct {
 	Key       Key
 	Community Key
@@ -113,8 +113,10 @@ type Message struct {
 	Author       Key // empty: the account was deleted
 	SentAt       time.Time
 	// Order decides between messages of the same millisecond: the lower one is first.
-	Order    int64
-	EditedAt time.Time // zero: never. If this time is later than the stored one, a repeated import may replace the text
+	Order int64
+	// EditedAt is zero if the message was never edited. If it is later than the stored time, a repeated import replaces
+	// the text, unless the message was edited or deleted on this server.
+	EditedAt time.Time
 	Text     []Span
 	Thread   Key // the message that began the thread; empty: this message is no thread reply
 	// ReplyTo is the message to which this one replies outside of a thread; empty: none. The core puts a quote of that

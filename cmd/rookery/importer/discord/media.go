@@ -20,7 +20,8 @@ var longHash = regexp.MustCompile(`-[0-9a-f]{16}\.[^./]*$`)
 // findMedia returns the path of a downloaded file, or "" if the file is not found. base is the folder of the export
 // that refers to the file. reference is the text in that export: a path relative to base, an absolute path on the
 // machine that made the export, or a URL if the file was not downloaded. Paths may use slashes or backslashes.
-// leavesFolder is true if the file is not found and reference is a relative path that leads out of the imported folder.
+//
+// leavesFolder is true if the file is not found and reference leads out of the imported folder, as ../../a.png may.
 func (e *Export) findMedia(base, reference string) (found string, leavesFolder bool) {
 	if reference == "" || len(reference) > maxReference || strings.Contains(reference, "://") {
 		return "", false
@@ -35,24 +36,32 @@ func (e *Export) findMedia(base, reference string) (found string, leavesFolder b
 			return direct, false
 		}
 	}
+	if moved := e.findMovedMedia(base, reference); moved != "" {
+		return moved, false
+	}
+	return "", leavesFolder
+}
+
+// findMovedMedia looks for a file that is not where reference says. It returns the path, or "" if the file is not found.
+func (e *Export) findMovedMedia(base, reference string) string {
 	name := path.Base(reference)
 	if name == "." || name == ".." || name == "/" {
-		return "", leavesFolder
+		return ""
 	}
 	// The file's folder may have been moved or renamed. Try a folder of the same name next to the export, then one at the
 	// top level, and then the known folders with downloaded files.
 	formerFolder := path.Base(path.Dir(reference))
 	for _, folder := range append([]string{path.Join(base, formerFolder), formerFolder}, e.mediaFolders...) {
 		if moved := path.Join(folder, name); e.hasFile(moved) {
-			return moved, false
+			return moved
 		}
 	}
 	// A zip program may have garbled the name of the file, but not the hash at its end.
 	renamed := e.byHash[longHash.FindString(name)] // "" if name has no hash, or no file is known by that hash
 	if e.hasFile(renamed) {
-		return renamed, false
+		return renamed
 	}
-	return "", leavesFolder
+	return ""
 }
 
 // hasFile reports whether the imported folder has this file. It ignores hidden files and folders, because the exporter

@@ -78,14 +78,16 @@ func isSlackHost(host string) bool {
 		strings.HasSuffix(host, ".slack-edge.com")
 }
 
-// markdownLink returns "[text](address)". It returns the bare address if the text adds nothing to it, and "text
-// (address)" if either of the two does not fit the syntax of a link.
+// markdownLink returns "[text](address)". It returns the bare address if the text adds nothing to it. It returns
+// "text (address)" if the text is too long, or if the text or the address would break the syntax of a link.
 func markdownLink(address, text string) string {
+	const maxTextBytes = 300
 	textIsHost := !strings.Contains(text, "/") && strings.HasSuffix(address, "://"+text) // such as example.com
+	breaksSyntax := strings.ContainsAny(text, "[]\n") || strings.ContainsAny(address, " ()<>")
 	switch {
 	case text == "" || text == address || textIsHost:
 		return address
-	case strings.ContainsAny(text, "[]\n") || strings.ContainsAny(address, " ()<>") || len(text) > 300:
+	case breaksSyntax || len(text) > maxTextBytes:
 		return text + " (" + address + ")"
 	}
 	return "[" + text + "](" + address + ")"
