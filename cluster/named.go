@@ -34,7 +34,7 @@ func (n *Node) Spawn(name string, props *actor.Props) (*actor.PID, error) {
 	n.namedActors.actors[name] = h
 	n.namedActors.mu.Unlock()
 	if err := h.spawn(props, name); err != nil {
-		h.removeAndAnswerAsks(askResult{status: statusNotHere}) // asks that have arrived already will try again
+		h.removeAndAnswerAsks(askResult{status: statusNotHere}) // the senders of waiting asks will try again
 		return nil, err
 	}
 	return h.pid, nil
@@ -55,6 +55,7 @@ func (n *Node) deliver(key actorKey, message any) status {
 	return h.enqueue(message)
 }
 
+// removeActor forgets an actor, so that deliver no longer finds it.
 func (n *Node) removeActor(h *hostedActor) {
 	if isActivation := h.kind != nil; isActivation {
 		n.activations.remove(h)

@@ -35,19 +35,19 @@ var (
 // errUnprocessable matches all errors about the content of a file, because errors.Is compares only their code.
 var errUnprocessable = &protocol.Error{Code: protocol.CodeUnprocessable}
 
-// uploadHandler returns the handler of an operation that receives a file. The function receive must store the file and
+// uploadHandler returns the handler of an operation that receives a file. The function handle must store the file and
 // return the reply.
-func (s *Server) uploadHandler(op *protocol.Operation, receive func(*exchange) (any, error)) handler {
-	waitAndReceive := func(x *exchange) (any, error) {
-		release, err := s.uploads.acquire(x.r.Context(), x.caller.UserID)
+func (s *Server) uploadHandler(op *protocol.Operation, handle func(*exchange) (any, error)) handler {
+	waitAndHandle := func(x *exchange) (any, error) {
+		release, err := s.uploads.acquire(x.r.Context(), x.caller.UserID) // waits while too many uploads run
 		if err != nil {
 			return nil, err
 		}
 		defer release()
-		return receive(x)
+		return handle(x)
 	}
 	return func(x *exchange) error {
-		reply, err := waitAndReceive(x)
+		reply, err := waitAndHandle(x)
 		// When the handler returns, net/http reads the rest of the body. The client might never send it, so allow only as
 		// much time as a client gets for uploading 128 KiB.
 		_ = http.NewResponseController(x.w).SetReadDeadline(time.Now().Add(s.uploadTimePer128KiB))
@@ -109,13 +109,13 @@ func (u *upload) check() (*protocol.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := protocol.CheckInstanceLimit(u.received.n, u.allowance.Limit); err != nil {
+	if err := protocol.CheckInstanceLimit(u.received.n, u.allowance.Limit); err != nil { // limit in the settings
 		return nil, err
 	}
 	if u.size > u.allowance.Remaining { // StoreFile checks it again, because other uploads may have used the quota
 		return nil, protocol.ErrQuota(u.allowance.Remaining)
 	}
-	if err := protocol.CheckResourceLimits(resourceType, u.mimeType, u.received.n); err != nil {
+	if err := protocol.CheckResourceLimits(resourceType, u.mimeType, u.received.n); err != nil { // limits of resourceType
 		return nil, err
 	}
 	switch {
@@ -166,7 +166,7 @@ func (u *upload) store(f *protocol.File) error {
 	// Only a *protocol.Error proves that no row was added. After any other error, such as a lost connection, the row
 	// might exist, so the content must stay. If the row does not exist after all, a periodic job deletes the content.
 	_, isRefusal := errors.AsType[*protocol.Error](err)
-	u.mayHaveRow = !isRefusal // if true, discard keeps the content
+	u.mayHaveRow = err == nil || !isRefusal // if true, discard keeps the content
 	return err
 }
 

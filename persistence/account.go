@@ -14,7 +14,7 @@ var (
 	selectLoginByID   = query(`SELECT ` + loginColumns + ` FROM app_user WHERE id = $1`)
 
 	// selectAccountStates reads, for each pair of a user in $1 and a time in $2, the account and its revoked tokens
-	// that expire after that time. Subqueries wrap $1 (usersArg) and $2 to hide their sizes, so Postgres reuses one plan.
+	// that expire after that time. usersArg is $1. A subquery hides the length of each array, so Postgres reuses one plan.
 	selectAccountStates = query(`
 		SELECT k.user_id, k.now, u.username, u.role, u.banned, ` + instanceActions("u.id") + `,
 			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now)
@@ -139,7 +139,7 @@ func (db *DB) SetAccountBan(ctx context.Context, owner Owner, ban AccountBan) (p
 	return u, err
 }
 
-// adminUserColumns ends with the time at which the deletion of the account began.
+// adminUserColumns are the columns of a protocol.AdminUser. The last is when the deletion of the account began.
 const adminUserColumns = publicUserColumns + `, u.email, u.verified, u.created_at, u.status_updated_at,
 	u.banned, u.banned_at, u.banned_by, u.storage_quota_bytes, u.storage_used_bytes, coalesce(u.erasing_at, u.leaving_at)`
 
@@ -147,8 +147,8 @@ var (
 	selectAdminUser = query(`SELECT ` + adminUserColumns + ` FROM app_user u WHERE u.id = $1`)
 
 	// selectAdminUsers returns up to $4 accounts after the account $5, filtered by ban ($6), role ($7) and a search text.
-	// nameArgs turns the text into $1 to $3; an empty text makes $1 '%%'. The indexed column name_parts has hashes of substrings
-	// of the names and the e-mail address. Accounts from earlier releases may have neither name_parts nor folded_name.
+	// $1 and $3 are LIKE patterns for the text, folded and in lower case; '%%' means no text. $2 has hashes of pieces of the
+	// text, for the index on name_parts. Accounts from earlier releases may have neither name_parts nor folded_name.
 	selectAdminUsers = query(`
 		SELECT ` + adminUserColumns + ` FROM app_user u
 		WHERE ($5::uuid IS NULL OR (u.created_at, u.id) < (SELECT created_at, id FROM app_user WHERE id = $5))
@@ -187,7 +187,7 @@ func (db *DB) AdminUsers(ctx context.Context, f AccountFilter, limit int) (proto
 	return p, err
 }
 
-// SetUserRole promotes a user to instance owner, or demotes an instance owner. The caller must be an instance owner,
+// SetUserRole makes the user id an instance owner or an ordinary user. The user caller must be an instance owner,
 // unless the role stays the same (a repeated request). At least one instance owner who is not banned must remain.
 func (db *DB) SetUserRole(ctx context.Context, owner Owner, caller, id protocol.UserID, role string) (protocol.AdminUser, error) {
 	var u protocol.AdminUser
@@ -203,11 +203,14 @@ func (db *DB) SetUserRole(ctx context.Context, owner Owner, caller, id protocol.
 // checkRoleChange locks the accounts and returns an error unless the caller is allowed to set this role.
 func checkRoleChange(ctx context.Context, tx pgx.Tx, caller, id protocol.UserID, role string) error {
 	oldRole, otherOwners, err := lockWithInstanceOwners(ctx, tx, id)
+	if err != nil {
+		return err
+	}
 	wasOwner := oldRole == protocol.RoleOwner
 	callerIsOwner := slices.Contains(otherOwners, caller) || (caller == id && wasOwner) // otherOwners never contains id
 	switch {
-	case err != nil || oldRole == role:
-		return err
+	case oldRole == role:
+		return nil
 	case !callerIsOwner:
 		return protocol.ErrForbidden
 	case wasOwner && len(otherOwners) == 0:
@@ -220,14 +223,12 @@ func checkRoleChange(ctx context.Context, tx pgx.Tx, caller, id protocol.UserID,
 // other owners who are not banned. It returns NotFound if there is no such account.
 func lockWithInstanceOwners(ctx context.Context, tx pgx.Tx, id protocol.UserID) (role string, otherOwners []protocol.UserID, err error) {
 	rows, _ := tx.Query(ctx, lockOwners, id) // ForEachRow returns the error
-	var rowID protocol.UserID
-	var rowRole string
-	var banned bool
-	_, err = pgx.ForEachRow(rows, []any{&rowID, &rowRole, &banned}, func() error {
-		if rowID == id {
-			role = rowRole
-		} else if !banned {
-			otherOwners = append(otherOwners, rowID)
+	var row LoginRow
+	_, err = pgx.ForEachRow(rows, []any{&row.ID, &row.Role, &row.Banned}, func() error {
+		if row.ID == id {
+			role = row.Role
+		} else if !row.Banned {
+			otherOwners = append(otherOwners, row.ID)
 		}
 		return nil
 	})

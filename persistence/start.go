@@ -17,8 +17,9 @@ func hasAction(action string) string {
 }
 
 var (
-	// selectStartChannels returns the channels that the user $1 may see, in all communities of the user. Users who may
-	// change channels also see all private ones. The channels of the community $3 come first.
+	// selectStartChannels returns up to $4 channels that the user $1 may see, with zeros in place of the unread counts.
+	// Users who may change channels also see all private ones. $2 is as in hasAction. The channels of the community $3
+	// come first, because IS DISTINCT FROM is false for them.
 	selectStartChannels = query(`
 		SELECT c.id, c.name, c.community_id, c.created_at, c.type, c.position, c.slowmode_seconds, c.is_private, c.message_retention_days,
 			c.file_retention_days, 0, 0, NULL::uuid, o.level -- FirstScreen fills in the unread messages
@@ -32,7 +33,8 @@ var (
 			OR EXISTS (SELECT FROM channel_membership cm WHERE cm.user_id = $1 AND cm.channel_id = c.id))
 		ORDER BY own.community_id IS DISTINCT FROM $3, own.joined_at, own.id, c.type, c.position, c.created_at, c.id LIMIT $4`)
 
-	sumByCommunity = query(`
+	// selectUnreadSums adds up the unread messages ($2) and mentions ($3) of the channels $1 by community.
+	selectUnreadSums = query(`
 		SELECT c.community_id, sum(u.unread)::int, sum(u.mentions)::int
 		FROM unnest($1::uuid[], $2::int[], $3::int[]) AS u (id, unread, mentions) JOIN channel c ON c.id = u.id GROUP BY 1`)
 
@@ -99,7 +101,7 @@ func (db *DB) fillCommunities(
 	tooMany := len(channels) > protocol.MaxStartChannels // FirstScreen reads one channel more than the limit to detect this
 	if tooMany {
 		last := channels[len(channels)-1].CommunityID // the limit may have cut this community's list, so drop all its channels
-		channels = channels[:slices.IndexFunc(channels, func(c protocol.StartChannel) bool { return c.CommunityID == last })]
+		channels = slices.DeleteFunc(channels, func(c protocol.StartChannel) bool { return c.CommunityID == last })
 	}
 	unreadOf := make(map[protocol.ChannelID]protocol.Unread, len(unread))
 	for _, u := range unread {
@@ -134,6 +136,6 @@ func (db *DB) sumByCommunity(ctx context.Context, unread []protocol.Unread) (map
 	for i, u := range unread {
 		channels[i], counts[i], mentions[i] = *u.ChannelID, u.UnreadCount, u.MentionCount
 	}
-	sums, err := readMap[protocol.CommunityID, unreadSum](ctx, db.pool, sumByCommunity, channels, counts, mentions)
+	sums, err := readMap[protocol.CommunityID, unreadSum](ctx, db.pool, selectUnreadSums, channels, counts, mentions)
 	return sums, translateError(err, "add up unread messages of communities")
 }

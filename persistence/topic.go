@@ -9,8 +9,9 @@ import (
 // isOwnerOfInstance is an SQL condition: the user of the membership m is an instance owner.
 const isOwnerOfInstance = `m.user_id IN (SELECT id FROM app_user WHERE role = 'OWNER')`
 
-// selectTopics returns topicRows for usersArg, the array $1. The numbers are protocol.TopicKinds: 2 community, 3 channel,
-// 4 group of direct messages, 5 alias group. Public channels are returned once per community, not once per user.
+// selectTopics returns the topicRows of the users in usersArg, the array $1. Its five parts select communities (2), public
+// channels (3), private channels (3), groups (4) and alias groups (5). The numbers are protocol.TopicKinds.
+// Public channels are returned once per community, not once per user.
 var selectTopics = query(`
 	WITH joined AS MATERIALIZED (
 		SELECT m.user_id, m.community_id, ` + memberMayRead(isOwnerOfInstance) + ` AS may_read
@@ -58,7 +59,7 @@ func (db *DB) readTopics(ctx context.Context, users []protocol.UserID) (map[prot
 		topics := append(make([]protocol.Topic, 0, 8), protocol.UserTopic(user))
 		for _, own := range rowsOf[protocol.AnyID(user)] {
 			topics = append(topics, own.Topic)
-			if own.MayRead {
+			if own.MayRead { // own.Topic is a community
 				for _, publicChannel := range rowsOf[own.Topic.ID] {
 					topics = append(topics, publicChannel.Topic)
 				}

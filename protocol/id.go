@@ -58,7 +58,7 @@ var ErrBadID = errors.New("not a UUID")
 // NewID returns a new UUIDv7 (RFC 9562): the time in milliseconds, a counter and random bits. Each id that a process
 // creates is greater than the previous one, so rows that are written together are close to each other in an index.
 //
-// Other packages cannot name unexported types such as userTag, so they convert: UserID(NewID[struct{}]()).
+// Other packages cannot write NewID[userTag](), because userTag is unexported. They write UserID(NewID[struct{}]()).
 func NewID[T any]() ID[T] {
 	var id ID[T]
 	idClock.next((*[16]byte)(&id))
@@ -94,12 +94,13 @@ func (c *clock) next(id *[16]byte) {
 	stamp := max(now, c.last+1)
 	c.last = stamp
 	c.mu.Unlock()
+	counter := stamp % (1 << counterBits)
 	var ms [8]byte
 	binary.BigEndian.PutUint64(ms[:], stamp>>counterBits)
-	copy(id[:6], ms[2:])               // the low 48 bits
-	id[6] = 0x70 | byte(stamp>>8)&0x0f // version 7 and the first 4 bits of the counter
-	id[7] = byte(stamp)                // the other 8 bits of the counter
-	id[8] = id[8]&0x3f | 0x80          // variant of RFC 9562
+	copy(id[:6], ms[2:])            // the low 48 bits
+	id[6] = 0x70 | byte(counter>>8) // version 7 and the first 4 bits of the counter
+	id[7] = byte(counter)           // the other 8 bits of the counter
+	id[8] = id[8]&0x3f | 0x80       // variant of RFC 9562
 }
 
 // ParseID parses the form xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx, in upper or lower case, and no other.

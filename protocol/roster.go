@@ -2,8 +2,10 @@ package protocol
 
 // GetRoster returns a part of a community's member list in the order in which clients show it:
 // first the members who are online, grouped by their highest role, then all others in one group.
-// Within a group, members are sorted by name. Limit is the number of rows; 100 is both its default and its maximum.
+// Within a group, members are sorted by name.
 // From highest to lowest, the roles are Community Admin, Moderator, the custom roles (oldest first) and Member.
+//
+// The part begins at row Offset, counted from 0, and has up to Limit rows. The default and maximum of Limit is 100.
 type GetRoster struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Offset      int         `query:"offset" json:"offset" rule:"queryOffset=0"`

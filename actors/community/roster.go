@@ -17,7 +17,7 @@ import (
 // roster holds the members and their roles. Members with the same roles share a roleSet.
 type roster struct {
 	members map[protocol.UserID]*roleSet
-	byName  []protocol.UserID   // the members, sorted by name; those who joined after sortByName are at the end
+	byName  []protocol.UserID   // the members, sorted by name; those who joined after setNameOrder are at the end
 	sets    map[string]*roleSet // by keyOf(roleSet.roles)
 	rights  map[protocol.RoleID]roleRights
 }
@@ -38,27 +38,27 @@ type roleRights struct {
 	rank    int
 }
 
-// newRoster returns the roster of the members in groups. byName gives their order by name; those that it lacks come last.
-func newRoster(roles []protocol.Role, groups []persistence.MemberGroup, byName []protocol.UserID) roster {
+// newRoster builds a roster. Each element of byRoles lists members with the same roles. byName is their order by name.
+func newRoster(roles []protocol.Role, byRoles []persistence.MemberGroup, byName []protocol.UserID) roster {
 	n := 0
-	for _, g := range groups {
+	for _, g := range byRoles {
 		n += len(g.Users)
 	}
 	r := roster{members: make(map[protocol.UserID]*roleSet, n), sets: map[string]*roleSet{}}
 	r.updateRights(roles)
-	for _, g := range groups {
-		set := r.setWithRoles(g.Roles)
+	for _, g := range byRoles {
+		set := r.findOrAddSet(g.Roles)
 		set.members += len(g.Users)
 		for _, u := range g.Users {
 			r.members[u] = set
 		}
 	}
-	r.sortByName(byName)
+	r.setNameOrder(byName)
 	return r
 }
 
-// sortByName takes the order of the members from users, which Postgres has sorted by name. Unlisted members come last.
-func (r *roster) sortByName(users []protocol.UserID) {
+// setNameOrder sets r.byName to users, which Postgres has sorted. It drops former members and appends missing ones.
+func (r *roster) setNameOrder(users []protocol.UserID) {
 	r.byName = slices.DeleteFunc(users, func(u protocol.UserID) bool { return !r.has(u) })
 	if len(r.byName) < len(r.members) { // some joined after the list was read
 		r.byName = rules.Distinct(slices.AppendSeq(r.byName, maps.Keys(r.members)))
@@ -84,7 +84,7 @@ func (s *roleSet) computeRights(rights map[protocol.RoleID]roleRights) {
 	}
 }
 
-func (r *roster) setWithRoles(roles []protocol.RoleID) *roleSet {
+func (r *roster) findOrAddSet(roles []protocol.RoleID) *roleSet {
 	roles = slices.Clone(roles)
 	slices.SortFunc(roles, func(a, b protocol.RoleID) int { return bytes.Compare(a[:], b[:]) })
 	roles = slices.Compact(roles)
@@ -109,7 +109,7 @@ func keyOf(roles []protocol.RoleID) string {
 
 // put adds a member, or replaces the roles of an existing one.
 func (r *roster) put(user protocol.UserID, roles []protocol.RoleID) {
-	set := r.setWithRoles(roles)
+	set := r.findOrAddSet(roles)
 	set.members++ // first, so that releaseSet does not delete the set if the roles are unchanged
 	if old, exists := r.members[user]; exists {
 		r.releaseSet(old)
@@ -130,6 +130,7 @@ func (r *roster) remove(user protocol.UserID) {
 	r.releaseSet(set)
 }
 
+// releaseSet notes that a member no longer has the set, and deletes the set if nobody has it.
 func (r *roster) releaseSet(set *roleSet) {
 	if set.members--; set.members == 0 {
 		delete(r.sets, keyOf(set.roles))
@@ -146,17 +147,9 @@ func (r *roster) membersWithRole(role protocol.RoleID) int {
 	return n
 }
 
-func (r *roster) has(user protocol.UserID) bool {
-	_, ok := r.members[user]
-	return ok
-}
+func (r *roster) has(user protocol.UserID) bool { return r.members[user] != nil }
 
-func (r *roster) roleSetOf(user protocol.UserID) *roleSet {
-	if set, ok := r.members[user]; ok {
-		return set
-	}
-	return noRoles
-}
+func (r *roster) roleSetOf(user protocol.UserID) *roleSet { return cmp.Or(r.members[user], noRoles) }
 
 func (r *roster) actions(user protocol.UserID) protocol.ActionSet { return r.roleSetOf(user).actions }
 
@@ -184,7 +177,7 @@ type memberList struct {
 	online     int // number of users who are online; they come first
 }
 
-// listMembersByRole replies with a page of the memberList and the headings of its groups.
+// listMembersByRole replies with a page of the memberList. It first reads the order by name, unless that can be reused.
 func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Outcome, error) {
 	if len(s.roster.members) > largeCommunitySize {
 		if t.Now-s.namesReadAt < milliseconds(nameOrderLifetime) {
@@ -195,7 +188,7 @@ func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Out
 	return turn.QueryThen(func(ctx context.Context) (persistence.MemberOrder, error) {
 		return s.db.MemberOrder(ctx, s.id, t.Now)
 	}, func(t turn.Turn, order persistence.MemberOrder) (turn.Outcome, error) {
-		s.roster.sortByName(order.ByName)
+		s.roster.setNameOrder(order.ByName)
 		s.memberList = memberList{} // out of date
 		return s.memberListPage(t, req), nil
 	})
@@ -220,16 +213,16 @@ func (s *State) memberListPage(t turn.Turn, req protocol.GetRoster) turn.Outcome
 // composeList builds the memberList: a group for the online members of each role, one for online members without a
 // role, and one for offline members. With 100,000 members, 10,000 of them online, it takes about two milliseconds.
 func (s *State) composeList(now protocol.Instant) memberList {
-	headings := s.rolesByRank()
-	noRole, offline := len(headings), len(headings)+1 // indexes of the last two groups
-	groupOfSet := s.roster.groupsOfRoleSets(headings, noRole)
+	roles := s.rolesByRank()                    // group i is that of roles[i]
+	noRole, offline := len(roles), len(roles)+1 // indexes of the last two groups
+	groupOfSet := s.roster.groupsOfRoleSets(roles, noRole)
 	groups := make([][]protocol.UserID, offline+1)
 	for _, u := range s.roster.byName {
-		g := offline
+		i := offline
 		if _, online := s.online[u]; online {
-			g = groupOfSet[s.roster.members[u]]
+			i = groupOfSet[s.roster.members[u]]
 		}
-		groups[g] = append(groups[g], u)
+		groups[i] = append(groups[i], u)
 	}
 	l := memberList{composedAt: now, users: slices.Concat(groups...)}
 	l.online = len(l.users) - len(groups[offline])
@@ -237,20 +230,20 @@ func (s *State) composeList(now protocol.Instant) memberList {
 		if len(members) == 0 {
 			continue
 		}
-		g := protocol.RosterGroup{Online: i != offline, Count: len(members)}
-		if i < len(headings) {
-			g.RoleID, g.Name = &headings[i].ID, &headings[i].Name
+		heading := protocol.RosterGroup{Online: i != offline, Count: len(members)}
+		if i < len(roles) {
+			heading.RoleID, heading.Name = &roles[i].ID, &roles[i].Name
 		}
-		l.groups = append(l.groups, g)
+		l.groups = append(l.groups, heading)
 	}
 	return l
 }
 
-// groupsOfRoleSets maps each role set to the index of the first role in headings that it contains, or else to noRole.
-func (r *roster) groupsOfRoleSets(headings []protocol.Role, noRole int) map[*roleSet]int {
+// groupsOfRoleSets maps each role set to the index of the first of roles that it contains, or else to noRole.
+func (r *roster) groupsOfRoleSets(roles []protocol.Role, noRole int) map[*roleSet]int {
 	groups := make(map[*roleSet]int, len(r.sets))
 	for _, set := range r.sets {
-		groups[set] = slices.IndexFunc(headings, func(role protocol.Role) bool { return slices.Contains(set.roles, role.ID) })
+		groups[set] = slices.IndexFunc(roles, func(role protocol.Role) bool { return slices.Contains(set.roles, role.ID) })
 		if groups[set] < 0 {
 			groups[set] = noRole
 		}

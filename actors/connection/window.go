@@ -27,7 +27,7 @@ type memberWindow struct {
 	groups json.RawMessage // headings of a roster
 	online int             // members of the community that are online; -1: not sent yet
 
-	presencePoll // state for polling who is online in a quiet community; its field memberIDs lists the window's members
+	presencePoll // in a quiet community, the connection regularly asks which of the window's members are online
 }
 
 var errWindow = protocol.BadRequest("A window names a community and up to 100 members")
@@ -47,6 +47,7 @@ func (o *windowOptions) valid() bool {
 	return !o.CommunityID.IsZero() && o.Count >= 0 && o.Count <= rookeryws.MaxWindow && hasValidOffset
 }
 
+// rowsOperation returns the operation that reads the rows of the window, and its request.
 func (o *windowOptions) rowsOperation() (op *protocol.Operation, body json.RawMessage) {
 	fields := map[string]any{"communityId": o.CommunityID, "limit": o.Count}
 	if o.Offset == nil {
@@ -127,8 +128,8 @@ func (c *conn) onWindowRead(window *memberWindow, result any, err error) {
 		c.schedulePresencePoll(window) // onPresencePollDue reads stale windows again
 		return
 	}
-	rows, groups, parseErr := window.parseResult(result)
-	if err != nil || parseErr != nil { // usually the user may not see the members any more
+	rows, groups, parseErr := window.parseResult(result) // ignored if err is set
+	if err != nil || parseErr != nil {                   // usually the user may not see the members any more
 		delete(c.windows, window.community)
 		c.watchCommunities()
 		if window.opened {
@@ -136,8 +137,8 @@ func (c *conn) onWindowRead(window *memberWindow, result any, err error) {
 		}
 		return
 	}
-	if !window.isRoster() { // rows of a list have no presence, so countOnline may have to ask which members are online
-		window.memberIDs = memberIDsOf(rows)
+	if !window.isRoster() { // the rows of a list do not say who is online
+		window.memberIDs = memberIDsOf(rows) // the members whose presence is polled
 	}
 	isFirst := !window.opened
 	if isFirst {

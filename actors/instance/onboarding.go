@@ -39,20 +39,20 @@ func (s *State) statusReply(t turn.Turn) turn.Outcome {
 // setUp creates the first instance owner, the first invite and, unless the request says otherwise, a community. It also
 // sets the name and the description of the instance.
 func (s *State) setUp(t turn.Turn, req protocol.SetupInstance) (turn.Outcome, error) {
-	token := s.setupToken(t.Now)
+	token := s.setupToken(t.Now) // "" if there is no valid token
 	if token == "" || subtle.ConstantTimeCompare([]byte(token), []byte(req.SetupToken)) != 1 {
 		return turn.Outcome{}, persistence.ErrSetupToken
 	}
-	created := newInstance(t, req)
+	setup := newInstance(t, req)
 	return turn.CommitThen(func(ctx context.Context) error {
-		return s.db.SetUpInstance(ctx, t.Owner, created)
+		return s.db.SetUpInstance(ctx, t.Owner, setup)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		s.rows.Name, s.rows.Description, s.rows.UpdatedAt = created.Name, created.Description, created.At
+		s.rows.Name, s.rows.Description, s.rows.UpdatedAt = setup.Name, setup.Description, setup.At
 		s.rows.HasUsers, s.rows.HasInvites = true, true
 		s.rows.SetupToken, s.rows.SetupTokenExpires = "", 0
-		reply := &protocol.SetupDone{Success: true, Message: "Instance setup completed successfully", AdminUserID: created.Admin}
-		if created.Community != nil {
-			reply.DefaultCommunityID = created.Community.Community.ID.Ptr()
+		reply := &protocol.SetupDone{Success: true, Message: "Instance setup completed successfully", AdminUserID: setup.Admin}
+		if setup.Community != nil {
+			reply.DefaultCommunityID = setup.Community.Community.ID.Ptr()
 		}
 		return turn.Outcome{Reply: reply}, nil
 	})
@@ -72,8 +72,8 @@ func newInstance(t turn.Turn, req protocol.SetupInstance) persistence.NewInstanc
 	}
 	instance.Community = firstCommunity(t, admin, req)
 	instance.Welcome = welcomeText(req.InstanceName)
-	joinedWithInvite := rules.InviteInto(instance.Invite.ID, instance.Community.Community.ID)
-	instance.Invite.DefaultCommunities = []protocol.InviteCommunity{joinedWithInvite} // invited users join this community
+	communityID := instance.Community.Community.ID // invited users join this community
+	instance.Invite.DefaultCommunities = []protocol.InviteCommunity{rules.InviteInto(instance.Invite.ID, communityID)}
 	return instance
 }
 
@@ -85,7 +85,7 @@ func firstCommunity(t turn.Turn, admin protocol.UserID, req protocol.SetupInstan
 	return &persistence.NewCommunity{
 		Community: protocol.Community{ID: id, CreatedAt: t.Now, Name: name, Description: &description},
 		Founder:   admin, Roles: roles, Admin: roles[0].ID, // Admin is the role that the founder gets
-		Channels: []protocol.Channel{
+		Channels: []protocol.Channel{ // the number is the position among the channels of the same type
 			newChannel(t, id, generalChannel, protocol.ChannelText, 0),
 			newChannel(t, id, "announcements", protocol.ChannelText, 1),
 			newChannel(t, id, "voice-chat", protocol.ChannelVoice, 0),
@@ -100,8 +100,8 @@ func newChannel(t turn.Turn, c protocol.CommunityID, name, channelType string, p
 }
 
 // welcomeText returns the text of the first message in the channel "general".
-func welcomeText(instance string) string {
-	return "Welcome to " + instance + "! 🎉\n\n" +
+func welcomeText(instanceName string) string {
+	return "Welcome to " + instanceName + "! 🎉\n\n" +
 		"A few things to start with:\n" +
 		"• Invite people with the button next to the name of the community\n" +
 		"• Add channels for what you talk about\n" +

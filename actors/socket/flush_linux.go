@@ -6,11 +6,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// maxRings limits the rings of a poller. Each needs up to 600 KB of memory.
+// maxRings limits the number of rings. A ring is an instance of io_uring, and needs up to 600 KB of memory.
 const maxRings = 32
 
-// openRings opens a ring for each processor, so that all processors can flush sockets at the same time. A ring is an
-// instance of io_uring. With Config.NoIOUring, or if the system allows no ring at all, p.rings stays nil.
+// openRings opens a ring for each processor, so that all processors can flush sockets at the same time.
+// With Config.NoIOUring, or if the system allows no ring at all, p.rings stays nil.
 func (p *Poller) openRings() {
 	var rings []*ring
 	for !p.cfg.NoIOUring && len(rings) < min(runtime.GOMAXPROCS(0), maxRings) {
@@ -63,22 +63,22 @@ func (r *ring) flushSome(list []*Socket, now int64) (rest []*Socket) {
 		} else if !s.mu.TryLock() {
 			break
 		}
-		switch {
-		case !s.beginFlush(now): // nothing can be written
-		case s.fallback != nil:
+		switch mustWrite := s.beginFlush(now); {
+		case !mustWrite: // no frames wait, or the socket is blocked
+			s.mu.Unlock()
+		case s.fallback != nil: // cannot use a ring
 			s.flush(now)
+			s.mu.Unlock()
 		default:
-			r.sends[count].prepare(s)
+			r.sends[count].prepare(s) // finish unlocks the socket
 			count++
-			continue // the socket stays locked
 		}
-		s.mu.Unlock()
 	}
 	if count == 0 {
 		return list
 	}
-	r.sends[0].socket.poller.writes.Add(uint64(count))
-	performedCount := r.sendAll(count) // the kernel may refuse the last writes, for example for lack of memory
+	r.sends[0].socket.poller.writes.Add(uint64(count)) // for statistics
+	performedCount := r.sendAll(count)                 // the kernel may refuse the last writes, e.g. for lack of memory
 	for i := range count {
 		r.sends[i].finish(i < performedCount, now)
 	}

@@ -39,7 +39,7 @@ func (a *activation[S]) perform(out Outcome, err error, isStructural bool, reply
 	a.publish(out) // before the reply, so that effects of the caller's next request come later
 	a.store(out, reply)
 	if out.Stop {
-		a.stopping.Store(true) // skips Kind.LastTurn, the handler that runs before a stop: the state may be wrong
+		a.stopping.Store(true) // no handler gets a last turn, because the state may be wrong
 	}
 }
 
@@ -49,6 +49,7 @@ func (a *activation[S]) startTimer(t Timer) {
 	time.AfterFunc(t.After, func() { root.Send(self, msg) })
 }
 
+// postAfter runs a function on the goroutine of the actor after a delay.
 func (a *activation[S]) postAfter(delay time.Duration, run func(a *activation[S])) {
 	a.startTimer(Timer{After: delay, Msg: &callback[S]{run}})
 }
@@ -60,7 +61,7 @@ func (a *activation[S]) store(out Outcome, reply replyFunc) {
 	if value == nil {
 		value = &protocol.Done{}
 	}
-	awaitsEarlierRows := out.ReplyWhenStored && a.pendingWork.Load() > 0 // pendingWork: unfinished writes, Commits, Asks
+	awaitsEarlierRows := out.ReplyWhenStored && a.pendingWork.Load() > 0 // counts unfinished writes, Commits and Asks
 	if len(out.Rows) == 0 && !awaitsEarlierRows {
 		a.send(out.MessagesWhenStored)
 		reply(value, nil)
@@ -142,9 +143,9 @@ func (a *activation[S]) finishCommit(continuation Continuation, err error, span 
 	if err != nil {
 		reply(nil, a.clientError(err))
 	} else {
-		out, err := continuation(a.newTurn())
-		out.span = span
-		a.perform(out, err, isStructural, reply)
+		next, nextErr := continuation(a.newTurn())
+		next.span = span
+		a.perform(next, nextErr, isStructural, reply)
 	}
 	a.serveWaitingStructural()
 }
@@ -177,9 +178,9 @@ func (a *activation[S]) askAll(out Outcome, reply replyFunc) {
 				return
 			}
 			a.pendingWork.Add(-1)
-			out, err := onAnswers(a.newTurn(), answers)
-			out.span = span
-			a.perform(out, err, hot, reply)
+			next, err := onAnswers(a.newTurn(), answers)
+			next.span = span
+			a.perform(next, err, hot, reply)
 		})
 	}
 }

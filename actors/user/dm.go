@@ -12,8 +12,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// createGroup creates a group with other users. With only one other user, it returns the existing one-to-one
-// conversation, if any. It replies when the sockets of all members are in the room of the group.
+// createGroup creates a group and replies when the sockets of all members are in its room. A group of two with IsGroup
+// false is a one-to-one conversation. If the two users already have one, createGroup returns it instead.
 func (s *State) createGroup(t turn.Turn, req protocol.CreateDirect) (turn.Outcome, error) {
 	if s.noAccount { // the user of this actor does not exist
 		return turn.Outcome{}, errNoUser
@@ -51,7 +51,7 @@ func admitMembers(id protocol.GroupID, members []protocol.UserID) turn.Outcome {
 // notifyGroups reports to two-person groups that one user has blocked or unblocked the other. It replies after they answer.
 func (s *State) notifyGroups(groups []protocol.GroupID, blocked bool) turn.Outcome {
 	success := turn.Outcome{Reply: &protocol.Success{Success: true}}
-	out := success // with no groups, out.Reply is sent at once; otherwise OnAnswers returns the reply
+	out := turn.Outcome{Reply: success.Reply} // this Reply is sent only if there is no group to ask
 	out.OnAnswers = func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 		if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
 			return turn.Outcome{}, protocol.Unavailable("The change is stored, but not confirmed everywhere yet, please retry")

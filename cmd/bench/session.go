@@ -81,13 +81,13 @@ func connectClients(ctx context.Context, t runningTarget, conns, maxHandshakes i
 	})
 	if err != nil {
 		s.close()
-		check(err)
+		check(err) // panics again
 	}
 	return s
 }
 
 func (s *session) close() {
-	s.stop()
+	s.stop() // stops the target
 	if s.subscribers != nil {
 		s.subscribers.stop()
 	}
@@ -99,7 +99,7 @@ func (s *session) runRound(ctx context.Context, load load) roundResult {
 	s.nextEvent += load.events()
 	round := roundResult{target: s.name(), load: load}
 	s.subscribers.writeOrder(roundOrder{First: load.FirstEvent, Expect: load.events(), Idle: s.idleSeconds})
-	s.subscribers.readResult("listening", nil)
+	s.subscribers.readResult("listening", nil) // the clients are ready for the events
 	s.send(ctx, load)
 	s.subscribers.readResult("received", &round.received)
 	round.sent = s.collectReport(ctx)

@@ -61,8 +61,8 @@ func askOwner(ctx context.Context, url string) (name, password string, err error
 	if name != "" && password != "" {
 		return name, password, nil
 	}
-	terminal := int(os.Stdin.Fd())
-	originalState, err := term.GetState(terminal)
+	stdin := int(os.Stdin.Fd())
+	originalState, err := term.GetState(stdin)
 	if err != nil { // standard input is not a terminal
 		return "", "", fmt.Errorf("without a terminal, the login of an owner must be in $%s and $%s",
 			ownerVariable, passwordVariable)
@@ -70,7 +70,7 @@ func askOwner(ctx context.Context, url string) (name, password string, err error
 	// A read from the terminal cannot be interrupted, so exit the process when ctx is cancelled (Ctrl-C). Restore the
 	// terminal first, because ReadPassword turns its echo off.
 	stopWatching := context.AfterFunc(ctx, func() {
-		_ = term.Restore(terminal, originalState)
+		_ = term.Restore(stdin, originalState)
 		fmt.Fprintln(os.Stderr)
 		os.Exit(1)
 	})
@@ -83,7 +83,7 @@ func askOwner(ctx context.Context, url string) (name, password string, err error
 		name = strings.TrimSpace(name)
 	}
 	fmt.Fprint(os.Stderr, "Password: ")
-	typed, err := term.ReadPassword(terminal)
+	typed, err := term.ReadPassword(stdin)
 	fmt.Fprintln(os.Stderr)
 	if err == nil && (name == "" || len(typed) == 0) {
 		err = errors.New("the name or the password is empty")

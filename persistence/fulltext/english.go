@@ -21,11 +21,9 @@ var stopWords = func() map[string]bool {
 // endings are removed from an English word to find its stem. Only the first that fits is removed, so "ings" comes before "s".
 var endings = []string{"ings", "ing", "edly", "ed", "es", "s", "ly", "e"}
 
-// Minimum lengths of a stem in letters. The stem of a word in -y, such as "cit" of "city", can be shorter: it matches only
-// words that begin with "city" or "citie", and few unrelated words do.
 const (
-	minStem  = 4
-	minYStem = 3
+	minStem  = 4 // minimum number of letters in a stem
+	minYStem = 3 // the same for words in -y: "cit" of "city" is long enough, because y or ie must follow it
 )
 
 // stem is the beginning that all forms of an English word share. The zero stem matches nothing.
@@ -60,7 +58,7 @@ func stemOf(word string) stem {
 		}
 		n := len(rest)
 		doubledByEnding := rest[n-1] == rest[n-2] && ending != "s" && ending != "e" // as in "planned", but not in "skills"
-		if doubledByEnding && n > minStem {
+		if doubledByEnding && n-1 >= minStem {
 			rest = rest[:n-1]
 		}
 		return stem{text: rest}

@@ -9,12 +9,11 @@ import (
 
 const (
 	maxAudioDrift = fmp4.AudioRate * 40 / 1000 // 40 ms; audio that drifts further from the video is aligned again
-	maxRounding   = 8                          // in AudioRate: the largest error from converting MPEG-TS times to AudioRate
+	maxRounding   = 8                          // in AudioRate: how far rounding can shift the timestamps of an Egress
 )
 
-// audioPacket is a packet of audio with its extended timestamp, in AudioRate.
 type audioPacket struct {
-	time int64
+	time int64 // extended timestamp, in AudioRate
 	data []byte
 }
 
@@ -71,18 +70,18 @@ func (q *audioQueue) restart(position int64, now time.Time) {
 // videoStart is the video timestamp of position 0. It grows with each pause, because positions do not count pauses.
 func (q *audioQueue) align(videoStart int64, video *rtpClock) {
 	if video.reported && q.clock.reported { // a report pairs a timestamp with the sender's wall-clock time
-		startTime := video.senderTime(videoStart) // the sender's wall-clock time at position 0
-		sinceReport := startTime.Sub(q.clock.reportTime)
-		start := q.clock.reportTimestamp + int64(sinceReport*fmp4.AudioRate/time.Second)
-		drift := start - q.startTimestamp
+		sentAt := video.senderTime(videoStart) // the sender's wall-clock time at position 0
+		sinceReport := sentAt.Sub(q.clock.reportTime)
+		audioStart := q.clock.reportTimestamp + int64(sinceReport*fmp4.AudioRate/time.Second)
+		drift := audioStart - q.startTimestamp
 		if q.alignment != alignedByReports || drift > maxAudioDrift || drift < -maxAudioDrift {
-			q.startTimestamp, q.alignment = start, alignedByReports
+			q.startTimestamp, q.alignment = audioStart, alignedByReports
 		}
 		return
 	}
 	if q.alignment == notAligned && !q.firstArrived.IsZero() {
-		startTime := q.videoArrived.Add(-toDuration(q.videoPosition)) // when a frame at position 0 would have arrived
-		q.startTimestamp = q.firstTimestamp + int64(startTime.Sub(q.firstArrived)*fmp4.AudioRate/time.Second)
+		arrivedAt := q.videoArrived.Add(-toDuration(q.videoPosition)) // when a frame at position 0 would have arrived
+		q.startTimestamp = q.firstTimestamp + int64(arrivedAt.Sub(q.firstArrived)*fmp4.AudioRate/time.Second)
 		q.alignment = alignedByArrival
 	}
 }
@@ -99,14 +98,14 @@ func (q *audioQueue) take(segmentStart, segmentEnd, videoStart int64, video *rtp
 		begin = max(begin, segmentStart*fmp4.AudioRate/fmp4.VideoRate)
 		q.skipEarly = false
 	}
-	taken := 0
+	removed := 0 // packets that became samples or were dropped
 	lastPosition := int64(0)
 	for _, p := range q.packets {
 		position := p.time - q.startTimestamp
 		if position >= end || len(track.Samples) >= maxSamples { // a sample is one packet in a segment
 			break
 		}
-		taken++
+		removed++
 		if position < begin-maxRounding { // overlaps the last segment after a new alignment, or is from a pause
 			continue
 		}
@@ -119,7 +118,7 @@ func (q *audioQueue) take(segmentStart, segmentEnd, videoStart int64, video *rtp
 		track.Samples = append(track.Samples, fmp4.Sample{Data: p.data, Duration: q.packetDuration(p.data), IsKey: true})
 		lastPosition = position
 	}
-	q.packets = slices.Clone(q.packets[taken:]) // so that the memory of the taken packets can be freed
+	q.packets = slices.Clone(q.packets[removed:]) // so that the memory of the removed packets can be freed
 	if n := len(track.Samples); n > 0 {
 		q.takenUntil = lastPosition + int64(track.Samples[n-1].Duration)
 	}

@@ -20,7 +20,7 @@ var errNoServer = errors.New("no server runs")
 
 // client calls the API of a server as an owner of the instance.
 type client struct {
-	State        // what the server reported when the client connected
+	State        // reported by the server: its URL for browsers, and the Token of an owner (empty if there is none)
 	host  string // the Host header; a server without a public URL uses it in the links that it creates
 	http  *http.Client
 }
@@ -38,7 +38,7 @@ func connect(ctx context.Context, dir string) (*client, error) {
 	if err := json.Unmarshal(reply, &c.State); err != nil {
 		return nil, fmt.Errorf("read the state of the server: %w", err)
 	}
-	if u, err := url.Parse(c.URL); err == nil { // c.URL is from the State: where browsers reach the server
+	if u, err := url.Parse(c.URL); err == nil {
 		c.host = u.Host
 	}
 	return c, nil

@@ -10,7 +10,7 @@ import (
 type track struct {
 	number       uint32
 	rate         uint32        // units per second
-	descriptions []*Parameters // of video
+	descriptions []*Parameters // the codec configurations of video; empty for audio
 	channels     int           // of audio; 0: the track is video
 	aac          []byte        // the AAC decoder configuration; empty: the audio is Opus
 	samples      []clipSample
@@ -21,10 +21,13 @@ type track struct {
 	presented  uint64 // how long the track plays, in VideoRate
 }
 
+func (t *track) isAudio() bool { return t.channels > 0 }
+
 // box encodes a trak box. dataOffset is where the data of all tracks starts in the file.
 func (t *track) box(dataOffset int64) []byte {
-	handler, mediaHeader, volume := "vide", box(&mp4.Vmhd{FullBox: withFlags(1)}), int16(0) // a vmhd box must have flags 1
-	if t.channels > 0 {
+	handler, volume := "vide", int16(0)
+	mediaHeader := box(&mp4.Vmhd{FullBox: withFlags(1)}) // a vmhd box must have flags 1
+	if t.isAudio() {
 		handler, mediaHeader, volume = "soun", box(&mp4.Smhd{}), 0x100 // full volume
 	}
 	var width, height int
@@ -68,7 +71,7 @@ func (t *track) editList() []byte {
 // sampleDescriptions and the following methods encode the boxes of the stbl box, which describe the samples.
 func (t *track) sampleDescriptions() []byte {
 	var list [][]byte
-	if t.channels > 0 {
+	if t.isAudio() {
 		list = append(list, audioDescription(t.channels, t.aac))
 	}
 	for _, p := range t.descriptions {
@@ -92,7 +95,7 @@ func (t *track) sampleDurations() []byte {
 
 // keyFrames lists the numbers of the key frames, from 1. It returns nil for audio, where players can start with any packet.
 func (t *track) keyFrames() []byte {
-	if t.channels > 0 || len(t.samples) == 0 {
+	if t.isAudio() || len(t.samples) == 0 {
 		return nil
 	}
 	var numbers []uint32
@@ -104,7 +107,7 @@ func (t *track) keyFrames() []byte {
 	return tableBox("stss", noFlags, len(numbers), numbers)
 }
 
-// samplesOfChunks has an entry for each run of similar chunks: its first chunk (from 1), samples per chunk, and description.
+// samplesOfChunks lists a chunk's number (from 1), sample count and description. An entry holds until the next one.
 func (t *track) samplesOfChunks() []byte {
 	var list []uint32
 	for i, c := range t.chunks {
@@ -116,9 +119,9 @@ func (t *track) samplesOfChunks() []byte {
 }
 
 func (t *track) sampleSizes() []byte {
-	list := []uint32{uint32(len(t.samples))} // in stsz, the count comes second, after a size that all samples have in common
+	list := []uint32{uint32(len(t.samples))} // stsz holds a size common to all samples, the count, and each size
 	for i := range t.samples {
-		list = append(list, uint32(len(t.samples[i].parameterSets))+t.samples[i].size) // the file has both in one sample
+		list = append(list, uint32(len(t.samples[i].parameterSets))+t.samples[i].size) // a sample includes its parameter sets
 	}
 	return tableBox("stsz", noFlags, 0 /* no common size */, list)
 }
@@ -160,10 +163,10 @@ func elementaryStream(aac []byte) []byte {
 	decoderSize := decoderFields + header + aacSize
 	streamSize := streamFields + header + decoderSize + header + slConfigSize
 	return rawBox("esds",
-		[]byte{0, 0, 0, 0}, // version and flags
-		[]byte{mp4.ESDescrTag, streamSize, 0, 0, 0},
+		[]byte{0, 0, 0, 0},                          // version and flags
+		[]byte{mp4.ESDescrTag, streamSize, 0, 0, 0}, // the zeros are the streamFields
 		[]byte{mp4.DecoderConfigDescrTag, decoderSize, aacObject, audioStream},
-		make([]byte, decoderFields-2), // the remaining decoderFields: buffer size and bit rates, which are unknown
+		make([]byte, decoderFields-2), // the decoderFields after these two codes: buffer size and bit rates, both unknown
 		[]byte{mp4.DecSpecificInfoTag, aacSize}, aac,
 		[]byte{mp4.SLConfigDescrTag, slConfigSize, 2}, // MP4 files must have the value 2
 	)

@@ -100,32 +100,33 @@ func (w *Worker) carryOut(ctx context.Context, claim *persistence.ImportClaim) {
 	log := w.Log.With("import", claim.ID, "file", claim.FileName)
 	t := &task{Worker: w, ImportClaim: claim, log: log}
 	claimCtx, stopExtending := t.extendClaim(ctx) // claimCtx ends at shutdown, or if this worker loses the claim
-	outcome, err := t.try(claimCtx)
-	hadClaim := claimCtx.Err() == nil // read this first, because stopExtending cancels claimCtx
+	outcome, taskErr := t.try(claimCtx)
+	interrupted := claimCtx.Err() != nil // read this first, because stopExtending cancels claimCtx
 	stopExtending()
 	storeCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout) // also works during shutdown
 	defer cancel()
 	var failed *failure
+	var storeErr error
 	switch {
-	case err == nil: // store a success even during shutdown: a second attempt would report all records as already imported
+	case taskErr == nil: // store a success even during shutdown: a retry would report all records as already imported
 		log.Info("the next step of an import is complete", "state", outcome.State)
-		err = w.Target.DB.FinishImportTask(storeCtx, claim.ID, w.workerID, outcome)
+		storeErr = w.Target.DB.FinishImportTask(storeCtx, claim.ID, w.workerID, outcome)
 	case ctx.Err() != nil: // the node is shutting down, so let another node continue
-		err = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, 0 /* no delay */)
-	case !hadClaim:
+		storeErr = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, 0 /* no delay */)
+	case interrupted: // not by a shutdown, so this worker has lost the claim
 		log.Info("an import was deleted, or another node continues it")
 		return
-	case errors.As(err, &failed):
-		log.Info("an import has failed; the owner sees the reason", "error", err)
+	case errors.As(taskErr, &failed):
+		log.Info("an import has failed; the owner sees the reason", "error", taskErr)
 		outcome = persistence.ImportTaskOutcome{State: protocol.ImportFailed, Error: &failed.text}
-		err = w.Target.DB.FinishImportTask(storeCtx, claim.ID, w.workerID, outcome)
+		storeErr = w.Target.DB.FinishImportTask(storeCtx, claim.ID, w.workerID, outcome)
 	default:
 		log.Warn("an import was interrupted, because the database or the storage of files does not answer; "+
-			"it continues later", "error", err)
-		err = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, retryDelay)
+			"it continues later", "error", taskErr)
+		storeErr = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, retryDelay)
 	}
-	if err != nil {
-		log.Warn("how an import has ended could not be stored: it is repeated when its claim expires", "error", err)
+	if storeErr != nil {
+		log.Warn("how an import has ended could not be stored: it is repeated when its claim expires", "error", storeErr)
 	}
 }
 
