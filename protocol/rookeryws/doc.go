@@ -186,8 +186,8 @@
 //	friendshipUpdated          userId, friendshipId, status, direction: to both users, each with the other's id;
 //	                           without a status the friendship or request has ended
 //	blockUpdated               userId, blocked: to the devices of the user who blocks
-//	dmGroupUpdated             directMessageGroupId, userIds, name, avatar: a group was opened, or its members,
-//	                           name or picture have changed; a receiver who is not in userIds has left
+//	dmGroupUpdated             directMessageGroupId, userIds, name, avatar: the members, name or picture of a
+//	                           group have changed; a receiver who is not in userIds has left
 //	userOnline, userOffline    userId, username, displayName, avatarUrl
 //	userProfileUpdated         userId, displayName, avatarUrl, bannerUrl, bio, status
 //	communityUpdated           communityId, name, description, avatar, banner, messageRetentionDays,
