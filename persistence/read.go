@@ -58,7 +58,8 @@ func listByIndex[T any](ctx context.Context, db *DB, operation string, scan pgx.
 	b := &pgx.Batch{}
 	b.Queue(disableTableScans)
 	queueList(b, &list, scan, sql, args...)
-	return list, translateError(db.pool.SendBatch(ctx, b).Close(), operation)
+	err := db.pool.SendBatch(ctx, b).Close() // fills list
+	return list, translateError(err, operation)
 }
 
 // readRow reads the first row of a query. It returns errNone if there is none.

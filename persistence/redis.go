@@ -37,7 +37,7 @@ func openRedis(ctx context.Context, address string) (redis.UniversalClient, erro
 			return nil, err
 		}
 		client := redis.NewClient(opts)
-		if client.ClusterInfo(ctx).Err() != nil { // a single server: only cluster nodes accept this command
+		if isClusterNode := client.ClusterInfo(ctx).Err() == nil; !isClusterNode { // other servers refuse this command
 			return client, nil
 		}
 		_ = client.Close() // a cluster needs another kind of client

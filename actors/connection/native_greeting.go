@@ -54,12 +54,14 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 		return nil, err
 	}
 	if l.toResume != nil { // the client asked for a session, but did not get it
-		reason := rookeryws.ResetUnknown
+		var reason rookeryws.ResetReason
 		switch l.toResume.resetReason {
 		case protocol.SessionOverflow:
 			reason = rookeryws.ResetOverflow
 		case protocol.SessionExpired:
 			reason = rookeryws.ResetExpired
+		default:
+			reason = rookeryws.ResetUnknown
 		}
 		l.socket.Send(rookeryws.AppendReset(nil, reason))
 	}

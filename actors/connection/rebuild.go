@@ -122,6 +122,7 @@ func conversationKind(t protocol.Topic) (kind protocol.Kind, isConversation bool
 		return protocol.KindChannel, true
 	case protocol.TopicKindGroup:
 		return protocol.KindDM, true
+	default:
+		return "", false
 	}
-	return "", false
 }

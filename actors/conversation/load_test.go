@@ -28,6 +28,16 @@ func (conv *testConversation) commit(ctx context.Context, out turn.Outcome) (tur
 	return continuation(conv.turn(protocol.Caller{}))
 }
 
+// startEdit runs the handler that edits a message, but does not perform its outcome.
+func (conv *testConversation) startEdit(u protocol.UserID, id protocol.MessageID, s string) turn.Outcome {
+	conv.t.Helper()
+	out, err := conv.state.editMessage(conv.turn(by(u)), protocol.EditMessage{ID: id, Spans: new(text(s))})
+	if err != nil {
+		conv.t.Fatalf("edit: %v", err)
+	}
+	return out
+}
+
 // When Postgres cannot be read, the request that needs it fails with a retryable error. Other requests work.
 func TestLoadError(t *testing.T) {
 	t.Parallel()
@@ -38,15 +48,7 @@ func TestLoadError(t *testing.T) {
 	conv.sendUntilEvicted(alice)
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()
-	startEdit := func(s string) turn.Outcome {
-		t.Helper()
-		out, err := conv.state.editMessage(conv.turn(by(alice)), protocol.EditMessage{ID: old.ID, Spans: new(text(s))})
-		if err != nil {
-			t.Fatal(err)
-		}
-		return out
-	}
-	first, second := startEdit("first"), startEdit("second")
+	first, second := conv.startEdit(alice, old.ID, "first"), conv.startEdit(alice, old.ID, "second")
 	if _, err := conv.perform(conv.commit(cancelled, first)); !errors.Is(err, protocol.ErrUnavailable) {
 		t.Errorf("first edit: %v", err)
 	}
@@ -76,22 +78,14 @@ func TestTimeoutKeepsQueue(t *testing.T) {
 	conv.sendUntilEvicted(alice)
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()
-	startEdit := func(s string) turn.Outcome {
-		t.Helper()
-		out, err := conv.state.editMessage(conv.turn(by(alice)), protocol.EditMessage{ID: old.ID, Spans: new(text(s))})
-		if err != nil {
-			t.Fatal(err)
-		}
-		return out
-	}
-	first, second := startEdit("first"), startEdit("second")
+	first, second := conv.startEdit(alice, old.ID, "first"), conv.startEdit(alice, old.ID, "second")
 	if _, err := conv.perform(conv.commit(cancelled, second)); !errors.Is(err, protocol.ErrUnavailable) {
 		t.Errorf("second edit: %v", err)
 	}
 	if len(conv.state.queues) != 1 {
 		t.Fatal("the queue has ended, although the first edit still loads")
 	}
-	for _, edit := range []turn.Outcome{first, startEdit("third")} {
+	for _, edit := range []turn.Outcome{first, conv.startEdit(alice, old.ID, "third")} {
 		if _, err := conv.perform(conv.commit(t.Context(), edit)); err != nil {
 			t.Error(err)
 		}

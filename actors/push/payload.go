@@ -41,7 +41,7 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	}
 	author = shorten(author, maxName)
 	text := textOf(delivery.Spans)
-	title, body := "New notification", ""
+	title, body := "New notification", author+": "+text
 	if delivery.ChannelName != nil {
 		title = "#" + shorten(*delivery.ChannelName, maxName)
 	}
@@ -52,8 +52,6 @@ func payloadOf(delivery *persistence.Delivery) payload {
 		body = "You have a new notification"
 	case text == "":
 		body = author + " " + action
-	default:
-		body = author + ": " + text
 	}
 	click := clickData{delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message}
 	return payload{Title: title, Body: body, Tag: delivery.ID.String(), Data: click}

@@ -173,7 +173,7 @@ func serverHighest(ctx context.Context, s *setup) {
 	progress("highest rate: server")
 	// Start the search well above the floor's rate: the server writes several events at once, so it reaches higher rates.
 	load.Rate = 3 * floor.load.Rate
-	target := &serverTarget{setup: s, server: server, profileName: "highest"}
+	target := &serverTarget{setup: s, server: server}
 	highest := findHighestRate(ctx, target, conns, load)
 	ratio := highest.load.Rate / floor.load.Rate
 	printRowHead()
