@@ -17,9 +17,9 @@ func tooManyTransfers(text string) *protocol.Error {
 }
 
 // transferSlots limits how many uploads, downloads or exports run at the same time on this node. A transfer needs two
-// slots: one of its user and one of the node. It takes a slot by sending to the channel taken.
+// slots: one of its user and one of the node.
 type transferSlots struct {
-	taken   chan struct{} // one element for each taken slot of the node
+	taken   chan struct{} // a semaphore: one element for each taken slot of the node
 	perUser int
 	refusal error // returned if there is no free slot within slotTimeout
 
@@ -29,7 +29,7 @@ type transferSlots struct {
 
 // userSlots limits the transfers of one user.
 type userSlots struct {
-	taken chan struct{} // one element for each taken slot of the user
+	taken chan struct{} // a semaphore: one element for each taken slot of the user
 	uses  int           // reference count: the user's transfers that run or wait; at 0 the userSlots is deleted
 }
 

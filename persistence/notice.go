@@ -49,8 +49,7 @@ var (
 	// ends. It adds a millisecond to now(), because Postgres may have rounded the queued_at of a new notice up.
 	//
 	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel or as their default.
-	// That level is ignored for replies, and in public channels of communities with more than $1 members. LIMIT $1 + 1
-	// stops counting the members as soon as there are too many.
+	// That level is ignored for replies, and in public channels of communities with over $1 members (LIMIT ends the count).
 	claimNotice = query(`
 		SELECT n.message_id, n.after_user, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
@@ -121,11 +120,11 @@ func notifyStatement(candidates string) string {
 		SELECT user_id FROM (` + candidates + `) AS candidate ORDER BY user_id LIMIT $13
 	), decided AS (
 		SELECT p.user_id, CASE
-			WHEN $3::uuid IS NOT NULL THEN CASE
+			WHEN $3::uuid IS NOT NULL THEN CASE -- the message is in a group
 				WHEN NOT coalesce(s.dm_notifications, true) THEN NULL
-				WHEN p.subscribed THEN 'THREAD_REPLY'
-				WHEN $4::uuid IS NULL OR p.user_id = ANY ($8::uuid[]) THEN 'DIRECT_MESSAGE' END
-			WHEN p.subscribed THEN 'THREAD_REPLY'
+				WHEN p.subscribed THEN 'THREAD_REPLY' -- the user has subscribed to the thread
+				WHEN $4::uuid IS NULL OR p.user_id = ANY ($8::uuid[]) THEN 'DIRECT_MESSAGE' END -- not a reply, or a mention
+			WHEN p.subscribed THEN 'THREAD_REPLY' -- from here on, the message is in a channel
 			WHEN coalesce(o.level, s.default_channel_level, 'mentions') = 'none' THEN NULL
 			WHEN $10::boolean OR p.user_id = ANY ($8::uuid[])
 				OR ` + rowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + ` THEN 'USER_MENTION'
@@ -134,7 +133,7 @@ func notifyStatement(candidates string) string {
 		CROSS JOIN LATERAL (SELECT role FROM app_user WHERE id = p.user_id AND NOT banned AND leaving_at IS NULL OFFSET 0) AS u
 		LEFT JOIN LATERAL (SELECT dm_notifications, default_channel_level FROM user_notification_settings WHERE user_id = p.user_id OFFSET 0) AS s ON true
 		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
-		WHERE p.user_id <> $5::uuid
+		WHERE p.user_id <> $5::uuid -- the user is not the author, has not blocked the author, and may read the place
 			AND NOT ` + rowExists(`FROM user_block b WHERE b.blocker_id = p.user_id AND b.blocked_id = $5::uuid`) + `
 			AND CASE WHEN $3::uuid IS NOT NULL
 				THEN ` + rowExists(`FROM direct_message_group_member g WHERE g.group_id = $3::uuid AND g.user_id = p.user_id`) + `
@@ -168,11 +167,11 @@ func nextBatch(column, tableWhere string) string {
 		AND ` + column + ` > coalesce($12::uuid, '00000000-0000-0000-0000-000000000000') ORDER BY ` + column + ` LIMIT $13)`
 }
 
-// notifyMentioned checks only the mentioned users, the members of mentioned alias groups, and a thread's subscribers.
 var (
 	notifyCommunity = query(notifyStatement(nextBatch(`user_id`, `membership WHERE community_id = $6`)))
 	notifyChannel   = query(notifyStatement(nextBatch(`user_id`, `channel_membership WHERE channel_id = $2`)))
 	notifyGroup     = query(notifyStatement(nextBatch(`user_id`, `direct_message_group_member WHERE group_id = $3`)))
+	// notifyMentioned checks only the mentioned users, the members of mentioned alias groups, and a thread's subscribers.
 	notifyMentioned = query(notifyStatement(nextBatch(`id`, `unnest($8::uuid[]) AS n (id) WHERE true`) + `
 		UNION SELECT m.user_id FROM unnest($9::uuid[]) AS a (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `alias_group_member WHERE alias_group_id = a.id`) + ` AS m
 		UNION ` + nextBatch(`user_id`, `thread_subscriber WHERE parent_message_id = $4`)))

@@ -29,13 +29,14 @@ import (
 
 // Limits of a search, which hardly any search reaches.
 const (
-	maxSearches       = 4      // at the same time on a node
-	maxUnindexedRows  = 65_536 // messages to read that are not in the index yet; each conversation gets an equal share
-	minUnindexedRows  = 4096   // the smallest share; all shares together are limited to 2*maxUnindexedRows
-	maxChangedRows    = 20_000 // messages to read that have changed since they were indexed
-	maxCandidateRows  = 30_000 // candidates to read
-	candidatesPerRead = 128    // candidates of each segment that one query reads
-	segmentsPerRead   = 64     // segments that one query reads
+	maxSearches         = 4       // at the same time on a node
+	maxUnindexedRows    = 131_072 // messages to read that are not in the index yet, in all conversations together
+	sharedUnindexedRows = 65_536  // divided by the number of conversations, this gives the limit for each one
+	minUnindexedShare   = 4096    // but the limit for one conversation is never lower than this
+	maxChangedRows      = 20_000  // messages to read that have changed since they were indexed
+	maxCandidateRows    = 30_000  // candidates to read
+	candidatesPerRead   = 128     // candidates of each segment that one query reads
+	segmentsPerRead     = 64      // segments that one query reads
 )
 
 // These are variables, because tests set longer timeouts, to find all matches on slow machines.
@@ -153,25 +154,25 @@ func newSearch(q MessageSearch, query fulltext.Query, conversations []protocol.A
 
 // searchUnindexed searches messages that are new or have changed since they were indexed. It also lists the segments.
 func (s *search) searchUnindexed(ctx context.Context) error {
-	addHits := func(rows pgx.Rows) error { return s.addHits(rows, nil /* sources: not from the index */) }
+	addHits := func(rows pgx.Rows) error { return s.addHits(rows, nil /* takenFrom: they are not candidates */) }
 	b := &pgx.Batch{}
 	b.Queue(setSearchTimeout, fmt.Sprint(searchTimeout.Milliseconds()))
-	perConversation := max(minUnindexedRows, maxUnindexedRows/len(s.conversations))
-	b.Queue(s.sql.unindexed, append(slices.Clone(s.filters), s.conversations, perConversation, 2*maxUnindexedRows)...).Query(addHits)
+	perConversation := max(minUnindexedShare, sharedUnindexedRows/len(s.conversations))
+	b.Queue(s.sql.unindexed, append(slices.Clone(s.filters), s.conversations, perConversation, maxUnindexedRows)...).Query(addHits)
 	b.Queue(s.sql.changed, append(slices.Clone(s.filters), s.conversations, maxChangedRows)...).Query(addHits)
 	queueList(b, &s.segments, s.scanSegment, selectSearchSegments, s.conversations, s.request.After.Ptr(), s.request.Before.Ptr())
 	return s.tx.SendBatch(ctx, b).Close()
 }
 
 // addHits compares the messages in rows with the query and keeps the best matches in s.hits. If the messages are
-// candidates from the index, sources maps each one to the set of candidates that it was taken from.
-func (s *search) addHits(rows pgx.Rows, sources map[messageKey]*candidates) error {
+// candidates, takenFrom maps each one to its set of candidates, and addHits lowers the time of the set's newest candidate.
+func (s *search) addHits(rows pgx.Rows, takenFrom map[messageKey]*candidates) error {
 	var h hit
 	var text string
 	_, err := pgx.ForEachRow(rows, []any{&h.conversation, &h.seq, &h.id, &h.sentAt, &text}, func() error {
-		if source := sources[h.messageKey]; source != nil {
+		if set := takenFrom[h.messageKey]; set != nil {
 			// Candidates are read newest first, so those that remain in the set are no newer than this one.
-			source.newest = min(source.newest, h.sentAt)
+			set.newest = min(set.newest, h.sentAt)
 		}
 		if _, known := s.isHit[h.messageKey]; known { // a changed message may also be a candidate
 			return nil
@@ -197,13 +198,13 @@ func newestFirst(a, b hit) int {
 	return cmp.Or(cmp.Compare(b.sentAt, a.sentAt), bytes.Compare(a.conversation[:], b.conversation[:]), cmp.Compare(b.seq, a.seq))
 }
 
-// canImprove reports whether another match of this kind could still get into the result, if it was sent no later than sentBy.
-func (s *search) canImprove(match fulltext.Match, sentBy protocol.Instant) bool {
+// canImprove reports whether a match of this kind that was sent at sentAt, or earlier, could still get into the result.
+func (s *search) canImprove(match fulltext.Match, sentAt protocol.Instant) bool {
 	if match == fulltext.PartMatch && len(s.hits[fulltext.WholeMatch]) >= s.wanted {
 		return false // there are enough better matches
 	}
 	hits := s.hits[match]
-	return len(hits) < s.wanted || hits[s.wanted-1].sentAt <= sentBy
+	return len(hits) < s.wanted || hits[s.wanted-1].sentAt <= sentAt
 }
 
 func (s *search) limitReached() bool {

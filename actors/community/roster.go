@@ -163,9 +163,8 @@ const (
 	// nameOrderLifetime. Smaller communities read it for every request, which takes about a millisecond.
 	largeCommunitySize = 1000
 	nameOrderLifetime  = 2 * time.Minute
-	// With more than maxOnlineForPresenceEvents members online, clients get no events about who goes online or offline.
-	// They poll the memberList instead, so the community reuses the list for listLifetime.
-	listLifetime = time.Second
+
+	listLifetime = time.Second // how long the memberList is reused while clients poll it
 )
 
 // memberList contains the members in the order in which clients show them. Online members are grouped by their first
@@ -196,6 +195,7 @@ func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Out
 
 // memberListPage replies with a page of the memberList. It rebuilds the list unless the cached one can be reused.
 func (s *State) memberListPage(t turn.Turn, req protocol.GetRoster) turn.Outcome {
+	// If very many members are online, clients get no events about who goes online or offline. They poll the list instead.
 	clientsPoll := s.memberList.online > maxOnlineForPresenceEvents
 	if !clientsPoll || t.Now-s.memberList.composedAt >= milliseconds(listLifetime) {
 		s.memberList = s.composeList(t.Now)

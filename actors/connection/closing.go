@@ -40,8 +40,9 @@ func (c *conn) onLoginRevoked(reason string, hasNewLogin bool) {
 		return
 	}
 	c.endSession()
+	waitsForReplies := c.closeAfterRequests != nil
 	switch {
-	case c.state == stateClosing && c.closeAfterRequests == nil: // the socket is already being closed: nothing to do
+	case c.state == stateClosing && !waitsForReplies: // the socket is already being closed: nothing to do
 	case c.requests.isRunning(&protocol.AccountPassword.Operation):
 		// This client is changing the password and needs the new tokens in the reply, so close only after the replies.
 		c.state, c.closeAfterRequests = stateClosing, &closeFrame{rookeryws.CloseBadToken, reason}

@@ -10,11 +10,11 @@ import (
 )
 
 // Background jobs erase expired messages and the messages of erased accounts. There may be millions, too many for an event
-// each. The first deletion starts an interval. After maxErasureEvents deletions in it, only messages in memory still get
-// deletion events. For the rest, a single "gap" event at the end of the interval makes clients reload.
+// each. So in an interval of 30 s, only the first 1000 deletions get events, and those of messages that were in memory.
+// If there were other deletions, a single "gap" event at the end of the interval makes clients reload.
 const (
-	maxErasureEvents = 1000 // deletions with events of their own in one interval
-	erasureInterval  = 30 * time.Second
+	maxErasureEvents = 1000             // deletions with events of their own in one interval
+	erasureInterval  = 30 * time.Second // the first deletion starts an interval
 )
 
 // erasures counts the messages that were erased in the current interval.
@@ -32,9 +32,9 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 		return turn.Outcome{}, err
 	}
 	var loaded storedMessages
-	// Each message has a queue of requests, and this request joins only that of its first message. So another request may
-	// load one of the other messages while erase deletes it. That is safe: wasDeleted (load.go) detects the outdated copy.
 	return s.loadThenRun(loadJob{
+		// Only requests for the first message wait for this one. Requests for the others need not wait, because a
+		// message that is deleted while they load it counts as not found.
 		queue: queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
 			loaded, err = s.storage.messages(ctx, req.Messages)
@@ -44,9 +44,9 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 	}), nil
 }
 
-// erase deletes messages from memory and Postgres. A message that is not in memory and was not loaded is already hidden
-// from clients, for example by a moderator, so only its row is deleted. When erase deletes a thread reply, clients
-// receive the new reply count only if the parent is in memory.
+// erase deletes messages, with their replies, from memory and Postgres. loaded lacks the messages that clients no longer
+// see, such as those that a moderator has hidden. Their rows are deleted without events. When erase deletes a thread
+// reply, clients receive the new reply count only if the parent is in memory.
 func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMessages) turn.Outcome {
 	out := turn.Outcome{
 		OnStored:  s.storage.wakeNotice, // makes package notice withdraw the notifications about the messages
@@ -55,7 +55,7 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMes
 	intervalWasRunning := s.erasures.published > 0
 	for _, id := range req.Messages {
 		wasInMemory := s.byID[id] != nil
-		if e := s.findOrAdd(id, loaded[id]); e != nil { // adds the loaded copy to memory if the message is not there
+		if e := s.findOrAdd(id, loaded[id]); e != nil { // nil if the message is already hidden or deleted
 			if req.Expired && (e.msg.Pinned || e.msg.ReplyCount > 0) {
 				continue // pinned messages and messages with replies do not expire
 			}
@@ -81,7 +81,8 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMes
 func (s *State) endErasureInterval(t turn.Turn, _ *erasureTimer) (turn.Outcome, error) {
 	var out turn.Outcome
 	if s.erasures.withheld && !s.isDeleted() {
-		gap := protocol.Gap{Messages: []string{}, Changes: []string{s.place.String()}} // deletions count as changes of this place
+		// Both fields list places to reload: those with missed new messages, and those with missed changes such as deletions.
+		gap := protocol.Gap{Messages: []string{}, Changes: []string{s.place.String()}}
 		out.Events = []protocol.Event{s.recordEvent(t, "gap", encode(gap))}
 	}
 	s.erasures = erasures{}

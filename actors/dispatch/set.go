@@ -51,7 +51,7 @@ func setterOf(t reflect.Type) setter {
 			dst.SetFloat(v.Num)
 			return v.Type == gjson.Number
 		}
-	default: // such as booleans and lists. This fails for path and query parameters, which have no JSON in v.Raw
+	default: // such as booleans and lists. v.Raw is the JSON from the body; text from a path or query does not fit
 		return func(dst reflect.Value, v value) bool {
 			return json.Unmarshal([]byte(v.Raw), dst.Addr().Interface()) == nil
 		}
@@ -81,7 +81,6 @@ func setInstant(dst reflect.Value, v value) bool {
 	return ok
 }
 
-// setSpans stores the spans of a message.
 func setSpans(dst reflect.Value, v value) bool {
 	spans := []protocol.SpanInput{}
 	v.ForEach(func(_, element value) bool {

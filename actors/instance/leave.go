@@ -17,7 +17,7 @@ import (
 // progress. Ada has written 100,000 messages, and an administrator deletes her account:
 //
 //	deleteUser           closes the account: nobody can log in to it any more
-//	deleteClosedAccount  closes Ada's sockets
+//	deleteClosedAccount  closes Ada's sockets and calls removeTraces
 //	removeTraces         removes her name from messages for 5 s; then the administrator gets the reply
 //	continueDeletion     repeats the previous two steps until removeTraces finds no more and deletes the account
 //	notifyOfDeletion     notifies Ada's communities and groups, and all conversations in memory
@@ -113,8 +113,8 @@ func (s *State) eraseOwnAccount(t turn.Turn, _ protocol.EraseAccount) (turn.Outc
 // sockets again (closeReconnectedLater), because a client can reconnect while an auth cache still has the account.
 func (s *State) eraseAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
 	return s.closeAccount(t, user, s.db.BeginAccountErasure, func(turn.Turn) (turn.Outcome, error) {
-		request := &protocol.AccountDeleted{Reason: reasonDeleted} // for the user's actor
-		return closeSockets(user, request, &protocol.Success{Success: true}, closeReconnectedLater(user, reasonDeleted)), nil
+		toUserActor, reply := &protocol.AccountDeleted{Reason: reasonDeleted}, &protocol.Success{Success: true}
+		return closeSockets(user, toUserActor, reply, closeReconnectedLater(user, reasonDeleted)), nil
 	})
 }
 
@@ -227,6 +227,5 @@ func (s *State) findDeletions(_ turn.Turn, timer *findDeletions) (turn.Outcome, 
 
 func (s *State) notifyOfDeletionAgain(t turn.Turn, m *notifyOfDeletionAgain) (turn.Outcome, error) {
 	s.progressAt[m.User] = t.Now
-	var clips []persistence.ShownClip // unknown after the deletion
-	return s.notifyOfDeletion(m.User, m.FormerMemberships, clips, noReply)
+	return s.notifyOfDeletion(m.User, m.FormerMemberships, nil /* clips: unknown after the deletion */, noReply)
 }

@@ -31,7 +31,7 @@ type subscriber struct {
 	startPosition uint64       // position of the last event before it subscribed
 	joined        []joinedRoom // its rooms, in no order
 	endedStays    []stay       // when it was in the rooms that it has left, latest last
-	droppedUpTo   uint64       // position of the last event that it received in a stay since dropped from endedStays
+	droppedUpTo   uint64       // position of its last event in the stays that dropStaysEndedBefore has removed
 }
 
 func (s *subscriber) isIn(t protocol.Topic) bool {
@@ -55,11 +55,14 @@ func (s *subscriber) dropStaysEndedBefore(oldest uint64) {
 	})
 }
 
+// expiredUpTo returns the position up to which the events of the stay have expired: they are no longer in memory.
+func (st stay) expiredUpTo() uint64 { return min(st.room.expiredUpTo, st.upTo) }
+
 // lastReceived returns the position of the room's last event during the stay, or 0 if there was none. If that event has
-// expired (left room.recent), its position may be unknown, and the result is an upper bound.
+// expired, its position may be unknown, and the result is an upper bound.
 func (st stay) lastReceived() uint64 {
-	last := min(st.room.expiredUpTo, st.upTo) // the room's last expired event, or the end of the stay if that is earlier
-	for _, d := range st.room.recent {        // a room that was deleted since still has its events
+	last := st.expiredUpTo()
+	for _, d := range st.room.recent { // a room that was deleted since still has its events
 		if d.position <= st.upTo {
 			last = d.position
 		}
@@ -87,8 +90,7 @@ func (s *subscriber) stays(yield func(stay) bool) {
 // hasExpiredAfter reports whether an event that the subscriber received after a position may have expired.
 func (s *subscriber) hasExpiredAfter(position uint64) bool {
 	for st := range s.stays {
-		lastExpired := min(st.room.expiredUpTo, st.upTo) // or the end of the stay, if that is earlier
-		if lastExpired > position && lastExpired > st.after {
+		if st.expiredUpTo() > max(position, st.after) {
 			return true
 		}
 	}

@@ -44,10 +44,11 @@ func (p *Poller) flushAll(list []*Socket, now int64) {
 				list = r.flushSome(list, now)
 			}
 			p.rings <- r
-		default:
+			return
+		default: // no ring is free
 		}
 	}
-	flushEach(list, now) // one system call per socket; the list is empty if a ring was used
+	flushEach(list, now) // one system call per socket
 }
 
 // flushSome flushes sockets from the start of the list with one system call, and returns the rest of the list.

@@ -13,8 +13,6 @@ var (
 	errNotPending = protocol.Conflict("Friend request is not pending") // existing clients compare the texts of all Conflicts
 )
 
-const isStored, isDeleted = false, true // what has happened to a friendship: values for the parameters named deleted
-
 // In a friendship, user A has sent the friend request, and user B has received it.
 func (s *State) isSender(f protocol.Friendship) bool    { return f.UserAID == s.id }
 func (s *State) isRecipient(f protocol.Friendship) bool { return f.UserBID == s.id }
@@ -34,12 +32,11 @@ func (s *State) requestFriend(t turn.Turn, req protocol.RequestFriend) (turn.Out
 		return turn.Outcome{}, protocol.Forbidden("Cannot send friend request to yourself")
 	}
 	request := protocol.Friendship{ID: req.ID, UserAID: s.id, UserBID: req.UserID, CreatedAt: t.Now, Status: protocol.FriendPending}
-	return publishFriendship(isStored, func(ctx context.Context) (protocol.Friendship, error) {
+	return publishFriendship(false /* deleted */, func(ctx context.Context) (protocol.Friendship, error) {
 		return s.db.RequestFriend(ctx, request)
 	})
 }
 
-// acceptFriend accepts a friend request that the user has received.
 func (s *State) acceptFriend(t turn.Turn, req protocol.AcceptFriend) (turn.Outcome, error) {
 	change := requestConditions(s.isRecipient, "Cannot accept this friend request")
 	change.Accept = true
@@ -130,10 +127,10 @@ func (s *State) changeBlock(update protocol.BlockUpdated,
 		}
 		return s.db.GroupsAffectedByBlock(ctx, s.id, update.UserID)
 	}, func(_ turn.Turn, groups []protocol.GroupID) (turn.Outcome, error) {
-		out := s.notifyGroups(groups, update.Blocked) // the reply waits until all groups have answered
+		out := s.notifyGroups(groups, update.Blocked) // replies with Success once all groups have answered
 		out.ToAllNodes = true
 		if ended != nil {
-			out.Events = friendshipEvents(*ended, isDeleted)
+			out.Events = friendshipEvents(*ended, true /* deleted */)
 		}
 		out.Events = append(out.Events, s.event("blockUpdated", update))
 		return out, nil

@@ -33,8 +33,8 @@ const (
 	maxSearchLatency = 500 // goal for the p99 latency in ms
 )
 
-// word returns the made-up word with the given frequency rank; rank 0 is the most frequent word. The words are numbers
-// in base 20, with a syllable for each digit: word(0) is "so", word(1) is "ka", and word(17) is "tare".
+// word returns the made-up word with the given frequency rank; rank 0 is the most frequent word. It writes rank+3 in
+// base 20, lowest digit first, with a syllable for each digit. So word(0) is "so" (3), and word(17) is "tare" (0, 1).
 func word(rank int) string {
 	const syllables = "ta re ni so ka lu me do pa vi tor len an est mir gol un sha bri eck"
 	list := strings.Fields(syllables)
@@ -129,7 +129,7 @@ func sentAt(n int) time.Time { return time.Now().Add(time.Duration(n-searchMessa
 // words are frequent and many are rare, as in real texts (Zipf's law).
 func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
 	server := s.startServer(ctx) // only because it starts Postgres
-	defer server.stop()          // the server sees the new channels only after a restart
+	defer server.stop()          // this server does not see the new channels, so the caller starts another one
 	began := time.Now()
 	db := s.connectDatabase(ctx)
 	defer db.Close(context.WithoutCancel(ctx))

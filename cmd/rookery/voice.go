@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// mediaKey is the name of the API key that this server shares with the media server that it starts.
-	mediaKey = "rookery"
+	// mediaKeyName is the name of the API key that this server shares with the media server that it starts.
+	mediaKeyName = "rookery"
 	// mediaReportPath is where media servers report participants who join or leave.
 	mediaReportPath = "/api/livekit/webhook"
 )
@@ -69,7 +69,7 @@ func (c *config) externalMedia() sfu.Config {
 }
 
 // mediaConfig describes the external media server, or the one that this process starts. addr is where this server
-// listens for clients. The media server sends its reports to the same address.
+// listens for clients. The media server also connects to addr, to report participants who join or leave.
 func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	media := s.cfg.externalMedia()
 	ownURL := clientURL(addr) // how programs on this machine reach this server
@@ -95,7 +95,7 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	}
 	media.Command = []string{executable, "sfu"}
 	if media.Key == "" || media.Secret == "" {
-		media.Key, media.Secret = mediaKey, keys.Voice // keys.Voice is this server's own secret for its media server
+		media.Key, media.Secret = mediaKeyName, keys.Voice // keys.Voice is this server's own secret for its media server
 	}
 	if media.MediaAddress.IsLoopback() && s.cfg.trustProxy != "" { // --trust-proxy suggests clients on other machines
 		s.log.Warn("calls work only for browsers on this machine: set --media-address to its public address", "address",

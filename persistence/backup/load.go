@@ -11,10 +11,10 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// load creates the schema of the archive, stores all rows in one transaction, and calls store with every file. After the
-// last row and file, it calls onStored in the same transaction. It refuses a database that has data.
+// load creates the schema of the archive, stores all rows in one transaction, and calls onFile with every file. After the
+// last row and file, it calls beforeCommit in the same transaction. It refuses a database that has data.
 func (a *Archive) load(
-	ctx context.Context, db *persistence.DB, store func(entry) error, onStored func(pgx.Tx) error,
+	ctx context.Context, db *persistence.DB, onFile func(entry) error, beforeCommit func(pgx.Tx) error,
 ) error {
 	if err := db.MigrateTo(ctx, a.Schema); err != nil { // a.Schema is the version of the schema
 		return err
@@ -29,14 +29,14 @@ func (a *Archive) load(
 				return l.copyRows(ctx, e)
 			}
 			if strings.HasPrefix(e.name, filesFolder) {
-				return store(e)
+				return onFile(e)
 			}
 			return nil
 		})
 		if err != nil {
 			return err
 		}
-		if err := onStored(tx); err != nil {
+		if err := beforeCommit(tx); err != nil {
 			return err
 		}
 		return l.completeSchema(ctx)

@@ -64,7 +64,7 @@ func describeNode(n metrics.NodeStats, view cluster.View, names map[string]strin
 	for _, c := range firstOf(s.Activity.Busiest, protocol.MaxConsoleRates) {
 		d.Rates = append(d.Rates, c.PerMinute) // messages per minute in one of the node's busiest channels
 	}
-	// d.Figures is still zero. Adding keeps its empty map Actors, which an assignment could replace with nil.
+	// Add the figures instead of assigning them, so that d.Figures.Actors is never nil.
 	addFigures(&d.Figures, protocol.ConsoleFigures{
 		Connections: s.Sockets.Open, Resumable: int64(s.Sessions.Parked), Actors: s.Cluster.Activations,
 		Calls: s.Voice.Rooms, Recordings: s.Voice.Recordings,

@@ -88,7 +88,8 @@ func (e *Export) findFiles(ctx context.Context) error {
 	return nil
 }
 
-// mediaFolderOf returns the folder of a file, and whether the exporter has downloaded the file.
+// mediaFolderOf reports whether the exporter has downloaded a file, and returns the folder in which to look for such
+// files. That is a.json_Files for a.json_Files/sub/cat.png, and media for media/cat-1A2B3.png.
 func mediaFolderOf(name string) (folder string, isDownloaded bool) {
 	if folder = mediaFolder.FindString(name); folder != "" {
 		return path.Clean(folder), true

@@ -64,8 +64,8 @@ type step struct {
 
 // steps lists all steps, ordered so that a row is stored before the rows that refer to it.
 //
-// A resumed import repeats the steps, because the old server may have new rows. It does not repeat the two steps for
-// pictures, because users may have deleted their pictures on this instance in the meantime.
+// A resumed import repeats most steps, because the old server may have new rows. The two steps for pictures run only
+// once, because users may have deleted their pictures on this instance in the meantime.
 func (s *source) steps() []step {
 	const repeats, runsOnce = true, false
 	list := []step{{"settings", "InstanceSettings", kindSettings, s.copySettings, repeats}}
@@ -98,8 +98,11 @@ const oldestFirst = `t."createdAt", t.id`
 // "order" is an SQL ORDER BY list, in which false sorts before true. If two rows conflict, the first one wins.
 // "before" is a function that runs ahead of each batch of inserts.
 //
-// Each column is a pair of a source column and its check. Some of the checks:
+// Each column is a pair of a source column and its check. The columns are in the order of the destination's columns.
+// The id is not listed, because it is always copied. Some of the checks:
 //
+//	foreignKey              accepts the id of another row, or NULL
+//	asIs                    accepts any value
 //	intInRange(0, 9, 5)     limits a number to the range from 0 to 9; NULL becomes 5
 //	oneOfOrFirst("a", "b")  replaces any other value by "a"
 //	pastTime                replaces NULL and future times by the time of the import
