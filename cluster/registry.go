@@ -11,9 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
-// These maps hold the Go types that messages between nodes may have, and their names in Envelope.Type. Nodes of different
-// releases work together, so a name must never change; the Go type may be renamed. A test checks that the encoding loses
-// no field, such as an unexported one.
+// These maps hold the Go types that messages between nodes may have, and their names in Envelope.Type. A name there must
+// never change, because nodes of different releases work together. The types need exported fields; a test checks that.
 var (
 	typesByName = map[string]reflect.Type{}
 	namesByType = map[reflect.Type]string{}

@@ -15,8 +15,8 @@ type NotificationEvent struct {
 	ID             int64
 	Added          *protocol.AddedNotifications     // nil: none
 	NoLongerUnread []protocol.WithdrawnNotification // notifications that were read, dismissed or deleted
-	// Receipt is the JSON of a readReceiptUpdated event, stored by AdvanceReceipt; nil: none. If it is set, all of
-	// NoLongerUnread belongs to one user, whose devices receive that list first and then the receipt.
+	// Receipt is a user's new read receipt, as the JSON that clients get in readReceiptUpdated; nil: none. If it is set,
+	// all of NoLongerUnread belongs to that user, whose devices receive the list first and then the receipt.
 	Receipt json.RawMessage
 }
 
@@ -28,45 +28,12 @@ const (
 	eventLock = 0x6e6f7469 // key of the advisory lock that a node holds while it sends events ("noti" in ASCII)
 )
 
-var (
-	insertAddedEvent = query(`INSERT INTO notification_event (added, users) VALUES ($1, $2)`)
-	selectAnyEvent   = query(`SELECT EXISTS (SELECT FROM notification_event)`)
-	lockEvents       = query(`SELECT pg_advisory_xact_lock($1)`)
-
-	// selectEvents returns at most $1 of the oldest events. It stops early once they concern $2 users in total. The column
-	// "users" says how many users an event concerns, and "before" is its sum over all earlier events.
-	selectEvents = query(`
-		SELECT id, added, read_ids, user_ids, receipt FROM (
-			SELECT e.*, sum(users) OVER (ORDER BY id) - users AS before FROM (SELECT * FROM notification_event ORDER BY id LIMIT $1) AS e
-		) AS e WHERE before < $2 ORDER BY id`)
-
-	// markAlreadyRead marks each of the notifications $1 as read if its user has read the message, and stores an event
-	// about that. Notifications of replies stay unread, because read receipts do not cover threads. It locks rows in the
-	// order of their IDs, as MarkNotificationsRead does, to avoid deadlocks.
-	markAlreadyRead = query(`
-		WITH seen AS (
-			UPDATE notification SET read = true WHERE id = ANY (ARRAY (
-				SELECT n.id FROM notification n JOIN message m ON m.id = n.message_id
-				WHERE n.id = ANY ($1::uuid[]) AND NOT n.read AND NOT n.dismissed AND n.parent_message_id IS NULL AND m.seq <= coalesce(
-					(SELECT r.last_read_seq FROM read_receipt r WHERE r.user_id = n.user_id AND r.channel_id = n.channel_id),
-					(SELECT r.last_read_seq FROM read_receipt r WHERE r.user_id = n.user_id AND r.direct_message_group_id = n.direct_message_group_id), 0)
-				ORDER BY n.id FOR NO KEY UPDATE OF n))
-			RETURNING id, user_id
-		) ` + storeNoLongerUnreadFrom(`seen`))
-
-	// deleteUnreadable withdraws those of the notifications $1 whose users may not read the conversation any more.
-	deleteUnreadable = withdrawBatch(`SELECT n.id FROM notification n WHERE n.id = ANY ($1::uuid[]) AND NOT ` + conversationReadable)
-
-	deleteEvents    = query(`DELETE FROM notification_event WHERE id = ANY ($1)`)
-	deleteAllEvents = query(`DELETE FROM notification_event`)
-)
-
 // storeNoLongerUnreadFrom returns an INSERT that stores one event for notifications that do not count as unread any more.
 // from is a FROM clause that yields their columns id and user_id, such as "withdrawn WHERE NOT read".
 func storeNoLongerUnreadFrom(from string) string { return storeNoLongerUnreadWith(`NULL::json`, from) }
 
-// storeNoLongerUnreadWith also stores a NotificationEvent.Receipt, given as an SQL expression. It sets the column "users"
-// to the number of notifications, not of distinct users. That is close enough for its only use, the limit maxUsersPerTx.
+// storeNoLongerUnreadWith is storeNoLongerUnreadFrom for an event with a Receipt, given as an SQL expression.
+// The column "users" serves only the limit maxUsersPerTx, so it may count a user several times.
 func storeNoLongerUnreadWith(receipt, from string) string {
 	return `INSERT INTO notification_event (read_ids, user_ids, users, receipt)
 		SELECT array_agg(id), array_agg(user_id), count(*), ` + receipt + ` FROM ` + from + ` HAVING count(*) > 0`
@@ -85,8 +52,42 @@ func withdrawBatch(selectIDs string) string {
 	return query(`WITH ` + withdrawnAs(selectIDs) + ` SELECT FROM withdrawn`)
 }
 
+var (
+	insertAddedEvent = query(`INSERT INTO notification_event (added, users) VALUES ($1, $2)`)
+	selectAnyEvent   = query(`SELECT EXISTS (SELECT FROM notification_event)`)
+	lockEvents       = query(`SELECT pg_advisory_xact_lock($1)`)
+
+	// selectEvents returns the oldest events: at most $1, and no more once they concern $2 users in total. The column
+	// "users" says how many users an event concerns.
+	selectEvents = query(`
+		SELECT id, added, read_ids, user_ids, receipt FROM (
+			SELECT oldest.*, sum(users) OVER (ORDER BY id) - users AS users_before
+			FROM (SELECT * FROM notification_event ORDER BY id LIMIT $1) AS oldest
+		) AS counted WHERE users_before < $2 ORDER BY id`)
+
+	// markAlreadyRead marks each of the notifications $1 as read if its user has read the message, and stores an event
+	// about that. Notifications of replies stay unread, because read receipts do not cover threads. It locks rows in the
+	// order of their IDs, as MarkNotificationsRead does, to avoid deadlocks.
+	markAlreadyRead = query(`
+		WITH marked AS (
+			UPDATE notification SET read = true WHERE id = ANY (ARRAY (
+				SELECT n.id FROM notification n JOIN message m ON m.id = n.message_id
+				WHERE n.id = ANY ($1::uuid[]) AND NOT n.read AND NOT n.dismissed AND n.parent_message_id IS NULL AND m.seq <= coalesce(
+					(SELECT r.last_read_seq FROM read_receipt r WHERE r.user_id = n.user_id AND r.channel_id = n.channel_id),
+					(SELECT r.last_read_seq FROM read_receipt r WHERE r.user_id = n.user_id AND r.direct_message_group_id = n.direct_message_group_id), 0)
+				ORDER BY n.id FOR NO KEY UPDATE OF n))
+			RETURNING id, user_id
+		) ` + storeNoLongerUnreadFrom(`marked`))
+
+	// deleteUnreadable withdraws those of the notifications $1 whose users may not read the conversation any more.
+	deleteUnreadable = withdrawBatch(`SELECT n.id FROM notification n WHERE n.id = ANY ($1::uuid[]) AND NOT ` + conversationReadable)
+
+	deleteEvents    = query(`DELETE FROM notification_event WHERE id = ANY ($1)`)
+	deleteAllEvents = query(`DELETE FROM notification_event`)
+)
+
 // OnNotificationWork sets the function that wakes the workers for notifications. The DB calls f when there may be new
-// events to send or notifications to review. f must not block.
+// work for SendNotificationEvents or ReviewNotifications. f must not block.
 func (db *DB) OnNotificationWork(f func()) { db.wakeWorkers.Store(&f) }
 
 func (db *DB) wakeNotificationWorkers() {
@@ -115,10 +116,10 @@ func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Cont
 			return err
 		}
 		events, err := collect(ctx, tx, db.scanEvent, selectEvents, maxEventsPerTx, maxUsersPerTx)
-		more = len(events) > 0
-		if err != nil || !more {
+		if err != nil || len(events) == 0 {
 			return err
 		}
+		more = true // the limits may have left out some events
 		send(ctx, events)
 		var sent []int64
 		var added []protocol.AnyID // new notifications in the events
@@ -143,7 +144,7 @@ func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Cont
 }
 
 func (db *DB) scanEvent(row pgx.CollectableRow) (e NotificationEvent, err error) {
-	var added []byte
+	var added []byte            // JSON
 	var ids []protocol.AnyID    // of notifications that are no longer unread
 	var users []protocol.UserID // users[i] has the notification ids[i]
 	if err := row.Scan(&e.ID, &added, &ids, &users, &e.Receipt); err != nil {
@@ -172,14 +173,14 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 	if len(r.Items) == 0 {
 		return nil
 	}
-	n := &r.Notice // describes the message; n.In is its place
+	notice, place := &r.Notice, r.Notice.In
 	event, err := protocol.EncodeAddedNotifications(protocol.NewNotification{
-		MessageID: &n.Message, ChannelID: n.In.Channel.Ptr(), CommunityID: n.Community.Ptr(), ChannelName: n.ChannelName,
-		DirectMessageGroupID: n.In.Group.Ptr(), AuthorID: n.AuthorProfile.ID, Author: &n.AuthorProfile,
+		MessageID: &notice.Message, ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(),
+		CommunityID: notice.Community.Ptr(), ChannelName: notice.ChannelName,
+		AuthorID: notice.AuthorProfile.ID, Author: &notice.AuthorProfile, CreatedAt: r.At,
 		Message: &protocol.NoticeMessage{
-			ID: n.Message, Spans: n.Spans, ChannelID: n.In.Channel.Ptr(), DirectMessageGroupID: n.In.Group.Ptr(),
+			ID: notice.Message, Spans: notice.Spans, ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(),
 		},
-		CreatedAt: r.At,
 	}, r.Items)
 	if err != nil {
 		return err
@@ -212,11 +213,11 @@ var (
 			THEN ` + rowExists(`FROM direct_message_group_member g WHERE g.user_id = n.user_id AND g.group_id = n.direct_message_group_id`) + `
 		ELSE true END`
 
-	// stillMentioned is an SQL condition: the message of the notification n exists, and one of these holds:
-	//   - n was not caused by a mention. A DIRECT_MESSAGE notification is caused by one only if the message is a reply.
+	// messageStillNotifies is an SQL condition: the message of the notification n exists, and one of these holds:
+	//   - n needs no mention: it is a CHANNEL_MESSAGE, a THREAD_REPLY, or a DIRECT_MESSAGE outside of a thread.
 	//   - The message mentions the user, an alias group of the user, or everybody (special_kind: @channel or @here).
-	//     @here means those who are online, but it is not known who was.
-	stillMentioned = `(` + rowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL`) + ` AND (
+	//     @here counts as everybody, because it is not known who was online.
+	messageStillNotifies = `(` + rowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL`) + ` AND (
 		n.type IN ('CHANNEL_MESSAGE', 'THREAD_REPLY') OR n.type = 'DIRECT_MESSAGE' AND n.parent_message_id IS NULL
 		OR ` + rowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND (x.user_id = n.user_id OR x.special_kind IS NOT NULL
 			OR `+rowExists(`FROM alias_group_member g WHERE g.alias_group_id = x.alias_id AND g.user_id = n.user_id`)+`)`) + `))`
@@ -230,9 +231,10 @@ type reviewKind struct {
 	ready      string // SQL condition: the review r can begin
 }
 
-// reviewBatch returns a statement that continues the oldest review ("due") that is ready. It checks the next $1
-// notifications ("page"), and withdraws those that fail k.keep. After a full page it saves the last k.sortColumn in
-// after_id, to continue from there. After a shorter page it deletes the review. It selects the number of reviews: 0 or 1.
+// reviewBatch returns a statement that continues one review. It selects 1, or 0 if no review is ready. Its parts are:
+//   - due: the oldest review that is ready. Its after_id is the k.sortColumn of the last notification checked so far.
+//   - page: the next $1 notifications of that review. Those that fail k.keep are withdrawn.
+//   - finished deletes the review if the page is not full. Otherwise, continued advances after_id.
 func reviewBatch(k reviewKind) string {
 	return query(`
 	WITH due AS (
@@ -240,7 +242,8 @@ func reviewBatch(k reviewKind) string {
 		FROM notification_review r WHERE ` + k.scope + ` IS NOT NULL AND ` + k.ready + ` ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED
 	), page AS (
 		SELECT n.id, n.` + k.sortColumn + ` AS position FROM due d CROSS JOIN LATERAL (
-			SELECT * FROM notification o WHERE o.` + k.scope + ` = d.` + k.scope + ` AND o.` + k.sortColumn + ` > d.after_id ORDER BY o.` + k.sortColumn + ` LIMIT $1
+			SELECT * FROM notification o WHERE o.` + k.scope + ` = d.` + k.scope + `
+				AND o.` + k.sortColumn + ` > d.after_id ORDER BY o.` + k.sortColumn + ` LIMIT $1
 		) AS n
 	), ` + withdrawnAs(`SELECT n.id FROM notification n WHERE n.id = ANY (ARRAY (SELECT id FROM page)) AND NOT `+k.keep) + `, finished AS (
 		DELETE FROM notification_review WHERE id = (SELECT id FROM due) AND (SELECT count(*) FROM page) < $1
@@ -266,7 +269,7 @@ var (
 	// reviewMessage waits until all notifications of the message are created, which deletes its row in notice. Until then,
 	// new notifications may still be based on the mentions from before the edit.
 	reviewMessage = reviewBatch(reviewKind{
-		scope: "message_id", sortColumn: "user_id", keep: stillMentioned,
+		scope: "message_id", sortColumn: "user_id", keep: messageStillNotifies,
 		ready: `NOT EXISTS (SELECT FROM notice WHERE message_id = r.message_id)`,
 	})
 )
@@ -274,13 +277,13 @@ var (
 // ReviewNotifications deletes notifications whose users may not read the conversation any more, or whose message does
 // not mention them any more. more reports whether there may be others to review.
 func (db *DB) ReviewNotifications(ctx context.Context) (more bool, err error) {
-	const maxUsers = 20
+	const maxUsers, pageSize = 20, NoticeBatch
 	var users, channels, messages int // numbers of reviews that were due
 	b := &pgx.Batch{}
 	b.Queue(disableTableScans)
 	queueRow(b, &users, reviewUsers, maxUsers)
-	queueRow(b, &channels, reviewChannel, NoticeBatch)
-	queueRow(b, &messages, reviewMessage, NoticeBatch)
+	queueRow(b, &channels, reviewChannel, pageSize)
+	queueRow(b, &messages, reviewMessage, pageSize)
 	err = db.pool.SendBatch(ctx, b).Close()
 	return err == nil && users+channels+messages > 0, translateError(err, "review notifications")
 }

@@ -15,7 +15,7 @@ import (
 // maxAcquaintances limits the friends in selectPresenceAudience, and the users that selectAcquaintances returns.
 const maxAcquaintances = 2000
 
-// acquaintances selects user IDs in three parts: the friends of the user $1, the members of $1's groups, and $1 itself.
+// acquaintances selects the IDs of the user $1, of $1's friends (subquery friendships), and of the members of $1's groups.
 const acquaintances = `
 	SELECT friend FROM ` + friendships + `
 	UNION SELECT other.user_id FROM direct_message_group_member own JOIN direct_message_group_member other ON other.group_id = own.group_id
@@ -29,7 +29,7 @@ var (
 		SELECT 4, group_id FROM direct_message_group_member WHERE user_id = $1
 		UNION ALL (SELECT 1, friend FROM ` + friendships + ` LIMIT $2)`))
 
-	// selectVisibleUsers returns those of the users $2 who share a community with the viewer $1, or are acquaintances.
+	// selectVisibleUsers reads a VisibleUser for each of the users $2 who shares a community with $1, or is an acquaintance.
 	selectVisibleUsers = query(`
 		SELECT id, community_id FROM (
 			SELECT u.id, (SELECT m.community_id FROM membership m JOIN membership own ON own.community_id = m.community_id
@@ -76,7 +76,7 @@ func (db *DB) UsersWithVisiblePresence(ctx context.Context, viewer protocol.User
 	return listRows(ctx, db, "find users whose presence "+viewer.String()+" may see", scanStruct[VisibleUser], selectVisibleUsers, viewer, users)
 }
 
-// Acquaintances lists the friends of a user, the users who share a group with the user, and the user.
+// Acquaintances lists a user, the user's friends and the members of the user's groups: at most maxAcquaintances in all.
 func (db *DB) Acquaintances(ctx context.Context, user protocol.UserID) ([]protocol.UserID, error) {
 	return listRows(ctx, db, "list acquaintances of "+user.String(), pgx.RowTo[protocol.UserID], selectAcquaintances, user, maxAcquaintances)
 }

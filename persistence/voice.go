@@ -12,8 +12,7 @@ import (
 // The tables store a call as a room, whose ID is that of its channel or group.
 // A ticket allows one login session to join one call. It becomes invalid when the session ends.
 var (
-	// selectVoiceRoom returns three columns: $1 if it is a voice channel (else null), $1 if it is a group (else null), and
-	// the node of the call.
+	// selectVoiceRoom returns $1 if it is a voice channel (else null), $1 if it is a group (else null), and the call's node.
 	selectVoiceRoom = query(`
 		SELECT (SELECT id FROM channel WHERE id = $1 AND type = 'VOICE' AND deleted_at IS NULL),
 			(SELECT id FROM direct_message_group WHERE id = $1 AND deleted_at IS NULL),
@@ -26,6 +25,7 @@ var (
 		FROM voice_member m JOIN app_user u ON u.id = m.user_id WHERE m.room_id = $1 ORDER BY m.joined_at, u.id`)
 
 	// selectVoiceUsers reads a VoiceProfile for each of the users $2 whose ticket in $3 is valid for the call $1.
+	// If $3 is null, it checks no tickets.
 	selectVoiceUsers = query(`
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, u.role = 'OWNER',
 			CASE WHEN u.role <> 'OWNER' THEN (SELECT o.expires_at FROM channel c
@@ -206,7 +206,7 @@ func (db *DB) VoiceTicket(
 	const maxTicketsPerUser = 500
 	expires := protocol.InstantOf(now.Time().Add(protocol.MaxVoiceTTL * time.Second))
 	b := &pgx.Batch{}                // Postgres runs a batch as one transaction
-	b.Queue(lockAccountShared, user) // otherwise the session could end at the same moment, and the ticket would stay valid
+	b.Queue(lockAccountShared, user) // without this lock, a concurrent logout could miss the new ticket and leave it valid
 	b.Queue(insertVoiceTicket, id, user, room, session, expires).QueryRow(func(row pgx.Row) error { return row.Scan(&id) })
 	b.Queue(trimVoiceTickets, user, maxTicketsPerUser)
 	err := db.pool.SendBatch(ctx, b).Close()

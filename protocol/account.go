@@ -11,8 +11,8 @@ type ChangePassword struct {
 	// since the check, the password does not change.
 	VerifiedHash string `json:"-" cbor:"proven"`
 	Hash         string `json:"-" cbor:"hash"` // of NewPassword
-	// EndOwnLogin is always true, except in requests from nodes of the previous release. Those nodes create no new
-	// login, so the login that sent the request must continue.
+	// EndOwnLogin also ends the login that sent the request. It is false only in requests from nodes of the previous
+	// release, because they give the caller no new login.
 	EndOwnLogin bool `json:"-" cbor:"anew"`
 }
 
@@ -85,8 +85,9 @@ type AccountDeleted struct {
 // messages in its memory: as author, and from mentions, pins and reactions. If this notification gets lost, the
 // conversation shows the old state until it is loaded again.
 //
-// The notification is sent in two ways. With SentToAll, it goes to all conversations in memory and changes only their
-// messages. Without SentToAll, it goes to the user's direct message groups, which also remove the user from their members.
+// The notification is sent in two ways:
+//   - With SentToAll, to all conversations in memory. They change only their messages.
+//   - Without SentToAll, to the user's direct message groups. They also remove the user from their members.
 type AuthorDeleted struct {
 	User      UserID `json:"u"`
 	SentToAll bool   `json:"a"`

@@ -31,7 +31,7 @@ type ConsoleNode struct {
 	State     string   `json:"state" enum:"ACTIVE,DRAINING,UNKNOWN"` // UNKNOWN: the fields below are empty
 	Version   string   `json:"version"`
 	StartedAt *Instant `json:"startedAt"`
-	Processor float64  `json:"processor"` // share of its processors that the server uses, from 0 to 1
+	Processor float64  `json:"processor"` // CPU usage of the server: 0 is idle, 1 means that all its processors are busy
 	Memory    uint64   `json:"memory"`    // bytes that the server uses for its data
 	// Rates has the messages per minute of each of the node's 64 busiest channels, the busiest first.
 	Rates   []float64      `json:"rates"`
@@ -79,7 +79,7 @@ type ConsoleEvent struct {
 	From      string           `json:"from,omitempty"`      // id of the node on which the actors ran before
 	FromName  string           `json:"fromName,omitempty"`  // name of the node in From
 	Actors    map[string]int64 `json:"actors,omitempty"`    // number of moved actors by kind
-	Channel   *ChannelID       `json:"channel,omitempty"`   // the last channel whose actor moved
+	Channel   *ChannelID       `json:"channel,omitempty"`   // of the channels whose actors moved, the one that moved last
 	SlowestMs int64            `json:"slowestMs,omitempty"` // the longest time that one of the actors needed to load
 }
 

@@ -51,6 +51,7 @@ const (
 )
 
 // Requests about the caller's own roles. For an unknown community or channel the answer has no roles.
+// The rule "pathUUID" refuses a malformed id in the path.
 type (
 	// MyCommunityRoles returns the caller's roles in a community.
 	MyCommunityRoles struct {
@@ -100,8 +101,10 @@ type RoleUsersGrant struct {
 	RoleID RoleID `json:"r"` // zero: the community has no such role
 }
 
-// Requests that change the roles of a community. In their tags, the rule "name" removes invisible characters and extra
-// spaces, "eachAction" accepts only known actions, and "string" and "array" check the JSON type.
+// Requests that change the roles of a community. Their tags list the rules in the order in which clients expect the errors:
+//   - "name" removes invisible characters and extra spaces.
+//   - "arrayMin=1" demands at least one element, and "eachAction" accepts only known actions.
+//   - "string" and "array" check the JSON type.
 type (
 	// CreateRole creates a role.
 	CreateRole struct {

@@ -51,8 +51,7 @@ func (s *Server) runRequest(r *request) {
 		r.err = err
 	} else {
 		if revision != r.accountRevision {
-			changed := caller // &caller would move caller to the heap in every request; this copy is rarely made
-			r.caller, r.accountRevision, r.accountChanged = &changed, revision, true
+			r.caller, r.accountRevision, r.accountChanged = new(caller), revision, true // &caller would always allocate
 		}
 		r.result, r.err = s.runOperation(ctx, r, caller)
 	}

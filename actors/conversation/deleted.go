@@ -11,7 +11,7 @@ import (
 // group is deleted, Postgres removes the references from its rows. The functions in this file do the same in memory.
 
 // RemoveDeletedAuthor removes a deleted account from the messages in memory. Clients need no event: they show unknown authors
-// as deleted. But if the account was merged into another one, that one takes its place, and clients get each changed message.
+// as deleted. But if deletion.MergedInto is set, it replaces the account, and clients get each changed message.
 func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDeleted) (out turn.Outcome, err error) {
 	isDeletedUser := func(id *protocol.UserID) bool { return id != nil && *id == deletion.User }
 	replaced := func(id *protocol.UserID) *protocol.UserID {
@@ -27,7 +27,8 @@ func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDelete
 			continue
 		}
 		msg := *e.msg
-		msg.AuthorID, msg.PinnedBy, msg.Spans = replaced(msg.AuthorID), replaced(msg.PinnedBy), slices.Clone(msg.Spans)
+		msg.AuthorID, msg.PinnedBy = replaced(msg.AuthorID), replaced(msg.PinnedBy)
+		msg.Spans = slices.Clone(msg.Spans)
 		for i := range msg.Spans {
 			msg.Spans[i].UserID = replaced(msg.Spans[i].UserID)
 		}

@@ -30,7 +30,7 @@ func (d *Dispatcher) authorizeUpload(c command[protocol.UploadFile]) (grant prot
 	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner, protocol.FileEmoji:
 		grant.CommunityID = new(protocol.CommunityID(id))
 		err = check(&protocol.FileForCommunity.Operation, "communityId") // may the caller change the community?
-	case protocol.FileGroupAvatar: // the grant stays empty: a group refers to its avatar, but a file never refers to a group
+	case protocol.FileGroupAvatar: // the grant stays empty, because the row of a file stores no group
 		err = check(&protocol.DirectGet.Operation, "id") // may the caller read the group?
 	default: // a file of a user
 		grant.UserID = new(protocol.UserID(id))

@@ -13,7 +13,7 @@ func (d *Dispatcher) markRead(c command[protocol.MarkRead], g *protocol.ReadGran
 		return nil, err
 	}
 	lastSentSeq := g.UnstoredPosition.Seq  // of the caller's own last message; 0 once Postgres has stored that position
-	m.ReadByWriting = lastSentSeq >= m.Seq // then others already know that the caller has read this far, and get no event
+	m.ReadByWriting = lastSentSeq >= m.Seq // the caller wrote this or a later message, so others need no "has read" event
 	return d.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), m)
 }
 

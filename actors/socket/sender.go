@@ -19,7 +19,7 @@ type Sender struct {
 func (w *Sender) Push(s *Socket, f *Frame, number, now int64) {
 	s.mu.Lock()
 	isQuiet := s.queue == nil && now-s.lastWrite >= int64(s.poller.cfg.Tick)
-	mustFlush := s.queueEvent(f, number, now, flushPromised) // if true, this Sender has promised a flush within a tick
+	mustFlush := s.queueEvent(f, number, now, flushPromised) // if true, this Sender must flush the socket within a tick
 	s.mu.Unlock()
 	switch {
 	case !mustFlush: // the socket is closing, blocked, or already waiting for a flush
@@ -63,8 +63,8 @@ func flushEach(list []*Socket, now int64) {
 	}
 }
 
-// beginFlush notes that the socket no longer waits for a promised flush. It returns false if there is nothing to
-// write, or if the socket is blocked. The caller holds the mutex.
+// beginFlush clears the flags which say that somebody has promised to flush the socket. It returns false if there is
+// nothing to write, or if the socket is blocked. The caller holds the mutex.
 func (s *Socket) beginFlush(now int64) (mustWrite bool) {
 	s.flags &^= flushPromised | lateFlushPromised
 	if s.queue == nil || s.isAny(blocked) {
@@ -74,11 +74,10 @@ func (s *Socket) beginFlush(now int64) (mustWrite bool) {
 	return true
 }
 
-// budget limits how many frames all sockets together write without waiting for a tick. Suppose that sending an event to
-// all sockets takes longer than a tick. Without the budget, the next event would find every socket quiet again, and no
-// write would ever combine several frames.
+// budget is a token bucket that limits the immediate writes of all sockets together. Each write adds cost to fullAt.
 //
-// It works like a token bucket: each write moves fullAt further into the future, by cost.
+// Without it, a busy node would never combine frames: if sending an event to all sockets takes longer than a tick, the
+// next event finds every socket quiet again.
 type budget struct {
 	cost   int64        // one second divided by the allowed writes per second, in nanoseconds; 0 for no limit
 	fullAt atomic.Int64 // the time at which the budget will be full again

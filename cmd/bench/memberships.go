@@ -37,8 +37,8 @@ const (
 		SELECT gen_random_uuid(), $2, community_id, id FROM role WHERE community_id = ANY ($1) AND name = 'Member'
 		ON CONFLICT DO NOTHING`
 
-	// insertUnread adds $3 messages by the author $2 to each of those text channels. A message id begins with its
-	// creation time, so the start of each random UUID is replaced by 00000002-0000, a time in 1970.
+	// insertUnread adds $3 messages by the author $2 to each channel that insertTextChannels has added.
+	// A message id must begin with a time, so each random UUID gets the start 00000002-0000, which is a time in 1970.
 	insertUnread = `
 		INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments)
 		SELECT ('00000002-0000' || substr(gen_random_uuid()::text, 14))::uuid, c.id, n, $2, now(), 0
@@ -93,7 +93,8 @@ func memberships(ctx context.Context, s *setup) {
 		}
 		name := fmt.Sprintf("a user in %d communities %s", manyCommunities, step.name)
 		baseName := fmt.Sprintf("in %d communities", fewCommunities)
-		s.compareSizes(ctx, name, baseName, times[inFew], times[inAll])
+		baseTimes, measuredTimes := times[inFew], times[inAll]
+		s.compareSizes(ctx, name, baseName, baseTimes, measuredTimes)
 	}
 }
 

@@ -128,8 +128,8 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	return s, nil
 }
 
-// startPeriodic starts the tasks that every node repeats. An actor is normally loaded only when it receives a request.
-// So after a node failure, these tasks must load the actors that have unfinished work.
+// startPeriodic starts the tasks that every node repeats. Some of them load the actors that have unfinished work after a
+// node failure. Otherwise such an actor would be loaded only by its next request.
 func (s *server) startPeriodic() {
 	countSockets := func() int { return s.socketPoller.Stats().Open }
 	actorWork := &dispatch.Jobs{DB: s.db, Node: s.node, Log: s.log}
@@ -157,8 +157,11 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 		jobs.Chore{Name: "account.erase", Schedule: everyMinute, Do: actorWork.EraseAccounts},
 		jobs.MeasureFiles(s.db, s.blobs, httpapi.MeasureFile)) // finds the width and height of images and videos
 	chores = append(chores, jobs.FileChores(s.db, s.blobs)...)
-	s.jobs, err = jobs.Start(ctx,
-		jobs.Config{DB: s.db, Chores: chores, Log: s.log, Deliver: s.push.Deliver, Thumbnails: s.thumbnails()})
+	s.jobs, err = jobs.Start(ctx, jobs.Config{
+		DB: s.db, Chores: chores, Log: s.log,
+		Deliver:    s.push.Deliver, // for the jobs that send web pushes
+		Thumbnails: s.thumbnails(), // for the jobs that make thumbnails of videos
+	})
 	if err != nil {
 		return err
 	}

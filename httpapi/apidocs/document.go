@@ -239,7 +239,7 @@ func (d *document) parameter(f reflect.StructField) parameter {
 	if name == "" {
 		name, in = f.Tag.Get("query"), "query"
 	}
-	// A parameter cannot be null, unlike an optional field of a body. The tag "parameter" marks it for the schema builder.
+	// The tag "parameter" tells the schema builder that the field cannot be null, unlike an optional field of a body.
 	f.Tag = reflect.StructTag(fmt.Sprintf(`json:%q rule:%q parameter:"true"`, name, f.Tag.Get("rule")))
 	f.Type = dereference(f.Type)
 	structSchema := d.schemas.of(reflect.StructOf([]reflect.StructField{f}), inRequest)
@@ -265,7 +265,7 @@ func (d *document) requestBody(op *protocol.Operation, bodyType reflect.Type) ob
 		return nil
 	}
 	schema := d.schemas.of(bodyType, inRequest)
-	if isUnnamed := bodyType != op.Request(); isUnnamed { // splitRequest has built the type
+	if bodyType != op.Request() { // splitRequest has built a struct of only the body fields, and that type has no name
 		schema = d.schemas.add(componentName(op.Request()), schema) // names the schema and returns a reference to it
 	}
 	described := object{}
@@ -285,8 +285,8 @@ func (d *document) hasRequiredField(schema object) bool {
 	if ref, ok := schema["$ref"].(string); ok { // follow the reference to a named schema, which OpenAPI calls a component
 		schema = d.schemas.components[strings.TrimPrefix(ref, componentPrefix)]
 	}
-	_, isRequired := schema["required"]
-	return isRequired
+	_, listsRequiredFields := schema["required"]
+	return listsRequiredFields
 }
 
 // successes describes the successful responses of an operation, by status. For a file, it includes the responses to
@@ -298,7 +298,7 @@ func (d *document) successes(op *protocol.Operation) object {
 			"200": response(200, file), "206": response(206, file), "304": response(304, nil), "416": response(416, nil),
 		}
 	}
-	status, replyType := op.SuccessStatus(), op.Body() // the body of the response
+	status, replyType := op.SuccessStatus(), op.Body() // Body is the type of the response, not of the request
 	var body object
 	if replyType != reflect.TypeFor[protocol.None]() && status != http.StatusNoContent {
 		body = content(jsonType, d.schemas.of(replyType, inReply))
@@ -366,7 +366,7 @@ func (d *document) components() object {
 	}
 	errors := map[string]object{}
 	for status, name := range errorNames {
-		errors[name] = response(status, object{jsonType: object{}}) // no schema, see doc.go
+		errors[name] = response(status, object{jsonType: object{}}) // no schema: it would break generated clients
 	}
 	errors[errorNames[http.StatusTooManyRequests]]["headers"] = object{
 		"Retry-After": object{"description": "seconds", "schema": object{"type": "integer"}},

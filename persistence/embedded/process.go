@@ -63,8 +63,7 @@ func (c *cluster) startOnce(ctx context.Context) (*process, error) {
 		return nil, fmt.Errorf("start embedded Postgres: %w", err)
 	}
 	defer func() { _ = output.Close() }()
-	serverCtx := context.WithoutCancel(ctx) // because ctx limits only the start
-	cmd := c.account.command(serverCtx, c.binaries.postgres, c.arguments()...)
+	cmd := c.account.command(context.WithoutCancel(ctx), c.binaries.postgres, c.arguments()...) // the server outlives ctx
 	cmd.Stdout, cmd.Stderr = output, output
 	p, err := spawn(cmd)
 	if err != nil {
@@ -95,7 +94,7 @@ func spawn(cmd *exec.Cmd) (*process, error) {
 	started := make(chan error, 1)
 	go func() {
 		runtime.LockOSThread()
-		// Without the unlock, Go would end the thread with this goroutine, and so end other processes that the thread started.
+		// Go ends a thread whose goroutine returns while locked. That would end other processes that this thread has started.
 		defer runtime.UnlockOSThread()
 		err := cmd.Start()
 		started <- err
@@ -123,8 +122,7 @@ func (c *cluster) awaitReady(ctx context.Context, p *process) error {
 		if err == nil {
 			return conn.Close(ctx)
 		}
-		var refused *pgconn.PgError
-		if errors.As(err, &refused) && refused.Code != "57P03" { // 57P03: still starting up
+		if refused, ok := errors.AsType[*pgconn.PgError](err); ok && refused.Code != "57P03" { // 57P03: still starting up
 			return err
 		}
 		select {
@@ -167,8 +165,7 @@ func (c *cluster) stopOrphan(ctx context.Context) error {
 	idLine, otherLines, _ := bytes.Cut(b, []byte("\n"))
 	number, _ := strconv.ParseInt(string(bytes.TrimSpace(idLine)), 10, 32) // text that is not a number yields 0
 	pid := int(number)
-	// Signal 0 only looks for a process, and also finds a zombie. The id 1 belongs to the init process.
-	if pid <= 1 || errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) {
+	if pid <= 1 || !processExists(pid) { // 1 is the init process, never a server
 		return nil // Postgres removes the file of a dead server itself
 	}
 	if !isRunning(pid) || !c.isServer(ctx, pid) {
@@ -191,9 +188,12 @@ func (c *cluster) stopOrphan(ctx context.Context) error {
 	return fmt.Errorf("stop the Postgres of a previous process: process %d does not end", pid)
 }
 
+// processExists reports whether a process has this id, even a zombie. Signal 0 has no effect on the process.
+func processExists(pid int) bool { return !errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) }
+
 // isRunning reports whether a process exists and is not a zombie.
 func isRunning(pid int) bool {
-	if errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) {
+	if !processExists(pid) {
 		return false
 	}
 	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid)) // "pid (name) state ..."

@@ -24,7 +24,7 @@ func (l *lane) store(batch []queuedWrite) {
 	referenceRetries := 0
 	for len(batch) > 0 { // every case that does not return retries what is left of the batch
 		err := l.commit(batch)
-		lostLeases := persistence.LostLeases(err)
+		lostLeases := persistence.LostLeases(err) // indexes into ownersIn(batch)
 		switch {
 		case err == nil:
 			l.completeAll(batch, nil)
@@ -70,8 +70,7 @@ func (l *lane) refuse(batch []queuedWrite, isRefused func(queuedWrite) bool, err
 	return others
 }
 
-// refuseFenced refuses the writes of owners that lost their lease, and returns the others. lostLeases has the positions
-// of these owners in ownersIn(batch).
+// refuseFenced refuses the writes of the owners ownersIn(batch)[i] for each i in lostLeases, and returns the others.
 func (l *lane) refuseFenced(batch []queuedWrite, lostLeases []int) []queuedWrite {
 	owners, fenced := ownersIn(batch), map[persistence.Owner]bool{}
 	for _, i := range lostLeases {
@@ -93,8 +92,8 @@ func ownersIn(batch []queuedWrite) []persistence.Owner {
 	return owners
 }
 
-// commit stores the batch in one transaction. It retries after errors that have nothing to do with the rows, and returns any
-// other error. On a full disk it returns errDiskFull if the batch has undoable writes and is certainly not stored.
+// commit stores the batch in one transaction. It retries after temporary errors, such as a broken connection or a full
+// disk. But on a full disk it returns errDiskFull if the batch has undoable writes and is certainly not stored.
 func (l *lane) commit(batch []queuedWrite) error {
 	t, err := newTransaction(batch)
 	if err != nil || len(t.owners) == 0 { // without owners there are no rows
@@ -122,7 +121,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 		l.writer.counters.retries.Add(1)
 		l.failure.Store(&laneFailure{since: start, err: err})      // lets the Writer report a lasting outage
 		if isDiskFull := l.writer.checkFullDisk(err); isDiskFull { // also makes Writer.Full return true
-			l.refuseQueued()                    // only the queued writes that can be undone
+			l.refuseQueued()                    // refuses the undoable writes that wait behind this batch
 			maybeStored := len(l.conn.lost) > 0 // a session whose connection broke may have committed the batch
 			if slices.ContainsFunc(batch, isUndoable) && !maybeStored {
 				return errDiskFull

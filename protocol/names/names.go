@@ -15,9 +15,8 @@ func Clean(name string) string { return strings.Join(strings.Fields(Readable(nam
 // as a line break, with a space. The result is empty when no visible character remains.
 func Readable(text string) string {
 	text = norm.NFC.String(strings.ToValidUTF8(text, "\uFFFD"))
-	// Removing a character can bring accents together, and normalisation then composes or reorders them. An invisible
-	// character that was kept because it affects its neighbours may then have other neighbours, and must go too.
-	// So both steps repeat until the text no longer changes.
+	// Whether an invisible character stays depends on its neighbours. Both removing and normalising can change those
+	// neighbours, so both steps repeat until the text no longer changes.
 	for {
 		cleaned := norm.NFC.String(removeInvisible(text))
 		if cleaned == text {
@@ -99,8 +98,16 @@ func affectsNeighbours(before []rune, r rune, after []rune) bool {
 		return last != ' ' && !isInvisible(last)
 	case r >= firstTag && r <= endTag: // a tag is part of a flag if it follows the black flag or an earlier tag
 		return last == blackFlag || (last >= firstTag && last < endTag)
-	case r != joiner && r != nonJoiner: // the remaining cases are about these two
+	case r == joiner || r == nonJoiner:
+		return joinerHasEffect(last, r, after)
+	default:
 		return false
+	}
+}
+
+// joinerHasEffect is affectsNeighbours for an r that is a joiner or a non-joiner. last is the character before r.
+func joinerHasEffect(last, r rune, after []rune) bool {
+	switch {
 	case norm.NFC.PropertiesString(string(last)).CCC() == viramaClass: // r decides how the letters around the virama connect
 		return true
 	case len(after) == 0:

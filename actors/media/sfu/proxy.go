@@ -18,7 +18,7 @@ var internalTransport = &http.Transport{
 // internalHosts holds the hosts that are reached without an HTTP proxy: the nodes, and the host of Config.InternalURL.
 var internalHosts sync.Map // host name -> struct{}
 
-// LiveKit's client library uses the process's default transport and dialer, so both must skip the proxy for internalHosts.
+// LiveKit's client uses the default HTTP transport and websocket dialer, so both must skip the proxy for internalHosts.
 func init() {
 	if t, ok := http.DefaultTransport.(*http.Transport); ok {
 		t.Proxy = proxyFor

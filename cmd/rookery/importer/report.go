@@ -96,16 +96,22 @@ func sum(reasons map[string]reason) (n int64) {
 	return n
 }
 
+// found returns the number of records in the export.
+func (c *counts) found() int64 { return c.Added + c.Known + sum(c.LeftOut) }
+
+// repaired returns the number of records that the core has repaired, plus the number of repairs by the source.
+func (c *counts) repaired() int64 { return c.Changed + sum(c.SourceChanges) }
+
 // write prints the result of an import: a table, and the reasons below it.
 func (r report) write(out io.Writer) error {
 	kinds := slices.Sorted(maps.Keys(r))
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', tabwriter.AlignRight)
+	const minWidth, tabWidth, padding = 0, 0, 2
+	table := tabwriter.NewWriter(out, minWidth, tabWidth, padding, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(table, "\tFOUND\tIMPORTED\tALREADY HERE\tLEFT OUT\tREPAIRED\t")
 	for _, kind := range kinds {
 		c := r[kind]
-		if found := c.Added + c.Known + sum(c.LeftOut); found > 0 {
-			fmt.Fprintf(table, "%s\t%d\t%d\t%d\t%d\t%d\t\n", kind, found, c.Added, c.Known, sum(c.LeftOut),
-				c.Changed+sum(c.SourceChanges))
+		if c.found() > 0 {
+			fmt.Fprintf(table, "%s\t%d\t%d\t%d\t%d\t%d\t\n", kind, c.found(), c.Added, c.Known, sum(c.LeftOut), c.repaired())
 		}
 	}
 	if err := table.Flush(); err != nil {
@@ -149,10 +155,9 @@ func (r report) result() protocol.ImportResult {
 	result := protocol.ImportResult{Kinds: []protocol.ImportedKind{}, Reasons: []protocol.ImportReason{}}
 	for _, kind := range slices.Sorted(maps.Keys(r)) {
 		c := r[kind]
-		leftOut := sum(c.LeftOut)
-		if c.Added+c.Known+leftOut > 0 {
+		if c.found() > 0 {
 			result.Kinds = append(result.Kinds, protocol.ImportedKind{
-				Kind: string(kind), Imported: c.Added, Known: c.Known, LeftOut: leftOut, Repaired: c.Changed + sum(c.SourceChanges),
+				Kind: string(kind), Imported: c.Added, Known: c.Known, LeftOut: sum(c.LeftOut), Repaired: c.repaired(),
 			})
 		}
 		result.Reasons = appendReasons(result.Reasons, kind, true /* left out */, c.LeftOut)

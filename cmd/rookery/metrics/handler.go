@@ -28,11 +28,11 @@ func newRegistry(read func() Stats) *prometheus.Registry {
 
 // RequireToken passes a request to next if it has the header "Authorization: Bearer <token>", and otherwise answers 401.
 // Prometheus sends that header if its scrape configuration has the setting "authorization".
+// RequireToken also accepts the header without the prefix "Bearer ".
 func RequireToken(token string, next http.Handler) http.HandlerFunc {
 	want := sha256.Sum256([]byte(token))
 	return func(w http.ResponseWriter, r *http.Request) {
-		// A token without the prefix is accepted too.
-		given, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
+		given := strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")
 		hash := sha256.Sum256([]byte(given)) // hashes have a fixed length, so timing does not reveal the token's length
 		if subtle.ConstantTimeCompare(hash[:], want[:]) != 1 {
 			w.Header().Set("WWW-Authenticate", "Bearer")

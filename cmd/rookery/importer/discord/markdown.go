@@ -154,8 +154,8 @@ func (t *text) addTag(content string) int {
 		t.AddText(shown)
 	case kind == "id": // a page of Discord's client, such as <id:guide>
 		t.AddText("#" + value)
-	case inner[0] == '/' && isID(value): // a command, such as </play:123>
-		t.AddText(kind) // kind is the command, such as /play
+	case inner[0] == '/' && isID(value): // a command: </play:123> becomes /play
+		t.AddText(kind)
 	default:
 		return 0
 	}
@@ -200,7 +200,8 @@ func (t *text) addChannel(id string) {
 	case p.parent != "" || p.isDirect(): // only a thread has a parent
 		t.AddText("#" + p.channel.Name)
 	default:
-		t.Add(importer.Span{Text: "#" + p.channel.Name, Channel: p.destination()}) // destination: the channel's id
+		channelKey := p.destination()
+		t.Add(importer.Span{Text: "#" + p.channel.Name, Channel: channelKey})
 	}
 }
 
