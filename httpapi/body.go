@@ -66,8 +66,8 @@ func readLimited(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	if r.ContentLength > maxBody {
 		return nil, protocol.ErrTooLarge
 	}
-	// net/http clears the deadline at the end of the body. So it cannot hit the later read with which net/http detects a
-	// disconnect. A timeout in that read would cancel all requests on the connection.
+	// After the body, net/http keeps reading to detect a disconnect. A timeout there would cancel all requests on the
+	// connection. This deadline is safe, because net/http clears it at the end of the body.
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTimeout)) // fails in tests without a connection
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
 	_, isTooLarge := errors.AsType[*http.MaxBytesError](err)

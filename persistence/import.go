@@ -101,7 +101,7 @@ func (i *Import) Steps(ctx context.Context) ([]ImportStep, error) {
 	return list, translateError(err, "read steps of the import")
 }
 
-// Store writes rows and the progress in one transaction. It calls progress after writeRows.
+// Store runs writeRows, then calls progress and stores the step that it returns. All this is one transaction.
 func (i *Import) Store(ctx context.Context, writeRows func(tx pgx.Tx) error, progress func() ImportStep) error {
 	err := pgx.BeginFunc(ctx, i.conn, func(tx pgx.Tx) error {
 		if err := writeRows(tx); err != nil {

@@ -68,11 +68,12 @@ func buildPage(rows pgx.Rows, listName string, in protocol.Place, limit int, rev
 	var lastSeq int64
 	_, err := pgx.ForEachRow(rows, row.targets(), func() error {
 		page.includeSeq(row.m.Seq)
-		page.More = len(messages) == limit // the page is full, so this row belongs to the next page
-		if !page.More {
-			messages = append(messages, row.appendJSON(make([]byte, 0, usualMessageBytes)))
-			lastSeq = row.m.Seq
+		if len(messages) == limit { // the page is full, so this row belongs to the next page
+			page.More = true
+			return nil
 		}
+		messages = append(messages, row.appendJSON(make([]byte, 0, usualMessageBytes)))
+		lastSeq = row.m.Seq
 		return nil
 	})
 	if err != nil {

@@ -23,8 +23,8 @@ type ReceiptRow struct {
 	At      protocol.Instant   // when the user has read it
 }
 
-// advanceReceipts stores ReceiptRows: of several for one user and place, only the newest. The joins skip deleted users and
-// places, and turn a deleted message into NULL. The sorting makes all transactions lock in one order, to avoid deadlocks.
+// advanceReceipts stores the newest ReceiptRow of each user and place. The joins skip deleted users and places, and turn
+// a deleted message into NULL. The sorting makes all transactions lock rows in one order, to avoid deadlocks.
 var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
 	table := strings.TrimSuffix(column, "_id") // column is "channel_id" or "direct_message_group_id"
 	return newStatement(Statement{
@@ -48,11 +48,11 @@ var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
 // Statement implements Row.
 func (r *ReceiptRow) Statement() *Statement { return advanceReceipts.of(r.In) }
 
-// upsertReceipt moves the read receipt of the user $2 in the place $3 forward, to the message $4 with the seq $5. If that
-// message was deleted, the receipt has only its seq.
+// upsertReceipt moves the read receipt of the user $2 in the place $3 forward to the message $4 (seq $5, sent at $6, read
+// at $7). A new receipt gets the ID $1. If the message was deleted, the receipt stores NULL instead of $4.
 //
-// Reading also ends an unread mark. A mark expires by itself when the receipt moves. If the receipt does not move,
-// "read_again" clears the two columns of the mark.
+// Reading also ends an unread mark. A mark is valid only while last_read_seq equals unread_while, so moving the receipt
+// ends it. If the receipt does not move, "read_again" clears the mark.
 var upsertReceipt = forChannelsAndGroups(func(column string) string {
 	return query(`
 	WITH read_again AS (
@@ -71,11 +71,12 @@ var selectReceipt = forChannelsAndGroups(func(column string) string {
 	return query(`SELECT id, last_read_message_id, last_read_seq, last_read_at FROM read_receipt WHERE user_id = $1 AND ` + column + ` = $2`)
 })
 
-// updateNotificationsRead marks the notifications of the users $1 in the place $2 as read, up to each user's read receipt.
-// It stores an event for the users' devices, which includes $3: the new receipt as JSON, or null.
-//   - All mentions in thread replies become read: they count as mentions of the place, but receipts do not cover replies.
-//   - Imported notifications without a message become read. THREAD_REPLY notifications stay unread.
-//   - Rows are locked in the order of their IDs, so that two such statements cannot deadlock.
+// updateNotificationsRead marks the notifications of the users $1 in the place $2 as read. It locks them in the order of
+// their IDs, to avoid deadlocks. It also stores an event for the users' devices, with $3: the new receipt as JSON, or null.
+// THREAD_REPLY notifications stay unread. Any other notification becomes read if
+//   - it has no message, which can happen after an import, or
+//   - it is a mention in a thread reply: that counts as a mention in the place, but receipts do not cover replies, or
+//   - the user's read receipt has reached its message.
 var updateNotificationsRead = forChannelsAndGroups(func(column string) string {
 	return query(`
 	WITH marked AS (UPDATE notification SET read = true WHERE id = ANY (ARRAY (
@@ -178,12 +179,11 @@ func (db *DB) moveReceipt(ctx context.Context, progress ReadProgress) (AdvanceRe
 	return r, translateError(err, "move read receipt")
 }
 
-// selectLastRead returns the last message that the user $1 has read in the place $2. It compares two read receipts: the
-// stored one, and one that may not be in the database yet (message $3 with the seq $4).
-//
-//   - The receipt for the later message counts. If both are for the same message, one with an unread mark wins.
-//   - With an unread mark, only the messages up to the seq unread_behind count as read.
-//   - If the last read message was deleted, the result is the newest one before it. The query looks back $5 messages.
+// selectLastRead returns the last message that the user $1 has read in the place $2. The subquery "newer" chooses between
+// the stored receipt and an unstored one (message $3 with the seq $4). It takes the one with the higher receipt_seq.
+//   - "seq" says how far the user has read. It equals receipt_seq, unless an unread mark lowers it to unread_behind.
+//     So if both receipts have the same receipt_seq, the one with an unread mark sorts first.
+//   - If message_id is NULL or deleted, lastReadMessage finds the newest message up to "seq", among at most $5 messages.
 var selectLastRead = forChannelsAndGroups(func(column string) string {
 	return query(`
 	SELECT ` + lastReadMessage("newer.message_id", "newer.seq", column, "$2" /* place */, "$5" /* limit */) + ` FROM (
@@ -213,9 +213,8 @@ var (
 					OR EXISTS (SELECT FROM channel_membership cm WHERE cm.channel_id = $1 AND cm.user_id = r.user_id)))
 		ORDER BY r.last_read_at DESC, u.id LIMIT $4`)
 
-	// selectGroupReaders does the same for a group. Here a member also counts as a reader if they have read anything in the
-	// group since the message was sent ($5), because clients apply this rule to the result of PeerReads. The seq is still
-	// compared, because the clocks of two nodes can differ.
+	// selectGroupReaders does the same for a group. It also returns members who have read anything there since the message
+	// was sent ($5), because clients show them as readers. Times alone would not do: the clocks of two nodes can differ.
 	selectGroupReaders = query(`
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, r.last_read_at
 		FROM read_receipt r JOIN app_user u ON u.id = r.user_id
@@ -248,7 +247,7 @@ func (db *DB) PeerReads(ctx context.Context, group protocol.GroupID, viewer prot
 	return listRows(ctx, db, "list reads in group "+group.String(), scanStruct[protocol.PeerRead], selectPeerReads, group, viewer)
 }
 
-// Readers lists who has read the message with a seq, the latest reader first. It leaves out the viewer.
+// Readers lists who has read the message with this seq and sentAt, the latest reader first. It leaves out the viewer.
 func (db *DB) Readers(ctx context.Context, in protocol.Place, seq int64, sentAt protocol.Instant, viewer protocol.UserID) ([]protocol.Reader, error) {
 	sql, args := selectChannelReaders, []any{in.ID(), seq, viewer, protocol.MaxReaders}
 	if in.Kind() == protocol.KindDM {

@@ -338,8 +338,8 @@ type NotificationsRead struct {
 // ConfirmNotices asks a node to confirm that the notification events sent before it have arrived. The node sends the
 // message back. That is proof enough, because messages between two nodes keep their order.
 //
-// Notification events are sent in batches, and each batch may come from a different node. A node finishes its batch only
-// after the confirmations, so that the next batch cannot overtake it.
+// The sender of a batch of notification events waits for these confirmations before it finishes the batch.
+// Otherwise the next batch, sent by another node, could arrive first.
 type ConfirmNotices struct{}
 
 // AskOnlineMembers asks a community which of its members are online. The answer is *OnlineMembers.

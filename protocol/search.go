@@ -5,8 +5,8 @@ const MaxSearchOffset = 1000
 
 // Searches for text in messages. A blank Query finds nothing.
 //
-// The first page has the best matches. Within a page, the newest message comes first. Limit is the size of a page, and
-// Offset the number of messages on earlier pages, 0 by default.
+// The matches are ranked, best first. Offset (0 by default) skips that many of them, and the next Limit matches form the
+// page. The reply lists that page by time, newest first.
 //
 // The fields after Offset are filters. After and Before are exclusive bounds for the time when a message was sent.
 // The rule optionalBlank skips the checks of a filter that is missing, null or empty.

@@ -73,18 +73,18 @@ func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) 
 func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
 	role, _ := s.roleNamed(rules.RoleMember) // zero if the community has no such role
 	event := s.roleAssignedEvent(user, role)
-	if mayBeCachedAsNonMember := s.refusedUsers.Remove(user); !mayBeCachedAsNonMember {
-		out := s.joinRoomsThenReply(user, reply)
-		out.Events = []protocol.Event{event}
-		return out, nil
+	if wasRefused := s.refusedUsers.Remove(user); wasRefused {
+		// A channel may have cached that the user is not a member. It must drop that before the sockets join.
+		return s.invalidateAccess(t, []protocol.UserID{user}, func(turn.Turn, error) (turn.Outcome, error) {
+			if !s.roster.has(user) { // removed in the meantime
+				return turn.Outcome{Reply: reply}, nil
+			}
+			return s.joinRoomsThenReply(user, reply), nil
+		}, event)
 	}
-	// The channels must drop their cached "not a member" before the sockets join.
-	return s.invalidateAccess(t, []protocol.UserID{user}, func(turn.Turn, error) (turn.Outcome, error) {
-		if !s.roster.has(user) { // removed in the meantime
-			return turn.Outcome{Reply: reply}, nil
-		}
-		return s.joinRoomsThenReply(user, reply), nil
-	}, event)
+	out := s.joinRoomsThenReply(user, reply)
+	out.Events = []protocol.Event{event}
+	return out, nil
 }
 
 func (s *State) getMember(t turn.Turn, req protocol.GetMember) (turn.Outcome, error) {
@@ -94,7 +94,7 @@ func (s *State) getMember(t turn.Turn, req protocol.GetMember) (turn.Outcome, er
 	return authorizeMemberRead(s, t, req)
 }
 
-// authorizeMemberRead allows package dispatch to read members from Postgres.
+// authorizeMemberRead allows package dispatch to read members from Postgres. It handles requests of several types.
 func authorizeMemberRead[Req any](s *State, _ turn.Turn, _ Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.MembersGrant{CommunityID: s.id}}, nil
 }
@@ -110,7 +110,7 @@ func (s *State) reloadMember(_ turn.Turn, m *protocol.ReloadMember) (turn.Outcom
 				return turn.Outcome{Timers: []turn.Timer{{After: reloadRetryDelay, Msg: m}}}, err
 			}
 			return s.memberReloaded(t, m, rows)
-		}, nil // not err, because package turn would then skip the function above
+		}, nil // returning err here would skip the function above, and so the retry
 	}}, nil
 }
 
@@ -118,7 +118,7 @@ func (s *State) reloadMember(_ turn.Turn, m *protocol.ReloadMember) (turn.Outcom
 // invalidates the cached rights. Otherwise it publishes the member, who may be new.
 func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persistence.MemberRows) (turn.Outcome, error) {
 	user := m.User
-	if rows.Membership == nil { // the account was deleted, or is a placeholder that a person has claimed
+	if rows.Membership == nil { // the account was deleted, or was a placeholder that is merged into another account
 		var events []protocol.Event
 		if m.AccountDeleted && s.roster.has(user) { // no event fits better: userKicked makes clients reload the member list
 			payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}

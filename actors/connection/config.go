@@ -17,8 +17,8 @@ import (
 
 // Relay sends events to the sockets of this node. *relay.Relay implements it. The methods do not block.
 type Relay interface {
-	// Subscribe makes topics the only rooms of a socket. Unless onJoined gets an error, the socket misses no event from
-	// then on. The relay sends *protocol.CloseSockets and *protocol.MemberListChanged to conn, the socket's actor.
+	// Subscribe makes topics the only rooms of a socket. After onJoined(nil), the socket misses no event of these rooms.
+	// conn is the socket's actor. The relay sends it *protocol.CloseSockets and *protocol.MemberListChanged.
 	Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error))
 	// Moves counts the commands that the relay has received to move sockets into or out of rooms. If the count rises
 	// while a socket is joining its rooms, the socket may have missed such a command.
@@ -78,7 +78,7 @@ type Config struct {
 type Limits struct {
 	Off bool // for tests and benchmarks: no limits of events, frames, failed logins and connections
 
-	ConnectTimeout time.Duration // for sending CONNECT (Socket.IO); also for a login with its queueing; default 45 s
+	ConnectTimeout time.Duration // for a client to send CONNECT (Socket.IO), and again for its login; default 45 s
 	HelloTimeout   time.Duration // for a native client to send hello; default 10 s
 	Heartbeat      time.Duration // between refreshes of the presence; default 30 s
 	ResumeWindow   time.Duration // for a client to return to its session; default 2 min; negative: it cannot return
@@ -93,9 +93,9 @@ type Limits struct {
 }
 
 const (
-	loginTimeout   = 15 * time.Second // for a login without its queueing
+	loginTimeout   = 15 * time.Second // for a login, not counting its wait for other logins (ParallelLogins)
 	requestTimeout = 65 * time.Second // for an operation; a message may wait a minute for Postgres
-	lingerTimeout  = 6 * time.Second  // how long a stopping node waits for other nodes to take its next session
+	lingerTimeout  = 6 * time.Second  // a stopping node gives up if other nodes take none of its sessions for this long
 )
 
 func (l Limits) withDefaults() Limits {

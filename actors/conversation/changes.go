@@ -66,7 +66,7 @@ type changeLog struct {
 	//   - Rev: the rev of the newest change
 	//   - FirstRevEpoch (5): the epoch in which the revs started at 1
 	//   - SeqAtStart (11): the newest stored seq when FirstRevEpoch started
-	//   - ConfirmedEpoch (3): from this epoch on, there was no crash except the last one (epoch 4)
+	//   - ConfirmedEpoch (3): from this epoch on, only the owner just before FirstRevEpoch can have crashed
 	mark persistence.ChangeMark
 
 	evictedRev      int64 // rev of the newest change that was evicted from the list
@@ -90,7 +90,7 @@ func (c *changeLog) start(epoch int64, last persistence.ChangeMark, lastSeq int6
 
 // sawOnlyStored reports whether every message that a client has received is known to be stored. seen is its last message.
 func (c *changeLog) sawOnlyStored(seen protocol.SeqMark) bool {
-	if seen.Seq == 0 || seen.Epoch >= c.mark.FirstRevEpoch { // no message, or only from after the last crash
+	if seen.Seq == 0 || seen.Epoch >= c.mark.FirstRevEpoch { // it has received nothing, or no owner has crashed since
 		return true
 	}
 	// The last crash lost no message up to SeqAtStart. But a crash before ConfirmedEpoch may have lost any message.
@@ -137,7 +137,7 @@ func (c *changeLog) sinceMessage(seq int64) (missed []change, isComplete bool) {
 }
 
 // sinceReplyAfter returns the first thread reply after seq and all later changes, which may have altered that reply.
-// revBefore is the rev just before them. So a client gets its missed replies even if since has no complete result.
+// revBefore is the rev just before them. It is the fallback for a client whose missed changes are not all in the log.
 func (c *changeLog) sinceReplyAfter(seq int64) (missed []change, revBefore int64) {
 	for i := range c.list {
 		if c.list[i].replySeq() > seq {

@@ -27,7 +27,7 @@ func (s *State) begin(t turn.Turn, request *protocol.BeginReplay) (turn.Outcome,
 	recording := persistence.Replay{
 		ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), User: s.user, Channel: request.Channel, StartedAt: t.Now,
 	}
-	recording.EgressID = "EG_" + recording.ID.String() // made up, as replies need one; startRecorder may set a real one
+	recording.EgressID = "EG_" + recording.ID.String() // a dummy for clients; startRecorder replaces it if Egress records
 	return turn.CommitThen(func(ctx context.Context) error {
 		if err := s.checkAndChooseNode(ctx, &recording); err != nil {
 			return err
@@ -88,7 +88,7 @@ func (s *State) checkAndChooseNode(ctx context.Context, recording *persistence.R
 	if err != nil {
 		return err
 	}
-	recording.Node = s.cfg.Recorders.RecordingNode(voiceNode.ID) // that node, or this one if that one has left the cluster
+	recording.Node = s.cfg.Recorders.RecordingNode(voiceNode.ID) // voiceNode, or our own node if voiceNode is gone
 	return nil
 }
 
@@ -128,7 +128,7 @@ func (s *State) awaitUser(ctx context.Context, channel protocol.ChannelID) error
 func (s *State) undoStart(ctx context.Context, now protocol.Instant, recording *persistence.Replay, cause error) error {
 	m := &protocol.StopRecording{Session: recording.ID, EgressID: recording.EgressID}
 	stopErr := s.cfg.Recorders.Stop(ctx, recording.Node, m)
-	_, endErr := s.db.EndReplay(ctx, recording.ID, cause.Error(), now)
+	_, endErr := s.db.EndReplay(ctx, recording.ID, cause.Error() /* failure */, now)
 	if err := errors.Join(stopErr, endErr); err != nil {
 		s.cfg.Log.Warn("could not clean up after the failed start of a recording; its row or its segments may remain",
 			"session", recording.ID.String(), "error", err)

@@ -64,12 +64,12 @@ func (s *Socket) finishWrite(size, written int, err error, now int64) (more bool
 	switch {
 	case len(s.queue.entries) == 0:
 		s.onQueueWritten()
-	case written < size:
+	case written < size: // the send buffer is full
 		s.block()
 	default:
-		return true
+		more = true
 	}
-	return false
+	return more
 }
 
 // fill puts as many frames of the queue into the batch as fit. It returns the number of parts and their total size.

@@ -45,16 +45,16 @@ type Outcome struct {
 	// that reads from Postgres after the reply sees all changes that the actor has made.
 	ReplyWhenStored bool
 
-	// Runs on its own goroutine, for example a transaction. The function that it returns then runs as a turn, and the
-	// outcome of that turn has the reply and all other effects. If Commit is set, this package ignores all other fields
-	// except Timers. Commits of Structural handlers run one after the other, all others at the same time.
-	Commit func(ctx context.Context) (Continuation, error)
+	// Commit and Asks each postpone the reply: a later turn returns a second Outcome, which has the reply.
 
-	Asks []Ask // requests to other actors
-	// Runs as a turn when all Asks are answered or have failed. The outcome of that turn has the reply and all other
-	// effects. If Asks is set, this package ignores all other fields except Timers, Messages, InvalidatePages and the
-	// messages to the relays.
-	OnAnswers func(t Turn, answers []Answer) (Outcome, error)
+	// Runs on its own goroutine, for example a transaction, and returns the function for the later turn. Commits of
+	// Structural handlers run one after the other, all others at the same time.
+	// With Commit, all other fields except Timers are ignored.
+	Commit func(ctx context.Context) (Continuation, error)
+	// Requests to other actors. With Asks, these fields take effect at once: Timers, Messages, InvalidatePages and the
+	// messages to the relays. All others except OnAnswers are ignored.
+	Asks      []Ask
+	OnAnswers func(t Turn, answers []Answer) (Outcome, error) // the later turn; runs when all Asks are answered or failed
 
 	Messages           []Message // to other actors, which do not answer
 	MessagesWhenStored []Message // like Messages, but sent when the rows are committed, just before the reply

@@ -21,9 +21,14 @@ const (
 	sentences    = 1000 // number of different texts
 )
 
-// insertMessages stores a range of messages. Message n is in channel n % longChannels, and its text ends with a word
-// that no other message has, such as "number42". The messages are one second apart, and the last of all is sent now.
-// The id of a message is made from n. Its seq skips those that messages of clients have taken in each channel.
+// insertMessages stores the messages with the numbers firstN to lastN. Message n gets these values:
+//
+//	id        a fixed prefix, then n in hexadecimal
+//	channel   the one at index n % longChannels (arrays in SQL begin at 1)
+//	seq       the next one in its channel, where clients have already used seqsTakenByClients seqs
+//	sent_at   one second after message n-1, so that message number targetMessages would be sent now
+//	text      one of the given texts, then a word that no other message has, such as "number42"
+//	spans     the same text in the JSON format for clients
 const insertMessages = `
 	INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments, search_text, spans)
 	SELECT id,
@@ -42,11 +47,11 @@ const insertMessages = `
 // storedMessages is a database with many messages.
 type storedMessages struct {
 	*setup
-	channels []string // ids
-	count    int      // messages so far, without those that clients have sent
-	sent     int      // messages that clients have sent to each channel
-	reader   client.API
-	socket   *client.Socket // of the reader
+	channels       []string // ids
+	count          int      // messages so far, without those that clients have sent
+	sentPerChannel int      // messages that clients have sent
+	reader         client.API
+	socket         *client.Socket // of the reader
 }
 
 // messageCounts compares how long requests take with few messages in the database and with sizeFactor times as many. The
@@ -122,7 +127,7 @@ func (m *storedMessages) timeSteps(ctx context.Context, count int) [][]time.Dura
 			times[i] = append(times[i], time.Since(start))
 		}
 	}
-	m.sent++ // the last step has sent one message to each channel
+	m.sentPerChannel++ // the last step has sent one message to each channel
 	return times
 }
 
@@ -174,11 +179,11 @@ func (m *storedMessages) insert(ctx context.Context, from, to int) {
 	}
 	must(db.Exec(ctx, insertMessages, pgx.StrictNamedArgs{
 		"channels": m.channels, "author": m.users[0].id, "firstN": from, "lastN": to, "texts": texts,
-		"targetMessages": m.targetMessages, "seqsTakenByClients": m.sent,
+		"targetMessages": m.targetMessages, "seqsTakenByClients": m.sentPerChannel,
 	}))
 }
 
-// index does what the server's jobs do for messages that it has not stored itself, but without pauses.
+// index adds the inserted messages to the search index. The server's background jobs would do that too, but with pauses.
 func (m *storedMessages) index(ctx context.Context) {
 	db := must(persistence.Open(ctx, persistence.Config{URL: m.databaseURL(ctx)}))
 	defer db.Close()

@@ -79,8 +79,8 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	defer https.stop() // ends the redirects to HTTPS and the renewal of the certificate
 	listenerErrors := s.start(append(httpsListeners, listener)...)
 	stopAdmin := s.serveAdmin(ctx, cfg.data, listener.Addr())
-	// The admin socket stays open until s.stop has returned. An admin command that finds no socket starts a temporary
-	// server for itself, and that server would run beside this one.
+	// Close the admin socket only after s.stop below. Otherwise an admin command would find no socket, and would start a
+	// temporary server while this one still runs.
 	defer stopAdmin()
 	log.Info("listening", "address", listener.Addr().String())
 	s.greet(ctx, command.Root().Writer, listener.Addr()) // prints the URL of the server and the next steps

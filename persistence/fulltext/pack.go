@@ -11,7 +11,7 @@ import (
 const MaxTexts = 4096
 
 const (
-	// shardBytes is the target size of a shard, which holds some of the terms. Postgres keeps so small a value in its row.
+	// A shard holds some of the terms. Its target size is so small that Postgres does not move it to a TOAST table.
 	shardBytes = 1800
 	maxShards  = 1024
 	bitmapSize = MaxTexts / 8 // bytes for one bit per text
@@ -165,9 +165,9 @@ func Find(packed []byte, t Term) (texts Set, err error) {
 		term += difference
 		switch {
 		case term == uint64(t):
-			setSize, isBitmap, found = sizeAndKind>>1, sizeAndKind&1 == 1, true
+			found, setSize, isBitmap = true, sizeAndKind/2, sizeAndKind%2 == 1
 		case term < uint64(t):
-			setStart += sizeAndKind >> 1
+			setStart += sizeAndKind / 2
 		}
 	}
 	if !found {

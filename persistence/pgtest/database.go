@@ -106,8 +106,8 @@ func cloneDatabase(t testing.TB, template string) string {
 	return dsn
 }
 
-// drop drops a database. WITH (FORCE) ends its sessions, except an autovacuum, which belongs to the superuser. In that
-// case drop tries again until the autovacuum is complete.
+// drop drops a database and ends its sessions. Only a superuser may end an autovacuum, so Postgres can refuse with
+// insufficientPrivilege. Then drop tries again until the autovacuum is complete.
 func drop(ctx context.Context, c *pgx.Conn, name string) error {
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()

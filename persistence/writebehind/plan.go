@@ -12,9 +12,9 @@ type execution struct {
 	rows      []persistence.Row
 }
 
-// plan merges the rows of a batch into few executions. Only an owner's consecutive inserts change their order, by stage.
+// plan merges the rows of a batch into few executions. It keeps each owner's order, but sorts consecutive inserts by stage.
 //
-// It gives each row a level. Levels run one after the other; within a level all rows of a statement share an execution.
+// plan gives each row a level. Levels run one after the other; within a level all rows of a statement share an execution.
 // Example, with inserts of messages m (stage 1) and replies r (stage 2), and an update u (stage 0):
 //
 //	owner A: m1 r1 m2 r2 u1       level 0: m1 m2 m3
@@ -54,8 +54,8 @@ type ownerLevels struct {
 	levelOfStage1 int // the level that the next row of stage 1 gets; stage 2 gets the following level, and so on
 	highest       int // highest level so far; -1: none
 
-	statement *persistence.Statement // of the previous row, if it has stage 0; otherwise nil
-	keys      map[any]struct{}       // keys of this owner's rows that share an execution with the previous row
+	previousStatement *persistence.Statement // nil if the previous row was an insert
+	keys              map[any]struct{}       // of this owner's rows in the previous row's execution
 }
 
 // next returns the level of the owner's next row. An insert gets the level of its stage. A row of stage 0 gets a new level
@@ -63,7 +63,7 @@ type ownerLevels struct {
 func (o *ownerLevels) next(row persistence.Row) int {
 	s := row.Statement()
 	if isInsert := s.Stage > 0; isInsert {
-		o.statement, o.keys = nil, nil
+		o.previousStatement, o.keys = nil, nil
 		level := o.levelOfStage1 + s.Stage - 1
 		o.highest = max(o.highest, level)
 		return level
@@ -73,9 +73,9 @@ func (o *ownerLevels) next(row persistence.Row) int {
 	if isKeyed {
 		_, repeatsKey = o.keys[keyed.Key()]
 	}
-	if s != o.statement || repeatsKey { // the row cannot share the previous row's execution, so start a new level
+	if s != o.previousStatement || repeatsKey { // the row cannot share the previous row's execution, so start a new level
 		o.highest++
-		o.statement, o.keys = s, nil
+		o.previousStatement, o.keys = s, nil
 		o.levelOfStage1 = o.highest + 1 // later inserts must run after this row
 	}
 	if isKeyed {

@@ -10,8 +10,8 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 )
 
-// maxReference is the length of the longest reference to a file, in bytes.
-const maxReference = 4096
+// maxReference limits the length of a reference: the path or URL by which an export names a file.
+const maxReference = 4096 // bytes
 
 // longHash matches the hash and extension that end the name of a downloaded file, such as "-0123456789abcdef.png". A hash
 // of this length identifies the file. Exporters before version 2.47 write shorter hashes, which are not unique.
@@ -21,7 +21,7 @@ var longHash = regexp.MustCompile(`-[0-9a-f]{16}\.[^./]*$`)
 // that refers to the file. reference is the text in that export: a path relative to base, an absolute path on the
 // machine that made the export, or a URL if the file was not downloaded. Paths may use slashes or backslashes.
 //
-// leavesFolder is true if the file is not found and reference leads out of the imported folder, as ../../a.png may.
+// leavesFolder is true if the file is not found and reference is a relative path out of the imported folder.
 func (e *Export) findMedia(base, reference string) (found string, leavesFolder bool) {
 	if reference == "" || len(reference) > maxReference || strings.Contains(reference, "://") {
 		return "", false
@@ -48,10 +48,14 @@ func (e *Export) findMovedMedia(base, reference string) string {
 	if name == "." || name == ".." || name == "/" {
 		return ""
 	}
-	// The file's folder may have been moved or renamed. Try a folder of the same name next to the export, then one at the
-	// top level, and then the known folders with downloaded files.
-	formerFolder := path.Base(path.Dir(reference))
-	for _, folder := range append([]string{path.Join(base, formerFolder), formerFolder}, e.mediaFolders...) {
+	// The file's folder may have been moved or renamed.
+	folderName := path.Base(path.Dir(reference))
+	candidates := []string{
+		path.Join(base, folderName), // next to the export
+		folderName,                  // at the top of the imported folder
+	}
+	candidates = append(candidates, e.mediaFolders...) // the known folders with downloaded files
+	for _, folder := range candidates {
 		if moved := path.Join(folder, name); e.hasFile(moved) {
 			return moved
 		}

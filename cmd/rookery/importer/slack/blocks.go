@@ -64,7 +64,7 @@ func (b *block) markup() string {
 		return ""
 	case "rich_text_preformatted":
 		return "```\n" + b.joinChildren("") + "\n```\n"
-	case "rich_text_quote":
+	case "rich_text_quote": // in Slack's markup, each quoted line begins with an escaped ">"
 		return "&gt; " + strings.ReplaceAll(b.joinChildren(""), "\n", "\n&gt; ") + "\n"
 	case "rich_text_list":
 		return "- " + b.joinChildren("\n- ") + "\n"
