@@ -75,8 +75,7 @@ func (v *View) winsAgainst(notice deadNotice) bool {
 	return v.Members[0].ID < notice.SmallestID
 }
 
-// rejoin joins again under a new id, in three steps. The OnLoss functions run after step 2, so that clients recover from lost
-// messages without waiting for step 3. They run again after step 3, because more messages may have been lost in between.
+// rejoin joins the cluster again under a new id. The last of its three steps runs in the background.
 func (g *membership) rejoin(ctx context.Context) {
 	n := g.node
 	n.counters.rejoins.Add(1)
@@ -110,7 +109,7 @@ func (g *membership) rejoin(ctx context.Context) {
 	g.rejoining = false
 	n.activations.closed.Store(g.draining) // allow new activations again, unless the node is draining
 	g.mu.Unlock()
-	n.callOnLoss()
+	n.callOnLoss() // lets clients recover from lost messages without waiting for step 3
 	g.updateView() // catch up on the changes that happened while the view was frozen
 
 	// Step 3: like a new node, wait until all nodes are admitted. Then own actors again.
@@ -119,7 +118,7 @@ func (g *membership) rejoin(ctx context.Context) {
 			return
 		}
 		n.log.Info("rejoined the cluster", "node", n.ID())
-		n.callOnLoss()
+		n.callOnLoss() // again, because more messages may have been lost since step 2
 		n.reportLossTo(wereDeclaredDead)
 	}()
 }
@@ -150,11 +149,11 @@ func (g *membership) restartGossip(ctx context.Context) bool {
 }
 
 // reportLossTo makes the members with these ids call their OnLoss functions. This node had wrongly declared them dead,
-// so they missed messages of its actors. A member calls these functions when it has received fewer messages than were sent.
+// so they missed messages of its actors.
 func (n *Node) reportLossTo(ids map[string]bool) {
 	for _, m := range n.topology.Load().view.Members {
 		if ids[m.ID] {
-			m.sent.count.Add(1) // count a message that the member never receives
+			m.sent.count.Add(1) // counts a message that was never sent: the member notices the gap and treats it as a loss
 		}
 	}
 }

@@ -17,7 +17,7 @@ import (
 // buffers are reused for encoded responses.
 var buffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 
-const maxPooledBuffer = 64 << 10
+const maxPooledBuffer = 64 << 10 // bytes
 
 // releaseBuffer returns a buffer to the pool, unless it has grown too large.
 func releaseBuffer(buf *bytes.Buffer) {

@@ -82,7 +82,7 @@ var (
 
 	deleteClip = query(`DELETE FROM replay_clip WHERE id = $1 AND user_id = $2 RETURNING file_id`)
 
-	// markClipFileDeleted marks the file $1 as deleted. If messages show it, it notes that their readers still need an event.
+	// markClipFileDeleted marks the file $1 as deleted. The readers of messages that show the file get an event later.
 	markClipFileDeleted = query(`
 		UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = $1 AND f.deleted_at IS NULL`)
 )

@@ -5,11 +5,11 @@ import (
 	"strings"
 )
 
-// The tables into which an import copies rows, ordered so that each row exists before other rows refer to it. Messages
-// are stored by Import.InsertMessages. The second argument of newImportTable is a function that resolves a conflict with
-// an existing row, for example by changing a name that is taken. If it is nil, a conflicting row is refused.
-// A reference is a foreign key. If the row that it refers to is missing, mayBeMissing stores null, while mustExist and
-// mustExistIfSet refuse the imported row. mustExistIfSet accepts a null reference.
+// The tables into which an import copies rows, ordered so that each row exists before other rows refer to it.
+//   - The second argument of newImportTable resolves a conflict with an existing row, for example by changing a name that
+//     is taken. If it is nil, a conflicting row is refused.
+//   - A reference is a foreign key. If the row that it refers to is missing, mayBeMissing stores null, while mustExist and
+//     mustExistIfSet refuse the imported row. mustExistIfSet accepts a null reference.
 var (
 	ImportUsers = newImportTable("app_user", freeUsername,
 		column("username", "text"), column("email", "text"), column("verified", "boolean"), column("password_hash", "text"), column("role", "text"),
@@ -100,7 +100,7 @@ var (
 		reference("group_id", "direct_message_group", mustBeNew), reference("user_id", "app_user", mustExist), column("joined_at", "timestamptz"))
 )
 
-// Tables that refer to messages.
+// Tables that refer to messages. Import.InsertMessages stores the messages themselves.
 var (
 	// ImportFiles needs files whose bytes are stored already. A trigger counts them for the quotas of their uploaders.
 	// An empty file is stored as 0 x 0 pixels, so that the server does not try to measure it. Its thumbnail_tries start
@@ -164,7 +164,8 @@ func freeUsername(t *ImportTable, r *ImportRow, n int) string {
 		return "another user has its e-mail address: left empty"
 	}
 	const maxLength = 32 // of a username
-	r.Values[name] = new(withSuffix(*r.Values[name], "_"+r.uniqueSuffix(n, n/2+1 /* 2, 2, 3, 3, ... */), maxLength))
+	number := n/2 + 1    // 2, 2, 3, 3, ...
+	r.Values[name] = new(withSuffix(*r.Values[name], "_"+r.numberOrID(number, n), maxLength))
 	if n%2 == 0 {
 		return "its username was taken: changed"
 	}
@@ -180,13 +181,13 @@ func freeName(separator string) func(*ImportTable, *ImportRow, int) string {
 			return ""
 		}
 		const maxLength = 100 // of a name
-		r.Values[t.index("name")] = new(withSuffix(*name, separator+r.uniqueSuffix(n, n+1), maxLength))
+		r.Values[t.index("name")] = new(withSuffix(*name, separator+r.numberOrID(n+1, n), maxLength))
 		return "its name was taken: changed"
 	}
 }
 
-// uniqueSuffix returns number as text. A row gets maxVariants attempts; in the last two, the suffix is the end of its ID.
-func (r *ImportRow) uniqueSuffix(attempt, number int) string {
+// numberOrID returns number as text. In the last two of the maxVariants attempts, it returns the end of the row's ID.
+func (r *ImportRow) numberOrID(number, attempt int) string {
 	if id := *r.Values[0]; attempt >= maxVariants-1 { // newImportTable adds the ID as the first column
 		return id[strings.LastIndexByte(id, '-')+1:]
 	}

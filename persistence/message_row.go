@@ -7,7 +7,7 @@ type MessageRow struct {
 	Message *protocol.Message
 }
 
-// selectNewMessages selects the ten columns that all inserts share from n, the new messages. A deleted author becomes NULL.
+// selectNewMessages is shared by the inserts below, which define n, the new messages. A deleted author becomes NULL.
 const selectNewMessages = `SELECT n.id, n.channel_id, n.group_id, n.seq, (SELECT u.id FROM app_user u WHERE u.id = n.author_id),
 			n.sent_at, n.deleted_at, nullif(n.nonce, ''), n.pending, n.search_text`
 
@@ -54,8 +54,8 @@ var insertAnyMessages = `
 	)` + insertMentions(`$14::uuid[], $15::uuid[], $16::uuid[], $17::text[]`, `added` /* only for these messages */)
 
 func anyMessageArgs(rows []Row) []any {
-	args := append(messageArgs(rows), Column(rows, func(r *MessageRow) *protocol.MessageID { return r.Message.ParentMessageID }),
-		Column(rows, (*MessageRow).extra))
+	parents := Column(rows, func(r *MessageRow) *protocol.MessageID { return r.Message.ParentMessageID })
+	args := append(messageArgs(rows), parents, Column(rows, (*MessageRow).extra))
 	return append(args, mentionArgs(rows, (*MessageRow).spans)...) // $14 to $17, for the rows of the table message_mention
 }
 
@@ -113,8 +113,9 @@ type EditRow struct {
 	Spans      []protocol.Span
 }
 
-// updateMessages replaces the text and the mentions of messages. The DELETE does not see the mentions that the same
-// statement inserts, so these stay. "reviewed" makes a job withdraw the notifications of users who are no longer mentioned.
+// updateMessages replaces the text and the mentions of messages.
+//   - "old_mentions" deletes only the old mentions, because a statement does not see the rows that it inserts.
+//   - "reviewed" makes a job withdraw the notifications of users who are no longer mentioned.
 var updateMessages = newStatement(Statement{
 	Name: "edit messages",
 	SQL: `
@@ -158,8 +159,9 @@ type DeleteMessageRow struct {
 
 // deleteMessages deletes the messages $1 at the time $2. EXISTS (... OFFSET n) means that there are more than n rows.
 //   - "decided": a message with many replies or notifications is only marked as deleted, because deleting so many rows
-//     would delay the conversation's other writes. "to_purge" leaves it to PurgeDeleted. A reply is never marked:
-//     PurgeDeleted deletes replies with this statement, and would find a marked reply again and again.
+//     would delay the conversation's other writes. "to_purge" leaves it to PurgeDeleted.
+//   - many_notifications is always false for a reply, so a reply is never marked. PurgeDeleted deletes replies with this
+//     statement, and would find a marked reply again and again.
 //   - "deleted" lists the other messages and their replies. "unindexed" makes a job remove them from the search index.
 //   - "files" detaches their files. Otherwise the foreign key would delete the rows, and no job would find the bytes to
 //     delete. A file stays if another message shows it, because two conversations may attach it at the same time.
@@ -207,9 +209,9 @@ var deleteMessages = newStatement(Statement{
 // Statement implements Row.
 func (*DeleteMessageRow) Statement() *Statement { return deleteMessages }
 
-// filesOf returns a query for the files that become useless when messages are deleted: files whose message_id is one
-// of these messages, and files that no other message shows. messageIDs is a query for the messages.
-// filesOf uses UNION, because with OR Postgres would use no index and read all files.
+// filesOf returns a query for the files to delete together with the messages that the query messageIDs selects: files whose
+// message_id is one of these messages, and attachments of these messages that no other message shows.
+// It uses UNION, because with OR Postgres would use no index and read all files.
 func filesOf(messageIDs string) string {
 	return `SELECT f.id FROM file f WHERE f.message_id IN (` + messageIDs + `)
 		UNION SELECT a.file_id FROM message_attachment a

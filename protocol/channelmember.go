@@ -21,7 +21,7 @@ type ListChannelMembers struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	// After is "<joinedAt>,<id>" of the last membership on the previous page, or empty for the first page.
 	// The tag has two rules: optionalBlank accepts the empty text, and pattern=<regular expression>|<error message> checks
-	// all others. Inside a rule, \\, stands for a comma.
+	// all others. Each \\, is an escaped comma, which does not end the rule.
 	After string `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"`
 	// Limit is the size of the page. 1000 is both the default and the maximum.
 	Limit int `query:"limit" json:"limit" rule:"queryWindow=1000"`

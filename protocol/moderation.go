@@ -16,7 +16,7 @@ const (
 
 // Limits of moderation.
 const (
-	// MaxReason is the most code points that a moderator's reason has. The rest is cut off.
+	// MaxReason is the maximum length of a moderator's reason, in code points. The rest is cut off.
 	MaxReason = 512
 	// MaxModerated is the page size of the lists of bans, timeouts and pins.
 	MaxModerated = 1000
@@ -43,7 +43,7 @@ type (
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
 		Reason      *string     `json:"reason" rule:"optional,string"`
 	}
-	// KickMember removes a member, who may join again.
+	// KickMember removes a member, who may join again. It has the same fields as UnbanMember.
 	KickMember UnbanMember
 	// TimeoutMember forbids a member to write and speak for some time. It replaces an earlier timeout.
 	TimeoutMember struct {

@@ -2,8 +2,8 @@ package protocol
 
 import "strings"
 
-// The struct tag "rule", such as rule:"optional,uuid", lists the checks that the edge applies to a field of a request. They
-// are in the order in which clients expect the errors. Most names say what is checked. The others are:
+// The struct tag "rule", such as rule:"optional,uuid", lists the checks that the edge applies to a field of a request.
+// Their order matters: clients expect the errors in the same order. Most names say what is checked. The others are:
 //
 //   - "optional" skips the checks if the field is missing or null. "optionalBlank" also skips them for an empty text.
 //   - "trim" removes spaces around the text before the checks, and "nfc" normalizes it to Unicode NFC.

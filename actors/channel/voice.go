@@ -16,9 +16,9 @@ const (
 
 var errNoVoice = protocol.BadRequest("This is not a voice channel")
 
-// registerVoice registers the handlers for calls. s.call sends their requests to the voice room.
-// A VoiceHint says that the user has joined or left the call. The voice room verifies that with the media server.
-// With VoiceRefresh (over HTTP) and VoicePulse (over a socket), a client reports that its user is still in the call.
+// registerVoice registers the handlers for calls. A client reports that its user has joined the call, has left it, or is
+// still in it (VoiceRefresh over HTTP, VoicePulse over a socket). The handlers pass each report to the voice room as a
+// VoiceHint, which the voice room verifies with the media server.
 func registerVoice(k *turn.Kind[State]) {
 	turn.On(k, protocol.VoiceTokenGet, func(s *State, t turn.Turn, _ protocol.GetVoiceToken) (turn.Outcome, error) {
 		if err := s.checkVoiceChannel(); err != nil {
@@ -49,8 +49,8 @@ func registerVoice(k *turn.Kind[State]) {
 			s.successReply(fmt.Sprintf("Deafen state updated to %t", req.IsDeafened)))
 	})
 	turn.On(k, protocol.VoiceMute, func(s *State, _ turn.Turn, req protocol.MuteVoice) (turn.Outcome, error) {
-		// authorize has checked that the caller may mute others. An invalid id becomes the zero id, which no participant has.
-		untypedID, _ := protocol.ParseID[struct{}](req.Participant)
+		// authorize has checked that the caller may mute others.
+		untypedID, _ := protocol.ParseID[struct{}](req.Participant) // if invalid: the zero id, which no participant has
 		mute := &protocol.SetVoiceMuted{User: protocol.UserID(untypedID), Mute: req.Mute}
 		return s.askVoiceRoom(mute, func(answer any) any { return answer })
 	})

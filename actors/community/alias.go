@@ -13,9 +13,8 @@ import (
 
 var errNotInCommunity = protocol.BadRequest("User is not a member of this community")
 
-// Handlers do not return the error "not a member" themselves, but pass it to the transaction. The transaction first checks
-// for "unknown group" and "name taken", because clients expect that order. Only Postgres knows the alias groups.
-
+// nonMembersError returns an error if any user is not a community member. Handlers pass it to the transaction, which
+// returns it last: clients expect "unknown group" and "name taken" first, and only Postgres knows the alias groups.
 func (s *State) nonMembersError(users []protocol.UserID) error {
 	var ids []string
 	for _, u := range users {

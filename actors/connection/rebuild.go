@@ -26,9 +26,8 @@ type ownerAnswer struct {
 	missed *protocol.Missed
 }
 
-// rebuildSession makes a session to replace one whose node has failed. The client has sent its position in each stream: the
-// numbers of the last message (seq) and of the last change (rev) that it has received, each with an epoch, which grows with
-// each new owner of the conversation. The owners return the events after these positions.
+// rebuildSession makes a session to replace one whose node has failed. The client has sent its position in each stream:
+// the last message (seq) and the last change (rev) that it has received. The owners return the events after these positions.
 //
 // The session begins with a gap event, which lists the streams that the client must load again. Example: the client has seen
 // message 41 of channel A, and has lost access to channel B. It gets a gap event that names B, then the messages of A from 42
@@ -69,7 +68,7 @@ func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTake
 			gap.Changes = append(gap.Changes, stream)
 		}
 	}
-	session.Newest = session.Seqs    // Newest has the newest message of each stream; here no earlier one is missing
+	session.Newest = session.Seqs    // the newest message of each stream; the same as Seqs, because none is missing
 	payload, _ := json.Marshal(&gap) // cannot fail for these types
 	session.Events[0] = protocol.MissedEvent{Name: "gap", Payload: payload}
 	session.LastEvent = l.toResume.lastEvent + int64(len(session.Events)) // the client's numbers continue
@@ -104,7 +103,7 @@ func (l *loginAttempt) askOwners(
 // zero Missed, which says that messages are missing.
 func (l *loginAttempt) askMissed(ctx context.Context, kind protocol.Kind, topic protocol.Topic) *protocol.Missed {
 	position := l.toResume.positions[topic.String()]
-	m := &protocol.AskMissed{
+	m := &protocol.AskMissed{ // the epoch of a conversation grows with each new owner
 		LastMessage: protocol.SeqMark{Epoch: position.Epoch, Seq: position.Seq},
 		LastChange:  protocol.RevMark{Epoch: position.RevEpoch, Rev: position.Rev},
 	}

@@ -78,7 +78,7 @@ func (s *State) withMessageAndParent(
 ) (turn.Outcome, error) {
 	return s.withMessage(t, id, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		hasNoParent := e == nil || e.msg.ParentMessageID == nil
-		if hasNoParent || s.availableEntry(*e.msg.ParentMessageID) != nil { // available: in memory, with no queued request
+		if hasNoParent || s.availableEntry(*e.msg.ParentMessageID) != nil { // the parent is in memory; no request waits for it
 			return run(t, e)
 		}
 		return s.withMessage(t, *e.msg.ParentMessageID, needs, func(t turn.Turn, _ *entry) (turn.Outcome, error) {
@@ -90,7 +90,7 @@ func (s *State) withMessageAndParent(
 	})
 }
 
-// listReplies replies with a grant to read a page of a thread from Postgres. By default the oldest replies come first.
+// listReplies returns a grant to read a page of a thread from Postgres. By default the oldest replies come first.
 func (s *State) listReplies(t turn.Turn, req protocol.ListReplies) (turn.Outcome, error) {
 	return s.withMessage(t, req.ParentMessageID, protocol.ThreadList.Permission, func(t turn.Turn, parent *entry) (turn.Outcome, error) {
 		if parent == nil {
@@ -113,7 +113,7 @@ func (s *State) listReplies(t turn.Turn, req protocol.ListReplies) (turn.Outcome
 	})
 }
 
-// getThread replies with the number of replies, and a grant to read from Postgres whether the caller is subscribed.
+// getThread returns the number of replies, and a grant to read from Postgres whether the caller is subscribed.
 func (s *State) getThread(t turn.Turn, req protocol.GetThread) (turn.Outcome, error) {
 	return s.withMessage(t, req.ParentMessageID, protocol.ThreadGet.Permission, func(t turn.Turn, parent *entry) (turn.Outcome, error) {
 		if parent == nil {

@@ -49,7 +49,7 @@ func parseNumericText(v value) value {
 // maxLimit is the highest page size that a query can ask for.
 const maxLimit = 200
 
-// intQuery reads an integer from a parameter of the query string. With min 1 and max 200, existing clients expect:
+// intQuery reads an integer from a query parameter. Existing clients expect these results for min 1 and max 200:
 //
 //	limit=25    25
 //	limit=1e1   10

@@ -44,12 +44,12 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 		if req.Actions == nil {
 			return nil
 		}
-		before := r.Actions
-		if err := rules.CheckInstanceActions(*req.Actions, before); err != nil { // checks only the added actions
+		oldActions := r.Actions
+		if err := rules.CheckInstanceActions(*req.Actions, oldActions); err != nil { // checks only the added actions
 			return err
 		}
 		r.Actions = rules.Distinct(*req.Actions)
-		gainedOrLost := protocol.ParseActionSet(before) ^ protocol.ParseActionSet(r.Actions)
+		gainedOrLost := protocol.ParseActionSet(oldActions) ^ protocol.ParseActionSet(r.Actions)
 		return rules.CheckGrant(callerRights.IsOwner, callerRights.Actions(), gainedOrLost.Names())
 	}
 	const maxHolders = maxInvalidatedAccounts + 1 // one more, to learn whether too many users have the role

@@ -48,8 +48,8 @@ func (s *Service) sendStep() (more bool) {
 	return more
 }
 
-// prepareEvents runs at startup. Nodes of the previous release withdraw notifications without an event, so it adds those
-// events. If this is the only node, it then drops all events, because clients must reconnect and fetch their counts anyway.
+// prepareEvents runs at startup. It adds the missing events for notifications withdrawn by nodes of the previous release.
+// If this is the only node, it then drops all events, because clients must reconnect and fetch their counts anyway.
 func (s *Service) prepareEvents() {
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
 	defer cancel()
@@ -89,10 +89,10 @@ func (s *Service) sendEvents(ctx context.Context, list []persistence.Notificatio
 func receiptEvent(e *persistence.NotificationEvent) *protocol.Fanout {
 	first := &e.NoLongerUnread[0]
 	topics := []protocol.Topic{protocol.UserTopic(first.User)}
-	eventID := binary.LittleEndian.Uint64(first.ID[:8]) // the second half of first.ID identifies the notification's own events
+	eventID := binary.LittleEndian.Uint64(first.ID[:8]) // first half, because the notification's own events use the second
 	return &protocol.Fanout{
 		Event: protocol.Event{Name: "readReceiptUpdated", Topics: topics, Payload: e.Receipt},
-		// N normally counts the events of an actor. For the relay, MaxUint64 marks an event about a notification.
+		// N = MaxUint64 tells the relay that the event is about a notification, and that From is the id of the event.
 		Serial: protocol.Serial{From: eventID, N: math.MaxUint64},
 	}
 }

@@ -10,7 +10,7 @@ func (s *Socket) writePrivate(op ws.OpCode, payload []byte, now int64) {
 	var buf [ws.MaxHeaderSize]byte
 	header := appendHeader(buf[:0], op, len(payload))
 	written, mustQueueRest := s.writeParts(header, payload)
-	if !mustQueueRest {
+	if !mustQueueRest { // everything was written, or an error has abandoned the socket
 		return
 	}
 	s.queue = newQueue(now)
@@ -36,7 +36,7 @@ func (s *Socket) enqueue(e entry, now int64) (open bool) {
 }
 
 // queueExceedsLimits reports whether too many bytes wait. The first frame does not count, so a frame can have any size.
-// Replies and the events that a resumed session has missed raise the limit, because they pile up even for a fast peer.
+// The limit grows by what piles up even for a fast peer: replies, and the missed events of a resumed session.
 func (s *Socket) queueExceedsLimits() bool {
 	cfg, q := &s.poller.cfg, s.queue
 	maxBytes := cfg.MaxQueueBytes + q.missedBytes + min(q.replyBytes, cfg.MaxReplyBytes)

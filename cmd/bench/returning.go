@@ -34,6 +34,9 @@ type nativeSession struct {
 	attempts    int    // reconnection attempts since the connection broke; 0: the client receives messages
 }
 
+// isAway reports whether the client has lost its connection and has received no message since.
+func (s *nativeSession) isAway() bool { return s.attempts > 0 }
+
 // retry is an attempt to connect again.
 type retry struct {
 	client int
@@ -98,7 +101,7 @@ func (r *returningClients) awaitReturn(ctx context.Context, o returnOrder) {
 // retryLater plans the next attempt of a client whose connection has broken. The delays are those of the web client.
 func (r *returningClients) retryLater(c *subscriber) {
 	r.forget(c)
-	if r.sessions[c.index].attempts == 0 {
+	if !r.sessions[c.index].isAway() {
 		r.broken++
 		r.away++
 	}
@@ -150,8 +153,8 @@ func (r *returningClients) resumeField(c *subscriber) string {
 	return fmt.Sprintf(`,"resume":{"session":%q,"n":%d,"at":{%q:[%s]}}`, s.id, s.lastEvent, r.stream, s.position)
 }
 
-// remember updates a client's session from the frame p, and counts lost and repeated messages. It handles numbered events
-// itself, and leaves all other frames to subscribers. The server writes the fields of an event in a fixed order:
+// remember updates a client's session from the frame p. It handles numbered events itself, and leaves all other frames
+// to subscribers. The server writes the fields of an event in a fixed order:
 //
 //	{"n":7,"ev":"newMessage","ch":"channel:<id>","ep":3,"seq":42,"rev":17,"d":{"message":{}}}
 func (r *returningClients) remember(c *subscriber, p []byte, _ /* now */ int64) (handled bool) {
@@ -162,7 +165,7 @@ func (r *returningClients) remember(c *subscriber, p []byte, _ /* now */ int64) 
 		switch {
 		case isResumed:
 			r.report.Resumed++
-		case s.attempts > 0:
+		case s.isAway():
 			r.report.New++
 			s.lastMessage = 0 // missed messages do not count as lost, because a real client would load them
 		}
@@ -178,6 +181,12 @@ func (r *returningClients) remember(c *subscriber, p []byte, _ /* now */ int64) 
 		return true
 	}
 	s.position = field(p, `"ep":`, ',') + "," + field(p, `"seq":`, ',')
+	r.countMessage(s, messageNumber)
+	return true
+}
+
+// countMessage records that a client has received the message with this number. It counts lost and repeated messages.
+func (r *returningClients) countMessage(s *nativeSession, messageNumber int) {
 	switch {
 	case s.lastMessage == 0: // the first one
 	case messageNumber <= s.lastMessage:
@@ -186,11 +195,10 @@ func (r *returningClients) remember(c *subscriber, p []byte, _ /* now */ int64) 
 		r.report.Lost += messageNumber - s.lastMessage - 1
 	}
 	s.lastMessage = messageNumber
-	if s.attempts > 0 {
+	if s.isAway() {
 		s.attempts = 0
 		r.away--
 	}
-	return true
 }
 
 // field returns the text in p between the first occurrence of prefix and the next terminator, or "" if p lacks prefix.

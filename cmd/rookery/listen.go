@@ -28,17 +28,17 @@ func (l *listener) Close() error {
 	return l.TCPListener.Close()
 }
 
-// hasQueued reports whether clients wait to be accepted.
+// hasQueued reports whether clients wait to be accepted. In that case, poll reports a listening socket as readable.
 func (l *listener) hasQueued() bool {
 	raw, err := l.SyscallConn()
 	if err != nil {
 		return false
 	}
-	var ready int
+	var readable int                     // number of readable sockets: 0 or 1
 	err = raw.Control(func(fd uintptr) { // fails if the socket is closed
-		ready, _ = unix.Poll([]unix.PollFd{{Fd: int32(fd), Events: unix.POLLIN}}, 0 /* do not wait */)
+		readable, _ = unix.Poll([]unix.PollFd{{Fd: int32(fd), Events: unix.POLLIN}}, 0 /* do not wait */)
 	})
-	return err == nil && ready > 0
+	return err == nil && readable > 0
 }
 
 // listen opens the TCP address addr. flag is the command-line flag that sets the address; errors suggest changing it.

@@ -38,11 +38,11 @@ var defaultSettings = map[string]string{
 	"log_timezone":             "UTC",
 	"logging_collector":        "on",
 	"log_directory":            "log",
-	"log_filename":             "postgres-%a.log",
+	"log_filename":             "postgres-%a.log", // one file per weekday, overwritten after a week
 	"log_truncate_on_rotation": "on",
 	"log_rotation_age":         "1d",
 	"log_rotation_size":        "0",
-	"log_line_prefix":          "%m [%p] %a ",
+	"log_line_prefix":          "%m [%p] %a ", // time, process ID, application name
 
 	// Postgres must not use /dev/shm: that folder is small in containers, and systemd deletes a user's files there at logout
 	// (RemoveIPC). So it reserves 16 MB of shared memory at startup, and maps files in its data directory if it needs more.
@@ -67,7 +67,7 @@ type cluster struct {
 }
 
 // openCluster opens or creates the cluster in a directory, without starting the server. settings override defaultSettings.
-// Keep dirHandle open while the cluster is used: on Linux, Postgres inherits it and so needs no access to its parents.
+// Keep dirHandle open while the cluster is used: on Linux, Postgres uses this handle to bypass the parent directories.
 func openCluster(ctx context.Context, dirHandle *os.File, settings map[string]string, log *slog.Logger) (*cluster, error) {
 	dir := dirHandle.Name()
 	c := &cluster{dir: dir, data: filepath.Join(dir, dataFolder), settings: maps.Clone(defaultSettings), log: log}

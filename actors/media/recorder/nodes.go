@@ -52,8 +52,8 @@ func (r *Recorder) Ask(ctx context.Context, node string, msg any) (any, error) {
 	}
 	timeout := readTimeout
 	switch msg.(type) {
-	case *protocol.MakeClip, *protocol.OpenReplay: // both copy media, OpenReplay only on nodes of the previous release
-		timeout = cutTimeout // longer
+	case *protocol.MakeClip, *protocol.OpenReplay: // a node of the previous release copies media for OpenReplay too
+		timeout = cutTimeout // longer, because copying media takes time
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

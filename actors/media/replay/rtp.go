@@ -19,7 +19,7 @@ type rtpClock struct {
 }
 
 // extend returns the 64-bit value that has timestamp as its lower 32 bits and is closest to lastExtended. For example,
-// 5 after 0xffffffff becomes 0x100000005. The first call starts the clock; later calls do not change it.
+// 5 after 0xffffffff becomes 0x100000005. Only the first call changes c: it sets the starting point.
 func (c *rtpClock) extend(timestamp uint32) int64 {
 	if !c.started {
 		c.started, c.lastTimestamp, c.lastExtended = true, timestamp, int64(timestamp)
@@ -74,7 +74,7 @@ func (r *reorderBuffer) push(p *rtp.Packet, deliver func(p *rtp.Packet, afterGap
 	}
 	ahead := p.SequenceNumber - r.next // for an earlier packet, this wraps around to 1<<15 or more
 	switch {
-	case ahead >= 1<<15: // late or a duplicate. When LiveKit restarts the numbering, it never jumps backwards
+	case ahead >= 1<<15: // late or a duplicate; not a restart, because LiveKit restarts only with a forward jump
 		return
 	case ahead >= restartJump:
 		r.next, r.held = p.SequenceNumber+1, map[uint16]*rtp.Packet{}

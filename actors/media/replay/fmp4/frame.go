@@ -95,11 +95,11 @@ func (d *Depacketizer) Push(timestamp uint32, payload []byte) (done *Frame, lost
 		d.markDamaged()
 		return done, lost
 	}
-	d.unpacker.IsAVC = true // puts the length before each NAL unit, not a start code
-	nalBytes, err := d.unpacker.Unmarshal(payload)
-	var nals h264.AVCC                   // a list of NAL units; its Unmarshal splits the bytes by their length prefixes
-	if err == nil && len(nalBytes) > 0 { // nalBytes is empty while the rest of a fragmented NAL unit is still to come
-		err = nals.Unmarshal(nalBytes)
+	d.unpacker.IsAVC = true                            // prefix each NAL unit with its length, not with a start code
+	prefixedNALs, err := d.unpacker.Unmarshal(payload) // empty until the last fragment of a NAL unit has arrived
+	var nals h264.AVCC                                 // a [][]byte
+	if err == nil && len(prefixedNALs) > 0 {
+		err = nals.Unmarshal(prefixedNALs) // splits them at the prefixes
 	}
 	if err != nil {
 		d.markDamaged()

@@ -105,14 +105,21 @@ func endTime(v value) *string {
 		return new(at.String())
 	}
 	v.change("the time at which it ends is impossible: changed to the nearest possible one")
-	// Postgres writes such times as "-infinity", "0044-03-15 00:00:00 BC", "1970-01-01 00:00:00" or "12000-01-01 00:00:00".
-	year, _, isDate := strings.Cut(*v.text, "-")
-	isMinusInfinity := strings.HasPrefix(*v.text, "-")
-	isBefore1980 := strings.HasSuffix(*v.text, "BC") || (isDate && len(year) == 4 && year < "1980")
-	if isMinusInfinity || isBefore1980 {
+	if isBefore1980(*v.text) {
 		return new(earliestTime.String())
 	}
 	return new(latestTime.String())
+}
+
+// isBefore1980 reports whether a Postgres timestamp is before 1980. It also accepts the forms that parseTime cannot parse.
+func isBefore1980(timestamp string) bool {
+	isMinusInfinity := strings.HasPrefix(timestamp, "-") // "-infinity"
+	isBC := strings.HasSuffix(timestamp, "BC")           // "0044-03-15 00:00:00 BC"
+	if isMinusInfinity || isBC {
+		return true
+	}
+	year, _, hasYear := strings.Cut(timestamp, "-")   // "1970-01-01 00:00:00" has a year, "infinity" has none
+	return hasYear && len(year) == 4 && year < "1980" // a longer year, such as 12000, is later
 }
 
 // textUpTo returns a check that shortens a text to limit characters. NULL stays NULL.
@@ -183,8 +190,7 @@ func username(v value) *string {
 const maxUsername = 32
 
 // passwordHash is the check for the bcrypt hash of a password. It replaces an unusable hash by "", which matches no
-// password. A hash with more than 2^14 rounds is unusable too, because each login would keep a processor busy for
-// seconds.
+// password. A hash with a cost above 14 is unusable too, because each login would keep a processor busy for seconds.
 func passwordHash(v value) *string {
 	if v.text != nil && usableHash.MatchString(*v.text) {
 		return v.text

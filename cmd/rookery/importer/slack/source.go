@@ -68,9 +68,15 @@ func Open(ctx context.Context, cfg Config) (*Source, error) {
 // Close closes the export.
 func (s *Source) Close() error { return s.files.Close() }
 
-// lists are the names of the lists that an export can have at its top. The first four list conversations: public
-// channels, private channels, direct conversations of more than two users, and those of two users.
-var lists = []string{"channels.json", "groups.json", "mpims.json", "dms.json", "users.json", "org_users.json"}
+// lists are the names of the lists that an export can have at its top.
+var lists = []string{
+	"channels.json", // public channels
+	"groups.json",   // private channels
+	"mpims.json",    // direct conversations of more than two users
+	"dms.json",      // direct conversations of two users
+	"users.json",
+	"org_users.json",
+}
 
 // findWorkspaces sets s.top and s.workspaces. s.top is the least deeply nested folder that contains a list. That need
 // not be the root of the archive, because somebody may have unpacked the export and zipped its folder.
@@ -87,6 +93,11 @@ func (s *Source) findWorkspaces(cfg Config) {
 	if s.hasConversations(s.top) {
 		s.workspaces = append(s.workspaces, &workspace{folder: s.top, key: "workspace", name: cfg.communityName(s.top)})
 	}
+	s.addTeamWorkspaces()
+}
+
+// addTeamWorkspaces adds a workspace for each folder teams/<name>/ that contains a list of conversations.
+func (s *Source) addTeamWorkspaces() {
 	teams := s.top + "teams/"
 	previous := "" // name of the previous file's workspace
 	for f := range s.files.WithPrefix(teams) {
