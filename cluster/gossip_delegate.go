@@ -30,7 +30,7 @@ type gossipDelegate struct {
 	membership *membership
 
 	mu    sync.Mutex                 // no other lock is taken while it is held
-	alive map[string]memberlist.Node // by id, which memberlist calls Name; copies, as it changes its Nodes
+	alive map[string]memberlist.Node // by id (Node.Name); copies, because memberlist changes the originals
 	lost  map[string]time.Time       // id -> when gossip lost the node; it stays in alive while confirmDeath runs
 }
 
@@ -92,8 +92,8 @@ func (d *gossipDelegate) confirmDeath(id string, lostAt time.Time, remotingAddr 
 	d.removeLost(id, lostAt)
 }
 
-// processExists reports whether a process listens at an address, even one that gets no processor time: the operating system
-// accepts connections for it. A proxy also accepts them if the process behind it has ended, but then closes them.
+// processExists reports whether a connection to address opens and stays open. It does so even if the process gets no CPU
+// time, because the operating system accepts it. If the process has ended, a proxy in front of it accepts and then closes.
 func processExists(ctx context.Context, address string) bool {
 	conn, err := (&net.Dialer{Timeout: 500 * time.Millisecond}).DialContext(ctx, "tcp", address)
 	if err != nil {

@@ -45,9 +45,9 @@ type Config struct {
 	CORSOrigins   []string   // origins whose pages may read responses
 	TrustProxy    TrustProxy // determines which proxies are trusted to report the client's address
 	SecureCookies bool       // makes browsers send cookies only over HTTPS
-	// CookieSuffix distinguishes the cookies of this instance from those of other instances on the same host name. It
-	// must be the same on all nodes of the instance. Each cookie is set twice: under its plain name, and under that name
-	// with the suffix. If CookieSuffix is empty, only the plain name is used.
+	// CookieSuffix keeps instances on the same host name from overwriting each other's logins. With the suffix "x", the
+	// server sets and accepts both access_token and access_token_x. Another instance overwrites only the first, which
+	// exists for programs that know no suffix. All nodes of an instance need the same suffix; empty: no second cookie.
 	CookieSuffix string
 
 	NoRateLimits      bool                  // turns off all limits for requests and upgrades

@@ -24,8 +24,9 @@ var (
 		return query(`SELECT seq, sent_at FROM message WHERE ` + column + ` = $1 ORDER BY seq DESC LIMIT 1`)
 	})
 
-	// selectImportState returns an ImportOutcome for each message ID in $2: 2 (ImportCounted) if the run $1 has stored it,
-	// otherwise 3 (ImportKnown) if the message exists or another run has stored it, otherwise 0 (ImportPending).
+	// selectImportState returns the number of an ImportOutcome for each message ID in $2:
+	//   - 2, ImportCounted, if this run ($1) has stored the message
+	//   - 3, ImportKnown, if another run has stored it or it exists for another reason; otherwise 0, ImportPending
 	selectImportState = query(`
 		SELECT CASE WHEN r.run_id = $1 THEN 2 WHEN r.run_id IS NOT NULL OR EXISTS (SELECT FROM message m WHERE m.id = u.id) THEN 3 ELSE 0 END
 		FROM unnest($2::uuid[]) WITH ORDINALITY AS u (id, n) LEFT JOIN import_row r ON r.kind = 'message' AND r.id = u.id ORDER BY u.n`)
@@ -194,18 +195,18 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Import
 			"id", "channel_id", "direct_message_group_id", "seq", "author_id", "sent_at", "edited_at", "deleted_at", "pending_attachments",
 			"search_text", "pinned", "pinned_at", "pinned_by", "deleted_by", "deleted_by_reason", "parent_message_id", "spans", "extra",
 		}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
-			m := messages[n]
+			m, extra := messages[n], rows[n].(*MessageRow).extra()
 			return []any{
 				m.ID, m.ChannelID, m.DirectMessageGroupID, m.Seq, m.AuthorID, m.SentAt, m.EditedAt, m.DeletedAt, 0, // 0: no pending attachments
-				m.SearchText, m.Pinned, m.PinnedAt, m.PinnedBy, m.DeletedBy, m.DeletedByReason, m.ParentMessageID, protocol.AppendSpans(nil, m.Spans),
-				rows[n].(*MessageRow).extra(),
+				m.SearchText, m.Pinned, m.PinnedAt, m.PinnedBy, m.DeletedBy, m.DeletedByReason, m.ParentMessageID,
+				protocol.AppendSpans(nil, m.Spans), extra,
 			}, nil
 		})},
 		// No foreign_id (the ID at the origin): those of Mattermost contain usernames, which must not outlive an account.
 		{"import_row", []string{"kind", "id", "run_id"}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
 			return []any{"message", messages[n].ID, i.run}, nil
 		})},
-		// These rows keep the time of the edit in foreign_id. So a later import knows that the edit was made at the origin.
+		// In these rows, foreign_id is no ID but the time of an edit. It tells later imports that the origin made the edit.
 		{"import_row", []string{"kind", "id", "run_id", "foreign_id"}, pgx.CopyFromSlice(len(editedInRun), func(n int) ([]any, error) {
 			return []any{importedText, editedInRun[n].ID, i.run, editedInRun[n].EditedAt.String()}, nil
 		})},
@@ -217,7 +218,8 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Import
 	}
 	b := &pgx.Batch{}
 	ids := Column(rows, func(r *MessageRow) protocol.MessageID { return r.Message.ID })
-	b.Queue(insertImportedMentions, append([]any{ids}, mentionArgs(rows, (*MessageRow).spans)...)...)
+	mentionColumns := mentionArgs(rows, (*MessageRow).spans)
+	b.Queue(insertImportedMentions, append([]any{ids}, mentionColumns...)...)
 	b.Queue(countImportedReplies, ids)
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return fmt.Errorf("store mentions and count replies: %w", err)

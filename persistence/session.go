@@ -18,8 +18,8 @@ import (
 // until it expires. So the table replaced_session links the old session to its successor: when the successor is ended, the
 // access tokens of both are revoked.
 //
-// A transaction that adds something to a session, such as a refresh token, first locks the user's row with one of the three
-// lock queries below. A transaction that ends sessions locks that row too (lockAccount). So the two never overlap.
+// A transaction that adds something to a session, such as a refresh token, first locks the user's row. A transaction that
+// ends sessions locks that row too (lockAccount). So the two never overlap.
 
 const (
 	// reuseGrace is how long a consumed refresh token may be used again, because several tabs of a browser share the
@@ -39,9 +39,9 @@ var (
 	lockIfNotBanned   = query(`SELECT id FROM app_user WHERE id = $1 AND NOT banned FOR NO KEY UPDATE`)
 
 	// replaceSession makes room for the new session $3 of the user $1 at the time $4:
-	//   - ranked numbers the sessions that have the same device and address. The one that was used last has rank 1.
-	//   - replaced deletes the browser's previous session $2, and all sessions except the $5 with the lowest ranks.
-	//     So a script that logs in every minute pushes out only its own sessions.
+	//   - ranked numbers the sessions of each device and address separately, from 1 for the one that was used last.
+	//   - replaced deletes the browser's previous session $2. It also keeps at most $5 sessions, preferring low ranks. So a
+	//     script that logs in every minute pushes out its own sessions (ranks 2, 3, ...), not the user's phone (rank 1).
 	//   - replaced_before makes $3 the successor of older sessions whose successor was just deleted.
 	//   - The INSERT makes $3 the successor of the deleted sessions themselves.
 	replaceSession = query(`
@@ -70,7 +70,7 @@ var (
 			SELECT session_id FROM replaced_session WHERE user_id = $1 ORDER BY replaced_at DESC, session_id OFFSET $2)`)
 
 	// takeReplaced deletes and returns the replaced sessions whose successor is the session $2, except those in the list $3.
-	// It also takes those whose successor has ended, because no entry in the list of sessions leads to them any more.
+	// It also takes those whose successor has already ended, which the user could not end by choosing a session.
 	takeReplaced = query(`
 		DELETE FROM replaced_session r WHERE r.user_id = $1 AND r.session_id <> ALL ($3::uuid[]) AND (r.successor_id = $2
 			OR NOT EXISTS (SELECT FROM refresh_token t WHERE t.user_id = $1 AND t.family_id = r.successor_id))
@@ -85,7 +85,7 @@ var (
 		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9)`)
 
 	// rotateRefreshToken consumes the refresh token $1 of the user $2 at the time $4, and inserts the next token, $5. It does
-	// nothing if $1 was already consumed. $3 has two hashes of the token: the usual one, and the one that an import stores.
+	// nothing if $1 was already consumed. The stored hash must be one of $3: imported tokens have another kind of hash.
 	rotateRefreshToken = query(`
 		WITH account AS (SELECT id FROM app_user WHERE id = $2 AND NOT banned FOR SHARE),
 		used AS (
@@ -133,7 +133,7 @@ var (
 	selectSessionByToken = query(`SELECT family_id FROM refresh_token WHERE id = $1 AND user_id = $2 AND token_hash = ANY ($3::bytea[])`)
 
 	// Consumed refresh tokens are kept to recognise theft, and replaced sessions because they may have open sockets.
-	// Consumed tokens contain IP addresses, so ipCutoff shortens their 7 days if the instance keeps its logs for fewer days.
+	// Consumed tokens contain IP addresses, so they are kept for 7 days but no longer than the logs (ipCutoff).
 	sweepRefreshTokens = query(`DELETE FROM refresh_token WHERE expires_at < $1 OR consumed_at < ` + ipCutoff(`7 days`))
 	sweepReplaced      = query(`DELETE FROM replaced_session WHERE replaced_at < $1::timestamptz - interval '30 days'`)
 	sweepRevoked       = query(`DELETE FROM revoked_token WHERE expires_at < $1`)
@@ -227,7 +227,7 @@ func rotateUsedToken(ctx context.Context, tx pgx.Tx, old protocol.AnyID, oldHash
 		return r, err
 	}
 	r.Stolen = true
-	return r, revokeSessions(ctx, tx, next.User, []protocol.SessionID{r.Session}, next.At) // we hold the same lock as lockAccount
+	return r, revokeSessions(ctx, tx, next.User, []protocol.SessionID{r.Session}, next.At) // the account is locked above
 }
 
 // LoginSession is a valid login session.
@@ -271,9 +271,9 @@ func nullIfEmpty(s string) *string {
 	return &s
 }
 
-// selectEndedSessions returns two kinds of rows, newest first. A user who was banned after $1 has a row with an empty list.
-// A user with revocations after $1 has a row with the revoked IDs, which belong to sessions or to single access tokens.
-// For equal times the empty list comes first, so that the user's sockets are closed with the error for a ban.
+// selectEndedSessions returns the users who were banned or had tokens revoked after $1, newest first. A ban has an empty
+// list, and revocations have the revoked IDs, which belong to sessions or to single access tokens.
+// For equal times the ban comes first, so that the user's sockets are closed with the error for a ban.
 var selectEndedSessions = query(`
 	SELECT user_id, sessions FROM (
 		SELECT id AS user_id, '{}'::uuid[] AS sessions, banned_at AS at FROM app_user WHERE banned AND banned_at > $1

@@ -133,8 +133,9 @@ type SignedURL struct {
 }
 
 // Operations on files. FileGet, FileThumbnail and FileMetadataGet also accept a signed link instead of a token.
-// Multipart names the form field that contains the file. Serves is the media type of a response that is not JSON.
-// Such an operation has the reply type None. RESTOnly operations are not available over sockets.
+//   - Multipart names the form field that contains the uploaded file.
+//   - Serves is the media type of a response that consists of a file's bytes. The reply type is then None.
+//   - RESTOnly operations are not available over sockets.
 var (
 	FileUpload = DefineGranted[UploadFile, UploadGrant, File](Operation{
 		Name: "file.upload", Method: "POST", Path: "/api/file-upload", RESTOnly: true, Home: KindEdge, Multipart: "file",

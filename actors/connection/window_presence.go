@@ -20,20 +20,19 @@ const (
 // community every presencePollInterval which members in the window are online.
 type presencePoll struct {
 	memberIDs     []protocol.UserID // members in the window
-	knownOnline   []protocol.UserID // who was online at the last poll; nil until the first poll and when polling ends
+	wasQuiet      bool              // the community was quiet when it last reported on these members
+	knownOnline   []protocol.UserID // who was online in that report; only set while wasQuiet
 	pollScheduled bool
 }
-
-// wasQuiet reports whether a poll has set knownOnline, which only happens while the community is quiet.
-func (p *presencePoll) wasQuiet() bool { return p.knownOnline != nil }
 
 // presenceCounted is the outcome of countOnline.
 type presenceCounted struct {
 	window        *memberWindow
 	onlineCount   int               // members of the community that are online; -1: unknown
 	quiet         bool              // the community publishes no presence events now
-	askedFor      []protocol.UserID // members whose presence the community has reported; nil: not asked, or no answer
-	onlineMembers []protocol.UserID // members in askedFor that are online; becomes knownOnline, so never nil
+	hasMembers    bool              // the community has also reported on members, so the next two fields are set
+	askedFor      []protocol.UserID // members of the window at the time of the question
+	onlineMembers []protocol.UserID // members in askedFor that are online
 }
 
 // countOnline asks the community how many members are online. If the community is quiet, it also asks which members of
@@ -41,8 +40,7 @@ type presenceCounted struct {
 func (c *conn) countOnline(window *memberWindow) {
 	c.goroutines++ // keeps the actor alive until the goroutine below has posted its result
 	node, community, ctx := c.server.cfg.Node, window.community.String(), c.server.ctx
-	members := append([]protocol.UserID{}, window.memberIDs...) // never nil: in askedFor, nil means "not asked"
-	wasQuiet, isRoster := window.wasQuiet(), window.isRoster()
+	members, wasQuiet, isRoster := slices.Clone(window.memberIDs), window.wasQuiet, window.isRoster()
 	counted := &presenceCounted{window: window, onlineCount: -1}
 	go func() {
 		ctx, cancel := context.WithTimeout(ctx, presenceTimeout)
@@ -65,7 +63,7 @@ func (c *conn) countOnline(window *memberWindow) {
 				return
 			}
 		}
-		counted.askedFor, counted.onlineMembers = members, append([]protocol.UserID{}, answer.Users...)
+		counted.hasMembers, counted.askedFor, counted.onlineMembers = true, members, slices.Clone(answer.Users)
 	}()
 }
 
@@ -83,10 +81,10 @@ func (c *conn) onPresenceCounted(counted *presenceCounted) {
 			Online      int                  `json:"online"`
 		}{window.community, counted.onlineCount})
 	}
-	if counted.askedFor != nil {
+	if counted.hasMembers {
 		c.sendPresenceChanges(window, counted)
 	}
-	if counted.quiet || window.wasQuiet() || counted.onlineCount < 0 { // a failed request must not end the polls
+	if counted.quiet || window.wasQuiet || counted.onlineCount < 0 { // a failed request must not end the polls
 		c.schedulePresencePoll(window)
 	}
 }
@@ -104,16 +102,16 @@ func (c *conn) sendPresenceChanges(window *memberWindow, counted *presenceCounte
 			event.Online = append(event.Online, u)
 		}
 	}
-	maybeOnline := window.knownOnline
-	if maybeOnline == nil { // the first time
-		maybeOnline = counted.askedFor
+	shownAsOnline := window.knownOnline
+	if !window.wasQuiet { // the first time: the client may show any member as online
+		shownAsOnline = counted.askedFor
 	}
-	for _, u := range maybeOnline {
+	for _, u := range shownAsOnline {
 		if !slices.Contains(counted.onlineMembers, u) {
 			event.Offline = append(event.Offline, u)
 		}
 	}
-	window.knownOnline = counted.onlineMembers
+	window.wasQuiet, window.knownOnline = counted.quiet, counted.onlineMembers
 	if !counted.quiet { // from now on the client relies on events
 		window.knownOnline = nil
 	}

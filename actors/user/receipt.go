@@ -66,8 +66,9 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 	})
 }
 
-// markUnread marks a message and all later ones as unread, and notifies the user's devices. It first stores the user's
-// latest read position. That position comes from m and not from s, because only the actor of the place knows it exactly.
+// markUnread marks a message and all later ones as unread, and notifies the user's devices. The user's latest read
+// position (m.UnstoredPosition) is stored first, because storing it later would make the messages read again.
+// The actor of the place sends that position, because only it knows the position exactly.
 func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
@@ -88,8 +89,8 @@ func (s *State) publishRead(request *protocol.AdvanceReadPosition, stored persis
 	if stored.MarkedNotifications == 0 {
 		out.Events = append(out.Events, s.event("readReceiptUpdated", event))
 	}
-	// If the user sent this or a later message (ReadByWriting), the other members already know that it was read. The event
-	// would only do harm then: existing clients clear their own unread counters when they receive it.
+	// ReadByWriting: the user has sent this or a later message, so the other members know that the user has read this far.
+	// A needless event would do harm: existing clients clear their own unread counters when another member has read.
 	isGroup := !request.In.Group.IsZero()
 	if isGroup && stored.Moved && !request.ReadByWriting {
 		reader := s.user

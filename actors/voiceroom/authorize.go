@@ -47,8 +47,8 @@ func parseTicket(text string) protocol.AnyID {
 func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Outcome, error) {
 	_, shown := s.connections[request.User]
 	_, claimed := s.claims[request.User]
-	mediaServerAnswers := s.outageSince == 0
-	absent := !shown || (claimed && mediaServerAnswers) // the media server cannot mute a user whom it does not list
+	unlisted := claimed && s.outageSince == 0 // the media server answers, but does not list the user
+	absent := !shown || unlisted              // the media server has no microphone to mute
 	switch {
 	case absent && request.Mute:
 		return turn.Outcome{}, protocol.NotFound("Failed to mute participant")
@@ -67,8 +67,8 @@ func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Out
 		for i := range users {
 			users[i].IsServerMuted = s.isMuted(users[i].ID, t.Now)
 		}
-		out := s.publish(users)                                                // has events about the changed users
-		out.Timers = []turn.Timer{{Msg: &protocol.VoiceHint{AskAtOnce: true}}} // no delay: starts a reconciliation at once
+		out := s.publish(users)
+		out.Timers = []turn.Timer{{Msg: &protocol.VoiceHint{AskAtOnce: true}}} // a hint to this actor: reconcile now
 		out.Reply = &protocol.VoiceMuted{Success: true}
 		return out, nil
 	})

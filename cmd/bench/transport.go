@@ -99,31 +99,34 @@ func (t *transport) broadcast(ctx context.Context, sockets []*socket.Socket, loa
 	writesBefore := t.poller.Stats().Writes
 	begin, monotonicBegin, cpuBefore := time.Now(), monotonic(), cpuSeconds()
 	var sender socket.Sender
-	framesWait := false // some frames are queued until the next tick
+	hasQueuedFrames := false // they are written at the next tick
 	nextTick := begin.Add(t.tick)
-	for i := 0; i < report.Events || framesWait; {
+	dueAt := func(event int) time.Time { return begin.Add(load.due(event)) }
+	for i := 0; i < report.Events || hasQueuedFrames; { // i is the next event to send
 		check(ctx.Err())
-		// Sleep until the next event is due, or until the next tick if that comes first and frames are waiting for it.
-		wakeAt := nextTick
-		nextEvent := begin.Add(load.due(i))
-		tickComesFirst := framesWait && !nextEvent.Before(nextTick)
-		if i < report.Events && !tickComesFirst {
-			wakeAt = nextEvent
+		var wakeAt time.Time
+		switch {
+		case i == report.Events: // only queued frames are left
+			wakeAt = nextTick
+		case hasQueuedFrames && nextTick.Before(dueAt(i)):
+			wakeAt = nextTick
+		default:
+			wakeAt = dueAt(i)
 		}
 		time.Sleep(time.Until(wakeAt))
 		now := time.Now()
-		for ; i < report.Events && !begin.Add(load.due(i)).After(now); i++ {
+		for ; i < report.Events && !dueAt(i).After(now); i++ {
 			f := socket.NewFrame(socket.Event{Name: "newMessage", Payload: load.event(i, monotonicBegin)})
 			eventNumber, queuedAt := int64(i), socket.Now()
 			for _, s := range sockets {
 				sender.Push(s, f, eventNumber, queuedAt)
 			}
 			// Write at once to the sockets that got no event for a tick. The frames of the others wait for WriteRest.
-			framesWait = sender.WriteQuiet()
+			hasQueuedFrames = sender.WriteQuiet()
 		}
 		if now = time.Now(); !now.Before(nextTick) {
 			sender.WriteRest()
-			framesWait = false
+			hasQueuedFrames = false
 			nextTick = time.Now().Add(t.tick)
 		}
 	}

@@ -8,7 +8,7 @@ import (
 )
 
 // Settings of the governor, which tunes Go's garbage collector. The collector runs when the heap has grown by GOGC
-// percent of the live heap.
+// percent of the live heap. The server is calm in a period in which the collector does not run.
 const (
 	lowGOGC           = 25  // saves memory
 	highGOGC          = 200 // saves processor time
@@ -63,7 +63,7 @@ func readHeapState(sockets int) heapState {
 	return heapState{collections: collections, bytes: total - released, sockets: sockets}
 }
 
-// governor decides at the end of each period. The server is calm if the collector has not run in the period. An example:
+// governor decides at the end of each period. An example:
 //
 //	period  collections  new connections  memory  decision
 //	1       9            5,000             90 MB  wait: a connection storm

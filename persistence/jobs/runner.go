@@ -25,7 +25,7 @@ const (
 	choreTimeSlice = 20 * time.Second      // after this, the job of a chore with more to do returns to the queue
 	stepPause      = 50 * time.Millisecond // between two steps of a chore
 	choreAttempts  = 10                    // with river's backoff, all attempts span about four hours
-	keepCompleted  = 72 * time.Hour        // river rejects a duplicate only while it still has the completed job
+	keepCompleted  = 72 * time.Hour        // how long river keeps a completed job, and so rejects its duplicates
 	pollInterval   = 15 * time.Second      // in case a notification about a new job is lost
 )
 

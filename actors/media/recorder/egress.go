@@ -49,7 +49,7 @@ func (r *Recorder) takeOver(ctx context.Context, row *persistence.Replay) error 
 	}
 	rec := &recording{user: row.User, started: make(chan struct{})}
 	r.mu.Lock()
-	alreadyImporting := r.running[row.ID] != nil // this node has rejoined the cluster under a new id, which the row now has
+	alreadyImporting := r.running[row.ID] != nil // the "failed" node was this one, which has rejoined under a new id
 	if r.closed || alreadyImporting {            // closed: this node is shutting down, so another one takes over
 		r.mu.Unlock()
 		return nil

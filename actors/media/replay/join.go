@@ -54,7 +54,7 @@ func recorderGrant(room string) *auth.VideoGrant {
 	return g
 }
 
-// awaitVideo subscribes to the tracks of the screen share (s.source) and waits for video. subscribe is a parameter for tests.
+// awaitVideo calls subscribe for each track of the screen share and waits for video. Tests pass their own subscribe.
 //
 // LiveKit may report a track that was just published as unpublished and then as published again, because the older of
 // two lists of tracks may arrive last. So if the track disappears before video arrives, awaitVideo waits for it again.

@@ -41,7 +41,8 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 		job.Found = append(job.Found, Found{kind, tally.counts[kind]})
 	}
 	messages := tally.counts[KindMessage]
-	// Both steps repeat: an interrupted import may be continued with a newer export, which has more messages.
+	// After an interruption, the next two steps run again even if they were complete (Repeats). The import may be
+	// continued with a newer export, which has more messages.
 	store := Step{
 		Name: "messages", Run: storeMessages(source), Repeats: true,
 		Size:         2 * messages, // storing a message is about twice the work of reading a record

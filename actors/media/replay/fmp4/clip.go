@@ -130,9 +130,9 @@ func trimVideo(video []clipSample, from, to int64) (part []clipSample, start, en
 	for keyFrame > 0 && !video[keyFrame].isKey {
 		keyFrame--
 	}
-	// If the first frame begins close to start, move the range so that it begins exactly with that frame.
-	if frameStart, length := video[first].start, end-start; start-frameStart < maxEarlyStart {
-		start, end = frameStart, min(frameStart+length, videoEnd)
+	// If the first frame begins close to start, move the whole range so that it begins exactly with that frame.
+	if shift := start - video[first].start; shift < maxEarlyStart {
+		start, end = start-shift, min(end-shift, videoEnd)
 	}
 	next := first // the frame after the last one that is shown
 	for next < len(video) && video[next].start < end-startTolerance {
@@ -233,11 +233,10 @@ func (c *Clip) layOut(tracks []*track, duration uint32) error {
 		return fmt.Errorf("a clip of %d bytes is too large", size)
 	}
 	fileType := rawBox("ftyp", []byte("isom\x00\x00\x02\x00isomiso2avc1mp41")) // names the standards that the file follows
-	var header []byte
-	for range 2 { // the header contains offsets that depend on its own size, so the first pass only measures it
-		samplesOffset := int64(len(header))
-		header = slices.Concat(fileType, movie(tracks, duration, samplesOffset), boxHeader("mdat", int(size)))
-	}
+	mdatHeader := boxHeader("mdat", int(size))
+	// moov contains the offsets of the samples, which follow the header. So build it twice: first only to measure it.
+	headerSize := len(fileType) + len(movie(tracks, duration, 0)) + len(mdatHeader)
+	header := slices.Concat(fileType, movie(tracks, duration, int64(headerSize)), mdatHeader)
 	c.appendPart(bytes.NewReader(header), 0, int64(len(header)))
 	for _, ch := range chunks {
 		c.appendPart(bytes.NewReader(ch.parameterSets), 0, int64(len(ch.parameterSets)))

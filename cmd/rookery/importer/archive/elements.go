@@ -96,15 +96,11 @@ func (e *Elements) read(c byte) ([]byte, error) {
 			depth--
 		}
 		if !inString && depth <= 0 {
-			// An object ends with its closing brace, even if no comma follows. Any other value ends before a "," or "]".
-			if c == '}' {
-				break
-			}
-			next, err := e.r.Peek(1)
+			ended, err := e.endsAfter(c)
 			if err != nil {
-				return nil, unexpectedEOF(err)
+				return nil, err
 			}
-			if next[0] == ',' || next[0] == ']' {
+			if ended {
 				break
 			}
 		}
@@ -117,6 +113,19 @@ func (e *Elements) read(c byte) ([]byte, error) {
 		return nil, ErrTooLong
 	}
 	return e.value, nil
+}
+
+// endsAfter reports whether the element ends with c, the byte that was read last. No string or bracket may be open.
+// An object ends with its closing brace, even if no comma follows. Any other element ends before a "," or "]".
+func (e *Elements) endsAfter(c byte) (bool, error) {
+	if c == '}' {
+		return true, nil
+	}
+	next, err := e.r.Peek(1)
+	if err != nil {
+		return false, unexpectedEOF(err)
+	}
+	return next[0] == ',' || next[0] == ']', nil
 }
 
 // unexpectedEOF turns io.EOF into io.ErrUnexpectedEOF, because callers would take io.EOF for the regular end of the

@@ -62,9 +62,12 @@ func (s *splitter) fill() bool {
 	return len(s.rest) > 0
 }
 
+// skip consumes the first n bytes of s.rest.
 func (s *splitter) skip(n int) {
 	s.rest = s.rest[n:]
-	s.lineStart = s.lineStart && n == 0
+	if n > 0 {
+		s.lineStart = false
+	}
 }
 
 // peek skips all leading characters that are in cutset. It returns the next character without consuming it, or 0 at the
@@ -163,9 +166,7 @@ func (s *splitter) messages(onMessage func(raw []byte, problem error) error) err
 			}
 		default: // an element of another type, or what is left of a damaged message
 			s.skip(start)
-			if first == '}' || first == ']' || first == ':' { // no value begins with these
-				s.skip(1)
-			} else if _, err := s.readValue(maxField); errors.Is(err, errTruncated) {
+			if err := s.skipValue(); err != nil {
 				return err
 			}
 			if err := onMessage(nil, errDamaged); err != nil {
@@ -177,6 +178,19 @@ func (s *splitter) messages(onMessage func(raw []byte, problem error) error) err
 	return s.endError()
 }
 
+// skipValue skips the next value, or one byte if no value can begin with it. It fails only if the file ends in the value.
+// s.rest must not be empty.
+func (s *splitter) skipValue() error {
+	if first := s.rest[0]; first == '}' || first == ']' || first == ':' {
+		s.skip(1)
+		return nil
+	}
+	if _, err := s.readValue(maxField); errors.Is(err, errTruncated) {
+		return err
+	}
+	return nil
+}
+
 // endsMessages reports whether the closing bracket at s.rest[index] ends the array of messages. If not, it is what is
 // left of a damaged message.
 func (s *splitter) endsMessages(index int) bool {
@@ -186,10 +200,10 @@ func (s *splitter) endsMessages(index int) bool {
 	case s.lineStart: // brackets inside of a message are indented further than the message
 		messageIndent := len(s.messagePrefix) - len("{")
 		return index <= messageIndent
-	default: // it follows the last message on the same line, in a file that somebody has reformatted
+	default: // a reformatted file may end the array on the line of the last message, with "}]," or "}]}"
 		endsLine := len(bytes.Trim(s.rest[index+1:], separators+"}")) == 0
-		lastMessage := s.value
-		return endsLine && json.Valid(lastMessage)
+		followsIntactMessage := json.Valid(s.value) // s.value was read last
+		return endsLine && followsIntactMessage
 	}
 }
 

@@ -66,7 +66,7 @@ func (s *source) selectTable(tbl table, extraColumns ...string) string {
 // copyTable returns the step that copies a table.
 func (s *source) copyTable(tbl table) func(context.Context, *importer.Store) error {
 	return func(ctx context.Context, to *importer.Store) (err error) {
-		// If this instance has its own owners, imported owners become ordinary users. The column checks see to that.
+		// The checks read s.hasOtherOwners: if this instance has its own owners, imported owners become ordinary users.
 		if s.hasOtherOwners, err = to.Import.HasOtherOwners(ctx); err != nil {
 			return err
 		}
@@ -100,21 +100,23 @@ func (s *source) copyTable(tbl table) func(context.Context, *importer.Store) err
 // checkRow runs the checks on a row of the source. values has the id, followed by tbl.columns. If the row cannot be
 // stored, checkRow reports that and returns nil.
 func (s *source) checkRow(tbl table, to *importer.Store, values []*string) *importer.Row {
-	location := locationOf(tbl.name, values[0])
-	if values[0] == nil {
+	sourceID, texts := values[0], values[1:]
+	location := locationOf(tbl.name, sourceID)
+	if sourceID == nil {
 		to.LeaveOut(location, tbl.kind, "it has no id")
 		return nil
 	}
 	r := &importer.Row{Location: location, Kind: tbl.kind}
-	id := s.idOf(*values[0]).String()
-	if id != strings.ToLower(*values[0]) { // idOf keeps a UUID, and derives one from any other text
-		r.ForeignID = firstRunes(*values[0], maxForeignID)
+	id := s.idOf(*sourceID).String()
+	if id != strings.ToLower(*sourceID) { // idOf keeps a UUID, and derives one from any other text
+		r.ForeignID = firstRunes(*sourceID, maxForeignID)
 		r.Changes = append(r.Changes, "its id is not a UUID: it got a new one")
 	}
 	r.Values = append(r.Values, &id)
 	refused := "" // a check that refuses the row writes its reason here
 	for i, c := range tbl.columns {
-		r.Values = append(r.Values, c.check(value{text: values[i+1], source: s, changes: &r.Changes, refused: &refused}))
+		checked := c.check(value{text: texts[i], source: s, changes: &r.Changes, refused: &refused})
+		r.Values = append(r.Values, checked)
 	}
 	if refused != "" {
 		to.LeaveOut(location, tbl.kind, refused)

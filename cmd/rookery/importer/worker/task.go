@@ -28,7 +28,7 @@ const (
 // task is the work on a claimed import: to check the export or, in the state IMPORTING, to import it.
 type task struct {
 	*Worker                  // provides Open and Target
-	*persistence.ImportClaim // provides State, FileName, Source (a name such as "slack") and Parts (how many)
+	*persistence.ImportClaim // provides State, FileName, Source (such as "slack"), Parts (how many) and the options
 
 	log      *slog.Logger
 	progress atomic.Pointer[protocol.ImportProgress]
@@ -130,18 +130,24 @@ func (t *task) explain(err error) error {
 	return &failure{fmt.Sprintf("The import has stopped: %s. Start it again to continue.", err), err}
 }
 
+// httpStatusError is an error with the status of an HTTP response, as the S3 client returns it.
+type httpStatusError interface {
+	error
+	HTTPStatusCode() int
+}
+
 // isBusyBucket reports whether err is a temporary error of an S3 bucket: the HTTP status 429 or 5xx.
 func isBusyBucket(err error) bool {
-	reply, ok := errors.AsType[interface {
-		error
-		HTTPStatusCode() int
-	}](err)
-	return ok &&
-		(reply.HTTPStatusCode() >= http.StatusInternalServerError || reply.HTTPStatusCode() == http.StatusTooManyRequests)
+	statusErr, ok := errors.AsType[httpStatusError](err)
+	if !ok {
+		return false
+	}
+	status := statusErr.HTTPStatusCode()
+	return status == http.StatusTooManyRequests || status >= http.StatusInternalServerError
 }
 
 // sourceTexts has, for each source, its display name and a description of the file that the owner must upload.
-var sourceTexts = map[string]struct{ name, file string }{
+var sourceTexts = map[string]struct{ name, whatToUpload string }{
 	"slack":      {"Slack", "the ZIP file that an owner of the workspace downloads from Slack"},
 	"mattermost": {"Mattermost", "the ZIP file that mmctl export create makes, or the JSONL file in it"},
 	"discord":    {"Discord", "a ZIP file with the JSON files that DiscordChatExporter makes"},
@@ -164,7 +170,7 @@ func (t *task) explainSource(ctx context.Context, file string, err error) error 
 		}
 	}
 	return &failure{fmt.Sprintf("The server cannot read %s: %s. Delete this import, and upload %s.",
-		t.FileName, t.errorText(file, err), sourceTexts[t.Source].file), err}
+		t.FileName, t.errorText(file, err), sourceTexts[t.Source].whatToUpload), err}
 }
 
 // errorText returns the text of an error without the path of the temporary file, which means nothing to the owner.
