@@ -65,12 +65,12 @@ const (
 	previousOwnerTimeout = 1500 * time.Millisecond // how long the node waits for their answers
 	handedOverTTL        = time.Second             // how long they refuse to start the actor again
 
-	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to confirm that all our messages have arrived
+	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to compare our count of sent messages with theirs
 
 	maxQueuedMessages = 16384    // messages that wait to be written to one other node
-	maxQueuedBytes    = 32 << 20 // total size of those messages
+	maxQueuedBytes    = 32 << 20 // total size of those messages; answers and signals may fill the queue to twice that
 	maxMessage        = 16 << 20 // bytes of one encoded message
-	maxGRPCMessage    = 80 << 20 // bytes; must hold a whole queue, which answers and signals can fill to 2*maxQueuedBytes
+	maxGRPCMessage    = 80 << 20 // bytes of one write of remoting; must hold a whole queue of up to 2*maxQueuedBytes
 	maxUnansweredAsks = 1 << 16  // to one actor
 	maxBacklog        = 1 << 16  // messages that wait for one actor to start; asks are accepted beyond this limit
 )

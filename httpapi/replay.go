@@ -38,16 +38,14 @@ const (
 // existing clients expect the error "not found" for them, not "malformed name".
 var segmentNames = regexp.MustCompile(`^[\w-]+\.(?:ts|m4s|mp4)$`)
 
-// askRecorder sends a message to the recorder of a node and returns the answer.
-//
-// Three errors say that there is no recording. They differ only in their texts, which clients expect: the recorder returns
-// ErrNoReplay, a preview needs ErrNoReplayToShow, and a download needs ErrNoReplayToCut. askRecorder turns the first
-// into the second.
+// askRecorder sends a message to the recorder of a node and returns the answer. If the recorder has no such recording,
+// it returns ErrNoReplayToShow, because existing clients expect exactly that text.
 func askRecorder[T any](x *exchange, node string, msg any) (*T, error) {
 	reply, err := x.s.cfg.Recorders.Ask(x.r.Context(), node, msg)
 	clientErr, isClientErr := errors.AsType[*protocol.Error](err)
+	hasNoRecording := isClientErr && clientErr.Message == protocol.ErrNoReplay.Message // errors.Is does not compare messages
 	switch {
-	case isClientErr && clientErr.Message == protocol.ErrNoReplay.Message: // errors.Is does not compare messages
+	case hasNoRecording:
 		return nil, protocol.ErrNoReplayToShow
 	case err != nil:
 		return nil, err
@@ -132,13 +130,13 @@ func (s *Server) downloadReplay(x *exchange) error {
 			x.log(slog.LevelDebug, "a download of a replay could not be closed; the recorder closes it later", err)
 		}
 	}()
-	lastMinutes := protocol.ReplayRange{Last: recording.Last} // Last is the duration to download
+	lastMinutes := protocol.ReplayRange{Last: recording.Last} // Last is a duration, such as 5 minutes
 	opened, err := askRecorder[protocol.OpenedReplay](x, recording.Node, &protocol.OpenReplay{
 		ID: videoID, Session: recording.Session, User: x.caller.UserID, Range: lastMinutes,
 	})
 	switch {
-	case errors.Is(err, protocol.ErrNoReplayToShow): // compares only the code, so this includes all NotFound errors
-		return protocol.ErrNoReplayToCut
+	case errors.Is(err, protocol.NotFound("")): // matches every "not found"
+		return protocol.ErrNoReplayToCut // has the text that existing clients expect for a download
 	case err != nil:
 		return err
 	}

@@ -17,7 +17,7 @@ const (
 
 // isUnused is an SQL condition: at the time $2, the upload f is not an attachment or a picture, and is too old to be attached.
 //   - The 26 hours exceed attachWindow, because the row that attaches a file may still be in the write-behind queue.
-//   - Users keep emoji and clips, so their types are not listed. An imported clip may have any type, so replay_clip is checked.
+//   - Emoji and video clips are never unused. replay_clip is checked because an imported clip may have any resource_type.
 //   - Files of an unfinished import count as used, because the rows that refer to them are stored later.
 const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - interval '26 hours'
 	AND f.resource_type IN (
@@ -30,10 +30,9 @@ const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - in
 		WHERE i.kind = 'file' AND i.id = f.id AND r.finished_at IS NULL)
 	AND NOT ` + isPicture + `)` // isPicture covers only communities and groups
 
-// isExpired is an SQL condition: at the time $2 the file f has outlived its retention period, which can be shorter than
-// that of messages. The shortest of the periods of the instance, the community and the channel counts. If several
-// messages show a file, it must have expired in all of them. Clips, and files of pinned messages, never expire.
-// The inner coalesce keeps a file if no period is set. The outer one keeps a file that no message shows.
+// isExpired is an SQL condition: at the time $2 the file f has outlived the shortest file retention period of its instance,
+// community and channel. If several messages show a file, it must have expired in all of them. Clips, and files of pinned
+// messages, never expire. The condition is false if no period is set (inner coalesce) or no message shows f (outer one).
 const isExpired = `(f.deleted_at IS NULL AND f.resource_type = 'MESSAGE_ATTACHMENT'
 	AND NOT EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id)
 	AND coalesce((
@@ -47,7 +46,7 @@ var (
 	sweepUnused  = newFileSweep(isUnused)
 	sweepExpired = newFileSweep(isExpired)
 
-	selectFilePeriods = query(`
+	selectHasRetention = query(`
 		SELECT EXISTS (SELECT FROM instance_settings WHERE file_retention_days IS NOT NULL)
 			OR EXISTS (SELECT FROM community WHERE file_retention_days IS NOT NULL)
 			OR EXISTS (SELECT FROM channel WHERE file_retention_days IS NOT NULL)`)
@@ -67,7 +66,7 @@ func newFileSweep(condition string) fileSweep {
 		selectNext: query(`
 			SELECT f.id, f.uploaded_by, ` + condition + `
 			FROM (SELECT * FROM file WHERE id > $1 ORDER BY id LIMIT $3) AS f ORDER BY f.id`),
-		// If messages show a file, recordUnpublishedDeletion notes that their readers have yet to be told.
+		// recordUnpublishedDeletion notes that clients still need an event for each message that shows the file.
 		markDeleted: query(`
 			UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = ANY ($1) AND ` + condition),
 	}
@@ -85,7 +84,7 @@ func (db *DB) SweepUploads(ctx context.Context, now protocol.Instant,
 func (db *DB) ExpireFiles(ctx context.Context, now protocol.Instant,
 	after protocol.FileID) (last protocol.FileID, err error) {
 	if after.IsZero() { // most instances have no retention period for files, and need not check them
-		if needed, err := readValue[bool](ctx, db, "look for periods of files", selectFilePeriods); err != nil || !needed {
+		if needed, err := readValue[bool](ctx, db, "look for periods of files", selectHasRetention); err != nil || !needed {
 			return last, err
 		}
 	}

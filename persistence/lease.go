@@ -130,10 +130,10 @@ var ErrAlreadyDone = errors.New("the effect of this command is stored already")
 const commandRetention = `interval '10 minutes'`
 
 var (
-	// insertDoneCommand stores the command number $3 with the epoch $4. It returns true for a repeat, which is:
-	//   - a row with a lower epoch. The same epoch is no repeat: an activation may use several transactions for a command.
-	//   - for epoch 0, a row from before this transaction, which began at now(). Epoch 0 means an actor without a lease,
-	//     such as that of a user. These actors use one transaction per command.
+	// insertDoneCommand stores the command number $3 with the epoch $4. It returns true if the command is a repeat:
+	//   - An actor with a lease may use several transactions for one command. So only a row with a lower epoch counts.
+	//   - An actor without a lease, such as that of a user, has epoch 0 and uses one transaction per command. So every
+	//     row from an earlier transaction counts. now() is the start of this transaction.
 	// The update changes nothing, but makes the statement return the existing row.
 	insertDoneCommand = query(`
 		INSERT INTO done_command AS c (kind, id, command, epoch) VALUES ($1, $2, $3, $4) ON CONFLICT (kind, id, command)
@@ -215,15 +215,14 @@ func (db *DB) SweepLeases(ctx context.Context, now protocol.Instant) (more bool,
 	return tag.RowsAffected() == sweepBatch, translateError(err, "sweep leases")
 }
 
-// Other nodes must acknowledge some changes, such as the loss of a right. The table untold_change has the numbers of
-// the changes that are stored but not yet acknowledged. If the actor that publishes them crashes, its next activation
-// reads the numbers and publishes the changes again.
+// The table untold_change has the numbers of changes that are stored, but that other nodes have not yet acknowledged.
+// If the actor that publishes these changes crashes, its next activation reads the numbers and publishes them again.
 var (
 	insertUnacknowledged = query(`INSERT INTO untold_change (kind, id, change) VALUES ($1, $2, $3)`)
 
 	// insertUnacknowledgedGroups records that the actors (kind 'dm') of the groups $1 must still publish their new members.
-	// These changes get the number 0, which DB.Fenced never stores. Each needs a lease to refer to, so the statement first
-	// inserts leases for actors that have never run.
+	// It uses the change number 0, which is free because DB.Fenced never stores it. untold_change has a foreign key to
+	// actor_lease, so the statement first inserts leases for actors that have never run.
 	insertUnacknowledgedGroups = query(`
 		WITH lease AS (INSERT INTO actor_lease (kind, id, epoch, node) SELECT 'dm', id, 1, '' FROM unnest($1::uuid[]) AS id ON CONFLICT DO NOTHING)
 		INSERT INTO untold_change (kind, id, change) SELECT 'dm', id, 0 FROM unnest($1::uuid[]) AS id ON CONFLICT DO NOTHING`)

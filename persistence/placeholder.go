@@ -16,9 +16,9 @@ import (
 // isPlaceholder is an SQL condition: p is a placeholder that is not being deleted.
 const isPlaceholder = `p.placeholder AND p.leaving_at IS NULL AND p.erasing_at IS NULL`
 
-// knownElsewhere returns an SQL condition: the placeholder p is a member of another community than the given one (an SQL
-// expression), has direct messages, or has written messages outside the given community. The administrator of a single
-// community must not create a link for such a placeholder. Messages count because they stay after their author has left.
+// knownElsewhere returns an SQL condition: the placeholder p has a membership, a group or a message outside the community.
+// Messages count because they stay after their author has left. The administrator of a single community must not create
+// a link for such a placeholder. community is an SQL expression.
 func knownElsewhere(community string) string {
 	return `(EXISTS (SELECT FROM membership m WHERE m.user_id = p.id AND m.community_id <> ` + community + `)
 		OR EXISTS (SELECT FROM direct_message_group_member m WHERE m.user_id = p.id)
@@ -41,8 +41,9 @@ var (
 			community_id = excluded.community_id, expires_at = excluded.expires_at`)
 
 	// selectClaim returns the link with the token hash $1, if it is valid at the time $2 and its creator could still create it.
-	// The creator u must be an instance owner, or have UPDATE_USER in the instance (for a link without a community), or
-	// have UPDATE_COMMUNITY in the link's community.
+	//   - For a link without a community, the creator u must be an instance owner or have UPDATE_USER in the instance.
+	//   - For a link with a community, u must be an instance owner or have UPDATE_COMMUNITY in that community. Also, the
+	//     placeholder must not be knownElsewhere.
 	selectClaim = query(`
 		SELECT c.user_id, c.created_by, c.community_id, p.merging_into, ` + mayCreateInvites("c.created_by") + `
 		FROM placeholder_claim c JOIN app_user p ON p.id = c.user_id JOIN app_user u ON u.id = c.created_by AND NOT u.banned
@@ -61,8 +62,8 @@ var (
 
 	selectRegistrationMode = query(`SELECT registration_mode FROM instance_settings`)
 
-	// useClaim makes a link unusable: it overwrites the token hash $1 with $2, the hash of the registration's ID (NewUser.ID).
-	// A retry of the registration has the same ID, so it finds its account by that hash until sweepClaims deletes the link.
+	// useClaim makes a link unusable by overwriting its token hash $1. The new value $2 is the hash of the registration's ID.
+	// The row stays until it expires, so that a retry of the same registration can find the account by $2.
 	useClaim = query(`UPDATE placeholder_claim SET token_hash = $2 WHERE token_hash = $1`)
 
 	sweepClaims = query(`DELETE FROM placeholder_claim WHERE expires_at < $1`)
@@ -176,8 +177,8 @@ func (db *DB) Claim(ctx context.Context, token string, now protocol.Instant) (sh
 	return shown, translateError(err, "describe claim link")
 }
 
-// prepareClaim queues statements that take all roles from the placeholder, except the one named memberRole. For a link from
-// a community's administrator, they also record the claim and take the private channels that this administrator cannot enter.
+// prepareClaim queues statements that remove the placeholder's roles, except memberRole. For a link from a community's
+// administrator, they also remove the placeholder from private channels hidden from that person, and record the claim.
 func prepareClaim(b *pgx.Batch, c *claim, memberRole string) {
 	b.Queue(dropPlaceholderRoles, c.Placeholder, memberRole)
 	if !c.Community.IsZero() {

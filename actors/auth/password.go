@@ -108,8 +108,8 @@ func unicodeForms(password string) []string {
 	return forms
 }
 
-// compare checks a password against a hash. renew is true for bcrypt, and for argon2id with old parameters.
-func compare(hash string, password []byte) (ok, renew bool, err error) {
+// compare checks a password against a hash. isOutdated is true for bcrypt, and for argon2id with old parameters.
+func compare(hash string, password []byte) (matches, isOutdated bool, err error) {
 	if isBcrypt := strings.HasPrefix(hash, "$2"); isBcrypt {
 		err := bcrypt.CompareHashAndPassword([]byte(hash), password[:min(len(password), bcryptBytes)])
 		return err == nil, true, nil // a malformed hash matches no password
@@ -148,7 +148,7 @@ func formatArgon2(salt, key []byte) string {
 }
 
 // compareArgon2 checks a password with the parameters that the PHC string names.
-func compareArgon2(hash string, password []byte) (ok, renew bool, err error) {
+func compareArgon2(hash string, password []byte) (matches, isOutdated bool, err error) {
 	var version, memory, passes, threads int
 	var saltAndKey string
 	_, err = fmt.Sscanf(hash, "$argon2id$v=%d$m=%d,t=%d,p=%d$%s", &version, &memory, &passes, &threads, &saltAndKey)
@@ -166,6 +166,6 @@ func compareArgon2(hash string, password []byte) (ok, renew bool, err error) {
 		return false, false, errors.New("password hash has no valid salt and key")
 	}
 	got := argon2.IDKey(password, salt, uint32(passes), uint32(memory), uint8(threads), uint32(len(want)))
-	renew = memory != argonMemory || passes != argonTime || threads != argonThreads
-	return subtle.ConstantTimeCompare(got, want) == 1, renew, nil
+	isOutdated = memory != argonMemory || passes != argonTime || threads != argonThreads
+	return subtle.ConstantTimeCompare(got, want) == 1, isOutdated, nil
 }

@@ -132,9 +132,9 @@ func (f *loginFailures) record(address string, now int64) {
 func (f *loginFailures) exceeded(address string, now int64) (retryAfter time.Duration, exceeded bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	emptyAt := f.fullAt[address] - f.rate.window
-	nextTokenAt := emptyAt + f.rate.interval
-	return time.Duration(nextTokenAt - now), nextTokenAt > now
+	refillStart := f.fullAt[address] - f.rate.window // an empty bucket needs one window to become full
+	firstTokenAt := refillStart + f.rate.interval
+	return time.Duration(firstTokenAt - now), firstTokenAt > now
 }
 
 func (f *loginFailures) sweep(now int64) {

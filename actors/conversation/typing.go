@@ -7,7 +7,7 @@ import (
 
 const (
 	typingRepeatAfter = protocol.Instant(500) // ms; an unchanged state is not published again sooner
-	maxTyping         = 1024                  // users; the map s.typing is cleared at this size, so an event may repeat
+	maxTyping         = 1024                  // users in s.typing; a full map is cleared, which at worst repeats an event
 )
 
 // typingState is what was last published about whether a user is typing.
@@ -19,7 +19,7 @@ type typingState struct {
 // publishTyping publishes that a user has started or stopped typing, to all sockets except the sender's. It ignores
 // users who may not write. The relay has already checked that the socket is subscribed to the conversation.
 func (s *State) publishTyping(t turn.Turn, m *protocol.Typing) (turn.Outcome, error) {
-	t.Caller.UserID = m.User // CheckChange needs the typing user as the caller
+	t.Caller.UserID = m.User // CheckChange checks whether the caller may write
 	if s.isDeleted() || s.rules.CheckChange(t) != nil {
 		return turn.Outcome{}, nil //nolint:nilerr // nobody waits for a reply
 	}

@@ -41,10 +41,8 @@ type plan struct {
 	fields []field        // of the request type
 	byName map[string]int // from the JSON name of a field to its index in fields
 
-	// Indexes in fields; -1 when the operation has no such field.
-	keyField   int // the field with the id from which locate finds the actor
-	groupField int // the field directMessageGroupId, which a request may send instead of the key field channelId
-
+	keyField   int // index in fields of the id from which locate finds the actor; -1: none
+	groupField int // index in fields of directMessageGroupId, which a request may send instead of channelId; -1: none
 	newIDField int // index in the request type of the id that decode generates for a new row; -1: none
 }
 
@@ -54,7 +52,7 @@ type field struct {
 	query     string // name of the query parameter; empty: not in the query
 	index     int    // in the request type
 	rules     *ruleSet
-	queryText bool   // a query parameter of type string; a socket sends it in the body, maybe as a boolean or number
+	queryText bool   // the field is a query parameter of type string
 	patch     bool   // a protocol.Patch, which distinguishes null from a missing field
 	set       setter // stores a value in the field; returns false if it does not fit the Go type
 }
@@ -203,7 +201,7 @@ func (f *field) valueIn(in protocol.Input, inBody value) value {
 		return textValue(s)
 	}
 	if f.queryText && (inBody.IsBool() || inBody.Type == gjson.Number) {
-		return textValue(inBody.Raw)
+		return textValue(inBody.Raw) // a socket sends query parameters in the body, maybe as true instead of "true"
 	}
 	return inBody
 }
@@ -224,10 +222,12 @@ func (f *field) convert(v value, errs *faults) (converted value, ok bool) {
 	case strings.IndexByte(v.Str, 0) >= 0:
 		errs.parameter = errNUL
 		return v, false
-	case f.rules.pathUUID && !isID(v): // pathUUID refuses a malformed id in the path, whereas pathID tolerates it
+	case f.rules.pathUUID && !isID(v):
 		errs.parameter = protocol.ErrBadPathUUID
 		return v, false
-	case f.rules.pathID && !isID(v), f.rules.queryUUID && isBlank(v): // not an error: the field keeps the zero id
+	case f.rules.pathID && !isID(v): // unlike pathUUID, no error: the field keeps the zero id, which matches nothing
+		return v, false
+	case f.rules.queryUUID && isBlank(v): // an id in the query is optional
 		return v, false
 	case f.rules.queryUUID && !isID(v):
 		errs.parameter = protocol.ErrBadUUIDInQuery

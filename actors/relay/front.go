@@ -147,11 +147,12 @@ func (f *front) sendToShardOf(u protocol.UserID, msg any) { f.ctx.Send(f.shardOf
 func (f *front) handlePublished(msg any) {
 	switch m := msg.(type) {
 	case *protocol.Fanout:
-		switch isQueued := f.queueForFailover(m, m.Topics); {
-		case isQueued: // m is handled after the failover
-		case m.Name == protocol.OwnerReplaced:
+		if f.queueForFailover(m, m.Topics) {
+			return // m is handled after the failover
+		}
+		if m.Name == protocol.OwnerReplaced {
 			f.startFailover(m)
-		default:
+		} else {
 			f.fanout(m)
 		}
 	case *protocol.MoveSockets:
@@ -196,8 +197,8 @@ func (f *front) moveSockets(m *protocol.MoveSockets) {
 	}
 }
 
-// notificationSerial is a special value of Serial.N that marks an event as being about a notification. In such an event,
-// Serial.From is the id of the event. In all others, Serial.From names the publishing actor and Serial.N counts its events.
+// notificationSerial marks events about notifications. An ordinary event has Serial{From: its publisher, N: a counter}.
+// An event about a notification has Serial{From: its own id, N: notificationSerial}.
 const notificationSerial = math.MaxUint64
 
 // sendNotifications delivers new notifications, each to its user only.
@@ -220,7 +221,7 @@ func (f *front) sendNotificationsRead(m *protocol.NotificationsWithdrawn) {
 	}
 }
 
-// shortID makes an event id from the random second half of a notification's id. The first half is the id of another event.
+// shortID makes an event id from the random second half of a notification's id. Package notice uses the first half.
 func shortID(id protocol.AnyID) uint64 { return binary.LittleEndian.Uint64(id[8:]) }
 
 // sendToUserOnce delivers an event about a notification to one user, unless it has delivered the event with this id
@@ -248,7 +249,7 @@ func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 		serial: m.Serial, position: f.relay.lastPosition.Add(1), at: socket.Now(), trace: m.Trace,
 	}
 	ev := socket.Event{Name: m.Name, Payload: m.Payload}
-	if isInStream := m.Stream.Kind != 0 && (m.Seq != 0 || m.Rev != 0); isInStream {
+	if hasStream := m.Stream.Kind != 0; hasStream && (m.Seq != 0 || m.Rev != 0) {
 		ev.Stream, ev.Epoch, ev.Seq, ev.Rev = m.Stream.String(), m.Epoch, m.Seq, m.Rev
 	}
 	if f.relay.cfg.ResumeWindow >= 0 { // a negative value means that sessions cannot resume

@@ -81,7 +81,7 @@ func (q *queue) removeWritten(n int, framing Framing) {
 		q.entries, q.offset = q.entries[:0], 0
 		return
 	}
-	writtenBytes := q.offset + n // from the start of the first unfinished entry
+	writtenBytes := q.offset + n // counted from the start of q.entries[0]
 	finished := 0
 	for _, e := range q.entries {
 		size := e.size(framing)

@@ -31,7 +31,7 @@ func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
 			return s.loadRooms(next)
 		}
 		out, err := next(t)
-		// IsCurrent promises that the rooms did not change during the read. Actors of the previous release leave it false.
+		// IsCurrent tells the socket's node that the rooms did not change during the read.
 		out.Reply = &protocol.Connected{User: s.user, Topics: topics, Version: version, Checksum: checksumOf(topics), IsCurrent: true}
 		return out, err
 	})
@@ -113,8 +113,8 @@ func (s *State) disconnect(t turn.Turn, m *protocol.Disconnect) (turn.Outcome, e
 	return turn.Outcome{Timers: s.startGracePeriodIfNoClient(t)}, nil
 }
 
-// settleTimer fires when the activation becomes settled. It is started, and s.offlineWhenSettled is set, when a new
-// activation has no client. The reason: an earlier activation may have left the user published as online.
+// settleTimer fires when the activation becomes settled. A new activation starts it if the user has no client, because
+// an earlier activation may have left the user published as online.
 type settleTimer struct{}
 
 // isSettled reports whether all sockets of the user have had time to register with this activation.
@@ -124,7 +124,7 @@ func (s *State) isSettled(now protocol.Instant) bool {
 
 // settle publishes that the user is offline, unless a client has connected since the timer was started.
 func (s *State) settle(turn.Turn, *settleTimer) (turn.Outcome, error) {
-	if !s.offlineWhenSettled { // goOnline has cleared it
+	if !s.offlineWhenSettled { // a client has connected
 		return turn.Outcome{}, nil
 	}
 	s.offlineWhenSettled = false
@@ -197,8 +197,8 @@ func (s *State) leaveChannel(_ turn.Turn, m *protocol.ChannelClosed) (turn.Outco
 	}, nil
 }
 
-// recheckMembership runs when a community has replied that the user is not a member. If s.communities contains that
-// community, it reloads s.communities from Postgres. If the user is a member, it asks the community to reload that member.
+// recheckMembership runs when a community has replied that the user is not a member. If this actor disagrees, Postgres
+// decides: the actor reloads s.communities. If the community was wrong, the actor asks it to reload the member.
 func (s *State) recheckMembership(_ turn.Turn, m *protocol.NotMember) (turn.Outcome, error) {
 	if !slices.Contains(s.communities, m.Community) {
 		return turn.Outcome{}, nil

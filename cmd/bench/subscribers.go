@@ -132,15 +132,17 @@ func serveOrders[Order any](ctx context.Context, s *subscribers, handle func(con
 	}
 }
 
-// connect connects all clients.
+// connect connects all clients, at most maxHandshakes at the same time. Then it writes a readyLine.
 func (s *subscribers) connect(ctx context.Context) {
 	s.epoll = must(unix.EpollCreate1(unix.EPOLL_CLOEXEC))
 	begin := time.Now()
 	for s.readyClients < s.clients {
-		dialLimit := min(s.clients, s.readyClients+s.maxHandshakes) // each ready client makes room for another handshake
-		for len(s.byFD) < dialLimit {
-			i := len(s.byFD)
-			check(s.dial(i, s.servers[i%len(s.servers)]))
+		for len(s.byFD) < s.clients {
+			dialed := len(s.byFD)
+			if inHandshake := dialed - s.readyClients; inHandshake >= s.maxHandshakes {
+				break
+			}
+			check(s.dial(dialed, s.servers[dialed%len(s.servers)]))
 		}
 		s.poll(ctx)
 		if s.closed > 0 {
@@ -277,16 +279,19 @@ func (s *subscribers) handleFrame(c *subscriber, op ws.OpCode, p []byte, now int
 		return
 	}
 	if s.mode != "native" {
-		s.continueHandshake(c, string(p))
-	} else if strings.HasPrefix(string(p), `{"ev":"ready"`) || strings.HasPrefix(string(p), `{"ev":"resumed"`) {
+		s.handleSocketIOPacket(c, string(p))
+		return
+	}
+	endsHandshake := strings.HasPrefix(string(p), `{"ev":"ready"`) || strings.HasPrefix(string(p), `{"ev":"resumed"`)
+	if endsHandshake {
 		s.markReady(c)
 	}
 }
 
-// continueHandshake answers a ping or a handshake packet of Socket.IO. The digits at the start of a packet are its type.
+// handleSocketIOPacket answers a ping or a handshake packet. The digits at the start of a packet are its type.
 // After the login, the client sends the requests subscribeAll and presenceOnline. The server acknowledges the second
 // request after it has handled the first. So the client receives all events from then on.
-func (s *subscribers) continueHandshake(c *subscriber, p string) {
+func (s *subscribers) handleSocketIOPacket(c *subscriber, p string) {
 	switch {
 	case p == "2": // ping
 		s.send(c, ws.OpText, "3")

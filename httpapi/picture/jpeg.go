@@ -117,7 +117,8 @@ func (r *Reader) jpegAppSegment(marker byte, size int) error {
 	switch {
 	case marker == markerAPP0 && size >= jfifSize && bytes.HasPrefix(body, jfifHeader):
 		r.out = encodeJPEGSegment(marker, body[:jfifSize-sizeFieldLength])
-		r.out[len(r.out)-2], r.out[len(r.out)-1] = 0, 0 // the last two bytes are the width and height of the removed thumbnail
+		// The kept bytes end with the width and height of a thumbnail. Its pixels are cut off, so its size becomes 0 by 0.
+		clear(r.out[len(r.out)-2:])
 	case marker == markerAPP1 && bytes.HasPrefix(body, exifHeader):
 		orientation := r.orientationToKeep(body[len(exifHeader):]) // 0 if there is none to keep, as in an upright picture
 		if orientation != 0 {
@@ -145,25 +146,32 @@ func jpegScan(r *Reader) error {
 		return nil
 	}
 	b, _ = r.in.Peek(r.in.Buffered()) // all that is buffered
-	coded := 0                        // how many bytes of b are known to be coded data
+	length, markerFollows := codedDataLength(b)
+	r.unchanged = int64(length)
+	if markerFollows {
+		r.next = jpegSegment
+	}
+	return nil
+}
+
+// codedDataLength returns how many bytes at the start of b are known to be coded data, and whether a marker ends them.
+func codedDataLength(b []byte) (length int, markerFollows bool) {
 	// Stop before the last byte: if it is 0xff, its meaning depends on a byte that is not buffered yet.
-	for coded < len(b)-1 {
-		untilFF := bytes.IndexByte(b[coded:len(b)-1], 0xff)
+	last := len(b) - 1
+	for length < last {
+		untilFF := bytes.IndexByte(b[length:last], 0xff)
 		if untilFF < 0 {
-			coded = len(b) - 1
-			break
+			return last, false
 		}
-		coded += untilFF
-		switch next := b[coded+1]; {
-		case next == 0xff: // a fill byte; next may begin a marker
-			coded++
-		case next == 0, next >= markerRST0 && next <= markerRST7: // 0xff 0 stands for the data byte 0xff
-			coded += 2
+		length += untilFF
+		switch afterFF := b[length+1]; {
+		case afterFF == 0xff: // the first 0xff is padding; the second may begin a marker
+			length++
+		case afterFF == 0, afterFF >= markerRST0 && afterFF <= markerRST7: // 0xff 0 stands for the data byte 0xff
+			length += 2
 		default:
-			r.unchanged, r.next = int64(coded), jpegSegment
-			return nil
+			return length, true
 		}
 	}
-	r.unchanged = int64(coded)
-	return nil
+	return length, false
 }

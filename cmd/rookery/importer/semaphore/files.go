@@ -26,12 +26,20 @@ const (
 
 // fileTable describes the table File. An unknown fileType becomes "OTHER". A row with an unknown resourceType is refused.
 var fileTable = table{name: "File", kind: importer.KindFile, into: persistence.ImportFiles, columns: []column{
-	{"filename", filename}, {"mimeType", mediaType},
-	{"fileType", oneOfOrFirst("OTHER", "IMAGE", "VIDEO", "AUDIO", "DOCUMENT")}, {"size", asIs}, {"checksum", asIs},
-	{"uploadedById", foreignKey}, {"uploadedAt", pastTime},
+	{"filename", filename},
+	{"mimeType", mediaType},
+	{"fileType", oneOfOrFirst("OTHER", "IMAGE", "VIDEO", "AUDIO", "DOCUMENT")},
+	{"size", asIs},
+	{"checksum", asIs},
+	{"uploadedById", foreignKey},
+	{"uploadedAt", pastTime},
 	{"resourceType", oneOfOrRefuse("USER_AVATAR", "USER_BANNER", "COMMUNITY_BANNER", "COMMUNITY_AVATAR", "MESSAGE_ATTACHMENT", "CUSTOM_EMOJI", "REPLAY_CLIP")},
-	{"storageType", asIs}, {"storagePath", asIs}, {"thumbnailPath", asIs}, {"fileUserId", foreignKey},
-	{"fileCommunityId", foreignKey}, {"fileMessageId", foreignKey},
+	{"storageType", asIs},
+	{"storagePath", asIs},
+	{"thumbnailPath", asIs},
+	{"fileUserId", foreignKey},
+	{"fileCommunityId", foreignKey},
+	{"fileMessageId", foreignKey},
 }}
 
 // Indexes into importer.Row.Values for a row of fileTable. The id comes first, and fileTable.columns follow.
@@ -128,8 +136,8 @@ func (s *source) copyContents(ctx context.Context, to *importer.Store, rows []*i
 }
 
 // copyContent copies the content and the thumbnail of a file, and replaces the storage type, the paths, the size and
-// the checksum in r. If the content cannot be read, the file is imported with its name but without content. If
-// isComplete is true, nothing is copied.
+// the checksum in r. If the content cannot be read, the file is imported with its name but without content.
+// If isComplete is true, an earlier import has handled the file, and nothing is copied.
 func (s *source) copyContent(ctx context.Context, blobs *persistence.Blobs, r *importer.Row, isComplete bool) error {
 	oldPath, oldThumbnail, oldChecksum := r.Values[filePath], r.Values[fileThumbnail], r.Values[fileChecksum]
 	// First describe an empty file without a thumbnail. The real values follow when the copy has succeeded.
@@ -155,12 +163,17 @@ func (s *source) copyContent(ctx context.Context, blobs *persistence.Blobs, r *i
 	if oldThumbnail == nil {
 		return nil
 	}
+	return s.copyThumbnail(ctx, blobs, r, oldThumbnail)
+}
+
+// copyThumbnail copies the thumbnail of a file and sets its new path in r. It skips a thumbnail that cannot be read.
+func (s *source) copyThumbnail(ctx context.Context, blobs *persistence.Blobs, r *importer.Row, oldPath *string) error {
 	id, err := protocol.ParseID[struct{}](*r.Values[fileID]) // an untyped id, converted to a FileID below
 	if err != nil {
 		return err
 	}
 	thumbnailPath := persistence.ThumbnailPath(protocol.FileID(id))
-	_, err = s.copyBlob(ctx, blobs, oldThumbnail, thumbnailPath)
+	_, err = s.copyBlob(ctx, blobs, oldPath, thumbnailPath)
 	if _, isUnreadable := errors.AsType[*unreadableError](err); isUnreadable {
 		return nil // this server will make a new thumbnail
 	}
@@ -218,10 +231,12 @@ func relativeNames(oldPath string) func(yield func(string) bool) {
 		}
 		// A backslash may be a part of a name on Unix, or separate folders on Windows.
 		for _, form := range slices.Compact([]string{oldPath, withSlashes}) {
-			for rest := path.Clean("/" + form)[1:]; rest != ""; _, rest, _ = strings.Cut(rest, "/") {
-				if !yield(rest) {
+			name := strings.TrimPrefix(path.Clean("/"+form), "/") // "./a//b.png" becomes "a/b.png"
+			for name != "" {
+				if !yield(name) {
 					return
 				}
+				_, name, _ = strings.Cut(name, "/") // drop the first folder
 			}
 		}
 	}

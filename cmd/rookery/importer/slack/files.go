@@ -21,10 +21,10 @@ type file struct {
 	URL      archive.Text `json:"url_private"`
 }
 
-// addFiles adds the files in list to record. A file that is hosted outside of Slack becomes a link in the text.
-func (s *Source) addFiles(location string, c *conversation, list []file, record *importer.Message,
+// addFiles adds the files of a message to its record. A file that is hosted outside of Slack becomes a link in the text.
+func (s *Source) addFiles(location string, c *conversation, files []file, record *importer.Message,
 	out importer.Output) {
-	for _, f := range list {
+	for _, f := range files {
 		name := string(cmp.Or(f.Name, f.Title, f.ID))
 		switch {
 		case f.Mode == "tombstone":
