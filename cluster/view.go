@@ -195,8 +195,8 @@ func (t *topology) previousOwners(key actorKey) (owners []*Member) {
 	return owners
 }
 
-// lastOtherOwner returns the node from which the actor has moved to this one, even if that node is no longer a member. The
-// result is nil if this node has owned the actor for previousOwnerWindow, or does not know the previous owner.
+// lastOtherOwner returns the last other node that owned the actor within the past previousOwnerWindow, or nil if it knows
+// none. Unlike previousOwners, it also returns a node that is no longer a member.
 func (t *topology) lastOtherOwner(key actorKey) *Member {
 	now := time.Now()
 	for _, f := range slices.Backward(t.former) {
@@ -232,9 +232,10 @@ func (n *Node) setView(v *View) {
 	}
 	for i := range v.Members {
 		m := &v.Members[i]
-		m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // pair identifies the two nodes, on both sides
 		if before := old.view.find(m.ID); before != nil && old.view.self == v.self {
 			m.sent = before.sent // continue to count, because both nodes have the same ids as before
+		} else {
+			m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // both nodes compute the same pair
 		}
 	}
 	topo := old.next(v, time.Now())

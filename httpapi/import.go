@@ -22,31 +22,39 @@ func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
 	if err != nil {
 		return nil, err
 	}
+	if isNextPart := grant.Size != 0; !isNextPart {
+		if err := s.discardImportPart(x); err != nil {
+			return nil, err
+		}
+		return s.cfg.DB.FindImport(x.r.Context(), grant.ID) // the unchanged state
+	}
 	if err := s.storeImportPart(x, grant); err != nil {
 		return nil, err
-	}
-	if grant.Size == 0 { // the part was discarded, so the state is unchanged
-		return s.cfg.DB.FindImport(x.r.Context(), grant.ID)
 	}
 	return s.cfg.DB.CountImportPart(x.r.Context(), grant.ID, grant.Number) // records the part and returns the new state
 }
 
-// storeImportPart writes the body of a request to the storage. grant.Size is the size that the part must have, or 0 if
-// the server expects a different part. In that case storeImportPart reads and discards the body, because a client might not
-// notice a reply before it has sent everything.
+// importPartBudget is the number of bytes after which reading a part fails with errBudget. The extra byte lets a full
+// part reach io.EOF.
+const importPartBudget = protocol.ImportPartSize + 1
+
+// discardImportPart reads and discards the body of a request, because a client might not notice a reply before it has
+// sent everything.
+func (s *Server) discardImportPart(x *exchange) error {
+	body, resetDeadlines := s.receiveBody(x, importPartBudget)
+	defer resetDeadlines()
+	_, err := io.Copy(io.Discard, body)
+	return partError(err)
+}
+
+// storeImportPart writes the body of a request to the storage. The body must have grant.Size bytes.
 func (s *Server) storeImportPart(x *exchange, grant *protocol.ImportPartGrant) error {
 	isLengthKnown := x.r.ContentLength >= 0
-	if grant.Size > 0 && isLengthKnown && x.r.ContentLength != grant.Size {
+	if isLengthKnown && x.r.ContentLength != grant.Size {
 		return wrongPartSize(grant)
 	}
-	// Reading body fails with errBudget once budget bytes have been read. The extra byte lets a full part reach io.EOF.
-	const budget = protocol.ImportPartSize + 1
-	body, resetDeadlines := s.receiveBody(x, budget)
+	body, resetDeadlines := s.receiveBody(x, importPartBudget)
 	defer resetDeadlines()
-	if grant.Size == 0 {
-		_, err := io.Copy(io.Discard, body)
-		return partError(err)
-	}
 	ctx, abort := context.WithCancel(x.r.Context())
 	defer abort()
 	path := persistence.ImportPartPath(grant.ID, grant.Number)
@@ -71,7 +79,7 @@ func wrongPartSize(grant *protocol.ImportPartGrant) error {
 	return protocol.BadRequest(fmt.Sprintf("Part %d must have %d bytes", grant.Number, grant.Size))
 }
 
-// partError translates an error of storeImportPart for the client. It returns nil if err is nil.
+// partError translates an error in receiving a part for the client. It returns nil if err is nil.
 func partError(err error) error {
 	switch {
 	case err == nil:

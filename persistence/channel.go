@@ -66,11 +66,11 @@ func (db *DB) CreateChannel(ctx context.Context, owner Owner, c protocol.Channel
 	return db.fencedBatch(ctx, owner, "create channel", b)
 }
 
-// UpdateChannel stores the settings of a channel. It returns a conflict if the name is taken. If the channel becomes
-// private, UpdateChannel adds firstMember to it and returns all its members. firstMember is the user who changes the
-// settings. It is zero if that user is an instance owner outside the community: then nobody is added.
+// UpdateChannel stores the settings of a channel. It returns a conflict if the name is taken. editor is the user who
+// changes the settings, or zero for an instance owner outside the community. If the channel becomes private,
+// UpdateChannel makes a non-zero editor a member of the channel, and returns all its members.
 func (db *DB) UpdateChannel(ctx context.Context, owner Owner, old, updated protocol.Channel,
-	firstMember protocol.UserID, now protocol.Instant) (members []protocol.UserID, err error) {
+	editor protocol.UserID, now protocol.Instant) (members []protocol.UserID, err error) {
 	b := &pgx.Batch{}
 	b.Queue(updateChannel, updated.ID, updated.Name, updated.Position, updated.SlowmodeSeconds, updated.IsPrivate,
 		updated.MessageRetentionDays, updated.FileRetentionDays)
@@ -78,9 +78,8 @@ func (db *DB) UpdateChannel(ctx context.Context, owner Owner, old, updated proto
 		b.Queue(incrementRoomsVersion, updated.CommunityID)
 	}
 	if updated.IsPrivate && !old.IsPrivate {
-		if !firstMember.IsZero() {
-			addedBy := firstMember
-			b.Queue(ensureChannelMembership, protocol.NewRandomID[anyRow](), now, firstMember, updated.ID, addedBy)
+		if !editor.IsZero() {
+			b.Queue(ensureChannelMembership, protocol.NewRandomID[anyRow](), now, editor, updated.ID, editor /* added by */)
 		}
 		queueList(b, &members, pgx.RowTo[protocol.UserID], selectChannelUsers, updated.ID)
 	}

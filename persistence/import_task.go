@@ -12,19 +12,21 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// An import from the web client has a row in import_task. An instance owner uploads the export of another chat server
-// (UPLOADING). A background worker counts its records (CHECKING) and stores the counts in the column found (READY). The owner
-// starts the import, and a worker carries it out (IMPORTING, then DONE). The owner can start a FAILED import again.
-// The export is uploaded in parts. They go to the storage of files, so that each node can receive and read them.
+// An import from the web client has a row in import_task, which goes through these states:
+//   - UPLOADING: an instance owner uploads an export in parts. They go to the storage of files, which all nodes share.
+//   - CHECKING: a background worker counts the records of the export, and stores the counts in the column "found".
+//   - READY: the import waits until the owner starts it.
+//   - IMPORTING: a worker carries out the import. It ends as DONE or FAILED. The owner can start a FAILED import again.
 //
 // Semaphore is another chat server. An import from it reads its database directly, at a URL. If the import also gets the
 // secret with which Semaphore signs logins, users need not log in again. URL and secret are deleted when the import ends.
 
 const (
-	maxListedImports     = 50  // the list for clients leaves out the oldest imports, which are normally finished
-	unfinishedImportDays = 7   // until an import that no owner continues expires
-	importResultDays     = 90  // until a DONE import expires
-	importPartsPerStep   = 200 // how many uploaded parts one call of SweepImports deletes
+	importFolder         = "imports/" // of the uploaded parts, in the storage of files
+	maxListedImports     = 50         // the list for clients leaves out the oldest imports, which are normally finished
+	unfinishedImportDays = 7          // until an import that no owner continues expires
+	importResultDays     = 90         // until a DONE import expires
+	importPartsPerStep   = 200        // how many uploaded parts one call of SweepImports deletes
 )
 
 // importColumns are the fields of protocol.Import.
@@ -37,7 +39,7 @@ var (
 	// insertImport inserts nothing if there are $8 unfinished imports already. A file size ($6) of 0 skips UPLOADING.
 	insertImport = query(`
 		INSERT INTO import_task (id, source, name, is_public, file_name, file_size, file_modified_at, database_url, refresh_secret, state)
-		SELECT $1, $2, $3, $4, $5, $6::bigint, coalesce($7, 'epoch'::timestamptz) /* the time 0 comes as null */, nullif($9, ''), nullif($10, ''),
+		SELECT $1, $2, $3, $4, $5, $6::bigint, coalesce($7, 'epoch'::timestamptz) /* a zero Instant is NULL */, nullif($9, ''), nullif($10, ''),
 			CASE WHEN $6::bigint = 0 THEN 'CHECKING' ELSE 'UPLOADING' END
 		WHERE (SELECT count(*) FROM import_task WHERE state NOT IN ('DONE', 'DELETED')) < $8
 		RETURNING ` + importColumns)
@@ -49,7 +51,7 @@ var (
 		WHERE id = $1 AND state = 'UPLOADING' AND stored_parts = $2`)
 
 	// startImport sets the state IMPORTING, or CHECKING if the export has not passed its check yet. It changes nothing
-	// while any import is IMPORTING, or if an import from Semaphore has no URL.
+	// while any import is IMPORTING, or if an import from Semaphore has no URL. An empty $2 or $3 keeps the stored value.
 	startImport = query(`
 		UPDATE import_task SET state = CASE WHEN found IS NULL THEN 'CHECKING' ELSE 'IMPORTING' END, error = NULL, attempts = 0, changed_at = now(),
 			database_url = coalesce(nullif($2, ''), database_url), refresh_secret = coalesce(nullif($3, ''), refresh_secret)
@@ -97,7 +99,7 @@ func (db *DB) CreateImport(ctx context.Context, id protocol.AnyID, c protocol.Cr
 }
 
 // CreateSemaphoreImport stores a new import from the database of a Semaphore server. Clients show databaseName: the
-// address and the name of that database. If c announces no archive of files, the import skips UPLOADING and starts as CHECKING.
+// address and the name of that database. If c.FileSize is 0, there is nothing to upload, and the import starts as CHECKING.
 func (db *DB) CreateSemaphoreImport(ctx context.Context, id protocol.AnyID, c protocol.CreateSemaphoreImport, databaseName string) (protocol.Import, error) {
 	return db.insertImport(ctx, id, protocol.CreateImport{
 		Source: protocol.ImportFromSemaphore, Name: databaseName, FileName: c.FileName, FileSize: c.FileSize, FileModifiedAt: c.FileModifiedAt,
@@ -108,8 +110,6 @@ func (db *DB) insertImport(ctx context.Context, id protocol.AnyID, c protocol.Cr
 	return readRow(ctx, db, "create import", errManyImports, scanStruct[protocol.Import], insertImport,
 		id, c.Source, c.Name, c.Public, c.FileName, c.FileSize, c.FileModifiedAt, protocol.MaxImports, databaseURL, refreshSecret)
 }
-
-const importFolder = "imports/"
 
 // ImportPartPath returns the path of an uploaded part in the storage that receives new files (NewFileStorageType).
 func ImportPartPath(id protocol.AnyID, number int) string {

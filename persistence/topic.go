@@ -9,8 +9,7 @@ import (
 // isOwnerOfInstance is an SQL condition: the user of the membership m is an instance owner.
 const isOwnerOfInstance = `m.user_id IN (SELECT id FROM app_user WHERE role = 'OWNER')`
 
-// selectTopics returns the topicRows of the users in usersArg, the array $1. Its five parts select communities (2), public
-// channels (3), private channels (3), groups (4) and alias groups (5). The numbers are protocol.TopicKinds.
+// selectTopics returns the topicRows of the users in usersArg, the array $1. The second column is a protocol.TopicKind.
 // Public channels are returned once per community, not once per user.
 var selectTopics = query(`
 	WITH joined AS MATERIALIZED (
@@ -18,19 +17,19 @@ var selectTopics = query(`
 		FROM membership m JOIN community c ON c.id = m.community_id
 		WHERE m.user_id = ANY (` + usersArg + `) AND c.deleted_at IS NULL
 	)
-	SELECT user_id, 2, community_id, may_read FROM joined
+	SELECT user_id, 2 /* community */, community_id, may_read FROM joined
 	UNION ALL
-	SELECT community_id, 3, id, false FROM channel
+	SELECT community_id, 3 /* public channel */, id, false FROM channel
 	WHERE community_id = ANY (ARRAY (SELECT DISTINCT community_id FROM joined WHERE may_read)) AND deleted_at IS NULL AND NOT is_private
 	UNION ALL
-	SELECT m.user_id, 3, p.id, false FROM channel_membership cm JOIN channel p ON p.id = cm.channel_id
+	SELECT m.user_id, 3 /* private channel */, p.id, false FROM channel_membership cm JOIN channel p ON p.id = cm.channel_id
 	JOIN membership m ON m.user_id = cm.user_id AND m.community_id = p.community_id JOIN community c ON c.id = m.community_id
 	WHERE cm.user_id = ANY (` + usersArg + `) AND p.is_private AND p.deleted_at IS NULL AND c.deleted_at IS NULL
 		AND ` + memberMayRead(isOwnerOfInstance) + `
 	UNION ALL
-	SELECT user_id, 4, group_id, false FROM direct_message_group_member WHERE user_id = ANY (` + usersArg + `)
+	SELECT user_id, 4 /* group */, group_id, false FROM direct_message_group_member WHERE user_id = ANY (` + usersArg + `)
 	UNION ALL
-	SELECT m.user_id, 5, g.id, false FROM alias_group_member a JOIN alias_group g ON g.id = a.alias_group_id
+	SELECT m.user_id, 5 /* alias group */, g.id, false FROM alias_group_member a JOIN alias_group g ON g.id = a.alias_group_id
 	JOIN membership m ON m.user_id = a.user_id AND m.community_id = g.community_id JOIN community c ON c.id = m.community_id
 	WHERE a.user_id = ANY (` + usersArg + `) AND c.deleted_at IS NULL`)
 

@@ -41,12 +41,13 @@ func (e *EmitEvent) Room() string {
 // Topic returns the topic of the room. It returns false if the id is malformed. It also returns false for an unknown
 // prefix, such as "x:", which is possible with the RoomType "raw".
 func (e *EmitEvent) Topic() (Topic, bool) {
-	prefix, idText, hasPrefix := strings.Cut(e.Room(), ":")
-	if !hasPrefix { // the room of a channel
-		prefix, idText = "channel", e.Room()
+	kindName, idText, hasPrefix := strings.Cut(e.Room(), ":")
+	if !hasPrefix { // only the room of a channel has no prefix
+		kindName, idText = "channel", e.Room()
 	}
-	id, err := ParseID[anyTag](idText)                 // returns an AnyID
-	kind := slices.Index(topicPrefixes[:], prefix+":") // the index of a prefix is its TopicKind
+	id, err := ParseID[anyTag](idText) // returns an AnyID
+	// topicPrefixes has "user:", "channel:" and so on, each at the index of its TopicKind.
+	kind := slices.Index(topicPrefixes[:], kindName+":")
 	if err != nil || kind < 0 {
 		return Topic{}, false
 	}

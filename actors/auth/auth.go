@@ -20,7 +20,7 @@ const (
 	loadTimeout = 5 * time.Second
 	// verifiedLifetime is how long the cache of verified tokens keeps a token that nobody uses.
 	verifiedLifetime = 10 * time.Second
-	// maxVerifiedTokens limits that cache, which holds at most twice this number. A token takes about 250 bytes.
+	// maxVerifiedTokens limits each of the two generations of that cache. A token takes about 250 bytes.
 	maxVerifiedTokens = 8192
 )
 

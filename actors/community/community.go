@@ -14,18 +14,16 @@ import (
 var errNoCommunity = protocol.NotFound("Community not found")
 
 func (s *State) getCommunity(turn.Turn, protocol.GetCommunity) (turn.Outcome, error) {
-	row := s.row // a copy, because the state may change while the reply is sent
-	return turn.Outcome{Reply: &row}, nil
+	return turn.Outcome{Reply: new(s.row)}, nil // a copy, because the state may change while the reply is sent
 }
 
 // createCommunity stores a new community and makes the caller its first member and admin.
 func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn.Outcome, error) {
-	if exists := !s.missing; exists { // if the caller is a member, the request is a retry
-		if !s.roster.has(t.Caller.UserID) {
-			return turn.Outcome{}, protocol.ErrForbidden
+	if exists := !s.missing; exists {
+		if isRetry := s.roster.has(t.Caller.UserID); isRetry { // the first attempt has made the caller a member
+			return s.joinRoomsThenReply(t.Caller.UserID, new(s.row)), nil
 		}
-		row := s.row
-		return s.joinRoomsThenReply(t.Caller.UserID, &row), nil
+		return turn.Outcome{}, protocol.ErrForbidden
 	}
 	rows, err := s.newCommunityRows(t, req)
 	if err != nil {
@@ -39,8 +37,7 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 			Community: &rows.Community, Channels: rows.Channels, Roles: rows.Roles, Members: []persistence.MemberGroup{founder},
 		})
 		s.setInstanceOwner(rows.Founder, t.Caller.Owner) // remembers whether the founder is an instance owner
-		row := s.row
-		return s.joinRoomsThenReply(rows.Founder, &row), nil
+		return s.joinRoomsThenReply(rows.Founder, new(s.row)), nil
 	})
 }
 
@@ -84,16 +81,16 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 	updated.Description = req.Description.Or(old.Description) // Or returns the old value if the request lacks the field
 	avatar, errAvatar := rules.PictureID(req.Avatar)
 	banner, errBanner := rules.PictureID(req.Banner)
+	if err := cmp.Or(errAvatar, errBanner); err != nil {
+		return turn.Outcome{}, err
+	}
 	updated.Avatar, updated.Banner = avatar.Or(old.Avatar), banner.Or(old.Banner)
 	updated.MessageRetentionDays = req.MessageRetentionDays.Or(old.MessageRetentionDays)
 	updated.FileRetentionDays = req.FileRetentionDays.Or(old.FileRetentionDays)
 	updated.LogRetentionDays = req.LogRetentionDays.Or(old.LogRetentionDays)
 	oldRetention := []*int{old.MessageRetentionDays, old.FileRetentionDays, old.LogRetentionDays}
 	newRetention := []*int{updated.MessageRetentionDays, updated.FileRetentionDays, updated.LogRetentionDays}
-	switch err := cmp.Or(errAvatar, errBanner); {
-	case err != nil:
-		return turn.Outcome{}, err
-	case !s.mayChangeRetention(t.Caller, oldRetention, newRetention, protocol.ActionDeleteCommunity):
+	if !s.mayChangeRetention(t.Caller, oldRetention, newRetention, protocol.ActionDeleteCommunity) {
 		return turn.Outcome{}, errCommunityRetention
 	}
 	return turn.CommitThen(func(ctx context.Context) error {
@@ -127,8 +124,8 @@ func (s *State) communityDeleted(t turn.Turn, aliases []protocol.AliasGroupID) (
 	s.setRows(persistence.CommunityRows{})
 	clear(s.online)
 	event := s.eventForMembers("communityDeleted", protocol.CommunityDeleted{CommunityID: s.id})
-	reply := replyIfAcknowledged(turn.Outcome{})
-	out, err := s.invalidateAccessIn(t, channels, allUsers, reply, event) // also publishes the event
+	thenReply := replyIfAcknowledged(turn.Outcome{})                          // an empty Outcome reports success
+	out, err := s.invalidateAccessIn(t, channels, allUsers, thenReply, event) // also publishes the event
 	out.RemoveSockets = []protocol.RemoveSockets{{Topics: rooms}}
 	return out, err
 }

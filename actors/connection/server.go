@@ -57,7 +57,7 @@ func NewServer(cfg Config) *Server {
 	s.loginFailures.init(newRateLimit(cfg.Limits.FailedLogins, time.Minute))
 	s.conns.init()
 	s.sessions.init()
-	sessionProps := actor.PropsFromProducer(func() actor.Actor { return &sessionActor{s} }) // hands over sessions to resume
+	sessionProps := actor.PropsFromProducer(func() actor.Actor { return &sessionActor{s} }) // gives sessions to new sockets
 	if _, err := cfg.Node.Spawn(sessionActorName, sessionProps); err != nil {
 		cfg.Log.Error("sessions of this node cannot continue on other sockets: their actor did not start", "error", err)
 	}
@@ -86,7 +86,7 @@ func (s *Server) runHeartbeats() {
 	for {
 		select {
 		case <-heartbeat.C:
-			isInGroup := func(c *conn, _ /* parked */ bool) bool { return c.heartbeatGroup == group }
+			isInGroup := func(c *conn, _ bool) bool { return c.heartbeatGroup == group }
 			for _, c := range s.conns.list(isInGroup) {
 				c.post((*conn).onHeartbeatDue) // runs the method on the connection's actor
 			}

@@ -52,7 +52,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 		if err != nil {
 			return turn.Outcome{}, err
 		}
-		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // fallback: what old clients show instead of a sticker
+		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // keeps the text that old clients show for a sticker
 		edited.Spans, edited.SearchText, edited.EditedAt = spans, rules.SearchText(spans), t.Now.Ptr()
 		rows = append(rows, &persistence.EditRow{ID: edited.ID, EditedAt: *edited.EditedAt, SearchText: edited.SearchText, Spans: edited.Spans})
 	}
@@ -96,9 +96,9 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 		needs = protocol.ActionNone
 	}
 	return s.withMessageAndParent(t, req.ID, needs, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-		if e == nil { // non-members get "forbidden", also in a group, so that they do not learn which messages exist
+		if e == nil {
 			if s.rules.CheckStillAllowed(t.Caller, protocol.MessageDelete.Permission) != nil {
-				return turn.Outcome{}, protocol.ErrForbidden
+				return turn.Outcome{}, protocol.ErrForbidden // non-members must not learn which messages exist
 			}
 			return turn.Outcome{}, errNoMessage
 		}
@@ -121,8 +121,8 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 // stopActivation runs when Postgres refuses a deletion. The next activation loads the messages again.
 func stopActivation(turn.Turn, error) turn.Outcome { return turn.Outcome{Stop: true} }
 
-// keepSeqRow returns the row that accompanies every deletion. If Postgres has no message with the last seq any more,
-// the row stores an empty one, so that the next owner does not reuse the seq. Otherwise the row has no effect.
+// keepSeqRow returns the row that accompanies every deletion. It keeps the next owner from reusing s.lastSeq: if
+// Postgres has no message with that seq any more, it stores an empty message that is marked as deleted.
 func (s *State) keepSeqRow(t turn.Turn) persistence.Row {
 	return &persistence.KeepSeqRow{ID: newMessageID(), In: s.place, Seq: s.lastSeq, At: t.Now}
 }

@@ -24,6 +24,7 @@ func (d *Dispatcher) userByName(c command[protocol.GetUserByName]) (protocol.Pub
 }
 
 // searchUsers returns a page of users found by a part of their name. It leaves out the members of the given community, if any.
+// For a malformed continuation token the page is empty.
 func (d *Dispatcher) searchUsers(c command[protocol.SearchUsers]) ([]protocol.PublicUser, error) {
 	community, _ := parseOptionalID[protocol.CommunityID](c.Req.CommunityID) // a malformed id is ignored
 	return readPage(c.Req.ContinuationToken, func(lastOfPreviousPage protocol.UserID) ([]protocol.PublicUser, error) {

@@ -14,7 +14,7 @@ func New() *turn.Kind[State] {
 	k.FirstTurn = func(*State, turn.Turn) turn.Outcome {
 		return turn.Outcome{Timers: []turn.Timer{ // these fire at once, in case the actor's previous node has failed
 			{Msg: &findDeletions{}},     // resumes unfinished deletions of accounts
-			{Msg: &protocol.NodeLost{}}, // closes the sockets of ended logins
+			{Msg: &protocol.NodeLost{}}, // runs closeEndedSessions
 		}}
 	}
 
@@ -38,16 +38,17 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.AccountDelete, (*State).leaveInstance, turn.Structural) // deletes the caller's own account
 	turn.On(k, protocol.AccountReset, (*State).resetPassword, turn.Structural)
 	turn.On(k, protocol.SessionRevokeAll, (*State).revokeSessions, turn.Structural)
-	turn.OnMessage(k, (*State).closeReconnectedSockets) // a timer, after a ban or a deletion
-	turn.OnMessage(k, (*State).closeEndedSessions)      // handles NodeLost
-	turn.OnMessage(k, (*State).findDeletions)           // this and the next two are timers that finish deletions of accounts
-	turn.OnMessage(k, (*State).notifyOfDeletionAgain)
-	turn.OnMessage(k, (*State).continueDeletion)
+	turn.OnMessage(k, (*State).closeEndedSessions)                      // handles NodeLost: closes the sockets of ended logins
 	turn.On(k, protocol.UserErase, (*State).eraseUser, turn.Structural) // deletes an account together with its messages
 	turn.On(k, protocol.AccountErase, (*State).eraseOwnAccount, turn.Structural)
 	turn.OnMessage(k, (*State).messagesErased) // deletes the account once a job has deleted its messages
-
 	turn.On(k, protocol.PlaceholderClaim, (*State).claimPlaceholder, turn.Structural)
+
+	// Timers that finish a ban, a deletion of an account, or a merge.
+	turn.OnMessage(k, (*State).closeReconnectedSockets)
+	turn.OnMessage(k, (*State).findDeletions)
+	turn.OnMessage(k, (*State).notifyOfDeletionAgain)
+	turn.OnMessage(k, (*State).continueDeletion)
 	turn.OnMessage(k, (*State).continueMerge)
 
 	turn.On(k, protocol.DebugEmit, (*State).emitEvent) // lets developers send an event to test their clients

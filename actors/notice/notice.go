@@ -120,7 +120,8 @@ func (s *Service) step() (more bool) {
 
 func (s *Service) reviewNotifications(ctx context.Context) (more bool) {
 	more, err := s.cfg.DB.ReviewNotifications(ctx)
-	if err != nil && s.stepContext.Err() == nil && !persistence.IsUnreachable(err) { // notifyUsers logs an outage
+	isStopping := s.stepContext.Err() != nil
+	if err != nil && !isStopping && !persistence.IsUnreachable(err) { // notifyUsers logs an outage
 		s.cfg.Log.Warn("cannot review notifications; users may see some that they may not read any more", "error", err)
 	}
 	if more { // some reviews were handled, so there may be events about withdrawn notifications
@@ -158,8 +159,8 @@ func (s *Service) notifyUsers(ctx context.Context) bool {
 	return true
 }
 
-// handleResult wakes the sender if there are new notifications. If the channel turns out to have no user with the level
-// "all", handleResult tells it so. For a while, the channel then stores no NoticeRow for messages without mentions.
+// handleResult wakes the sender if there are new notifications. It also tells a channel if its message notified nobody
+// because no user has the level "all". For a while, the channel then stores no NoticeRow for messages without mentions.
 func (s *Service) handleResult(r *persistence.NotifyStepResult) {
 	if n := &r.Notice; !n.Deleted && n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers {
 		s.cfg.Node.Send(string(protocol.KindChannel), n.In.Channel.String(), &protocol.OnlyMentionsNotify{})

@@ -100,7 +100,7 @@ func (r *Relay) OnNewMessage(f func(protocol.MessageID, protocol.Topic)) { r.onM
 // call Unsubscribe or TakeSession later. The shard sends nothing to the socket before Open.
 //
 // The relay calls onJoined once. Without an error the socket misses no event of its topics from then on. The error
-// protocol.ErrUnavailable means that the relay was reset and does not know the socket: the client has to reconnect.
+// protocol.ErrUnavailable means that the relay has just dropped all its subscribers: the client has to reconnect.
 //
 // conn is the connection's actor. It receives *protocol.MemberListChanged, and *protocol.CloseSockets when it must close
 // the socket. caller identifies the user and the connection. The relay keeps this pointer, so do not modify *caller.
@@ -141,7 +141,7 @@ func (r *Relay) Park(s *socket.Socket, caller *protocol.Caller) {
 	r.onShard(caller, func(sh *shard) { sh.park(s) })
 }
 
-// TakeSession removes the subscriber of a socket and calls onTaken once with the events that its client has missed.
+// TakeSession removes a socket's subscriber and calls onTaken once with the missed events. m names the last received event.
 func (r *Relay) TakeSession(s *socket.Socket, caller *protocol.Caller, m *protocol.TakeSession, onTaken func(*protocol.SessionTaken)) {
 	r.post(&takeSession{socket: s, user: caller.UserID, request: m, onTaken: onTaken})
 }
@@ -162,6 +162,9 @@ func (r *Relay) post(msg any) { r.node.System().Root.Send(r.front, msg) }
 func (r *Relay) onShard(caller *protocol.Caller, run func(*shard)) {
 	r.post(&shardTask{caller.UserID, run})
 }
+
+// reset makes the front abort all sockets, because events may have been lost.
+type reset struct{}
 
 // Messages from connections to the front, which forwards them to a shard.
 type (
@@ -187,9 +190,6 @@ type (
 		onTaken func(*protocol.SessionTaken)
 	}
 )
-
-// reset is the message for the front when events may have been lost.
-type reset struct{}
 
 // ownerOf returns the actor that owns a topic. ok is false for a topic without an owner.
 func ownerOf(t protocol.Topic) (kind protocol.Kind, id string, ok bool) {

@@ -11,7 +11,8 @@ import (
 
 // ring is an instance of io_uring, with which one system call sends to many sockets. It has two circular queues in
 // memory that the process shares with the kernel: the process adds requests to the submission queue, and the kernel adds
-// their results to the completion queue. See io_uring(7).
+// their results to the completion queue. In each queue, the writer advances the tail and the reader advances the head.
+// Both only count up: the slot is the count modulo the size of the queue. See io_uring(7).
 //
 // Every request is a sendmsg that must not wait, so the kernel completes it during the system call. Therefore both
 // queues are empty between two calls of sendAll. Only one goroutine at a time may use a ring.
@@ -82,7 +83,8 @@ func newRing() (*ring, error) {
 	const access = unix.PROT_READ | unix.PROT_WRITE
 	const indexSize = 4 // bytes
 	var queuesErr, requestsErr error
-	queuesSize := r.layout.submissions.indexes + indexSize*r.layout.submissionEntries // the indexes come last
+	indexesOffset := r.layout.submissions.indexes // r.queues ends with the array of indexes
+	queuesSize := indexesOffset + indexSize*r.layout.submissionEntries
 	r.queues, queuesErr = unix.Mmap(r.fd, 0 /* IORING_OFF_SQ_RING */, int(queuesSize), access, unix.MAP_SHARED)
 	r.requests, requestsErr = unix.Mmap(r.fd, offsetOfRequests, maxSocketsPerCall*int(unsafe.Sizeof(submission{})), access, unix.MAP_SHARED)
 	if queuesErr != nil || requestsErr != nil || r.layout.features&featureNativeWork == 0 {
@@ -90,7 +92,7 @@ func newRing() (*ring, error) {
 		return nil, errors.Join(errors.ErrUnsupported, queuesErr, requestsErr)
 	}
 	for i := range uint32(maxSocketsPerCall) { // slot i of the submission queue always refers to request i
-		r.word(r.layout.submissions.indexes + indexSize*i).Store(i)
+		r.word(indexesOffset + indexSize*i).Store(i)
 	}
 	return r, nil
 }
@@ -110,7 +112,7 @@ func (r *ring) word(offset uint32) *atomic.Uint32 {
 // That is less than count only if the kernel refused the rest, for example for lack of memory.
 func (r *ring) sendAll(count int) (performed int) {
 	head, tail := r.word(r.layout.submissions.head), r.word(r.layout.submissions.tail)
-	first := tail.Load() // head and tail count all requests since the start; the slot is that number modulo the size
+	first := tail.Load()
 	requests := (*[maxSocketsPerCall]submission)(unsafe.Pointer(&r.requests[0]))
 	for i := range r.sends[:count] {
 		send := &r.sends[i]

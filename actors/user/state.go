@@ -32,7 +32,7 @@ type State struct {
 	publishingPresence bool             // a publication is in progress
 	reportedAt         protocol.Instant // when the user's presence was last reported to the communities
 	gracePeriodEnd     protocol.Instant // 0: there is no grace period
-	connectionLostAt   protocol.Instant // when a client last lost its connection; 0: none did, or a client has connected since
+	connectionLostAt   protocol.Instant // when a client last lost its connection; 0: no client is expected back
 	offlineWhenSettled bool             // publish the user as offline once the activation is settled; a new client clears this
 	lastSeenWritten    protocol.Instant // the last value that this activation wrote to last_seen; 0: none
 

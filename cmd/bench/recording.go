@@ -51,24 +51,24 @@ func recording(ctx context.Context, s *setup) {
 	var sending sync.WaitGroup
 	defer sending.Wait()
 	defer cancel()
-	channel := newID()
+	channel := newID() // a voice channel, at the end of the community's list
 	s.execute(ctx, `INSERT INTO channel (id, community_id, name, type, is_private, position)
 		VALUES ($1, $2, 'recorded', 'VOICE', false, 99)`, channel, s.community)
-	var all []screen
+	var screens []screen
 	for _, u := range s.users[:screenCount] {
 		shared := shareScreen(ctx, &sending, client.API{Base: "http://" + server.addr}.WithToken(u.token), channel)
 		defer shared.room.Disconnect()
-		all = append(all, shared)
+		screens = append(screens, shared)
 	}
 	// The server need not become fully idle: what it uses without recordings is measured here and subtracted below.
 	_ = server.waitUntilIdle(ctx)
 	idle := server.cpuShare(ctx, measuredTime)
-	for _, shared := range all {
+	for _, shared := range screens {
 		shared.startRecording(ctx, channel)
 	}
 	check(pause(ctx, warmUpTime))
 	busy := server.cpuShare(ctx, measuredTime)
-	for _, shared := range all {
+	for _, shared := range screens {
 		shared.checkRecorded(ctx)
 	}
 	const msPerCore = 1000 // milliseconds of processor time that a fully used core spends per second

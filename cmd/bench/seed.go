@@ -14,7 +14,7 @@ import (
 	client "github.com/rookery-chat/rookery/cmd/load"
 )
 
-// insertUsers stores the users as members of the community, and creates the private channels. Restart the server
+// insertUsers creates allUsers members of the community, and the private channels. Restart the server
 // afterwards, because it keeps the community in memory and does not see the new rows.
 func (s *setup) insertUsers(ctx context.Context) {
 	db := s.connectDatabase(ctx)

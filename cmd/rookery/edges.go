@@ -71,7 +71,7 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 	if err != nil {
 		return nil, err
 	}
-	// keys.Cookies is not secret. As a suffix of cookie names, it keeps the cookies of several instances on one host apart.
+	// The suffix of cookie names keeps the cookies of several instances on one host apart. keys.Cookies is not secret.
 	cookieSuffix := keys.Cookies[:min(8, len(keys.Cookies))]
 	mediaWebhook := httpapi.Route{ // at which media servers report who joins or leaves
 		Method: http.MethodPost, Path: mediaReportPath, Handler: s.media.Reports(),
@@ -83,6 +83,7 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 		RefusedTypes: httpapi.ParseTypes(s.cfg.refusedTypes),
 		VideoStored:  func(ctx context.Context, id protocol.FileID) error { return s.jobs.EnqueueThumbnail(ctx, id) },
 		EndSockets: func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error {
+			// The user's actor closes the sockets of the ended logins.
 			_, err := s.node.Ask(ctx, string(protocol.KindUser), user.String(), &end)
 			return err
 		},

@@ -62,7 +62,7 @@ func cutNamespace(b []byte) (namespace string, rest []byte) {
 	return string(name), rest
 }
 
-// decodeConnect decodes the auth object of a CONNECT packet, which is optional.
+// decodeConnect decodes the rest of a CONNECT packet: nothing, or a JSON object with the client's credentials.
 func decodeConnect(namespace string, b []byte) (Packet, error) {
 	p := Packet{Kind: Connect, Namespace: namespace}
 	if len(b) == 0 {

@@ -14,18 +14,17 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// roomService returns a client of a LiveKit server. Here and below, api is the URL of the server that has the room,
-// perhaps on another node. All servers share key and secret.
-func (s *Server) roomService(api string) *lksdk.RoomServiceClient {
+// roomService returns a client of a LiveKit server, which may run on another node. All servers share key and secret.
+func (s *Server) roomService(serverURL string) *lksdk.RoomServiceClient {
 	if isInCluster := s.ExternalURL() == ""; isInCluster {
-		bypassProxy(api) // from now on, requests to this host skip the HTTP proxy
+		bypassProxy(serverURL) // from now on, requests to this host skip the HTTP proxy
 	}
-	return lksdk.NewRoomServiceClient(api, s.cfg.Key, s.cfg.Secret)
+	return lksdk.NewRoomServiceClient(serverURL, s.cfg.Key, s.cfg.Secret)
 }
 
 // Participants lists the people in a room, without recorders. The list is empty if the room does not exist.
-func (s *Server) Participants(ctx context.Context, api, room string) ([]protocol.VoiceParticipant, error) {
-	list, err := s.roomService(api).ListParticipants(ctx, &livekit.ListParticipantsRequest{Room: room})
+func (s *Server) Participants(ctx context.Context, serverURL, room string) ([]protocol.VoiceParticipant, error) {
+	list, err := s.roomService(serverURL).ListParticipants(ctx, &livekit.ListParticipantsRequest{Room: room})
 	if err != nil && !isNotFound(err) {
 		return nil, fmt.Errorf("list participants: %w", err)
 	}
@@ -47,8 +46,8 @@ func (s *Server) Participants(ctx context.Context, api, room string) ([]protocol
 }
 
 // Remove disconnects a participant. It is not an error if the participant is not in the room.
-func (s *Server) Remove(ctx context.Context, api, room, identity string) error {
-	_, err := s.roomService(api).RemoveParticipant(ctx, &livekit.RoomParticipantIdentity{Room: room, Identity: identity})
+func (s *Server) Remove(ctx context.Context, serverURL, room, identity string) error {
+	_, err := s.roomService(serverURL).RemoveParticipant(ctx, &livekit.RoomParticipantIdentity{Room: room, Identity: identity})
 	if err != nil && !isNotFound(err) {
 		return fmt.Errorf("remove a participant: %w", err)
 	}
@@ -56,14 +55,14 @@ func (s *Server) Remove(ctx context.Context, api, room, identity string) error {
 }
 
 // SetMuted mutes or unmutes a participant. The server ends and refuses the microphone tracks of muted participants.
-func (s *Server) SetMuted(ctx context.Context, api, room, identity string, muted bool) error {
+func (s *Server) SetMuted(ctx context.Context, serverURL, room, identity string, muted bool) error {
 	// The update replaces all permissions of the participant.
 	permission := &livekit.ParticipantPermission{CanPublish: true, CanSubscribe: true, CanPublishData: true, CanUpdateMetadata: true}
 	if muted {
 		permission.CanPublishSources = sourcesOfMuted // does not include the microphone
 	}
-	_, err := s.roomService(api).UpdateParticipant(ctx, &livekit.UpdateParticipantRequest{Room: room, Identity: identity, Permission: permission})
-	if err != nil {
+	update := &livekit.UpdateParticipantRequest{Room: room, Identity: identity, Permission: permission}
+	if _, err := s.roomService(serverURL).UpdateParticipant(ctx, update); err != nil {
 		return fmt.Errorf("change what a participant may publish: %w", err)
 	}
 	return nil

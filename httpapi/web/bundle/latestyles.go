@@ -48,10 +48,11 @@ func styleScript(path string) (string, error) {
 		return "", err
 	}
 	rules := strings.TrimSpace(string(result.OutputFiles[0].Contents))
-	rules = localClass.ReplaceAllString(rules, "."+filepath.Base(folder)+"$1") // in view/, .embed_title becomes .viewembed_title
-	classes := map[string]string{}
+	// In the folder view, .embed_title becomes .viewembed_title, which localClass matches too.
+	rules = localClass.ReplaceAllString(rules, "."+filepath.Base(folder)+"$1")
+	classes := map[string]string{} // for example "title": "viewembed_title"
 	for _, match := range localClass.FindAllStringSubmatch(rules, -1) {
-		fullName, sourceName := match[1], match[2] // viewembed_title, title
+		fullName, sourceName := match[1], match[2]
 		classes[sourceName] = fullName
 	}
 	var script strings.Builder

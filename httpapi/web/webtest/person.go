@@ -92,8 +92,8 @@ func startBrowser(additional ...chromedp.ExecAllocatorOption) context.Context {
 // NewVisitor opens a window for a new user without cookies. The test fails if the browser reports an error.
 func (s *Server) NewVisitor(t testing.TB, w Window) *Person {
 	t.Helper()
-	sharedBrowser, ownCookiesAndStorage := s.browser(), chromedp.WithNewBrowserContext()
-	return s.newTab(sharedBrowser, t, w, ownCookiesAndStorage)
+	ownCookiesAndStorage := chromedp.WithNewBrowserContext()
+	return s.newTab(s.browser(), t, w, ownCookiesAndStorage)
 }
 
 // SecondTab opens another tab in the browser of the same person.
@@ -119,7 +119,7 @@ func (s *Server) newTab(parent context.Context, t testing.TB, w Window, options 
 	if err := chromedp.Do(ctx); err != nil { // without steps, Do only opens the tab
 		t.Fatal(err)
 	}
-	if err := chromedp.Listen(ctx, p.listen); err != nil {
+	if err := chromedp.Listen(ctx, p.recordError); err != nil {
 		t.Fatal(err)
 	}
 	p.Resize(w)
@@ -142,8 +142,8 @@ func (p *Person) Resize(w Window) {
 // screenshotCount counts the screenshots of failed tests.
 var screenshotCount atomic.Int64
 
-// listen records uncaught exceptions, calls of console.error, and violations of the content security policy.
-func (p *Person) listen(event any) {
+// recordError records uncaught exceptions, calls of console.error, and violations of the content security policy.
+func (p *Person) recordError(event any) {
 	var text string
 	switch e := event.(type) {
 	case *runtime.EventExceptionThrown:

@@ -79,18 +79,18 @@ func (r *placeReader) readFile(ctx context.Context) error {
 	}
 	defer in.Close()
 	counted := &countingReader{Reader: in}
-	var fatalErr error // stops the whole import, while an error of the splitter ends only this file
-	damaged := 0
-	// problem is the reason why this one message cannot be imported. An error result ends the reading of the file.
-	onMessage := func(raw []byte, problem error) error {
+	var fatalErr error // stops the whole import
+	skipped := 0
+	// The splitter calls onMessage for each message, until onMessage returns an error. damage affects only this message.
+	onMessage := func(raw []byte, damage error) error {
 		r.out.Progress(r.done + counted.n)
 		var m *message
-		if problem == nil {
-			m, problem = r.decode(raw)
+		if damage == nil {
+			m, damage = r.decode(raw)
 		}
-		if problem != nil {
-			r.out.LeaveOut(r.locationOf(idOf(raw)), importer.KindMessage, problem.Error())
-			if damaged++; damaged > maxDamaged {
+		if damage != nil {
+			r.out.LeaveOut(r.locationOf(idOf(raw)), importer.KindMessage, damage.Error())
+			if skipped++; skipped > maxDamaged {
 				return errTooDamaged
 			}
 			return nil
@@ -99,12 +99,12 @@ func (r *placeReader) readFile(ctx context.Context) error {
 		return fatalErr
 	}
 	skipTopLevelField := func(string, []byte) (keepReading bool) { return true }
-	err = newSplitter(counted).document(skipTopLevelField, onMessage)
+	fileErr := newSplitter(counted).document(skipTopLevelField, onMessage)
 	if fatalErr != nil {
 		return fatalErr
 	}
-	if err != nil {
-		r.out.LeaveOut(shortPath(r.file.path), archive.KindExport, incompleteReasons[err])
+	if fileErr != nil { // the import continues with the next file
+		r.out.LeaveOut(shortPath(r.file.path), archive.KindExport, incompleteReasons[fileErr])
 	}
 	return nil
 }
