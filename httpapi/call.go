@@ -44,18 +44,19 @@ func (s *Server) countCall(ctx context.Context, c *operationCall) (limits []Limi
 	if s.limiter == nil || limits == nil || c.caller.Operator {
 		return nil, hitResult{refusedBy: notRefused}
 	}
-	key := protocol.NetworkOf(c.address)
-	countsPerUser := !c.caller.Anonymous() && !c.route.perNetwork
-	if countsPerUser {
-		key = c.caller.UserID.String()
-	} else if c.route.name == protocol.SessionRefresh.Name { // its caller is anonymous: the access token may have expired
-		if user := s.refreshingUser(c); user != "" { // the request has a valid refresh token of this user
-			// Count per network and user, because everybody in an office shares one network and might refresh at once.
-			// refreshLimits are high, because every browser tab refreshes its token.
-			key, limits = key+"|"+user, refreshLimits
+	client := protocol.NetworkOf(c.address) // whose calls are counted together
+	switch {
+	case !c.caller.Anonymous() && !c.route.perNetwork:
+		client = c.caller.UserID.String()
+	case c.route.name == protocol.SessionRefresh.Name:
+		// The caller of a refresh is anonymous, but a valid refresh token names the user. Count per network and user,
+		// because everybody in an office shares one network and might refresh at once.
+		if user := s.refreshingUser(c); user != "" {
+			client += "|" + user
+			limits = refreshLimits // high, because every browser tab refreshes its token
 		}
 	}
-	return limits, s.countHit(ctx, c.route.name+"|"+key, limits)
+	return limits, s.countHit(ctx, c.route.name+"|"+client, limits)
 }
 
 // logCall logs a problem that does not make the call fail.

@@ -15,7 +15,7 @@ import (
 // sockets too, and Call enforces them. It is false for RESTOnly operations, which sockets cannot call at all.
 func (s *Server) HandlesSocketCall(op *protocol.Operation) bool {
 	route := s.routesByName[op.Name]
-	hasStrictLimits := !appliesOnlyToREST(op.Rate) // sockets skip the ordinary limits, because they have their own
+	hasStrictLimits := !appliesOnlyToREST(op.Rate) // ordinary limits apply only to REST, because sockets have their own
 	return route != nil && !op.RESTOnly && (route.login != nil || hasStrictLimits)
 }
 

@@ -24,6 +24,7 @@ const (
 	uploadPartSize    = 5 << 20 // bytes; S3 allows no smaller parts
 	uploadConcurrency = 2       // parts that one upload sends at the same time, each from memory
 	blobListPage      = 1000    // blobs that list reads at once
+	thumbnailFolder   = "thumbnails/"
 )
 
 // ErrNoBlob means that there is no blob (the bytes of one file) with the given path.
@@ -147,8 +148,6 @@ func NewBlobPath() string {
 	name := randomHex(16 /* bytes */)
 	return name[:2] + "/" + name[2:]
 }
-
-const thumbnailFolder = "thumbnails/"
 
 // ThumbnailPath returns the path of the thumbnail of a video.
 func ThumbnailPath(id protocol.FileID) string { return thumbnailFolder + id.String() + ".jpg" }

@@ -9,7 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// importedText is the kind of the import_row that records a replaced text. Its foreign_id holds the copied edited_at.
+// importedText is the kind of an import_row that says: a run has replaced this message's text. The row's foreign_id is
+// not an ID here, but the time of the edit that the run has copied.
 const importedText = "text of a message"
 
 var (
@@ -17,8 +18,8 @@ var (
 	//   - 2 (ImportCounted): this run, $1, has already replaced the text.
 	//   - 1 (ImportAdded): replace the text, because it is older and nobody has deleted or edited the message here.
 	//   - 3 (ImportKnown): keep the text.
-	// An edit was made here if it is later than the start of the run that stored the text, unless that run has copied it:
-	// a run that starts at 10:00 can copy an edit made on the other server at 10:05.
+	// Example: the run that stored the text started at 10:00. Then m.edited_at 09:00 was imported, and 10:05 is an edit
+	// made here. But if replaced.foreign_id is 10:05 too, the run copied that edit from the other server while it ran.
 	selectTextState = query(`
 		SELECT CASE WHEN replaced.run_id = $1 THEN 2 WHEN EXISTS (
 			SELECT FROM message m JOIN import_run run ON run.id = coalesce(replaced.run_id, imported.run_id)
@@ -39,7 +40,7 @@ var (
 )
 
 // updateEdited replaces the texts of messages that were edited on the other server since they were imported.
-// It takes the leases of their places, so that no actor keeps an old text in memory, and adds them to leases.
+// It takes the leases of their places, so that no actor keeps an old text in memory. The map leases gets the new leases.
 func (i *Import) updateEdited(ctx context.Context, tx pgx.Tx, messages []*ImportMessage, leases map[protocol.Place]Owner) error {
 	var edited []*ImportMessage
 	for _, m := range messages {
@@ -49,21 +50,21 @@ func (i *Import) updateEdited(ctx context.Context, tx pgx.Tx, messages []*Import
 			edited = append(edited, m)
 		}
 	}
-	edited, err := i.findOutdated(ctx, tx, edited)
-	if err != nil || len(edited) == 0 {
+	outdated, err := i.findOutdated(ctx, tx, edited)
+	if err != nil || len(outdated) == 0 {
 		return err
 	}
-	if err := i.takeLeases(ctx, tx, edited, leases); err != nil {
+	if err := i.takeLeases(ctx, tx, outdated, leases); err != nil {
 		return err
 	}
-	edited, err = i.findOutdated(ctx, tx, edited) // again, because users could edit them until the leases were taken
-	if err != nil || len(edited) == 0 {
+	outdated, err = i.findOutdated(ctx, tx, outdated) // again, because users could edit them until the leases were taken
+	if err != nil || len(outdated) == 0 {
 		return err
 	}
-	rows, ids, extras := make([]Row, len(edited)), make([]protocol.MessageID, len(edited)), make([][]byte, len(edited))
-	for n, m := range edited {
+	rows, ids, extras := make([]Row, len(outdated)), make([]protocol.MessageID, len(outdated)), make([][]byte, len(outdated))
+	for n, m := range outdated {
 		rows[n] = &EditRow{ID: m.ID, EditedAt: *m.EditedAt, SearchText: m.SearchText, Spans: m.Spans}
-		ids[n], extras[n] = m.ID, (&MessageRow{Message: &m.Message}).extra()
+		ids[n], extras[n] = m.ID, (&MessageRow{Message: &m.Message}).extra() // m.Extra as JSON, or nil
 		m.Outcome = ImportAdded
 		m.recordChange("it was edited on the other server since the last import: its text is replaced") // for the report
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 // messageColumns select a whole message from messageTable, with its reactions and attachments, as one row. So a single
-// statement reads a page, and all parts of a message are consistent.
+// statement reads a page, and all parts of a message are consistent. The attachments are one text: {"id":…},{"id":…}.
 const messageColumns = `
 	m.id, m.channel_id, m.direct_message_group_id, m.author_id, m.sent_at, m.edited_at, m.deleted_at,
 	m.pending_attachments, m.search_text, m.pinned, m.pinned_at, m.pinned_by, m.deleted_by, m.deleted_by_reason,
@@ -37,7 +37,7 @@ const attachmentText = `'{"id":"' || f.id || '","filename":' || to_json(f.filena
 type logQueries struct {
 	// Pages with at most $2 messages.
 	recent        string // the newest messages
-	older, newer  string // the messages just before or just after the seq $3; the oldest page comes after the seq 0
+	older, newer  string // the messages just before or just after the seq $3
 	before, after string // the messages just before or just after the message with the ID $3
 
 	around      string // the page around a message, for MessagesAround
@@ -47,7 +47,7 @@ type logQueries struct {
 }
 
 var messageQueries = forChannelsAndGroups(func(column string) *logQueries {
-	// The history has neither replies in threads nor deleted messages.
+	// history selects the messages of the conversation $1, except for thread replies and deleted messages.
 	history := `SELECT ` + messageColumns + messageTable + `
 		WHERE m.` + column + ` = $1 AND m.parent_message_id IS NULL AND m.deleted_at IS NULL`
 	// The seq is null if the message $3 is in another conversation. Then the page is empty.
@@ -60,7 +60,7 @@ var messageQueries = forChannelsAndGroups(func(column string) *logQueries {
 		after:  query(history + ` AND m.seq > ` + seqOfMessage + ` ORDER BY m.seq LIMIT $2`),
 
 		// Here $2 is a message and $3 a count. The anchor is that message or, for a reply, the first message of its thread.
-		// With $3 = 10, the rows are the anchor with 11 older messages, and 11 newer ones. An 11th shows that there are more.
+		// $3 = 10 selects the anchor and up to 11 messages on each side. The 11th only shows that this side has more than 10.
 		around: query(`WITH anchor AS (SELECT t.seq FROM message t
 				WHERE t.id = coalesce((SELECT r.parent_message_id FROM message r WHERE r.id = $2 AND r.deleted_at IS NULL), $2)
 					AND t.` + column + ` = $1 AND t.parent_message_id IS NULL AND t.deleted_at IS NULL)

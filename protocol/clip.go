@@ -70,9 +70,10 @@ func ClipPlace(destination string, channel *ChannelID, group *GroupID) (Place, e
 	case destination == ClipToGroup && group != nil:
 		return InGroup(*group), nil
 	}
-	idFields := map[string]string{ClipToChannel: "targetChannelId", ClipToGroup: "targetDirectMessageGroupId"}
-	missing := idFields[destination] // reported like an id that is not a valid UUID
-	return Place{}, Invalid([]FieldError{{Field: missing, Rule: "isUuid", Message: missing + " must be a UUID"}})
+	// The id is missing. Clients get the same error as for a malformed id.
+	fieldByDestination := map[string]string{ClipToChannel: "targetChannelId", ClipToGroup: "targetDirectMessageGroupId"}
+	field := fieldByDestination[destination]
+	return Place{}, Invalid([]FieldError{{Field: field, Rule: "isUuid", Message: field + " must be a UUID"}})
 }
 
 // Messages to the actors of channels and direct message groups.

@@ -24,7 +24,7 @@ type ClaimLink struct {
 	ExpiresAt Instant `json:"expiresAt"`
 }
 
-// ClaimLinkGrant means that the caller may create a link for a member of the community. The edge creates it.
+// ClaimLinkGrant means that the caller may create a link for a member of the community. The edge creates the link.
 type ClaimLinkGrant struct{}
 
 // GetClaim asks which placeholder a link is for.

@@ -41,7 +41,7 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 		return s.db.AddChannelMember(ctx, t.Owner, m)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.recordPrivateMember(c.ID, m.UserID)
-		// Go on even if the channel keeps the user's cached rights. At worst, it refuses the user for a few more seconds.
+		// Ask the channel to drop the user's cached rights. If that fails, it refuses the user for a few more seconds.
 		afterInvalidating := func(turn.Turn, error) (turn.Outcome, error) { return s.channelMemberAdded(m), nil }
 		return s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{m.UserID}, afterInvalidating)
 	})
@@ -156,7 +156,8 @@ func (s *State) channelEvent(name string, c protocol.Channel) protocol.Event {
 	return s.eventAboutChannel(c, name, protocol.ChannelChanged{CommunityID: s.id, Channel: c})
 }
 
-// eventAboutChannel returns an event for all members. For a private channel, only members who see it in their list get it.
+// eventAboutChannel returns an event for all members of the community. For a private channel, the event goes only to its
+// room and to its observers. An observer sees the channel in their list, but their sockets are not in its room.
 func (s *State) eventAboutChannel(c protocol.Channel, name string, payload any) protocol.Event {
 	e := s.eventForMembers(name, payload)
 	if c.IsPrivate {
@@ -166,7 +167,6 @@ func (s *State) eventAboutChannel(c protocol.Channel, name string, payload any) 
 }
 
 // maxObservers limits how many observers get an event. The others see a change when they reload their channels.
-// The observers of a private channel see it in their list, but their sockets are not in its room.
 const maxObservers = 1024
 
 // observerTopics returns the topics of the observers: channel members who may not read, and others who may manage channels.
@@ -197,7 +197,7 @@ func (s *State) channelMadePrivate(t turn.Turn, c protocol.Channel, members []pr
 	}
 	deleted := s.eventForMembers("channelDeleted", protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID})
 	deleted.Without = room // the sockets that remain in the room do not get this event
-	// Observers are outside the room, so they get both events. In this order, they remove the channel and add it again.
+	// Observers get both events: channelDeleted removes the channel from their list, and channelUpdated adds it again.
 	events := []protocol.Event{deleted, s.channelEvent("channelUpdated", c)}
 	afterInvalidating := replyIfAcknowledged(turn.Outcome{Reply: &c}) // only the reply waits for the channel, not the events
 	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, afterInvalidating, events...)

@@ -35,17 +35,17 @@ type State struct {
 	recentSends     recentSends                                       // to recognize repeated requests
 	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // for slow mode, which may be turned on at any time
 	typing          map[protocol.UserID]typingState
-	pendingReceipts map[protocol.UserID]protocol.ReadPosition // a sender has read up to their own message
+	pendingReceipts map[protocol.UserID]protocol.ReadPosition // not stored yet; sending a message sets one
 
 	lastUpload   map[protocol.MessageID]protocol.Instant    // time of the latest upload, for messages that expect more files
 	noticeFilter noticeFilter                               // decides which messages get a notice
 	throttled    map[protocol.MessageID]*throttledReactions // messages whose reaction events are rate limited
 
-	queues  map[queueKey][]chan struct{} // one Go channel per request that waits for Postgres; no queue is empty
+	queues  map[queueKey][]chan struct{} // requests that wait for Postgres, by message or author; no queue is empty
 	storage storage                      // reads from Postgres what is not in memory
 	// Messages deleted while a load was running. The load may still return them or their replies, which must be ignored.
 	deletedDuringLoad map[protocol.MessageID]struct{}
-	erasures          erasures // limits the events about messages that a background job deletes
+	erasures          erasures // counts the messages that a background job deletes, to limit their events
 }
 
 // entry is a message in memory. Never change msg or reactions in place: replies, rows and events point to them.
@@ -102,12 +102,12 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 	if stored.HasOlderMessages && len(stored.Messages) > 0 {
 		s.recent.evictedSeq = stored.Messages[0].Seq - 1 // treat older messages as if they had been dropped from recent
 	}
-	highestMissingSeq := s.lastSeq // for example, lastSeq 9 and the loaded seqs 5, 8, 9 give 7
+	// Thread replies are not loaded, so any missing seq may be a reply: with lastSeq 9 and the loaded seqs 5, 8 and 9,
+	// the highest missing seq is 7. A client that reconnects with a seq below 7 must fetch everything again.
+	highestMissingSeq := s.lastSeq
 	for i := len(stored.Messages) - 1; i >= 0 && stored.Messages[i].Seq == highestMissingSeq; i-- {
 		highestMissingSeq--
 	}
-	// Thread replies are not loaded, so that seq may be a reply. A client that reconnects with a lower seq may lack the
-	// reply, and must fetch everything again.
 	s.changes.evictedReplySeq = highestMissingSeq
 	for _, sent := range stored.RecentSends {
 		s.recentSends.add(sentMessage{id: sent.ID, author: sent.Author, nonce: sent.Nonce, at: sent.SentAt})

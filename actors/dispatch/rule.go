@@ -93,9 +93,9 @@ func compileRules(field, tag string, t reflect.Type) *ruleSet {
 			set.queryUUID = true
 		case "queryInt": // a page size up to maxLimit; the argument is the default
 			set.queryInt = &intQuery{defaultValue: float64(mustAtoi(field, arg)), min: 1, max: maxLimit}
-		case "queryLimit": // the same without a default; strict: a missing or non-numeric value is an error
+		case "queryLimit": // a page size up to maxLimit; a missing or non-numeric value is an error
 			set.queryInt = &intQuery{strict: true, min: 1, max: maxLimit}
-		case "queryOffset": // the argument is the default
+		case "queryOffset": // a row number from 0; the argument is the default
 			set.queryInt = &intQuery{defaultValue: float64(mustAtoi(field, arg)), max: math.MaxInt32}
 		case "queryWindow": // a page size; the argument is both the default and the maximum
 			set.queryInt = &intQuery{defaultValue: float64(mustAtoi(field, arg)), min: 1, max: float64(mustAtoi(field, arg))}
@@ -115,7 +115,7 @@ func compileRules(field, tag string, t reflect.Type) *ruleSet {
 const maxSafeInteger = 1<<53 - 1
 
 // newRule compiles one rule for a field of type t. arg is the text after "=" in the tag. afterArray means that the rule
-// "array" comes earlier in the tag.
+// "array" comes earlier in the tag. Rules for elements then accept a non-array, so that it is reported only once.
 func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	hasType := func(expected gjson.Type) func(value) bool { return func(v value) bool { return v.Type == expected } }
 	matches := func(pattern *regexp.Regexp) func(value) bool {
@@ -124,7 +124,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	eachElement := func(passes func(value) bool) func(value) bool {
 		return func(v value) bool {
 			if !v.IsArray() {
-				return afterArray // fail, unless the rule "array" has already reported the wrong type
+				return afterArray // pass if the rule "array" has already reported the wrong type
 			}
 			allPass := true
 			v.ForEach(func(_, element value) bool { allPass = passes(element); return allPass })
@@ -207,9 +207,9 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 // a number itself. "atMost" is like "max", but lets values of the wrong type pass, because another rule reports them.
 func newBound(field, name string, limit int, t reflect.Type) rule {
 	isText, isMin := kindOf(t) == reflect.String, name == "min"
-	expected, size := gjson.Number, func(v value) float64 { return v.Num }
+	expectedType, measure := gjson.Number, func(v value) float64 { return v.Num }
 	if isText {
-		expected, size = gjson.String, func(v value) float64 { return float64(protocol.CountCharacters(v.Str)) }
+		expectedType, measure = gjson.String, func(v value) float64 { return float64(protocol.CountCharacters(v.Str)) }
 	}
 	var r rule
 	switch {
@@ -223,13 +223,13 @@ func newBound(field, name string, limit int, t reflect.Type) rule {
 		r = rule{name: "max", message: fmt.Sprintf("%s must not be greater than %d", field, limit)}
 	}
 	r.passes = func(v value) bool {
-		if v.Type != expected {
+		if v.Type != expectedType {
 			return name == "atMost" // only "atMost" lets a value of the wrong type pass
 		}
 		if isMin {
-			return size(v) >= float64(limit)
+			return measure(v) >= float64(limit)
 		}
-		return size(v) <= float64(limit)
+		return measure(v) <= float64(limit)
 	}
 	return r
 }

@@ -82,13 +82,13 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 	report := &failoverReport{shard: s.ref, request: m}
 	if room := s.rooms.byTopic[m.event.Stream]; room != nil {
 		lastStoredSeq, nextOwnerEpoch := m.event.Seq, m.event.Epoch
-		if room.newestBeforeRecent.Seq <= lastStoredSeq { // the newest message that is too old for room.recent is stored
-			report.newest = room.newestBeforeRecent
+		if isStored := room.newestBeforeRecent.Seq <= lastStoredSeq; isStored {
+			report.newest = room.newestBeforeRecent // the last message that was dropped from room.recent
 		}
 		for _, d := range room.recent {
 			ev := d.frame.Event()
 			switch {
-			case ev.Epoch >= nextOwnerEpoch: // the next owner has published it
+			case ev.Epoch >= nextOwnerEpoch: // skip it: the next owner has published it
 			case ev.Seq <= lastStoredSeq: // a stored message, or another kind of event (its Seq is 0)
 				report.newest = newerMessage(report.newest, ev)
 			case d.position > room.repairedUpTo: // not stored, and not withdrawn by an earlier failover
@@ -161,7 +161,7 @@ func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 // fetchMissed asks the next owner for the messages that shards lack. The answer arrives as *missedMessages.
 func (f *front) fetchMissed(stream protocol.Topic, running *failover) {
 	mostBehind := slices.MinFunc(running.behind, func(a, b *failoverReport) int { return cmp.Compare(a.newest.Seq, b.newest.Seq) })
-	ask := &protocol.AskMissed{LastMessage: mostBehind.newest, LastChange: protocol.RevMark{Rev: -1}} // -1: the rev is unknown
+	ask := &protocol.AskMissed{LastMessage: mostBehind.newest, LastChange: protocol.RevMark{Rev: -1 /* unknown */}}
 	root, self, node := f.ctx.ActorSystem().Root, f.ctx.Self(), f.relay.node
 	go func() {
 		ctx, cancel := context.WithTimeout(context.Background(), missedTimeout)
@@ -209,7 +209,7 @@ func (f *front) sendRepair(report *failoverReport, e protocol.Event) {
 	f.ctx.Send(report.shard.pid, d)
 }
 
-// endFailover delivers the events of the queue, and then the requests to resume a session that had to wait for them.
+// endFailover delivers the queued events. Then it forwards the requests to resume a session, which waited for them.
 func (f *front) endFailover(stream protocol.Topic, ended *failover) {
 	delete(f.failovers, stream)
 	f.queuedForFailovers -= len(ended.queue)

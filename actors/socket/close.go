@@ -31,7 +31,7 @@ func (s *Socket) abort(err error) {
 // close starts the closing handshake. The caller holds the mutex. Each step of the handshake sets a bit in s.flags:
 //
 //  1. closing: close has queued the close frame after the waiting frames.
-//  2. closeReported: the reading goroutine calls OnClose. This does not wait for step 3, and may also come after it.
+//  2. closeReported: the reading goroutine calls OnClose. Steps 2 and 3 can happen in either order.
 //  3. writeShut: the last byte is written, and the write side is shut down.
 //  4. abandoned: the peer has closed the connection, or Config.Linger has passed. The socket skips this wait if the
 //     peer's close frame came first (flag peerClosed).
@@ -131,17 +131,17 @@ func (s *Socket) mayRelease() bool {
 	return s.isAny(abandoned) || (s.isAny(peerClosed) && s.isAny(writeShut))
 }
 
-// reportClose calls OnClose once for a closing socket, and returns mayRelease. It runs on the reading goroutine.
+// reportClose calls OnClose once for a closing socket, and returns s.mayRelease(). It runs on the reading goroutine.
 func (s *Socket) reportClose() (mayRelease bool) {
 	s.mu.Lock()
-	report := s.isAny(closing) && !s.isAny(closeReported)
-	if report {
+	mustReport := s.isAny(closing) && !s.isAny(closeReported)
+	if mustReport {
 		s.flags |= closeReported
 	}
 	mayRelease = s.mayRelease()
 	err := s.closeErr
 	s.mu.Unlock()
-	if report {
+	if mustReport {
 		s.handler.OnClose(s, err)
 	}
 	return mayRelease

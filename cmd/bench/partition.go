@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -109,9 +110,11 @@ func (m *storedMessages) measurePartitioning(ctx context.Context) {
 
 // partitionMessages makes the table of messages the first partition of a new table.
 func partitionMessages(ctx context.Context, db *pgx.Conn) {
-	tomorrow := time.Now().Add(24 * time.Hour).UnixMilli() // the ids of messages begin with their time
-	boundary := fmt.Sprintf("%012x%020d", tomorrow, 0)     // the smallest UUID with that time, as 32 hexadecimal digits
-	must(db.Exec(ctx, "SET lock_timeout = '500ms'"))       // short: the server's queries queue behind a waiting statement
+	// The id of a message has 32 hexadecimal digits, and the first 12 are its time.
+	tomorrow := time.Now().Add(24 * time.Hour).UnixMilli()
+	boundary := fmt.Sprintf("%012x", tomorrow) + strings.Repeat("0", 20) // the smallest id with that time
+
+	must(db.Exec(ctx, "SET lock_timeout = '500ms'")) // short: the server's queries queue behind a waiting statement
 	execRetryingLocks(ctx, db, fmt.Sprintf(addBoundary, boundary))
 	execRetryingLocks(ctx, db, validateBoundary)
 	execRetryingLocks(ctx, db, fmt.Sprintf(swapTables, boundary))
@@ -127,8 +130,8 @@ func execRetryingLocks(ctx context.Context, db *pgx.Conn, sql string) {
 	const lockNotAvailable, deadlockDetected = "55P03", "40P01"
 	for attempt := 1; ; attempt++ {
 		_, err := db.Exec(ctx, sql)
-		refusal, isRefused := errors.AsType[*pgconn.PgError](err)
-		isLockError := isRefused && (refusal.Code == lockNotAvailable || refusal.Code == deadlockDetected)
+		pgErr, isPgErr := errors.AsType[*pgconn.PgError](err)
+		isLockError := isPgErr && (pgErr.Code == lockNotAvailable || pgErr.Code == deadlockDetected)
 		if !isLockError || attempt == lockAttempts {
 			check(err)
 			return

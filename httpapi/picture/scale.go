@@ -50,30 +50,31 @@ func Scale(in io.ReadSeeker, width int) ([]byte, error) {
 // shrink scales a picture to a size. It first averages blocks of pixels, because interpolation of the full picture
 // would need much memory.
 func shrink(full image.Image, size image.Point) *image.RGBA {
-	averaged := averageBlocks(full, max(1, full.Bounds().Dx()/size.X))
+	blockSize := max(1, full.Bounds().Dx()/size.X) // from 1000 to 300 pixels: blocks of 3 x 3 give 333 pixels
+	averaged := averageBlocks(full, blockSize)
 	scaled := image.NewRGBA(image.Rectangle{Max: size})
 	xdraw.ApproxBiLinear.Scale(scaled, scaled.Bounds(), averaged, averaged.Bounds(), xdraw.Src, nil)
 	return scaled
 }
 
-// averageBlocks replaces each square of block x block pixels by one pixel with the average color. It converts only one
-// row of squares at a time to RGBA. It ignores pixels at the right and lower edge that fill no square.
-func averageBlocks(full image.Image, block int) *image.RGBA {
+// averageBlocks replaces each block of blockSize x blockSize pixels by one pixel with the average color. It converts only
+// one row of blocks at a time to RGBA. It ignores pixels at the right and lower edge that fill no block.
+func averageBlocks(full image.Image, blockSize int) *image.RGBA {
 	bounds := full.Bounds()
-	out := image.NewRGBA(image.Rect(0, 0, max(1, bounds.Dx()/block), max(1, bounds.Dy()/block)))
-	// A very narrow or flat picture may be smaller than one square.
-	blockWidth, blockHeight := min(block, bounds.Dx()), min(block, bounds.Dy())
-	strip := image.NewRGBA(image.Rect(0, 0, bounds.Dx(), blockHeight)) // the current row of squares
+	out := image.NewRGBA(image.Rect(0, 0, max(1, bounds.Dx()/blockSize), max(1, bounds.Dy()/blockSize)))
+	// A very narrow or flat picture may be smaller than one block.
+	blockWidth, blockHeight := min(blockSize, bounds.Dx()), min(blockSize, bounds.Dy())
+	strip := image.NewRGBA(image.Rect(0, 0, bounds.Dx(), blockHeight)) // the current row of blocks
 	pixelsPerBlock := uint32(blockWidth * blockHeight)                 // #nosec G115 -- at most maxDecodedPixels
-	sums := make([]uint32, 4*out.Rect.Dx())                            // red, green, blue and alpha of each square
+	sums := make([]uint32, 4*out.Rect.Dx())                            // red, green, blue and alpha of each block
 	for y := range out.Rect.Dy() {
-		draw.Draw(strip, strip.Rect, full, image.Pt(bounds.Min.X, bounds.Min.Y+y*block), draw.Src)
+		draw.Draw(strip, strip.Rect, full, image.Pt(bounds.Min.X, bounds.Min.Y+y*blockSize), draw.Src)
 		clear(sums)
 		for lineIndex := range blockHeight {
 			line := strip.Pix[lineIndex*strip.Stride:] // a pixel has 4 bytes: red, green, blue and alpha
 			for x := range out.Rect.Dx() {
 				sum := sums[4*x : 4*x+4]
-				pixels := line[4*x*block:] // from the left edge of square x
+				pixels := line[4*x*blockSize:] // from the left edge of block x
 				for i := 0; i < 4*blockWidth; i += 4 {
 					sum[0] += uint32(pixels[i])
 					sum[1] += uint32(pixels[i+1])

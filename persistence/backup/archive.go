@@ -21,7 +21,7 @@ const maxWindow = 128 << 20
 
 // Archive is an archive in a file.
 type Archive struct {
-	Summary  // has the Manifest with its Tables, and the number of Missing files
+	Summary  // Open sets its Manifest, and Check its number of Missing files
 	file     *os.File
 	size     int64
 	progress Progress
@@ -82,7 +82,7 @@ func (a *Archive) read(ctx context.Context, step string, f func(entry) error) er
 	if _, err := a.file.Seek(0, io.SeekStart); err != nil {
 		return err
 	}
-	bytesRead := &counter{ctx: ctx, report: a.progress, step: step, total: a.size} // also aborts the reading when ctx ends
+	bytesRead := &counter{ctx: ctx, report: a.progress, step: step, total: a.size} // an io.Writer; fails when ctx ends
 	plain, err := decompress(io.TeeReader(a.file, bytesRead))
 	if err != nil {
 		return err

@@ -105,8 +105,8 @@ func installAdvice(version int, installed []int) string {
 		command = fmt.Sprintf("brew install postgresql@%d", version)
 	}
 	advice := fmt.Sprintf("install Postgres %d", version)
-	if len(installed) > 0 && slices.Max(installed) > version { // "it" in the advice is this newer version
-		advice += " beside it and start again, which upgrades the data"
+	if hasNewer := len(installed) > 0 && slices.Max(installed) > version; hasNewer {
+		advice += " beside it and start again, which upgrades the data" // "it" is the newer version
 	}
 	if command != "" {
 		advice += ": " + command

@@ -29,7 +29,7 @@ const (
 // resume prepares to continue after the segments that an earlier process has imported into the Buffer.
 func (e *Egress) resume() error {
 	if n := len(e.Buffer.segments); n > 0 {
-		e.converter = newTransportConverter(e.Buffer.segments[n-1].end()) // converts MPEG-TS to segments of the Buffer
+		e.converter = newTransportConverter(e.Buffer.segments[n-1].end()) // new segments start at this position
 		e.converter.afterGap = true                                       // the time between the processes is a gap
 	}
 	names, _, err := e.listedSegments()
@@ -59,16 +59,16 @@ func (e *Egress) importSegments() error {
 			e.failedAttempts, e.converter.afterGap = 0, false
 		} else {
 			e.failedAttempts++
-			isMissing, isUnusable := errors.Is(err, fs.ErrNotExist), errors.Is(err, ErrTransport) // an unusable MPEG-TS file
-			if mayRetry := (isMissing || isUnusable) && e.failedAttempts != failAfter; !mayRetry {
+			isBadSegment := errors.Is(err, fs.ErrNotExist) || errors.Is(err, ErrTransport) // missing, or unusable as MPEG-TS
+			if !isBadSegment || e.failedAttempts == failAfter {
 				return err
 			}
-			if e.failedAttempts%skipAfter != 0 {
+			if mustSkip := e.failedAttempts%skipAfter == 0; !mustSkip {
 				return nil // the next call tries the segment again
 			}
 			e.cfg.Log.Warn("a recording has a gap: a segment of LiveKit Egress is missing or unusable",
 				"recording", e.dir, "segment", name, "error", err)
-			e.converter.afterGap = true // skip the segment
+			e.converter.afterGap = true // this segment is skipped, so the next one follows a gap
 		}
 		e.imported[name] = true
 		_ = os.Remove(filepath.Join(e.dir, name)) // if this fails, the file is deleted with the recording

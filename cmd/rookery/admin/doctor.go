@@ -130,7 +130,7 @@ func (e *examination) checkServer(ctx context.Context) {
 	}
 }
 
-// firstLine returns the first line of the error's text, or a stand-in if the text is empty.
+// firstLine returns the first line of the error's text, or "it gives no reason" if the text is empty.
 func firstLine(err error) string {
 	line, _, _ := strings.Cut(strings.TrimSpace(err.Error()), "\n")
 	return cmp.Or(line, "it gives no reason")

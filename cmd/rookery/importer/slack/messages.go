@@ -99,8 +99,7 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	if edited, _, ok := parseTS(string(m.Edited.TS)); ok {
 		record.EditedAt = edited
 	}
-	author := s.author(m)
-	isUnlisted := author.DisplayName != "" // the lists of users do not have this author
+	author, isUnlisted := s.author(m)
 	if isUnlisted {
 		if err := out.Add(location, author); err != nil {
 			return err
@@ -123,7 +122,7 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	if err := out.Add(location, record); err != nil {
 		return err
 	}
-	if c.hasPins { // the pins were already passed on together with the channel
+	if c.hasPins { // the list of channels names this channel's pins, and they are passed on from there
 		return nil
 	}
 	for _, conversationID := range m.PinnedTo {
@@ -134,8 +133,8 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	return nil
 }
 
-// addContent sets the text, the files and the extra of record. The extra has the cards, and says whether a bot wrote
-// the message.
+// addContent sets the text and the files of record. It also sets record.Extra, which has the cards and says whether a
+// bot wrote the message.
 func (s *Source) addContent(location string, c *conversation, m *message, record *importer.Message,
 	out importer.Output) {
 	text := cmp.Or(string(m.Text), string(m.Comment.Text), textOfBlocks(m.Blocks))
@@ -170,9 +169,9 @@ func (s *Source) addContent(location string, c *conversation, m *message, record
 	record.Extra = rules.FitExtra(extra) // shortened to the limits of this server; nil if it is empty
 }
 
-// author returns the author of a message. For a user from the lists, only Key is set. For any other author DisplayName
-// is set too, and the caller must pass that user on. The result is empty if the message has no author.
-func (s *Source) author(m *message) importer.User {
+// author returns the author of a message, or an empty user if it has none. For a user from the lists, only Key is set.
+// isUnlisted means that no list has the author, so the caller must pass the user on.
+func (s *Source) author(m *message) (user importer.User, isUnlisted bool) {
 	id := string(cmp.Or(m.User, m.Comment.User))
 	if m.Subtype == "huddle_thread" {
 		id = cmp.Or(string(m.Room.Creator), id)
@@ -182,18 +181,19 @@ func (s *Source) author(m *message) importer.User {
 	}
 	switch {
 	case m.Subtype == "tombstone":
-		return importer.User{} // the export names Slackbot, which did not write the deleted message
+		return importer.User{}, false // the export names Slackbot, which did not write the deleted message
 	case s.people.names[id] != "":
-		return importer.User{Key: importer.Key(id)}
+		return importer.User{Key: importer.Key(id)}, false
 	case id != "" && m.UserProfile != nil:
 		p := m.UserProfile
 		name := string(cmp.Or(p.DisplayName, p.RealName, p.Name, archive.Text(id)))
-		return importer.User{Key: importer.Key(id), Username: string(cmp.Or(p.Name, archive.Text(id))), DisplayName: name}
+		username := string(cmp.Or(p.Name, archive.Text(id)))
+		return importer.User{Key: importer.Key(id), Username: username, DisplayName: name}, true
 	case m.Bot != "" || (id == "" && m.Username != ""): // a bot that has an id, or only a name
 		name := string(cmp.Or(m.BotProfile.Name, m.Username, "Bot"))
-		return importer.User{Key: botKey(cmp.Or(m.Bot, m.Username)), Username: name, DisplayName: name}
+		return importer.User{Key: botKey(cmp.Or(m.Bot, m.Username)), Username: name, DisplayName: name}, true
 	}
-	return importer.User{} // the message has no author, as after the deletion of an account
+	return importer.User{}, false // the message has no author, as after the deletion of an account
 }
 
 // botKey returns the key of a bot that is in no list. If the bot has no id, the caller passes its name.
@@ -215,10 +215,12 @@ func isNotice(subtype string) bool {
 	case "pinned_item", "unpinned_item", "reminder_add", "sh_room_created", "sh_room_shared", "app_conversation_join",
 		"message_changed", "message_deleted", "message_replied", "ekm_access_denied":
 		return true
+	case "bot_message": // an ordinary message of a bot, despite its prefix
+		return false
 	}
 	for _, prefix := range []string{"channel_", "group_", "joiner_", "bot_"} {
 		if strings.HasPrefix(subtype, prefix) {
-			return subtype != "bot_message"
+			return true
 		}
 	}
 	return false
