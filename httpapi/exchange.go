@@ -63,8 +63,7 @@ func (x *exchange) fail(err error) {
 	switch {
 	case isClientErr: // the client may see the error as it is
 	case isCanceled(err):
-		// The client has disconnected and reads no response. ErrDeadline only keeps the status 500 out of the log, where it
-		// would look like a fault of the server.
+		// The client has disconnected, so only the log shows the status. There a 500 would look like a fault of the server.
 		clientErr = protocol.ErrDeadline
 	case persistence.IsUnreachable(err):
 		x.log(slog.LevelWarn, "request failed because Postgres or the file storage is unreachable", err)

@@ -17,6 +17,27 @@ const (
 	grantColumns = fileColumns + `, f.storage_path, coalesce(f.thumbnail_path, '')`
 )
 
+// FileAccess is a file with all facts that decide whether a user may read it.
+type FileAccess struct {
+	protocol.FileGrant
+
+	// The message for which the file was uploaded, and its channel or group. All are false if there is no such message.
+	MessageVisible bool // the message exists and is not deleted, nor is its thread
+	InChannel      bool // the message is in a channel, not in a group
+	ChannelExists  bool // the channel exists
+	ChannelPrivate bool // the channel is private
+	ChannelMember  bool // the user is a member of the private channel
+	ReadsChannel   bool // the user may read the channel
+	GroupMember    bool // the user is a member of the group
+
+	HasCommunity    bool // the file belongs to a community, directly or through its channel
+	CommunityMember bool // the user is a member of that community
+
+	// Shared is true for a public clip, and for the picture of one of the user's groups. For another clip, or for an
+	// attachment that was uploaded before its message, it is true if the user may read a message that shows the file.
+	Shared bool
+}
+
 var (
 	// selectUploadAllowance returns an UploadAllowance. If instance_settings has no row yet, Limit is 500 MiB (524288000 bytes).
 	selectUploadAllowance = query(`
@@ -25,7 +46,7 @@ var (
 		FROM app_user u WHERE u.id = $1`)
 
 	// insertFile inserts nothing if the file exceeds the quota. It locks the user, so that simultaneous uploads cannot
-	// exceed the quota together. A trigger updates storage_used_bytes, because many other statements delete files.
+	// exceed the quota together. A trigger keeps storage_used_bytes up to date.
 	insertFile = query(`
 		INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, uploaded_at, resource_type,
 			user_id, community_id, message_id, storage_type, storage_path, width, height)
@@ -43,7 +64,7 @@ var (
 			EXISTS (SELECT FROM direct_message_group_member s WHERE s.user_id = $1 AND s.group_id = m.direct_message_group_id)
 			OR ` + readsChannel + `))`
 
-	// showingCommunity is an SQL expression: a community whose picture is the file f, preferably one with the member $1.
+	// showingCommunity is an SQL expression: a community whose picture is the file f. DESC puts those of the user $1 first.
 	showingCommunity = `(SELECT o.id FROM community o WHERE o.avatar_file_id = f.id OR o.banner_file_id = f.id
 		ORDER BY o.deleted_at IS NULL
 			AND EXISTS (SELECT FROM membership s WHERE s.user_id = $1 AND s.community_id = o.id) DESC LIMIT 1)`
@@ -73,14 +94,6 @@ var (
 			CASE WHEN f.resource_type IN ('COMMUNITY_AVATAR', 'COMMUNITY_BANNER') THEN ` + showingCommunity + ` END) AS id
 		) AS home ON true
 		WHERE f.id = $2 AND f.deleted_at IS NULL`)
-
-	lockFile = query(`SELECT uploaded_by FROM file WHERE id = $1 AND deleted_at IS NULL FOR UPDATE`)
-
-	// selectPictureUsed must run after lockFile: a community or group may make the file its picture while lockFile waits.
-	selectPictureUsed = query(`SELECT ` + isPicture + ` FROM file f WHERE f.id = $1`)
-
-	markFileDeleted = query(`
-		UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = $1 RETURNING ` + fileColumns)
 )
 
 // UploadAllowance is how much a user may upload now, in bytes.
@@ -118,31 +131,28 @@ func storeFile(ctx context.Context, poolOrTx querier, f protocol.File, path stri
 	return protocol.ErrQuota(allowance.Remaining)
 }
 
-// FileAccess is a file with all facts that decide whether a user may read it.
-type FileAccess struct {
-	protocol.FileGrant
-
-	// The message for which the file was uploaded, and its channel or group. All are false if there is no such message.
-	MessageVisible bool // the message exists and is not deleted, nor is its thread
-	InChannel      bool // the message is in a channel, not in a group
-	ChannelExists  bool // the channel exists
-	ChannelPrivate bool // the channel is private
-	ChannelMember  bool // the user is a member of the private channel
-	ReadsChannel   bool // the user may read the channel
-	GroupMember    bool // the user is a member of the group
-
-	HasCommunity    bool // the file belongs to a community, directly or through its channel
-	CommunityMember bool // the user is a member of that community
-
-	// Shared is true for a public clip, and for the picture of one of the user's groups. For another clip, or for an
-	// attachment that was uploaded before its message, it is true if the user may read a message that shows the file.
-	Shared bool
-}
-
 // FileAccess reads the FileAccess of a file for a user. For a deleted file it returns protocol.ErrFileNotFound.
 func (db *DB) FileAccess(ctx context.Context, id protocol.FileID, user protocol.UserID) (FileAccess, error) {
 	return readRow(ctx, db, "read file", protocol.ErrFileNotFound, scanStruct[FileAccess], selectFileAccess, user, id)
 }
+
+// When a file is deleted, an event is published to the readers of each message that shows it. There may be many such
+// messages, so this happens in steps, in the order of their IDs. The column file.untold_after has the ID of the last
+// message whose readers have received the event. It is NULL when there is nothing more to publish.
+
+// recordUnpublishedDeletion is an SQL assignment for statements that mark a file f as deleted. It sets untold_after to
+// its first value: the zero ID if messages show the file, and NULL otherwise.
+const recordUnpublishedDeletion = `untold_after = CASE
+	WHEN EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id)
+	THEN '00000000-0000-0000-0000-000000000000'::uuid END`
+
+var lockFile = query(`SELECT uploaded_by FROM file WHERE id = $1 AND deleted_at IS NULL FOR UPDATE`)
+
+// selectPictureUsed must run after lockFile: until the file is locked, a community or group can make it its picture.
+var selectPictureUsed = query(`SELECT ` + isPicture + ` FROM file f WHERE f.id = $1`)
+
+var markFileDeleted = query(`
+	UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = $1 RETURNING ` + fileColumns)
 
 // DeleteFile marks a file as deleted and returns it. It returns ErrForeignFile if the user has not uploaded the file,
 // and ErrFileInUse while a community or group shows it as its picture. Pictures of users can always be deleted.
@@ -167,16 +177,6 @@ func (db *DB) DeleteFile(ctx context.Context, id protocol.FileID, user protocol.
 	})
 	return f, translateError(err, "delete file")
 }
-
-// When a file is deleted, an event is published to the readers of each message that shows it. There may be many such
-// messages, so this happens in steps, in the order of their IDs. The column file.untold_after has the ID of the last
-// message whose readers have received the event. It is NULL when there is nothing more to publish.
-
-// recordUnpublishedDeletion is an SQL assignment for statements that mark a file f as deleted. It sets untold_after to
-// its first value: the zero ID if messages show the file, and NULL otherwise.
-const recordUnpublishedDeletion = `untold_after = CASE
-	WHEN EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id)
-	THEN '00000000-0000-0000-0000-000000000000'::uuid END`
 
 var selectUnpublishedDeletions = query(`
 	SELECT id, untold_after FROM file WHERE untold_after IS NOT NULL AND deleted_at <= $1 ORDER BY id LIMIT $2`)
@@ -249,9 +249,9 @@ func (db *DB) StaleUploads(ctx context.Context, before protocol.Instant, limit i
 	return listRows(ctx, db, "list pending uploads", scanStruct[PlacedMessage], selectStaleUploads, before, limit)
 }
 
-// selectAttachable returns a StoredFile for each existing file of $1. The user $2 may attach a file that they uploaded as
-// an attachment. The file must also be newer than attachWindow (24 hours), or be shown by a message: a job may delete
-// other uploads at any moment.
+// selectAttachable returns two columns for each existing file of $1: the file as JSON, and whether the user $2 may attach
+// it. Users may attach the files that they uploaded as attachments. But they may not attach a file that is older than
+// attachWindow (24 hours) and that no message shows, because a job may delete such a file at any moment.
 var selectAttachable = query(`
 	SELECT (` + attachmentText + `)::json, coalesce(f.uploaded_by = $2, false) AND f.resource_type = 'MESSAGE_ATTACHMENT'
 		AND (f.uploaded_at > now() - ` + attachWindow + ` OR EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id))

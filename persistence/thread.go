@@ -7,7 +7,7 @@ import (
 )
 
 // KeepSeqRow reserves a seq by storing an empty message that is marked as deleted, unless a message with this seq exists.
-// It accompanies each deletion: if the newest message had no row any more, the next owner would reuse its seq.
+// Each deletion writes one, because it may remove the row of the newest message. The next owner would then reuse that seq.
 type KeepSeqRow struct {
 	ID  protocol.MessageID
 	In  protocol.Place
@@ -29,7 +29,7 @@ var keepSeqs = newStatement(Statement{
 // Statement implements Row.
 func (*KeepSeqRow) Statement() *Statement { return keepSeqs }
 
-// Key implements Keyed. The key is the place and the seq, because one run of keepSeqs would not notice a duplicate.
+// Key implements Keyed. Two rows for the same seq must not be in one run of keepSeqs, which would try to insert both.
 func (r *KeepSeqRow) Key() any { return protocol.Cursor{In: r.In, Seq: r.Seq} }
 
 // SubscribedRow stores that a user wants notifications for the replies to a message.
@@ -78,7 +78,7 @@ const repliesTo = `SELECT ` + messageColumns + messageTable + ` WHERE m.parent_m
 // seqOfReply is the seq of the reply with the ID $4. It is null if that message is not in the thread: then the page is empty.
 const seqOfReply = `(SELECT t.seq FROM message t WHERE t.id = $4 AND t.parent_message_id = $1)`
 
-// A page has up to $2 replies that are newer or older than the reply $4 or, if $4 is null, than the seq $3.
+// A page has up to $2 replies. It starts next to the reply with the ID $4. If $4 is null, it starts next to the seq $3.
 // selectOlderReplies replaces the seq 0 by the largest bigint, so that the page starts at the newest reply.
 var (
 	selectNewerReplies = query(repliesTo + `

@@ -73,7 +73,8 @@ var (
 	}
 )
 
-// RateClass names a set of limits for the rate of requests. Package httpapi has the numbers.
+// RateClass names a set of limits for the rate of requests. Package httpapi has the numbers. A class applies to both
+// REST and sockets, unless its comment says otherwise.
 type RateClass uint8
 
 // Rate classes.
@@ -91,8 +92,8 @@ const (
 	RateExport   // downloads of all the caller's data
 	RatePerItem  // requests that a client repeats for each picture, user or call that it shows
 
-	// RateBurst has the limits of RatePerItem, but for REST only. It is for requests that clients repeat
-	// for each conversation or event.
+	// RateBurst is for requests that clients repeat for each conversation or event. It has the same limits as
+	// RatePerItem, but applies to REST only.
 	RateBurst
 
 	// RateCapture is for requests that save a part of a recording as a clip. All users with the same IP address

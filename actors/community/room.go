@@ -122,7 +122,7 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 		return s.db.DeletedChannels(ctx, s.id) // their actors may have missed the deletion
 	}, func(t turn.Turn, deleted []protocol.ChannelID) (turn.Outcome, error) {
 		channels := slices.Concat(deleted, s.channelIDs())
-		// addReadersToRooms takes the sockets from the community's room, so former members must have left that room first.
+		// Add sockets last: addReadersToRooms takes them from the community's room, which former members must leave first.
 		afterChannelsAnswered := func(_ turn.Turn, err error) (turn.Outcome, error) {
 			return turn.Outcome{MoveSockets: s.addReadersToRooms()}, err
 		}
@@ -142,8 +142,8 @@ func (s *State) removeOutsiders(deleted []protocol.ChannelID) (list []protocol.R
 	for _, c := range s.channels {
 		room := protocol.ChannelTopic(c.ID)
 		if !c.IsPrivate {
-			// A socket stays in these rooms only if it stays in the community's room. Listing them in Topics would be
-			// slower, because relays would check Keep again for each room.
+			// Only sockets that stay in the community's room stay in PublicChannels. That is faster than adding the room to
+			// Topics, where relays would check the list of members again for each room.
 			removeNonMembers.PublicChannels = append(removeNonMembers.PublicChannels, room)
 			continue
 		}

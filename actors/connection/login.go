@@ -93,8 +93,8 @@ func (l *loginAttempt) authenticate(ctx context.Context) error {
 	if l.token == "" {
 		return protocol.ErrUnauthorized
 	}
-	// The revision is read before Auth, so that a change during Auth is noticed later. In the first call the user's id
-	// is still zero and the revision is meaningless; the second call overwrites it.
+	// Read the revision before Auth, so that a change during Auth is noticed later. Only the revision from the second
+	// call counts, because the user's id is still unknown in the first.
 	l.accountRevision = l.server.cfg.Accounts.Revision(l.caller.UserID)
 	caller, err := l.server.cfg.Auth(ctx, l.token)
 	switch {
@@ -142,9 +142,9 @@ func (c *conn) onLoginDone(l *loginAttempt) {
 			l.err = errTooManyConnections
 		}
 	}
-	hasResumed := l.err == nil && l.resumed != nil
+	socketBroke := c.socketClosed && !c.sessionEnded
 	switch {
-	case hasResumed && c.socketClosed && !c.sessionEnded: // the socket broke; park the session so it can be resumed again
+	case l.err == nil && l.resumed != nil && socketBroke: // park the resumed session, so that the client can resume it again
 		c.startSession(l)
 		c.onGreetingSent()    // starts the requests that arrived during the login; a parked connection would drop them
 		c.onSocketClosed(nil) // nil: the client did not leave on purpose
@@ -176,8 +176,9 @@ func (c *conn) startSession(l *loginAttempt) {
 	c.state = stateLive
 	c.stopLoginTimer()
 	c.roomsVersion = l.connected.Version
-	c.refreshedAt = socket.Now()      // a refresh periodically checks the login; every 16th also reloads the account
-	c.refreshCount = l.caller.Conn[0] // a random byte, so that connections do not all reload their accounts at once
+	// A refresh is a periodic check of the login. Every 16th refresh also reloads the account. The count starts at a
+	// random value, the first byte of the connection's id, so that connections do not all reload at once.
+	c.refreshedAt, c.refreshCount = socket.Now(), l.caller.Conn[0]
 	if c.server.keepsSessions() && c.codec.canResume() {
 		c.session = &session{
 			key: l.sessionKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(),

@@ -22,14 +22,13 @@ var (
 
 // authorize says whether the caller may use an operation. Package turn calls it before the handler. Former members may
 // delete their own messages, so authorize lets everybody delete, and package conversation refuses all but the author.
-// An instance owner who is not a member is refused, too. Owners do not expect that, so the error gives the reason.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	deletesMessage := s.group != nil && op == &protocol.MessageDelete.Operation // s.group is nil if the group does not exist
 	verdict := turn.Verdict{Allowed: s.isMember(t.Caller.UserID) || deletesMessage}
 	if verdict.Allowed || !t.Caller.Owner {
 		return verdict
 	}
-	switch op {
+	switch op { // instance owners expect to be allowed everything, so tell them the reason instead of only "forbidden"
 	case &protocol.DirectGet.Operation, &protocol.DirectMessages.Operation, &protocol.DirectAdd.Operation:
 		verdict.Err = protocol.ErrNotInGroup
 	case &protocol.MessagePin.Operation:
@@ -107,6 +106,11 @@ func (s *State) updateBlock(_ turn.Turn, m *protocol.PairBlocked) (turn.Outcome,
 	})
 }
 
+// getGroup replies with a grant, which lets the caller's node read the group from Postgres, once queued writes are done.
+func (s *State) getGroup(turn.Turn, protocol.GetDirect) (turn.Outcome, error) {
+	return turn.Outcome{Reply: &protocol.DirectGrant{ID: s.id}, ReplyWhenStored: true}, nil
+}
+
 // updateGroup changes the name, the picture or both. Every member may do that. t.Owner identifies this actor to Postgres.
 func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcome, error) {
 	switch {
@@ -130,11 +134,6 @@ func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcom
 		s.group.Name, s.group.Avatar = updated.Name, updated.Avatar
 		return s.publishMembers(turn.Outcome{Reply: &protocol.DirectGrant{ID: s.id}}), nil
 	})
-}
-
-// getGroup allows the caller's node to read the group from Postgres. It replies once this actor's queued writes are done.
-func (s *State) getGroup(turn.Turn, protocol.GetDirect) (turn.Outcome, error) {
-	return turn.Outcome{Reply: &protocol.DirectGrant{ID: s.id}, ReplyWhenStored: true}, nil
 }
 
 // joinOpenedGroup runs when a user has opened this group, which may be new. It adds the sockets of m.Users to the room.
@@ -169,8 +168,7 @@ func (s *State) belongToPair(users []protocol.UserID) bool {
 	return !s.group.Pair[0].IsZero() && !slices.ContainsFunc(users, isStranger) // the ids are zero unless this is a pair
 }
 
-func (s *State) nonMembers(users []protocol.UserID) []protocol.UserID {
-	var list []protocol.UserID
+func (s *State) nonMembers(users []protocol.UserID) (list []protocol.UserID) {
 	for _, u := range users {
 		if !s.isMember(u) && !slices.Contains(list, u) {
 			list = append(list, u)
@@ -238,7 +236,7 @@ func (s *State) removeMember(user protocol.UserID) turn.Outcome {
 			s.group = nil
 			s.conversation.Clear()
 		case 2:
-			out.Timers = []turn.Timer{{Msg: &protocol.PairBlocked{}}} // no delay: runs updateBlock in a new turn
+			out.Timers = []turn.Timer{{Msg: &protocol.PairBlocked{}}} // the empty message only triggers updateBlock
 		}
 	}
 	return s.call.WithPermissionCheck(s.publishMembers(out, protocol.UserTopic(user)))
@@ -267,8 +265,8 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	return s.call.WithPermissionCheck(s.publishMembers(out)), nil
 }
 
-// removeDeletedAccount updates the messages of a deleted account. One copy of m goes to every conversation in memory
-// (m.SentToAll). Another goes only to the user's groups, and also ends the user's membership.
+// removeDeletedAccount updates the messages of a deleted account. If m.SentToAll is false, m was sent to this group
+// because the user is a member. Then it also ends the membership.
 func (s *State) removeDeletedAccount(t turn.Turn, m *protocol.AuthorDeleted) (turn.Outcome, error) {
 	out, err := s.conversation.RemoveDeletedAuthor(t, m)
 	switch {

@@ -27,7 +27,8 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 	}, func(_ turn.Turn, begun persistence.BegunMerge) (turn.Outcome, error) {
 		var asks []turn.Ask
 		for _, c := range begun.Communities {
-			for _, u := range []protocol.UserID{begun.Into, begun.Placeholder} { // Into is the caller's account
+			// The membership has moved from the placeholder to the caller's account (Into), so the community reloads both.
+			for _, u := range []protocol.UserID{begun.Into, begun.Placeholder} {
 				asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.ReloadMember{User: u}})
 			}
 		}

@@ -28,7 +28,7 @@ func (l *loop) add(*Socket, net.Conn, []byte) error { return errors.ErrUnsupport
 // makeReaderCheckFlags makes the reading goroutine check s.flags, the state of the socket. The caller holds the mutex.
 func (s *Socket) makeReaderCheckFlags() { s.fallback.makeReaderCheckFlags(s) }
 
-// writeParts writes nothing of the head and body of a frame. The caller must queue them for the writing goroutine.
+// writeParts never writes on this system. The caller must queue the whole frame for the writing goroutine.
 func (s *Socket) writeParts(_, _ []byte) (written int, mustQueueRest bool) { return 0, true }
 
 // Only sockets of an epoll loop need the following two methods, so they are never called here.

@@ -145,7 +145,7 @@ func (s *setup) measureFanout(ctx context.Context, conns int, goal goal) {
 	measured := runOnce(ctx, &serverTarget{setup: s, server: server, profileName: fmt.Sprint("fanout-", conns)}, load)
 	floor := runOnce(ctx, childTarget{command: "floor"}, load)
 	printRowHead()
-	printRow(floor, 1 /* ratio to itself */)
+	printRow(floor, 1 /* ratio to the floor */)
 	// All three are seconds of processor time per million deliveries.
 	serverCPU, floorCPU := measured.sent.perMillion(), floor.sent.perMillion()
 	postgresCPU := measured.sent.Postgres / float64(measured.sent.Deliveries) * 1e6
@@ -160,7 +160,8 @@ func (s *setup) measureFanout(ctx context.Context, conns int, goal goal) {
 	})
 }
 
-// serverHighest compares the highest rates of the server and of the floor, at 1,000 clients.
+// serverHighest compares how many events per second the server and the floor can deliver to 1,000 clients, without losing
+// any and with a low latency.
 func serverHighest(ctx context.Context, s *setup) {
 	const conns = 1000
 	server := s.startServer(ctx)
@@ -177,7 +178,7 @@ func serverHighest(ctx context.Context, s *setup) {
 	highest := findHighestRate(ctx, target, conns, load)
 	ratio := highest.load.Rate / floor.load.Rate
 	printRowHead()
-	printRow(floor, 1 /* ratio to itself */)
+	printRow(floor, 1 /* ratio to the floor */)
 	printRow(highest, ratio)
 	s.results.add(result{
 		name:  "highest rate, 1000 subscribers, nothing lost, p99 < 250 ms: deliveries/s",

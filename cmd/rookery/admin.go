@@ -34,7 +34,8 @@ func completeAdminCommand(command cli.Command, action admin.Action) *cli.Command
 		}
 		return action(ctx, &admin.Host{Settings: c.adminSettings(), Start: startTemporaryServer}, parsed)
 	}
-	return withConfig(command, run, "data") // of these flags, the help lists only --data
+	const onlyFlagInHelp = "data" // the other settings work too, but the help does not list them
+	return withConfig(command, run, onlyFlagInHelp)
 }
 
 // serveAdmin lets admin commands reach the server through a Unix socket in dir, until stop is called. If the socket
@@ -153,7 +154,7 @@ func (c *config) adminSettings() admin.Settings {
 		{Setting: "--listen", Network: "tcp", Address: c.listen},
 		{Setting: "--metrics-listen", Network: "tcp", Address: c.monitoring.listen},
 		{Setting: "--profile-listen", Network: "tcp", Address: c.profileListen},
-		{Setting: "--cluster-listen", Network: "tcp", Address: c.clusterListen},
+		{Setting: "--cluster-listen", Network: "tcp", Address: c.clusterListen}, // gossip uses both TCP and UDP
 		{Setting: "--cluster-listen", Network: "udp", Address: c.clusterListen},
 		{Setting: "--cluster-listen", Network: "tcp", Address: remotingAddress(c.clusterListen)},
 		{Setting: "--media-udp-port", Network: "udp", Address: portAddress(c.mediaUDP)},

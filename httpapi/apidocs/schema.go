@@ -170,7 +170,8 @@ func valueType(field reflect.StructField) reflect.Type {
 	return value.Type
 }
 
-// fieldSchema returns the schema of a field's value. That is the reflector's schema, unless the JSON differs from the Go type.
+// fieldSchema returns the schema of a field's value. Usually that is p.PropertySchema, which the library has derived from
+// the Go type. The exceptions are fields whose JSON differs from their Go type.
 func fieldSchema(p jsonschema.InterceptPropParams) jsonschema.Schema {
 	t := valueType(p.Field)
 	switch special := specialSchema(t); {
@@ -229,7 +230,7 @@ func applyRules(p jsonschema.InterceptPropParams, isNullable bool) {
 		switch name {
 		case "optional", "optionalBlank": // the server treats null like an absent field
 			isRequired, isNullable = false, true
-		case "queryInt", "queryOffset", "queryWindow", "queryUUID": // parameters that clients may omit, unlike queryLimit
+		case "queryInt", "queryOffset", "queryWindow", "queryUUID": // query parameters that clients may omit
 			isRequired = false
 		}
 		applyRule(p.PropertySchema, name, argument)
@@ -237,7 +238,7 @@ func applyRules(p jsonschema.InterceptPropParams, isNullable bool) {
 	if isRequired {
 		p.ParentSchema.Required = append(p.ParentSchema.Required, p.Name)
 	}
-	// Parameters of the path or the query cannot be null. The method document.parameter marks them with this tag.
+	// Parameters of the path or the query cannot be null. This package adds the tag "parameter" to their fields.
 	isParameter := p.Field.Tag.Get("parameter") != ""
 	if isNullable && !isRequired && !isParameter {
 		allowNull(p.PropertySchema)

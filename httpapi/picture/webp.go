@@ -6,8 +6,12 @@ import (
 	"encoding/binary"
 )
 
-// A WebP file has the container format RIFF: a header, followed by chunks. The chunk VP8X has flags that say which
-// optional chunks the file contains.
+// A WebP file has the container format RIFF: a header, followed by chunks.
+//
+//	header  "RIFF", size of the rest of the file (4 bytes), "WEBP"
+//	chunk   type (4 bytes), length of the content (4 bytes), content, one byte of padding if the length is odd
+//
+// The chunk VP8X has flags that say which optional chunks the file contains.
 const (
 	riffHeaderSize  = 12
 	chunkHeaderSize = 8    // type and length of a chunk
@@ -47,13 +51,14 @@ func webpChunk(r *Reader) error {
 	if err != nil {
 		return err
 	}
-	kind, length := string(b[:4]), int64(binary.LittleEndian.Uint32(b[4:8]))
-	size := min(chunkHeaderSize+length+length%2, r.riffRemaining) // the length is padded to an even number
+	kind, contentLength := string(b[:4]), int64(binary.LittleEndian.Uint32(b[4:8]))
+	padding := contentLength % 2
+	size := min(chunkHeaderSize+contentLength+padding, r.riffRemaining) // of the whole chunk
 	r.riffRemaining -= size
 	switch {
 	case webpKeptChunks[kind]:
 		r.unchanged = size
-	case kind == "VP8X" && length > 0 && size > chunkHeaderSize: // the first byte of the content holds the flags
+	case kind == "VP8X" && contentLength > 0 && size > chunkHeaderSize: // the first byte of the content holds the flags
 		return r.webpFlags(size)
 	case kind == "EXIF" && !r.hasOrientation: // the first EXIF chunk
 		return r.webpEXIF(size)
@@ -93,7 +98,7 @@ func (r *Reader) webpEXIF(size int64) error {
 
 // webpReplaceChunk replaces a chunk of the given size by r.out, padded with zeros to the same size.
 func (r *Reader) webpReplaceChunk(size int64) error {
-	replaced := int64(len(r.out))
-	r.zeroed = size - replaced
-	return r.remove(replaced)
+	newBytes := int64(len(r.out))
+	r.zeroed = size - newBytes
+	return r.remove(newBytes) // r.out replaces the beginning of the chunk, and zeros replace the rest
 }

@@ -53,9 +53,9 @@ func Create(ctx context.Context, source Source, output io.Writer) (*Summary, err
 	if err != nil {
 		return nil, persistence.OneLine(fmt.Errorf("connect to the database: %w", err))
 	}
-	conn := pooled.Hijack()                                       // takes the connection out of the pool
-	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }() // KeepDeletedFiles lasts until this Close
-	if err := persistence.KeepDeletedFiles(ctx, conn); err != nil {
+	conn := pooled.Hijack() // takes the connection out of the pool
+	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }()
+	if err := persistence.KeepDeletedFiles(ctx, conn); err != nil { // lasts until conn is closed
 		return nil, persistence.OneLine(fmt.Errorf("keep deleted files: %w", err))
 	}
 	now := time.Now().UTC().Truncate(time.Second)

@@ -33,7 +33,7 @@ type counters struct {
 	commitRows, commitTime *histogram.Histogram
 }
 
-// countCommit records a committed transaction. It leaves the totals c.writes and c.rows to Writer.complete.
+// countCommit records a committed transaction.
 func (c *counters) countCommit(t transaction, duration time.Duration) {
 	rows := 0
 	for _, e := range t.executions {

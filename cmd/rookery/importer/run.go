@@ -179,17 +179,18 @@ func runSteps(ctx context.Context, target Target, run *persistence.Import, job J
 // runStep runs a step, or continues it, and stores that it is done.
 func (s *Store) runStep(ctx context.Context, step Step) error {
 	if !step.DeletesInput {
-		// After an interruption, the step reads all records again. It would count a record that it leaves out a second time,
-		// so keep only the counts of added records, which it does not add again.
+		// After an interruption, the step reads all records again, and counts them again unless it has already added them.
+		// So keep only the counts of the added records.
 		s.report = s.report.restarted()
 	}
 	s.Progress(0) // shows the name of the step
 	if err := step.Run(ctx, s); err != nil {
 		return err
 	}
-	storeNothingElse := func(pgx.Tx) error { return nil }
+	// Import.Store stores rows and the state of their step in one transaction. Here only the state is left to store.
+	writeNoRows := func(pgx.Tx) error { return nil }
 	completedStep := func() persistence.ImportStep { return s.state(true /* done */) }
-	return s.Import.Store(ctx, storeNothingElse, completedStep)
+	return s.Import.Store(ctx, writeNoRows, completedStep)
 }
 
 // UpdateSearch adds the imported messages to the search index, so that searches find them at once. Jobs run it as an

@@ -44,9 +44,10 @@ func (s variableSource) Key() string     { return s.item.variable }
 func (s *Set) sources(item *setting) cli.ValueSourceChain {
 	fromVariable := func() (string, bool) {
 		value, ok := os.LookupEnv(item.variable)
-		// Only settings defined with Set.Text allow an empty value, which turns off --http-listen, for example. For the others,
-		// an empty variable counts as not set. So an empty JWT_SECRET does not hide JWT_SECRET_FILE.
-		return value, ok && (value != "" || item.allowsEmpty)
+		if value == "" && !item.allowsEmpty { // for example, an empty JWT_SECRET must not hide JWT_SECRET_FILE
+			return "", false
+		}
+		return value, ok
 	}
 	fromSecretFile := func() (string, bool) { return s.secretFile(item) }
 	fromConfigFile := func() (string, bool) {

@@ -66,7 +66,7 @@ func (p *Parameters) description() []byte {
 	decoderConfig := &mp4.AVCDecoderConfiguration{
 		AnyTypeBox:           mp4.AnyTypeBox{Type: mp4.BoxTypeAvcC()},
 		ConfigurationVersion: 1, Profile: sps[1], ProfileCompatibility: sps[2], Level: sps[3],
-		Reserved: 0x3f, LengthSizeMinusOne: 3, Reserved2: 7, // NAL lengths have 4 bytes; reserved bits must be set
+		Reserved: 0b111111, Reserved2: 0b111, LengthSizeMinusOne: 3, // reserved bits must be set; NAL lengths have 4 bytes
 		NumOfSequenceParameterSets: uint8(len(p.SPS)), SequenceParameterSets: toLibrarySets(p.SPS),
 		NumOfPictureParameterSets: uint8(len(p.PPS)), PictureParameterSets: toLibrarySets(p.PPS),
 	}

@@ -21,7 +21,7 @@ type content struct {
 	files              []importer.File
 	pictures           []importer.Picture // of the embeds and stickers in extra
 	extra              protocol.MessageExtra
-	needsQuoteFromCore bool // the message replies to a message that is not in recentMessages
+	needsQuoteFromCore bool // the message is a reply, and this package does not remember the original
 }
 
 func (r *placeReader) newContent(m *message, mentions []mentioned) *content {
@@ -31,7 +31,7 @@ func (r *placeReader) newContent(m *message, mentions []mentioned) *content {
 // addAll adds everything that a message shows. It returns false if there is nothing.
 func (c *content) addAll(m *message) bool {
 	c.addHeading(m)
-	noticeText := noticeTexts[m.Type] // "" unless m is a notice that the exporter writes without a text
+	noticeText := noticeTexts[m.Type] // such as "Started the stage: "; "" for most types of messages
 	ownText := c.addMarkdown(noticeText + m.Content)
 	c.addFiles(m.Attachments)
 	c.addEmbeds(m.Embeds, m.Content) // leaves out the previews of links in m.Content
@@ -57,7 +57,8 @@ func (c *content) addHeading(m *message) {
 	isInThread := p.parent != ""
 	beginsThread := isInThread && m.ID == p.channel.ID // a thread has the id of its first message
 	parentHasExport := c.reader.places[p.parent] != nil
-	if beginsThread && !parentHasExport { // such a thread counts as a forum post
+	isForumPost := beginsThread && !parentHasExport // a forum has no export of its own, only its posts do
+	if isForumPost {
 		c.text.AddText(threadTitle(p) + "\n")
 	}
 	if i := m.Interaction; i != nil && i.Name != "" { // a bot answers the command of a user
