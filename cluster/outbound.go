@@ -30,13 +30,13 @@ const (
 	signalError    = "!error"    // the body is a protocol.Error
 )
 
-// statusSignals has the signal that answers a failed ask, indexed by the reason for the failure. statusDone has no signal.
+// statusSignals has a signal for each reason why an ask got no answer from its actor. The index is the askResult.status.
 var statusSignals = []string{
 	statusNotHere: "!moved", statusLost: "!lost", statusFull: "!full", statusUnknownKind: "!unknown",
 }
 
 // enqueue passes an envelope to remoting, which writes it to another node. It fails if the envelope is too large or the
-// queue to that node is full. Answers and signals are urgent, which raises the limit. replyTo gets the answer, if any.
+// queue to that node is full. Urgent envelopes (answers and signals) may fill the queue further. replyTo gets any answer.
 func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, replyTo *actor.PID, urgent bool) error {
 	const overhead = 64 // estimated bytes of the envelope's other fields
 	size := int64(len(env.Body) + len(env.Type) + len(env.Kind) + len(env.Id) + overhead)
@@ -71,9 +71,9 @@ func (n *Node) sendAnswer(asker *actor.PID, result askResult) {
 	}
 }
 
-// encodeResult returns a signal, an error or a reply. inboundEndpoint.handleAnswer decodes it.
+// encodeResult returns the envelope that answers an ask. inboundEndpoint.handleAnswer decodes it.
 func (n *Node) encodeResult(result askResult) *wirepb.Envelope {
-	if result.status != statusDone {
+	if result.status != statusDone { // the actor has not answered
 		return &wirepb.Envelope{Type: statusSignals[result.status]}
 	}
 	if result.err != nil {
@@ -87,7 +87,7 @@ func (n *Node) encodeResult(result askResult) *wirepb.Envelope {
 	return env
 }
 
-// encodeError requires err to be a *protocol.Error.
+// encodeError returns the envelope that answers an ask with err, which must be a *protocol.Error.
 func encodeError(err error) *wirepb.Envelope {
 	body, _ := encoder.Marshal(err) // cannot fail: a protocol.Error has only strings and numbers
 	return &wirepb.Envelope{Type: signalError, Body: body}

@@ -90,9 +90,7 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 		return err
 	}
 	defer release()
-	// normalizeRange removes a Range header that must be ignored, and returns the offset of the first requested range.
-	// Opening the file there only saves a seek. So it does no harm that the offset can be wrong if f.size is unknown.
-	start := normalizeRange(r, f.size)
+	start := normalizeRange(r, f.size) // cleans up the Range header, and returns where its first range begins
 	content, err := s.openFile(x, &f, start)
 	if err != nil {
 		return err
@@ -110,7 +108,8 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 	r.Header.Del("If-Unmodified-Since")
 	http.ServeContent(newFileWriter(x, f.size), r, "" /* no name */, time.Time{} /* no modification time */, content)
 	readErr := content.close()
-	if isClientConnected := x.r.Context().Err() == nil; readErr != nil && isClientConnected {
+	isClientConnected := x.r.Context().Err() == nil
+	if readErr != nil && isClientConnected {
 		x.log(slog.LevelWarn, "the storage failed and the client received only a part of a file", readErr)
 		abortResponse() // closes the connection, so that the client does not take the part for the whole file
 	}
@@ -118,6 +117,7 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 }
 
 // openFile opens the content of a file at the offset start, and sets f.size if the size is unknown.
+// start is only a hint: if it is wrong, http.ServeContent seeks to the right offset.
 func (s *Server) openFile(x *exchange, f *storedFile, start int64) (*fileContent, error) {
 	ctx := x.r.Context()
 	if f.size < 0 {
@@ -130,11 +130,11 @@ func (s *Server) openFile(x *exchange, f *storedFile, start int64) (*fileContent
 	if start >= f.size { // a bucket cannot open the file there; http.ServeContent will refuse the range with 416
 		start = 0
 	}
-	r, err := s.cfg.Blobs.Open(ctx, f.storage, f.path, start, f.size)
+	blob, err := s.cfg.Blobs.Open(ctx, f.storage, f.path, start, f.size)
 	if err != nil {
 		return nil, f.storageError(err)
 	}
-	return &fileContent{r: r}, nil
+	return &fileContent{blob: blob}, nil
 }
 
 // storageError translates an error of the storage for the client.
@@ -149,18 +149,18 @@ func (f *storedFile) storageError(err error) error {
 // http.ServeContent does not return them. It has a mutex, because for a request with several ranges, http.ServeContent
 // reads in another goroutine, which can still be running after ServeContent has returned.
 type fileContent struct {
-	mu  sync.Mutex
-	r   *persistence.BlobReader // nil: closed
-	err error                   // of the last failed read
+	mu   sync.Mutex
+	blob *persistence.BlobReader // nil: closed
+	err  error                   // of the last failed read
 }
 
 func (c *fileContent) Read(p []byte) (int, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.r == nil {
+	if c.blob == nil {
 		return 0, io.ErrClosedPipe
 	}
-	n, err := c.r.Read(p)
+	n, err := c.blob.Read(p)
 	if err != nil && !errors.Is(err, io.EOF) {
 		c.err = err
 	}
@@ -170,19 +170,19 @@ func (c *fileContent) Read(p []byte) (int, error) {
 func (c *fileContent) Seek(offset int64, whence int) (int64, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.r == nil {
+	if c.blob == nil {
 		return 0, io.ErrClosedPipe
 	}
-	return c.r.Seek(offset, whence)
+	return c.blob.Seek(offset, whence)
 }
 
 // close closes the content and returns the error of the last failed read.
 func (c *fileContent) close() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.r != nil {
-		c.r.Close()
-		c.r = nil
+	if c.blob != nil {
+		c.blob.Close()
+		c.blob = nil
 	}
 	return c.err
 }

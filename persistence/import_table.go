@@ -26,31 +26,31 @@ type ImportTable struct {
 
 type importColumn struct {
 	name, cast string // cast is the SQL type
-	parent     string // table to which the column refers; empty: none
+	refTable   string // table to which the column refers; empty: none
 	reference  referenceKind
-	value      string // SQL expression that computes the value; empty: ImportRow.Values has the value
+	expression string // SQL that computes the value; empty: ImportRow.Values has the value
 }
 
-// referenceKind says what a column requires of the row to which it refers. If that is not met, the imported row is refused.
+// referenceKind says what a column requires of its target, the row it refers to. A target that fails this counts as missing.
 type referenceKind int
 
 const (
-	mayBeMissing   referenceKind = iota // nothing: if the row does not exist, the column becomes null
-	mustExist                           // the row exists, so the column must not be null
-	mustExistIfSet                      // the row exists, or the column is null
-	mustBeImported                      // the row exists and comes from an import (isImported)
-	mustBeNew                           // the row exists, and this run has stored it
-	mustBeUnused                        // the row is an imported account that nobody has used on this server yet
+	mayBeMissing   referenceKind = iota // if the target is missing, the column becomes null; all other kinds refuse the row
+	mustExist                           // the target exists, so the column must not be null
+	mustExistIfSet                      // the target exists, or the column is null
+	mustBeImported                      // the target exists and comes from an import (isImported)
+	mustBeNew                           // the target exists, and this run has stored it
+	mustBeUnused                        // the target is an imported account that nobody has used on this server yet
 )
 
 func column(name, cast string) importColumn { return importColumn{name: name, cast: cast} }
 
-func reference(name, parent string, kind referenceKind) importColumn {
-	return importColumn{name: name, cast: "uuid", parent: parent, reference: kind}
+func reference(name, refTable string, kind referenceKind) importColumn {
+	return importColumn{name: name, cast: "uuid", refTable: refTable, reference: kind}
 }
 
 // computed returns a column whose value is an SQL expression. In the expression, i is the imported row.
-func computed(name, value string) importColumn { return importColumn{name: name, value: value} }
+func computed(name, sql string) importColumn { return importColumn{name: name, expression: sql} }
 
 // ImportOutcome says what has happened to a row.
 type ImportOutcome int
@@ -83,7 +83,7 @@ func newImportTable(name string, variant func(*ImportTable, *ImportRow, int) str
 func (t *ImportTable) Columns() []string {
 	var list []string
 	for _, c := range t.columns {
-		if c.value == "" {
+		if c.expression == "" {
 			list = append(list, c.name)
 		}
 	}
@@ -95,27 +95,27 @@ func (t *ImportTable) index(column string) int { return slices.Index(t.Columns()
 
 // insertSQL returns the statement that stores rows. $1 is the run, $2 has the foreign IDs, and each further argument has
 // the values of one column. For each row, the statement selects the ImportOutcome (1 added, 2 counted, 3 known,
-// 4 refused) and the names of the columns that refer to missing rows.
+// 4 refused) and the names of the columns whose targets are missing.
 //
 // "given" turns the arguments into typed rows. "i" adds to each row which run has already imported it, whether its ID is in
 // the table, and its missing references. "added" inserts the new rows that lack no required reference (&& means that two
 // arrays overlap), and "recorded" lists them in import_row.
 func (t *ImportTable) insertSQL() string {
 	var arrays, inputs, casts, missing, required, names, values []string // lists in the SQL, with examples below
-	for i, c := range t.columns {
+	for position, c := range t.columns {
 		names, values = append(names, c.name), append(values, c.storedValue()) // id and i.id
-		if isComputed := c.value != ""; isComputed {
+		if isComputed := c.expression != ""; isComputed {
 			continue
 		}
-		input := "c" + strconv.Itoa(i)
+		input := "c" + strconv.Itoa(position)
 		arrays = append(arrays, fmt.Sprintf("$%d::text[]", 3+len(arrays))) // $3::text[]
 		inputs = append(inputs, input)                                     // c0
 		casts = append(casts, input+"::"+c.cast+" AS "+c.name)             // c0::uuid AS id
-		if c.parent != "" {
-			missing = append(missing, c.nameIfMissing())
+		if c.refTable != "" {
+			missing = append(missing, c.nameIfMissing()) // CASE WHEN NOT (...) THEN 'user_id' END
 		}
-		if c.parent != "" && c.reference != mayBeMissing {
-			required = append(required, `'`+c.name+`'`)
+		if c.refTable != "" && c.reference != mayBeMissing {
+			required = append(required, `'`+c.name+`'`) // 'user_id'
 		}
 	}
 	return `
@@ -142,44 +142,44 @@ func (t *ImportTable) insertSQL() string {
 // storedValue is an SQL expression: the value that the row i gives the column.
 func (c importColumn) storedValue() string {
 	switch {
-	case c.value != "":
-		return c.value
-	case c.parent != "" && c.reference == mayBeMissing: // null if i.missing lists the column
+	case c.expression != "":
+		return c.expression
+	case c.refTable != "" && c.reference == mayBeMissing: // null if i.missing lists the column
 		return `CASE WHEN '` + c.name + `' <> ALL (i.missing) THEN i.` + c.name + ` END`
 	default:
 		return "i." + c.name
 	}
 }
 
-// nameIfMissing is an SQL expression: the name of the column if the row to which it refers does not exist, else null.
+// nameIfMissing is an SQL expression: the name of the column if its target is missing (see referenceKind), else null.
 func (c importColumn) nameIfMissing() string {
 	id := "i." + c.name
-	exists := `EXISTS (SELECT FROM ` + c.parent + ` p WHERE p.id = ` + id + `)`
+	isValid := `EXISTS (SELECT FROM ` + c.refTable + ` p WHERE p.id = ` + id + `)`
 	switch c.reference {
 	case mayBeMissing, mustExistIfSet:
-		exists = `(` + id + ` IS NULL OR ` + exists + `)`
+		isValid = `(` + id + ` IS NULL OR ` + isValid + `)`
 	case mustBeImported:
-		exists += ` AND ` + isImported(c.parent, id)
+		isValid += ` AND ` + isImported(c.refTable, id)
 	case mustBeNew:
-		exists += ` AND EXISTS (SELECT FROM import_row r WHERE r.kind = '` + c.parent + `' AND r.id = ` + id + ` AND r.run_id = $1::integer)`
+		isValid += ` AND EXISTS (SELECT FROM import_row r WHERE r.kind = '` + c.refTable + `' AND r.id = ` + id + ` AND r.run_id = $1::integer)`
 	case mustBeUnused:
-		exists += ` AND ` + importedUnused(id)
-	case mustExist: // exists is the whole condition
+		isValid += ` AND ` + importedUnused(id)
+	case mustExist: // nothing more is required
 	}
-	return `CASE WHEN NOT (` + exists + `) THEN '` + c.name + `' END`
+	return `CASE WHEN NOT (` + isValid + `) THEN '` + c.name + `' END`
 }
 
-// isImported is an SQL condition: an import has stored the row id of a table, or the user id has claimed a placeholder.
+// isImported is an SQL condition: the row with this id comes from an import, or is a user who claimed a placeholder.
 func isImported(table, id string) string {
 	stored := `EXISTS (SELECT FROM import_row r WHERE r.kind = '` + table + `' AND r.id = ` + id + `)`
 	if table != "app_user" {
 		return stored
 	}
-	usersWhoClaimed := `SELECT foreign_id FROM import_row WHERE kind = '` + claimedPlaceholder + `'`
+	usersWhoClaimed := `SELECT foreign_id FROM import_row WHERE kind = '` + claimedPlaceholder + `'` // IDs of accounts
 	return `(` + stored + ` OR ` + id + `::text = ANY (ARRAY (` + usersWhoClaimed + `)))`
 }
 
-// importedUnused is an SQL condition: an import has stored the user id, who was never online on this server since then.
+// importedUnused is an SQL condition: the user with this id was imported, and has not been online here since then.
 func importedUnused(id string) string {
 	return `EXISTS (
 		SELECT FROM import_row r JOIN import_run run ON run.id = r.run_id JOIN app_user u ON u.id = r.id
@@ -309,7 +309,7 @@ func valuesOf(rows []*ImportRow, column int) []*string {
 	return values
 }
 
-// setOutcome stores the outcome of a row, and its reasons. missing has the columns whose references do not exist.
+// setOutcome stores the outcome of a row, and its reasons. missing has the columns whose targets are missing.
 func (t *ImportTable) setOutcome(r *ImportRow, outcome ImportOutcome, missing []string) {
 	r.Outcome, r.Reason = outcome, ""
 	if outcome == ImportRefused {
@@ -330,6 +330,7 @@ func (t *ImportTable) setOutcome(r *ImportRow, outcome ImportOutcome, missing []
 	}
 }
 
+// describeColumn turns "parent_message_id" into "parent message".
 func describeColumn(name string) string {
 	return strings.ReplaceAll(strings.TrimSuffix(name, "_id"), "_", " ")
 }

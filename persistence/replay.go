@@ -36,7 +36,7 @@ var (
 	moveReplay           = query(`UPDATE egress_session SET node = $3 WHERE id = $1 AND node = $2 AND status = 'active'`)
 	selectNodesOfReplays = query(`SELECT id, node FROM egress_session WHERE id = ANY ($1) AND status = 'active'`)
 
-	// claimReplays stores the node's name again, because the node may have been renamed since the recordings began.
+	// claimReplays assigns the recordings $2 to the node $1. That node may have had another name when they began.
 	claimReplays = query(`UPDATE egress_session SET node = $1 WHERE id = ANY ($2) AND status = 'active' RETURNING id`)
 )
 

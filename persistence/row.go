@@ -46,7 +46,7 @@ func SizeOf(r Row) int {
 type Statement struct {
 	Name string // for errors and logs
 	SQL  string
-	// Args returns the arguments of one execution. rows is never empty. nil: an array for each field of the rows.
+	// Args returns the arguments of one execution; rows is never empty. newStatement sets it to Columns by default.
 	Args func(rows []Row) []any
 	// Stage lets the writer sort the inserts of one owner, lowest stage first, so that they need fewer executions. Messages
 	// have stage 1 and reactions 3, so "message, reaction, message, reaction" becomes two messages and then two reactions.
@@ -76,7 +76,7 @@ func Column[R Row, T any](rows []Row, field func(R) T) []T {
 // so on. The rows are structs of one type, or pointers to them, whose fields are exported. A field that is a struct
 // itself becomes an argument for each of its fields: a protocol.Place becomes an array of channels and one of groups.
 func Columns[R any](rows []R) []any {
-	sample := reflect.ValueOf(new(R)).Elem() // supplies the types of the columns
+	sample := reflect.ValueOf(new(R)).Elem() // supplies the types of the columns, even if there are no rows
 	if len(rows) > 0 {
 		sample = reflect.ValueOf(rows[0]) // if R is an interface, only a row has the type of the struct
 	}

@@ -146,10 +146,10 @@ type PageGrant struct {
 }
 
 // MessageNotInMemory is the owner's answer if it does not have the requested message in memory. The edge then reads the
-// message from Postgres, and must check that the message belongs to the conversation in the field In.
+// message from Postgres, and must check that it belongs to the given place.
 type MessageNotInMemory struct {
 	ID MessageID `json:"i"`
-	In Place     `json:"c"` // where the message must be
+	In Place     `json:"c"` // the channel or group in which the message must be
 }
 
 // GetMessage returns one message.

@@ -56,8 +56,8 @@ func (c *accessCache) invalidate(m *protocol.AccessChanged) {
 	}
 }
 
-// authorize says whether the caller may use an operation. Package turn calls it before the handler. If the verdict has
-// an Ask, package turn sends it to the community, calls StoreAnswer, and then calls authorize again.
+// authorize says whether the caller may use an operation. Package turn calls it before the handler. If the user is not
+// cached, the verdict has an Ask for the community. Package turn sends it, calls StoreAnswer, and calls authorize again.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	user := t.Caller.UserID
 	switch {
@@ -69,7 +69,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	if a := s.access.get(user, t.Now); a != nil {
 		return turn.Verdict{Allowed: a.Actions.Has(op.Permission)}
 	}
-	ask := s.askAccess(user)
+	ask := s.newAccessAsk(user)
 	return turn.Verdict{
 		Key:         user, // requests of the same user wait for the same answer
 		Ask:         &ask,
@@ -77,7 +77,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	}
 }
 
-func (s *State) askAccess(user protocol.UserID) turn.Ask {
+func (s *State) newAccessAsk(user protocol.UserID) turn.Ask {
 	return turn.Ask{Kind: protocol.KindCommunity, ID: s.settings.Community.String(), Msg: &protocol.AskAccess{Channel: s.id, User: user}}
 }
 
@@ -88,7 +88,7 @@ func (s *State) withAccess(t turn.Turn, users []protocol.UserID, next turn.Conti
 	var asks []turn.Ask
 	for _, u := range users {
 		if s.access.get(u, t.Now) == nil {
-			unknown, asks = append(unknown, u), append(asks, s.askAccess(u))
+			unknown, asks = append(unknown, u), append(asks, s.newAccessAsk(u))
 		}
 	}
 	if s.settings.Missing || len(asks) == 0 {
@@ -122,8 +122,7 @@ func (s *State) storeAccess(t turn.Turn, user protocol.UserID, reply any) {
 	}
 }
 
-// accessChanged drops cached permissions that are out of date, stores new settings of the channel, and makes the
-// voice room check its participants again. The reply acknowledges the change to the community.
+// accessChanged drops outdated permissions and stores new settings. The reply acknowledges the change to the community.
 func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outcome, error) {
 	s.access.invalidate(m)
 	if m.Settings != nil && !s.settings.Missing { // a deleted channel stays deleted
@@ -132,7 +131,7 @@ func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outc
 	if m.Deleted {
 		s.markDeleted()
 	}
-	return s.call.WithPermissionCheck(turn.Outcome{Reply: &protocol.Done{}}), nil // the voice room checks its participants
+	return s.call.WithPermissionCheck(turn.Outcome{Reply: &protocol.Done{}}), nil // the voice room rechecks participants
 }
 
 func (s *State) markDeleted() {

@@ -11,7 +11,7 @@ import (
 // New describes the actors of communities for package turn, with handlers for clients (On) and for actors (OnMessage).
 //   - turn.Structural: these handlers run one at a time, and store a change before they apply it.
 //   - turn.NeedsAcknowledgement: others must acknowledge the change (see "A member loses a right" in doc.go).
-//   - turn.RunsOnce: if the change is already stored, a retry of the request does not store it again.
+//   - turn.RunsOnce: a retried request does not repeat its change, such as moving a channel up.
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:   protocol.KindCommunity,
@@ -111,8 +111,8 @@ func New() *turn.Kind[State] {
 	return k
 }
 
-// grant handles operations that need only the check by authorize. The empty Grant in the reply allows package dispatch
-// to do the work on the caller's node, for example to read a list from Postgres.
+// grant handles operations that need only the permission check by authorize. It replies with an empty value of the type
+// Grant. Package dispatch then does the work on the caller's node, for example it reads a list from Postgres.
 func grant[Req, Grant any](*State, turn.Turn, Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: new(Grant)}, nil
 }

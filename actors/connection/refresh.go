@@ -11,13 +11,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Every 16th refresh, about once every eight minutes, is a full check. It reloads the account and the rooms even
-// if this node was not notified of a change, because such a notification can be lost.
-const fullCheckEvery = 16
-
-// unknownVersion is different from every version of the rooms.
-const unknownVersion = -1
-
 // refresh checks the login, renews the presence, and joins new rooms. If a refresh is running, a second one follows it.
 func (c *conn) refresh() {
 	if c.refreshing {
@@ -43,6 +36,13 @@ func (c *conn) refresh() {
 	}()
 }
 
+// Every 16th refresh, about once every eight minutes, is a full check. It reloads the account and the rooms even
+// if this node was not notified of a change, because such a notification can be lost.
+const fullCheckEvery = 16
+
+// unknownVersion is different from every version of the rooms.
+const unknownVersion = -1
+
 // refreshTask is a refresh that runs on a goroutine of its own and is then passed to onRefreshDone.
 type refreshTask struct {
 	server          *Server
@@ -60,8 +60,8 @@ type refreshTask struct {
 	err            error // ErrUnauthorized: the login was revoked
 }
 
-// checkAccount sets the caller's current rights. If the account cannot be loaded, they stay as they are. The only error
-// is ErrUnauthorized: the login was revoked.
+// checkAccount updates t.caller with the user's current rights. If the account cannot be loaded, t.caller stays as it
+// is. The only error is ErrUnauthorized: the login was revoked.
 func (t *refreshTask) checkAccount(ctx context.Context) error {
 	accounts := t.server.cfg.Accounts
 	knownRevision := t.accountRevision
@@ -149,16 +149,16 @@ func (s *Server) askUser(ctx context.Context, caller *protocol.Caller, msg any) 
 // joinRooms asks the user actor for the user's rooms, subscribes a socket to them, and returns them. request is a
 // *protocol.Connect or a *protocol.SyncTopics.
 //
-// The rooms may change between the actor's read and the subscription, for example when somebody creates a channel. The
-// relay applies such a change, a move, only to sockets that are already subscribed, so this socket would miss it. If
-// there was any move in the meantime, joinRooms therefore asks again, and subscribes again if the answer differs.
+// The rooms may change in between, for example when somebody creates a channel. The relay then moves the subscribed
+// sockets into the new room, but this socket is not subscribed yet. So unless joinRooms is sure that nothing has changed,
+// it asks again, and subscribes again if the answer differs.
 func (s *Server) joinRooms(
 	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, request any,
 ) (*protocol.Connected, error) {
 	const maxRounds = 20           // in case the rooms keep changing
 	var joined *protocol.Connected // the rooms that the previous round subscribed to
 	for range maxRounds {
-		movesBefore := s.cfg.Relay.Moves() // a counter
+		movesBefore := s.cfg.Relay.Moves() // how often the relay has moved sockets between rooms
 		rooms, err := s.askUser(ctx, caller, request)
 		if err != nil {
 			return nil, err

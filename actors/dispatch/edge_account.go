@@ -20,13 +20,13 @@ const (
 func (d *Dispatcher) createResetLink(c command[protocol.MakeResetLink]) (link protocol.ResetLink, err error) {
 	user, at := c.Req.ID, now()
 	account, err := d.cfg.DB.AccountState(c, user, at)
-	callerLacksPermission := account.Actions&^c.Caller.Actions != 0 // the account has one that the caller has not
+	permissionsCallerLacks := account.Actions &^ c.Caller.Actions
 	switch {
 	case err != nil:
 		return link, err
 	case user == c.Caller.UserID && !c.Caller.Operator: // Operator: the request comes from the server's command line
 		return link, protocol.Forbidden("Change your own password with the current one")
-	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || callerLacksPermission):
+	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || permissionsCallerLacks != 0):
 		return link, protocol.ErrForbidden
 	}
 	link = protocol.ResetLink{Token: newLinkToken(), ExpiresAt: at + protocol.Instant(resetLinkLifetime.Milliseconds())}

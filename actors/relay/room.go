@@ -73,7 +73,7 @@ func (rs *rooms) join(s *subscriber, r *room) {
 }
 
 // leave removes a subscriber from the room of s.joined[i]. The last room of s.joined moves to index i.
-// s.endedStays remembers which of the room's events the subscriber was there for.
+// s.endedStays records from which position to which the subscriber was in the room.
 func (rs *rooms) leave(s *subscriber, i uint32) {
 	left := s.joined[i]
 	s.endedStays = append(s.endedStays, stay{room: left.room, after: left.after, upTo: rs.lastPosition})
@@ -128,7 +128,7 @@ func (rs *rooms) setTopics(s *subscriber, topics []protocol.Topic) {
 	}
 	for _, t := range topics {
 		r := rs.room(t)
-		if isMember := r.stamp == joinedBefore || r.stamp == wanted; !isMember { // wanted: topics names it twice
+		if isDuplicateTopic := r.stamp == wanted; !isDuplicateTopic && r.stamp != joinedBefore {
 			rs.join(s, r)
 		}
 		r.stamp = wanted
@@ -219,7 +219,7 @@ func (rs *rooms) leaveAll(list []*subscriber, topics []protocol.Topic) {
 
 func (rs *rooms) removeAllExcept(t protocol.Topic, usersWhoStay []protocol.UserID) {
 	kept := setOf(usersWhoStay)
-	rs.removeMembers(t, func(s *subscriber) bool { return !kept[s.caller.UserID] })
+	rs.leaveIf(t, func(s *subscriber) bool { return !kept[s.caller.UserID] })
 }
 
 // removeOutsiders removes subscribers from the rooms of the topics, unless they are also in the community's room.
@@ -231,11 +231,11 @@ func (rs *rooms) removeOutsiders(topics []protocol.Topic, community protocol.Top
 		}
 	}
 	for _, t := range topics {
-		rs.removeMembers(t, func(s *subscriber) bool { return s.stamp != inside })
+		rs.leaveIf(t, func(s *subscriber) bool { return s.stamp != inside })
 	}
 }
 
-func (rs *rooms) removeMembers(t protocol.Topic, mustLeave func(*subscriber) bool) {
+func (rs *rooms) leaveIf(t protocol.Topic, mustLeave func(*subscriber) bool) {
 	r := rs.byTopic[t]
 	if r == nil {
 		return

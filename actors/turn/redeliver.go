@@ -11,18 +11,18 @@ import (
 // redeliverAfter is the pause before an activation sends unacknowledged changes again.
 const redeliverAfter = 20 * time.Second
 
-// finishDeliveryAfterReply wraps commit and reply so that finishDelivery runs after the reply, if commit has succeeded.
-// An error in such a reply means that somebody has not acknowledged the change. change is the number of the change.
+// finishDeliveryAfterReply wraps commit and reply. If commit has stored the change with this number, the wrapped reply
+// also calls finishDelivery. An error in that reply means that somebody has not acknowledged the change.
 func (a *activation[S]) finishDeliveryAfterReply(
 	change int64, commit func(context.Context) (Continuation, error), reply replyFunc,
-) (func(context.Context) (Continuation, error), replyFunc) {
-	isStored := false // set by the first returned function, read by the second
-	recordingCommit := func(ctx context.Context) (Continuation, error) {
+) (wrappedCommit func(context.Context) (Continuation, error), wrappedReply replyFunc) {
+	isStored := false
+	wrappedCommit = func(ctx context.Context) (Continuation, error) {
 		continuation, err := commit(ctx)
 		isStored = err == nil
 		return continuation, err
 	}
-	return recordingCommit, func(value any, err error) {
+	return wrappedCommit, func(value any, err error) {
 		reply(value, err)
 		if isStored {
 			a.finishDelivery([]int64{change}, err)
@@ -48,8 +48,8 @@ func (a *activation[S]) finishDelivery(changes []int64, err error) {
 	}
 	if a.env.Writer.Enqueue(write) != nil { // the deletion was not even queued
 		a.finishWork()
-		// Retry later. We cannot leave the deletion to the next activation, because this one may never become idle:
-		// while the rows exist, a periodic job keeps sending it messages.
+		// Retry the deletion later. There may never be a next activation to do it: while the rows exist, a periodic job
+		// sends messages to this one, so it does not become idle and stop.
 		a.postAfter(redeliverAfter, func(a *activation[S]) { a.finishDelivery(changes, nil) })
 	}
 }

@@ -26,7 +26,7 @@ type senderClients struct {
 	channels       []string // ids, by the index of the client
 	size           int      // bytes of a message's text
 	until          int64    // end of the measurement, as monotonic returns it
-	sentAt         []int64  // by the index of the client: when it sent the message that is not acknowledged; 0: none
+	sentAt         []int64  // by the index of the client: when it sent its last message; 0: it awaits no reply
 	unacknowledged int      // number of messages that are not acknowledged
 	report         ackReport
 }
@@ -52,7 +52,8 @@ type sendOrder struct {
 // runSenders is the command senders.
 func runSenders(ctx context.Context, args []string) {
 	s := &senderClients{subscribers: newSubscribers()}
-	s.mode, s.maxHandshakes = "socketio", 16 // at most 16 clients connect at the same time
+	s.mode = "socketio"
+	s.maxHandshakes = 16 // clients that connect at the same time
 	flags := flag.NewFlagSet("senders", flag.ExitOnError)
 	flags.StringVar(&s.addr, "addr", "", "host:port of the server, an IPv4 address")
 	flags.IntVar(&s.size, "size", messageSize, "bytes of a message")
@@ -74,7 +75,7 @@ func readLines(name string) []string { return strings.Fields(string(must(os.Read
 // sendMessages carries out an order. Messages that are acknowledged after o.Seconds do not count.
 func (s *senderClients) sendMessages(ctx context.Context, o sendOrder) {
 	s.report = ackReport{Event: "acked", Seconds: o.Seconds}
-	cpu := cpuSeconds()
+	cpuBefore := cpuSeconds()
 	s.until = monotonic() + int64(o.Seconds*1e9)
 	for _, c := range s.byFD { // all clients
 		s.sendNext(c)
@@ -89,7 +90,7 @@ func (s *senderClients) sendMessages(ctx context.Context, o sendOrder) {
 		}
 	}
 	report := &s.report
-	report.CPU = cpuSeconds() - cpu
+	report.CPU = cpuSeconds() - cpuBefore
 	report.P50, report.P99 = report.latency.Quantile(0.5), report.latency.Quantile(0.99)
 	writeLine(report)
 }
@@ -102,7 +103,8 @@ func (s *senderClients) sendNext(c *subscriber) {
 	s.sentAt[c.index] = monotonic()
 	text := messageText(number, s.size, 0) // the marker needs no time, because latency is measured from sentAt
 	body := must(json.Marshal([]any{"sendMessage", client.MessageBody(s.channels[c.index], string(text))}))
-	// In Socket.IO, 42 begins an event. The number after it asks for an acknowledgement: 427["sendMessage",{...}] for 7.
+	// In Socket.IO, 42 begins an event. The number after it asks for an acknowledgement.
+	// So message 7 is sent as 427["sendMessage",{...}].
 	s.send(c, ws.OpText, "42"+strconv.Itoa(number)+string(body))
 }
 

@@ -75,7 +75,7 @@ func NewOrder(cfg OrderConfig) *Order {
 	o.magic = certmagic.New(o.cache, certmagic.Config{
 		Storage: cfg.Storage, Logger: silent, OnEvent: o.onEvent,
 		DefaultServerName: cfg.Domain,                                  // for clients that send no server name (SNI)
-		OCSP:              certmagic.OCSPConfig{DisableStapling: true}, // a revocation check that Let's Encrypt has dropped
+		OCSP:              certmagic.OCSPConfig{DisableStapling: true}, // Let's Encrypt no longer supports OCSP
 	})
 	host, httpsPort := splitAddress(cfg.HTTPSAddress)
 	_, httpPort := splitAddress(cfg.HTTPAddress)

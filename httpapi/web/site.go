@@ -35,7 +35,7 @@ type Site struct {
 	isBuiltIn bool
 
 	mu     sync.Mutex
-	loaded map[string]*file // cached files by name; only for the built-in client, because other files can change
+	loaded map[string]*file // cached files by name; only for the built-in client, because files in a folder can change
 }
 
 // file is a file of the built-in client as browsers get it.
@@ -87,7 +87,7 @@ func fileName(urlPath string) string {
 func (s *Site) ServeFile(w http.ResponseWriter, r *http.Request) {
 	name := fileName(r.URL.Path)
 	if !s.isBuiltIn {
-		s.serveOther(w, r, name)
+		s.serveFromFolder(w, r, name)
 		return
 	}
 	f, err := s.load(name)
@@ -103,9 +103,9 @@ func (s *Site) ServeFile(w http.ResponseWriter, r *http.Request) {
 	send(w, r, name, f)
 }
 
-// serveOther sends a file of a client that is not built in. It supports ranges, which browsers request to seek in
-// sounds and videos.
-func (s *Site) serveOther(w http.ResponseWriter, r *http.Request, name string) {
+// serveFromFolder sends a file of a client that is not built in. It supports ranges, which browsers request to seek
+// in sounds and videos.
+func (s *Site) serveFromFolder(w http.ResponseWriter, r *http.Request, name string) {
 	f, err := s.files.Open(name)
 	if err != nil {
 		http.NotFound(w, r)

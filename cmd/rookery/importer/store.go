@@ -47,6 +47,20 @@ type MessageRow struct {
 	Location string
 }
 
+// Do runs f in a transaction. Then it counts the given rows, which f must have inserted, for the report. The same
+// transaction stores the report.
+func (s *Store) Do(ctx context.Context, f func(tx pgx.Tx) error, rows ...Rows) error {
+	updateReport := func() persistence.ImportStep {
+		for _, list := range rows {
+			for _, r := range list.Rows {
+				s.count(r.Location, r.Kind, r.Outcome, r.Reason, r.Changes) // f has set Outcome, Reason and Changes
+			}
+		}
+		return s.state(false /* not done */)
+	}
+	return s.Import.Store(ctx, f, updateReport) // calls f, then updateReport, and stores what updateReport returns
+}
+
 // Insert stores rows in one transaction.
 func (s *Store) Insert(ctx context.Context, rows Rows) error {
 	return s.Do(ctx, func(tx pgx.Tx) error { return s.InsertIn(ctx, tx, rows) }, rows)
@@ -59,20 +73,6 @@ func (s *Store) InsertIn(ctx context.Context, tx pgx.Tx, rows Rows) error {
 		list[i] = &r.ImportRow
 	}
 	return s.Import.Insert(ctx, tx, rows.Table, list)
-}
-
-// Do runs f in a transaction. Then it counts the given rows, which f must have inserted, for the report. The same
-// transaction stores the report.
-func (s *Store) Do(ctx context.Context, f func(tx pgx.Tx) error, rows ...Rows) error {
-	countRows := func() persistence.ImportStep {
-		for _, list := range rows {
-			for _, r := range list.Rows {
-				s.count(r.Location, r.Kind, r.Outcome, r.Reason, r.Changes) // f has set Outcome, Reason and Changes
-			}
-		}
-		return s.state(false /* not done */)
-	}
-	return s.Import.Store(ctx, f, countRows) // calls f, then countRows, and stores the state that countRows returns
 }
 
 // InsertMessages stores messages, which must come in the order of their times within each channel. Then it calls
@@ -114,7 +114,7 @@ func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutc
 			c.Changed++
 		}
 		for _, change := range changes {
-			addReason(&c.Changes, change, 1 /* record */, printable(location)) // counts the records for each kind of repair
+			addReason(&c.Changes, change, 1 /* count */, printable(location)) // counts the records for each kind of repair
 			s.detail("repaired", kind, location, change)
 		}
 	case persistence.ImportKnown: // the record existed before this import
@@ -129,13 +129,13 @@ func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutc
 
 // LeaveOut reports a record that is not stored.
 func (s *Store) LeaveOut(location string, kind Kind, why string) {
-	addReason(&s.report.of(kind).LeftOut, why, 1 /* record */, printable(location))
+	addReason(&s.report.of(kind).LeftOut, why, 1 /* count */, printable(location))
 	s.detail("left out", kind, location, why)
 }
 
 // Repaired reports a record that the source has changed.
 func (s *Store) Repaired(location string, kind Kind, change string) {
-	addReason(&s.report.of(kind).SourceChanges, change, 1 /* record */, printable(location))
+	addReason(&s.report.of(kind).SourceChanges, change, 1 /* count */, printable(location))
 	s.detail("repaired", kind, location, change)
 }
 
@@ -149,7 +149,7 @@ func (s *Store) detail(what string, kind Kind, location, why string) {
 // Progress reports how much of the step is done, in the unit of Step.Size.
 func (s *Store) Progress(done int64) { s.progress(done) }
 
-// state returns the state of the step for the database.
+// state returns what the database keeps about the step: its name, its report, and whether it is done.
 func (s *Store) state(done bool) persistence.ImportStep {
 	text, err := json.Marshal(s.report)
 	if err != nil {

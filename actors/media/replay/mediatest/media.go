@@ -36,7 +36,7 @@ func Video(t testing.TB, seconds, width, height int) string {
 	return path
 }
 
-// Audio makes a file of Opus in Ogg and returns its path. Each page has one packet of 20 ms.
+// Audio makes a file of Opus in Ogg and returns its path. Each Ogg page has one Opus packet of 20 ms.
 func Audio(t testing.TB, seconds int) string {
 	t.Helper()
 	RequireFFmpeg(t)
@@ -59,7 +59,7 @@ func Run(t testing.TB, name string, args ...string) []byte {
 	return out
 }
 
-// FrameHashes decodes all frames of a file or playlist and returns a hash of each. Warnings fail the test.
+// FrameHashes returns a hash of each frame in the first video track of a file or playlist. Warnings fail the test.
 // inputOptions are ffmpeg options for reading the file, such as "-allowed_extensions", "ALL".
 func FrameHashes(t testing.TB, path string, inputOptions ...string) (sums []string) {
 	t.Helper()

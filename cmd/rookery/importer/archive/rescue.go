@@ -17,18 +17,18 @@ import (
 // beginning can be read.
 
 const (
-	localHeader     = "PK\x03\x04" // signature of the header in front of each file
-	localHeaderSize = 30
-	descriptor      = "PK\x07\x08" // signature of a data descriptor, which follows the content and holds its sizes
-	hasDescriptor   = 1 << 3       // flag: the sizes are in a data descriptor instead of the header
-	isEncrypted     = 1 << 0       // flag
-	unknownSize     = 1<<32 - 1    // in a header: the real size is in the Zip64 extra field
+	localHeaderSignature = "PK\x03\x04" // begins the header in front of each file
+	localHeaderSize      = 30
+	descriptorSignature  = "PK\x07\x08" // may begin a data descriptor, which follows the content and holds its sizes
+	hasDescriptor        = 1 << 3       // flag: the sizes are in a data descriptor instead of the header
+	isEncrypted          = 1 << 0       // flag
+	unknownSize          = 1<<32 - 1    // in a header: the real size is in the Zip64 extra field
 )
 
-// packedFile is the content of a file in a zip file without a list.
+// packedFile says where the content of a file is in the zip file, and how it is packed.
 type packedFile struct {
-	at, size int64 // in the zip file
-	method   uint16
+	at, size int64  // offset and length in the zip file
+	method   uint16 // zip.Deflate (compressed) or zip.Store (not compressed)
 }
 
 // rescue lists the files of a zip file that has no list. A damaged file can be read up to the damage. A decompression
@@ -92,7 +92,7 @@ func readLocalHeader(file io.ReaderAt, at int64) (name string, content packedFil
 	if _, err := file.ReadAt(header[:], at); err != nil {
 		return "", content, 0, err
 	}
-	if string(header[:4]) != localHeader {
+	if string(header[:4]) != localHeaderSignature {
 		return "", content, 0, errNoHeader
 	}
 	const flagsAt, methodAt, packedSizeAt, nameSizeAt, extraSizeAt = 6, 8, 18, 26, 28 // offsets in the header
@@ -174,7 +174,7 @@ func descriptorSize(file io.ReaderAt, at int64) int64 {
 	var data [24 + signatureSize]byte // the longest descriptor, and the signature of the next header
 	n, _ := file.ReadAt(data[:], at)
 	sizes := []int{12, 20}
-	if string(data[:signatureSize]) == descriptor {
+	if string(data[:signatureSize]) == descriptorSignature {
 		sizes = []int{16, 24}
 	}
 	for _, size := range sizes {

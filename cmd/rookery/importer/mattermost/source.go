@@ -61,21 +61,31 @@ func Open(ctx context.Context, cfg Config) (*Source, error) {
 	return s, nil
 }
 
-// openFiles opens the export, and finds the JSONL file in it.
+// openFiles opens the export, in whichever form it comes.
 func (s *Source) openFiles() error {
 	info, err := os.Stat(s.cfg.Path)
 	if err != nil {
 		return err
 	}
 	if info.Mode().IsRegular() && strings.EqualFold(filepath.Ext(s.cfg.Path), extension) {
-		beside, err := archive.OpenBeside(s.cfg.Path, attachmentFolders...) // opens these folders next to the JSONL file
-		if err != nil {
-			return err
-		}
-		s.files, s.jsonlPath, s.jsonlSize = beside, filepath.Base(s.cfg.Path), info.Size()
-		s.openJSONL = func() (io.ReadCloser, error) { return os.Open(s.cfg.Path) }
-		return nil
+		return s.openBareJSONL(info.Size())
 	}
+	return s.openZipOrFolder()
+}
+
+// openBareJSONL opens an export whose path names the JSONL file itself. The attachments are in folders next to it.
+func (s *Source) openBareJSONL(size int64) error {
+	attachments, err := archive.OpenBeside(s.cfg.Path, attachmentFolders...)
+	if err != nil {
+		return err
+	}
+	s.files, s.jsonlPath, s.jsonlSize = attachments, filepath.Base(s.cfg.Path), size
+	s.openJSONL = func() (io.ReadCloser, error) { return os.Open(s.cfg.Path) }
+	return nil
+}
+
+// openZipOrFolder opens an export that is a zip file or a folder, and finds the JSONL file in it.
+func (s *Source) openZipOrFolder() error {
 	a, err := archive.Open(s.cfg.Path)
 	if err != nil {
 		return err

@@ -31,7 +31,7 @@ var logins = table{name: "RefreshToken", kind: kindLogin, into: persistence.Impo
 // tokenHash is the check that fills the column for the hash of a token. It gets the id of the token, and returns a
 // substitute hash derived from that id, as a Postgres bytea literal.
 func tokenHash(v value) *string {
-	tokenUUID := v.source.idOf(*v.text)
+	tokenUUID := v.source.idOf(*v.text) // converts the old server's id to a UUID
 	hash := persistence.ImportedTokenHash(tokenUUID)
 	return new(`\x` + hex.EncodeToString(hash[:]))
 }
@@ -49,7 +49,7 @@ func unexpiredEndTime(v value) *string {
 // copyLogins is the step that copies logins, and the key with which the old server has signed them.
 func (s *source) copyLogins(ctx context.Context, to *importer.Store) error {
 	if s.cfg.RefreshKey != "" {
-		// The key is needed only as long as a token that was issued just now can be valid.
+		// Keep the key until the last token that the old server has issued expires.
 		keyExpiresAt := s.now + protocol.Instant(protocol.RefreshLifetime.Milliseconds())
 		err := to.Do(ctx, func(tx pgx.Tx) error {
 			return to.Import.StoreRefreshKey(ctx, tx, s.cfg.RefreshKey, keyExpiresAt)
