@@ -46,18 +46,17 @@ func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
 	if env.Type == signalAccepted {
 		return // nodes of the previous release send this before the real answer
 	}
-	result := askResult{encodedReply: env}
-	// A failed ask is answered with a signal such as "!full". Its index in statusSignals is the status; 0 means success.
-	if i := slices.Index(statusSignals, env.Type); i > 0 {
-		result = askResult{status: status(i)}
+	if failure := slices.Index(statusSignals, env.Type); failure > 0 { // for example, "!full" is at index statusFull
+		p.answer(askResult{status: status(failure)})
+		return
 	}
-	p.answer(result)
+	p.answer(askResult{encodedReply: env})
 }
 
 // handleMessage delivers a message to its actor, or handles a signal. sender is nil if no answer is expected.
 func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID) {
 	n := e.node
-	if isForThisNode := env.Node == n.topology.Load().self().idHash; !isForThisNode { // a former node had this address
+	if env.Node != n.topology.Load().self().idHash { // the message is for a former node that had the same address
 		n.sendAnswer(sender, askResult{status: statusNotHere})
 		return
 	}
@@ -69,7 +68,7 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 		n.activations.sendToAll(env.Kind, env)
 		return
 	}
-	if env.Tally != 0 { // a message to a named actor: both nodes count it under the key env.Tally, to detect losses
+	if env.Tally != 0 { // both nodes count messages to named actors, to detect losses; Tally selects the counter
 		n.lossDetector.received.counter(env.Tally).Add(1)
 	}
 	target := actorKey{env.Kind, env.Id}

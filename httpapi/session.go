@@ -36,8 +36,8 @@ type loginReply struct {
 	accessToken, refreshToken string
 	// clearAccess and clearRefresh make browsers delete the cookie.
 	clearAccess, clearRefresh bool
-	// ended names the sessions whose sockets must be closed after the reply is sent; nil: none. A change of the password
-	// sets it, because the client needs the new tokens in the reply to reconnect.
+	// ended names the sessions that a change of the password has ended; nil: none. Their sockets are closed only after
+	// the reply is sent, because the client needs the new tokens to reconnect.
 	ended *protocol.EndSessions
 }
 
@@ -95,9 +95,9 @@ func (s *Server) login(ctx context.Context, c *operationCall) (*loginReply, erro
 	return reply, nil
 }
 
-// startSession starts a session for an account whose password was checked against account.Hash. It replaces the session
-// that the client had before. The refresh token in the request identifies that session. The device name and the IP
-// address would not be enough, because many clients share them.
+// startSession starts a session for an account whose password was checked against account.Hash. If the request has a
+// refresh token of this account, the new session replaces the session of that token. Only the token can identify the
+// client's previous session, because many clients share a device name and an IP address.
 func (s *Server) startSession(
 	ctx context.Context, c *operationCall, account persistence.LoginRow,
 ) (*loginReply, error) {
@@ -110,11 +110,10 @@ func (s *Server) startSession(
 		return nil, err
 	}
 	row.Session = protocol.SessionID(protocol.NewRandomID[struct{}]())
-	// OpenSession remembers the network. Later logins of this user from the same network have less strict limits.
+	// The client's network is stored, because later logins of this user from there have less strict rate limits.
 	row.Network = c.caller.Network()
 	if len(previous) > 0 {
-		// A browser may send two refresh cookies (see cookieValues). Prefer the first, because it may be newer.
-		row.ReplacedSession = previous[0]
+		row.ReplacedSession = previous[0] // if a browser has sent two refresh cookies, the first may be the newer one
 	}
 	isStored, err := s.cfg.DB.OpenSession(ctx, row, account.Hash)
 	switch {
@@ -138,8 +137,8 @@ func (s *Server) renewPasswordHash(ctx context.Context, c *operationCall, accoun
 	}
 }
 
-// refresh exchanges a refresh token for new tokens. A browser may send two refresh cookies (see cookieValues), and the
-// first may belong to another instance on the same host name. So if the first is not accepted, refresh tries the second.
+// refresh exchanges a refresh token for new tokens. Browsers keep the token in two cookies. All instances on a host name
+// share the first cookie, so another instance may have overwritten it. If its token is refused, refresh tries the second.
 func (s *Server) refresh(ctx context.Context, c *operationCall) (*loginReply, error) {
 	var lastRefusal error = errNoRefreshToken
 	for _, token := range c.refreshTokensToExchange() {

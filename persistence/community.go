@@ -258,15 +258,15 @@ func (db *DB) Communities(ctx context.Context, limit int) ([]protocol.Community,
 // not empty, it lists only communities whose folded names contain it.
 func (db *DB) CommunityPage(ctx context.Context, text string, after protocol.CommunityID,
 	limit int) ([]protocol.CommunityStats, error) {
-	var named []protocol.CommunityID // the communities to choose from; nil: all
+	var matching []protocol.CommunityID // nil: all communities
 	if text = fulltext.FoldName(text); text != "" {
 		var err error
-		if named, err = db.communitiesNamed(ctx, text); err != nil {
+		if matching, err = db.communitiesNamed(ctx, text); err != nil {
 			return nil, translateError(err, "look for communities by name")
 		}
 	}
 	return listRows(ctx, db, "list communities with counts",
-		scanStruct[protocol.CommunityStats], selectCommunityPage, named, after, limit)
+		scanStruct[protocol.CommunityStats], selectCommunityPage, matching, after, limit)
 }
 
 // communitiesNamed returns the communities whose folded names contain the folded text. It compares all names here,

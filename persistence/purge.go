@@ -22,8 +22,8 @@ type purge struct {
 	self     string   // deletes the object after its rows and messages; takes only $1
 }
 
-// purges are worked through in this order. Each withdraws notifications first, or else a foreign key would delete all those
-// of a message in one huge step. Messages go from the newest to the oldest, so that replies go before their parent.
+// purges run in this order. Notifications are deleted before messages: otherwise a foreign key would delete all
+// notifications of a message in one huge step. The newest messages are deleted first, so replies go before their parent.
 var purges = []purge{
 	{
 		// The table removed_thread lists threads with over 500 replies that a moderator has removed. Their messages
@@ -80,7 +80,7 @@ var purges = []purge{
 const threadReplies = `SELECT id FROM message WHERE parent_message_id = $1`
 
 var (
-	// selectDeletedThread returns the first message of a thread, its conversation, and the conversation's highest seq.
+	// selectDeletedThread returns the parent message of a deleted thread, its place, and the highest seq in that place.
 	selectDeletedThread = query(`
 		SELECT m.id, m.channel_id, m.direct_message_group_id, greatest(
 			(SELECT max(seq) FROM message WHERE channel_id = m.channel_id),
@@ -143,14 +143,14 @@ func (db *DB) purgeStep(ctx context.Context, p purge, id protocol.AnyID, limit i
 	return err
 }
 
-// purgeDeletedThread deletes up to limit replies of a deleted thread or, when there are none left, its first message.
+// purgeDeletedThread deletes up to limit replies of a deleted thread or, when there are none left, their parent.
 // It takes the thread from buried_thread, which lists the deleted threads with over 500 replies or over 1000
 // notifications. found is false if that table is empty.
 func (db *DB) purgeDeletedThread(ctx context.Context, limit int) (found bool, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		var parent protocol.MessageID
 		now := protocol.InstantOf(time.Now())
-		// The conversation's newest message may be deleted below. An empty message then keeps its seq from being reused.
+		// If this step deletes the newest message of the place, keepSeq stores an empty one, so that its seq is not reused.
 		keepSeq := &KeepSeqRow{ID: protocol.MessageID(protocol.NewID[anyRow]()), At: now}
 		err := tx.QueryRow(ctx, selectDeletedThread).Scan(&parent, &keepSeq.In.Channel, &keepSeq.In.Group, &keepSeq.Seq)
 		if err != nil {
@@ -162,7 +162,7 @@ func (db *DB) purgeDeletedThread(ctx context.Context, limit int) (found bool, er
 			return err
 		}
 		if len(messages) == 0 {
-			// Only the parent is left. Its notifications go first: deleteMessages keeps a message that has over 1000.
+			// Only the parent is left. deleteMessages would keep it if it had over 1000 notifications, so they go first.
 			withdrawn, err := tx.Exec(ctx, purgeParentNotifications, parent, limit)
 			if err != nil || withdrawn.RowsAffected() > 0 {
 				return err

@@ -22,7 +22,8 @@ type Caller struct {
 // Anonymous reports whether nobody is logged in.
 func (c Caller) Anonymous() bool { return c.UserID.IsZero() }
 
-// Network returns NetworkOf for the caller's address. It returns "" when the address is unknown.
+// Network returns NetworkOf for the caller's address, or "" if the address is unknown. The edge has already converted an
+// address such as ::ffff:192.0.2.1 to IPv4.
 func (c Caller) Network() string {
 	a, err := netip.ParseAddr(c.Address)
 	if err != nil {

@@ -13,7 +13,7 @@ type codec interface {
 	isNative() bool
 	// canResume reports whether the client can resume its session on another socket.
 	canResume() bool
-	// handleFrame handles a frame of the client. It returns the request that the caller must run, or nil if there is none.
+	// handleFrame handles a frame of the client. It returns the request to run, or nil if there is none.
 	handleFrame(c *conn, data []byte) *request
 	// greeting returns the greeting of a session. It runs outside the connection's actor.
 	greeting(ctx context.Context, l *loginAttempt) ([]byte, error)
@@ -28,7 +28,7 @@ type codec interface {
 	closeRevoked(c *conn, reason string, hasNewLogin bool)
 	// closeReplaced closes a connection whose session was resumed on another socket.
 	closeReplaced(c *conn)
-	// drainFrame returns the close frame of a node that shuts down. jitter, from 0 to 1, scales the delay of the reconnect.
+	// drainFrame returns the close frame of a node that shuts down. A random jitter from 0 to 1 spreads the reconnects.
 	drainFrame(jitter float64) closeFrame
 }
 

@@ -48,8 +48,8 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 	})
 }
 
-// send accepts a draft as soon as its files and those of all earlier drafts of the author are loaded. So an author's
-// messages keep their order, in the conversation and in each thread.
+// send reads the rows of a draft's files from Postgres, and then accepts the draft. Later drafts of the same author wait
+// meanwhile, so that an author's messages keep their order, in the conversation and in each thread.
 func (s *State) send(t turn.Turn, draft *draft) (turn.Outcome, error) {
 	author := t.Caller.UserID
 	earlierDraftWaits := s.queues[queueKey{author: author}] != nil // each author has a queue of drafts that wait for files
@@ -123,7 +123,7 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 
 func (d *draft) newSpans() (spans []protocol.Span, err error) {
 	if isReply := !d.parent.IsZero(); isReply && len(d.spans) == 0 {
-		spans = []protocol.Span{} // existing clients expect this to be allowed, but NewSpans would refuse it
+		spans = []protocol.Span{} // existing clients may send a reply without spans, which NewSpans would refuse
 	} else if spans, err = rules.NewSpans(d.id, d.spans); err != nil {
 		return nil, err
 	}
@@ -160,15 +160,16 @@ func (s *State) addMessage(t turn.Turn, message *protocol.Message, parent *entry
 		s.addReply(t, e, parent, &out)
 	} else {
 		s.lastSent.Add(*message.AuthorID, message.SentAt) // for slow mode
-		out.Events = []protocol.Event{asNewMessage(t, e, s.newEvent(t, s.newMessageEventName(), e.payload()))}
+		event := s.newEvent(t, s.newMessageEventName(), e.payload())
+		out.Events = []protocol.Event{asNewMessage(t, e, event)}
 	}
 	return out
 }
 
-// asNewMessage sets the fields by which relays recognize events of new messages and replies. AuthorSocket makes the
-// author's socket receive the event together with the reply to the request.
+// asNewMessage sets the fields by which relays recognize events of new messages and thread replies.
 func asNewMessage(t turn.Turn, e *entry, event protocol.Event) protocol.Event {
-	event.Seq, event.AuthorSocket, event.Message = e.msg.Seq, t.Caller.Conn, e.msg.ID
+	event.Seq, event.Message = e.msg.Seq, e.msg.ID
+	event.AuthorSocket = t.Caller.Conn // this socket receives the event together with the reply to its request
 	return event
 }
 
@@ -192,8 +193,7 @@ func valueOrZero[T any](pointer *T) (value T) {
 func (s *State) CheckSend(t turn.Turn) error {
 	user := t.Caller.UserID
 	last, _ := s.lastSent.Peek(user) // when the user last sent a message; 0: unknown
-	if last > t.Now {
-		// The clock was ahead when the last message was sent, so the real time is unknown. The user waits from now on.
+	if last > t.Now {                // the clock was ahead then, so the real time is unknown; the user waits from now on
 		last = t.Now
 		s.lastSent.Add(user, last)
 	}

@@ -59,9 +59,8 @@ type Config struct {
 type Dispatcher struct {
 	cfg Config
 
-	// The keys are names of operations. A handler carries out an edge operation or completes the reply of an actor.
-	plans    map[string]*plan
-	handlers map[string]handler
+	plans    map[string]*plan   // by name of operation: how to build its command from raw input
+	handlers map[string]handler // by name of operation: its finisher, or the function that carries out an edge operation
 
 	// A message never moves to another place, and a channel never moves to another community.
 	messages *lru.Cache[protocol.MessageID, protocol.Place]
@@ -175,7 +174,7 @@ func (d *Dispatcher) run(ctx context.Context, op *protocol.Operation, caller pro
 	if err != nil {
 		return nil, err
 	}
-	cmd := req.command.Interface()                    // a *protocol.Command[Req]
+	cmd := req.command.Interface()                    // the *protocol.Command[Req] in this reflect.Value
 	if err := d.hashPasswords(ctx, cmd); err != nil { // here, because hashing is too slow for an actor
 		return nil, err
 	}

@@ -82,10 +82,10 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 	return turn.CommitThen(func(ctx context.Context) error {
 		return s.db.UpdateInstance(ctx, t.Owner, change, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		rows := &s.rows        // valueOr and Or keep the old value if the request lacks the field; with Or, null clears it
-		rows.UpdatedAt = t.Now // as in Postgres
-		rows.Name = valueOr(change.Name, rows.Name)
-		rows.Description = change.Description.Or(rows.Description)
+		rows := &s.rows
+		rows.UpdatedAt = t.Now                                     // as in Postgres
+		rows.Name = valueOr(change.Name, rows.Name)                // an absent or null field keeps the old value
+		rows.Description = change.Description.Or(rows.Description) // an absent field keeps the old value, null clears it
 		rows.RegistrationMode = valueOr(change.RegistrationMode, rows.RegistrationMode)
 		rows.DefaultQuota = valueOr(change.DefaultStorageQuotaBytes, rows.DefaultQuota)
 		rows.MaxFileSize = valueOr(change.MaxFileSizeBytes, rows.MaxFileSize)
@@ -123,8 +123,8 @@ func (s *State) recountStorage(t turn.Turn, req protocol.RecountUserStorage) (tu
 // emitEvent lets developers test clients: it sends an event to a room, a set of sockets. A malformed room name sends nothing.
 func (s *State) emitEvent(_ turn.Turn, req protocol.EmitEvent) (turn.Outcome, error) {
 	out := turn.Outcome{Reply: &protocol.Emitted{Success: true, Room: req.Room(), Event: req.Event}}
-	if room, isWellFormed := req.Topic(); isWellFormed {
-		out.Events = []protocol.Event{{Name: req.Event, Topics: []protocol.Topic{room}, Payload: req.Payload}}
+	if topic, isWellFormed := req.Topic(); isWellFormed {
+		out.Events = []protocol.Event{{Name: req.Event, Topics: []protocol.Topic{topic}, Payload: req.Payload}}
 	}
 	return out, nil
 }

@@ -9,8 +9,8 @@ import (
 
 // WatchMembers sets the communities whose member lists the client shows. When such a list may have changed, the
 // connection's actor receives *protocol.MemberListChanged, at most once a second for each community.
-func (r *Relay) WatchMembers(sock *socket.Socket, caller *protocol.Caller, topics []protocol.Topic) {
-	r.onShard(caller, func(s *shard) { s.watch(sock, topics) })
+func (r *Relay) WatchMembers(sock *socket.Socket, caller *protocol.Caller, communities []protocol.Topic) {
+	r.onShard(caller, func(s *shard) { s.watch(sock, communities) })
 }
 
 // watched is a community that a connection watches.
@@ -27,14 +27,14 @@ var changesMemberList = map[string]bool{
 	"roleUpdated": true, "roleDeleted": true, "roleAssigned": true, "roleUnassigned": true,
 }
 
-func (s *shard) watch(sock *socket.Socket, topics []protocol.Topic) {
+func (s *shard) watch(sock *socket.Socket, communities []protocol.Topic) {
 	sub := s.rooms.subscribers[sock]
 	if sub == nil {
 		return
 	}
 	s.notifyDueMemberLists(sub, socket.Now()) // replacing the list below would lose the pending notifications
-	sub.watch = make([]watched, len(topics))
-	for i, t := range topics {
+	sub.watch = make([]watched, len(communities))
+	for i, t := range communities {
 		sub.watch[i].topic = t
 	}
 }
@@ -73,7 +73,7 @@ func (s *shard) notify(sub *subscriber, w *watched, now int64) {
 	s.root.Send(sub.conn, &protocol.MemberListChanged{Topic: w.topic})
 }
 
-// notifyOfLeaving notifies the watchers of the communities in m.Leave, because no event reports a voluntary leave.
+// notifyOfLeaving notifies the watchers of the communities that users leave. Unlike a kick, leaving causes no event.
 func (f *front) notifyOfLeaving(m *protocol.MoveSockets) {
 	for _, t := range m.Leave {
 		if t.Kind != protocol.TopicKindCommunity {
@@ -84,9 +84,9 @@ func (f *front) notifyOfLeaving(m *protocol.MoveSockets) {
 			now := socket.Now()
 			sh.rooms.eachSubscriber(communities, func(sub *subscriber) { sh.notifyWatcher(sub, communities, now) })
 		}}
-		for _, s := range f.shards {
-			if s.mayHaveSubscribers(t) {
-				f.ctx.Send(s.pid, task)
+		for _, target := range f.shards {
+			if target.mayHaveSubscribers(t) {
+				f.ctx.Send(target.pid, task)
 			}
 		}
 	}

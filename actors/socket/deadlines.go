@@ -53,7 +53,7 @@ func (s *Socket) checkHeartbeat(now int64) {
 		if now >= s.nextPing {
 			s.ping(now)
 		}
-	case s.isAny(blocked): // the ping may still be in the queue; SlowAfter limits how long
+	case s.isAny(blocked): // the ping may be unsent, so allow more time; checkDeadlines closes a socket that stays blocked
 		s.pongDeadline = now + int64(s.poller.cfg.PongTimeout)
 	case now >= s.pongDeadline:
 		s.close(closeFrame(0 /* no status code */, "" /* no reason */), ErrNoPong)

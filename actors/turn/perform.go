@@ -39,7 +39,7 @@ func (a *activation[S]) perform(out Outcome, err error, isStructural bool, reply
 	a.publish(out) // before the reply, so that effects of the caller's next request come later
 	a.store(out, reply)
 	if out.Stop {
-		a.stopping.Store(true) // no handler gets a last turn, because the state may be wrong
+		a.stopping.Store(true) // stops without running Kind.LastTurn, because the state may be wrong
 	}
 }
 
@@ -54,15 +54,15 @@ func (a *activation[S]) postAfter(delay time.Duration, run func(a *activation[S]
 	a.startTimer(Timer{After: delay, Msg: &callback[S]{run}})
 }
 
-// store queues the rows of an outcome and replies when they are stored. Without rows it replies at once, or for
-// ReplyWhenStored when all earlier rows are stored.
+// store queues the rows of an outcome and replies when they are stored. Without rows it replies at once, unless
+// ReplyWhenStored makes it wait for all earlier rows.
 func (a *activation[S]) store(out Outcome, reply replyFunc) {
 	value := out.Reply
 	if value == nil {
 		value = &protocol.Done{}
 	}
-	awaitsEarlierRows := out.ReplyWhenStored && a.pendingWork.Load() > 0 // counts unfinished writes, Commits and Asks
-	if len(out.Rows) == 0 && !awaitsEarlierRows {
+	mayHaveUnstoredRows := a.pendingWork.Load() > 0 // pendingWork counts unfinished writes, Commits and Asks
+	if mustWait := len(out.Rows) > 0 || (out.ReplyWhenStored && mayHaveUnstoredRows); !mustWait {
 		a.send(out.MessagesWhenStored)
 		reply(value, nil)
 		return
@@ -86,7 +86,7 @@ func (a *activation[S]) store(out Outcome, reply replyFunc) {
 	}
 	write := writebehind.Write{
 		Owner: a.owner(), Rows: out.Rows, Done: onDone,
-		CanUndo: onRefused != nil, // on a full database disk, undoable writes fail at once; other writes wait
+		CanUndo: onRefused != nil, // if the disk of Postgres is full, such a write fails at once instead of waiting
 	}
 	if err := a.env.Writer.Enqueue(write); err != nil {
 		onDone(err)
@@ -115,7 +115,9 @@ func (a *activation[S]) handleRefusal(onRefused func(Turn, error) Outcome, err e
 
 // commit runs the Commit of an outcome on another goroutine. Then finishCommit runs as a turn.
 func (a *activation[S]) commit(out Outcome, isStructural bool, reply replyFunc) {
-	a.structuralRunning = a.structuralRunning || isStructural // a hot Commit must not clear the flag
+	if isStructural {
+		a.structuralRunning = true
+	}
 	a.pendingWork.Add(1)
 	work, span := out.Commit, out.span
 	workers.Go(func() {
@@ -136,7 +138,7 @@ func (a *activation[S]) finishCommit(continuation Continuation, err error, span 
 	a.pendingWork.Add(-1)
 	switch {
 	case errors.Is(err, persistence.ErrFenced): // another activation has taken the lease
-		a.stopWithoutLastTurn()
+		a.stopWithoutLastTurn() // Kind.LastTurn could store nothing
 	case errors.Is(err, persistence.ErrCommitUnknown): // the change may be stored or not; the next activation loads the state
 		a.stopAfterLastTurn()
 	}

@@ -13,7 +13,7 @@ import (
 
 const (
 	deafenedLifetime = 10 * time.Second // how long the actor remembers the sound setting of a user who is not in the call
-	maxDeafened      = 1000             // remembered sound settings; at this number, only users in the call can add one
+	maxDeafened      = 1000             // limit of remembered sound settings; users in the call may exceed it
 )
 
 // listUsers replies with the users in the call, as last published.
@@ -67,8 +67,8 @@ func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.V
 	if serverListsSomebody := !completed.noParticipants; serverListsSomebody {
 		clear(s.claims) // they count only while the media server lists nobody
 	}
-	// Drop expired entries. If a user's timeout ended during the reconciliation, the media server still mutes the user.
-	// Comparing with startedAt instead of t.Now keeps that timeout, so it triggers another reconciliation, which unmutes.
+	// Drop the entries that had expired when the reconciliation started. A timeout that has ended since then must stay:
+	// the media server still mutes its user, and the timeout triggers another reconciliation, which unmutes the user.
 	maps.DeleteFunc(s.timeouts, func(_ protocol.UserID, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.leaving, func(_ string, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.deafened, func(u protocol.UserID, d deafening) bool {
@@ -87,9 +87,10 @@ func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.V
 	return users
 }
 
-// isLeaving reports whether a user has just left, so that their connection is ignored. s.leaving is keyed by SID.
+// isLeaving reports whether a user has just left, so that their connection is ignored.
 func (s *State) isLeaving(user protocol.UserID) bool {
-	_, leaving := s.leaving[s.connections[user]]
+	sid := s.connections[user]
+	_, leaving := s.leaving[sid]
 	return leaving
 }
 
@@ -129,7 +130,7 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 // are in the call or were before, because they may lack the right to read the channel.
 func (s *State) topics(before []protocol.VoiceUser) []protocol.Topic {
 	topics := []protocol.Topic{s.place.Topic()}
-	if !s.place.Group.IsZero() {
+	if isGroupCall := !s.place.Group.IsZero(); isGroupCall {
 		return topics
 	}
 	for _, u := range slices.Concat(s.users, before) {

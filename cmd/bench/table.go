@@ -106,14 +106,14 @@ func (t *resultTable) find(name string) *result {
 	return nil
 }
 
-// replaceBases compares the table with another build of the server, whose path is binary. Each row gets that build's
-// value as its base. The row loses its goal, because some goals are ratios to the former base.
-func (t *resultTable) replaceBases(other resultTable, binary string) {
+// replaceBases makes the results of another build of the server the bases of the rows with the same names. otherName
+// labels that build in the table. These rows lose their goals, because some goals are ratios to the former base.
+func (t *resultTable) replaceBases(other resultTable, otherName string) {
 	for i := range *t {
 		row := &(*t)[i]
 		if otherRow := other.find(row.name); otherRow != nil {
 			row.base = otherRow.value
-			row.baseName = binary + " (" + otherRow.note + ")"
+			row.baseName = otherName + " (" + otherRow.note + ")"
 			row.goal = goal{}
 		}
 	}

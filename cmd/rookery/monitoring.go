@@ -107,7 +107,7 @@ func (s *server) stats() metrics.Stats {
 	}
 }
 
-// openMonitoring sets up tracing. It also serves the statistics of this node, to the other nodes and at --metrics-listen.
+// openMonitoring sets up tracing. It also lets other nodes and Prometheus read the statistics of this node.
 func (s *server) openMonitoring(ctx context.Context) (err error) {
 	if s.monitor.stopTraces, err = trace.Setup(ctx, version, s.log); err != nil {
 		return err
@@ -180,8 +180,8 @@ func (s *server) serveStats(w http.ResponseWriter, r *http.Request) {
 const openFilesInterval = 10 * time.Second
 
 // watchOpenFiles returns a periodic task that warns when client connections use over 80 % of the process's limit of open
-// files. At the limit no client can connect, and database connections and uploads fail too. Only the operator can help,
-// because the Go runtime has already raised the limit as far as the system allows. A limit of 0 means unknown.
+// files (0: unknown). At the limit no client can connect, and database connections and uploads fail too. The task can
+// only warn, because the Go runtime has already raised the limit as far as the system allows.
 func watchOpenFiles(log *slog.Logger, limit uint64, countConnections func() int) func(context.Context) {
 	warnAbove := limit / 10 * 8  // 80 %
 	resetBelow := limit / 10 * 7 // 70 %, so that a number that hovers around 80 % warns only once

@@ -45,7 +45,7 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persis
 		_, err := tx.Exec(ctx, `UPDATE actor_lease SET epoch = epoch + 1000000`)
 		return err
 	}
-	return a.load(ctx, db, onFile, beforeCommit) // stores the rows in one transaction
+	return a.load(ctx, db, onFile, beforeCommit) // stores the rows in one transaction, and calls onFile for each file
 }
 
 // RequireEmpty returns an error if a database has data, so that Restore would refuse it.

@@ -142,7 +142,7 @@ func (c *laneConn) close() {
 	c.conn = nil
 }
 
-// isSessionUnusable reports whether err would repeat in the same session: a connection pooler has lost a prepared statement.
+// isSessionUnusable reports whether the session has lost a prepared statement, as can happen behind a connection pooler.
 func isSessionUnusable(err error) bool {
 	pe, ok := errors.AsType[*pgconn.PgError](err)
 	return ok && pe.Code == "26000" // invalid_sql_statement_name
@@ -156,6 +156,5 @@ func (c *laneConn) isRetryable(err error) bool {
 	if _, fromServer := errors.AsType[*pgconn.PgError](err); fromServer {
 		return persistence.IsUnreachable(err) // also true for temporary errors, such as a deadlock or a lost prepared statement
 	}
-	// Either the connection broke, and run has closed it, or pgx could not encode an argument.
-	return c.conn == nil
+	return c.conn == nil // nil: the connection broke; otherwise pgx could not encode an argument, and would fail again
 }

@@ -75,8 +75,8 @@ func parseReport(body []byte) (r Report, isRelevant bool) {
 	return r, r.Room != ""
 }
 
-// voiceReport converts a LiveKit event to a message for the actor of the call. It ignores hidden and non-standard
-// participants, such as recorders. If a user's new connection replaces the old one, that does not count as leaving.
+// voiceReport converts a LiveKit event to a message for the actor of the call. It ignores participants that are hidden
+// or are programs, such as recorders. If a user's new connection replaces the old one, that does not count as leaving.
 func voiceReport(event string, p *livekit.ParticipantInfo) (r protocol.VoiceReport) {
 	r.IsRoomEmpty = event == "room_finished"
 	if p.GetIdentity() == "" || p.Kind != livekit.ParticipantInfo_STANDARD || p.Permission.GetHidden() {

@@ -36,9 +36,11 @@ type fileMetadata struct {
 	user, community, message *string // only one is set: the id of the user, community or message that shows the file
 }
 
-// importFile returns the row of a file, and copies its content into the storage unless the file is complete. A file is
-// complete if an earlier import has copied its content, or if somebody has since deleted it on this instance. isMissing
-// reports that the file is not complete, and that the export does not have its content either.
+// importFile copies the content of a file into the storage, and returns the file's row. isMissing reports that the export
+// has no content to copy.
+//
+// If an earlier import has copied the content, or somebody has since deleted the imported file, the file is complete. Then
+// importFile copies nothing, and isMissing is false.
 func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r *Row, isMissing bool, err error) {
 	r = &Row{Location: location, Kind: KindFile}
 	shortKey := f.Key[:min(len(f.Key), maxKey)]
@@ -51,7 +53,7 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 	if err != nil {
 		return nil, false, err
 	}
-	// A complete file keeps these defaults. Its row is reported but never stored, so a deleted file stays deleted.
+	// The row of a complete file keeps these defaults. They are never stored, because the import recognises the file's id.
 	storagePath, content, mediaType := persistence.NewBlobPath(), Content{}, protocol.TypeUnknown
 	if !complete[id] {
 		content, mediaType, err = w.copyFile(f, storagePath)
@@ -63,10 +65,11 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 		isMissing = content.Size == 0 // an empty file cannot be distinguished from missing content
 	}
 	r.Values = []*string{ // the id, and then the columns of persistence.ImportFiles
-		&id, name, &mediaType, new(protocol.FileTypeOf(mediaType)), new(strconv.FormatInt(content.Size, 10)),
-		&content.Checksum,
-		meta.uploader, new(meta.uploadedAt.String()), &meta.resource, new(w.Blobs.NewFileStorageType()), &storagePath,
-		nil /* path of the thumbnail */, meta.user, meta.community, meta.message,
+		&id, name, &mediaType, new(protocol.FileTypeOf(mediaType)),
+		new(strconv.FormatInt(content.Size, 10)), &content.Checksum,
+		meta.uploader, new(meta.uploadedAt.String()), &meta.resource,
+		new(w.Blobs.NewFileStorageType()), &storagePath, nil, // no thumbnail
+		meta.user, meta.community, meta.message,
 	}
 	return r, isMissing, nil
 }
@@ -238,8 +241,8 @@ func (w *recordWriter) addFiles(entry spooled, stored persistence.SpooledMessage
 			if isMissing {
 				continue // clients show the link of the picture, or the name of the sticker
 			}
-			isInExtra := setPicture(entry.Message.Extra, m.Pictures[i-len(m.Files)], protocol.FileID(id))
-			if !isInExtra {
+			picture := m.Pictures[i-len(m.Files)]
+			if isInExtra := setPicture(m.Extra, picture, protocol.FileID(id)); !isInExtra {
 				continue
 			}
 		}
