@@ -37,7 +37,7 @@ type Node struct {
 	pendingAsks    *pendingAsks   // asks of this node that wait for other nodes
 	askFilter      *askFilter     // drops repeated asks of other nodes
 	peerQueues     *peerQueues    // limits the messages that wait for each other node
-	flushRounds    flushRounds    // lets concurrent calls of flush wait for the same confirmations from other nodes
+	flushRounds    flushRounds    // lets callers wait together until other nodes have received all sent messages
 	lossDetector   lossDetector   // notices lost messages to named actors
 	connectionEnds connectionEnds // keeps a failed connection from also closing its successor
 	counters       counters
@@ -126,13 +126,13 @@ func (n *Node) listen(ctx context.Context) error {
 		return err
 	}
 	n.membership = gossip
-	if gossip.gossipBindPort != 0 { // check that a fixed port is free: memberlist's error would not wrap syscall.EADDRINUSE
+	if gossip.gossipBindPort != 0 { // fail here if the port is in use: memberlist's error would not wrap EADDRINUSE
 		if _, err := freePort(ctx, gossip.bindHost, gossip.gossipBindPort); err != nil {
 			return fmt.Errorf("cluster: listen for gossip: %w", err)
 		}
 	}
-	// Subscribers get an event in the order in which they subscribed, and startRemoting subscribes too. recordEnd must
-	// count a closed connection before remoting reacts to it, and handleConnectionEnd must run after remoting.
+	// The event "connection ended" must reach three subscribers in this order, which is the order of subscribing:
+	// recordEnd prevents a second such event, remoting closes the connection, and handleConnectionEnd fails its asks.
 	n.system.EventStream.Subscribe(n.connectionEnds.recordEnd)
 	if err := n.startRemoting(); err != nil {
 		return err
@@ -140,7 +140,7 @@ func (n *Node) listen(ctx context.Context) error {
 	n.system.EventStream.Subscribe(n.handleConnectionEnd)
 	selfMember := gossip.selfMember() // has the port that startRemoting has chosen
 	n.topology.Store(&topology{view: newView(gossip.id, []Member{selfMember})})
-	go every(n.ctx, compareInterval, n.compareNewCounts)        // detects lost messages
+	go every(n.ctx, compareInterval, n.compareNewCounts)        // sends peers our message counts, so they notice losses
 	go every(n.ctx, answerMemory, n.askFilter.forgetOldAnswers) // answerMemory is how long askFilter remembers an answer
 	return nil
 }

@@ -96,26 +96,26 @@ func (s *Server) receiveFile(x *exchange) (any, error) {
 }
 
 // check applies the limits to a received file and returns its row. Existing clients rely on the order of the errors.
-// u.received.n is the size of the file as it arrived, and u.size is its size without the removed metadata.
 func (u *upload) check() (*protocol.File, error) {
 	if !u.hasFile {
 		return nil, protocol.ErrFileRequired
 	}
-	resourceType := u.fields["resourceType"] // what the file is for, such as an attachment of a message
-	if err := protocol.CheckFileType(resourceType, u.mimeType, u.received.n); err != nil {
+	receivedSize, storedSize := u.received.n, u.size // before and after the removal of metadata
+	resourceType := u.fields["resourceType"]         // what the file is for, such as an attachment of a message
+	if err := protocol.CheckFileType(resourceType, u.mimeType, receivedSize); err != nil {
 		return nil, err
 	}
 	grant, err := u.authorize()
 	if err != nil {
 		return nil, err
 	}
-	if err := protocol.CheckInstanceLimit(u.received.n, u.allowance.Limit); err != nil { // limit in the settings
+	if err := protocol.CheckInstanceLimit(receivedSize, u.allowance.Limit); err != nil { // limit in the settings
 		return nil, err
 	}
-	if u.size > u.allowance.Remaining { // StoreFile checks it again, because other uploads may have used the quota
+	if storedSize > u.allowance.Remaining { // StoreFile checks it again, because other uploads may have used the quota
 		return nil, protocol.ErrQuota(u.allowance.Remaining)
 	}
-	if err := protocol.CheckResourceLimits(resourceType, u.mimeType, u.received.n); err != nil { // limits of resourceType
+	if err := protocol.CheckResourceLimits(resourceType, u.mimeType, receivedSize); err != nil { // limits of resourceType
 		return nil, err
 	}
 	switch {
@@ -126,7 +126,7 @@ func (u *upload) check() (*protocol.File, error) {
 	}
 	uploader := u.x.caller.UserID
 	return &protocol.File{
-		ID: protocol.FileID(protocol.NewRandomID[struct{}]()), Filename: u.name, Size: u.size,
+		ID: protocol.FileID(protocol.NewRandomID[struct{}]()), Filename: u.name, Size: storedSize,
 		MimeType: u.mimeType, FileType: protocol.FileTypeOf(u.mimeType), Checksum: hex.EncodeToString(u.checksum.Sum(nil)),
 		UploadedByID: &uploader, UploadedAt: protocol.InstantOf(u.s.now()), StorageType: u.s.cfg.Blobs.NewFileStorageType(),
 		ResourceType: resourceType, UserID: grant.UserID, CommunityID: grant.CommunityID, MessageID: grant.MessageID,
@@ -170,9 +170,9 @@ func (u *upload) store(f *protocol.File) error {
 	return err
 }
 
-// checkPicture measures a picture or video. It refuses pictures whose header is damaged, or that have too
-// many pixels to be decoded safely. Attachments are the exception: checkPicture accepts them but changes their type, so
-// that clients do not show them as pictures.
+// checkPicture measures a picture or video. It refuses a picture whose header is damaged, or that has too many pixels
+// to be decoded safely. If such a picture is an attachment, checkPicture accepts it as a file of unknown type instead, so
+// that clients do not show it as a picture.
 func (u *upload) checkPicture(f *protocol.File) error {
 	err := u.measure(f)
 	if f.ResourceType == protocol.FileAttachment && errors.Is(err, errUnprocessable) {

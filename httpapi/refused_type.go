@@ -57,8 +57,8 @@ func checkRefused(refused []string, declared string, head []byte) error {
 	if len(refused) == 0 {
 		return nil
 	}
-	detected, detectedName := detectType(head), detectedTypeName(head)
-	fileTypes := []string{declared, detectedName, storedType(declared, head)}
+	fileTypes := []string{declared, detectedTypeName(head), storedType(declared, head)}
+	detected := detectType(head) // the detected type as a *mimetype.MIME
 	if slices.Contains(windowsPrograms, declared) || detected.Is(detectedWindowsProgram) {
 		fileTypes = append(fileTypes, windowsPrograms...) // the operator may have refused any of these names
 	}

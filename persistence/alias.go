@@ -11,9 +11,9 @@ import (
 )
 
 var (
-	selectCommunityOfAlias = query(`SELECT community_id FROM alias_group WHERE id = $1`)
-	hasAtLeastNAliases     = query(`SELECT count(*) >= $2 FROM alias_group WHERE community_id = $1`)
-	hasMoreThanNMembers    = query(`SELECT count(*) > $2 FROM alias_group_member WHERE alias_group_id = $1`)
+	selectCommunityOfAlias   = query(`SELECT community_id FROM alias_group WHERE id = $1`)
+	hasAtLeastNAliases       = query(`SELECT count(*) >= $2 FROM alias_group WHERE community_id = $1`)
+	aliasHasMoreThanNMembers = query(`SELECT count(*) > $2 FROM alias_group_member WHERE alias_group_id = $1`)
 
 	selectAliases = query(`
 		SELECT g.id, g.name, g.community_id, (SELECT count(*) FROM alias_group_member a WHERE a.alias_group_id = g.id)
@@ -152,9 +152,9 @@ func (db *DB) RenameAlias(ctx context.Context, owner Owner, community protocol.C
 
 // DeleteAlias deletes an alias group.
 //
-// First it repeats removeAliasMentions for rowsPerBatch messages at a time, one transaction each. Otherwise these
-// messages would stay locked until the end, and nobody could edit them or mention the group. The last transaction
-// deletes the group, and triggers remove the mentions that were added in the meantime.
+// First it removes the group's mentions from messages, in many short transactions. During one long transaction, nobody
+// could edit these messages or mention the group. Then it deletes the group. Triggers in the database remove the
+// mentions that were added in the meantime.
 func (db *DB) DeleteAlias(ctx context.Context, owner Owner, community protocol.CommunityID,
 	id protocol.AliasGroupID) error {
 	onlyCheck := func(pgx.Tx) error { return nil }
@@ -192,7 +192,7 @@ func (db *DB) AddAliasMember(ctx context.Context, owner Owner, community protoco
 		}
 		// The count includes the new member. Returning errFull rolls back the insert.
 		errFull := protocol.Conflict("The group has as many members as it can have")
-		return refuseIf(ctx, tx, errFull, hasMoreThanNMembers, id, protocol.MaxAliasMembers)
+		return refuseIf(ctx, tx, errFull, aliasHasMoreThanNMembers, id, protocol.MaxAliasMembers)
 	})
 }
 

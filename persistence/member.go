@@ -27,7 +27,7 @@ var (
 		WHERE m.community_id = $1 AND (m.joined_at, m.id) > (coalesce($2, '-infinity'::timestamptz), $3::uuid) ORDER BY m.joined_at, m.id LIMIT $4`)
 
 	// searchMembersByName returns up to $5 members of the community $6 whose names contain a text, starting after the
-	// user $4. $1 to $3 are nameArgs(text). For an empty text, the LIKE pattern $1 is '%%' and everybody matches.
+	// user $4. $1 to $3 are search patterns for the text (nameArgs). For an empty text, $1 is '%%' and everybody matches.
 	searchMembersByName = query(`
 		SELECT m.id, m.user_id, m.community_id, m.joined_at, ` + publicUserColumns + `
 		FROM membership m JOIN app_user u ON u.id = m.user_id
@@ -130,7 +130,7 @@ func (db *DB) AddMember(ctx context.Context, owner Owner, n NewMember) (isInstan
 		switch {
 		case err != nil:
 			return ifNoRows(err, protocol.NotFound("User or community not found"))
-		case placeholder: // once it is in two communities, neither of them could offer a link to claim it
+		case placeholder: // a community may offer a link to claim a placeholder only if it is in no other community
 			return errPlaceholder
 		case banned:
 			return protocol.Forbidden("You are banned from this community")
@@ -198,8 +198,8 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 }
 
 // selectMemberOrder returns one row with two lists: all members sorted by name, and those seen after $2.
-// The name is the folded display name, which is the second line of folded_name. If that is empty or NULL (as in rows
-// from earlier releases), the name is the display name or else the username, in lower case.
+// folded_name holds "username\ndisplay name", and is NULL in rows from earlier releases. The name is the first of these
+// that is not empty: the display name in folded_name, display_name in lower case, username in lower case.
 var selectMemberOrder = query(`
 	SELECT coalesce(array_agg(u.id ORDER BY coalesce(nullif(split_part(u.folded_name, E'\n', 2), ''),
 			lower(coalesce(nullif(u.display_name, ''), u.username))) COLLATE "C", u.id), '{}'),

@@ -9,7 +9,8 @@ const (
 // CreateDirect creates a direct message group with other users. If UserIDs names one other user and IsGroup is not true,
 // it returns the existing conversation of the two users, if they have one.
 //
-// The rule "name" removes invisible characters and extra spaces. The rule "atMost" limits the length of a string.
+// The rule "name" removes invisible characters and extra spaces. The rule "atMost" limits the length of a string, and
+// "arrayMax" that of a list.
 type CreateDirect struct {
 	UserIDs []UserID `json:"userIds" rule:"arrayMax=50,eachUUID,array"`
 	Name    *string  `json:"name" rule:"optional,name,atMost=100,string"`

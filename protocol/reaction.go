@@ -82,8 +82,10 @@ func CountReactions(text []byte, me UserID) []byte {
 		if !hasList || end < 0 {
 			return append(out, text...)
 		}
-		users := list[:end]                 // for example ID","ID","ID"
-		const missing = len(`"`) + len(`,`) // users lacks the quote before its first entry, and the comma after its last
+		// Three whole entries are  "ID","ID","ID",
+		// but users has only        ID","ID","ID"
+		users := list[:end]
+		const missing = len(`"`) + len(`,`) // the first quote and the last comma
 		count := (len(users) + missing) / bytesPerUser
 		keptBytes := min(count, NamedReactions)*bytesPerUser - missing
 		out = append(append(out, before...), userListStart...)

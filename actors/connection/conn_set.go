@@ -8,14 +8,14 @@ const heartbeatGroups = 30
 // connSet holds all connections of a Server.
 type connSet struct {
 	mu        sync.Mutex
-	isParked  map[*conn]bool // has a key for every connection, open (false) or parked (true)
+	conns     map[*conn]bool // all connections; the value is true for parked ones
 	open      int            // connections that are not parked
 	nextGroup uint8          // conn.heartbeatGroup of the next connection
 	closed    bool           // add refuses new connections
 	empty     chan struct{}  // signals that no connection is open any more, after close; parked ones may remain
 }
 
-func (s *connSet) init() { s.isParked, s.empty = map[*conn]bool{}, make(chan struct{}) }
+func (s *connSet) init() { s.conns, s.empty = map[*conn]bool{}, make(chan struct{}) }
 
 // add adds an open connection. It reports false if the connSet is closed.
 func (s *connSet) add(c *conn) bool {
@@ -26,7 +26,7 @@ func (s *connSet) add(c *conn) bool {
 	}
 	c.heartbeatGroup = s.nextGroup
 	s.nextGroup = (s.nextGroup + 1) % heartbeatGroups
-	s.isParked[c] = false
+	s.conns[c] = false
 	s.open++
 	return true
 }
@@ -35,19 +35,19 @@ func (s *connSet) add(c *conn) bool {
 func (s *connSet) park(c *conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.isParked[c] = true
+	s.conns[c] = true
 	s.open--
-	s.signalEmpty()
+	s.signalIfEmpty()
 }
 
 func (s *connSet) remove(c *conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if parked, exists := s.isParked[c]; exists && !parked {
+	if parked, exists := s.conns[c]; exists && !parked {
 		s.open--
-		s.signalEmpty()
+		s.signalIfEmpty()
 	}
-	delete(s.isParked, c)
+	delete(s.conns, c)
 }
 
 // close makes add refuse further connections.
@@ -56,12 +56,12 @@ func (s *connSet) close() {
 	defer s.mu.Unlock()
 	if !s.closed {
 		s.closed = true
-		s.signalEmpty()
+		s.signalIfEmpty()
 	}
 }
 
-// signalEmpty closes s.empty if the connSet is closed and no connection is open. The caller holds the mutex.
-func (s *connSet) signalEmpty() {
+// signalIfEmpty closes s.empty if the connSet is closed and no connection is open. The caller holds the mutex.
+func (s *connSet) signalIfEmpty() {
 	if s.closed && s.open == 0 {
 		close(s.empty)
 	}
@@ -76,7 +76,7 @@ func (s *connSet) isClosed() bool {
 func (s *connSet) list(match func(c *conn, parked bool) bool) (list []*conn) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for c, parked := range s.isParked {
+	for c, parked := range s.conns {
 		if match(c, parked) {
 			list = append(list, c)
 		}

@@ -25,7 +25,7 @@ type loadJob struct {
 	run         func(t turn.Turn) (turn.Outcome, error) // handles the request in a turn, after the load
 	onLoadError func(t turn.Turn) turn.Outcome          // runs instead of run when load failed; nil: the request fails
 
-	isFirst chan struct{} // stands for the job in its queue; closed when all earlier jobs have ended; set by loadThenRun
+	ticket chan struct{} // what the queue holds for this job; closed when all earlier jobs have ended; set by loadThenRun
 }
 
 // queueKey identifies a queue of jobs. One of the fields is set.
@@ -37,8 +37,8 @@ type queueKey struct {
 // loadThenRun appends a job to its queue. The returned outcome runs the job after all earlier jobs of the queue. If the wait
 // times out, the job fails like a failed load.
 func (s *State) loadThenRun(j loadJob) turn.Outcome {
-	j.isFirst = make(chan struct{})
-	s.queues[j.queue] = append(s.queues[j.queue], j.isFirst)
+	j.ticket = make(chan struct{})
+	s.queues[j.queue] = append(s.queues[j.queue], j.ticket)
 	if len(s.queues[j.queue]) == 1 {
 		return s.startLoad(j) // no need to ask isLoaded: the handler has just found that data is missing
 	}
@@ -50,7 +50,7 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 	}
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		select {
-		case <-j.isFirst:
+		case <-j.ticket:
 			return loadIfNeeded, nil
 		case <-ctx.Done():
 			return func(t turn.Turn) (turn.Outcome, error) { return s.runJob(t, j, ctx.Err()) }, nil
@@ -91,11 +91,11 @@ func (s *State) runJob(t turn.Turn, j loadJob, loadErr error) (turn.Outcome, err
 // leaveQueue removes a job from its queue. If it was the first, the next job continues in a later turn.
 func (s *State) leaveQueue(j loadJob) {
 	queue := s.queues[j.queue]
-	switch position := slices.Index(queue, j.isFirst); {
+	switch position := slices.Index(queue, j.ticket); {
 	case len(queue) == 1:
 		delete(s.queues, j.queue)
 	case position == 0:
-		close(queue[1])
+		close(queue[1]) // the ticket of the next job
 		s.queues[j.queue] = queue[1:]
 	default: // its wait has timed out
 		s.queues[j.queue] = slices.Delete(queue, position, position+1)
@@ -122,9 +122,8 @@ func (s *State) availableEntry(id protocol.MessageID) *entry {
 type messageHandler func(t turn.Turn, e *entry) (turn.Outcome, error)
 
 // withMessage calls run with a message, which it loads if necessary. After a load it checks the permission again.
-func (s *State) withMessage(
-	t turn.Turn, id protocol.MessageID, permission protocol.Action, run messageHandler,
-) (turn.Outcome, error) {
+func (s *State) withMessage(t turn.Turn, id protocol.MessageID, permission protocol.Action,
+	run messageHandler) (turn.Outcome, error) {
 	withoutFiles := func(t turn.Turn, e *entry, _ loadedFiles) (turn.Outcome, error) { return run(t, e) }
 	return s.withMessageAndFiles(t, id, nil /* no files */, permission, withoutFiles)
 }

@@ -44,8 +44,8 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 		j.finished, j.current = protocol.Place{}, protocol.Place{} // the next run starts with the first place again
 		return false, nil
 	}
-	hasExpired := func(p persistence.ExpiringPlace) bool { return p.Before != nil } // nil: no message has expired
-	next := slices.IndexFunc(list, hasExpired)
+	// The messages from before the time p.Before have expired. It is nil if the place has no such messages.
+	next := slices.IndexFunc(list, func(p persistence.ExpiringPlace) bool { return p.Before != nil })
 	if next < 0 {
 		j.finished = list[len(list)-1].Place
 		return true, nil
@@ -65,7 +65,7 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 			batch.More = false // so that the next call continues with another place
 		}
 	}
-	j.checkedSeq = batch.Through
+	j.checkedSeq = batch.Through // the last seq that the batch covers
 	if !batch.More {
 		j.finished = p.Place
 	}
@@ -75,8 +75,8 @@ func (j *Jobs) ExpireMessages(ctx context.Context, now protocol.Instant) (more b
 // EraseAccounts deletes the accounts that are marked for erasure, with their messages. Each call asks the actors of places
 // to delete one batch of one account's messages. Once the account has no messages, the instance actor deletes the account.
 func (j *Jobs) EraseAccounts(ctx context.Context, now protocol.Instant) (more bool, err error) {
-	for skip := 0; ; skip++ {
-		account, err := j.DB.NextErasing(ctx, skip)
+	for skippedAccounts := 0; ; skippedAccounts++ {
+		account, err := j.DB.NextErasing(ctx, skippedAccounts)
 		if account == nil || err != nil {
 			return false, err
 		}

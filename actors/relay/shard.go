@@ -26,7 +26,7 @@ type shard struct {
 	awaitingAnswer []*socket.Socket     // sockets whose events wait for the answer to the client's own request
 	updatesDue     map[*subscriber]bool // subscribers who still have to get new unread counts or member list changes
 
-	flushTimerRuns, answerTimerRuns, updateTimerRuns, sweepTimerRuns bool // see startTimer
+	flushTimerRuns, answerTimerRuns, updateTimerRuns, sweepTimerRuns bool // whether each timer is running
 }
 
 // delivery is one event on its way through the shards.
@@ -44,15 +44,15 @@ type delivery struct {
 	trace       string          // trace context of the publisher, for the span of deliver
 }
 
-// startTimer runs a function on the shard after a delay. *runs is true until then, and makes further calls do nothing.
-func (s *shard) startTimer(runs *bool, after time.Duration, function func(*shard)) {
-	if *runs {
+// startTimer calls a function on the shard after a delay. *isRunning is true until then, and further calls do nothing.
+func (s *shard) startTimer(isRunning *bool, after time.Duration, function func(*shard)) {
+	if *isRunning {
 		return
 	}
-	*runs = true
+	*isRunning = true
 	root, self := s.root, s.self
 	time.AfterFunc(after, func() {
-		root.Send(self, &shardTask{run: func(s *shard) { *runs = false; function(s) }})
+		root.Send(self, &shardTask{run: func(s *shard) { *isRunning = false; function(s) }})
 	})
 }
 
@@ -79,7 +79,7 @@ func (s *shard) handle(ctx actor.Context) {
 	case *delivery:
 		s.deliver(m)
 	case *protocol.MoveSockets:
-		defer s.ref.joinsHandled.Add(1) // while a join is not yet handled, the front sends this shard every event
+		defer s.ref.joinsHandled.Add(1) // until sockets have joined their rooms, the front sends this shard every event
 		s.rooms.move(m)
 	case *protocol.RemoveSockets:
 		for _, t := range m.Topics {
@@ -191,7 +191,7 @@ func (s *shard) holdBack(sub *subscriber, d *delivery) {
 // writePushed writes the pushed frames: at once to quiet sockets, which have had no recent write, and by a timer to
 // the rest. A busy shard handles that timer late, and so combines more frames in each write.
 func (s *shard) writePushed() {
-	if othersWait := s.sender.WriteQuiet(); othersWait {
+	if framesRemain := s.sender.WriteQuiet(); framesRemain {
 		s.startTimer(&s.flushTimerRuns, flushInterval, func(s *shard) { s.sender.WriteRest() })
 	}
 }

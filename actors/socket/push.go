@@ -33,8 +33,8 @@ func (s *Socket) PushLater(f *Frame, number, now int64) (mustFlush bool) {
 	return s.queueEvent(f, number, now, lateFlushPromised)
 }
 
-// queueEvent queues an event; the mutex must be held. It returns true if the caller has to flush the socket. It then sets
-// the flag promise, which says when the caller will do so: within a tick (flushPromised) or later (lateFlushPromised).
+// queueEvent queues an event; the mutex must be held. It returns true if the caller has to flush the socket. With the
+// argument promise, the caller says when it would do so: within a tick (flushPromised) or later (lateFlushPromised).
 func (s *Socket) queueEvent(f *Frame, number, now int64, promise flag) (mustFlush bool) {
 	if s.isAny(closing) {
 		return false

@@ -60,7 +60,8 @@ func (a *activation[S]) forgetCommand(id uint64) {
 	if a.recentCommands == nil {
 		return
 	}
-	if a.recentCommands.Remove(id); a.recentCommands.Len() == 0 {
+	a.recentCommands.Remove(id)
+	if a.recentCommands.Len() == 0 {
 		a.recentCommands = nil
 	}
 }
@@ -113,7 +114,7 @@ func (a *activation[S]) successIfStored(h *handler[S], owner persistence.Owner, 
 		return reply
 	}
 	return func(value any, err error) {
-		if _, isErrorForClient := errors.AsType[*protocol.Error](err); !isErrorForClient {
+		if _, isRefused := errors.AsType[*protocol.Error](err); !isRefused {
 			reply(value, err) // the command succeeded, or the actor is moving to another node and the caller will retry
 			return
 		}

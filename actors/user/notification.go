@@ -8,7 +8,7 @@ import (
 )
 
 // publishNotificationsRead publishes to the user's devices that notifications were read. Only nodes of the previous
-// release send NotificationsRead. In this release, package notice, which creates notifications, publishes the events.
+// release send this message; newer nodes publish the events themselves.
 func (s *State) publishNotificationsRead(_ turn.Turn, m *protocol.NotificationsRead) (turn.Outcome, error) {
 	var out turn.Outcome
 	for _, id := range m.IDs {
@@ -43,8 +43,8 @@ func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotification
 	})
 }
 
-// updateNotificationSettings changes the notification settings. If the user wants to be notified of every message, it
-// informs the communities: a channel notifies of every message only if some member wants that.
+// updateNotificationSettings changes the notification settings. If the user now wants a notification for every message,
+// it tells the user's communities. Their channels may have been creating notifications only for mentions.
 func (s *State) updateNotificationSettings(t turn.Turn, req protocol.UpdateNotificationSettings) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (protocol.NotificationSettings, error) {
 		return s.db.ChangeNotificationSettings(ctx, s.id, req, t.Now)

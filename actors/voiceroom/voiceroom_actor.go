@@ -66,7 +66,7 @@ type State struct {
 	node  string         // the node whose media server has the room; empty: not assigned
 
 	users       []protocol.VoiceUser                 // in the call, as last published
-	connections map[protocol.UserID]string           // the SID of each user's connection; the user's id if unknown
+	connections map[protocol.UserID]string           // each user's SID; the user's id stands in for an unknown SID
 	leaving     map[string]protocol.Instant          // by SID: until when to ignore the connection of a user who left
 	deafened    map[protocol.UserID]deafening        // whether each user has turned off the sound of the call
 	muted       map[protocol.UserID]bool             // users whom a moderator has muted
@@ -102,7 +102,7 @@ func New(cfg Config) *turn.Kind[State] {
 		MustStayInMemory: func(s *State) bool { return len(s.users) > 0 || s.reconciling },
 		IdleAfter:        2 * time.Minute,
 	}
-	// A Structural handler waits until the slow work of the previous Structural handler is done.
+	// Handlers marked Structural run one at a time: each waits until the previous one has finished its slow work.
 	turn.OnMessage(k, (*State).prepareToken, turn.Structural)
 	turn.OnMessage(k, (*State).listUsers)
 	turn.OnMessage(k, (*State).handleHint)

@@ -19,19 +19,25 @@ import (
 	client "github.com/rookery-chat/rookery/cmd/load"
 )
 
-// The export has as many channels and authors as a large community. Its ids are made up, but have Discord's format:
-// id>>22 is the time of creation, in milliseconds since discordEpoch. The ids of authors, channels and messages count up
-// from their first id. The constants only keep all ids apart.
+// The export has as many channels and authors as a large community.
 const (
 	exportChannels = 50
 	exportAuthors  = 1000
+)
+
+// The ids in the export are made up, so that no two are equal. Authors, channels and messages count up from their first id.
+const (
 	firstAuthorID  = 500_000_000_000_000_000
 	guildID        = firstAuthorID - 1
 	categoryID     = firstAuthorID - 2
 	firstChannelID = categoryID - exportChannels
 	firstMessageID = 1_000_000_000_000_000_000
-	secondInIDs    = 1000 << 22        // difference between the ids of two messages that were sent a second apart
-	discordEpoch   = 1_420_070_400_000 // time of the id 0, in milliseconds since 1970
+)
+
+// A Discord id contains its time of creation: id>>22 is the number of milliseconds since discordEpoch.
+const (
+	secondInIDs  = 1000 << 22        // difference between the ids of two messages that were sent a second apart
+	discordEpoch = 1_420_070_400_000 // time of the id 0, in milliseconds since 1970
 )
 
 // importing imports the history of a large community into a new, running server. It measures the speed and the memory

@@ -2,14 +2,15 @@ package picture
 
 // Parts of GIF89a.
 const (
-	gifHeaderSize = 13   // signature and screen descriptor
-	gifImage      = 0x2c // begins an image block
-	gifExtension  = 0x21 // begins an extension block; a label follows
-	gifTrailer    = 0x3b // ends the picture
-	gifControl    = 0xf9 // label: delay and transparency of the next image
-	gifApp        = 0xff // label: block of an application
+	gifImage     = 0x2c // begins an image block
+	gifExtension = 0x21 // begins an extension block; a label follows
+	gifTrailer   = 0x3b // ends the picture
 
-	gifImageHeaderSize = 10
+	gifControl = 0xf9 // label: delay and transparency of the next image
+	gifApp     = 0xff // label: block of an application
+
+	gifHeaderSize      = 13 // the signature, and the size and flags of the whole picture
+	gifImageHeaderSize = 10 // gifImage, and the position, size and flags of one image
 	gifAppHeaderSize   = 14 // gifExtension, label, length of the name, and the name with 11 characters
 )
 

@@ -75,7 +75,7 @@ type partWriter struct {
 	folder, suffix string
 	store          func(name string, size int64, content io.Reader) error
 	buffer         bytes.Buffer
-	stored         int // number of entries so far
+	entries        int // how many were stored so far
 }
 
 // Write implements io.Writer. It never splits p between two entries.
@@ -91,7 +91,7 @@ func (s *partWriter) flush() error {
 	if s.buffer.Len() == 0 {
 		return nil
 	}
-	s.stored++
+	s.entries++
 	defer s.buffer.Reset()
-	return s.store(fmt.Sprintf("%s%06d%s", s.folder, s.stored, s.suffix), int64(s.buffer.Len()), &s.buffer)
+	return s.store(fmt.Sprintf("%s%06d%s", s.folder, s.entries, s.suffix), int64(s.buffer.Len()), &s.buffer)
 }

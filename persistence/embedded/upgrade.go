@@ -51,7 +51,7 @@ func (c *cluster) startNewest(ctx context.Context) (*process, error) {
 // upgrade copies the data into a cluster of the newer version, replaces the old cluster by the copy, and starts the
 // server. It deletes the old data only after that. If anything fails, it restores the old data.
 func (c *cluster) upgrade(ctx context.Context, newest binaries) (*process, error) {
-	next := *c
+	next := *c // the new cluster: like c, but with its own folder and the newer binaries
 	next.data, next.binaries = filepath.Join(c.dir, newDataFolder), newest
 	defer c.discardUnusedCopy(ctx, &next)
 	if err := c.copyInto(ctx, &next); err != nil {
@@ -82,15 +82,15 @@ func (c *cluster) copyInto(ctx context.Context, next *cluster) error {
 	if err := errors.Join(c.stopOrphan(ctx), next.stopOrphan(ctx), os.RemoveAll(next.data)); err != nil {
 		return err
 	}
-	ctype, checksums, err := c.readInitSettings(ctx) // ctype is the locale setting LC_CTYPE
+	ctype, oldHasChecksums, err := c.readInitSettings(ctx) // ctype is the locale setting LC_CTYPE
 	if err != nil {
 		return err
 	}
 	var extraArgs []string // pg_upgrade requires that both clusters have checksums, or neither
-	if checksumsByDefault := next.binaries.version >= 18; checksumsByDefault && !checksums {
-		extraArgs = append(extraArgs, "--no-data-checksums")
-	} else if !checksumsByDefault && checksums {
-		extraArgs = append(extraArgs, "--data-checksums")
+	if checksumsByDefault := next.binaries.version >= 18; oldHasChecksums && !checksumsByDefault {
+		extraArgs = []string{"--data-checksums"}
+	} else if checksumsByDefault && !oldHasChecksums {
+		extraArgs = []string{"--no-data-checksums"}
 	}
 	allowedCtypes := []string{ctype} // no fallback, because pg_upgrade requires the same LC_CTYPE in both clusters
 	if err := next.initdb(ctx, next.data, allowedCtypes, extraArgs...); err != nil {

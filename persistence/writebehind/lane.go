@@ -21,7 +21,7 @@ type queuedWrite struct {
 // countedRows is the number of rows that count toward the limits. An empty write counts as one, because it uses memory too.
 func (q queuedWrite) countedRows() int { return max(1, len(q.Rows)) }
 
-// lane is a queue of writes and the goroutine that stores them, one batch after the other.
+// lane is a queue of writes. Its method run, on a goroutine of its own, stores them one batch after the other.
 type lane struct {
 	writer  *Writer
 	conn    laneConn                    // used by run only

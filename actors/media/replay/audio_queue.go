@@ -9,19 +9,18 @@ import (
 
 const (
 	maxAudioDrift = fmp4.AudioRate * 40 / 1000 // 40 ms; audio that drifts further from the video is aligned again
-	maxRounding   = 8                          // in AudioRate: how far rounding can shift the timestamps of an Egress
+	maxRounding   = 8                          // 8/48000 s; rounding can shift timestamps from an Egress this far
 )
 
 type audioPacket struct {
-	time int64 // extended timestamp, in AudioRate
+	time int64 // timestamp in AudioRate, extended to 64 bits
 	data []byte
 }
 
-// How audio is aligned to video.
 const (
-	notAligned       = iota
-	alignedByArrival // frames and packets that arrive at the same time are played at the same time
-	alignedByReports // RTCP sender reports have the wall-clock time of both tracks
+	notAligned       = iota // audio is not aligned to video yet
+	alignedByArrival        // frames and packets that arrive at the same time are played at the same time
+	alignedByReports        // RTCP sender reports have the wall-clock time of both tracks
 )
 
 // audioQueue holds audio packets until the end of the segment to which they belong. The timestamps of audio and video
@@ -70,9 +69,8 @@ func (q *audioQueue) restart(position int64, now time.Time) {
 // videoStart is the video timestamp of position 0. It grows with each pause, because positions do not count pauses.
 func (q *audioQueue) align(videoStart int64, video *rtpClock) {
 	if video.reported && q.clock.reported { // a report pairs a timestamp with the sender's wall-clock time
-		sentAt := video.senderTime(videoStart) // the sender's wall-clock time at position 0
-		sinceReport := sentAt.Sub(q.clock.reportTime)
-		audioStart := q.clock.reportTimestamp + int64(sinceReport*fmp4.AudioRate/time.Second)
+		startSent := video.senderTime(videoStart) // the sender's wall-clock time at position 0
+		audioStart := q.clock.reportTimestamp + toAudioTicks(startSent.Sub(q.clock.reportTime))
 		drift := audioStart - q.startTimestamp
 		if q.alignment != alignedByReports || drift > maxAudioDrift || drift < -maxAudioDrift {
 			q.startTimestamp, q.alignment = audioStart, alignedByReports
@@ -80,11 +78,13 @@ func (q *audioQueue) align(videoStart int64, video *rtpClock) {
 		return
 	}
 	if q.alignment == notAligned && !q.firstArrived.IsZero() {
-		arrivedAt := q.videoArrived.Add(-toDuration(q.videoPosition)) // when a frame at position 0 would have arrived
-		q.startTimestamp = q.firstTimestamp + int64(arrivedAt.Sub(q.firstArrived)*fmp4.AudioRate/time.Second)
+		startArrived := q.videoArrived.Add(-toDuration(q.videoPosition)) // when a frame at position 0 would have arrived
+		q.startTimestamp = q.firstTimestamp + toAudioTicks(startArrived.Sub(q.firstArrived))
 		q.alignment = alignedByArrival
 	}
 }
+
+func toAudioTicks(d time.Duration) int64 { return int64(d * fmp4.AudioRate / time.Second) }
 
 // take removes the packets before the end of a segment, and returns the samples that belong to the segment. segmentStart and
 // segmentEnd are positions in VideoRate. videoStart and video are passed to align.

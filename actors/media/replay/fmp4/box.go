@@ -11,8 +11,8 @@ import (
 // ErrFormat means that a file was not written by this package, or that it is damaged.
 var ErrFormat = errors.New("not a segment of a recording")
 
-// unityMatrix leaves video as it is: the 3 x 3 identity matrix. Each nonzero value is 1.0 in its own fixed-point format.
-var unityMatrix = [9]int32{0x10000, 0, 0, 0, 0x10000, 0, 0, 0, 0x40000000}
+// unityMatrix leaves video as it is: the 3 x 3 identity matrix. Its 1.0 is 1<<16, but 1<<30 in the last column.
+var unityMatrix = [9]int32{1 << 16, 0, 0, 0, 1 << 16, 0, 0, 0, 1 << 30}
 
 // box encodes a box: its fields, and then the encoded boxes inside it.
 func box(fields mp4.IImmutableBox, inside ...[]byte) []byte {

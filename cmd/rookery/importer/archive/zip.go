@@ -24,12 +24,14 @@ var (
 	errCompressed = errors.New("it contains nearly nothing but repetitions")
 )
 
-// openZip opens a zip file, adds its files to the archive, and sets a.open and a.close.
+// openZip opens a zip file and adds its files to the archive. It also sets the functions a.open, which opens one of these
+// files, and a.close, which closes the zip file.
 func (a *Archive) openZip(name string, size int64) error {
 	file, err := os.Open(name)
 	if err != nil {
 		return err
 	}
+	// zip.NewReader reads the whole list of files into memory, so limit how much it may read.
 	limited := &limitedReaderAt{file: file, remaining: maxListSize}
 	r, err := zip.NewReader(limited, size)
 	if err == nil {
@@ -46,7 +48,7 @@ func (a *Archive) openZip(name string, size int64) error {
 		_ = file.Close()
 		return err
 	}
-	limited.unlimited = true // the limit is only for the list of files, which zip.NewReader has read
+	limited.unlimited = true // the limit was only for the list of files
 	a.close = file.Close
 	a.open = func(f File) (io.ReadCloser, error) {
 		from := r.File[f.index]
