@@ -21,8 +21,8 @@ func (s *Server) loginHandler(op *protocol.Operation, run loginOperation) handle
 		}
 		hasEndedSessions := reply.ended != nil
 		if hasEndedSessions {
-			// publishSessionEnd closes their sockets. The response must be sent first, because the client may need the
-			// new tokens in it to reconnect.
+			// Close the sockets of these sessions only after the response was sent, because the client may need the
+			// new tokens in it to reconnect. With defer, they are closed even if writing the response fails.
 			defer s.publishSessionEnd(x.r.Context(), &x.operationCall, x.caller.UserID, *reply.ended)
 		}
 		s.setTokenCookies(x.w.Header(), reply)
@@ -36,9 +36,10 @@ func (s *Server) loginHandler(op *protocol.Operation, run loginOperation) handle
 	}
 }
 
-// setTokenCookies sets the cookies for new tokens, and deletes cookies that are no longer valid. When a user follows a
-// link from another site, for example to a file, the browser sends SameSite=Lax cookies but not SameSite=Strict ones.
-// So it sends the access token, but not the refresh token.
+// setTokenCookies sets the cookies for new tokens, and deletes cookies that are no longer valid.
+//
+// The access token has SameSite=Lax, so that links from other sites work, for example to a file. The refresh token has
+// SameSite=Strict: browsers never send it with a request that comes from another site.
 func (s *Server) setTokenCookies(h http.Header, reply *loginReply) {
 	if reply.accessToken != "" {
 		s.setCookies(h, accessCookie, reply.accessToken, protocol.AccessTokenLifetime, "Lax")

@@ -15,11 +15,12 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A backup holds the advisory lock (backupLock, 0). pg_locks shows such a pair as classid and objid, with objsubid = 2.
+// A running backup holds the advisory lock with the two keys backupLock and 0.
 const backupLock = 0x6261636b // "back" in ASCII
 
 // noBackupIsRunning is an SQL condition for statements that select bytes to delete. Files that are deleted while a backup
-// runs keep their bytes until it ends, because the backup's copy of the database still has them.
+// runs keep their bytes until it ends, because the backup's copy of the database still has them. In pg_locks, classid and
+// objid are the keys of a lock, and objsubid = 2 means that it has two keys.
 //
 // The backup takes its lock before it reads the database. So if a statement sees a deleted file and no lock, any later
 // backup also sees the file as deleted, and does not need its bytes.
@@ -32,13 +33,13 @@ var (
 		SELECT id, storage_type, storage_path, coalesce(thumbnail_path, ''), file_type = 'IMAGE' FROM file
 		WHERE deleted_at IS NOT NULL AND id > $1 AND ` + noBackupIsRunning + ` ORDER BY id LIMIT $2`)
 
-	// deleteFileRows skips a file whose deletion is not published yet (untold_after is set), but for one day at most.
+	// deleteFileRows keeps a row until clients were told of the deletion (untold_after IS NULL), for one day at most.
 	deleteFileRows = query(`
 		DELETE FROM file
 		WHERE id = ANY ($1) AND deleted_at IS NOT NULL AND (untold_after IS NULL OR deleted_at < now() - interval '1 day')`)
 
-	// selectOrphanPaths returns which of the paths $1 belong to no file and no import. The paths of scaled images and
-	// of uploaded parts of imports are in no column, but contain the ID of the file or import.
+	// selectOrphanPaths returns which of the paths $1 belong to no file and no import. Two kinds of paths are matched by
+	// the ID in them: scaled images (thumbnails/ID-width) and uploaded parts of imports (imports/ID/number).
 	selectOrphanPaths = query(`
 		SELECT b.path FROM unnest($1::text[]) AS b (path)
 		WHERE ` + noBackupIsRunning + `

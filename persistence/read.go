@@ -99,8 +99,8 @@ func readMap[K comparable, V any](ctx context.Context, q querier, sql string, ar
 }
 
 func (db *DB) exec(ctx context.Context, operation, sql string, args ...any) error {
-	_, err := db.hasChanged(ctx, operation, sql, args...)
-	return err
+	_, err := db.pool.Exec(ctx, sql, args...)
+	return translateError(err, operation)
 }
 
 // hasChanged runs a statement on the pool, and reports whether it has changed a row.

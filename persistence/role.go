@@ -162,7 +162,7 @@ func readInstanceRights(ctx context.Context, q querier, user protocol.UserID) (r
 	rows, _ := q.Query(ctx, selectInstanceRights, user) // ForEachRow returns the error
 	var r protocol.Role
 	_, err = pgx.ForEachRow(rows, fieldsOf(&rights.IsOwner, &rights.Banned, &r), func() error {
-		if !r.ID.IsZero() {
+		if !r.ID.IsZero() { // zero: the user has no roles
 			rights.Roles = append(rights.Roles, r)
 		}
 		r = protocol.Role{} // otherwise the next scan could reuse the slice r.Actions, which the appended role shares

@@ -16,8 +16,8 @@ var agreeSecret = query(`
 
 var sweepSecrets = query(`DELETE FROM instance_secret WHERE expires_at < $1`)
 
-// SweepSecrets deletes expired secrets, such as an unused token for setting up the instance, and expired links for claiming
-// a placeholder. It also deletes the records of completed commands that are too old for any client to retry.
+// SweepSecrets deletes three kinds of expired rows: secrets (such as an unused set-up token), records of completed commands
+// that no client can retry any more, and links for claiming a placeholder.
 func (db *DB) SweepSecrets(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	b.Queue(sweepSecrets, now)

@@ -8,10 +8,10 @@ type TopicKind uint8
 // Kinds of topics, with the sockets that belong to them.
 const (
 	TopicKindUser      TopicKind = iota + 1 // all sockets of a user
-	TopicKindCommunity                      // of the members of a community
-	TopicKindChannel                        // of the users who may read a channel
-	TopicKindGroup                          // of the members of a direct message group
-	TopicKindAlias                          // of the members of an alias group
+	TopicKindCommunity                      // the sockets of the members of a community
+	TopicKindChannel                        // the sockets of the users who may read a channel
+	TopicKindGroup                          // the sockets of the members of a direct message group
+	TopicKindAlias                          // the sockets of the members of an alias group
 )
 
 // topicPrefixes has the text before the id in Topic.String. The index is the TopicKind.
@@ -57,8 +57,8 @@ type Event struct {
 	Without      Topic     `json:"w"`          // the sockets of this topic do not get the event; zero: none
 	Stream       Topic     `json:"s"`          // the conversation that the event belongs to; zero: none
 	Epoch        int64     `json:"e"`          // of the conversation's owner
-	Seq          int64     `json:"q"`          // of a new message or reply; 0: the event has none
-	Rev          int64     `json:"v"`          // how often the owner has changed messages of the conversation, for example by an edit
+	Seq          int64     `json:"q"`          // of a new message or thread reply; 0: the event has none
+	Rev          int64     `json:"v"`          // counts the changes to the conversation's messages, such as edits
 	Message      MessageID `json:"m,omitzero"` // id of a new message
 }
 
@@ -96,15 +96,17 @@ type MoveSockets struct {
 type RemoveSockets struct {
 	Topics []Topic  `json:"t"`
 	Keep   []UserID `json:"k"` // the sockets of these users stay
-	// PublicChannels, if set, are channels of the community whose topic is Topics[0]. After the removal from Topics, only
-	// the sockets that are still in the community's topic stay in these channels.
+	// PublicChannels is optional. If it is set, Topics[0] must be a community, and these are public channels of it.
+	// The relay first removes sockets from Topics. Then it removes from these channels every socket that is not in the
+	// community's topic.
 	PublicChannels []Topic `json:"i"`
 }
 
 // Prune asks an actor to send a node no more events, because the node has no socket in the actor's topic. Relays of the
 // previous release send it to the Origin of a Fanout, unless that is zero. Actors of this release ignore it.
 //
-// Like any message, Prune loads the actor. A periodic job sends an empty Prune only for that purpose.
+// Prune has a second use. Any message starts an actor that is not running, so a periodic job sends an empty Prune to
+// start one.
 type Prune struct {
 	Node   string `json:"n"`
 	Serial Serial `json:"l"` // of the event that reached no socket

@@ -18,16 +18,16 @@ const (
 // Embed.Description and EmbedField.Value can contain the same Markdown as messages; other texts are plain. All links
 // begin with http:// or https://.
 //
-// The text of a message consists of spans, such as plain text and mentions. Clients of an earlier release show only the
-// spans. For those clients, the message ends with spans that describe the MessageExtra in words. FallbackSpans is the
-// number of these spans. Clients that show the MessageExtra skip these spans.
+// Clients of an earlier release cannot show a MessageExtra. For them, the server appends a description of it to the text
+// of the message. A text is a list of parts, called spans, and the description is the last FallbackSpans of them. Newer
+// clients hide the description.
 //
 // The pictures of embeds and stickers are attachments of the message. So everybody who can read the message can read
 // the pictures, and they are deleted with the message. Clients do not show these pictures a second time among the
 // attachments, and never load a picture from another server.
 type MessageExtra struct {
 	Name          string     `json:"name,omitempty"`     // shown in place of the author's name
-	AvatarID      *FileID    `json:"avatarId,omitempty"` // shown in place of the author's picture; a FileMessageAvatar
+	AvatarID      *FileID    `json:"avatarId,omitempty"` // shown in place of the author's picture
 	Bot           bool       `json:"bot,omitempty"`      // a program has written the message
 	Forwarded     *Forwarded `json:"forwarded,omitempty"`
 	Embeds        []Embed    `json:"embeds,omitempty"`

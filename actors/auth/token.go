@@ -86,8 +86,8 @@ func sign(secret []byte, claims jwt.Claims) (string, error) {
 func (a *Authenticator) ReadRefresh(token string) (user protocol.UserID, id protocol.AnyID, err error) {
 	var c jwt.RegisteredClaims
 	err = a.parse(token, &c, a.cfg.RefreshSecret, jwt.WithExpirationRequired())
-	if imported := a.importedKeys.Load(); err != nil && imported != nil {
-		for _, key := range *imported {
+	if importedKeys := a.importedKeys.Load(); err != nil && importedKeys != nil {
+		for _, key := range *importedKeys {
 			if err = a.parse(token, &c, []byte(key), jwt.WithExpirationRequired()); err == nil {
 				break
 			}
@@ -128,7 +128,7 @@ func (a *Authenticator) verifyAccess(token string) (accessToken, error) {
 	return t, err
 }
 
-// parseAccess verifies and decodes an access token. See parse for the expiry option.
+// parseAccess verifies and decodes an access token. The option expiry decides whether it accepts an expired one.
 func (a *Authenticator) parseAccess(token string, expiry jwt.ParserOption) (t accessToken, err error) {
 	var claims accessClaims
 	if err := a.parse(token, &claims, a.cfg.AccessSecret, expiry); err != nil {

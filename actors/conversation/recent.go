@@ -1,8 +1,8 @@
 package conversation
 
 import (
-	"cmp"
 	"slices"
+	"sort"
 )
 
 const maxRecent = 128
@@ -32,6 +32,5 @@ func (r *recentMessages) remove(e *entry) {
 
 // indexAfter returns the index of the first message after seq, or len(r.list) if there is none.
 func (r *recentMessages) indexAfter(seq int64) int {
-	i, _ := slices.BinarySearchFunc(r.list, seq+1, func(e *entry, next int64) int { return cmp.Compare(e.msg.Seq, next) })
-	return i
+	return sort.Search(len(r.list), func(i int) bool { return r.list[i].msg.Seq > seq })
 }

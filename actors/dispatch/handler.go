@@ -29,14 +29,14 @@ func addCallerOperation[Req, Rep any](d *Dispatcher, op *protocol.Op[Req, Rep], 
 	addEdgeOperation(d, op, func(c command[Req]) (Rep, error) { return f(c, c.Caller.UserID) })
 }
 
-// addFinisher adds the function that turns an actor's reply (Rep, often a grant) into the reply for the caller (Complete).
-func addFinisher[Req, Rep, Complete any](d *Dispatcher, op *protocol.Op[Req, Rep], f func(command[Req], *Rep) (Complete, error)) {
+// addFinisher adds the function that turns an actor's reply (Rep, often a grant) into the reply for the caller (Final).
+func addFinisher[Req, Rep, Final any](d *Dispatcher, op *protocol.Op[Req, Rep], f func(command[Req], *Rep) (Final, error)) {
 	d.handlers[op.Name] = func(ctx context.Context, cmd, actorReply any) (any, error) {
-		incomplete, err := cluster.ReplyAs[Rep](actorReply, nil) // nil: the actor returned no error
+		typedReply, err := cluster.ReplyAs[Rep](actorReply, nil) // nil: the actor returned no error
 		if err != nil {
 			return nil, err
 		}
-		return toReply(f(command[Req]{ctx, cmd.(*protocol.Command[Req])}, incomplete))
+		return toReply(f(command[Req]{ctx, cmd.(*protocol.Command[Req])}, typedReply))
 	}
 }
 
@@ -59,7 +59,7 @@ func toReply[T any](v T, err error) (any, error) {
 		if result.IsNil() {
 			result.Set(reflect.MakeSlice(result.Type(), 0, 0))
 		}
-	default: // a struct
+	default: // other values, such as structs, need no change
 	}
 	return &v, nil
 }

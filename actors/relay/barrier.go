@@ -10,8 +10,8 @@ import (
 // barrier delays the move of a session to another node until the last events have arrived. Events of one node arrive in
 // order, but one node may lag behind another. Example:
 //
-//  1. A client moves from node A to node B. Its new socket joins its rooms at B.
-//  2. Node C publishes event 7. B received it before the socket joined, and A has not received it yet.
+//  1. Node C publishes event 7. Node B receives it at once, but it is still on its way to node A.
+//  2. A client moves from A to B. Its new socket joins its rooms at B, too late for event 7.
 //  3. B asks A for the session. If A answered now, the client would never receive event 7.
 //  4. So A first asks every node for a confirmation, the message protocol.Flushed. C's confirmation follows event 7.
 //     Then A answers B, with event 7 among the missed events.
@@ -23,7 +23,7 @@ type barrier struct {
 	thisRound   []*takeSession  // requests that wait for this round; a failover can delay them further
 	nextRound   []*takeSession  // requests that wait for the next round
 
-	sockets map[*socket.Socket]bool // the old sockets of the waiting sessions; each stays subscribed until its session is taken
+	sockets map[*socket.Socket]bool // old sockets of the waiting sessions; the front ignores requests to unsubscribe them
 }
 
 // barrierLimit is how long a round waits for confirmations. A node that takes longer counts as failed or disconnected.

@@ -51,9 +51,9 @@ func (a *activation[S]) serve(r request) {
 	t := a.newTurn()
 	if cmd, ok := r.msg.(protocol.AnyCommand); ok { // only commands of clients need a permission, messages of actors do not
 		t.Caller = cmd.By()
-		repliesOnlySuccess := h.successReply() != nil // a structural command whose reply contains no data
+		repliesOnlySuccess := h.successReply() != nil // the handler is structural, and its reply says only "success"
 		if h.has(RunsOnce) || repliesOnlySuccess {
-			// The handler passes t.Owner to its transaction, which then stores the id of the command to detect repeats.
+			// t.Owner tells Postgres who writes. The handler's transaction stores this id, so that repeats are detected.
 			t.Owner.Command = int64(cmd.CommandID())
 		}
 		// A command can remove its own caller's permission, so authorize may refuse the repeat of a successful command.

@@ -15,9 +15,10 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
+	ownSession := t.Caller.Session
 	change := persistence.PasswordChange{User: s.id, OldHash: req.VerifiedHash, NewHash: req.Hash, At: t.Now}
 	if !req.EndOwnLogin { // the request comes from a node of the previous release, which issues no new tokens
-		change.KeptSession = t.Caller.Session // so the caller's login must stay valid
+		change.KeptSession = ownSession // so the caller's login must stay valid
 	}
 	return turn.QueryThen(func(ctx context.Context) (bool, error) {
 		return s.db.ChangePassword(ctx, change)
@@ -25,9 +26,8 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 		if !changed { // the password was changed by another request after package dispatch verified it
 			return turn.Outcome{}, protocol.Forbidden("Current password is incorrect")
 		}
-		out, err := s.endSessions(later, &protocol.EndSessions{
-			Logins: protocol.Logins{Except: t.Caller.Session}, Reason: "Password has been changed", // only t has a Caller
-		})
+		otherLogins := protocol.Logins{Except: ownSession}
+		out, err := s.endSessions(later, &protocol.EndSessions{Logins: otherLogins, Reason: "Password has been changed"})
 		out.Reply = &protocol.Tokens{}                   // empty: the HTTP server replaces them by new ones
 		out.InvalidateAccounts = []protocol.UserID{s.id} // every node drops the account from its cache
 		return out, err
@@ -49,7 +49,7 @@ func (s *State) endSessions(t turn.Turn, m *protocol.EndSessions) (turn.Outcome,
 	return thenLeaveCalls(t, out, &protocol.LeaveCalls{OnlyOfEndedLogins: otherLoginsRemain}), nil
 }
 
-// markClosing marks the sockets of logins. They no longer count as connected and cannot register again.
+// markClosing marks the sockets of the given logins. These sockets no longer count as connected and cannot register again.
 func (s *State) markClosing(logins protocol.Logins) {
 	for i := range s.sockets {
 		if sock := &s.sockets[i]; logins.Has(sock.Session) {

@@ -51,7 +51,7 @@ func (s *State) addClaim(t turn.Turn, user protocol.UserID, metadata string) {
 	c.participant.Metadata = cmp.Or(metadata, c.participant.Metadata)
 	c.at = t.Now
 	s.claims[user] = c
-	delete(s.leaving, c.participant.SID) // the user may have left a moment ago: stop hiding the stand-in
+	delete(s.leaving, c.participant.SID) // if the user left a moment ago, markLeaving has hidden the stand-in
 }
 
 // markLeaving removes the claim of a user who left, and hides the user for Config.LeaveTime. It marks both the real connection

@@ -93,7 +93,7 @@ func runMeasurements(ctx context.Context, command string, args []string, measure
 	}
 	tables, failed := s.measureInTurns(ctx, measurements, binaries, *runs)
 	table := tables[0].medians()
-	if *otherBinary != "" {
+	if *otherBinary != "" { // show the values of the other build as the bases
 		table.replaceBases(tables[1].medians(), *otherBinary)
 	}
 	table.print(os.Stdout)
@@ -135,8 +135,8 @@ func (s *setup) create(ctx context.Context) {
 	check(os.Chmod(s.dataDir, 0o711))
 	server := s.startServer(ctx)
 	defer server.stop()
-	owner := must(client.API{Base: "http://" + server.addr}.Setup(ctx)) // creates the first user and a community
-	s.community, s.generalChannel = owner.Community, owner.General
+	created := must(client.API{Base: "http://" + server.addr}.Setup(ctx)) // creates the first user and a community
+	s.community, s.generalChannel = created.Community, created.General
 	s.insertUsers(ctx)
 	s.writeTokens()
 	progress("setup: created %d users in %.1f s", len(s.users), time.Since(began).Seconds())

@@ -39,7 +39,7 @@ func storm(ctx context.Context, s *setup) {
 // stormCost is what a connection storm takes.
 type stormCost struct {
 	server, postgres float64 // processor seconds per 1000 clients
-	statements       float64 // of Postgres, per client
+	statements       float64 // of Postgres, per client; a batch or a transaction counts as one
 	seconds          float64 // until all clients are subscribed
 }
 
@@ -47,10 +47,10 @@ type stormCost struct {
 func measureBareStorm(ctx context.Context) stormCost {
 	process := childTarget{command: "floor"}.start(ctx)
 	cpuBefore := cpuOf(process.pid())
-	session := connectClients(ctx, process, stormClients, stormHandshakes) // a session is a target with its connected clients
-	defer session.close()
+	clients := connectClients(ctx, process, stormClients, stormHandshakes)
+	defer clients.close() // also stops the process
 	cpuSeconds := cpuOf(process.pid()) - cpuBefore
-	return stormCost{server: cpuSeconds / stormClients * 1000, seconds: session.connectSeconds}
+	return stormCost{server: cpuSeconds / stormClients * 1000, seconds: clients.connectSeconds}
 }
 
 // measureStorm starts the server and connects the clients. The processor time counts until the server is idle again, so
@@ -65,14 +65,13 @@ func (s *setup) measureStorm(ctx context.Context, mode string) stormCost {
 	waitForProfile := server.startCPUProfile(ctx, "storm-"+mode, 5 /* seconds */)
 	startUsage := server.cpuUsage()
 	startStats := server.stats(ctx)
-	session := openSession(ctx, target, stormClients, stormHandshakes) // returns when the server is idle again
-	defer session.close()
+	clients := openSession(ctx, target, stormClients, stormHandshakes) // connects them, and waits until the server is idle
+	defer clients.close()
 	spent := server.cpuUsage().since(startUsage)
-	// One use of the database is a single statement, a batch or a transaction.
 	statements := server.stats(ctx).Database.Uses - startStats.Database.Uses
 	waitForProfile()
 	return stormCost{
 		server: spent.server / stormClients * 1000, postgres: spent.postgres / stormClients * 1000,
-		statements: statements / stormClients, seconds: session.connectSeconds,
+		statements: statements / stormClients, seconds: clients.connectSeconds,
 	}
 }

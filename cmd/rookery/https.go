@@ -89,10 +89,10 @@ func (c *config) applyDomain() error {
 	if c.publicURL != "" {
 		return nil
 	}
-	_, port, err := net.SplitHostPort(h.httpsListen)
-	portNumber, portErr := strconv.ParseUint(port, 10, 16)
+	_, port, splitErr := net.SplitHostPort(h.httpsListen)
+	portNumber, parseErr := strconv.ParseUint(port, 10, 16)
 	// Port 0 is refused: the system would choose a port only when the server listens, but the URL is needed now.
-	if err != nil || portErr != nil || portNumber == 0 {
+	if splitErr != nil || parseErr != nil || portNumber == 0 {
 		return fmt.Errorf("--https-listen %q is not host:port", h.httpsListen)
 	}
 	c.publicURL = "https://" + net.JoinHostPort(name, port)
@@ -119,6 +119,7 @@ func originOf(text string) (string, error) {
 	return u.Scheme + "://" + host, nil
 }
 
+// checkHTTPS returns an error if HTTPS is on and its settings are incomplete or contradict each other.
 func (c *config) checkHTTPS() error {
 	h := &c.https
 	if !h.enabled() {
@@ -134,7 +135,7 @@ func (c *config) checkHTTPS() error {
 	if h.domain != "" && h.domain != public.Hostname() {
 		return fmt.Errorf("--public-url %s has another host than --domain %s", c.publicURL, h.domain)
 	}
-	if h.tlsCert == "" {
+	if h.tlsCert == "" { // an authority must issue the certificate
 		if err := certificate.Check(h.domain, h.acmeDirectory); err != nil {
 			return fmt.Errorf("--domain: %w", err)
 		}

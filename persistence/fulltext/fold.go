@@ -39,7 +39,7 @@ var baseLetters = map[rune]string{
 }
 
 // isInvisible reports characters that only change how others are displayed: format characters such as joiners
-// (category Cf), and the variation selectors from U+E0100 on.
+// (category Cf), and selectors for variants of Chinese characters (U+E0100 to U+E01EF).
 func isInvisible(r rune) bool { return unicode.Is(unicode.Cf, r) || r >= 0xe0100 && r <= 0xe01ef }
 
 // FoldVersion0 is what Fold was in version 0 of the index.
@@ -97,7 +97,7 @@ func kindOf(r rune) charKind {
 			return letter
 		}
 		return separator
-	case r == 'ー' || r == '々': // Unicode assigns these to no script
+	case r == 'ー' || r == '々': // Japanese signs for a long vowel and for a repeated character
 		return dense
 	case r >= 0xe00 && unicode.In(r, denseScripts...): // the comparison saves time: no dense script begins before U+0E00
 		return dense

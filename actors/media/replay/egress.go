@@ -71,7 +71,7 @@ func findScreenShare(ctx context.Context, cfg *Config, src Source) (*livekit.Tra
 			return nil, fmt.Errorf("look for the tracks of a participant: %w", err)
 		}
 		video, audio := findTrack(p, src.Video), findTrack(p, src.Audio)
-		if lacksAudio := src.Audio != "" && audio == nil; video != nil && !lacksAudio {
+		if video != nil && (audio != nil || src.Audio == "") { // all tracks are published
 			hasWrongAudio := audio != nil && audio.Source != livekit.TrackSource_SCREEN_SHARE_AUDIO
 			if video.Source != livekit.TrackSource_SCREEN_SHARE || hasWrongAudio {
 				return nil, ErrNoScreen
@@ -158,11 +158,11 @@ func (e *Egress) run() {
 			return // without the last segments: the caller deletes a recording that has ended
 		case <-tick.C:
 			e.checkStatus()
-			if err := e.importSegments(); err != nil {
+			if importErr := e.importSegments(); importErr != nil {
 				if err := StopEgress(&e.cfg, e.ID); err != nil {
 					e.cfg.Log.Warn("LiveKit Egress could not be stopped and records until the screen share ends", "egress", e.ID, "error", err)
 				}
-				e.finish(err)
+				e.finish(importErr)
 			}
 		}
 	}
@@ -182,11 +182,11 @@ func (e *Egress) checkStatus() {
 		return
 	}
 	switch info := list.Items[0]; info.Status {
-	case livekit.EgressStatus_EGRESS_STARTING, livekit.EgressStatus_EGRESS_ACTIVE, livekit.EgressStatus_EGRESS_ENDING:
 	case livekit.EgressStatus_EGRESS_FAILED, livekit.EgressStatus_EGRESS_ABORTED:
 		e.finish(errors.New(cmp.Or(info.Error, "Unknown error")))
 	case livekit.EgressStatus_EGRESS_COMPLETE, livekit.EgressStatus_EGRESS_LIMIT_REACHED:
 		e.finish(nil /* not failed */)
+	default: // the recording is starting, active or ending
 	}
 }
 
@@ -225,7 +225,7 @@ func egressRequest(cfg *Config, src Source, video *livekit.TrackInfo) *livekit.T
 	if width == 0 || height == 0 {
 		width, height = 1920, 1080 // the client has not announced the size
 	}
-	bitrate := min(max(int64(width)*int64(height)*5/1000, minBitrate), maxBitrate) // 5 bit/s for each pixel
+	bitrate := min(max(int64(width)*int64(height)*5/1000, minBitrate), maxBitrate) // in kbit/s: 5 bit/s for each pixel
 	return &livekit.TrackCompositeEgressRequest{
 		RoomName: src.Room, VideoTrackId: src.Video, AudioTrackId: src.Audio,
 		Options: &livekit.TrackCompositeEgressRequest_Advanced{Advanced: &livekit.EncodingOptions{

@@ -25,7 +25,7 @@ const (
 
 // spooled is an entry of the spool: a message or a pin. It is stored as JSON in persistence.SpooledMessage.Data.
 type spooled struct {
-	Location string   `json:"place"`
+	Location string   `json:"place"`             // where the record is in the export
 	Changes  []string `json:"changes,omitempty"` // descriptions of repairs, for the report
 	Message  *Message `json:"message,omitempty"`
 	Pin      *Pin     `json:"pin,omitempty"`
@@ -37,15 +37,15 @@ var pinChannel = protocol.AnyID(bytes.Repeat([]byte{0xff}, 16))
 
 // addMessage adds a message to the spool. A time before 1980 or in the future is impossible, and is changed.
 func (w *recordWriter) addMessage(location string, m Message) (err error) {
-	entry := spooled{Location: printable(location), Message: &m}
 	// place is the id of the channel or direct conversation. idOf derives an id from the name of a table and a key.
 	place := w.idOf("channel", m.Channel)
 	if m.Channel == "" {
 		place = w.idOf("direct_message_group", m.Conversation)
 	}
+	var changes []string
 	at := nearestPossibleTime(m.SentAt, w.now)
 	if at != protocol.InstantOf(m.SentAt) {
-		entry.Changes = append(entry.Changes, "its time is impossible: changed to the nearest possible one")
+		changes = append(changes, "its time is impossible: changed to the nearest possible one")
 	}
 	m.SentAt = at.Time()
 	m.EditedAt = possibleTime(m.EditedAt, w.now)
@@ -53,11 +53,12 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 		m.Reactions[i].At = possibleTime(m.Reactions[i].At, w.now)
 	}
 	if m.Extra != nil {
-		m.Extra = withPossibleTimes(*m.Extra)
+		m.Extra = withoutOutOfRangeTimes(*m.Extra)
 		if m.Extra.AvatarID, err = w.addMessageAvatar(location, m.Avatar); err != nil {
 			return err
 		}
 	}
+	entry := spooled{Location: printable(location), Changes: changes, Message: &m}
 	w.spool(entry, persistence.SpooledMessage{
 		ID: protocol.MessageID(w.idOf("message", m.Key)), Place: place, SentAt: at, Position: m.Order})
 	return nil
@@ -85,10 +86,10 @@ func possibleTime(t time.Time, now protocol.Instant) time.Time {
 	return t
 }
 
-// withPossibleTimes returns a copy of e without times before 1980, and without times after the year 9999, which
-// encoding/json refuses.
-func withPossibleTimes(e protocol.MessageExtra) *protocol.MessageExtra {
-	possible := func(at *protocol.Instant) *protocol.Instant {
+// withoutOutOfRangeTimes returns a copy of e that keeps only times in the years 1980 to 9999. encoding/json refuses
+// later ones.
+func withoutOutOfRangeTimes(e protocol.MessageExtra) *protocol.MessageExtra {
+	keepIfInRange := func(at *protocol.Instant) *protocol.Instant {
 		if at == nil || *at < earliest || at.Time().Year() > 9999 {
 			return nil
 		}
@@ -96,17 +97,17 @@ func withPossibleTimes(e protocol.MessageExtra) *protocol.MessageExtra {
 	}
 	if e.Forwarded != nil {
 		forwarded := *e.Forwarded
-		forwarded.SentAt = possible(forwarded.SentAt)
+		forwarded.SentAt = keepIfInRange(forwarded.SentAt)
 		e.Forwarded = &forwarded
 	}
 	e.Embeds = slices.Clone(e.Embeds)
 	for i := range e.Embeds {
-		e.Embeds[i].Time = possible(e.Embeds[i].Time)
+		e.Embeds[i].Time = keepIfInRange(e.Embeds[i].Time)
 	}
 	return &e
 }
 
-// spool adds an entry to the spool. m has the fields by which the database sorts the entries.
+// spool queues an entry, which w later writes to the spool. m has the fields by which the database sorts the entries.
 func (w *recordWriter) spool(entry spooled, m persistence.SpooledMessage) {
 	data, err := json.Marshal(entry)
 	if err != nil {
@@ -152,9 +153,9 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 	pinRows := Rows{} // only for the report, so it has no Table
 	files, attachments := Rows{Table: persistence.ImportFiles}, Rows{Table: persistence.ImportAttachments}
 	reactions := Rows{Table: persistence.ImportReactions}
-	for _, stored := range list {
+	for _, spoolRow := range list {
 		var entry spooled
-		if err := json.Unmarshal(stored.Data, &entry); err != nil {
+		if err := json.Unmarshal(spoolRow.Data, &entry); err != nil {
 			return fmt.Errorf("read a message of the spool: %w", err)
 		}
 		if p := entry.Pin; p != nil {
@@ -166,14 +167,14 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 			pinRows.Rows = append(pinRows.Rows, &Row{Location: entry.Location, Kind: KindPin})
 			continue
 		}
-		if err := w.addQuote(&entry, stored.Place); err != nil { // if the message answers another one, it begins with a quote
+		if err := w.addQuote(&entry, spoolRow.Place); err != nil { // if the message answers another one, it begins with a quote
 			return err
 		}
-		if err := w.addFiles(entry, stored, &files, &attachments); err != nil {
+		if err := w.addFiles(entry, spoolRow, &files, &attachments); err != nil {
 			return err
 		}
-		messages = append(messages, w.convertMessage(entry, stored))
-		reactions.Rows = append(reactions.Rows, w.reactionRows(entry, stored)...)
+		messages = append(messages, w.convertMessage(entry, spoolRow))
+		reactions.Rows = append(reactions.Rows, w.reactionRows(entry, spoolRow)...)
 	}
 	afterMessages := func(tx pgx.Tx) error {
 		for _, rows := range []Rows{files, attachments, reactions} {
@@ -211,15 +212,15 @@ func instantOrZero(t time.Time) protocol.Instant {
 	return protocol.InstantOf(t)
 }
 
-// convertMessage converts a message of the spool. stored is the row from which entry was decoded.
-func (w *recordWriter) convertMessage(entry spooled, stored persistence.SpooledMessage) *MessageRow {
+// convertMessage converts a message of the spool. spoolRow is the row from which entry was decoded.
+func (w *recordWriter) convertMessage(entry spooled, spoolRow persistence.SpooledMessage) *MessageRow {
 	exported := entry.Message
 	m := &MessageRow{Location: entry.Location}
-	m.ID, m.SentAt, m.Changes = stored.ID, stored.SentAt, entry.Changes
+	m.ID, m.SentAt, m.Changes = spoolRow.ID, spoolRow.SentAt, entry.Changes
 	if exported.Channel != "" {
-		m.ChannelID = new(protocol.ChannelID(stored.Place))
+		m.ChannelID = new(protocol.ChannelID(spoolRow.Place))
 	} else {
-		m.DirectMessageGroupID = new(protocol.GroupID(stored.Place))
+		m.DirectMessageGroupID = new(protocol.GroupID(spoolRow.Place))
 	}
 	if exported.Author != "" {
 		m.AuthorID = new(w.userOf(exported.Author))
@@ -252,7 +253,7 @@ func (w *recordWriter) convertText(m *MessageRow, list []Span) []protocol.Span {
 		}
 		remaining -= utf8.RuneCountInString(text)
 		s := protocol.Span{Type: protocol.SpanPlaintext, Text: &text}
-		if isLastSpan := len(spans) >= protocol.MaxSpans-1; !isLastSpan {
+		if hasRoomForMention := len(spans) < protocol.MaxSpans-1; hasRoomForMention {
 			w.setMention(&s, exported)
 		}
 		last := len(spans) - 1
@@ -287,19 +288,19 @@ func (w *recordWriter) setMention(s *protocol.Span, exported Span) {
 }
 
 // reactionRows returns the rows of the reactions to a message.
-func (w *recordWriter) reactionRows(entry spooled, stored persistence.SpooledMessage) []*Row {
+func (w *recordWriter) reactionRows(entry spooled, spoolRow persistence.SpooledMessage) []*Row {
 	var rows []*Row
 	for _, exported := range entry.Message.Reactions {
 		if utf8.RuneCountInString(exported.Emoji) > maxEmoji || rules.CheckEmoji(exported.Emoji) != nil {
 			w.LeaveOut(entry.Location, KindReaction, "its emoji is not valid")
 			continue
 		}
-		at := cmp.Or(instantOrZero(exported.At), stored.SentAt)
+		at := cmp.Or(instantOrZero(exported.At), spoolRow.SentAt)
 		r := &Row{Location: entry.Location, Kind: KindReaction}
 		id := w.idOf("message_reaction", entry.Message.Key, exported.User, Key(exported.Emoji))
 		userID := w.optionalID("app_user", exported.User) // nil if the export names no user
 		// The columns are id, message_id, emoji, user_id and created_at.
-		r.Values = []*string{new(id.String()), new(stored.ID.String()), new(exported.Emoji), userID, new(at.String())}
+		r.Values = []*string{new(id.String()), new(spoolRow.ID.String()), new(exported.Emoji), userID, new(at.String())}
 		rows = append(rows, r)
 	}
 	return rows

@@ -16,8 +16,8 @@ import (
 	"github.com/rookery-chat/rookery/cmd/load"
 )
 
-// MaxUsers is the largest Config.MaxUsers. Each user needs a port of this machine, which has about 28,000 for outgoing
-// connections to one server.
+// MaxUsers is the largest Config.MaxUsers. Each user needs an outgoing port, and a machine has about 28,000 such ports
+// for connections to one server.
 const MaxUsers = 20_000
 
 const (
@@ -121,24 +121,24 @@ func (t *test) grow(ctx context.Context, add func(ctx context.Context, newUsers 
 		if err == nil && t.findProblem(current) != "" {
 			current, err = measure(ctx, users) // measure again: one brief stall of the server should not end the test
 		}
-		end := "" // why the test ends
+		stopReason := "" // empty: the test goes on
 		switch problem := t.findProblem(current); {
 		case ctx.Err() != nil:
-			end = "Stopped."
-		case err != nil && good.users == 0:
+			stopReason = "Stopped."
+		case err != nil && good.users == 0: // the first round has failed, so there is no result to print
 			return err
 		case err != nil:
-			end = fmt.Sprintf("The server does not accept %d users: %v", users, err)
+			stopReason = fmt.Sprintf("The server does not accept %d users: %v", users, err)
 		case problem != "":
-			end = fmt.Sprintf("%d users are too many: %s", users, problem)
+			stopReason = fmt.Sprintf("%d users are too many: %s", users, problem)
 		default:
 			good = current
 			if users == t.cfg.MaxUsers {
-				end = "--max-users ends the test, so the server may carry more."
+				stopReason = "--max-users ends the test, so the server may carry more."
 			}
 		}
-		if end != "" {
-			t.print("%s", end)
+		if stopReason != "" {
+			t.print("%s", stopReason)
 			t.conclude(good)
 			return nil
 		}

@@ -124,7 +124,7 @@ func (w *typeWriter) declare(t reflect.Type, isRequest bool) string {
 	name, _, _ := strings.Cut(t.Name(), "[")            // without type parameters
 	if known, ok := w.goTypes[name]; ok && known != t { // another package has a type with this name
 		packageName := t.PkgPath()[strings.LastIndexByte(t.PkgPath(), '/')+1:]
-		name += "Of" + strings.ToUpper(packageName)
+		name += "Of" + strings.ToUpper(packageName) // for example, rtc.Token would become TokenOfRTC
 	}
 	if _, ok := w.declarations[name]; ok {
 		return name
@@ -139,8 +139,7 @@ func (w *typeWriter) declare(t reflect.Type, isRequest bool) string {
 	return name
 }
 
-// fields returns the TypeScript for the fields of a struct. In a request, the validation rules of a field say whether
-// it is optional and which values it may have. They are in a tag such as rule:"optional,enum=all;mentions;none".
+// fields returns the TypeScript for each field of a struct, such as "name?: string;".
 func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 	for _, f := range reflect.VisibleFields(t) {
 		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
@@ -154,15 +153,14 @@ func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 			fieldType, isNullable = value.Type, true
 		}
 		definition := w.fieldReference(name, fieldType, isRequest)
-		if values := f.Tag.Get("enum"); values != "" {
-			definition = unionOf(strings.Split(values, ","))
+		if values := allowedValues(f.Tag, isRequest); values != nil {
+			definition = unionOf(values)
 		}
-		isOptional := strings.HasPrefix(options, "omit")
+		var isOptional bool
 		if isRequest {
 			isOptional = !isRequired(f.Tag)
-			if values := enumOf(f.Tag); values != nil {
-				definition = unionOf(values)
-			}
+		} else {
+			isOptional = strings.HasPrefix(options, "omit") // omitempty or omitzero
 		}
 		omitsNull := !isRequest && isOptional // a reply leaves out an optional field instead of sending null
 		if isNullable && !omitsNull {
@@ -176,9 +174,9 @@ func (w *typeWriter) fields(t reflect.Type, isRequest bool) (list []string) {
 	return list
 }
 
-// fieldReference is like reference, but knows the fields whose JSON name says more about the content than their Go type.
+// fieldReference is like reference, for the field with the given JSON name. It gives a precise type to a few fields whose
+// Go type is vague. For example, "spans" is a json.RawMessage in Go, but becomes Span[].
 func (w *typeWriter) fieldReference(name string, t reflect.Type, isRequest bool) string {
-	ofGoType := w.reference(t, isRequest)
 	switch {
 	case t == rawJSONType && name == "spans":
 		// Use inReply even in a request. A Span has no validation rules, so inRequest would make all its fields optional.
@@ -188,7 +186,7 @@ func (w *typeWriter) fieldReference(name string, t reflect.Type, isRequest bool)
 	case name == "actions": // the Go type of some of these fields is []string
 		return w.reference(actionsType, isRequest)
 	}
-	return ofGoType
+	return w.reference(t, isRequest)
 }
 
 // isRequired reports whether the rules of a request's field demand a value.
@@ -208,8 +206,20 @@ func isRequired(tag reflect.StructTag) bool {
 	return true
 }
 
-// enumOf returns the values that the rules of a request's field allow, or nil if they allow any.
-func enumOf(tag reflect.StructTag) []string {
+// allowedValues returns the values that a field may have, or nil if it may have any. A tag such as enum:"ACTIVE,DRAINING"
+// lists them. In a request, the validation rules take priority over that tag.
+func allowedValues(tag reflect.StructTag, isRequest bool) []string {
+	if values := enumOfRules(tag); isRequest && values != nil {
+		return values
+	}
+	if values := tag.Get("enum"); values != "" {
+		return strings.Split(values, ",")
+	}
+	return nil
+}
+
+// enumOfRules returns the values in a tag such as rule:"optional,enum=all;mentions;none", or nil if it has no enum rule.
+func enumOfRules(tag reflect.StructTag) []string {
 	for _, item := range protocol.SplitRules(tag.Get("rule")) {
 		rule, _, _ := strings.Cut(item, "|") // without the error message
 		if values, ok := strings.CutPrefix(rule, "enum="); ok {

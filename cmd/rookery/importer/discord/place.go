@@ -146,8 +146,9 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 	return nil
 }
 
-// destinationChannel describes the channel that gets the messages of p. If p has a parent, that is the parent, as far as
-// the export of p describes it. This is for parents without an export of their own, such as forums.
+// destinationChannel describes the channel that gets the messages of p. Usually that is p itself. For a thread with a
+// parent, it is the parent. Some parents, such as forums, have no export of their own, so the description comes from the
+// export of the thread.
 func (e *Export) destinationChannel(p *place) importer.Channel {
 	c := importer.Channel{
 		Key: p.destination(), Community: importer.Key(p.guild.ID), Voice: p.isVoice(),

@@ -116,13 +116,18 @@ func (s *source) readColumns(ctx context.Context) error {
 		s.columns[table][column] = true
 		return nil
 	})
-	if err == nil && (s.columns["User"] == nil || s.columns["Message"] == nil || s.columns["MessageSpan"] == nil) {
-		err = errNoTables
-		if s.columns["app_user"] != nil { // Rookery's table of users
-			err = errIsRookery
-		}
+	if err != nil {
+		return err
 	}
-	return err
+	isSemaphore := s.columns["User"] != nil && s.columns["Message"] != nil && s.columns["MessageSpan"] != nil
+	switch {
+	case isSemaphore:
+		return nil
+	case s.columns["app_user"] != nil: // Rookery's table of users
+		return errIsRookery
+	default:
+		return errNoTables
+	}
 }
 
 // job counts the rows of all tables, and lists the steps of the import. It also sets s.now and s.origin.
@@ -140,7 +145,8 @@ func (s *source) job(ctx context.Context) (importer.Job, error) {
 			return job, err
 		}
 	}
-	s.origin = "semaphore/" + instanceID[:min(len(instanceID), 100)] // stays well below the 200 bytes that an origin may have
+	const maxIDBytes = 100 // the whole origin may have 200 bytes
+	s.origin = "semaphore/" + instanceID[:min(len(instanceID), maxIDBytes)]
 	job.Origin = s.origin
 	for _, step := range s.steps() {
 		if s.columns[step.table] == nil { // this version of Semaphore does not have the table
