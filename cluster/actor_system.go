@@ -25,8 +25,8 @@ func newActorSystem(log *slog.Logger) *actor.ActorSystem {
 }
 
 // registryBuckets is the number of buckets in the process registry, where protoactor-go looks up actors ("processes") by name.
-// A bucket has 32 maps, each with a lock. The default of 1,024 buckets spreads 10,000 actors so thinly that most are alone in
-// a map, which takes more memory than a mailbox. Only the first use of a PID reads the registry, so 16 * 32 locks are enough.
+// With the default of 1,024 buckets of 32 maps, most of 10,000 actors have a map of their own, which wastes memory. Fewer
+// maps also mean fewer locks. That does no harm, because only the first use of a PID reads the registry.
 const registryBuckets = 16
 
 // compactProcessRegistry gives a new actor system a registry with fewer buckets, and copies the existing processes into it.
@@ -64,6 +64,20 @@ func (s *loggingStrategy) HandleFailure(system *actor.ActorSystem, supervisor ac
 	s.next.HandleFailure(system, supervisor, child, rs, reason, message)
 }
 
+// extendProps returns a copy of props with this package's hooks: for the actor's start, for its messages and for a panic.
+func (n *Node) extendProps(props *actor.Props, onPanic actor.SupervisorStrategy) *actor.Props {
+	return props.Clone(
+		// Many actors share these Props, so they cannot hold the hostedActor. Each new actor takes its own from n.spawning.
+		actor.WithOnInit(func(ctx actor.Context) {
+			if h, ok := n.spawning.LoadAndDelete(ctx.Self().Id); ok {
+				ctx.Set(h.(*hostedActor)) // under the key hostedActorExtension
+			}
+		}),
+		actor.WithReceiverMiddleware(receiveMiddleware),
+		actor.WithGuardian(onPanic),
+	)
+}
+
 // extendedProps is a cache entry: an argument of extendProps and its result.
 type extendedProps struct{ original, extended *actor.Props }
 
@@ -79,20 +93,6 @@ func (h *hostedActor) clusterProps(props *actor.Props) *actor.Props {
 	extended := h.node.extendProps(props, h.node.stopOnPanic)
 	h.kind.lastProps.Store(&extendedProps{props, extended})
 	return extended
-}
-
-// extendProps adds receiveMiddleware, the hostedActor in the actor's context, and what happens after a panic.
-func (n *Node) extendProps(props *actor.Props, onPanic actor.SupervisorStrategy) *actor.Props {
-	return props.Clone(
-		// Many actors share these Props, so they cannot hold the hostedActor. Each new actor takes its own from n.spawning.
-		actor.WithOnInit(func(ctx actor.Context) {
-			if h, ok := n.spawning.LoadAndDelete(ctx.Self().Id); ok {
-				ctx.Set(h.(*hostedActor)) // under the key hostedActorExtension
-			}
-		}),
-		actor.WithReceiverMiddleware(receiveMiddleware),
-		actor.WithGuardian(onPanic),
-	)
 }
 
 // receiveMiddleware passes each message to the actor by calling next. Before that it decodes messages of other nodes

@@ -98,8 +98,9 @@ func (s *Server) serveWeb(x *exchange) error {
 	case s.cfg.Web.HasFile(path):
 		s.cfg.Web.ServeFile(x.w, x.r)
 		return nil
-	// IsPage matches /index.html, which service workers request without text/html in the Accept header.
-	case web.IsPage(path), strings.Contains(x.r.Header.Get("Accept"), "text/html"):
+	case strings.Contains(x.r.Header.Get("Accept"), "text/html"): // a browser opens a page
+		return s.serveClient(x)
+	case web.IsPage(path): // /index.html, which service workers request without asking for text/html
 		return s.serveClient(x)
 	}
 	return unknownRoute(x.r)

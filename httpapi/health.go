@@ -63,9 +63,11 @@ func (s *Server) checkHealth(ctx context.Context) report {
 	r := report{Status: "ok", Info: statuses{}, Error: statuses{}, Details: statuses{}}
 	for i, part := range s.cfg.Health {
 		if errs[i] == nil {
-			r.Info[part.Name], r.Details[part.Name] = partStatus{"up"}, partStatus{"up"}
+			r.Info[part.Name] = partStatus{"up"}
+			r.Details[part.Name] = partStatus{"up"}
 		} else {
-			r.Error[part.Name], r.Details[part.Name] = partStatus{"down"}, partStatus{"down"}
+			r.Error[part.Name] = partStatus{"down"}
+			r.Details[part.Name] = partStatus{"down"}
 			r.Status = "error"
 		}
 	}

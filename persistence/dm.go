@@ -133,9 +133,9 @@ type NewGroup struct {
 	At      protocol.Instant
 }
 
-// pair returns the two users of a one-to-one conversation, or else zero IDs. Clients may send IsGroup false for any group.
+// pair returns the two users of a one-to-one conversation, or else zero IDs.
 func (n NewGroup) pair() (a, b protocol.UserID) {
-	if n.IsGroup || len(n.Members) != 2 {
+	if n.IsGroup || len(n.Members) != 2 { // a client may send IsGroup false with any number of members
 		return a, b
 	}
 	return n.Members[0], n.Members[1]
@@ -152,11 +152,11 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 			return err
 		}
 		a, b := n.pair()
-		selectExisting, args := selectExistingGroup, []any{n.ID}
+		lookup, args := selectExistingGroup, []any{n.ID}
 		if isOneToOne := !a.IsZero(); isOneToOne {
-			selectExisting, args = selectGroupOfPair, []any{a, b}
+			lookup, args = selectGroupOfPair, []any{a, b}
 		}
-		if err := tx.QueryRow(ctx, selectExisting, args...).Scan(&id); !errors.Is(err, pgx.ErrNoRows) {
+		if err := tx.QueryRow(ctx, lookup, args...).Scan(&id); !errors.Is(err, pgx.ErrNoRows) {
 			return err // either the query failed, or the group exists: then err is nil and id is set
 		}
 		// The limit applies only to the creator, who could do nothing about another member having too many groups.
@@ -174,7 +174,7 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 	return id, translateError(err, "open direct message group")
 }
 
-// newMembershipIDs returns a new ID for the membership of each user. The IDs ascend, because members are sorted by them.
+// newMembershipIDs returns a new ID for each user's membership. The IDs ascend, so sorting by ID keeps the users' order.
 func newMembershipIDs(users []protocol.UserID) []protocol.AnyID {
 	ids := make([]protocol.AnyID, len(users))
 	for i := range ids {

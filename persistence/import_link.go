@@ -19,8 +19,8 @@ func addedByRun(table string) string {
 	return `EXISTS (SELECT FROM import_row i WHERE i.kind = '` + table + `' AND i.id = r.id AND i.run_id = $1)`
 }
 
-// linkPictures returns a statement that gives the imported rows $2 the avatars $3 and the banners $4. A row keeps the
-// pictures that it already has. A file that the run $1 has not added is ignored.
+// linkPictures returns a statement that gives the rows $2 the avatars $3 and the banners $4, where they have none yet.
+// The rows may come from any import (isImported), but the files must come from the run $1.
 func linkPictures(table string) string {
 	ifAdded := func(id string) string {
 		return `(SELECT r.id FROM file r WHERE r.id = ` + id + ` AND r.deleted_at IS NULL AND ` + addedByRun("file") + `)`
@@ -45,6 +45,7 @@ var (
 		FROM unnest($2::uuid[], $3::uuid[]) AS l (id, banned_by)
 		WHERE r.id = l.id AND r.banned AND ` + addedByRun("app_user"))
 
+	// replaceInstance overwrites the only row of settings, unless the instance has users.
 	replaceInstance = query(`
 		UPDATE instance_settings SET id = $1, name = $2, description = $3, registration_mode = $4, created_at = $5, updated_at = $6,
 			default_storage_quota_bytes = $7, max_file_size_bytes = $8, vapid_public_key = coalesce($9, vapid_public_key),
@@ -63,7 +64,7 @@ var (
 			SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
 			WHERE i.kind = 'app_user' AND i.id = u.id AND r.origin = (SELECT origin FROM import_run WHERE id = $1)))`)
 
-	// deleteUnusedRoles frees the names $1 for the roles to import, $2. It skips the names of roles that are already imported.
+	// deleteUnusedRoles frees the names $1 for the new roles $2. It skips a name if its new role is already imported.
 	deleteUnusedRoles = query(`
 		DELETE FROM role r USING unnest($1::text[], $2::uuid[]) AS n (name, id)
 		WHERE r.community_id IS NULL AND r.name = n.name AND r.id <> n.id AND NOT EXISTS (SELECT FROM role_assignment a WHERE a.role_id = r.id)
@@ -130,7 +131,7 @@ type ImportedInstance struct {
 	VapidSubject              *string // address of the operator for push services
 }
 
-// ReplaceInstance copies the settings of another instance, unless this instance has users. In that case the outcome says who
+// ReplaceInstance copies the settings of another instance (ImportAdded). If this instance has users, it only reports who
 // has already stored these settings: this run (ImportCounted), an earlier run (ImportKnown), or no import (ImportRefused).
 func (i *Import) ReplaceInstance(ctx context.Context, tx pgx.Tx, s ImportedInstance) (ImportOutcome, error) {
 	if _, err := tx.Exec(ctx, ensureSettings, s.ID); err != nil { // replaceInstance needs a row

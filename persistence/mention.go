@@ -25,19 +25,19 @@ func appendMentions(list []mention, message protocol.MessageID, spans []protocol
 	return list
 }
 
-// mentionArgs returns the arguments for insertMentions: one array for each field of mention. All rows must have the type R.
+// mentionArgs returns the mentions in rows as SQL arguments: one array for each field of mention. All rows must have type R.
 func mentionArgs[R Row](rows []Row, spansOf func(R) (protocol.MessageID, []protocol.Span)) []any {
 	var list []mention
 	for _, r := range rows {
-		id, spans := spansOf(r.(R))
+		id, spans := spansOf(r.(R)) // the message that the row stores
 		list = appendMentions(list, id, spans)
 	}
 	return Columns(list)
 }
 
-// insertMentions returns the last part of statements that store messages. It inserts the mentions without duplicates, and
-// leaves out those of users and alias groups that do not exist. arrayParams is the SQL for the four arrays of mentionArgs,
-// such as "$5::uuid[], ...". storedMessages is the name of the WITH query that returns the IDs of the stored messages.
+// insertMentions returns the last part of statements that store messages. It inserts the mentions without duplicates. Its
+// WHERE drops mentions of users and alias groups that do not exist. arrayParams is the SQL for the four arrays of
+// mentionArgs, such as "$5::uuid[], ...". storedMessages names the WITH query that returns the IDs of the stored messages.
 func insertMentions(arrayParams, storedMessages string) string {
 	return `
 	INSERT INTO message_mention (message_id, user_id, alias_id, special_kind)

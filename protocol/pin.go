@@ -33,7 +33,6 @@ type PinnedMessage struct {
 }
 
 // Operations of moderators on messages. Moderators may use them even on messages of users with a higher role.
-// The reply Moderated confirms a moderator's action. PinList ignores the current time that its TimedGrant carries.
 var (
 	MessagePin = Define[PinMessage, Moderated](Operation{
 		Name: "message.pin", Method: "POST", Path: "/api/moderation/pin/{messageId}", Status: 200,
@@ -47,6 +46,7 @@ var (
 		Name: "message.remove", Method: "DELETE", Path: "/api/moderation/message/{messageId}",
 		Home: KindChannel, Key: "messageId", Locate: LocateMessage, Permission: ActionDeleteAnyMessage,
 	})
+	// PinList uses its TimedGrant only as the permission to read the pins.
 	PinList = DefineGranted[ListPins, TimedGrant, []PinnedMessage](Operation{
 		Name: "pin.list", Method: "GET", Path: "/api/moderation/pins/{channelId}", Rate: RateBurst,
 		Home: KindChannel, Key: "channelId", Permission: ActionReadMessage,

@@ -155,7 +155,7 @@ type SendersHaveRead struct {
 	Users []UserID `json:"u"`
 }
 
-// Operations on read receipts. With LocatePlace, a request without channelId goes to the actor of its direct message group.
+// Operations on read receipts. With LocatePlace, a request goes to the actor of the channel or group that it names.
 // Socket.IO events with the same EventGroup share a rate limit.
 var (
 	ReceiptMark = DefineGranted[MarkRead, ReadGrant, Receipt](Operation{

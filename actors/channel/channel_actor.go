@@ -18,8 +18,7 @@ type State struct {
 	call         conversation.Call // sends requests to the voice room, which has the same id as the channel
 }
 
-// New returns the definition from which package turn runs the actors of channels. A handler marked turn.WritesRows gets
-// no requests while the queue of rows for Postgres is full: package turn refuses them.
+// New returns the definition from which package turn runs the actors of channels.
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:      protocol.KindChannel,
@@ -36,7 +35,7 @@ func New() *turn.Kind[State] {
 	registerVoice(k)
 	turn.On(k, protocol.ReplayStart, (*State).startReplay)
 	turn.OnMessage(k, (*State).checkClipTarget)
-	turn.OnMessage(k, (*State).postClip, turn.WritesRows)
+	turn.OnMessage(k, (*State).postClip, turn.WritesRows) // refused while the queue of rows for Postgres is full
 	return k
 }
 

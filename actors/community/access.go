@@ -11,7 +11,7 @@ import (
 
 const (
 	// maxRefusedUsers bounds State.refusedUsers, the users whom channels may have cached as "not a member". When one of them
-	// joins, the community tells the channels. A user who no longer fits in may be refused for up to 10 s after joining.
+	// joins, the community tells the channels. If the list has evicted the user, channels may refuse them for another 10 s.
 	maxRefusedUsers = 4096
 	// invalidationTimeout is how long a channel may take to acknowledge. Another node may have to load it first.
 	invalidationTimeout = 15 * time.Second
@@ -24,7 +24,7 @@ var allUsers []protocol.UserID
 func (s *State) answerAccess(t turn.Turn, m *protocol.AskAccess) (turn.Outcome, error) {
 	access := s.access(t.Now, m)
 	if channelExists := !access.Settings.Missing; channelExists {
-		s.cachingChannels[m.Channel] = s.accessVersion // the version of the answer; each invalidation raises accessVersion
+		s.cachingChannels[m.Channel] = access.Version // the channel now caches rights of this version
 	}
 	if !access.Member { // the channel will cache a refusal
 		s.refusedUsers.Add(m.User, struct{}{})
@@ -70,7 +70,7 @@ func replyIfAcknowledged(out turn.Outcome) afterInvalidation {
 
 // invalidateAccess publishes the events, asks all channels that may have cached rights to drop the rights of the given
 // users, and then calls next. Call it after the state has changed, because channels ask for the new rights at once.
-// If a channel does not acknowledge that, next gets errUnacknowledged. Callers may add effects to the returned outcome.
+// next gets errUnacknowledged unless all channels acknowledge. Callers may add to the returned outcome.
 func (s *State) invalidateAccess(
 	t turn.Turn, users []protocol.UserID, next afterInvalidation, events ...protocol.Event,
 ) (turn.Outcome, error) {
@@ -81,7 +81,7 @@ func (s *State) invalidateAccess(
 func (s *State) invalidateAccessIn(
 	t turn.Turn, channels []protocol.ChannelID, users []protocol.UserID, next afterInvalidation, events ...protocol.Event,
 ) (turn.Outcome, error) {
-	s.accessVersion++
+	s.accessVersion++ // makes all earlier answers to channels outdated
 	version, forAllUsers := s.accessVersion, users == nil
 	if len(channels) == 0 {
 		out, err := next(t, nil /* no error */) // nobody has to acknowledge the change

@@ -32,7 +32,7 @@ const (
 func (native) isNative() bool  { return true }
 func (native) canResume() bool { return true }
 
-// handleFrame handles a frame of the client. It returns a request if the frame needs one to be run, and otherwise nil.
+// handleFrame handles a frame of the client. It returns the request that the caller must run, if there is one.
 func (native) handleFrame(c *conn, data []byte) *request {
 	var isWithinLimit bool
 	c.frameBucket, isWithinLimit = c.server.frameLimit.take(c.frameBucket, socket.Now()) // a token bucket limits the frames
@@ -171,15 +171,15 @@ func channelTopics(names []string) ([]protocol.Topic, error) {
 
 // onTypingOrPresence publishes whether the user is typing or idle, and answers the request.
 func (c *conn) onTypingOrPresence(r *rookeryws.Request) {
-	group := protocol.MessageEvents // typing shares its rate limit with messages
+	rateLimit := protocol.MessageEvents // typing shares its rate limit with messages
 	if r.Op == rookeryws.OpPresence {
-		group = protocol.PresenceEvents
+		rateLimit = protocol.PresenceEvents
 	}
 	switch {
 	case c.state != stateLive:
 		c.replyError(r.ID, protocol.ErrUnavailable)
 		return
-	case !c.server.quotas.allow(c.eventQuota, group, socket.Now()):
+	case !c.server.quotas.allow(c.eventQuota, rateLimit, socket.Now()):
 		c.replyError(r.ID, errRateLimited)
 		return
 	}
@@ -261,6 +261,7 @@ func (native) loginTimedOut(c *conn) {
 	c.closeWithStandardReason(rookeryws.CloseUnavailable)
 }
 
+// closeRevoked closes the connection because its login has ended.
 func (native) closeRevoked(c *conn, reason string, hasNewLogin bool) {
 	code := rookeryws.CloseRevoked
 	if hasNewLogin { // as after a password change; CloseBadToken makes the client reconnect with its new token

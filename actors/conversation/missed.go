@@ -16,13 +16,12 @@ func (s *State) replyWithMissedEvents(t turn.Turn, request *protocol.AskMissed) 
 	answer.HasAllMessages = true
 	clientSeq, clientRev := request.LastMessage.Seq, request.LastChange.Rev // clientRev is negative if the client has no rev
 	var changes []change
-	// Revs start at 1 again after a crash. FirstRevEpoch is the epoch in which they last did, so earlier revs are useless.
-	if request.LastChange.Epoch >= s.changes.mark.FirstRevEpoch {
+	if request.LastChange.Epoch >= s.changes.mark.FirstRevEpoch { // no crash has restarted the revs since the client's rev
 		changes, answer.HasAllChanges = s.changes.since(clientSeq, clientRev) // uses clientSeq only if the client has no rev
 	}
 	revBeforeChanges := max(clientRev, 0)
-	if !answer.HasAllChanges { // thread replies count as changes: send at least the first missed reply and all later changes
-		changes, revBeforeChanges = s.changes.sinceReplyAfter(clientSeq)
+	if !answer.HasAllChanges { // the client still needs the missed thread replies, which are kept among the changes
+		changes, revBeforeChanges = s.changes.sinceReplyAfter(clientSeq) // from the first missed reply on
 	}
 	answer.Events = s.missedEvents(t.Owner.Epoch, clientSeq, revBeforeChanges, changes)
 	return turn.Outcome{Reply: answer}, nil

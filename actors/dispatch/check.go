@@ -78,9 +78,10 @@ func readSpan(v value) (span protocol.SpanInput, failed []protocol.FieldError) {
 		}
 		for _, f := range textFields {
 			switch {
-			case f.name != name.Str, given.Type == gjson.Null: // nothing to store
+			case f.name != name.Str: // another field
+			case given.Type == gjson.Null: // counts as absent
 			case given.Type == gjson.String:
-				*f.dest = new(copyText(given))
+				*f.dest = new(copyText(given)) // a copy of given.Str, in valid UTF-8
 			default:
 				failed = spanError("isString", "%s of each span must be a string", f.name)
 			}
@@ -155,11 +156,10 @@ func jsDate(v value) (protocol.Instant, bool) {
 		return toInstant(time.UnixMilli(int64(v.Num)).UTC())
 	}
 	s, _, _ := strings.Cut(v.Str, " (") // drops the name of the zone from "... GMT+0100 (CET)"
-	t, ok := parseTime(s, allLayouts)
-	if !ok {
-		return 0, false
+	if t, ok := parseTime(s, allLayouts); ok {
+		return toInstant(t.UTC())
 	}
-	return toInstant(t.UTC())
+	return 0, false
 }
 
 // toInstant converts a time. It returns false for a year outside 1 to 9999, which the API cannot represent.

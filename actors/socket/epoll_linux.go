@@ -224,15 +224,15 @@ func (s *Socket) makeReaderCheckFlags() {
 	isFirst := len(l.toCheck) == 1 // the loop has not been woken yet
 	l.mu.Unlock()
 	if isFirst {
-		one := [8]byte{0: 1}                // an eventfd is readable when its number is not 0
-		_, _ = unix.Write(l.wakeFD, one[:]) // cannot fail while a socket is open
+		increment := [8]byte{1}                   // added to the eventfd's 64-bit counter, which makes it readable
+		_, _ = unix.Write(l.wakeFD, increment[:]) // cannot fail while a socket is open
 	}
 }
 
 // checkPendingFlags checks the flags of the sockets for which makeReaderCheckFlags was called.
 func (l *loop) checkPendingFlags() {
-	var number [8]byte
-	_, _ = unix.Read(l.wakeFD, number[:]) // sets the eventfd to 0
+	var counter [8]byte
+	_, _ = unix.Read(l.wakeFD, counter[:]) // resets the eventfd's counter to 0
 	l.mu.Lock()
 	list := l.toCheck
 	l.toCheck = nil
@@ -247,7 +247,7 @@ func (l *loop) checkFlags(s *Socket) {
 	if s.fd < 0 { // released
 		return
 	}
-	if mayRelease := s.reportClose(); mayRelease { // reportClose calls OnClose once if the socket is closing
+	if hasFinishedClosing := s.reportClose(); hasFinishedClosing { // reportClose calls OnClose once if the socket is closing
 		l.release(s)
 		return
 	}

@@ -12,7 +12,7 @@ const relayName = "relay"
 
 // publish sends what an outcome has for other actors, without waiting until its rows are stored.
 func (a *activation[S]) publish(out Outcome) {
-	if out.InvalidatePages { // drops cached pages of chat messages; the auth actor does it because it runs on every node
+	if out.InvalidatePages { // every node drops its cached pages of chat messages; its auth actor receives the request
 		a.env.Node.SendToNodes(a.env.Node.View().IDs(), auth.ActorName, &protocol.DropCachedPages{})
 	}
 	if len(out.Events)+len(out.MoveSockets)+len(out.RemoveSockets)+len(out.CloseSockets) > 0 {
@@ -30,7 +30,7 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 	} else {
 		nodes = a.env.Node.View().IDs()
 	}
-	for i := range out.MoveSockets { // sockets join and leave rooms
+	for i := range out.MoveSockets { // before the events, so that sockets that join a room receive them
 		a.env.Node.SendToNodes(nodes, relayName, &out.MoveSockets[i])
 	}
 	for _, e := range out.Events {
@@ -41,7 +41,7 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 			a.env.Observer.MessagePublished(a.origin()) // for monitoring: counts the chat messages of this actor
 		}
 	}
-	for i := range out.RemoveSockets { // rooms are emptied, except for some users
+	for i := range out.RemoveSockets { // after the events, so that sockets that lose a room still receive them
 		a.env.Node.SendToNodes(nodes, relayName, &out.RemoveSockets[i])
 	}
 	for i := range out.CloseSockets {

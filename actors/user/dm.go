@@ -50,13 +50,13 @@ func admitMembers(id protocol.GroupID, members []protocol.UserID) turn.Outcome {
 
 // notifyGroups reports to two-person groups that one user has blocked or unblocked the other. It replies after they answer.
 func (s *State) notifyGroups(groups []protocol.GroupID, blocked bool) turn.Outcome {
-	success := turn.Outcome{Reply: &protocol.Success{Success: true}}
-	out := turn.Outcome{Reply: success.Reply} // this Reply is sent only if there is no group to ask
+	success := &protocol.Success{Success: true}
+	out := turn.Outcome{Reply: success} // the reply if there is no group to ask; otherwise OnAnswers replies
 	out.OnAnswers = func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 		if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
 			return turn.Outcome{}, protocol.Unavailable("The change is stored, but not confirmed everywhere yet, please retry")
 		}
-		return success, nil
+		return turn.Outcome{Reply: success}, nil
 	}
 	for _, id := range groups {
 		out.Asks = append(out.Asks, turn.Ask{Kind: protocol.KindDM, ID: id.String(), Msg: &protocol.PairBlocked{Blocked: blocked}})

@@ -7,8 +7,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// assignNode runs prepare on another goroutine. If prepare succeeds and the room has no usable media server, the room gets
-// the media server of this node. Then assignNode replies with the value that buildReply returns.
+// assignNode ensures that s.node names a node with a usable media server. If it does not yet, this node takes the room.
+// prepare runs first, on another goroutine, and can fail the request. buildReply runs last and returns the reply.
 func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, buildReply func() any) (turn.Outcome, error) {
 	if s.place.IsZero() { // the room belongs to no channel or group
 		return turn.Outcome{}, protocol.ErrForbidden
@@ -36,14 +36,16 @@ func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, bui
 func (s *State) prepareToken(t turn.Turn, m *protocol.PrepareVoiceRoom) (turn.Outcome, error) {
 	var ticket protocol.AnyID
 	timedOut := false
-	return s.assignNode(t, func(ctx context.Context) (err error) {
+	readTicketAndTimeout := func(ctx context.Context) (err error) {
 		if ticket, err = s.db.VoiceTicket(ctx, m.User, s.id, m.Session, t.Now); err != nil {
 			return err
 		}
 		users, err := s.db.VoiceUsers(ctx, s.id, []protocol.UserID{m.User}, nil /* check no tickets */)
 		timedOut = len(users) > 0 && users[0].TimeoutUntil > t.Now // there is no user if the account was just deleted
 		return err
-	}, func() any { return &protocol.VoiceGrant{Muted: s.muted[m.User] || timedOut, Ticket: ticket} })
+	}
+	buildGrant := func() any { return &protocol.VoiceGrant{Muted: s.muted[m.User] || timedOut, Ticket: ticket} }
+	return s.assignNode(t, readTicketAndTimeout, buildGrant)
 }
 
 // findNode replies with the node whose media server has the room. If the message names a connecting user, that user needs a

@@ -106,7 +106,7 @@ func clientFrame(op ws.OpCode, payload string) []byte {
 // serverFrame returns an unmasked text frame, as servers must send it.
 func serverFrame(payload []byte) []byte { return ws.MustCompileFrame(ws.NewTextFrame(payload)) }
 
-const upgradeKey = "dGhlIHNhbXBsZSBub25jZQ==" // any 16 bytes would do
+const upgradeKey = "dGhlIHNhbXBsZSBub25jZQ==" // 16 bytes in base64; their values do not matter
 
 // upgradeRequest returns the HTTP request that opens a websocket.
 func upgradeRequest(host, path, protocol string) []byte {

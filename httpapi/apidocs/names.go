@@ -5,6 +5,9 @@ import "strings"
 // Generated clients take the names of functions and types from the document. The names in this file
 // are in use and must not change. All others are derived from the names of operations and Go types.
 
+// controller separates the tag and the method in an operation id.
+const controller = "Controller_"
+
 // operationID returns the id of an operation in the document, for example "UserController_getProfile". "User" is the
 // tag, which names a group of operations. "getProfile" is the method: a function name, not an HTTP method.
 func operationID(operation string) string {
@@ -17,9 +20,6 @@ func operationID(operation string) string {
 	noun, verb, _ := strings.Cut(operation, ".")
 	return strings.ToUpper(noun[:1]) + noun[1:] + controller + verb
 }
-
-// controller separates the tag and the method in an operation id.
-const controller = "Controller_"
 
 // tagOf returns the tag by which the page groups operations, for example "User".
 func tagOf(id string) string {

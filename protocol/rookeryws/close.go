@@ -46,11 +46,11 @@ var closeReasons = map[ws.StatusCode]string{
 	CloseUnavailable:   "cannot serve now",
 }
 
-// CloseReason returns the reason that the server sends with a close code, and "" for codes that it does not send.
+// CloseReason returns the standard reason for a close code, and "" for codes that the server does not send.
 func CloseReason(code ws.StatusCode) string { return closeReasons[code] }
 
-// DrainReason returns the reason for CloseGoingAway, which a node sends to move its clients away before it stops. The
-// reason contains the time that the client should wait before it reconnects.
+// DrainReason returns a reason that tells the client how long to wait before it reconnects, such as {"retryAfterMs":1200}.
+// A node that is about to stop sends it with CloseGoingAway, instead of the standard reason.
 func DrainReason(retryAfter time.Duration) string {
 	return `{"retryAfterMs":` + strconv.FormatInt(retryAfter.Milliseconds(), 10) + `}`
 }

@@ -110,10 +110,8 @@ func (r *Recorder) sweep() error {
 	if err != nil {
 		return err
 	}
-	for _, id := range ids {
-		if slices.Contains(active, id) {
-			continue
-		}
+	ended := slices.DeleteFunc(ids, func(id protocol.AnyID) bool { return slices.Contains(active, id) })
+	for _, id := range ended {
 		if r.cfg.Egress != nil && r.findRunning(id) == nil { // this node is not running it, so there is nothing to stop
 			r.deleteDirectory(id)
 		} else if err := r.stop(&protocol.StopRecording{Session: id}); err != nil { // stop also deletes the directory
@@ -133,7 +131,7 @@ func (r *Recorder) activeRecordings(ctx context.Context, ids []protocol.AnyID) (
 	for id, node := range nodes {
 		active = append(active, id)
 		if node != r.node.ID() {
-			r.stopImport(id)
+			r.stopImport(id) // stops reading its segments; the recording continues
 		}
 	}
 	return active, err
@@ -154,6 +152,7 @@ func (r *Recorder) Expire(ctx context.Context, now protocol.Instant) (more bool,
 	})
 }
 
+// forEachActive calls f for each recording in the cluster that has not ended.
 func (r *Recorder) forEachActive(ctx context.Context, f func(*persistence.Replay)) error {
 	var after protocol.AnyID
 	for {
@@ -179,7 +178,7 @@ func (r *Recorder) endThroughActor(ctx context.Context, row *persistence.Replay,
 // mustEnd reports whether a recording has to end now. If so, reason says why it failed, or is empty for a normal end.
 func (r *Recorder) mustEnd(ctx context.Context, row *persistence.Replay, now protocol.Instant) (end bool, reason string) {
 	age := time.Duration(now-row.StartedAt) * time.Millisecond
-	nodeHasLeft := !r.isMember(row.Node)
+	nodeHasLeft := !r.isMember(row.Node) // the node that records is no longer in the cluster
 	switch {
 	case age > maxRecordingAge:
 		return true, ""

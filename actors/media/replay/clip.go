@@ -71,8 +71,8 @@ func (b *Buffer) rangePositions(r Range) (from, to int64, err error) {
 	return start + toTicks(r.From), start + toTicks(r.To), nil
 }
 
-// segmentsFor returns the segments that cover the positions from and to. The first one starts with a key frame, so that it can
-// be decoded. The caller must hold b.mu, and the Buffer must not be empty.
+// segmentsFor returns the segments that cover the time between two positions. The first one starts with a key frame, so
+// that it can be decoded. The caller must hold b.mu, and the Buffer must not be empty.
 func (b *Buffer) segmentsFor(from, to int64) []Segment {
 	first := 0 // deleteExpired ensures that the oldest segment starts with a key frame
 	for i, s := range b.segments {
@@ -87,7 +87,7 @@ func (b *Buffer) segmentsFor(from, to int64) []Segment {
 	return b.segments[first:end]
 }
 
-// Playlist returns the HLS playlist of all segments, with prefix before the names of files.
+// Playlist returns the HLS playlist of all segments, with prefix before the names of files. It updates b.lastShown.
 func (b *Buffer) Playlist(prefix string) (string, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -113,7 +113,7 @@ func (s *Server) AwaitReady(ctx context.Context) (string, error) {
 
 const reachableTimeout = 5 * time.Second
 
-// Reachable reports whether a server answers at the URL of an API.
+// Reachable reports whether a server answers at the URL api, with any status. It uses no HTTP proxy.
 func Reachable(ctx context.Context, api string) bool {
 	ctx, cancel := context.WithTimeout(ctx, reachableTimeout)
 	defer cancel()
@@ -122,11 +122,10 @@ func Reachable(ctx context.Context, api string) bool {
 		return false
 	}
 	res, err := internalTransport.RoundTrip(req)
-	if err != nil {
-		return false
+	if err == nil {
+		_ = res.Body.Close()
 	}
-	_ = res.Body.Close()
-	return true
+	return err == nil
 }
 
 // Stop stops the child and waits until it has exited. It is safe to call more than once.

@@ -14,8 +14,8 @@ import (
 // unescape restores the only three characters that Slack escapes.
 var unescape = strings.NewReplacer("&lt;", "<", "&gt;", ">", "&amp;", "&")
 
-// spans converts a text from Slack's markup to the Markdown that clients show. Each mention becomes a span of its own.
-// doubleMarks turns *bold* into **bold**.
+// spans converts a text from Slack's markup to the Markdown that clients show, such as *bold* to **bold**. Each mention
+// becomes a span of its own.
 func (s *Source) spans(text string) []importer.Span { return s.convert(text, doubleMarks) }
 
 // plainText converts a text for a card: mentions become names, and marks such as *bold* are not converted.
@@ -70,7 +70,8 @@ func (s *Source) convertTag(tag string, isCode bool) importer.Span {
 	if isCode { // a mention would split the code into several spans
 		return importer.Span{Text: cmp.Or(label, target)}
 	}
-	switch id := target[1:]; target[0] {
+	sign, id := target[0], target[1:] // for example '@' and "U123"
+	switch sign {
 	case '@':
 		name := cmp.Or(s.people.names[id], label, id)
 		return importer.Span{User: importer.Key(id), Text: "@" + strings.TrimPrefix(name, "@")}
