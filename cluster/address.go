@@ -14,7 +14,8 @@ import (
 	"time"
 )
 
-// chooseAddresses sets the address on which gossip listens (g.bindHost), and the one at which other nodes reach it (g.host).
+// chooseAddresses sets where gossip listens (g.bindHost, g.gossipBindPort), and where other nodes reach it (g.host,
+// g.advertisedGossipPort). An advertised port of 0 stands for the port on which gossip listens.
 func (g *membership) chooseAddresses() error {
 	cfg := &g.node.cfg
 	listenHost, listenPort, err := net.SplitHostPort(cfg.Listen)
@@ -82,11 +83,11 @@ func splitAddress(address string) (host string, port int, err error) {
 	if isHostAlone := net.ParseIP(unbracketed) != nil || !strings.Contains(address, ":"); isHostAlone {
 		return unbracketed, 0, nil
 	}
-	host, text, err := net.SplitHostPort(address)
+	host, portText, err := net.SplitHostPort(address)
 	if err != nil {
 		return "", 0, err
 	}
-	if port, err = parsePort(text); err != nil {
+	if port, err = parsePort(portText); err != nil {
 		return "", 0, fmt.Errorf("address %s: %w", address, err)
 	}
 	return host, port, nil
@@ -112,7 +113,7 @@ func resolveHost(ctx context.Context, host string) (string, error) {
 	}
 	penalty := func(ip net.IP) (n int) {
 		if ip.IsLoopback() {
-			n += 10
+			n += 10 // outweighs the penalty for IPv6
 		}
 		if isIPv6 := ip.To4() == nil; isIPv6 {
 			n++
@@ -150,8 +151,7 @@ func sourceAddressFor(ctx context.Context, seed string) net.IP {
 	if err != nil {
 		return nil
 	}
-	const anyPort = "9" // only the address matters
-	conn, err := (&net.Dialer{}).DialContext(ctx, "udp", net.JoinHostPort(host, anyPort))
+	conn, err := (&net.Dialer{}).DialContext(ctx, "udp", net.JoinHostPort(host, "9" /* any port will do */))
 	if err != nil {
 		return nil
 	}

@@ -78,7 +78,8 @@ func (s *Server) performHTTP(x *exchange, op *protocol.Operation) (any, error) {
 	ctx := x.r.Context()
 	switch op {
 	case &protocol.VoiceTokenGet.Operation, &protocol.VoiceTokenGroup.Operation, &protocol.VoiceInfoGet.Operation:
-		// These replies contain the URL for voice and video. It may be built from Origin, where the client reached us.
+		// These replies contain the URL for voice and video. The operation may derive it from Origin, which is this
+		// server's address as the client sees it.
 		ctx = protocol.WithPeer(ctx, protocol.Peer{Address: x.caller.Address, Agent: x.caller.Agent, Origin: s.origin(x.r)})
 	}
 	return s.perform(ctx, &x.operationCall, op)

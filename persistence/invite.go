@@ -36,19 +36,19 @@ var mayInviteInto = `(u.role = 'OWNER' OR (` + isMember("u.id") + ` AND EXISTS (
 			AND ((a.community_id = c.id AND 'CREATE_INVITE' = ANY (r.actions))
 				OR (a.community_id IS NULL AND 'CREATE_INSTANCE_INVITE' = ANY (r.actions))))))`
 
-// creatorMayInviteAnywhere is an SQL condition: the creator of the invite i may invite others to the instance, or into one of
+// creatorMayStillInvite is an SQL condition: the creator of the invite i may invite others to the instance, or into one of
 // the communities into which the invite leads. The schema calls these its default communities.
-var creatorMayInviteAnywhere = `(` + mayCreateInvites("i.created_by") + ` OR EXISTS (
+var creatorMayStillInvite = `(` + mayCreateInvites("i.created_by") + ` OR EXISTS (
 		SELECT FROM instance_invite_default_community d JOIN community c ON c.id = d.community_id AND c.deleted_at IS NULL
 			JOIN app_user u ON u.id = i.created_by AND NOT u.banned
 		WHERE d.invite_id = i.id AND ` + mayInviteInto + `))`
 
 // selectInvitesWhere returns the query for the newest $2 invites that match an SQL condition on $1. The communities
 // into which an invite leads and its newest $3 uses are JSON, as clients get them. An invite is shown as disabled if
-// creatorMayInviteAnywhere is false.
+// creatorMayStillInvite is false.
 func selectInvitesWhere(condition string) string {
 	return query(`
-		SELECT i.id, i.code, i.created_by, i.max_uses, i.uses, i.valid_until, i.created_at, i.disabled OR NOT ` + creatorMayInviteAnywhere + `,
+		SELECT i.id, i.code, i.created_by, i.max_uses, i.uses, i.valid_until, i.created_at, i.disabled OR NOT ` + creatorMayStillInvite + `,
 			(SELECT coalesce(json_agg(json_build_object('id', d.id, 'inviteId', i.id, 'communityId', d.community_id) ORDER BY d.id), '[]')
 				FROM instance_invite_default_community d WHERE d.invite_id = i.id),
 			(SELECT coalesce(json_agg(json_build_object('id', s.id, 'inviteId', i.id, 'userId', s.user_id, 'usedAt', ` + iso("s.used_at") + `)
@@ -78,14 +78,14 @@ var (
 		UPDATE instance_invite i SET uses = uses + 1, disabled = coalesce(uses + 1 >= max_uses, false)
 		WHERE code = $1 AND NOT disabled AND (valid_until IS NULL OR valid_until >= $2)
 			AND (max_uses IS NULL OR uses < max_uses)
-			AND (` + mayCreateInvites("i.created_by") + ` OR $3 AND ` + creatorMayInviteAnywhere + `)
+			AND (` + mayCreateInvites("i.created_by") + ` OR ($3 AND ` + creatorMayStillInvite + `))
 		RETURNING id`)
 
 	// lockInviteForUser reads the invite $1 for the user $2, who has an account: whether the invite can be used at the
 	// time $3, whether the user has ever used it, and whether the user has used it after the time $4. It locks the invite.
 	lockInviteForUser = query(`
 		SELECT i.id, NOT i.disabled AND (i.valid_until IS NULL OR i.valid_until >= $3)
-				AND (i.max_uses IS NULL OR i.uses < i.max_uses) AND ` + creatorMayInviteAnywhere + `,
+				AND (i.max_uses IS NULL OR i.uses < i.max_uses) AND ` + creatorMayStillInvite + `,
 			EXISTS (SELECT FROM instance_invite_usage WHERE invite_id = i.id AND user_id = $2),
 			EXISTS (SELECT FROM instance_invite_usage WHERE invite_id = i.id AND user_id = $2 AND used_at > $4)
 		FROM instance_invite i WHERE i.code = $1 FOR UPDATE OF i`)
@@ -109,7 +109,7 @@ var (
 
 	// selectAllowsRegistration returns whether new users may register with the invite $1, assuming that it is valid.
 	selectAllowsRegistration = query(`
-		SELECT s.registration_mode = 'OPEN' OR s.registration_mode <> 'CLOSED' AND ` + mayCreateInvites("i.created_by") + `
+		SELECT s.registration_mode = 'OPEN' OR (s.registration_mode <> 'CLOSED' AND ` + mayCreateInvites("i.created_by") + `)
 		FROM instance_invite i, instance_settings s WHERE i.code = $1`)
 
 	// selectInvitedTo returns what clients show about the communities of an invite. Deleted ones have an empty name.
@@ -180,9 +180,9 @@ func (db *DB) CreateInvite(ctx context.Context, owner Owner, i protocol.Invite,
 	if err != nil || existingCode == "" {
 		return i, err
 	}
-	i, err = db.Invite(ctx, existingCode)
-	i.CreatedBy = nil // the answer to a creation does not have this field
-	return i, err
+	existing, err := db.Invite(ctx, existingCode)
+	existing.CreatedBy = nil // the answer to a creation does not have this field
+	return existing, err
 }
 
 func checkInvitedCommunities(ctx context.Context, tx pgx.Tx, i protocol.Invite, byInstanceOwner bool) error {

@@ -158,32 +158,32 @@ func (db *DB) BeginMerge(
 	ctx context.Context, owner Owner, token string, account protocol.UserID, memberRole string, now protocol.Instant,
 ) (begun BegunMerge, err error) {
 	err = db.fencedTx(ctx, owner, "claim placeholder", func(tx pgx.Tx) error {
-		c, err := findClaim(ctx, tx, token, now) // nil if the link is not valid
+		claim, err := findClaim(ctx, tx, token, now) // nil if the link is not valid
 		if err != nil {
 			return err
 		}
-		if c == nil || (!c.MergingInto.IsZero() && c.MergingInto != account) { // not valid, or used by another account
+		if claim == nil || (!claim.MergingInto.IsZero() && claim.MergingInto != account) { // invalid, or used by someone else
 			return errBadClaim
 		}
-		begun.Merge = Merge{Placeholder: c.Placeholder, Into: account}
-		if _, err := tx.Exec(ctx, lockUsers, []protocol.UserID{c.Placeholder, account}); err != nil {
+		begun.Merge = Merge{Placeholder: claim.Placeholder, Into: account}
+		if _, err := tx.Exec(ctx, lockUsers, []protocol.UserID{claim.Placeholder, account}); err != nil {
 			return err
 		}
-		// Refuse an account that is being deleted: lockFutureMembers finds no row for it.
+		// This statement serves as a check: it finds no row if the account is being deleted.
 		if err := execOr(ctx, tx, errNoUser, lockFutureMembers, []protocol.UserID{account}); err != nil {
 			return err
 		}
 		b := &pgx.Batch{}
-		prepareClaim(b, c, memberRole) // removes the roles and private channels that the link must not pass on
-		queueList(b, &begun.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, c.Placeholder)
-		queueList(b, &begun.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, c.Placeholder)
-		b.Queue(moveMemberships, c.Placeholder, account, now, memberRole)
-		b.Queue(moveChannelMemberships, c.Placeholder, account, now)
-		b.Queue(moveAliasMemberships, c.Placeholder, account)
-		b.Queue(moveGroupMemberships, c.Placeholder, account, now)
-		b.Queue(movePairs, c.Placeholder, account)
-		b.Queue(markMerging, c.Placeholder, account)
-		b.Queue(recordClaim, c.Placeholder, account)
+		prepareClaim(b, claim, memberRole) // removes the roles and private channels that the link must not pass on
+		queueList(b, &begun.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, claim.Placeholder)
+		queueList(b, &begun.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, claim.Placeholder)
+		b.Queue(moveMemberships, claim.Placeholder, account, now, memberRole)
+		b.Queue(moveChannelMemberships, claim.Placeholder, account, now)
+		b.Queue(moveAliasMemberships, claim.Placeholder, account)
+		b.Queue(moveGroupMemberships, claim.Placeholder, account, now)
+		b.Queue(movePairs, claim.Placeholder, account)
+		b.Queue(markMerging, claim.Placeholder, account)
+		b.Queue(recordClaim, claim.Placeholder, account)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err
 		}
@@ -201,7 +201,7 @@ func (db *DB) UnfinishedMerges(ctx context.Context) ([]Merge, error) {
 // MoveTraces moves messages, pins, mentions, reactions and files of a placeholder to the account m.Into, in batches. It stops
 // when roughly the time limit has passed. If more is true, there may be rows left, so call it again.
 func (db *DB) MoveTraces(ctx context.Context, m Merge, limit time.Duration) (more bool, err error) {
-	more, err = db.changeInBatches(ctx, limit, moveStatements, m.Placeholder, rowsPerBatch, m.Into)
+	more, err = db.changeInBatches(ctx, limit, moveStatements, m.Placeholder, rowsPerBatch, m.Into) // $1, $2, $3
 	if err == nil && !more {
 		// Check for locked messages that were skipped: they would lose their author when the placeholder is deleted.
 		var unmoved int64

@@ -20,7 +20,7 @@ const searchFilters = ` m.deleted_at IS NULL AND m.search_text IS NOT NULL
 	AND ($5::text IS NULL OR EXISTS (SELECT FROM message_attachment a JOIN file f ON f.id = a.file_id
 		WHERE a.message_id = m.id AND f.file_type = $5))`
 
-var searches = forChannelsAndGroups(func(column string) searchStatements {
+var searches = forChannelsAndGroups(func(column string) searchStatements { // column: where a message has its conversation ID
 	return searchStatements{
 		unindexed: query(`SELECT conversation.id, newest.* FROM unnest($6::uuid[]) AS conversation (id) LEFT JOIN search_state s ON s.context_id = conversation.id
 		CROSS JOIN LATERAL (

@@ -41,9 +41,9 @@ var (
 		WHERE ` + byUsername + ` > CASE WHEN $1::uuid IS NULL THEN '' ELSE (SELECT username FROM app_user WHERE id = $1) END
 		ORDER BY ` + byUsername + ` LIMIT $2`)
 
-	// searchUsers finds users by name, but no placeholders: clients search for people who can answer. The outer WHERE leaves
-	// out the members of the community $6, so that the caller can invite the others. That reveals who is a member, so it
-	// applies only if the caller $7 is a member too, or an instance owner ($8).
+	// searchUsers finds at most $5 users by name, but no placeholders, who could not answer. The outer WHERE leaves out the
+	// members of the community $6, so that the caller can invite the others. That would reveal who is a member. So it leaves
+	// out nobody unless the caller $7 is a member too, or an instance owner ($8).
 	searchUsers = query(`
 		SELECT ` + publicUserColumns + ` FROM (
 			SELECT ` + publicUserColumns + ` FROM app_user u WHERE NOT u.placeholder AND ($1 = '%%' OR ` + nameContains + `) AND ` + afterUser + `
@@ -86,8 +86,8 @@ func (db *DB) SearchUsers(ctx context.Context, s UserSearch) ([]protocol.PublicU
 	return listRows(ctx, db, "search users", scanStruct[protocol.PublicUser], searchUsers, args...)
 }
 
-// nameArgs returns an option for pgx and the arguments $1 to $3 of nameContains. The option makes Postgres plan the
-// query for each call, because the best plan depends on how rare the text is.
+// nameArgs returns the arguments $1 to $3 of nameContains, after a QueryExecMode, which pgx does not count as an argument.
+// That mode makes Postgres plan the query for each call, because the best plan depends on how rare the text is.
 func nameArgs(part string) []any {
 	folded := fulltext.FoldName(part)
 	unfolded := strings.ToLower(strings.TrimSpace(part))

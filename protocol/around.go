@@ -1,6 +1,6 @@
 package protocol
 
-// AroundMessage asks for a page of a channel with one message and its older and newer neighbours.
+// AroundMessage asks for one message of a channel, together with the messages before and after it.
 type AroundMessage struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`

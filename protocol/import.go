@@ -69,7 +69,7 @@ type ImportedKind struct {
 	Imported int64  `json:"imported"`
 	Known    int64  `json:"known"` // records that this server already had
 	LeftOut  int64  `json:"leftOut"`
-	Repaired int64  `json:"repaired"` // number of repairs, such as a shortened text; their records also count above
+	Repaired int64  `json:"repaired"` // counts repairs, such as a shortened text, and not records
 }
 
 // ImportReason says why records were repaired or left out.
@@ -78,7 +78,7 @@ type ImportReason struct {
 	LeftOut bool     `json:"leftOut"` // false: they were repaired
 	Text    string   `json:"text"`    // English
 	Count   int64    `json:"count"`
-	Places  []string `json:"places"` // where the first few of these records are in the export
+	Places  []string `json:"places"` // locations in the export (not channels) of the first few of these records
 }
 
 // Requests about imports.
@@ -111,7 +111,7 @@ type (
 	// The server ignores a part out of order. Import.ReceivedParts in the reply says which part to send next.
 	SendImportPart struct {
 		ID     AnyID `path:"id" json:"id" rule:"pathUUID"`
-		Number int   `query:"number" json:"number" rule:"queryOffset=0"` // of the part; at least 0, which is the default
+		Number int   `query:"number" json:"number" rule:"queryOffset=0"` // which part this is; 0 if absent
 	}
 	// StartImport starts an import whose export was checked, or one that has failed.
 	StartImport struct {

@@ -13,7 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// ActorName names the actor that receives invalidations. Nodes of the previous release send to this name, too.
+// ActorName names the actor that receives invalidations. Do not change it: nodes of the previous release use it.
 const ActorName = "gate"
 
 const acknowledgeTimeout = 2 * time.Second

@@ -22,15 +22,15 @@ const (
 	rememberedExpired = 4096 // expired sessions that the node remembers, so that late clients get the reason
 )
 
-// session is immutable. When its client resumes it on another socket, the new connection takes the session.
+// session is immutable. When its client resumes it, the new connection takes the session and creates its own value for it.
 type session struct {
 	key      protocol.SessionKey // secret that the client must know
 	socketID string              // Socket.IO: id that the client sees, which stays the same on later sockets
 	native   bool
 	caller   *protocol.Caller // as it was at the time of the login
 	socket   *socket.Socket   // the relay keeps the events under this socket
-	conn     *conn            // the client's current or last connection
-	takenBy  []protocol.AnyID // ids of the latest requests that took the session, so that none takes it twice
+	conn     *conn            // the connection that has created this value
+	takenBy  []protocol.AnyID // ids of the latest requests to resume it; a late copy of such a request is refused
 }
 
 // sessions holds the sessions of this node.

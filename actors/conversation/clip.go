@@ -18,7 +18,7 @@ func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 	author := t.Caller.UserID
 	var clip *persistence.ClipToPost
 	return s.loadThenRun(loadJob{
-		queue:  queueKey{author: author}, // the author's messages keep their order
+		queue:  queueKey{author: author}, // waits for the author's earlier messages, so that they keep their order
 		caller: t.Caller,
 		needs:  protocol.MessageSend.Permission, // this permission is checked again after the load
 		load: func(ctx context.Context) (err error) {

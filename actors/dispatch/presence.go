@@ -76,19 +76,19 @@ func (o *onlineUsers) has(user protocol.UserID) bool {
 	return ok
 }
 
-// onlineAmong returns which of the users are online, omitting those whose presence the caller may not see. Users who share
-// a community with the caller are looked up with one request to that community. For the rest it asks each user's actor.
+// onlineAmong returns which of the users are online, omitting those whose presence the caller may not see. If several users
+// share a community with the caller, it asks that community about all of them. For the rest it asks each user's actor.
 func (d *Dispatcher) onlineAmong(ctx context.Context, caller protocol.UserID, ids []protocol.UserID) (*onlineUsers, error) {
 	found := &onlineUsers{}
 	visible, err := d.cfg.DB.UsersWithVisiblePresence(ctx, caller, ids)
 	if err != nil {
 		return found, err
 	}
-	byCommunity := map[protocol.CommunityID][]protocol.UserID{} // the key is a community shared with the caller; zero: none
+	byCommunity := map[protocol.CommunityID][]protocol.UserID{} // the key is a community shared with the caller
 	for _, v := range visible {
 		byCommunity[v.Community] = append(byCommunity[v.Community], v.User)
 	}
-	askDirectly := byCommunity[protocol.CommunityID{}]
+	askDirectly := byCommunity[protocol.CommunityID{}] // the zero key has the users who share no community with the caller
 	delete(byCommunity, protocol.CommunityID{})
 	work, ctx := errgroup.WithContext(ctx)
 	work.SetLimit(maxConcurrentAsks)

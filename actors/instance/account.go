@@ -38,10 +38,10 @@ func (s *State) closeReconnectedSockets(_ turn.Turn, m *closeReconnectedSockets)
 	return turn.Outcome{Messages: []turn.Message{{Kind: protocol.KindUser, ID: m.user.String(), Msg: request}}}, nil
 }
 
-// closeSockets sends a user's actor a request to close all sockets of the user. Then all nodes drop the account from
-// their auth caches, the caller gets the reply, and the timers start.
-func closeSockets(user protocol.UserID, request, reply any, timers ...turn.Timer) turn.Outcome {
-	ask := turn.Ask{Kind: protocol.KindUser, ID: user.String(), Msg: request}
+// closeSockets returns an Outcome that sends closeRequest to the user's actor, which closes all sockets of the user. Then
+// all nodes drop the account from their auth caches, the caller gets the reply, and the timers start.
+func closeSockets(user protocol.UserID, closeRequest, reply any, timers ...turn.Timer) turn.Outcome {
+	ask := turn.Ask{Kind: protocol.KindUser, ID: user.String(), Msg: closeRequest}
 	return turn.AskThen([]turn.Ask{ask}, turn.Outcome{Reply: reply, InvalidateAccounts: []protocol.UserID{user}, Timers: timers})
 }
 
@@ -58,8 +58,8 @@ func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, err
 		if !u.Banned {
 			return turn.Outcome{Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID}}, nil
 		}
-		request, reply := &protocol.EndSessions{Reason: reasonBanned}, &u
-		return closeSockets(u.ID, request, reply, closeReconnectedLater(u.ID, reasonBanned)), nil
+		closeRequest, reply := &protocol.EndSessions{Reason: reasonBanned}, &u
+		return closeSockets(u.ID, closeRequest, reply, closeReconnectedLater(u.ID, reasonBanned)), nil
 	})
 }
 
@@ -102,7 +102,7 @@ func (s *State) closeEndedSessions(t turn.Turn, _ *protocol.NodeLost) (turn.Outc
 		var out turn.Outcome
 		for _, e := range ended {
 			m := &protocol.EndSessions{Logins: protocol.Logins{Only: e.Sessions}, Reason: reasonEnded}
-			if len(e.Sessions) == 0 { // an empty list means all logins: the account is banned
+			if len(e.Sessions) == 0 { // the account is banned; with an empty list, m ends all logins
 				m.Reason = reasonBanned
 			}
 			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindUser, ID: e.User.String(), Msg: m})

@@ -31,12 +31,10 @@ import (
 
 const (
 	ttlSeconds = 86400 // how long a push service stores a message for a browser that is offline
-
-	// recordSize is the size of each encrypted message. Firefox on Android accepts at most 2302 bytes.
-	recordSize = 2048
+	recordSize = 2048  // bytes of each encrypted message; Firefox on Android accepts at most 2302
 
 	// While a user seems active, Deliver asks to be retried after activeRetryDelay, until the notification is older than
-	// activeWindow. A closed or frozen page can seem active for 85 s (25 s until a ping, 60 s for the answer).
+	// activeWindow. The window must outlast the 85 s (ping interval plus timeout) for which a frozen page seems active.
 	activeRetryDelay = 30 * time.Second
 	activeWindow     = 2 * time.Minute
 )
@@ -161,7 +159,8 @@ func (s *Sender) Deliver(ctx context.Context, push persistence.Push) error {
 	}
 	if s.isActive(ctx, delivery.User) {
 		isTooOld := time.Since(delivery.At.Time()) >= activeWindow
-		if isTooOld || delivery.Type == protocol.NoticeThreadReply { // the user may have seen a reply that counts as unread
+		mayBeSeen := delivery.Type == protocol.NoticeThreadReply // reading a reply does not mark its notification as read
+		if isTooOld || mayBeSeen {
 			return nil
 		}
 		return &persistence.RetryLaterError{After: activeRetryDelay}

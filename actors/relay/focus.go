@@ -18,7 +18,7 @@ const updateInterval = int64(time.Second)
 const (
 	maxSentFrames = 1024
 	maxSentBytes  = 1 << 20
-	maxIdleSent   = 64 // the largest capacity that an empty list of these events keeps
+	maxIdleSent   = 64 // an empty list of these events is freed if its capacity is larger
 )
 
 // focusState belongs to a session in focused mode. Such a session receives messages only of the channels in focus,
@@ -74,7 +74,7 @@ func (fs *focusState) lastSent(n int64) (list []protocol.MissedEvent, complete b
 	if n < 0 || n > int64(len(fs.sent)) {
 		return nil, false
 	}
-	for _, f := range fs.sent[int64(len(fs.sent))-n:] {
+	for _, f := range fs.sent[len(fs.sent)-int(n):] {
 		list = append(list, missedEvent(f.Event()))
 	}
 	return list, true
@@ -105,7 +105,7 @@ func (fs *focusState) receives(sub *subscriber, d *delivery) bool {
 			return !isPresence || t == fs.community || sub.watches(t)
 		case protocol.TopicKindUser:
 			return !isPresence || t.ID == sub.caller.UserID
-		default:
+		default: // a direct message group or an alias group
 			return !isPresence || sub.isIn(t)
 		}
 	})
@@ -197,7 +197,7 @@ func (s *shard) sendUnread(sub *subscriber, channel protocol.Topic, u *unread, n
 	s.push(sub, socket.NewFrame(event), now)
 }
 
-// updateLater adds a subscriber to the next run of sendUpdates. It starts a timer for that run, unless s.updateTimerRuns.
+// updateLater adds a subscriber to the next run of sendUpdates. It starts a timer for that run if none is running.
 func (s *shard) updateLater(sub *subscriber) {
 	s.updatesDue[sub] = true
 	s.startTimer(&s.updateTimerRuns, time.Duration(updateInterval), (*shard).sendUpdates)

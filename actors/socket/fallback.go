@@ -70,7 +70,7 @@ func (t *fallback) awaitReading(s *Socket) bool {
 	}
 }
 
-// closeConn calls OnClose, waits at most Config.Linger for the peer, and closes the connection. buf is for discarded data.
+// closeConn calls OnClose, discards input into buf until the peer closes (at most Config.Linger), and closes the connection.
 func (t *fallback) closeConn(s *Socket, buf []byte) {
 	mayRelease := s.reportClose() // calls OnClose; true if the closing handshake has ended or was abandoned
 	s.mu.Lock()
@@ -90,8 +90,8 @@ func (t *fallback) closeConn(s *Socket, buf []byte) {
 	s.freeMemory()
 }
 
-// makeReaderCheckFlags makes the reading goroutine check the socket's flags. It interrupts a Read only if that
-// goroutine has to call OnClose or close the connection. The caller holds the mutex.
+// makeReaderCheckFlags wakes the reading goroutine if it waits in awaitReading. If the goroutine has to call OnClose or
+// close the connection, it also interrupts the goroutine's Read. The caller holds the mutex.
 func (t *fallback) makeReaderCheckFlags(s *Socket) {
 	mustCallOnClose := !s.isAny(closeReported)
 	if s.isAny(closing) && (mustCallOnClose || s.mayRelease()) { // mayRelease: the closing handshake has ended or was abandoned
@@ -128,7 +128,7 @@ func (t *fallback) write(s *Socket) {
 }
 
 // takeFrames moves frames from the queue to b, which is empty. It returns nil if no frame waits or the socket is abandoned.
-// Then it also removes the flag blocked, so that the next frame starts a new writing goroutine.
+// In these cases it removes the flag blocked, so that the next frame starts a new writing goroutine.
 func (t *fallback) takeFrames(s *Socket, b []byte) []byte {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -137,9 +137,9 @@ func (t *fallback) takeFrames(s *Socket, b []byte) []byte {
 		s.onQueueWritten() // drops the queue, with any unwritten frames, and sets writeShut if the socket is closing
 		return nil
 	}
-	var buf [maxNativeHead]byte
+	var headBuf [maxNativeHead]byte
 	for _, e := range s.queue.entries {
-		head, body := e.segments(s.framing, buf[:0]) // the bytes of the frame; only a native event has a head
+		head, body := e.segments(s.framing, headBuf[:0]) // the bytes of the frame; only a native event has a head
 		b = append(append(b, head...), body...)
 		if len(b) >= fallbackWriteSize {
 			break

@@ -22,8 +22,8 @@ const (
 	newestMessages = 1000 // more than the server keeps in memory
 
 	// pagedMessages is how many messages a measurement pages back through before it starts over. It must read only
-	// complete messages, with mentions, reactions and attachments. They come in blocks of completeRows, and one
-	// measurement skips the newestMessages of its block.
+	// complete messages: those with mentions, reactions and attachments. At the end of the channel, the last completeRows
+	// messages are complete, and the measurement "first page below memory" skips newestMessages of them.
 	pagedMessages = completeRows - newestMessages
 )
 
@@ -44,7 +44,7 @@ func history(ctx context.Context, s *setup) {
 		{"newest page", 0}, {"first page below memory", belowMemorySeq},
 		{"page in the middle", middleSeq}, {"page at the far end", oldestSeq},
 	}
-	uncached := map[int]requests{} // by beforeSeq
+	uncached := map[int]requestStats{} // by beforeSeq
 	for _, p := range positions {
 		pathOfRequest := s.pagePaths(p.beforeSeq, pageSize)
 		s.checkPage(ctx, server, pathOfRequest(0))
@@ -59,22 +59,22 @@ func history(ctx context.Context, s *setup) {
 		got := s.measureRequests(ctx, server, fmt.Sprint("page-", p.beforeSeq), s.pagePaths(p.beforeSeq, pageSize))
 		s.results.add(s.pageResult(p.name, got, health, 0.3 /* minRatio */))
 	}
-	first, deep, end := uncached[belowMemorySeq], uncached[middleSeq], uncached[oldestSeq]
+	first, deep, farEnd := uncached[belowMemorySeq], uncached[middleSeq], uncached[oldestSeq]
 	s.results.add(result{
 		name:  "deep page against first page, both from Postgres (keyset): CPU ms of server and Postgres",
-		value: deep.cpu(), base: first.cpu(), baseName: "first page", goal: ratioAtMost(1.3),
-		note: fmt.Sprintf("p50 %.2f ms against %.2f ms; at the far end %.2f ms, CPU %.2f ms", deep.p50, first.p50, end.p50,
-			end.cpu()),
+		value: deep.cpuMillis(), base: first.cpuMillis(), baseName: "first page", goal: ratioAtMost(1.3),
+		note: fmt.Sprintf("p50 %.2f ms against %.2f ms; at the far end %.2f ms, CPU %.2f ms", deep.p50, first.p50,
+			farEnd.p50, farEnd.cpuMillis()),
 	})
 	s.measureQueries(ctx, server)
 }
 
 // pageResult compares pages with the health check, which does the least that a request can do. minRatio is the goal.
-func (s *setup) pageResult(name string, got, health requests, minRatio float64) result {
+func (s *setup) pageResult(name string, got, health requestStats, minRatio float64) result {
 	return result{
 		name:  fmt.Sprintf("%s, %d clients: requests/s", name, readers), // readers is the number of connections
 		value: got.perSecond(), base: health.perSecond(), baseName: "/healthz",
-		goal: ratioAtLeast(minRatio), otherCPUs: got.others, note: got.String(),
+		goal: ratioAtLeast(minRatio), otherCPUs: got.otherCPUs, note: got.String(),
 	}
 }
 
@@ -137,30 +137,35 @@ func (s *setup) uncachedPagePaths(beforeSeq, size int) func(int) string {
 	}
 }
 
-// requests is the result of one kind of request.
-type requests struct {
-	done     int // number of measured requests
-	seconds  float64
-	bytes    int      // size of the last response
-	p50, p99 float64  // latency in ms
-	spent    cpuUsage // processor time
-	others   float64  // processors that unrelated programs used
+// requestStats is what was measured for one kind of request.
+type requestStats struct {
+	done      int // number of measured requests
+	seconds   float64
+	bytes     int      // size of the last response
+	p50, p99  float64  // latency in ms
+	spent     cpuUsage // processor time
+	otherCPUs float64  // processors that unrelated programs used
 }
 
-func (r requests) perSecond() float64 { return float64(r.done) / r.seconds }
+func (r requestStats) perSecond() float64 { return float64(r.done) / r.seconds }
 
-// cpu returns the processor time of server and Postgres per request, in milliseconds.
-func (r requests) cpu() float64 { return (r.spent.server + r.spent.postgres) / float64(r.done) * 1e3 }
+// cpuMillis returns the processor time of server and Postgres per request, in milliseconds.
+func (r requestStats) cpuMillis() float64 {
+	return r.millisPerRequest(r.spent.server + r.spent.postgres)
+}
 
-func (r requests) String() string {
+func (r requestStats) millisPerRequest(totalSeconds float64) float64 {
+	return totalSeconds / float64(r.done) * 1e3
+}
+
+func (r requestStats) String() string {
 	return fmt.Sprintf("p50 %.2f ms, p99 %.2f ms, %d B; CPU ms per request: server %.3f, Postgres %.3f", r.p50, r.p99,
-		r.bytes,
-		r.spent.server/float64(r.done)*1e3, r.spent.postgres/float64(r.done)*1e3)
+		r.bytes, r.millisPerRequest(r.spent.server), r.millisPerRequest(r.spent.postgres))
 }
 
 // measureRequests sends GET requests over several connections at the same time. path returns the
 // path of the i-th request. name is the name of the CPU profile.
-func (s *setup) measureRequests(ctx context.Context, server *server, name string, path func(i int) string) requests {
+func (s *setup) measureRequests(ctx context.Context, server *server, name string, path func(i int) string) requestStats {
 	conns := make([]*httpConn, readers)
 	for i := range conns {
 		conns[i] = dialHTTP(ctx, server.addr)
@@ -172,14 +177,14 @@ func (s *setup) measureRequests(ctx context.Context, server *server, name string
 	before := server.cpuUsage()
 	got := s.sendRequests(ctx, conns, path, historySeconds*time.Second)
 	got.spent = server.cpuUsage().since(before)
-	got.others = others.cpus()
+	got.otherCPUs = others.cpus()
 	waitForProfile()
 	return got
 }
 
 // sendRequests sends requests for the duration d.
 func (s *setup) sendRequests(ctx context.Context, conns []*httpConn, path func(i int) string,
-	d time.Duration) (got requests) {
+	d time.Duration) (got requestStats) {
 	var next, size atomic.Int64
 	latencies := make([]client.Histogram, len(conns))
 	began := time.Now()

@@ -18,7 +18,7 @@ const (
 	pushQueue    = "push"
 	pushWorkers  = 16               // per node; actors/push lets a single user occupy only a few of these workers
 	pushAttempts = 5                // with river's backoff, all attempts span about five minutes
-	maxPushAge   = 10 * time.Minute // an older push is dropped if the push service asks to retry later
+	maxPushAge   = 10 * time.Minute // an older push is dropped instead of postponed
 )
 
 type pushJob struct{ persistence.Push }
@@ -65,7 +65,8 @@ func (r *Runner) EnqueuePushes(ctx context.Context, tx pgx.Tx, list []persistenc
 	return nil
 }
 
-// sweepPushes deletes push jobs that ended over ten minutes ago. Only chores need river's three days of history.
+// sweepPushes returns the step of a chore that deletes the push jobs that ended over ten minutes ago. River would keep
+// them for three days, but only the jobs of chores are needed for that long.
 func sweepPushes(db *persistence.DB) stepFunc {
 	const jobsPerStep = 5000
 	return func(ctx context.Context, _ protocol.Instant) (more bool, err error) {

@@ -18,10 +18,17 @@ type survey struct {
 	channels map[importer.Key]*knownChannel
 }
 
+// Ranks of channels. Lower ranks come first in the list of channels.
+const (
+	rankDefaultChannel = iota
+	rankOrdinary
+	rankArchived
+)
+
 type knownChannel struct {
 	title     string
 	isPrivate bool
-	rank      int // for sorting: -1 for the default channel, 1 for archived channels, 0 for all others
+	rank      int
 	position  int // index among all channels, sorted by rank and then by title
 }
 
@@ -44,10 +51,13 @@ func (s *Source) readSurvey(ctx context.Context) error {
 			s.known.bots[string(l.Bot.Username)] = true
 		case l.Channel != nil:
 			c := &knownChannel{title: string(cmp.Or(l.Channel.DisplayName, l.Channel.Name)), isPrivate: l.Channel.isPrivate()}
-			if l.Channel.DeletedAt > 0 {
-				c.rank = 1
-			} else if l.Channel.Name == "town-square" { // the default channel, which has all members of the team
-				c.rank = -1
+			switch {
+			case l.Channel.DeletedAt > 0:
+				c.rank = rankArchived
+			case l.Channel.Name == "town-square": // it has all members of the team
+				c.rank = rankDefaultChannel
+			default:
+				c.rank = rankOrdinary
 			}
 			s.known.channels[channelKey(l.Channel.Team, l.Channel.Name)] = c
 			channels = append(channels, c)
