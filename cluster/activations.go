@@ -79,10 +79,10 @@ func (a *activations) deliver(key actorKey, message any) status {
 		if created {
 			a.start(h, topo) // after enqueue, so that the message is answered if the start fails
 		}
-		if hasStopped := result == statusLost; !hasStopped {
+		if result != statusLost {
 			return result
 		}
-		a.remove(h) // so that the next attempt creates a new activation
+		a.remove(h) // h has stopped, so the next attempt must create a new activation
 	}
 }
 
@@ -110,7 +110,7 @@ func (a *activations) findOrCreate(key actorKey, kind *hostedKind) (h *hostedAct
 func (a *activations) start(h *hostedActor, checkedTopo *topology) {
 	key := h.key()
 	if current := a.node.topology.Load(); current != checkedTopo && !current.owns(key) {
-		h.release() // releaseNotOwned has missed h if it ran before findOrCreate
+		h.release() // the topology may have changed before h existed; then nothing else releases h
 		return
 	}
 	previous := checkedTopo.previousOwners(key)

@@ -30,8 +30,12 @@ func cleanFilename(name string) string {
 	if name == "" || name == "." || name == ".." {
 		return "file"
 	}
-	excess := utf8.RuneCountInString(name) - protocol.MaxFilename
-	if excess <= 0 {
+	return shortenFilename(name)
+}
+
+// shortenFilename cuts a name to protocol.MaxFilename characters. It keeps an extension of up to maxExtension characters.
+func shortenFilename(name string) string {
+	if utf8.RuneCountInString(name) <= protocol.MaxFilename {
 		return name
 	}
 	stem, extension := name, ""
@@ -40,8 +44,8 @@ func cleanFilename(name string) string {
 	if hasExtension && utf8.RuneCountInString(name[dot:]) <= maxExtension {
 		stem, extension = name[:dot], name[dot:]
 	}
-	runes := []rune(stem) // longer than excess, because the extension is shorter than MaxFilename
-	return string(runes[:len(runes)-excess]) + extension
+	roomForStem := protocol.MaxFilename - utf8.RuneCountInString(extension)
+	return string([]rune(stem)[:roomForStem]) + extension
 }
 
 // contentDisposition returns the Content-Disposition of a file (RFC 6266). kind is "inline" or

@@ -31,6 +31,10 @@ local now = time[1] * 1000 + math.floor(time[2] / 1000)
 local lastEnd = now -- when the last window or block ends
 local refusedBy = -1
 local out = {}
+local function addResult(remainingHits, msUntilEnd)
+	out[#out + 1] = remainingHits
+	out[#out + 1] = msUntilEnd
+end
 for i = 0, (#ARGV / 2) - 1 do
 	local max, per = tonumber(ARGV[2 * i + 1]), tonumber(ARGV[2 * i + 2])
 	local state = redis.call('HMGET', KEYS[1], 'h' .. i, 'e' .. i, 'b' .. i)
@@ -38,27 +42,25 @@ for i = 0, (#ARGV / 2) - 1 do
 	if blockEnd > now then
 		lastEnd = math.max(lastEnd, blockEnd)
 		refusedBy = i
-		out[#out + 1] = 0
-		out[#out + 1] = blockEnd - now
+		addResult(0, blockEnd - now)
 		break
 	end
 	if blockEnd ~= 0 or windowEnd <= now then -- a block or the window is over: start a new window
 		hits, windowEnd, blockEnd = 0, now + per, 0
 	end
 	hits = hits + 1
-	if hits > max then
+	local startsBlock = hits > max
+	if startsBlock then
 		blockEnd = now + per
 	end
 	redis.call('HSET', KEYS[1], 'h' .. i, hits, 'e' .. i, windowEnd, 'b' .. i, blockEnd)
 	lastEnd = math.max(lastEnd, windowEnd, blockEnd)
-	if hits > max then
+	if startsBlock then
 		refusedBy = i
-		out[#out + 1] = 0
-		out[#out + 1] = per
+		addResult(0, per)
 		break
 	end
-	out[#out + 1] = max - hits
-	out[#out + 1] = windowEnd - now
+	addResult(max - hits, windowEnd - now)
 end
 -- Never shorten the life of the hash. A refusal skips the remaining limits, and their windows may end after lastEnd.
 local ttl = redis.call('PTTL', KEYS[1])

@@ -11,12 +11,12 @@ import (
 // An export may list a file without its content. Such a file is imported with 0 bytes, and a later import can add the content.
 
 var (
-	// selectCompleteFiles returns the imported files among $1, without those whose content is still missing.
+	// selectCompleteFiles returns the imported files among $1, except those that still exist with 0 bytes.
 	selectCompleteFiles = query(`
 		SELECT r.id::text FROM import_row r WHERE r.kind = 'file' AND r.id = ANY ($1::uuid[])
 			AND NOT EXISTS (SELECT FROM file f WHERE f.id = r.id AND f.size = 0 AND f.deleted_at IS NULL)`)
 
-	// fillEmptyFiles adds the content. Its last three assignments make the server measure the files and create thumbnails.
+	// fillEmptyFiles adds the content. It resets width, height and thumbnail_tries, so the server examines the files again.
 	fillEmptyFiles = query(`
 		UPDATE file f SET size = c.size::bigint, checksum = c.checksum, mime_type = c.mime_type, file_type = c.file_type, storage_type = c.storage_type,
 			storage_path = c.storage_path, thumbnail_path = c.thumbnail_path, width = NULL, height = NULL, thumbnail_tries = 0
@@ -50,13 +50,13 @@ func (i *Import) addContents(ctx context.Context, tx pgx.Tx, rows []*ImportRow) 
 	for _, name := range []string{"id", "size", "checksum", "mime_type", "file_type", "storage_type", "storage_path", "thumbnail_path"} {
 		args = append(args, valuesOf(existing, ImportFiles.index(name)))
 	}
-	changed, err := collect(ctx, tx, pgx.RowTo[string], fillEmptyFiles, args...)
+	filledIDs, err := collect(ctx, tx, pgx.RowTo[string], fillEmptyFiles, args...)
 	if err != nil {
 		return fmt.Errorf("add contents of files: %w", err)
 	}
-	for _, r := range rows {
+	for _, r := range existing {
 		isFromEarlierImport := r.Outcome == ImportKnown // a file that this run has stored is already counted in the report
-		if isFromEarlierImport && slices.Contains(changed, *r.Values[0] /* ID */) {
+		if isFromEarlierImport && slices.Contains(filledIDs, *r.Values[0] /* ID */) {
 			r.Outcome = ImportAdded
 			r.recordChange("only its name was here: its content is added")
 		}

@@ -34,11 +34,11 @@ var (
 	// becomes the first.
 	lockInstance = query(`SELECT registration_mode, default_storage_quota_bytes FROM instance_settings FOR NO KEY UPDATE`)
 
-	// selectRegistered finds the user that an earlier attempt of a registration has stored. $1 is NewUser.ID and $2 its hash.
-	// A claimed placeholder keeps its own ID, so an attempt that claims one leaves $2 in the claim's token_hash.
+	// selectRegistered finds the user that an earlier attempt to register has stored. Usually that user has NewUser.ID ($1).
+	// But a claimed placeholder keeps its old ID. Then the attempt has stored the hash of NewUser.ID ($2) in the claim.
 	selectRegistered = query(`SELECT id FROM app_user WHERE id = $1 UNION ALL SELECT user_id FROM placeholder_claim WHERE token_hash = $2`)
 
-	// insertUser stores a new user. The first one becomes an owner of the instance.
+	// insertUser stores a new user. The first one becomes an owner of the instance, and is verified.
 	insertUser = query(`
 		INSERT INTO app_user AS u (id, username, display_name, email, password_hash, storage_quota_bytes, created_at, role, verified)
 		SELECT $1, $2, $2, $3, $4, $5, $6, CASE WHEN first THEN 'OWNER' ELSE 'USER' END, first
@@ -164,7 +164,8 @@ func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Regis
 // storage quota of new users.
 func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int64, r *Registered) error {
 	var invite protocol.InviteID
-	if isOpen := mode == RegistrationOpen; n.InviteCode != "" || !isOpen { // with open registration an invite is optional
+	isOpen := mode == RegistrationOpen // then an invite is optional, and invites to a community are accepted too
+	if n.InviteCode != "" || !isOpen {
 		if err := tx.QueryRow(ctx, redeemInvite, n.InviteCode, n.At, isOpen).Scan(&invite); err != nil {
 			return ifNoRows(err, errNoSuchInvite)
 		}

@@ -49,8 +49,8 @@ type UpdateProfile struct {
 	Status      Patch[string] `json:"status" rule:"optional,max=128,string"`
 }
 
-// Operations on profiles. RatePerItem is the rate limit for requests that a client repeats often, such as for each user
-// that it shows. RateBurst is the same limit, but only for REST.
+// Operations on profiles. A client may send one request for each user that it shows. The rate limits RatePerItem (REST
+// and sockets) and RateBurst (only REST) allow for that.
 var (
 	UserProfile = Define[None, PublicUser](Operation{
 		Name: "user.profile", Method: "GET", Path: "/api/users/profile", Home: KindEdge,

@@ -133,8 +133,8 @@ type Connect struct {
 }
 
 // Connected lists the topics that a socket must join. The list can change while the socket is joining them, for example
-// when somebody creates a channel. So the socket's node may ask again, with SyncTopics. If that answer has another
-// Version or Checksum, the socket joins the new topics.
+// when somebody creates a channel. If the socket's node cannot rule out such a change, it asks again with SyncTopics.
+// If that answer has another Version or Checksum, the socket joins the new topics.
 type Connected struct {
 	User     PublicUser `json:"u"`
 	Topics   []Topic    `json:"t"`
@@ -200,7 +200,7 @@ type MemberPresence struct {
 	Online bool   `json:"o"`
 }
 
-// PresenceAnswer is a community's answer to MemberPresence, or to AskOnlineCount, whose sender reads only the count.
+// PresenceAnswer is a community's answer to MemberPresence and to AskOnlineCount.
 type PresenceAnswer struct {
 	Online        int  `json:"n"` // number of members who are online
 	TooManyOnline bool `json:"q"` // so many members are online that the community publishes no userOnline and userOffline

@@ -41,9 +41,8 @@ func (s *State) logEntry(t turn.Turn, target protocol.UserID, action string, rea
 	}
 }
 
-// refuseModeration refuses a request about a user who is not a member. The error is errRank if the user is an instance
-// owner, whom nobody outranks. Otherwise it is errNotMember.
-func (s *State) refuseModeration(user protocol.UserID, errRank error) (turn.Outcome, error) {
+// refuseToModerateNonMember fails with errNotMember, or with errRank if the user is an instance owner, whom nobody outranks.
+func (s *State) refuseToModerateNonMember(user protocol.UserID, errRank error) (turn.Outcome, error) {
 	isOwner := func(ctx context.Context) (bool, error) { return s.db.IsInstanceOwner(ctx, user) }
 	return refuseDependingOn(isOwner, errRank /* if true */, errNotMember /* if false */)
 }
@@ -58,7 +57,7 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 		return turn.Outcome{}, errBanRank
 	}
 	if !s.roster.has(req.UserID) { // a user who is already banned is not a member either
-		return s.refuseModeration(req.UserID, errBanRank)
+		return s.refuseToModerateNonMember(req.UserID, errBanRank)
 	}
 	entry := s.logEntry(t, req.UserID, protocol.LogBan, req.Reason)
 	entry.ErrIfOwner, entry.Metadata = errBanRank, logMetadata(0 /* no duration */, req.ExpiresAt)
@@ -93,7 +92,7 @@ func (s *State) kickMember(t turn.Turn, req protocol.KickMember) (turn.Outcome, 
 		return turn.Outcome{}, errKickRank
 	}
 	if !s.roster.has(req.UserID) {
-		return s.refuseModeration(req.UserID, errKickRank)
+		return s.refuseToModerateNonMember(req.UserID, errKickRank)
 	}
 	entry := s.logEntry(t, req.UserID, protocol.LogKick, req.Reason)
 	entry.ErrIfOwner = errKickRank
@@ -113,7 +112,7 @@ func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Out
 		return turn.Outcome{}, errTimeoutRank
 	}
 	if !s.roster.has(req.UserID) {
-		return s.refuseModeration(req.UserID, errTimeoutRank)
+		return s.refuseToModerateNonMember(req.UserID, errTimeoutRank)
 	}
 	until := t.Now + protocol.Instant(req.DurationSeconds)*1000 // an Instant counts milliseconds
 	entry := s.logEntry(t, req.UserID, protocol.LogTimeout, req.Reason)

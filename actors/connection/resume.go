@@ -15,6 +15,10 @@ import (
 // takeTimeout bounds takeSession. A slow node needs some seconds to hand over a session.
 const takeTimeout = 8 * time.Second
 
+// rememberedTakes is how many ids of TakeSession requests a session remembers. Each node gets a copy of a request, and one
+// copy may arrive seconds late. If the session has moved to that node by then, the late copy must not take it again.
+const rememberedTakes = 8
+
 // resumeRequest names the session that a client wants to resume.
 type resumeRequest struct {
 	key      protocol.SessionKey
@@ -36,15 +40,15 @@ func (l *loginAttempt) resumeSession(ctx context.Context) {
 	if l.toResume == nil {         // the client asks for a new session
 		return
 	}
-	switch taken := l.takeSession(ctx); {
-	case taken == nil:
-		l.toResume.resetReason = protocol.SessionUnknown
-	case taken.Fate != protocol.SessionResumed:
-		l.toResume.resetReason = taken.Fate
-	default:
+	taken := l.takeSession(ctx)
+	if taken != nil && taken.Fate == protocol.SessionResumed {
 		// The session keeps its key. Socket.IO clients expect the same one, and a native client might miss a new one.
 		l.resumed, l.sessionKey = taken, l.toResume.key
 		return
+	}
+	l.toResume.resetReason = protocol.SessionUnknown
+	if taken != nil { // a node knows why the session has ended
+		l.toResume.resetReason = taken.Fate
 	}
 	if len(l.toResume.positions) > 0 {
 		l.resumed = l.rebuildSession(ctx)
@@ -83,10 +87,6 @@ func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 
 // sessionActorName is the name of the actor that hands over sessions. Nodes of the previous release use it too.
 const sessionActorName = "sessions"
-
-// rememberedTakes is how many ids of TakeSession requests a session remembers. A request goes to all nodes, and may
-// reach one of them seconds late. If the session has moved there by then, the late copy must not take it again.
-const rememberedTakes = 8
 
 // sessionActor hands over sessions to the connections that resume them, on this and other nodes. It never waits.
 type sessionActor struct{ server *Server }

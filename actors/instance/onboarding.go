@@ -77,14 +77,14 @@ func newInstance(t turn.Turn, req protocol.SetupInstance) persistence.NewInstanc
 	return instance
 }
 
-func firstCommunity(t turn.Turn, admin protocol.UserID, req protocol.SetupInstance) *persistence.NewCommunity {
+func firstCommunity(t turn.Turn, founder protocol.UserID, req protocol.SetupInstance) *persistence.NewCommunity {
 	id := protocol.CommunityID(protocol.NewID[struct{}]())
 	roles := rules.DefaultCommunityRoles(t.Now)                      // the first one is Community Admin
 	name := valueOr(nilIfEmpty(req.DefaultCommunityName), "General") // the default applies if the field is absent or empty
 	description := valueOr(nilIfEmpty(req.InstanceDescription), "Welcome to "+req.InstanceName+"!")
 	return &persistence.NewCommunity{
 		Community: protocol.Community{ID: id, CreatedAt: t.Now, Name: name, Description: &description},
-		Founder:   admin, Roles: roles, Admin: roles[0].ID, // Admin is the role that the founder gets
+		Founder:   founder, Roles: roles, Admin: roles[0].ID, // Admin is the role that the founder gets
 		Channels: []protocol.Channel{ // the number is the position among the channels of the same type
 			newChannel(t, id, generalChannel, protocol.ChannelText, 0),
 			newChannel(t, id, "announcements", protocol.ChannelText, 1),

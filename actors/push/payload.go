@@ -36,29 +36,31 @@ type clickData struct {
 // payloadOf returns the notification for a delivery, such as "#general" with the body "Ada: hello".
 func payloadOf(delivery *persistence.Delivery) payload {
 	author := cmp.Or(delivery.AuthorName, "Someone")
-	if delivery.AuthorDisplayName != nil && *delivery.AuthorDisplayName != "" {
-		author = *delivery.AuthorDisplayName
+	if delivery.AuthorDisplayName != nil {
+		author = cmp.Or(*delivery.AuthorDisplayName, author)
 	}
 	author = shorten(author, maxName)
 	text := textOf(delivery.Spans)
-	title, body := "New notification", author+": "+text
+	title, body := "New notification", ""
 	if delivery.ChannelName != nil {
 		title = "#" + shorten(*delivery.ChannelName, maxName)
 	}
-	switch action, hasAction := actions[delivery.Type]; {
+	switch phrase, hasPhrase := phraseByType[delivery.Type]; {
 	case delivery.Type == protocol.NoticeDirectMessage:
 		title, body = "Message from "+author, cmp.Or(text, "New message")
-	case !hasAction: // a special mention, such as @here
+	case !hasPhrase: // a special mention, such as @here
 		body = "You have a new notification"
 	case text == "":
-		body = author + " " + action
+		body = author + " " + phrase
+	default:
+		body = author + ": " + text
 	}
 	click := clickData{delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message}
 	return payload{Title: title, Body: body, Tag: delivery.ID.String(), Data: click}
 }
 
-// actions says what the author did, for messages without text: "Ada mentioned you". The keys are Delivery.Type.
-var actions = map[string]string{
+// phraseByType says what the author did, for messages without text: "Ada mentioned you".
+var phraseByType = map[string]string{
 	protocol.NoticeUserMention: "mentioned you", protocol.NoticeChannelMessage: "sent a message",
 	protocol.NoticeThreadReply: "replied to a thread",
 }

@@ -104,7 +104,7 @@ func CheckRoleAssignment(isInstanceOwner bool, callerRoles []protocol.Role, role
 		originalAdmin := defaults[0]
 		for _, original := range defaults {
 			if original.Name == role.Name {
-				grantable |= actionsOf(original) &^ actionsOf(originalAdmin)
+				grantable |= actionsOf(original) &^ actionsOf(originalAdmin) // such as UNBAN_USER for User Manager
 			}
 		}
 	}

@@ -21,7 +21,7 @@ type inbound struct {
 	payloadLeft int64     // bytes of this frame that have not arrived
 	fragmented  bool      // this frame is not the final one of the message
 	message     []byte    // payload of the message so far
-	counted     int64     // capacity of message, as far as it is included in poller.incompleteBytes
+	counted     int64     // bytes that this socket has added to poller.incompleteBytes for message
 
 	stash []byte // unprocessed bytes, which wait because the socket is paused
 }
@@ -178,14 +178,14 @@ func (s *Socket) parsePayload(in *inbound, data []byte) (rest []byte, err error)
 	return rest, err
 }
 
-// countIncomplete adds the growth of in.message to the memory that the incomplete messages of all sockets use, and limits it.
+// countIncomplete adds the growth of in.message to the total of all sockets. It returns ErrOverloaded if that is too large.
 func (s *Socket) countIncomplete(in *inbound) error {
-	more := int64(cap(in.message)) - in.counted
-	if more <= 0 {
+	growth := int64(cap(in.message)) - in.counted
+	if growth <= 0 {
 		return nil
 	}
-	in.counted += more
-	if s.poller.incompleteBytes.Add(more) > s.poller.cfg.MaxIncompleteBytes {
+	in.counted += growth
+	if s.poller.incompleteBytes.Add(growth) > s.poller.cfg.MaxIncompleteBytes {
 		return ErrOverloaded
 	}
 	return nil
@@ -200,26 +200,21 @@ func parseHeader(data []byte) (header ws.Header, n int, err error) {
 	header.Rsv = (data[0] & 0x70) >> 4 // the three reserved bits
 	header.OpCode = ws.OpCode(data[0] & 0x0f)
 	header.Masked = data[1]&0x80 != 0
-	n = 2
-	switch length := data[1] & 0x7f; length {
-	case 126: // the next 2 bytes hold the length
-		if n += 2; len(data) >= n {
-			header.Length = int64(binary.BigEndian.Uint16(data[2:]))
-		}
-	case 127: // the next 8 bytes hold the length
-		if n += 8; len(data) >= n {
-			header.Length = int64(binary.BigEndian.Uint64(data[2:]))
-		}
-	default:
-		header.Length = int64(length)
+	switch length := data[1] & 0x7f; {
+	case length < 126:
+		header.Length, n = int64(length), 2
+	case length == 126 && len(data) >= 4: // the next 2 bytes hold the length
+		header.Length, n = int64(binary.BigEndian.Uint16(data[2:4])), 4
+	case length == 127 && len(data) >= 10: // the next 8 bytes hold the length
+		header.Length, n = int64(binary.BigEndian.Uint64(data[2:10])), 10
+	default: // these bytes have not all arrived
+		return header, 0, nil
 	}
 	if header.Masked {
-		if n += 4; len(data) >= n {
-			copy(header.Mask[:], data[n-4:])
+		if len(data) < n+len(header.Mask) {
+			return header, 0, nil
 		}
-	}
-	if len(data) < n {
-		return header, 0, nil
+		n += copy(header.Mask[:], data[n:])
 	}
 	if header.Length < 0 {
 		return header, 0, fmt.Errorf("%w: %w", ErrProtocol, ws.ErrHeaderLengthMSB)

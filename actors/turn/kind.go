@@ -85,8 +85,8 @@ const (
 	WritesRows
 	// NeedsAcknowledgement marks structural handlers whose change other actors or nodes must acknowledge, such as the
 	// removal of a member. The turn after Commit sends the change, and must reply with an error unless all acknowledge it.
-	// Sending that reply updates the list of unacknowledged changes, so the actor's goroutine must send it. Therefore the
-	// turn must not set Outcome.Rows or Outcome.InvalidateAccounts: with them, another goroutine sends the reply.
+	// That turn must not set Outcome.Rows or Outcome.InvalidateAccounts, which make another goroutine send the reply.
+	// Sending the reply updates the list of unacknowledged changes, and only the actor's goroutine may touch that list.
 	NeedsAcknowledgement
 	// RunsOnce marks structural handlers whose change must not happen twice, such as moving a channel up by one place,
 	// and whose reply contains data. If a previous activation has already stored the command, the transaction fails with
@@ -103,7 +103,7 @@ func On[S, Req, Rep any](k *Kind[S], op *protocol.Op[Req, Rep], handle func(s *S
 
 // OnMessage registers the handler of a message between actors.
 func OnMessage[S, M any](k *Kind[S], handle func(s *S, t Turn, m *M) (Outcome, error), opts ...Option) {
-	k.add(reflect.TypeFor[*M](), nil, opts, func(s *S, t Turn, msg any) (Outcome, error) {
+	k.add(reflect.TypeFor[*M](), nil /* no operation */, opts, func(s *S, t Turn, msg any) (Outcome, error) {
 		return handle(s, t, msg.(*M))
 	})
 }

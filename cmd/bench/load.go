@@ -55,21 +55,21 @@ func cpuSeconds() float64 {
 	return float64(u.Utime.Nano()+u.Stime.Nano()) / 1e9
 }
 
-// The text of each message contains a marker: ~number:time~. So clients find the number of the
-// message and the time when it was due in the event that delivers the message.
+// The text of each message starts with a marker. ~7:123456~ tells a client that it has received message 7, which was
+// due at the time 123456.
 const (
-	markerEdge = '~'
-	maxMarker  = 48 // bytes, with room to spare
+	markerDelimiter = '~'
+	maxMarker       = 48 // bytes, with room to spare
 )
 
 // messageText returns a text of the given size that contains a marker. n is the number of the message. dueAt is
 // when the message should be sent, so the measured latency includes the delay of a sender that falls behind.
 func messageText(n, size int, dueAt int64) []byte {
-	b := append(make([]byte, 0, size+maxMarker), markerEdge)
+	b := append(make([]byte, 0, size+maxMarker), markerDelimiter)
 	b = strconv.AppendInt(b, int64(n), 10)
 	b = append(b, ':')
 	b = strconv.AppendInt(b, dueAt, 10)
-	b = append(b, markerEdge)
+	b = append(b, markerDelimiter)
 	for len(b) < size {
 		b = append(b, 'x')
 	}
@@ -78,11 +78,11 @@ func messageText(n, size int, dueAt int64) []byte {
 
 // parseMarker returns the message's number and due time from the marker in an event. ok is false if there is no marker.
 func parseMarker(event []byte) (n int, dueAt int64, ok bool) {
-	_, rest, ok := bytes.Cut(event, []byte{markerEdge})
+	_, rest, ok := bytes.Cut(event, []byte{markerDelimiter})
 	if !ok {
 		return 0, 0, false
 	}
-	marker, _, ok := bytes.Cut(rest[:min(len(rest), maxMarker)], []byte{markerEdge})
+	marker, _, ok := bytes.Cut(rest[:min(len(rest), maxMarker)], []byte{markerDelimiter})
 	if !ok {
 		return 0, 0, false
 	}
@@ -110,7 +110,8 @@ func (l *load) event(i int, start int64) []byte {
 // payload returns the payload of event n, with a text of textSize bytes. It pads the text further if the whole payload would
 // otherwise be shorter than minPayloadSize.
 func payload(n, textSize, minPayloadSize int, dueAt int64) []byte {
-	b := make([]byte, 0, max(textSize+96 /* for the other fields */, minPayloadSize))
+	const roomAroundText = 96 // bytes for the JSON before and after the text
+	b := make([]byte, 0, max(textSize+roomAroundText, minPayloadSize))
 	b = append(b, `{"message":{"id":"`...)
 	b = strconv.AppendInt(b, int64(n), 10)
 	b = append(b, `","spans":[{"type":"PLAINTEXT","text":"`...)

@@ -53,9 +53,10 @@ func newImport(name, usage string, open openJob, flags ...cli.Flag) *cli.Command
 	run := func(ctx context.Context, cfg *config, command *cli.Command) error {
 		return runImport(ctx, cfg, command, open)
 	}
-	command := withConfig(cli.Command{Name: name, Usage: usage, Flags: importFlags, HideHelpCommand: true},
-		run, storageFlags...) // the help lists only the settings in storageFlags
-	serverSettings := command.Flags[len(importFlags):] // withConfig has appended them
+	withoutSettings := cli.Command{Name: name, Usage: usage, Flags: importFlags, HideHelpCommand: true}
+	// withConfig appends a flag for each setting of the server. Of these, the help lists only storageFlags.
+	command := withConfig(withoutSettings, run, storageFlags...)
+	serverSettings := command.Flags[len(importFlags):]
 	for _, setting := range serverSettings {
 		if stringSetting, ok := setting.(*cli.StringFlag); ok && hasFlagNamed(importFlags, stringSetting.Name) {
 			stringSetting.Name = "server-" + stringSetting.Name

@@ -77,10 +77,11 @@ func (q Query) Empty() bool { return len(q.words) == 0 && len(q.phrases) == 0 }
 
 // Terms returns the terms to look up. Every match has all partTerms. A WholeMatch also has all wholeTerms.
 func (q Query) Terms() (partTerms, wholeTerms []Term) {
-	perWord := max(2, maxTerms/max(1, len(q.words)+len(q.phrases))) // words and phrases share maxTerms, but each gets at least 2
+	wordsAndPhrases := max(1, len(q.words)+len(q.phrases))
+	perWord := max(2, maxTerms/wordsAndPhrases) // they share maxTerms, but each gets at least 2
 	for _, w := range q.words {
-		certain, ifWhole := w.terms()
-		partTerms = append(partTerms, sample(certain, perWord)...)
+		required, ifWhole := w.terms()
+		partTerms = append(partTerms, sample(required, perWord)...)
 		wholeTerms = append(wholeTerms, ifWhole...)
 	}
 	for _, p := range q.phrases {
@@ -89,26 +90,26 @@ func (q Query) Terms() (partTerms, wholeTerms []Term) {
 	return sortUnique(partTerms), sortUnique(wholeTerms)
 }
 
-// terms returns the terms that every matching text has (certain), and those that a text with w as a whole word also has
+// terms returns the terms that every matching text has (required), and those that a text with w as a whole word also has
 // (ifWhole). A match may have other letters before and after w: 1.2.3 matches v1.2.3.
-func (w word) terms() (certain, ifWhole []Term) {
+func (w word) terms() (required, ifWhole []Term) {
 	if w.kind == dense {
 		return denseTerms([]rune(w.text)), nil
 	}
-	openStart := utf8.RuneCountInString(w.text) > 2 // words of one or two letters match only the beginning of a word
+	lettersMayPrecede := utf8.RuneCountInString(w.text) > 2 // words of one or two letters match only the beginning of a word
 	parts := strings.Split(w.text, ".")
 	for i, part := range parts {
 		isFirst, isLast := i == 0, i == len(parts)-1
-		inner, edges := wordTerms(part, openStart && isFirst, isLast /* openEnd */)
-		certain, ifWhole = append(certain, inner...), append(ifWhole, edges...)
+		ofPart, optional := wordTerms(part, lettersMayPrecede && isFirst, isLast /* lettersMayFollow */)
+		required, ifWhole = append(required, ofPart...), append(ifWhole, optional...)
 	}
 	if s := w.stem.text; s != "" {
-		// "walking" also matches "walked". So of wal, alk, lki, kin and ing, only the first two, those of the stem, are certain.
+		// "walking" also matches "walked". So of wal, alk, lki, kin and ing, only wal and alk, from the stem, are required.
 		termsOfStem := len(s) - 2 // n letters have n-2 trigrams; a stem has at least three letters, all ASCII
-		ifWhole = append(ifWhole, certain[termsOfStem:]...)
-		certain = certain[:termsOfStem]
+		ifWhole = append(ifWhole, required[termsOfStem:]...)
+		required = required[:termsOfStem]
 	}
-	return certain, ifWhole
+	return required, ifWhole
 }
 
 // denseTerms returns a term for each pair of neighbours, or one for a lone character.
@@ -122,9 +123,9 @@ func denseTerms(r []rune) (terms []Term) {
 	return terms
 }
 
-// wordTerms returns the terms of a word. openStart and openEnd say whether the text may have more letters before and
-// after the word. edges has the terms of these open sides, which the text may lack; inner has all others.
-func wordTerms(word string, openStart, openEnd bool) (inner, edges []Term) {
+// wordTerms returns the terms of a word. The term of an edge is optional if a matching text may have more letters there.
+// For "cafe" with only lettersMayFollow, _ca, caf and afe are required. fe_ is optional, because "cafes" lacks it.
+func wordTerms(word string, lettersMayPrecede, lettersMayFollow bool) (required, optional []Term) {
 	chars := slices.Concat([]rune{edge}, []rune(word), []rune{edge})
 	if len(chars) == 3 { // _x_, a word of one letter: add the term __x, which longer words that begin with x also have
 		chars = slices.Insert(chars, 0, edge)
@@ -132,13 +133,13 @@ func wordTerms(word string, openStart, openEnd bool) (inner, edges []Term) {
 	for i := range len(chars) - 2 {
 		term := termOf(chars[i], chars[i+1], chars[i+2])
 		atWordStart, atWordEnd := chars[i] == edge, i == len(chars)-3
-		if openStart && atWordStart || openEnd && atWordEnd {
-			edges = append(edges, term)
+		if lettersMayPrecede && atWordStart || lettersMayFollow && atWordEnd {
+			optional = append(optional, term)
 		} else {
-			inner = append(inner, term)
+			required = append(required, term)
 		}
 	}
-	return inner, edges
+	return required, optional
 }
 
 // sample returns at most n elements, evenly distributed over the list. n is at least 2.

@@ -103,24 +103,26 @@ func New(cfg Config) *Recorder {
 // Join starts the actor through which all nodes reach this recorder.
 func (r *Recorder) Join(n *cluster.Node) error {
 	r.node = n
-	_, err := n.Spawn(actorName, actor.PropsFromFunc(func(ctx actor.Context) {
-		handle := r.handlerOf(ctx.Message())
-		if handle == nil {
-			return
-		}
-		reply := cluster.Replier(ctx)
-		select {
-		case r.requests <- struct{}{}:
-		default: // all slots are taken
-			reply(nil, protocol.ErrUnavailable)
-			return
-		}
+	_, err := n.Spawn(actorName, actor.PropsFromFunc(r.receive))
+	return err
+}
+
+// receive handles a request on a goroutine of its own, or refuses it if maxRequests are already running.
+func (r *Recorder) receive(ctx actor.Context) {
+	handle := r.handlerOf(ctx.Message())
+	if handle == nil {
+		return
+	}
+	reply := cluster.Replier(ctx)
+	select {
+	case r.requests <- struct{}{}:
 		go func() {
 			defer func() { <-r.requests }()
 			reply(handle())
 		}()
-	}))
-	return err
+	default:
+		reply(nil, protocol.ErrUnavailable)
+	}
 }
 
 // handlerOf returns the function that handles a request. It returns nil if msg is not a request.
@@ -128,7 +130,7 @@ func (r *Recorder) handlerOf(msg any) func() (any, error) {
 	switch m := msg.(type) {
 	case *protocol.StartRecording:
 		return func() (any, error) { return r.start(m) }
-	case *protocol.EgressEnded: // ignored: only the previous release sends it, and replay.Egress polls for a recording's end
+	case *protocol.EgressEnded: // only the previous release sends it; this one notices the end by polling
 		return func() (any, error) { return &protocol.Done{}, nil }
 	case *protocol.StopRecording:
 		return func() (any, error) { return &protocol.Done{}, r.stop(m) }

@@ -60,25 +60,10 @@ func describeMove(m activity.Move, newNode string, names map[string]string) prot
 	return e
 }
 
-// nodeNames returns a display name for every node that the view or the statistics mention, by node id. If nodes with
-// different ports have the same name, the port is appended to distinguish them.
+// nodeNames returns a display name for each of the knownNodes, by node id. If nodes with different ports have the same
+// name, the port is appended to distinguish them.
 func nodeNames(view cluster.View, nodes []metrics.NodeStats) map[string]string {
-	known := map[string]cluster.Member{}
-	for _, n := range nodes {
-		known[n.Node] = cluster.Member{ID: n.Node} // only the id; the view below has the details of present members
-		if n.Stats == nil {
-			continue
-		}
-		for _, m := range n.Stats.Activity.Moves {
-			known[m.From.ID] = m.From
-		}
-		for _, d := range n.Stats.Activity.Departures {
-			known[d.Node.ID] = d.Node
-		}
-	}
-	for _, m := range view.Members {
-		known[m.ID] = m
-	}
+	known := knownNodes(view, nodes)
 	names := map[string]string{}
 	portsByName := map[string]map[int]bool{} // a set of ports, not of ids: a restarted node has a new id but the same port
 	for id, m := range known {
@@ -95,4 +80,25 @@ func nodeNames(view cluster.View, nodes []metrics.NodeStats) map[string]string {
 		}
 	}
 	return names
+}
+
+// knownNodes returns every node that the view or the statistics mention, by node id.
+func knownNodes(view cluster.View, nodes []metrics.NodeStats) map[string]cluster.Member {
+	known := map[string]cluster.Member{}
+	for _, n := range nodes {
+		known[n.Node] = cluster.Member{ID: n.Node} // only the id; the view below has the details of present members
+		if n.Stats == nil {
+			continue
+		}
+		for _, m := range n.Stats.Activity.Moves {
+			known[m.From.ID] = m.From
+		}
+		for _, d := range n.Stats.Activity.Departures {
+			known[d.Node.ID] = d.Node
+		}
+	}
+	for _, m := range view.Members {
+		known[m.ID] = m
+	}
+	return known
 }

@@ -132,12 +132,15 @@ func (a *Archive) Find(name string) (f File, found bool) {
 	if whyRefused != "" {
 		return f, false
 	}
-	for i := a.search(name); i < len(a.files) && compareIgnoringCase(a.files[i].Name, name) == 0; i++ {
-		if a.files[i].Name == name {
-			return a.files[i], true
+	for _, candidate := range a.files[a.search(name):] {
+		if compareIgnoringCase(candidate.Name, name) != 0 { // the files are sorted, so no later one matches
+			break
+		}
+		if candidate.Name == name {
+			return candidate, true
 		}
 		if !found { // keep the first name that differs only in case; an exact match may still follow
-			f, found = a.files[i], true
+			f, found = candidate, true
 		}
 	}
 	return f, found

@@ -21,9 +21,10 @@ var errURL = errors.New("this is no URL of a Postgres database, such as postgres
 
 // ParseURL parses a database URL that an instance owner has typed in the web client.
 //
-// The password comes only from the URL, never from a file or an environment variable of this machine. A password from
-// those places belongs to another database, and an owner is not allowed to read the files of the machine. All URL
-// parameters except sslmode and schema are ignored, such as those that Semaphore adds for its own connections.
+// The password comes only from the URL. This machine may have passwords for other databases in its files or its
+// environment, and an instance owner must not get access to them.
+//
+// ParseURL ignores all URL parameters except sslmode and schema. Semaphore adds others for its own connections.
 func ParseURL(text string) (*pgx.ConnConfig, error) {
 	u, err := url.Parse(text)
 	if err != nil {
