@@ -103,18 +103,17 @@ func Replier(ctx actor.Context) func(value any, err error) {
 	return func(any, error) {}
 }
 
-// answerMemory is the minimum time for which a node ignores repetitions of an answered ask. The asking node may send a
-// repetition while the answer is on its way.
-const answerMemory = 2 * time.Second
-
-// askFilter recognizes repeated asks of other nodes. The asking node resends an ask, with the same id, until it gets the
-// answer. The filter drops these copies while the ask is unanswered, and then for the duration answerMemory. So if the
-// answer gets lost, a later copy passes, and the actor handles the ask again.
-// A new try after an answer such as statusNotHere has a new id, so the filter lets it pass.
+// askFilter drops repetitions of the asks of other nodes. The asking node repeats an ask, with the same id, until it gets an
+// answer. The filter drops the repetitions while the ask is unanswered, and for a short time afterwards. So if the answer
+// gets lost, a later repetition passes, and the actor handles the ask again.
+// When the asking node gets an answer such as statusNotHere, its next try has a new id and is not a repetition.
 type askFilter struct {
 	mu         sync.Mutex
 	answeredAt map[askID]time.Time // zero: not answered yet
 }
+
+// answerMemory is how long the filter still drops repetitions after the answer, which may be on its way.
+const answerMemory = 2 * time.Second
 
 // askID identifies an ask in the whole cluster.
 type askID struct {

@@ -51,8 +51,8 @@ func (u *upload) receive() (err error) {
 	if kind != "multipart/form-data" {
 		return protocol.ErrFileRequired
 	}
-	// Reading from body fails if the client is too slow, which body detects with deadlines on the connection.
-	// It also fails, with errBudget, beyond body.budget: the number of bytes that the client may still send.
+	// body wraps the body of the request. It sets deadlines on the connection, so a read fails if the client is too slow.
+	// body.budget is how many more bytes the client may send. When the budget is used up, a read fails with errBudget.
 	body, resetDeadlines := u.s.receiveBody(u.x, maxPartHeaders /* the first budget */)
 	defer resetDeadlines()
 	defer func() {
@@ -132,7 +132,8 @@ func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 		u.fields[part.FormName()] = string(value)
 		return nil
 	}
-	if part.FormName() != protocol.FileUpload.Multipart || u.hasFile { // Multipart is the field name for the file
+	fileFieldName := protocol.FileUpload.Multipart
+	if part.FormName() != fileFieldName || u.hasFile {
 		return errUnexpectedField
 	}
 	u.hasFile, u.name = true, cleanFilename(part.FileName())
@@ -162,7 +163,7 @@ func (u *upload) receiveContent(part *multipart.Part) error {
 	if stripped := picture.Strip(detectedTypeName(head), content); stripped != nil { // package picture supports this type
 		content = stripped
 	}
-	storage := storageWriter{Writer: u} // upload.Write appends to the stored content
+	storage := storageWriter{Writer: u} // u is an io.Writer: its method Write, below, stores the bytes
 	buffered := bufio.NewWriterSize(storage, writeSize)
 	if _, err = buffered.ReadFrom(content); err == nil {
 		err = buffered.Flush()

@@ -58,8 +58,8 @@ func (s *Server) revokeSession(ctx context.Context, c *operationCall) (*loginRep
 	if err != nil {
 		return nil, err
 	}
-	// The session may have replaced an earlier login of the same client, whose access tokens still work. So EndSession
-	// ends such replaced sessions too, except those in keep.
+	// A new login in a browser replaces the browser's earlier session, but the access tokens of that session still work.
+	// So EndSession also ends the sessions that the chosen one has replaced. It spares those that this request uses.
 	keep := []protocol.SessionID{current, c.caller.Session} // of this request's refresh token and access token
 	ended, err := s.cfg.DB.EndSession(ctx, user, session, keep, now)
 	if err != nil {

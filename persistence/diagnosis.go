@@ -25,7 +25,7 @@ type Diagnosis struct {
 	MaxConnections int           // how many this role could open if nobody else had any
 	Connections    int           // how many are open, not counting the connection of this query
 	FoldsCase      bool          // lower() also converts letters with accents
-	ClockAhead     time.Duration // Postgres's clock minus this machine's; the response's travel time makes it a little too low
+	ClockAhead     time.Duration // Postgres's clock minus this machine's; too low by the travel time of the response
 }
 
 // Diagnose examines the server and the database. It changes nothing, and needs no tables.

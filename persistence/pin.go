@@ -41,12 +41,14 @@ type HideMessageRow struct {
 	Reason *string
 }
 
-// hideMessages has these parts:
-//   - deleted skips messages that are already marked, so that a retry does not lower a reply count twice.
-//   - long_threads leaves the replies to PurgeDeleted if there are over 500: they would block other writes for too long.
-//   - files marks the files of the messages and of short threads. For simplicity, all get the latest of the times $2.
-//   - withdrawnAs deletes their notifications, and unindexed makes a job remove the messages from the search index.
-//   - The last UPDATE lowers reply counts. It skips parents in deleted, because a statement cannot update a row twice.
+// hideMessages stores HideMessageRows. Its parts are:
+//
+//	deleted       marks the messages. It skips those that are already marked, so a retry does not lower a reply count twice
+//	long_threads  leaves threads of over 500 replies to PurgeDeleted, because they would block other writes for too long
+//	files         marks the files of the messages and of short threads. For simplicity, all get the latest of the times $2
+//	withdrawnAs   deletes the notifications of the messages and of short threads
+//	unindexed     makes a job remove the messages from the search index
+//	last UPDATE   lowers reply counts. It skips parents in "deleted", because a statement cannot update a row twice
 var hideMessages = newStatement(Statement{
 	Name: "remove messages",
 	SQL: `
@@ -128,8 +130,8 @@ func scanPin(row pgx.CollectableRow) (protocol.PinnedMessage, error) {
 	if err := row.Scan(append(scan.targets(), &author.ID, &username, &author.DisplayName, &author.AvatarID)...); err != nil {
 		return protocol.PinnedMessage{}, err
 	}
-	withReactions, err := scan.message()
-	pin := protocol.PinnedMessage{Message: withReactions.Message}
+	scanned, err := scan.message()
+	pin := protocol.PinnedMessage{Message: scanned.Message}
 	if username != nil {
 		author.Username = *username
 		pin.Author = &author

@@ -13,7 +13,7 @@ import (
 const subscriptionColumns = `s.id, s.user_id, s.endpoint, s.keys ->> 'p256dh', s.keys ->> 'auth', s.user_agent, s.created_at, s.updated_at`
 
 var (
-	// agreeVAPID stores the keys and subject of a VAPID, unless keys are stored already. It keeps an existing subject.
+	// agreeVAPID stores the instance's keys for push services (type VAPID), unless it has some. It keeps an existing subject.
 	agreeVAPID = query(`
 		UPDATE instance_settings SET vapid_public_key = $1, vapid_private_key = $2, vapid_subject = coalesce(vapid_subject, nullif($3, ''))
 		WHERE vapid_public_key IS NULL OR vapid_private_key IS NULL`)
@@ -38,7 +38,7 @@ var (
 	deleteSubscription     = query(`DELETE FROM push_subscription WHERE endpoint = $1 AND user_id = $2`)
 	deleteDeadSubscription = query(`DELETE FROM push_subscription WHERE id = $1 AND endpoint = $2`)
 
-	// These delete the subscriptions of sessions that end. The first takes a list of them, the second the one that goes on.
+	// These delete a user's subscriptions when sessions end: those of the sessions $2, or those of all sessions except $2.
 	endSubscriptions      = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id = ANY ($2::uuid[])`)
 	endOtherSubscriptions = query(`DELETE FROM push_subscription WHERE user_id = $1 AND session_id IS DISTINCT FROM $2`)
 
@@ -94,7 +94,7 @@ func (db *DB) PushSubscriptions(ctx context.Context, user protocol.UserID) ([]pr
 
 // SubscribeToPushes stores a push subscription for a login session of the user. If the browser (s.Endpoint) was
 // subscribed for another user, it replaces that subscription. If the user has more than protocol.MaxSubscriptions, it
-// deletes the oldest. It returns ErrUnauthorized if the session has ended.
+// deletes those that were updated longest ago. It returns ErrUnauthorized if the session has ended.
 func (db *DB) SubscribeToPushes(ctx context.Context, user protocol.UserID, session protocol.SessionID, s protocol.Subscribe, at protocol.Instant) error {
 	b := &pgx.Batch{} // Postgres runs a batch as one transaction
 	b.Queue(lockAccountShared, user)

@@ -46,10 +46,10 @@ func readableChannels(isOwnerSQL string) string {
 		WHERE cm.user_id = $1 AND p.community_id = readable.id AND p.deleted_at IS NULL AND p.is_private) AS c`
 }
 
-// lastReadMessage returns an SQL expression: the ID that clients get for the last message that a user has read in a
-// place. Usually that is "message", the ID in the read receipt. If it is null or the message was deleted, the result is
-// the newest message up to "seq" that is neither deleted nor a reply. The search gives up with null after "limit"
-// messages. All arguments are SQL: "place" is the ID of the place, and "column" is channel_id or direct_message_group_id.
+// lastReadMessage returns an SQL expression: the ID of the last message that a user has read in the place "place".
+// Usually that is "message", the ID in the read receipt. If it is null or the message was deleted, the result is the newest
+// message up to "seq" that is neither deleted nor a reply. The result is null if "limit" messages contain no such message.
+// All arguments are SQL text. "column" is channel_id or direct_message_group_id.
 func lastReadMessage(message, seq, column, place, limit string) string {
 	return `CASE WHEN ` + message + ` IS NOT NULL AND NOT EXISTS (SELECT FROM message d WHERE d.id = ` + message + ` AND d.deleted_at IS NOT NULL)
 		THEN ` + message + ` ELSE (
@@ -61,8 +61,8 @@ func lastReadMessage(message, seq, column, place, limit string) string {
 }
 
 // channelsSince returns a query: each channel c of the FROM clause "from", with the time since which the user $1 can read
-// it. That is when the user joined the community, or later if the channel is or was private: then the user first had to
-// enter the channel, or the channel had to become public (opened_at).
+// it. For a public channel, that is when the user joined the community. For a private one, it is when the user entered the
+// channel. If a private channel has become public (opened_at), users who had not entered it can read it only since then.
 func channelsSince(from string) string {
 	return `
 	SELECT c.id, greatest(joined.joined_at, CASE
@@ -86,12 +86,10 @@ var (
 )
 
 // hasUnreadMark is an SQL condition: the read receipt r has an unread mark. A mark does not move the receipt back,
-// because other users can see the receipt. Instead the mark has two columns in read_receipt:
+// because other users can see the receipt. Example: a user has read up to seq 50, and marks the messages from 41 on.
 //
-//	unread_behind   messages after this seq count as unread for the user
-//	unread_while    the value of last_read_seq when the user made the mark
-//
-// The mark ends when the user reads a newer message, because this changes last_read_seq.
+//	unread_behind = 40   the messages after seq 40 count as unread,
+//	unread_while  = 50   as long as last_read_seq is 50. So reading a newer message ends the mark.
 const hasUnreadMark = `r.unread_while = r.last_read_seq`
 
 // UnstoredReceipt is a read receipt of a user that may not be in the database yet.
@@ -100,9 +98,9 @@ type UnstoredReceipt struct {
 	protocol.ReadPosition
 }
 
-// unreadArgs returns the arguments for the statement of countUnreadIn. $1 is a protocol.UserID, or a list of them for a
-// query about many users. $2 says whether the user is an instance owner. $3 to $6 are the unstored receipts. For each
-// place, Postgres scans at most $7 messages and counts at most $8.
+// unreadArgs returns the arguments for the statement of countUnreadIn. user ($1) is a protocol.UserID, or a list of them for
+// a query about many users. $2 is userIsOwner, and $3 to $6 are the unstored receipts. In each place, Postgres scans at
+// most $7 messages, and stops counting at maxCount ($8).
 func unreadArgs(user any, userIsOwner bool, unstored []UnstoredReceipt, maxCount int) []any {
 	places, seqs := make([]protocol.AnyID, len(unstored)), make([]int64, len(unstored))
 	messages, at := make([]protocol.MessageID, len(unstored)), make([]protocol.Instant, len(unstored))
@@ -119,15 +117,16 @@ func unreadArgs(user any, userIsOwner bool, unstored []UnstoredReceipt, maxCount
 //	marked     whether the user has an unread mark. A newer unstored receipt ends the mark. With a mark,
 //	           the unread count is at least 1, even if none of the marked messages counts
 //	last_read  the unread mark, or else the newer of the stored and the unstored receipt; messages after its seq are unread
-//	earlier    the newest message sent before place.since; only later messages count. Postgres searches for it only if the
-//	           user last read before place.since, or has no mark and the first unread message is older than place.since
+//	earlier    the newest message from before the user could read the place (place.since); only later messages count.
+//	           If the user has read anything since then, earlier is null in two cases: the user has an unread mark, which
+//	           may include such old messages, or the first unread message is not that old
 //	messages   the number of unread messages, without replies, own messages and messages of blocked users
 //	mentions   the number of unread notifications of mentions and of direct messages, which count as mentions, too
 //
 // Messages from before the user could read a place are found by their times. A stored seq would be more exact, but each
 // new member of a community would need a row for each of its channels.
 func countUnreadIn(column, places string) string {
-	ids := `place.id, NULL::uuid`
+	ids := `place.id, NULL::uuid` // the first two columns of the result: the channel and the group
 	if column == "direct_message_group_id" {
 		ids = `NULL::uuid, place.id`
 	}
@@ -208,8 +207,8 @@ func (db *DB) UnreadIn(ctx context.Context, user protocol.UserID, in protocol.Pl
 	return u, err
 }
 
-// selectUnstored gets the user ($1) and three parallel lists: channels ($2), groups ($3), and a message in each place ($4).
-var selectUnstored = query(`
+// selectPlacesWithUnstoredMessage takes the user ($1) and three parallel lists: channels ($2), groups ($3), messages ($4).
+var selectPlacesWithUnstoredMessage = query(`
 	SELECT n.channel_id, n.group_id FROM unnest($2::uuid[], $3::uuid[], $4::uuid[]) AS n (channel_id, group_id, message_id)
 	WHERE NOT EXISTS (SELECT FROM message m WHERE m.id = n.message_id) AND (
 		EXISTS (SELECT FROM (` + readableChannels(isInstanceOwner) + `) AS r WHERE r.id = n.channel_id)
@@ -224,8 +223,8 @@ func (db *DB) PlacesWithUnstoredMessage(
 	for i, in := range places {
 		channels[i], groups[i] = in.Channel, in.Group
 	}
-	return listRows(ctx, db, "look for messages that are not stored", scanStruct[protocol.Place], selectUnstored,
-		user, channels, groups, messages)
+	return listRows(ctx, db, "look for messages that are not stored", scanStruct[protocol.Place],
+		selectPlacesWithUnstoredMessage, user, channels, groups, messages)
 }
 
 var markUnread = forChannelsAndGroups(func(column string) string {
@@ -284,7 +283,7 @@ func (db *DB) Overview(
 	case !ask.Unread:
 		o.Communities, err = collect(ctx, db.pool, scanPrefix[protocol.CommunityOverview], selectOverview, user)
 	case !ask.Owner && len(unstored) == 0: // nearly all clients that connect after a restart
-		o, _ /* found */, err = db.overviews.get(ctx, user) // combines concurrent calls into one call of readOverviews
+		o, _ /* found */, err = db.overviews.get(ctx, user) // one call of readOverviews serves many concurrent callers
 	default:
 		var overviews map[protocol.UserID]protocol.Overview
 		overviews, err = db.countOverviews(ctx, []protocol.UserID{user}, ask.Owner, unstored)

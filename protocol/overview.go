@@ -10,7 +10,7 @@ type AskOverview struct {
 // Overview is the answer to AskOverview.
 type Overview struct {
 	Communities []CommunityOverview `json:"c"` // in the order in which the user joined them
-	Groups      []GroupOverview     `json:"g"` // only those with unread messages; empty without AskOverview.Unread
+	Groups      []GroupOverview     `json:"g"` // those with unread messages or a read receipt; empty without AskOverview.Unread
 }
 
 // CommunityOverview is a community in the event "ready". The counts are absent if the client did not ask for them.

@@ -103,10 +103,9 @@ func (r *Recorder) ViewChanged(self string, v cluster.View) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	// The previous view lacks self if this node has just rejoined with a new id. Then v may lack nodes that still run.
-	_, selfInPreviousView := r.members[self]
+	_, hadSameID := r.members[self] // false after this node has rejoined the cluster; then v may lack nodes that still run
 	for id, m := range r.members {
-		if _, remains := members[id]; !remains && selfInPreviousView {
+		if _, remains := members[id]; !remains && hadSameID {
 			r.stats.Departures = append(dropOldest(r.stats.Departures, maxDepartures), Departure{Node: m, At: now})
 		}
 	}
@@ -161,7 +160,7 @@ func (h *History) advance(now time.Time) {
 }
 
 const (
-	maxCountedChannels = 10_000 // per minute; further channels are ignored, as a busy one is likely to be among the first
+	maxCountedChannels = 10_000 // only the first channels of each minute are counted; busy ones are likely among them
 	maxListedChannels  = 128
 )
 

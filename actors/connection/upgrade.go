@@ -89,7 +89,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 		}
 		return
 	}
-	early, _ := buffered.Reader.Peek(buffered.Reader.Buffered()) // frames that arrived with the request
+	earlyFrames, _ := buffered.Reader.Peek(buffered.Reader.Buffered()) // they arrived together with the request
 	peer := protocol.PeerOf(r.Context())
 	userAgent := r.UserAgent()[:min(len(r.UserAgent()), maxUserAgentBytes)]
 	c := &conn{
@@ -111,9 +111,8 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 		return
 	}
 	c.handshake.timer = time.AfterFunc(options.loginTimeout, func() { c.post((*conn).onLoginTimedOut) })
-	// Hand the socket to the epoll loop. Socket.IO events get offsets only if the client can resume (see supportsRecovery).
-	sock, err := s.cfg.Poller.Add(tcp, socket.Options{
-		Framing: options.framing, Handler: c, Buffered: early, NoOffsets: !options.codec.canResume(),
+	sock, err := s.cfg.Poller.Add(tcp, socket.Options{ // from now on, the epoll loop reads the socket
+		Framing: options.framing, Handler: c, Buffered: earlyFrames, NoOffsets: !options.codec.canResume(),
 	})
 	if err != nil { // Add has closed the connection
 		c.post(func(c *conn) { c.onSocketClosed(err) })

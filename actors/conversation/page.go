@@ -37,7 +37,7 @@ func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outc
 	case protocol.TokenMessage: // the token is a message id
 		e := s.byID[messageID]
 		if e == nil {
-			grant.CursorID = messageID
+			grant.CursorID = messageID // the caller's node looks for it in Postgres, so the queued rows must be stored first
 			return turn.Outcome{Reply: &grant, ReplyWhenStored: true}, nil
 		}
 		grant.Cursor = e.msg.Seq
@@ -56,28 +56,28 @@ func (s *State) storedPage(t turn.Turn, grant protocol.PageGrant) turn.Outcome {
 	if grant.Page = s.storage.pageCache.Get(grant); grant.Page != nil {
 		return turn.Outcome{Reply: &grant}
 	}
-	read := func(ctx context.Context) (*persistence.StoredPage, error) {
+	query := func(ctx context.Context) (*persistence.StoredPage, error) {
 		return s.storage.db.MessagePage(ctx, s.place, grant)
 	}
-	return s.readPage(t, pageRead{read: read, cacheAs: &grant})
+	return s.readPage(t, pageRequest{query: query, cacheAs: &grant})
 }
 
-type pageRead struct {
-	read    func(ctx context.Context) (*persistence.StoredPage, error) // returns nil if there is no such page
+type pageRequest struct {
+	query   func(ctx context.Context) (*persistence.StoredPage, error) // returns nil if there is no such page
 	cacheAs *protocol.PageGrant                                        // the cache key for the page; nil: do not cache it
 	reads   int                                                        // how often readPage has read the page
 }
 
 // readPage replies with a page from Postgres. If one of its messages changes during the read, it reads the page again.
-func (s *State) readPage(t turn.Turn, request pageRead) turn.Outcome {
+func (s *State) readPage(t turn.Turn, request pageRequest) turn.Outcome {
 	beforeRead := s.storage.pageCache.Mark() // lets the cache detect changes from this moment on
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		if err := s.storage.flush(ctx); err != nil { // waits until the queued rows are stored
 			return nil, err
 		}
-		page, readErr := request.read(ctx)
+		page, readErr := request.query(ctx)
 		request.reads++
-		return func(turn.Turn) (turn.Outcome, error) { // the later turn; skipped if readErr is not nil
+		laterTurn := func(turn.Turn) (turn.Outcome, error) {
 			if err := s.checkStillAllowed(t.Caller, protocol.MessageList.Permission); err != nil {
 				return turn.Outcome{}, err
 			}
@@ -91,7 +91,8 @@ func (s *State) readPage(t turn.Turn, request pageRead) turn.Outcome {
 				s.storage.pageCache.Put(*request.cacheAs, page, beforeRead)
 			}
 			return turn.Outcome{Reply: &protocol.PageGrant{Page: page.Text}}, nil
-		}, readErr
+		}
+		return laterTurn, readErr // with an error, laterTurn does not run
 	}}
 }
 
@@ -154,10 +155,10 @@ func (s *State) Around(t turn.Turn, message protocol.MessageID, limit int) (turn
 			return turn.Outcome{Reply: &protocol.PageGrant{Page: page}}, nil
 		}
 	}
-	read := func(ctx context.Context) (*persistence.StoredPage, error) {
+	query := func(ctx context.Context) (*persistence.StoredPage, error) {
 		return s.storage.db.MessagesAround(ctx, s.place, message, half)
 	}
-	return s.readPage(t, pageRead{read: read}), nil
+	return s.readPage(t, pageRequest{query: query}), nil
 }
 
 // aroundFromMemory encodes a page with up to half messages on each side of the recent message e. It returns nil if the

@@ -73,10 +73,10 @@ func (d *Dispatcher) admit(ctx context.Context, community protocol.CommunityID, 
 	return err
 }
 
-// communityPage returns a page of all communities, for administrators. It reads one extra to see if there is a next page.
+// communityPage returns a page of all communities, for administrators.
 func (d *Dispatcher) communityPage(c command[protocol.ListCommunities]) (page protocol.CommunityPage, err error) {
-	list, err := readPage(c.Req.ContinuationToken, func(idInToken protocol.CommunityID) ([]protocol.CommunityStats, error) {
-		return d.cfg.DB.CommunityPage(c, c.Req.Search, idInToken, c.Req.Limit+1)
+	list, err := readPage(c.Req.ContinuationToken, func(after protocol.CommunityID) ([]protocol.CommunityStats, error) {
+		return d.cfg.DB.CommunityPage(c, c.Req.Search, after, c.Req.Limit+1) // one more shows whether a next page exists
 	})
 	if len(list) > c.Req.Limit {
 		list = list[:c.Req.Limit]

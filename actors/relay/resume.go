@@ -171,8 +171,8 @@ func (s *subscriber) missedAfterOffset(offset, node string, now int64) (list []p
 	return list, true
 }
 
-// findOffset finds where the missed events of a Socket.IO client begin. They have two parts: ofGreeting has those that
-// were sent with the greeting, and the others are all events after the position start.
+// findOffset finds what a Socket.IO client has missed after an offset: first ofGreeting, which are events that were sent
+// with the greeting, and then all events after the position start. If isKnown is false, the other results mean nothing.
 func (s *subscriber) findOffset(offset, node string) (ofGreeting []protocol.MissedEvent, start uint64, isKnown bool) {
 	position, nodeTag, isValid := protocol.SplitOffset(offset)
 	isAfterSubscribe := isValid && nodeTag == protocol.NodeTag(node) && position > s.startPosition
@@ -190,8 +190,8 @@ func (s *subscriber) findOffset(offset, node string) (ofGreeting []protocol.Miss
 	return nil, s.startPosition, isValid || offset == ""
 }
 
-// missedAfterNumber returns what a native client has missed after event n. These are the last greetingCount
-// events that were sent with the greeting, followed by the last laterCount events that were sent after it.
+// missedAfterNumber returns what a native client has missed after event n. Example: the greeting came with the events 11
+// to 15, and the events 16 to 20 followed. With n = 13, the client has missed 2 events of the greeting and 5 later ones.
 func (s *subscriber) missedAfterNumber(n int64) (list []protocol.MissedEvent, complete bool) {
 	if n < 0 || n > s.lastNumber {
 		return nil, false
@@ -211,15 +211,15 @@ func (s *subscriber) missedAfterNumber(n int64) (list []protocol.MissedEvent, co
 	if laterCount == 0 {
 		return list, true
 	}
-	received := s.receivedAfter(s.startPosition) // the events in memory that were sent after the greeting
-	if laterCount > int64(len(received)) {
+	later := s.receivedAfter(s.startPosition) // the events in memory that were sent after the greeting
+	if laterCount > int64(len(later)) {
 		return nil, false
 	}
-	received = received[int64(len(received))-laterCount:]
-	if s.hasExpiredAfter(received[0].position) { // an expired event leaves a gap, so counting back went too far
+	later = later[int64(len(later))-laterCount:]
+	if s.hasExpiredAfter(later[0].position) { // a missed event may be no longer in memory
 		return nil, false
 	}
-	for _, d := range received {
+	for _, d := range later {
 		list = append(list, missedEvent(d.frame.Event()))
 	}
 	return list, true

@@ -73,7 +73,7 @@ type Options struct {
 type Handler interface {
 	// OnMessage receives a complete text message. The handler may change data, but must not keep it after the call.
 	OnMessage(s *Socket, data []byte)
-	// OnClose runs exactly once, after the last OnMessage. Err is
+	// OnClose runs exactly once, after the last OnMessage. Its argument err is
 	//   - ErrClosed after Close and Abort
 	//   - a *CloseError if the peer sent a close frame
 	//   - io.EOF or a network error if the connection broke

@@ -44,7 +44,7 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"import":    measure("import", importing),    // the history of another server
 }
 
-// measure returns a command that runs measurements of the whole server.
+// measure returns a command that runs measurements of the whole server. name is the name of that command.
 func measure(name string, parts ...measurement) func(context.Context, []string) {
 	return func(ctx context.Context, args []string) { runMeasurements(ctx, name, args, parts...) }
 }

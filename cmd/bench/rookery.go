@@ -144,7 +144,7 @@ func (u cpuUsage) since(before cpuUsage) cpuUsage {
 
 // The server is idle when it uses less than idleCPU and delivers no events.
 const (
-	idleCPU     = 0.15 // processors
+	idleCPU     = 0.15 // 15 % of one processor, for the server and its Postgres together
 	idleTimeout = 25 * time.Second
 )
 

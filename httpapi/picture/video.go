@@ -48,7 +48,7 @@ func VideoSize(in io.ReadSeeker) (width, height int, err error) {
 
 // readBoxHeader returns the type of the next box, the size of its content, and the offset at which it ends. A header
 // has 4 bytes for the size of the whole box, and 4 for the type. A long header continues with a size of 8 bytes.
-func readBoxHeader(in io.ReadSeeker) (kind string, size, end int64, err error) {
+func readBoxHeader(in io.ReadSeeker) (kind string, contentSize, end int64, err error) {
 	const maxOffset = 1 << 62 // far beyond any real file; keeps sizes and offsets from overflowing an int64
 	start, err := in.Seek(0, io.SeekCurrent)
 	if err != nil {
@@ -58,18 +58,18 @@ func readBoxHeader(in io.ReadSeeker) (kind string, size, end int64, err error) {
 	if _, err := io.ReadFull(in, b[:boxHeader]); err != nil {
 		return "", 0, 0, eofToFormat(err)
 	}
-	total, header := int64(binary.BigEndian.Uint32(b)), int64(boxHeader)
-	if total == 1 { // the real size follows, with 64 bits
+	boxSize, headerSize := int64(binary.BigEndian.Uint32(b)), int64(boxHeader)
+	if boxSize == 1 { // the real size follows, with 64 bits
 		if _, err := io.ReadFull(in, b[boxHeader:]); err != nil {
 			return "", 0, 0, eofToFormat(err)
 		}
 		longSize := binary.BigEndian.Uint64(b[boxHeader:])
-		total, header = int64(longSize%maxOffset), longBoxHeader // #nosec G115 -- below maxOffset
+		boxSize, headerSize = int64(longSize%maxOffset), longBoxHeader // #nosec G115 -- below maxOffset
 	}
-	if total < header || start > maxOffset-total {
+	if boxSize < headerSize || start > maxOffset-boxSize {
 		return "", 0, 0, ErrFormat
 	}
-	return string(b[4:boxHeader]), total - header, start + total, nil
+	return string(b[4:boxHeader]), boxSize - headerSize, start + boxSize, nil
 }
 
 // trackSize returns the width and height with which a track is shown. Phones store upright videos

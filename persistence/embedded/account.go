@@ -48,7 +48,7 @@ func (a account) chownData(dir string) error {
 	if a.user == nil {
 		return nil
 	}
-	if err := os.Chmod(dir, 0o711); err != nil { // the account needs execute permission
+	if err := os.Chmod(dir, 0o711); err != nil { // lets the account pass through dir, but not list it
 		return fmt.Errorf("give database directory to user %s: %w", a.name, err)
 	}
 	return errors.Join(a.chownTree(filepath.Join(dir, dataFolder)), a.chownTree(filepath.Join(dir, newDataFolder)))
@@ -74,8 +74,8 @@ func (a account) chownTree(dir string) error {
 	return nil
 }
 
-// checkAccess checks that the account can run Postgres in a.dir. It exists for its error, which names the cause and the
-// remedy. The error of a failed server start does not.
+// checkAccess checks that the account can run Postgres in a.dir. Without access the server would fail to start anyway,
+// but its error would name neither the cause nor the remedy.
 func (a account) checkAccess(ctx context.Context, b binaries) error {
 	if a.user == nil {
 		return nil

@@ -33,11 +33,12 @@ func (i *Init) Bytes() []byte {
 	if i.Channels > 0 {
 		tracks = append(tracks, &track{number: audioTrack, rate: AudioRate, channels: i.Channels, aac: i.AAC})
 	}
-	var defaults [][]byte // default values for each track's samples; they go into mvex, which announces media segments
+	var trackDefaults [][]byte // for each track, a box with the default values of its samples
 	for _, t := range tracks {
-		defaults = append(defaults, box(&mp4.Trex{TrackID: t.number, DefaultSampleDescriptionIndex: 1}))
+		trackDefaults = append(trackDefaults, box(&mp4.Trex{TrackID: t.number, DefaultSampleDescriptionIndex: 1}))
 	}
-	moov := movie(tracks, 0 /* duration */, 0 /* dataOffset */, box(&mp4.Mvex{}, defaults...)) // this segment has no samples
+	mvex := box(&mp4.Mvex{}, trackDefaults...) // tells players that the samples are in media segments, and not in this one
+	moov := movie(tracks, 0 /* duration */, 0 /* dataOffset */, mvex)
 	const mainStandard, version, allStandards = "iso6", "\x00\x00\x00\x00", "iso6" + "mp41" + "dash" + "hlsf"
 	return append(rawBox("ftyp", []byte(mainStandard+version+allStandards)), moov...)
 }

@@ -50,7 +50,9 @@ type people struct {
 	// cannotJoin has the ids of the users who must not become members of a community, even if a channel lists them:
 	// Slackbot, guests, deleted users, and users of other workspaces.
 	cannotJoin map[string]bool
-	team       string // id of the organisation to which most users belong; without one, the id of their workspace
+	// team identifies who made the export. It is the id of an organisation if most users belong to one, and otherwise
+	// the id of the workspace with the most users.
+	team string
 }
 
 // userLists returns the paths of the lists of users: those in the export's main folder (s.top), and one for each workspace.
@@ -101,8 +103,7 @@ func (s *Source) listPeople(ctx context.Context) error {
 		}
 	}
 	s.people.team = mostFrequent(usersByWorkspace)
-	// The workspace counts as part of an organisation only if more than half of its users belong to that organisation.
-	// A few such users may only be here because of a shared channel.
+	// An organisation needs a majority, because a shared channel can bring a few users of a foreign one into the lists.
 	organisation := mostFrequent(usersByOrganisation)
 	if hasMajority := 2*usersByOrganisation[organisation] > userCount; hasMajority {
 		s.people.team = organisation
@@ -165,8 +166,7 @@ func (s *Source) convertUser(u *user) importer.User {
 		Key: importer.Key(u.ID), Username: string(u.Name), DisplayName: u.displayName(), About: string(u.Profile.Title),
 	}
 	// The avatar is the first file whose path begins with __avatars/<id>/.
-	folder, afterID := s.top+"__avatars/", "/"
-	if picture := s.firstFile(folder, string(u.ID), afterID); picture != "" {
+	if picture := s.firstFile(s.top+"__avatars/", string(u.ID), "/"); picture != "" {
 		r.Avatar = &importer.File{Name: picture, Path: picture}
 	}
 	return r
