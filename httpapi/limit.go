@@ -31,8 +31,8 @@ var limitsOf = map[protocol.RateClass][]Limit{
 	protocol.RateInvite:   perSecondAndMinute(5, 20),
 	protocol.RatePassword: perSecondAndMinute(2, 5),
 	protocol.RateReset:    perSecondAndMinute(3, 10),
-	protocol.RatePerItem:  burstLimits, // for calls over REST and over sockets
-	protocol.RateBurst:    burstLimits, // only for calls over REST
+	protocol.RatePerItem:  burstLimits, // differs from RateBurst in that it also limits calls over sockets
+	protocol.RateBurst:    burstLimits,
 	protocol.RateExport:   {{"short", 1, time.Second}, {"medium", 3, time.Minute}, {"long", 10, time.Hour}},
 	// The "short" limit of RateCapture is never reached. It exists because clients see it in headers.
 	protocol.RateCapture: {{"short", 100, 10 * time.Second}, {"medium", 3, time.Minute}, {"long", 15, time.Hour}},

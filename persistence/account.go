@@ -13,8 +13,8 @@ var (
 	selectLoginByName = query(`SELECT ` + loginColumns + ` FROM app_user WHERE username = $1`)
 	selectLoginByID   = query(`SELECT ` + loginColumns + ` FROM app_user WHERE id = $1`)
 
-	// selectAccountStates reads, for each pair of a user in $1 and a time in $2, the account and its revoked tokens
-	// that expire after that time. usersArg is $1. A subquery hides the length of each array, so Postgres reuses one plan.
+	// selectAccountStates reads the account of each user $1[i], with its revoked tokens that expire after the time $2[i].
+	// Both arrays are wrapped in subqueries (usersArg wraps $1). That hides their length, so Postgres reuses one plan.
 	selectAccountStates = query(`
 		SELECT k.user_id, k.now, u.username, u.role, u.banned, ` + instanceActions("u.id") + `,
 			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now)
@@ -146,14 +146,15 @@ const adminUserColumns = publicUserColumns + `, u.email, u.verified, u.created_a
 var (
 	selectAdminUser = query(`SELECT ` + adminUserColumns + ` FROM app_user u WHERE u.id = $1`)
 
-	// selectAdminUsers returns up to $4 accounts after the account $5, filtered by ban ($6), role ($7) and a search text.
-	// $1 and $3 are LIKE patterns for the text, folded and in lower case; '%%' means no text. $2 has hashes of pieces of the
-	// text, for the index on name_parts. Accounts from earlier releases may have neither name_parts nor folded_name.
+	// selectAdminUsers returns up to $4 accounts after the account $5, filtered by ban ($6), role ($7) and a search text:
+	//   - $1 is a LIKE pattern with the folded text, and $3 one with the text in lower case. '%%' means no text.
+	//   - $2 has hashes of pieces of the text, for the index on name_parts. Accounts without folded_name are not in it.
 	selectAdminUsers = query(`
 		SELECT ` + adminUserColumns + ` FROM app_user u
 		WHERE ($5::uuid IS NULL OR (u.created_at, u.id) < (SELECT created_at, id FROM app_user WHERE id = $5))
 			AND ($6::boolean IS NULL OR u.banned = $6) AND ($7 = '' OR u.role = $7)
-			AND ($1 = '%%' OR ` + nameContains + ` OR (u.name_parts @> $2 OR u.folded_name IS NULL) AND lower(u.email) LIKE $3)
+			AND ($1 = '%%' OR ` + nameContains + `
+				OR ((u.name_parts @> $2 OR u.folded_name IS NULL) AND lower(u.email) LIKE $3))
 		ORDER BY u.created_at DESC, u.id DESC LIMIT $4`)
 
 	// lockOwners locks and returns the account $1 and all owners of the instance. If the last two owners are demoted at
@@ -178,7 +179,7 @@ type AccountFilter struct {
 
 // AdminUsers lists at most limit accounts, newest first.
 func (db *DB) AdminUsers(ctx context.Context, f AccountFilter, limit int) (protocol.AccountPage, error) {
-	args := append(nameArgs(f.Part), limit+1, f.After, f.Banned, f.Role)
+	args := append(nameArgs(f.Part), limit+1, f.After, f.Banned, f.Role) // nameArgs makes $1 to $3
 	list, err := listRows(ctx, db, "list accounts", scanStruct[protocol.AdminUser], selectAdminUsers, args...)
 	p := protocol.AccountPage{Users: list}
 	if len(list) > limit { // there is a next page

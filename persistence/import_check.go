@@ -11,9 +11,9 @@ import (
 )
 
 var (
-	// selectImportReferences looks up the IDs $1 in four tables, and returns an importReference for each row it finds.
-	// It locks these rows, so that nobody deletes them before the messages are stored. The export may be forged, so an
-	// import may write only into imported groups, and only in the name of imported users.
+	// selectImportReferences returns an importReference for each of the IDs $1 that exists. It locks the rows, so that nobody
+	// deletes them before the messages are stored. The export may be forged, so only imported groups count as a 'group',
+	// and only imported users as an 'author'. An imported user is returned twice: as a 'user' and as an 'author'.
 	selectImportReferences = query(`
 		WITH users AS (SELECT id FROM app_user WHERE id = ANY ($1) ORDER BY id FOR KEY SHARE),
 			aliases AS (SELECT id FROM alias_group WHERE id = ANY ($1) ORDER BY id FOR KEY SHARE),

@@ -43,8 +43,8 @@ var (
 
 	deleteUser = query(`DELETE FROM app_user WHERE id = $1`)
 
-	// The table gone_user lists deleted users until their communities and groups have been notified. A repeated deletion
-	// must not replace the row, because it would find no memberships any more and store empty lists.
+	// The table gone_user lists deleted users until the deletion is published to their communities and groups. A repeated
+	// deletion must not replace the row, because it would find no memberships any more and store empty lists.
 	insertUnpublishedUserDeletion = query(`
 		INSERT INTO gone_user (user_id, communities, groups)
 		VALUES ($1, coalesce($2::uuid[], '{}'), coalesce($3::uuid[], '{}'))
@@ -66,7 +66,7 @@ var detachStatements = []string{
 	setNull("message", "author_id"),
 	setNull("message", "pinned_by"),
 	setNull("message", "deleted_by"),
-	removeMentions("user_id", "userId"), // the column of message_mention, and the JSON field of a span
+	removeMentions("user_id", "userId"), // deletes rows of message_mention by user_id, and sets userId to null in spans
 	deleteRows("message_reaction", "user_id"),
 	deleteRows("thread_subscriber", "user_id"),
 	deleteRows("read_receipt", "user_id"),
@@ -152,7 +152,8 @@ func checkDeletable(ctx context.Context, tx pgx.Tx, d AccountDeletion) error {
 	if err != nil {
 		return err
 	}
-	if err := refuseIf(ctx, tx, errMerging, selectIsMerging, d.User); err != nil { // a placeholder is being merged
+	// A merge moves the messages of a placeholder to an account. Neither of the two can be deleted meanwhile.
+	if err := refuseIf(ctx, tx, errMerging, selectIsMerging, d.User); err != nil {
 		return err
 	}
 	if role == protocol.RoleOwner && d.User != d.By {
@@ -215,7 +216,7 @@ type FormerMemberships struct {
 	Groups      []protocol.GroupID // of direct messages
 }
 
-// DeletedAccount is a deleted account whose communities and groups may still have to be notified.
+// DeletedAccount is an account whose deletion may still have to be published to its communities and groups.
 type DeletedAccount struct {
 	User protocol.UserID
 	FormerMemberships

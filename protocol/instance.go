@@ -24,11 +24,11 @@ type GetInstanceSettings struct{}
 
 // UpdateInstanceSettings changes the settings of the instance. Absent fields keep their value.
 //
-// Some of its rules are not obvious:
-//   - "name" removes invisible characters and extra spaces.
+// Some rules in its tags are not obvious:
+//   - The rule "name" removes invisible characters and extra spaces.
 //   - "numeric" accepts a number that is sent as text, such as "5".
 //   - "number" demands a number, and "whole" demands that it is an integer.
-//   - "atMost" is an upper limit like "max". It ignores a value of the wrong type, which "number" reports.
+//   - "atMost" is like "max", but leaves it to "number" to report a value that is not a number.
 type UpdateInstanceSettings struct {
 	Name                     *string       `json:"name" rule:"optional,name,max=100,string"`
 	Description              Patch[string] `json:"description" rule:"optional,max=500,string"`

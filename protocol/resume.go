@@ -56,7 +56,7 @@ type SerialMark struct {
 // Focus says which channels and which community a client shows.
 type Focus struct {
 	// If Only is true, the client receives the events of Channels, and just counts of unread messages for other channels.
-	// Otherwise it receives the events of all channels. The value at the start of a session decides.
+	// Otherwise it receives the events of all channels. A session chooses Only when it starts.
 	Only      bool
 	Channels  []Topic     // the channels that the client shows
 	Community CommunityID // the community that the client shows; with Only, it receives the presence events of this one
@@ -102,8 +102,7 @@ type SessionTaken struct {
 
 	// Marks has the last event of each actor and topic.
 	Marks []SerialMark `json:"m"`
-	// Seqs has the last message that AskMissed has covered, if the missed events were fetched that way. The session has
-	// all messages up to this one.
+	// Seqs has the message up to which the session has all messages. Only a session that was rebuilt with AskMissed has Seqs.
 	Seqs map[string]SeqMark `json:"w"`
 	// Newest has the newest message; the session may lack earlier ones. If a stream's owner fails, the new node uses
 	// Newest to find out which messages to send again.
@@ -185,5 +184,5 @@ type Flushed struct {
 type Gap struct {
 	Messages  []string `json:"messages"` // streams in which messages may be missing, or that may have been deleted
 	Changes   []string `json:"changes"`  // streams in which only changes, such as edits, deletions and reactions, may be missing
-	OtherData bool     `json:"others"`   // anything else may be missing: streams that the client did not name, communities, the user's own data
+	OtherData bool     `json:"others"`   // anything else may be missing: other streams, communities, the user's own data
 }

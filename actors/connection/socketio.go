@@ -12,11 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/socketio"
 )
 
-// Texts for clients.
-const (
-	authFailed       = "AUTH_FAILED" // clients compare this text
-	invalidNamespace = "Invalid namespace"
-)
+const authFailed = "AUTH_FAILED" // clients compare this text
 
 var errRateLimited = &protocol.Error{Code: protocol.CodeRateLimited, Message: "Rate limit exceeded. Please slow down."}
 
@@ -61,7 +57,7 @@ func (socketIO) handleFrame(c *conn, data []byte) *request {
 // onConnect logs the client in, with the token of the packet or of the HTTP request.
 func (c *conn) onConnect(packet *socketio.Packet) {
 	if packet.Namespace != "" {
-		c.socket.Send(socketio.AppendConnectError(nil, packet.Namespace, invalidNamespace))
+		c.socket.Send(socketio.AppendConnectError(nil, packet.Namespace, "Invalid namespace"))
 		return
 	}
 	auth, err := socketio.DecodeAuth(packet.Auth)
@@ -84,7 +80,7 @@ func socketIOResumeRequest(pid, offset string) *resumeRequest {
 	return r
 }
 
-// greeting returns the answer to CONNECT. If it repeats the pid that the client sent, the client knows that it has resumed.
+// greeting returns the answer to CONNECT. A client that gets its own pid back knows that its session has resumed.
 func (k socketIO) greeting(_ context.Context, l *loginAttempt) ([]byte, error) {
 	if l.resumed != nil { // the session that the client asked for in l.toResume was found
 		return socketio.AppendConnect(nil, l.resumed.SocketID, l.toResume.token), nil
@@ -152,7 +148,7 @@ func (c *conn) eventRequest(packet *socketio.Packet) *request {
 		return nil
 	case !c.allowEvent(op.EventGroup, packet): // over the rate limit; allowEvent has told the client
 		return nil
-	case op == &protocol.MessageSend.Operation && isForGroup(packet.Payload):
+	case op == &protocol.MessageSend.Operation && isForGroup(packet.Payload): // groups have the event sendDirectMessage
 		c.sendException(protocol.ErrForbidden, packet.Name, packet.Payload)
 		return nil
 	case len(packet.Payload) == 0 && op.Permission != protocol.ActionNone:
@@ -163,7 +159,7 @@ func (c *conn) eventRequest(packet *socketio.Packet) *request {
 	return &request{op: op, body: packet.Payload, id: packet.AckID, wantsReply: packet.HasAck}
 }
 
-// isForGroup reports whether a message names a direct message group and no channel. Those must use sendDirectMessage.
+// isForGroup reports whether a message names a direct message group and no channel.
 func isForGroup(payload json.RawMessage) bool {
 	if !bytes.Contains(payload, []byte(`"directMessageGroupId"`)) {
 		return false
@@ -205,6 +201,7 @@ func (c *conn) refuseEvent(op *protocol.Operation, packet *socketio.Packet, e *p
 	}
 }
 
+// sendException tells the client that its event with this name and payload has failed.
 func (c *conn) sendException(e *protocol.Error, event string, payload json.RawMessage) {
 	c.socket.Send(socketio.AppendEvent(nil, "exception", e.Exception(event, payload)))
 }

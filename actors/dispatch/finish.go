@@ -75,14 +75,15 @@ func (d *Dispatcher) addFinishers() {
 		return d.roleHolders(c, g.RoleID, c.Req.ContinuationToken)
 	})
 
+	const pageSize = protocol.MaxModerated // of bans, timeouts and pins
 	addFinisher(d, protocol.ModerationBans, func(c command[protocol.ListBans], g *protocol.TimedGrant) ([]protocol.Ban, error) {
 		return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.Ban, error) {
-			return db.Bans(c, c.Req.CommunityID, g.Now, after, protocol.MaxModerated) // without bans that ended before g.Now
+			return db.Bans(c, c.Req.CommunityID, g.Now, after, pageSize) // without bans that ended before g.Now
 		})
 	})
 	addFinisher(d, protocol.ModerationTimeouts, func(c command[protocol.ListTimeouts], g *protocol.TimedGrant) ([]protocol.Timeout, error) {
 		return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.Timeout, error) {
-			return db.Timeouts(c, c.Req.CommunityID, g.Now, after, protocol.MaxModerated)
+			return db.Timeouts(c, c.Req.CommunityID, g.Now, after, pageSize)
 		})
 	})
 	addFinisher(d, protocol.ModerationTimeoutStatus, d.timeoutStatus)
@@ -91,7 +92,7 @@ func (d *Dispatcher) addFinishers() {
 	})
 	addFinisher(d, protocol.PinList, func(c command[protocol.ListPins], _ *protocol.TimedGrant) ([]protocol.PinnedMessage, error) {
 		return readPage(c.Req.ContinuationToken, func(after protocol.MessageID) ([]protocol.PinnedMessage, error) {
-			return db.Pins(c, c.Req.ChannelID, after, protocol.MaxModerated) // the page size of bans, timeouts and pins
+			return db.Pins(c, c.Req.ChannelID, after, pageSize)
 		})
 	})
 	addFinisher(d, protocol.AliasList, func(c command[protocol.ListAliases], _ *protocol.AliasGrant) ([]protocol.AliasSummary, error) {
@@ -107,7 +108,7 @@ func (d *Dispatcher) addFinishers() {
 	addFinisher(d, protocol.ReceiptMark, d.markRead)
 	addFinisher(d, protocol.ReceiptMarkUnread, d.markUnread)
 	addFinisher(d, protocol.ReceiptCount, func(c command[protocol.GetUnread], g *protocol.ReadGrant) (protocol.Unread, error) {
-		return db.UnreadIn(c, c.Caller.UserID, g.In, g.UnstoredPosition)
+		return db.UnreadIn(c, c.Caller.UserID, g.In, g.UnstoredPosition) // g.In is the place
 	})
 	addFinisher(d, protocol.ReceiptLast, func(c command[protocol.GetLastRead], g *protocol.ReadGrant) (protocol.LastReadMessage, error) {
 		id, err := db.LastRead(c, c.Caller.UserID, g.In, g.UnstoredPosition)

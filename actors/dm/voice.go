@@ -72,7 +72,7 @@ func (s *State) postClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 	return s.conversation.PostClip(t, m)
 }
 
-// asMember returns the turn with the user as its caller. It fails if the user is not a member or the group does not exist.
+// asMember returns the turn with the user as its caller. It fails if the user is not a member.
 func (s *State) asMember(t turn.Turn, user protocol.UserID) (turn.Turn, error) {
 	if !s.isMember(user) {
 		return t, protocol.ErrClipNotInGroup

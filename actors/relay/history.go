@@ -25,7 +25,7 @@ const encodedTime = time.Second
 
 func (d *delivery) size() int { return deliveryOverhead + len(d.frame.Event().Payload) }
 
-// addToHistory adds an event to the history, unless resumption is turned off.
+// addToHistory records the position of an event. It also adds the event to the history, unless resumption is turned off.
 func (s *shard) addToHistory(d *delivery) {
 	s.rooms.lastPosition = d.position
 	if s.relay.cfg.ResumeWindow < 0 {
@@ -109,8 +109,8 @@ func (r *room) newestMessage() protocol.SeqMark {
 	return r.newestBeforeRecent
 }
 
-// seedNewestMessage sets the newest message of a room that knows none, to the last one that a resumed session has received.
-// That is the room's only evidence of what its clients have. A failover resends the stored messages after it.
+// seedNewestMessage is called with the last messages that a resumed session has received. A room that knows no message yet
+// takes the one of its stream as its newest. A failover needs it, because it resends the stored messages after the newest.
 func (r *room) seedNewestMessage(lastByStream map[string]protocol.SeqMark) {
 	if len(lastByStream) > 0 && r.newestMessage().Seq == 0 {
 		r.newestBeforeRecent = lastByStream[r.topic.String()]

@@ -119,7 +119,7 @@ type otherLoad struct {
 	machine, own float64 // processor seconds until then: of all programs, and of bench with its processes
 }
 
-// watchOtherLoad takes a snapshot.
+// watchOtherLoad takes a snapshot. It starts nothing that would have to be stopped.
 func watchOtherLoad() otherLoad {
 	return otherLoad{at: time.Now(), machine: machineCPU(), own: treeCPU(os.Getpid())}
 }

@@ -115,11 +115,11 @@ func (s *setup) measureInserts(ctx context.Context, server *server) (perSecond f
 		return done.Load()
 	}
 	insertFor(time.Second) // warm up
-	before := server.cpuUsage()
-	began, cpuBefore := time.Now(), cpuSeconds()
-	n := float64(insertFor(sendSeconds * time.Second))
-	perSecond = n / time.Since(began).Seconds()
-	postgresCPU := server.cpuUsage().since(before).postgres
-	benchCPU := cpuSeconds() - cpuBefore
-	return perSecond, insertCost{postgres: postgresCPU / n, bench: benchCPU / n}
+	serverUsageBefore := server.cpuUsage()
+	began, benchCPUBefore := time.Now(), cpuSeconds()
+	inserts := float64(insertFor(sendSeconds * time.Second))
+	perSecond = inserts / time.Since(began).Seconds()
+	postgresCPU := server.cpuUsage().since(serverUsageBefore).postgres
+	benchCPU := cpuSeconds() - benchCPUBefore
+	return perSecond, insertCost{postgres: postgresCPU / inserts, bench: benchCPU / inserts}
 }

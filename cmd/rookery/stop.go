@@ -111,7 +111,7 @@ func (s *server) undoFailedStart() {
 var errSlowDrain = protocol.Unavailable("Some clients or actors did not move in time. They move when the server " +
 	"stops; its log says more")
 
-// localNode returns the functions with which this node answers requests from any node, including itself.
+// localNode returns the functions that the dispatcher calls for requests about this node itself, such as how busy it is.
 func (s *server) localNode() dispatch.LocalNode {
 	return dispatch.LocalNode{
 		Load: func() protocol.NodeLoad {

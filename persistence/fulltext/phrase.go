@@ -43,13 +43,13 @@ func (p phrase) terms() (terms []Term) {
 	return terms
 }
 
-func (p phrase) isIn(folded string) bool {
+func (p phrase) isIn(foldedText string) bool {
 	for _, r := range p { // a fast check, which excludes most texts
-		if !strings.Contains(folded, r.text) {
+		if !strings.Contains(foldedText, r.text) {
 			return false
 		}
 	}
-	runs := slices.Collect(runsOf(folded))
+	runs := slices.Collect(runsOf(foldedText))
 	for i := range len(runs) - len(p) + 1 {
 		if p.matches(runs[i : i+len(p)]) {
 			return true

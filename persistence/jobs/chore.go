@@ -51,7 +51,7 @@ func (s schedule) lastDue(now time.Time) (last time.Time) {
 // purgeLimit is the largest number of rows that one step of a purge deletes. That takes much less than a second.
 const purgeLimit = 2000
 
-// Chores returns the scheduled work on the database. singleStep does a chore at once, and walk does it batch by batch.
+// Chores returns the scheduled work on the database. singleStep and walk adapt methods of db that are not a stepFunc.
 func Chores(db *persistence.DB) []Chore {
 	return []Chore{
 		{"session.sweep", "0 6 * * *", singleStep(db.SweepSessions)},
@@ -75,7 +75,7 @@ func Chores(db *persistence.DB) []Chore {
 		}},
 		{"search.index", "* * * * *", db.IndexMessages},
 		{"search.sweep", "20 3 * * *", func(ctx context.Context, _ protocol.Instant) (bool, error) {
-			return db.SweepSearch(ctx, purgeLimit)
+			return db.SweepSearch(ctx, purgeLimit) // the index entries of deleted conversations
 		}},
 	}
 }
@@ -84,9 +84,9 @@ func Chores(db *persistence.DB) []Chore {
 func FileChores(db *persistence.DB, blobs *persistence.Blobs) []Chore {
 	s := &persistence.FileSweeper{DB: db, Blobs: blobs}
 	return []Chore{
-		{"file.sweep", "*/10 * * * *", s.SweepDeleted},
-		{"file.orphans", "20 4 * * *", s.SweepOrphans},
-		{"import.sweep", "*/10 * * * *", s.SweepImports},
+		{"file.sweep", "*/10 * * * *", s.SweepDeleted},   // files that are marked as deleted
+		{"file.orphans", "20 4 * * *", s.SweepOrphans},   // bytes that belong to no row
+		{"import.sweep", "*/10 * * * *", s.SweepImports}, // the uploads of finished or expired imports
 	}
 }
 
@@ -129,7 +129,7 @@ func MeasureFiles(
 			case err == nil:
 				width, height = measure(&f.File, content)
 				content.Close()
-			case errors.Is(err, persistence.ErrNoBlob), errors.Is(err, protocol.ErrFileUnsupported): // gets the size 0 x 0
+			case errors.Is(err, persistence.ErrNoBlob), errors.Is(err, protocol.ErrFileUnsupported): // store the size 0 x 0
 			default:
 				return false, err
 			}

@@ -40,7 +40,7 @@ func (e CodecError) Error() string {
 
 // Session is a recording that this process makes as a hidden participant of the room.
 type Session struct {
-	recording // has the Buffer, and finish, which tells the recording to end by canceling the context s.ending
+	recording // provides s.Buffer and s.finish. To end the recording, s.finish cancels the context s.ending.
 	source    Source
 	room      *lksdk.Room
 

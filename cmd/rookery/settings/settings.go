@@ -42,6 +42,8 @@ func (s *Set) Flags() []cli.Flag { return s.flags }
 
 // Text defines a string setting, given the names of its flag and of its environment variable. Aliases are names that the
 // flag had in earlier releases: they still work, but the help does not list them.
+//
+// An empty environment variable sets the value to "". For all other kinds of settings, an empty variable counts as not set.
 func (s *Set) Text(value *string, name, variable, defaultValue, usage string, aliases ...string) {
 	s.text(&setting{name: name, variable: variable, allowsEmpty: true}, value, defaultValue, usage, aliases)
 }
@@ -71,7 +73,7 @@ func (s *Set) Duration(value *time.Duration, name, variable string, defaultValue
 		Sources: s.sources(item)})
 }
 
-// Bool defines a setting that is true or false. An empty variable counts as not set.
+// Bool defines a setting that is true or false.
 func (s *Set) Bool(value *bool, name, variable string, defaultValue bool, usage string) {
 	item := &setting{name: name, variable: variable}
 	s.add(item, &cli.BoolFlag{Name: name, Destination: value, Value: defaultValue, Usage: usage, Sources: s.sources(item)})

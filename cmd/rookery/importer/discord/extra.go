@@ -46,8 +46,8 @@ func (c *content) addEmbeds(list json.RawMessage, text string) {
 	})
 }
 
-// addEmbedPicture adds a picture of the embed that addEmbeds is about to append. The result holds the picture's URL,
-// which clients use if the picture was not downloaded.
+// addEmbedPicture adds the file of a picture to c, for the embed that addEmbeds is about to append. It returns the
+// picture's URL for that embed. Clients use the URL if the exporter did not download the file.
 func (c *content) addEmbedPicture(kind importer.PictureOf, p *embedPicture) *protocol.EmbedPicture {
 	if p == nil {
 		return nil
@@ -76,7 +76,8 @@ func (c *content) addStickers(list json.RawMessage) {
 	})
 }
 
-// addForwarded adds the content of a message that was forwarded from elsewhere, and returns its plain text.
+// addForwarded adds the content of a message that was forwarded from elsewhere, and returns its plain text. from
+// identifies the original message. The name of its channel is shown as the origin, unless that is a direct conversation.
 func (c *content) addForwarded(f *forwarded, from *reference) string {
 	c.extra.Forwarded = &protocol.Forwarded{SentAt: instantOf(parseTime(f.Timestamp))}
 	if from != nil {

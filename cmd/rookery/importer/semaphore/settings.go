@@ -27,7 +27,7 @@ func (s *source) copySettings(ctx context.Context, to *importer.Store) error {
 		{"vapidSubject", textUpTo(maxName)},
 	}
 	t := table{name: "InstanceSettings", kind: kindSettings, columns: columns}
-	isFirst := true
+	isFirst := true // if the table has several valid rows, only the oldest is used
 	return s.readBatches(ctx, s.selectTable(t)+` ORDER BY t."createdAt", t.id`, batchRows, func(rows [][]*string) error {
 		for _, values := range rows {
 			r := s.checkRow(t, to, values)
