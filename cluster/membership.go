@@ -52,7 +52,7 @@ type membership struct {
 	rejoining      bool                 // gossip is restarting under a new id; the view does not change
 	lastView       map[string]bool      // ids of the members in the last view
 	declaredDead   map[string]bool      // ids that this node never admits again
-	admitted       map[string]bool      // node ids that were asked over remoting; true once the node has answered
+	admitted       map[string]bool      // by node id; false: asked over remoting, but has not answered yet
 	lastSeen       map[string]time.Time // gossip address -> when gossip last had a node there
 }
 
@@ -67,7 +67,7 @@ func newMembership(n *Node) (*membership, error) {
 	return g, g.chooseAddresses()
 }
 
-// selfMember describes this node. The caller holds mu.
+// selfMember describes this node. Once start has been called, the caller must hold mu.
 func (g *membership) selfMember() Member {
 	return Member{
 		ID: g.id, Name: g.node.cfg.Name, Host: g.host, Port: g.advertisedRemotingPort,
@@ -99,10 +99,10 @@ func (g *membership) openGossip() error {
 	if c.AdvertiseAddr, err = resolveHost(g.node.ctx, g.host); err != nil {
 		return err
 	}
-	// These values are for a fast local network: the others notice a killed node after about two seconds. A node that does
-	// not answer a probe over UDP and TCP has 1.5 seconds (SuspicionMult * ProbeInterval) to show that it is alive.
-	// After that, gossipDelegate.confirmDeath decides whether its process has ended or is only busy.
-	c.ProbeInterval, c.ProbeTimeout, c.SuspicionMult = 300*time.Millisecond, 150*time.Millisecond, 5
+	// These values are for a fast local network: the others notice a killed node after about two seconds.
+	// gossipDelegate.confirmDeath then decides whether its process has ended or is only busy.
+	c.SuspicionMult = 5 // a node that misses a probe has 5 * ProbeInterval to show that it is alive
+	c.ProbeInterval, c.ProbeTimeout = 300*time.Millisecond, 150*time.Millisecond
 	c.GossipInterval, c.PushPullInterval = 50*time.Millisecond, 10*time.Second // PushPull compares all nodes over TCP
 	c.TCPTimeout = 2 * time.Second
 	c.SecretKey = g.node.cfg.Secret
@@ -172,8 +172,8 @@ func (g *membership) run(ctx context.Context) {
 	defer close(g.loopDone)
 	contact := time.NewTicker(contactInterval)
 	defer contact.Stop()
-	notify := time.NewTicker(deadNoticeInterval)
-	defer notify.Stop()
+	notifyDead := time.NewTicker(deadNoticeInterval)
+	defer notifyDead.Stop()
 	for {
 		select {
 		case <-ctx.Done():
@@ -183,7 +183,7 @@ func (g *membership) run(ctx context.Context) {
 			g.updateView()
 		case notice := <-g.deadNotices:
 			g.handleDeadNotice(ctx, notice)
-		case <-notify.C:
+		case <-notifyDead.C:
 			g.notifyDeadMembers()
 		case <-contact.C:
 			g.contactLostMembers()

@@ -7,13 +7,13 @@ import (
 	"time"
 )
 
-// A client must send or receive long bodies at a rate of at least 128 KiB (paceUnit) in 30 seconds, about 4.3 KiB/s.
-// A pacedReader or pacedWriter tracks how far the client lags behind this rate. Time spent waiting for the client
-// increases the lag, and transferred bytes reduce it, but not below zero. Time that the server spends on its own work does
-// not count. The allowed lag is also 30 seconds: a client that reaches it is too slow.
+// A client must send or receive long bodies at a rate of at least 128 KiB in 30 seconds, about 4.3 KiB/s. A pacedReader
+// or pacedWriter tracks how far the client lags behind this rate. Waiting for the client increases the lag; the server's
+// own work does not. Transferred bytes reduce the lag, but not below zero: after a wait of 20 s, 64 KiB make up for 15 s
+// and leave a lag of 5 s. A client whose lag reaches 30 s is too slow.
 const (
-	paceUnit      = 128 << 10 // bytes
-	timePer128KiB = 30 * time.Second
+	paceUnit      = 128 << 10        // bytes
+	timePer128KiB = 30 * time.Second // the time for paceUnit bytes, and also the allowed lag
 	// crowdedFactor is how many times faster a client must send while the node runs as many uploads as it allows: 64
 	// KiB/s instead of about 4.3. Otherwise a few very slow clients could block all other uploads for days.
 	crowdedFactor = 15

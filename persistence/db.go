@@ -42,7 +42,7 @@ var selectIsWritable = query(`SELECT current_setting('transaction_read_only') = 
 // Config describes the database to open. Only URL is required.
 type Config struct {
 	URL      string          // a Postgres connection URL or keyword/value string
-	MaxConns int             // size of the pool; 0: pool_max_conns in URL (default 20) minus 2 used outside the pool
+	MaxConns int             // size of the pool; if 0, the URL's pool_max_conns (default 20) limits the whole process
 	Log      *slog.Logger    // receives messages for the operator; nil: nothing is logged
 	Tracer   pgx.QueryTracer // is called for every statement of the pool; may be nil
 }
@@ -69,32 +69,30 @@ type DB struct {
 	brokenConnFound atomic.Int64           // when the pool last found a broken connection, as Unix time in nanoseconds
 }
 
-// Open connects to the database and checks its version, its encoding and the pooler in front of it. It does not migrate
-// the schema. Errors have one line and name the remedy.
+// Open connects to the database and checks its version, its encoding, and any pooler (such as PgBouncer) in front of it.
+// It does not migrate the schema. Errors have one line and name the remedy.
 func Open(ctx context.Context, cfg Config) (*DB, error) {
 	pc, err := pgxpool.ParseConfig(cfg.URL)
 	if err != nil {
 		return nil, OneLine(fmt.Errorf("read database URL: %w", err))
 	}
-	log := cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
-	db := &DB{log: log, searchSlots: make(chan struct{}, maxSearches)}
+	db := &DB{log: cmp.Or(cfg.Log, slog.New(slog.DiscardHandler)), searchSlots: make(chan struct{}, maxSearches)}
 	db.setJoinedReads()
 	if err := db.configure(pc, cfg); err != nil {
 		return nil, err
 	}
-	pool, err := pgxpool.NewWithConfig(ctx, pc)
+	db.pool, err = pgxpool.NewWithConfig(ctx, pc)
 	if err != nil {
 		return nil, OneLine(fmt.Errorf("open database pool: %w", err))
 	}
-	err = checkServer(ctx, pool)
+	err = checkServer(ctx, db.pool)
 	if err == nil {
-		err = checkPooler(ctx, pool)
+		err = checkPooler(ctx, db.pool)
 	}
 	if err != nil {
-		pool.Close()
+		db.pool.Close()
 		return nil, OneLine(err)
 	}
-	db.pool = pool
 	return db, nil
 }
 
@@ -110,7 +108,7 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 	if err := limitConnections(pc, cfg); err != nil {
 		return err
 	}
-	db.pingBrokenConns(pc)
+	db.pingBrokenConns(pc) // once one connection has broken, the pool pings the idle ones before it uses them
 	db.failover.configure(pc)
 	pc.PingTimeout = pingTimeout
 	// The jitter keeps the pool from renewing all connections at once.

@@ -38,8 +38,8 @@ type segment struct {
 	newest       protocol.Instant // time of the newest message
 	terms        *searchTerms     // the terms to look up in this segment
 
-	whole candidates // for a WholeMatch: they have all terms
-	part  candidates // for a PartMatch: they have the required terms, but not all of wholeWords
+	whole candidates // messages with all terms; each may be a WholeMatch
+	part  candidates // other messages with the required terms; each may be a PartMatch
 }
 
 // candidates are messages of a segment that probably match and were not read yet.
@@ -110,15 +110,15 @@ func (s *search) findCandidates(ctx context.Context, batch []segment) error {
 		return err
 	}
 	for i := range batch {
-		if err := batch[i].findCandidates(shards); err != nil {
+		if err := batch[i].setCandidates(shards); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// findCandidates sets the candidates: at first all messages, and then only those that have each term of the query.
-func (seg *segment) findCandidates(shards map[shardKey][]byte) error {
+// setCandidates sets seg.whole and seg.part. Both begin with all messages, and each term removes those that lack it.
+func (seg *segment) setCandidates(shards map[shardKey][]byte) error {
 	seg.whole.Fill()
 	seg.part.Fill()
 	for i, term := range slices.Concat(seg.terms.required, seg.terms.wholeWords) {
@@ -168,7 +168,8 @@ func (s *search) takeCandidates(next map[messageKey]*candidates, seg *segment, s
 		set.Set = fulltext.Set{}
 		return
 	}
-	for range min(candidatesPerRead, s.wanted+8) { // s.wanted matches are needed; 8 spare candidates, as some do not match
+	const spare = 8 // the search needs s.wanted matches, but some candidates will not match
+	for range min(candidatesPerRead, s.wanted+spare) {
 		n := set.Pop()
 		if n < 0 { // the set is empty
 			return

@@ -85,9 +85,10 @@ type (
 	SweepRecordings struct{}
 )
 
-// Operations on parts of recordings. ReplayStream asks no owner for a grant. Instead the edge looks up which node has the
-// recording (ReplayLocation). The HTTP server then reads the video from that node and sends it instead of a JSON reply.
+// Operations on parts of recordings.
 var (
+	// The grant of ReplayStream names the node that has the recording. The edge looks it up itself, without asking an
+	// actor. The HTTP server then reads the video from that node, and sends it instead of a JSON reply.
 	ReplayStream = DefineGranted[StreamReplay, ReplayLocation, None](Operation{
 		Name: "replay.stream", Method: "GET", Path: "/api/livekit/replay/stream", RESTOnly: true,
 		Home: KindEdge, Serves: "video/mp4",

@@ -21,7 +21,7 @@ type Channel struct {
 	IsPrivate       bool        `json:"isPrivate"`
 
 	// The retention periods: messages, or only their files, are deleted after this many days. null means that the
-	// channel has no period of its own. The periods of the community and of the instance always apply as well.
+	// channel has no period of its own. If the community or the instance has a shorter period, that one counts.
 	MessageRetentionDays *int `json:"messageRetentionDays"`
 	FileRetentionDays    *int `json:"fileRetentionDays"`
 }

@@ -105,7 +105,7 @@ func ifExists[Req any](handle func(*State, turn.Turn, Req) (turn.Outcome, error)
 	}
 }
 
-// LoadScope says how much to read from Postgres for New. RecentSends are the messages that a client may still retry.
+// LoadScope says how much to read from Postgres for New. The "recent sends" serve to recognize a message that is sent twice.
 func LoadScope(now protocol.Instant) persistence.LogScope {
 	return persistence.LogScope{
 		MaxMessages: maxRecent, MaxRecentSends: maxSends, RecentSendsSince: now - sendsKeptFor, Now: now,
@@ -118,7 +118,7 @@ func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *
 		db: env.DB, writer: env.Writer, owner: t.Owner, place: place,
 		pageCache: env.DB.NewCachedPages(), log: env.Log.With("in", place.String()), wakeNotice: env.WakeNotice,
 	})
-	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev, which stop has stored
+	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev of an earlier owner
 	return s
 }
 

@@ -15,7 +15,7 @@ const maxRecentPlaces = 4096
 
 // UnstoredPlaces lists the places that the user may read and from which this node has received an unstored message.
 func (d *Dispatcher) UnstoredPlaces(ctx context.Context, user protocol.UserID) ([]protocol.Place, error) {
-	var places []protocol.Place
+	var candidates []protocol.Place
 	var lastMessages []protocol.MessageID
 	for _, place := range d.recent.Keys() {
 		id, _ := d.recent.Peek(place)
@@ -23,12 +23,12 @@ func (d *Dispatcher) UnstoredPlaces(ctx context.Context, user protocol.UserID) (
 			d.recent.Remove(place)
 			continue
 		}
-		places, lastMessages = append(places, place), append(lastMessages, id)
+		candidates, lastMessages = append(candidates, place), append(lastMessages, id)
 	}
-	if len(places) == 0 {
+	if len(candidates) == 0 {
 		return nil, nil
 	}
-	return d.cfg.DB.PlacesWithUnstoredMessage(ctx, user, places, lastMessages)
+	return d.cfg.DB.PlacesWithUnstoredMessage(ctx, user, candidates, lastMessages)
 }
 
 // awaitUnstored waits until the unstored messages in the caller's groups are stored. With alsoChannels, it also waits

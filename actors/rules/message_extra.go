@@ -117,7 +117,7 @@ func fitText(text string, limit int) string {
 }
 
 // AddFallback appends the fallback to spans: a span that describes extra in words, for clients that do not know
-// MessageExtra. It sets extra.FallbackSpans to 1, unless the message is full or there is nothing to describe.
+// MessageExtra. It sets extra.FallbackSpans to 1, unless there is no room for the span or nothing to describe.
 func AddFallback(message protocol.MessageID, spans []protocol.Span, extra *protocol.MessageExtra) []protocol.Span {
 	ownLength := utf8.RuneCountInString(textOf(spans))
 	text := describeExtra(extra)
@@ -205,10 +205,10 @@ func textOf(spans []protocol.Span) string {
 	return text.String()
 }
 
-// trimSpansSuffix removes suffix from the end of spans, or returns them unchanged if they do not end with it. The suffix may
-// extend over several spans, and white space may be missing, because clients split and trim it in their own way.
+// trimSpansSuffix removes suffix from the end of spans, or returns them unchanged if they do not end with it. Clients split
+// and trim text in their own way, so the spans "Hi Sticker:" and "cat" without the suffix "\nSticker: cat" give "Hi".
 func trimSpansSuffix(spans []protocol.Span, suffix string) []protocol.Span {
-	unmatched := strings.TrimSpace(suffix) // the loop goes backwards, and cuts each span's text off the end of unmatched
+	unmatched := strings.TrimSpace(suffix) // the part of the suffix that the spans after n do not contain
 	for n := len(spans) - 1; n >= 0 && spans[n].Text != nil; n-- {
 		spanText := strings.TrimRight(*spans[n].Text, "\n ")
 		if before, found := strings.CutSuffix(spanText, unmatched); found { // the suffix begins in this span

@@ -13,8 +13,8 @@ import (
 // Poller reads sockets, writes their queues when the send buffers have room, and checks their deadlines.
 type Poller struct {
 	cfg    Config
-	budget budget
-	loops  []*loop
+	budget budget     // limits the immediate writes per second
+	loops  []*loop    // epoll loops
 	rings  chan *ring // idle instances of io_uring; nil if io_uring is unavailable or turned off
 
 	nextLoop        atomic.Uint64 // distributes sockets over loops
@@ -78,7 +78,7 @@ func (p *Poller) newSocket(o Options) *Socket {
 	s := &Socket{
 		poller: p, handler: o.Handler, framing: o.Framing, fd: -1, lastWrite: longAgo, maxMessage: MaxSocketIOMessage,
 	}
-	if o.NoOffsets { // the Socket.IO client cannot resume, so its events need no offset to resume from
+	if o.NoOffsets { // the Socket.IO client cannot resume, so events need not tell it where to resume
 		s.flags |= withoutOffsets
 	}
 	if o.Framing == Native {

@@ -8,9 +8,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// last_seen is a column in Postgres. It has the time at which the user was last online.
 const (
-	lastSeenInterval = time.Minute     // between two writes of last_seen while the user is online
+	lastSeenInterval = time.Minute     // between two writes of the column last_seen while the user is online
 	recentlySeen     = 2 * time.Minute // a user seen this recently may be online, even if no socket has registered yet
 )
 
@@ -25,7 +24,7 @@ func nextTurn(msg any) turn.Timer { return turn.Timer{Msg: msg} }
 // goOnline makes the user online, because a client has connected. The returned timer publishes the change.
 func (s *State) goOnline() []turn.Timer {
 	s.online = true
-	s.gracePeriodEnd, s.offlineWhenSettled = 0, false // cancels both ways of going offline: their timers now do nothing
+	s.gracePeriodEnd, s.offlineWhenSettled = 0, false // a pending timer for going offline now does nothing
 	if s.publishedOnline {
 		return nil
 	}
@@ -95,12 +94,12 @@ func (s *State) publishPresence(t turn.Turn, _ *presenceTimer) (turn.Outcome, er
 	s.publishedOnline, s.publishingPresence, s.reportedAt = s.online, true, t.Now
 	online, communities := s.online, s.communities
 	if len(communities) == 0 {
-		return s.presenceReported(online, nil, nil), nil // no communities, so no answers
+		return s.publishAfterAnswers(online, nil, nil), nil // no communities, so no answers
 	}
 	out := turn.Outcome{
 		Asks: make([]turn.Ask, len(communities)),
 		OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
-			return s.presenceReported(online, communities, answers), nil
+			return s.publishAfterAnswers(online, communities, answers), nil
 		},
 	}
 	for i, id := range communities {
@@ -109,9 +108,9 @@ func (s *State) publishPresence(t turn.Turn, _ *presenceTimer) (turn.Outcome, er
 	return out, nil
 }
 
-// presenceReported runs when the communities have answered, and publishes the event to them and to friends and groups.
+// publishAfterAnswers publishes the presence event to the communities, which have answered, and to friends and groups.
 // If every community knew the presence already, an earlier activation has published it, and nothing is published.
-func (s *State) presenceReported(online bool, communities []protocol.CommunityID, answers []turn.Answer) turn.Outcome {
+func (s *State) publishAfterAnswers(online bool, communities []protocol.CommunityID, answers []turn.Answer) turn.Outcome {
 	topics := []protocol.Topic{protocol.UserTopic(s.id)}
 	mustPublish := len(communities) == 0 // without communities, nobody can say that it is already known
 	for i, a := range answers {
@@ -124,8 +123,8 @@ func (s *State) presenceReported(online bool, communities []protocol.CommunityID
 	if !mustPublish {
 		return s.endPublishing(turn.Outcome{})
 	}
-	// A deleted account must not return a Commit: its outcome also closes the sockets, and package turn ignores that next
-	// to a Commit. So friends and groups are not read. The actor that deletes the account notifies the groups instead.
+	// When the account is deleted, the handler adds CloseSockets to this outcome. Package turn would ignore that field in
+	// an outcome with a Commit, so friends and groups are not read. The actor that deletes the account notifies the groups.
 	if s.noAccount {
 		return s.endPublishing(s.presenceEvent(online, topics))
 	}

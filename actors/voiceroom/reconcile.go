@@ -68,7 +68,8 @@ func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome
 		return turn.Outcome{}
 	}
 	maps.DeleteFunc(s.claims, func(_ protocol.UserID, c claim) bool { return elapsed(t.Now, c.at) > claimLifetime })
-	r := &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now, toRemove: s.toRemove, notRemoved: s.toRemove}
+	r := &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now, toRemove: s.toRemove}
+	r.notRemoved = r.toRemove // nobody is removed yet; stays so if the reconciliation fails early
 	s.reconciling, s.repeat, s.toRemove = true, false, nil
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
 		ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
@@ -110,15 +111,15 @@ func (r *reconciliation) run(ctx context.Context) error {
 		}
 		r.assignedHere = true
 	}
-	users := r.identify(participants)
-	allowed, err := r.authorize(ctx, users)
+	listedUsers := r.identify(participants)
+	allowed, err := r.authorize(ctx, listedUsers)
 	if err != nil {
 		return err
 	}
 	if r.outage == nil {
-		r.enforceAll(ctx, users, allowed)
+		r.enforceAll(ctx, listedUsers, allowed)
 	}
-	joined := r.addUsers(users, allowed)
+	joined := r.addUsers(listedUsers, allowed)
 	r.keepMissing()
 	slices.SortFunc(r.users, func(a, b protocol.VoiceUser) int {
 		return cmp.Or(cmp.Compare(a.JoinedAt, b.JoinedAt), slices.Compare(a.ID[:], b.ID[:]))
@@ -203,6 +204,7 @@ func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID
 	r.enforceErr = errors.Join(errs...)
 }
 
+// enforce corrects the mute state of a user who stays, or removes a user who does not.
 func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stays bool) error {
 	ctx, cancel := context.WithTimeout(ctx, enforceTimeout)
 	defer cancel()
@@ -220,7 +222,6 @@ func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stay
 }
 
 // addUsers adds the allowed users to the result, and returns those who have newly joined and so must leave any other call.
-// A user who has only a claim, or who said that they left, does not count as joined: they might be in another call by now.
 func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.UserID]protocol.VoiceUser) (joined []protocol.UserID) {
 	r.connections, r.deafened = map[protocol.UserID]string{}, map[protocol.UserID]bool{}
 	for _, id := range users {
@@ -234,10 +235,11 @@ func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.
 		if saidLeft && hiddenUntil > r.startedAt {
 			continue
 		}
+		mayHaveMovedOn := saidLeft || r.noParticipants // a user who left, or has only a claim, may be in a newer call
 		u.JoinedAt = participant.JoinedAt
 		if i := indexOf(r.room.users, id); i >= 0 {
 			u.JoinedAt = r.room.users[i].JoinedAt
-		} else if onlyClaimed := r.noParticipants; !saidLeft && !onlyClaimed {
+		} else if !mayHaveMovedOn {
 			joined = append(joined, id)
 		}
 		r.users = append(r.users, u)
@@ -273,7 +275,7 @@ func (r *reconciliation) isStillShown(missingSince protocol.Instant) bool {
 }
 
 func (r *reconciliation) store(ctx context.Context, joined []protocol.UserID) (err error) {
-	if len(r.users) == 0 && len(r.room.users) == 0 { // Postgres has none either
+	if len(r.users) == 0 && len(r.room.users) == 0 { // the call was empty and still is
 		return nil
 	}
 	r.otherCalls, err = r.room.db.StoreVoiceMembers(ctx, r.room.id, r.users, joined)
@@ -346,10 +348,10 @@ func (s *State) scheduleNext(t turn.Turn, completed *reconciliation) []turn.Time
 	if len(s.missingSince) > 0 {
 		after = min(after, missingTolerance)
 	}
-	// Reconcile Config.LeaveTime after a user left (another tab might still be connected), and when a timeout ends (to unmute).
-	deadlines := slices.Concat(slices.Collect(maps.Values(s.leaving)), slices.Collect(maps.Values(s.timeouts)))
-	for _, deadline := range deadlines {
-		after = min(after, max(elapsed(deadline, t.Now), 0)) // the time from now to the deadline
+	// Reconcile when a user who left may be shown again, and when a timeout ends. applyResult has dropped older deadlines.
+	for _, deadline := range slices.AppendSeq(slices.Collect(maps.Values(s.leaving)), maps.Values(s.timeouts)) {
+		untilDeadline := time.Duration(deadline-t.Now) * time.Millisecond
+		after = min(after, max(untilDeadline, 0))
 	}
 	return s.schedule(t.Now, after)
 }

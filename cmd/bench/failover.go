@@ -106,8 +106,10 @@ func (s *setup) startCluster(ctx context.Context, nodes *[]*server) {
 	*nodes = append(*nodes, first)
 	url := s.databaseURL(ctx)
 	for i := 1; i < failoverNodes; i++ {
-		*nodes = append(*nodes, startServer(ctx, s.binary, filepath.Join(s.dataDir, "node"+strconv.Itoa(i)),
-			"--database-url", url, "--cluster-listen", must(freeport.Addr()), "--join", firstClusterAddr))
+		ownDataDir := filepath.Join(s.dataDir, "node"+strconv.Itoa(i)) // s.startServer would use that of the first node
+		node := startServer(ctx, s.binary, ownDataDir,
+			"--database-url", url, "--cluster-listen", must(freeport.Addr()), "--join", firstClusterAddr)
+		*nodes = append(*nodes, node)
 	}
 	for first.stats(ctx).Nodes < failoverNodes {
 		check(pause(ctx, 100*time.Millisecond))
@@ -124,10 +126,12 @@ func (s *setup) sendDuring(ctx context.Context, node *server, action func()) *cl
 	var all errgroup.Group
 	start := time.Now()
 	for i := range latencies {
-		schedule := sendSchedule{channel: s.generalChannel, first: start, interval: generalInterval, count: &s.generalMessages}
+		var schedule sendSchedule
 		if hasPrivateChannel := i < senders; hasPrivateChannel {
-			first := start.Add(senderInterval / senders * time.Duration(i)) // so that the senders take turns
-			schedule = sendSchedule{channel: s.senderChannels[i], first: first, interval: senderInterval, count: new(0)}
+			firstDue := start.Add(senderInterval / senders * time.Duration(i)) // so that the senders take turns
+			schedule = sendSchedule{channel: s.senderChannels[i], firstDue: firstDue, interval: senderInterval, count: new(0)}
+		} else {
+			schedule = sendSchedule{channel: s.generalChannel, firstDue: start, interval: generalInterval, count: &s.generalMessages}
 		}
 		all.Go(func() error {
 			return catch(func() { s.sendOnSchedule(sending, node, s.users[i].token, schedule, &latencies[i]) })
@@ -146,7 +150,7 @@ func (s *setup) sendDuring(ctx context.Context, node *server, action func()) *cl
 // sendSchedule says when a user sends messages to a channel.
 type sendSchedule struct {
 	channel  string
-	first    time.Time
+	firstDue time.Time
 	interval time.Duration
 	count    *int // messages sent so far; gives each message its number
 }
@@ -157,7 +161,7 @@ func (s *setup) sendOnSchedule(ctx context.Context, node *server, token string, 
 	latency *client.Histogram) {
 	conn := dialHTTP(context.WithoutCancel(ctx), node.addr)
 	defer conn.close()
-	for due := schedule.first; ; due = due.Add(schedule.interval) {
+	for due := schedule.firstDue; ; due = due.Add(schedule.interval) {
 		if pause(ctx, time.Until(due)) != nil {
 			return // the measurement has ended
 		}

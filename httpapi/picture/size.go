@@ -61,9 +61,10 @@ func readHeader(in io.Reader) (header, error) {
 		_, tiff, _ := bytes.Cut(start, exifHeader) // the EXIF data, which have the format TIFF, follow the text "Exif"
 		h.orientation = readOrientation(tiff)
 	case "png":
-		beforePixels, _, _ := bytes.Cut(start, []byte("IDAT")) // the chunk IDAT has the pixels, and acTL marks an animation
+		beforePixels, _, _ := bytes.Cut(start, []byte("IDAT")) // the chunk IDAT has the pixels
 		_, tiff, _ := bytes.Cut(beforePixels, []byte("eXIf"))
-		h.orientation, h.isAnimated = readOrientation(tiff), bytes.Contains(beforePixels, []byte("acTL"))
+		h.orientation = readOrientation(tiff)
+		h.isAnimated = bytes.Contains(beforePixels, []byte("acTL")) // the chunk "animation control"
 	case "gif":
 		h.isAnimated = true // assumed: nearly all GIFs are, and checking would mean reading the whole file
 	}

@@ -29,8 +29,8 @@ var fastSettings = map[string]string{
 	"max_connections":  "600",
 	"shared_buffers":   "64MB",
 	"max_wal_size":     "256MB",
-	// New databases have no statistics, so Postgres scans whole tables until autovacuum has run. So it runs often.
-	// It should not run even more often, because each run starts a process for every database.
+	// Postgres scans whole tables in a new database until autovacuum has collected statistics, so the pause is short.
+	// An even shorter pause would be costly: each run of autovacuum starts a process for every database.
 	"autovacuum_naptime":           "15s",
 	"autovacuum_vacuum_cost_delay": "0",
 }
@@ -99,8 +99,8 @@ var sharedServer = sync.OnceValues(func() (string, error) {
 	return server.URL(), nil
 })
 
-// Dir returns an empty directory for an embedded Postgres, which is deleted when the test ends. If root runs the tests,
-// Postgres runs as another user. Outside Linux that user needs access to the parent directories, which t.TempDir denies.
+// Dir returns an empty directory for an embedded Postgres, which is deleted when the test ends. Use it instead of
+// t.TempDir: if root runs the tests, Postgres runs as another user, who cannot enter a t.TempDir outside Linux.
 func Dir(t testing.TB) string {
 	t.Helper()
 	parent, err := sharedDir()

@@ -56,21 +56,21 @@ func Recover(dir string) (*Buffer, error) {
 // recoverSegment describes a segment from its file and its entry in index.json, if any. ok is false if it is unusable.
 func (b *Buffer) recoverSegment(number uint32, entry Segment) (s Segment, ok bool) {
 	s = Segment{Number: number, Discontinuous: entry.Discontinuous, Began: entry.Began}
-	header, err := fmp4.ReadSegmentIndex(filepath.Join(b.dir, s.Name())) // the file's own list of its frames (samples)
+	content, err := fmp4.ReadSegmentIndex(filepath.Join(b.dir, s.Name())) // lists the frames (samples) in the file
 	if err != nil {
 		return s, false
 	}
-	_ = header.File.Close()                                          // ReadSegmentIndex leaves the file open
-	if header.Sequence != number || len(header.Video.Samples) == 0 { // the file contains another segment, or no video
+	_ = content.File.Close()                                           // ReadSegmentIndex leaves the file open
+	if content.Sequence != number || len(content.Video.Samples) == 0 { // the file contains another segment, or no video
 		return s, false
 	}
-	for init := range b.inits { // find the highest initialisation segment number up to the segment's own
+	for init := range b.inits { // with init-1, init-5 and init-9, segment 7 uses init-5
 		if init <= number {
 			s.Init = max(s.Init, init)
 		}
 	}
-	s.Start, s.Duration = int64(header.Video.Start), int64(header.Video.Duration())
-	s.StartsWithKeyFrame, s.Size = header.Video.Samples[0].IsKey, header.Size
+	s.Start, s.Duration = int64(content.Video.Start), int64(content.Video.Duration())
+	s.StartsWithKeyFrame, s.Size = content.Video.Samples[0].IsKey, content.Size
 	return s, b.inits[s.Init] != nil // false if its initialisation segment is missing or damaged
 }
 

@@ -22,7 +22,7 @@ func (s *Server) Forwarder(locate func(context.Context, *Token) (string, error))
 			http.Error(w, "invalid token", http.StatusUnauthorized)
 			return
 		}
-		stopCounting := protocol.PeerOf(r.Context()).CountSocket() // each client address may have only so many WebSockets
+		stopCounting := protocol.PeerOf(r.Context()).CountSocket() // counts toward the WebSocket limit of the address
 		defer stopCounting()
 		apiURL, locateErr := locate(r.Context(), &token)
 		if errors.Is(locateErr, protocol.ErrForbidden) {

@@ -75,11 +75,11 @@ func (u *user) run(ctx context.Context) {
 func (u *user) act(ctx context.Context) error {
 	channel := u.test.fixture.channel
 	pagePath := "/api/messages/channel/" + channel + "?limit=50"
-	begin := time.Now()
+	readStart := time.Now()
 	if err := u.account.call(ctx, "GET", pagePath, nil /* body */, nil /* reply */); err != nil {
 		return err
 	}
-	u.test.latencies.add(history, time.Since(begin))
+	u.test.latencies.add(history, time.Since(readStart))
 	if err := u.socket.Emit("typingStart", map[string]string{"channelId": channel}); err != nil {
 		return err
 	}
@@ -90,13 +90,14 @@ func (u *user) act(ctx context.Context) error {
 	// is already deleting the user.
 	sendCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), requestTimeout)
 	defer cancel()
-	begin = time.Now()
-	sentAt := begin.Sub(u.test.begin)
-	messageID, err := u.socket.SendMessage(sendCtx, channel, sentMark+strconv.FormatInt(sentAt.Nanoseconds(), 10))
+	sendStart := time.Now()
+	sinceTestBegan := sendStart.Sub(u.test.begin)
+	text := sentMark + strconv.FormatInt(sinceTestBegan.Nanoseconds(), 10)
+	messageID, err := u.socket.SendMessage(sendCtx, channel, text)
 	if err != nil {
 		return fmt.Errorf("send a message: %w", err)
 	}
-	u.test.latencies.add(storage, time.Since(begin))
+	u.test.latencies.add(storage, time.Since(sendStart))
 	if err := ctx.Err(); err != nil {
 		return err
 	}

@@ -25,10 +25,10 @@ func (t *track) isAudio() bool { return t.channels > 0 }
 
 // box encodes a trak box. dataOffset is where the data of all tracks starts in the file.
 func (t *track) box(dataOffset int64) []byte {
-	handler, volume := "vide", int16(0)
+	trackType, volume := "vide", int16(0)                // "vide" is video, "soun" is sound
 	mediaHeader := box(&mp4.Vmhd{FullBox: withFlags(1)}) // a vmhd box must have flags 1
 	if t.isAudio() {
-		handler, mediaHeader, volume = "soun", box(&mp4.Smhd{}), 0x100 // full volume
+		trackType, mediaHeader, volume = "soun", box(&mp4.Smhd{}), 0x100 // full volume
 	}
 	var width, height int
 	for _, p := range t.descriptions {
@@ -46,7 +46,7 @@ func (t *track) box(dataOffset int64) []byte {
 		t.editList(),
 		box(&mp4.Mdia{},
 			box(&mp4.Mdhd{Timescale: t.rate, DurationV0: duration, Language: [3]byte{'u', 'n', 'd'}}), // und: undetermined
-			box(&mp4.Hdlr{HandlerType: [4]byte([]byte(handler))}),
+			box(&mp4.Hdlr{HandlerType: [4]byte([]byte(trackType))}),
 			box(&mp4.Minf{},
 				mediaHeader,
 				box(&mp4.Dinf{}, box(&mp4.Dref{EntryCount: 1}, box(&mp4.Url{FullBox: withFlags(mp4.UrlSelfContained)}))),
@@ -107,7 +107,7 @@ func (t *track) keyFrames() []byte {
 	return tableBox("stss", noFlags, len(numbers), numbers)
 }
 
-// samplesOfChunks lists a chunk's number (from 1), sample count and description. An entry holds until the next one.
+// samplesOfChunks lists each chunk's number (from 1), sample count and description. It omits a chunk like the previous one.
 func (t *track) samplesOfChunks() []byte {
 	var list []uint32
 	for i, c := range t.chunks {

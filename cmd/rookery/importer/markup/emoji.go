@@ -20,8 +20,8 @@ var emojiByName = sync.OnceValue(func() map[string]string {
 	return characters
 })
 
-// tones are the skin tones with their numbers at Slack and their names at Mattermost. Emoji takes the first suffix that
-// fits, so a name such as _medium_light_skin_tone must come before _light_skin_tone.
+// tones are the skin tones with their numbers at Slack and their names at Mattermost. The first suffix that fits
+// is used, so _medium_light_skin_tone must come before _light_skin_tone.
 var tones = []struct{ suffix, character string }{
 	{"::skin_tone_2", "🏻"}, {"::skin_tone_3", "🏼"}, {"::skin_tone_4", "🏽"}, {"::skin_tone_5", "🏾"}, {"::skin_tone_6", "🏿"},
 	{"_medium_light_skin_tone", "🏼"}, {"_medium_dark_skin_tone", "🏾"},
