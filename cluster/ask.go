@@ -36,7 +36,7 @@ func (n *Node) AskNode(ctx context.Context, nodeID, name string, msg any) (any, 
 		if m == nil {
 			return askResult{status: statusDone, err: protocol.ErrUnavailable}
 		}
-		return n.askMember(ctx, m, actorKey{id: name}, &outgoing)
+		return n.askMember(ctx, m, actorKey{id: name}, &outgoing) // a named actor has no kind
 	})
 }
 
@@ -93,7 +93,7 @@ func (n *Node) askUntilAnswered(ctx context.Context, try func(context.Context) a
 		defer cancel()
 	}
 	n.counters.asks.Add(1)
-	failure := protocol.ErrUnavailable // returned if no try succeeds
+	errIfUnanswered := protocol.ErrUnavailable // as long as no try can have reached the actor
 	for {
 		result := try(ctx)
 		switch result.status {
@@ -103,20 +103,20 @@ func (n *Node) askUntilAnswered(ctx context.Context, try func(context.Context) a
 			}
 			return result.reply, result.err
 		case statusFull: // the actor or its node is overloaded, and retries would make that worse
-			return nil, failure
+			return nil, errIfUnanswered
 		case statusUnknownKind:
 			return nil, protocol.ErrInternal
 		case statusLost: // the actor stopped, or its node did not respond; try again
-			failure = protocol.ErrDeadline // because the actor may have handled the message
+			errIfUnanswered = protocol.ErrDeadline // because the actor may have handled the message
 		case statusNotHere: // the actor is not on the node that was asked; try again
 		}
 		n.counters.retries.Add(1)
 		select {
 		case <-time.After(30*time.Millisecond + rand.N(70*time.Millisecond)): // random, as many asks may fail together
-		case <-n.ctx.Done():
-			return nil, failure
+		case <-n.ctx.Done(): // this node stops
+			return nil, errIfUnanswered
 		case <-ctx.Done():
-			return nil, failure
+			return nil, errIfUnanswered
 		}
 	}
 }
@@ -141,7 +141,7 @@ func (n *Node) askMember(ctx context.Context, m *Member, key actorKey, outgoing 
 	if m.isSelf {
 		pending := newPendingAsk()
 		delivery := n.deliver(key, &receivedAsk{message: outgoing.value, localAsker: pending})
-		if isDelivered := delivery == statusDone; !isDelivered {
+		if delivery != statusDone { // the ask has not reached the actor's mailbox
 			return askResult{status: delivery}
 		}
 		return n.awaitAnswer(ctx, pending, nil) // no resend: a local ask gets a result even if the actor stops

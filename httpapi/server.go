@@ -84,10 +84,10 @@ func New(cfg Config) *Server {
 	if cfg.APIDocs {
 		s.docs = sync.OnceValue(func() *apiDocs { return newAPIDocs(s.cfg) })
 	}
-	s.exports = newTransferSlots(maxExports, maxExports /* one user can take all slots */, errManyExports)
+	s.exports = newTransferSlots(maxExports /* per node */, maxExports /* per user */, errManyExports)
 	s.uploads = newTransferSlots(nodeUploads, userUploads, errManyUploads)
-	s.uploadTimePer128KiB = timePer128KiB
 	s.downloads = newTransferSlots(nodeDownloads, userDownloads, errManyDownloads)
+	s.uploadTimePer128KiB = timePer128KiB
 	s.pictures = newPictureScaler(s.cfg.Blobs)
 	s.addRoutes()
 	s.pending.requestTimeout = firstRequestTimeout // how long a shutdown waits for the first request of a new connection
@@ -108,7 +108,7 @@ func (s *Server) addRoutes() {
 		}
 		r := &route{
 			name: op.Name, limits: limitsOf[op.Rate],
-			perNetwork:   op.Rate == protocol.RateCapture,                     // clips are limited per network, not per user
+			perNetwork:   op.Rate == protocol.RateCapture,                     // capturing a clip is limited per network
 			public:       op.Public || op.Name == protocol.SessionLogout.Name, // logout also works with an expired token
 			acceptsLinks: slices.Contains(linkedOperations, op.Name),          // a signed link can replace the token
 			rawBody:      op.Multipart != "" || op.Receives != "",             // the request contains a file
@@ -130,16 +130,17 @@ func (s *Server) addRoutes() {
 	addPage := func(path string, limits []Limit, h handler) {
 		s.router.add("GET", path, &route{name: path, handler: h, limits: limits, public: true})
 	}
-	// Load balancers request some of these pages every few seconds, so those pages have no rate limits (nil).
-	addPage("/", nil, s.serveFront)
-	addPage("/reset", limitsOf[protocol.RateDefault], s.serveResetPage)
-	addPage("/healthz", nil, s.serveAlive)
-	addPage("/readyz", nil, s.serveReady)
-	addPage("/api", limitsOf[protocol.RateDefault], s.serveHello)
-	addPage("/api/health", nil, s.serveHealth)
+	defaultLimits := limitsOf[protocol.RateDefault]
+	var noLimits []Limit // load balancers request some pages every few seconds
+	addPage("/", noLimits, s.serveFront)
+	addPage("/reset", defaultLimits, s.serveResetPage)
+	addPage("/healthz", noLimits, s.serveAlive)
+	addPage("/readyz", noLimits, s.serveReady)
+	addPage("/api", defaultLimits, s.serveHello)
+	addPage("/api/health", noLimits, s.serveHealth)
 	if s.docs != nil {
-		addPage(documentPath, limitsOf[protocol.RateDefault], s.serveDocument)
-		addPage(docsPath, nil, s.serveDocs)
+		addPage(documentPath, defaultLimits, s.serveDocument) // the OpenAPI document
+		addPage(docsPath, noLimits, s.serveDocs)              // the HTML page that shows it
 	}
 	for _, extra := range s.cfg.Routes {
 		s.router.add(extra.Method, extra.Path, &route{

@@ -32,8 +32,8 @@ const (
 	migrationRetry  = 5 * time.Second
 	codeLockTimeout = "55P03" // the SQLSTATE of such a migration's error
 
-	// migrationConns is how many connections package goose needs to run a migration without a transaction. They come on
-	// top of the pool, but the pool is nearly empty during a migration. So the process stays within its connection limit.
+	// migrationConns is how many connections package goose needs to run a migration without a transaction. They are not
+	// part of the pool. The process still stays within its connection limit, because the pool has few connections then.
 	migrationConns = 2
 )
 
@@ -136,7 +136,7 @@ const versionTable = "schema_migration" // in which package goose records the nu
 // A server cannot use the schema if its newest migration is below the number in the comment. See migrations/README.md.
 const compatibilityComment = "oldest compatible schema: %d"
 
-// selectTables lists the tables and views in the schema that the server uses, without those of extensions.
+// selectTables lists the tables and views in the schema that the server uses, without those of extensions (deptype 'e').
 var selectTables = query(`
 	SELECT c.relname FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace
 	WHERE n.nspname = current_schema() AND c.relkind IN ('r', 'p', 'v', 'm', 'f') -- all kinds of tables and views
@@ -164,24 +164,24 @@ func (db *DB) refuseForeignDatabase(ctx context.Context) error {
 // schema still supports this server, checkVersion only logs that: servers of the previous release must be able to start
 // during an upgrade, and when the operator goes back to that release.
 func (db *DB) checkVersion(ctx context.Context, provider *goose.Provider) error {
-	schema, own, err := provider.GetVersions(ctx) // the newest applied migration, and the newest one of this server
+	applied, known, err := provider.GetVersions(ctx) // the newest migration in the database, and in this server
 	if err != nil {
 		return OneLine(fmt.Errorf("read the version of the schema: %w", err))
 	}
-	if schema <= own {
+	if applied <= known {
 		return nil
 	}
 	var comment string
 	if err := db.pool.QueryRow(ctx, selectCompatibility).Scan(&comment); err != nil {
 		return OneLine(fmt.Errorf("read which servers can use the schema: %w", err))
 	}
-	var oldest int64
-	_, err = fmt.Sscanf(comment, compatibilityComment, &oldest) // fails if no migration has set a limit
-	if err == nil && own < oldest {
+	var oldestCompatible int64
+	_, err = fmt.Sscanf(comment, compatibilityComment, &oldestCompatible) // fails if no migration has set a limit
+	if err == nil && known < oldestCompatible {
 		return fmt.Errorf("a newer Rookery has upgraded the database, and this one is too old for it: "+
 			"start a newer one, or restore a backup from before the upgrade "+
-			"(the schema is %d and needs a server of schema %d, this one has %d)", schema, oldest, own)
+			"(the schema is %d and needs a server of schema %d, this one has %d)", applied, oldestCompatible, known)
 	}
-	db.log.Warn("a newer Rookery has upgraded the database, this one can still use it", "schema", schema, "own", own)
+	db.log.Warn("a newer Rookery has upgraded the database, this one can still use it", "schema", applied, "own", known)
 	return nil
 }

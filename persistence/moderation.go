@@ -109,9 +109,9 @@ func (db *DB) IsInstanceOwner(ctx context.Context, user protocol.UserID) (bool, 
 	return readValue[bool](ctx, db, "read role of "+user.String(), selectIsInstanceOwner, user)
 }
 
-// selectBansOrTimeouts returns the query for up to $4 rows of the community $1, after the row $3. $2 is the current time.
-// b is the ban or timeout, u its target user, and o the moderator.
-func selectBansOrTimeouts(table, condition string) string {
+// banOrTimeoutListQuery builds the query for one page. $1 is the community, $2 the current time, $3 the last row of the
+// previous page (p) and $4 the limit. b is the ban or timeout, u its target user, and o the moderator.
+func banOrTimeoutListQuery(table, condition string) string {
 	return query(`
 		SELECT b.id, b.community_id, b.user_id, b.moderator_id, b.reason, b.created_at, b.expires_at, ` + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
 		FROM ` + table + ` b LEFT JOIN app_user u ON u.id = b.user_id LEFT JOIN app_user o ON o.id = b.moderator_id
@@ -121,8 +121,8 @@ func selectBansOrTimeouts(table, condition string) string {
 }
 
 var (
-	selectBanList       = selectBansOrTimeouts("community_ban", `b.active AND (b.expires_at IS NULL OR b.expires_at > $2)`)
-	selectTimeoutList   = selectBansOrTimeouts("community_timeout", `b.expires_at > $2`)
+	selectBanList       = banOrTimeoutListQuery("community_ban", `b.active AND (b.expires_at IS NULL OR b.expires_at > $2)`)
+	selectTimeoutList   = banOrTimeoutListQuery("community_timeout", `b.expires_at > $2`)
 	selectTimeoutReason = query(`SELECT reason FROM community_timeout WHERE community_id = $1 AND user_id = $2`)
 
 	// In selectModerationLog, u is the target user and o the moderator. Either user may be missing.
@@ -138,13 +138,13 @@ var (
 
 // joinedUserColumns returns the columns of a protocol.PublicUser for a LEFT JOIN, which gives nulls for a missing user.
 // Three Go fields cannot hold null, so their columns get a default: u.role becomes coalesce(u.role, ...).
-func joinedUserColumns(table string) string {
-	username, role, placeholder := table+".username", table+".role", table+".placeholder"
-	return strings.NewReplacer(username, "coalesce("+username+", '')", role, "coalesce("+role+", '')",
-		placeholder, "coalesce("+placeholder+", false)").Replace(userColumns(table))
+func joinedUserColumns(alias string) string {
+	columns := strings.ReplaceAll(userColumns(alias), alias+".username", "coalesce("+alias+".username, '')")
+	columns = strings.ReplaceAll(columns, alias+".role", "coalesce("+alias+".role, '')")
+	return strings.ReplaceAll(columns, alias+".placeholder", "coalesce("+alias+".placeholder, false)")
 }
 
-// scanWithUsers scans the first columns into fields, and the rest into user and moderator. A missing user stays nil.
+// scanWithUsers scans a row whose columns are in the order: fields, user, moderator. A missing user or moderator stays nil.
 func scanWithUsers(row pgx.CollectableRow, user, moderator **protocol.PublicUser, fields ...any) error {
 	var u, mod protocol.PublicUser
 	err := row.Scan(fieldsOf(append(fields, &u, &mod)...)...)

@@ -81,21 +81,21 @@ func applyProfile(ctx context.Context, tx pgx.Tx, u *protocol.PublicUser, c Prof
 		u.DisplayName = &u.Username
 	}
 	u.Bio, u.Status = c.Bio.Or(u.Bio), c.Status.Or(u.Status)
+	changePicture := func(purpose string, before, after *protocol.FileID) error { // a nil ID means no picture
+		if sameFile(before, after) {
+			return nil
+		}
+		if before != nil {
+			replaced = append(replaced, *before)
+		}
+		return checkPicture(ctx, tx, after, u.ID, purpose, protocol.CommunityID{} /* for no community */)
+	}
 	avatar, banner := c.Avatar.Or(u.AvatarID), c.Banner.Or(u.BannerID)
-	pictures := []struct {
-		kind          string
-		before, after *protocol.FileID // nil: no picture
-	}{{protocol.FileUserAvatar, u.AvatarID, avatar}, {protocol.FileUserBanner, u.BannerID, banner}}
-	for _, p := range pictures {
-		if sameFile(p.before, p.after) {
-			continue
-		}
-		if err := checkPicture(ctx, tx, p.after, u.ID, p.kind, protocol.CommunityID{} /* for no community */); err != nil {
-			return nil, err
-		}
-		if p.before != nil {
-			replaced = append(replaced, *p.before)
-		}
+	if err := changePicture(protocol.FileUserAvatar, u.AvatarID, avatar); err != nil {
+		return nil, err
+	}
+	if err := changePicture(protocol.FileUserBanner, u.BannerID, banner); err != nil {
+		return nil, err
 	}
 	u.AvatarID, u.BannerID = avatar, banner
 	return replaced, nil

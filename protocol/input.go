@@ -46,7 +46,7 @@ func WithPeer(ctx context.Context, p Peer) context.Context {
 func PeerOf(ctx context.Context) Peer {
 	p, _ := ctx.Value(peerKey{}).(Peer)
 	if p.CountSocket == nil {
-		p.CountSocket = func() func() { return func() {} }
+		p.CountSocket = func() (release func()) { return func() {} }
 	}
 	return p
 }

@@ -69,7 +69,7 @@ type Machine struct {
 // Requests about storage.
 type (
 	// ListStorage returns the users who use at least MinPercentUsed of their quota, those with the highest percentage first.
-	// It leaves out the first Skip users, and returns at most Take. The rule queryOffset allows 0, but queryInt does not.
+	// It leaves out the first Skip users, and returns at most Take. The rule queryOffset accepts any integer from 0 up.
 	ListStorage struct {
 		Skip           int `query:"skip" json:"skip" rule:"queryOffset=0"`
 		Take           int `query:"take" json:"take" rule:"queryInt=20"`

@@ -22,32 +22,32 @@ const (
 // every few minutes. If the reply says that the presence has changed, the user's actor publishes the change.
 func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (turn.Outcome, error) {
 	if !s.roster.has(report.User) {
-		out := turn.Outcome{Reply: s.countOnline()}
+		out := turn.Outcome{Reply: s.presenceAnswer()}
 		if report.Online { // the user's actor does not know yet that the user has left or the community was deleted
 			out.Messages = []turn.Message{toUser(report.User, &protocol.NotMember{Community: s.id})}
 		}
 		return out, nil
 	}
-	// A member's first report always counts as a change. Until then, s.online has only an estimate, which the community
-	// made when it loaded. Clients may show something else.
+	// A member's first report counts as a change: when the community loads, it only estimates who is online, and clients
+	// may show something else.
 	previousReportAt, wasOnline := s.online[report.User]
 	var changed bool
 	if report.Online {
 		s.online[report.User] = t.Now
-		wasEstimate := previousReportAt <= s.loadedAt // estimated entries have the time loadedAt
-		changed = !wasOnline || wasEstimate
+		isFirstReport := previousReportAt <= s.loadedAt // an estimate has the time loadedAt
+		changed = !wasOnline || isFirstReport
 	} else {
 		delete(s.online, report.User)
-		mayBeFirstReport := t.Now-s.loadedAt < milliseconds(presenceStaleAfter) // offline members have no entry that tells
+		mayBeFirstReport := t.Now-s.loadedAt < milliseconds(presenceStaleAfter) // s.online keeps no offline reports
 		changed = wasOnline || mayBeFirstReport
 	}
-	answer := s.countOnline()
+	answer := s.presenceAnswer()
 	answer.Changed = changed
 	return turn.Outcome{Reply: answer}, nil
 }
 
 func (s *State) answerOnlineCount(turn.Turn, *protocol.AskOnlineCount) (turn.Outcome, error) {
-	return turn.Outcome{Reply: s.countOnline()}, nil
+	return turn.Outcome{Reply: s.presenceAnswer()}, nil
 }
 
 // answerOnlineMembers replies with those of m.Users who are online. If m.Users is nil, it replies with all online members.
@@ -78,8 +78,8 @@ func toUser(user protocol.UserID, msg any) turn.Message {
 	return turn.Message{Kind: protocol.KindUser, ID: user.String(), Msg: msg}
 }
 
-// countOnline returns the answer to a user's actor. If TooManyOnline is set, the actor publishes no changes of presence.
-func (s *State) countOnline() *protocol.PresenceAnswer {
+// presenceAnswer says how many members are online. If TooManyOnline is set, a user's actor publishes no changes of presence.
+func (s *State) presenceAnswer() *protocol.PresenceAnswer {
 	return &protocol.PresenceAnswer{Online: len(s.online), TooManyOnline: len(s.online) > maxOnlineForPresenceEvents}
 }
 

@@ -30,7 +30,7 @@ type request struct {
 	err             error
 }
 
-// actorKind returns the kind of actor that executes the request (op.Home). "" means that the request may run in any order.
+// actorKind returns the kind of actor that executes the request, or "" if the request need not wait for earlier ones.
 func (r *request) actorKind() protocol.Kind {
 	switch {
 	case r.op.Home == protocol.KindEdge, r.op.Key == protocol.KeyNew: // needs no actor, or creates a new one
@@ -45,7 +45,7 @@ func (r *request) actorKind() protocol.Kind {
 // requests are the unanswered requests of a connection, in the order in which the client sent them.
 type requests struct {
 	list []*request // used only by the connection's actor
-	// hasWaiting: a request may be waiting. If so, a goroutine that has delivered its request wakes the connection's actor.
+	// While hasWaiting is set, each delivery of a request wakes the connection's actor, which starts the waiting requests.
 	hasWaiting atomic.Bool
 }
 
@@ -53,7 +53,7 @@ type requests struct {
 func (q *requests) add(r *request) {
 	q.list = append(q.list, r)
 	if len(q.list) > 1 {
-		q.hasWaiting.Store(true) // set early: an earlier request may be delivered while startRunnable runs
+		q.hasWaiting.Store(true) // before startRunnable checks r, so that no delivery after the check is missed
 	}
 }
 

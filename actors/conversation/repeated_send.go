@@ -51,11 +51,11 @@ func (s *recentSends) expire(now protocol.Instant, limit int) {
 }
 
 // find returns the message that the author has already sent with this id or nonce.
-func (s *recentSends) find(author protocol.UserID, id protocol.MessageID, nonce string, now protocol.Instant) (first protocol.MessageID, ok bool) {
+func (s *recentSends) find(author protocol.UserID, id protocol.MessageID, nonce string, now protocol.Instant) (protocol.MessageID, bool) {
 	s.expire(now, maxSends)
-	first, ok = s.byKey[sendKey{author: author, message: id}]
+	original, ok := s.byKey[sendKey{author: author, message: id}]
 	if !ok && nonce != "" {
-		first, ok = s.byKey[sendKey{author: author, nonce: nonce}]
+		original, ok = s.byKey[sendKey{author: author, nonce: nonce}]
 	}
-	return first, ok
+	return original, ok
 }

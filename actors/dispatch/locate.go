@@ -20,8 +20,7 @@ import (
 //	channel.list {"communityId": ...}    LocateDirect: the actor with this id
 //
 // For an unknown id, no actor can check the caller's permission. So the caller gets ErrForbidden, which hides whether
-// the id exists. The caller gets the real error only if the operation is in revealsUnknownIDs, or if the caller is
-// permitted for every id, like an instance owner.
+// the id exists. Exceptions are the operations in revealsUnknownIDs, and callers who are permitted whatever the id is.
 func (d *Dispatcher) locate(ctx context.Context, p *plan, caller protocol.Caller, req decoded) (kind protocol.Kind, actor string, err error) {
 	kind = p.op.Home  // the kind of actor that normally handles the operation
 	switch p.op.Key { // three special keys name no request field
@@ -78,11 +77,11 @@ var revealsUnknownIDs = map[string]bool{
 	protocol.NotificationOverrideDelete.Name: true,
 }
 
-// badIDError returns the error for a request whose key field is missing or malformed. fault may be nil. Receipt operations
-// that accept a channel or a group show the error to every caller. Other operations hide it, as locate hides unknown ids.
+// badIDError returns the error for a request whose key field is missing or malformed. fault may be nil. Most operations
+// hide this error, as locate hides unknown ids.
 func (p *plan) badIDError(caller protocol.Caller, fault *protocol.Error) error {
-	isReceiptOperation := p.op.Locate == protocol.LocatePlace && p.op.Name != protocol.MessageSend.Name
-	if isReceiptOperation {
+	acceptsChannelOrGroup := p.op.Locate == protocol.LocatePlace
+	if acceptsChannelOrGroup && p.op.Name != protocol.MessageSend.Name { // these show the error to every caller
 		return cmp.Or(fault, protocol.ErrOneContext) // the request must name either a channel or a group
 	}
 	if fault == nil { // for example, message.send with neither a channel nor a group: its rules make both optional

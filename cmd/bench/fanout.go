@@ -25,13 +25,13 @@ func runFanout(ctx context.Context, args []string) {
 	floorFigure := 0.0 // the other targets are compared with the floor
 	for _, t := range targets {
 		var round roundResult
-		var figure float64
+		var figure float64 // with --highest the rate of events, otherwise the processor seconds for a million deliveries
 		if *highest {
 			round = findHighestRate(ctx, t, load.Conns, load)
 			figure = round.load.Rate
 		} else {
 			round = runOnce(ctx, t, load)
-			figure = round.sent.perMillion() // processor seconds for a million deliveries
+			figure = round.sent.perMillion()
 		}
 		if floorFigure == 0 { // the first target is the floor
 			floorFigure = figure
@@ -99,23 +99,25 @@ func findHighestRate(ctx context.Context, t target, conns int, load load) (best 
 		}
 		return false
 	}
-	low, high := 0.0, 0.0 // highest reached and lowest missed rate; 0: none yet
-	isAccurate := func() bool { return low != 0 && high != 0 && high/low <= rateAccuracy }
-	const minRate = 0.5 // events per second; below this the search gives up
+	highestReached, lowestMissed := 0.0, 0.0 // rates; 0: none yet
+	isAccurate := func() bool {
+		return highestReached != 0 && lowestMissed != 0 && lowestMissed/highestReached <= rateAccuracy
+	}
 	for !isAccurate() {
 		if isReached() {
-			low = load.Rate
+			highestReached = load.Rate
 		} else {
-			high = load.Rate
+			lowestMissed = load.Rate
 		}
 		switch {
-		case high == 0:
+		case lowestMissed == 0:
 			load.Rate *= rateStep
-		case low == 0:
+		case highestReached == 0:
 			load.Rate /= rateStep
 		default:
-			load.Rate = (low + high) / 2
+			load.Rate = (highestReached + lowestMissed) / 2
 		}
+		const minRate = 0.5 // events per second; below this the search gives up
 		if load.Rate < minRate {
 			fail("%s: loses or delays events even at %g events per second", t.name(), load.Rate)
 		}

@@ -170,7 +170,8 @@ func (s *Socket) receive() ([]byte, error) {
 	return b, err
 }
 
-// lockedWriter writes to the connection of a socket, but never between the header and the payload of a frame of send.
+// lockedWriter writes to the connection of a socket. It holds writeMutex, so that it cannot interrupt a frame that
+// another goroutine is sending.
 type lockedWriter struct{ socket *Socket }
 
 func (w lockedWriter) Write(b []byte) (int, error) {
@@ -245,10 +246,7 @@ func (s *Socket) handleEvent(b []byte) error {
 // handleAck decodes an ack of the form id[reply], such as 7["ok"], and hands the reply to the call of Ask that waits
 // for that id.
 func (s *Socket) handleAck(b []byte) error {
-	idEnd := bytes.IndexByte(b, '[')
-	if idEnd < 0 {
-		idEnd = 0 // the id is empty, so Atoi reports the error
-	}
+	idEnd := max(bytes.IndexByte(b, '['), 0) // without "[", the id is empty and Atoi fails
 	id, err := strconv.Atoi(string(b[:idEnd]))
 	if err != nil {
 		return fmt.Errorf("decode ack %q: %w", b, err)

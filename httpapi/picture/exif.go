@@ -22,8 +22,8 @@ const (
 	exifLong  = 4 // 4 bytes
 )
 
-// readOrientation returns the orientation in EXIF, which has the format of a TIFF file. It returns 0 if there is none
-// or EXIF is malformed.
+// readOrientation returns the orientation in a block of EXIF data, which has the format of a TIFF file. It returns 0 if
+// there is none or the block is malformed.
 func readOrientation(tiff []byte) byte {
 	if len(tiff) < 8 {
 		return 0
@@ -70,7 +70,7 @@ func readOrientation(tiff []byte) byte {
 	return 0
 }
 
-// orientationEXIF returns EXIF that contains only an orientation.
+// orientationEXIF returns a block of EXIF data that contains only an orientation.
 func orientationEXIF(orientation byte) []byte {
 	return []byte{
 		'M', 'M', 0, '*', // big-endian, and the signature

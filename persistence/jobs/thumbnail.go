@@ -128,9 +128,9 @@ func (w *thumbnailWorker) Work(ctx context.Context, job *river.Job[thumbnailJob]
 	}
 	thumbnail, err := w.extractFrame(ctx, path, dir)
 	switch {
-	case ctx.Err() != nil:
+	case ctx.Err() != nil: // the whole job was canceled or has timed out
 		return ctx.Err()
-	case errors.Is(err, context.DeadlineExceeded): // the machine may be busy, so river tries again
+	case errors.Is(err, context.DeadlineExceeded): // ffmpegTimeout has passed; the machine may be busy, so river tries again
 		return err
 	case err != nil:
 		w.log.Info("a video has no thumbnail, because ffmpeg cannot read it", "file", video.File.ID, "error", err)
@@ -204,16 +204,17 @@ func (w *thumbnailWorker) runFFmpeg(ctx context.Context, dir string, args []stri
 	return nil
 }
 
+// storeAndAnnounce stores the thumbnail, and then calls OnReady for the messages that show the video.
 func (w *thumbnailWorker) storeAndAnnounce(ctx context.Context, video *protocol.FileGrant, thumbnail []byte) error {
 	storageType, path := video.File.StorageType, persistence.ThumbnailPath(video.File.ID)
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
+	ctx, abort := context.WithCancel(ctx)
+	defer abort()
 	blob, err := w.Blobs.Create(ctx, storageType, path)
 	if err != nil {
 		return err
 	}
 	if _, err := blob.Write(thumbnail); err != nil {
-		cancel() // so that Close stores nothing
+		abort() // so that Close stores nothing
 		return errors.Join(err, blob.Close())
 	}
 	if err := blob.Close(); err != nil {

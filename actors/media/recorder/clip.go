@@ -53,13 +53,13 @@ func checkCutLimits[T any](inProgress map[protocol.UserID]T, user protocol.UserI
 	return nil
 }
 
-// newClip cuts a part from a recording. The caller closes the clip.
-func (r *Recorder) newClip(session protocol.AnyID, part protocol.ReplayRange) (*fmp4.Clip, error) {
-	b, err := r.buffer(session) // the segments of the recording
+// newClip cuts a part from a recording, without storing it. The caller closes the clip.
+func (r *Recorder) newClip(recordingID protocol.AnyID, part protocol.ReplayRange) (*fmp4.Clip, error) {
+	segments, err := r.buffer(recordingID)
 	if err != nil {
 		return nil, err
 	}
-	clip, err := b.Capture(replay.Range{Last: part.Last, From: part.From, To: part.To})
+	clip, err := segments.Capture(replay.Range{Last: part.Last, From: part.From, To: part.To})
 	switch {
 	case errors.Is(err, replay.ErrEmpty):
 		return nil, protocol.ErrReplayNoSegment

@@ -47,11 +47,11 @@ func onUser(run userAction) Action {
 		if command.Args().Len() != 1 {
 			return fmt.Errorf("name one user, by username or id, %w", ErrUsage)
 		}
-		c, closeServer, err := h.connectOrStart(ctx)
+		c, stopTemporaryServer, err := h.connectOrStart(ctx)
 		if err != nil {
 			return err
 		}
-		defer closeServer()
+		defer stopTemporaryServer()
 		u, err := findUser(ctx, c, command.Args().First())
 		if err != nil {
 			return err
@@ -84,11 +84,11 @@ func findUser(ctx context.Context, c *client, nameOrID string) (u protocol.Admin
 
 // listUsers implements "rookery user list".
 func listUsers(ctx context.Context, h *Host, command *cli.Command) error {
-	c, closeServer, err := h.connectOrStart(ctx)
+	c, stopTemporaryServer, err := h.connectOrStart(ctx)
 	if err != nil {
 		return err
 	}
-	defer closeServer()
+	defer stopTemporaryServer()
 	request := protocol.ListAccounts{Limit: new(100), Search: command.String("search")} // 100 users a page
 	if command.Bool("owners") {
 		request.Role = protocol.RoleOwner
@@ -203,29 +203,14 @@ type passwordReset struct {
 	ExpiresAt *protocol.Instant `json:"expiresAt,omitempty"` // of the link
 }
 
-// resetPassword prints a link with which the user can set a new password. With --set, it asks for the password on the
-// terminal and sets it. It creates a link in that case too, because the server accepts a new password only together
-// with the token of a link.
+// resetPassword prints a link with which the user can set a new password. With --set, it sets the password itself.
 func resetPassword(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
-	var password string
-	var err error
 	if command.Bool("set") {
-		if password, err = askPassword(u.Username); err != nil {
-			return err
-		}
+		return askAndSetPassword(ctx, c, u, command)
 	}
 	link, err := call(ctx, c, protocol.AccountResetLink, protocol.MakeResetLink{ID: u.ID})
 	if err != nil {
 		return err
-	}
-	if command.Bool("set") {
-		if _, err := call(ctx, c, protocol.AccountReset,
-			protocol.ResetPassword{Token: link.Token, NewPassword: password}); err != nil {
-			return err
-		}
-		return printResult(command, passwordReset{Username: u.Username}, func(out io.Writer) {
-			fmt.Fprintf(out, "%s has a new password. All earlier logins have ended.\n", u.Username)
-		})
 	}
 	// End the user's logins now. Setting the new password ends them too, but the user may open the link much later.
 	if _, err := call(ctx, c, protocol.SessionRevokeAll, protocol.RevokeUserSessions{ID: u.ID}); err != nil {
@@ -237,6 +222,26 @@ func resetPassword(ctx context.Context, c *client, u protocol.AdminUser, command
 			"logins have ended.\n",
 			link.URL, u.Username, localMinute(link.ExpiresAt))
 		c.warnIfLocalURL(out)
+	})
+}
+
+// askAndSetPassword asks for the user's new password on the terminal, and sets it.
+func askAndSetPassword(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
+	password, err := askPassword(u.Username)
+	if err != nil {
+		return err
+	}
+	// The server accepts a new password only together with the token of a reset link.
+	link, err := call(ctx, c, protocol.AccountResetLink, protocol.MakeResetLink{ID: u.ID})
+	if err != nil {
+		return err
+	}
+	request := protocol.ResetPassword{Token: link.Token, NewPassword: password}
+	if _, err := call(ctx, c, protocol.AccountReset, request); err != nil {
+		return err
+	}
+	return printResult(command, passwordReset{Username: u.Username}, func(out io.Writer) {
+		fmt.Fprintf(out, "%s has a new password. All earlier logins have ended.\n", u.Username)
 	})
 }
 

@@ -114,7 +114,7 @@ type Message struct {
 	SentAt       time.Time
 	// Order decides between messages of the same millisecond: the lower one is first.
 	Order int64
-	// EditedAt is zero if the message was never edited. If it is later than the stored time, a repeated import replaces
+	// EditedAt is zero if the message was never edited. If a repeated import brings a later EditedAt, the core replaces
 	// the text, unless the message was edited or deleted on this server.
 	EditedAt time.Time
 	Text     []Span
@@ -122,8 +122,8 @@ type Message struct {
 	// ReplyTo is the message to which this one replies outside of a thread; empty: none. The core puts a quote of that
 	// message in front of Text.
 	//
-	// The core stores messages in batches of a few hundred, and can quote only messages of earlier batches. To quote a
-	// more recent one, the source leaves ReplyTo empty, and itself begins Text with the result of Quote.
+	// The core stores messages in batches, so it may be unable to quote one of the last few hundred. For a reply to
+	// such a recent message, the source leaves ReplyTo empty and begins Text with the result of Quote.
 	ReplyTo   Key
 	Reactions []Reaction
 	Files     []File
@@ -131,8 +131,8 @@ type Message struct {
 	// Extra may be nil. The core shortens the texts in Extra, and adds the file ids of Avatar and Pictures. Older
 	// clients cannot show an Extra, so the core also describes its content at the end of the message's text.
 	Extra    *protocol.MessageExtra
-	Avatar   *MessageAvatar
-	Pictures []Picture
+	Avatar   *MessageAvatar // shown in place of the author's avatar; nil: none
+	Pictures []Picture      // of the embeds and stickers in Extra
 }
 
 // HasContent reports whether a message shows anything.

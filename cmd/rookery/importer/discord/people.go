@@ -9,8 +9,9 @@ import (
 )
 
 const (
-	maxRemembered = 100_000 // entries in each map of users or roles; forgotten users are passed on again, which does no harm
-	maxRoles      = 500     // of a user
+	// maxRemembered limits each map of users or roles. A full map of users is cleared: passing a user on twice does no harm.
+	maxRemembered = 100_000
+	maxRoles      = 500 // of a user
 )
 
 func (u *user) shownName() string { return cmp.Or(strings.TrimSpace(u.Nickname), u.Name, "unknown") }
@@ -86,7 +87,7 @@ func (r *placeReader) addParticipant(location string, key importer.Key) error {
 	return r.out.Add(location, importer.ChannelMember{Channel: channel, User: key})
 }
 
-// rememberRoles stores the names of a user's roles, for mentions of them.
+// rememberRoles decodes the JSON array of a user's roles. It stores their names, for the text of mentions.
 func (r *placeReader) rememberRoles(list json.RawMessage) {
 	ignoreInvalid := func() {} // a mention of a role without a known name becomes "@role"
 	const maxNameBytes = 200

@@ -16,8 +16,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// ordersPerLine is used to calculate importer.Message.Order, which sorts messages with the same time. The post in line n of
-// the export has the order n*ordersPerLine, and its replies have the following numbers.
+// ordersPerLine is how many values of importer.Message.Order each line of the export gets. Order sorts messages with the
+// same time. The post in line 3 has the Order 3*ordersPerLine, its first reply 3*ordersPerLine + 1, and so on.
 const ordersPerLine = 1 << 20
 
 // addThread passes on a post and its replies.
@@ -92,7 +92,8 @@ func (s *Source) convertPost(p *post) importer.Message {
 		}
 	}
 	extra := protocol.MessageExtra{}
-	if p.Props.FromWebhook == "true" || p.Props.FromBot == "true" || s.known.bots[string(p.User)] {
+	isFromProgram := p.Props.FromWebhook == "true" || p.Props.FromBot == "true" || s.known.bots[string(p.User)]
+	if isFromProgram {
 		extra.Bot = true
 		extra.Name = string(p.Props.Name) // shown in place of the author's name
 	}

@@ -101,7 +101,7 @@ func (w *Worker) carryOut(ctx context.Context, claim *persistence.ImportClaim) {
 	t := &task{Worker: w, ImportClaim: claim, log: log}
 	claimCtx, stopExtending := t.extendClaim(ctx) // claimCtx ends at shutdown, or if this worker loses the claim
 	outcome, taskErr := t.try(claimCtx)
-	interrupted := claimCtx.Err() != nil // read this first, because stopExtending cancels claimCtx
+	shutdownOrClaimLost := claimCtx.Err() != nil // read this first, because stopExtending cancels claimCtx
 	stopExtending()
 	storeCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storeTimeout) // also works during shutdown
 	defer cancel()
@@ -113,7 +113,7 @@ func (w *Worker) carryOut(ctx context.Context, claim *persistence.ImportClaim) {
 		storeErr = w.Target.DB.FinishImportTask(storeCtx, claim.ID, w.workerID, outcome)
 	case ctx.Err() != nil: // the node is shutting down, so let another node continue
 		storeErr = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, 0 /* no delay */)
-	case interrupted: // not by a shutdown, so this worker has lost the claim
+	case shutdownOrClaimLost: // no shutdown, so this worker has lost the claim
 		log.Info("an import was deleted, or another node continues it")
 		return
 	case errors.As(taskErr, &failed):
