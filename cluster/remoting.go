@@ -19,8 +19,8 @@ import (
 	"google.golang.org/grpc/keepalive"
 )
 
-// startRemoting starts remoting on the first free port above the one on which gossip listens, and records the port to
-// advertise. If Config.Advertise has a port, it tries only the next port, because other nodes expect remoting there.
+// startRemoting starts remoting and records the port to advertise. If gossip listens on 7946, it tries 7947, 7948 and
+// so on. If Config.Advertise has a port, it tries only 7947, because other nodes expect remoting one port above gossip.
 func (n *Node) startRemoting() error {
 	m := n.membership
 	isPortMapped := m.advertisedGossipPort != 0 // other nodes connect through NAT or a published container port
@@ -79,7 +79,7 @@ func (n *Node) remoteConfig(port int) *remote.Config {
 	config := remote.Configure(bracketedHost, port,
 		remote.WithAdvertisedHost(net.JoinHostPort(m.host, strconv.Itoa(m.advertisedRemotingPort))),
 		remote.WithEndpointWriterBatchSize(200),  // messages that are written together
-		remote.WithEndpointWriterQueueSize(1024), // at first; the queue grows, and peerQueues limit it
+		remote.WithEndpointWriterQueueSize(1024), // only the initial size; the peerQueues limit its growth
 		remote.WithServerOptions(
 			server,
 			grpc.MaxRecvMsgSize(maxGRPCMessage),

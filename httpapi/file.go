@@ -21,7 +21,7 @@ var (
 var linkedOperations = []string{protocol.FileGet.Name, protocol.FileThumbnail.Name, protocol.FileMetadataGet.Name}
 
 // authenticateFile returns the user of a signed link or, if the URL has no signature, of an access token. An <img>
-// element cannot send an Authorization header, so it uses a signed link or the cookie.
+// element cannot send an Authorization header, so it uses a signed link, or a cookie with the access token.
 func (s *Server) authenticateFile(x *exchange) (protocol.Caller, error) {
 	q := x.r.URL.Query()
 	if q.Has("sig") || q.Has("exp") || q.Has("uid") {

@@ -24,8 +24,8 @@ type resetView struct {
 	Done    bool   // the password was changed
 }
 
-// serveResetPage serves the page to which a reset link leads. That is the built-in web client, which has a translated
-// form. If the server has another web client or none, the page is reset.html.
+// serveResetPage serves the page to which a reset link leads. It prefers the built-in web client, whose form is
+// translated. If the server has another web client or none, it serves reset.html.
 func (s *Server) serveResetPage(x *exchange) error {
 	view := resetView{Token: x.r.URL.Query().Get("token")}
 	if s.cfg.Web == nil || !s.cfg.Web.IsBuiltIn() {

@@ -8,16 +8,16 @@ import "github.com/rookery-chat/rookery/protocol"
 //
 // A crashed owner may also have published messages that it never stored. The next owner reuses their seqs, so a client
 // with such a message must reload the conversation. Example: the owners with the epochs 2 and 4 crashed, and owner 5 found
-// 11 stored messages. Then ConfirmedEpoch is 3, FirstRevEpoch is 5 and SeqAtStart is 11. If a client's last message is
-//   - from owner 5 or later, the client does not reload;
-//   - from owner 3 or 4, it reloads only if the seq is above 11;
-//   - from owner 1 or 2, it always reloads, because the mark does not say what the first crash lost.
+// 11 stored messages. The mark says what the last crash lost, but not what earlier ones lost. If a client's last message is
+//   - from owner 5 (FirstRevEpoch) or later, the client does not reload, because no owner has crashed since;
+//   - from owner 3 (ConfirmedEpoch) or 4, it reloads only if the seq is above 11 (SeqAtStart);
+//   - from owner 1 or 2, it always reloads, because the first crash may have lost that message.
 type ChangeMark struct {
 	Epoch          int64 // of the owner that stored the mark
 	Rev            int64 // number of the last change
 	FirstRevEpoch  int64 // the epoch that began with rev 1: the first one, or the one after the last crash
 	SeqAtStart     int64 // seq of the newest stored message when the owner with FirstRevEpoch started
-	ConfirmedEpoch int64 // from this epoch on, the last crash is the only one
+	ConfirmedEpoch int64 // messages of this epoch and later ones can have been lost only in the last crash
 }
 
 // ChangeMarkRow stores the mark of a conversation.

@@ -56,14 +56,15 @@ var (
 		), event AS (` + storeNoLongerUnreadFrom(`changed`) + `)
 		SELECT count(*) FROM changed`)
 
-	deleteNotification = withdrawBatch(`SELECT id FROM notification WHERE id = $1 AND user_id = $2`) // deletes that row
+	// withdrawBatch turns a SELECT of IDs into a statement that withdraws these notifications.
+	deleteNotification = withdrawBatch(`SELECT id FROM notification WHERE id = $1 AND user_id = $2`)
 
 	insertTestNotification = query(`
 		WITH listed AS (
 			INSERT INTO notification (id, user_id, type, author_id, created_at) VALUES ($1, $2, $3, $2, $4) RETURNING *
 		)` + selectShownNotifications)
 
-	// withdrawnAs withdraws the selected notifications, and gives the deleted rows the name "withdrawn".
+	// clearNotifications returns how many rows it deleted from each table. withdrawnAs defines "withdrawn" for the WITH.
 	clearNotifications = query(`
 		WITH ` + withdrawnAs(`SELECT id FROM notification WHERE user_id = $1`) + `,
 			settings AS (DELETE FROM user_notification_settings WHERE user_id = $1 RETURNING 1),
@@ -199,9 +200,9 @@ func (db *DB) ChangeNotificationSettings(
 	ctx context.Context, user protocol.UserID, c protocol.UpdateNotificationSettings, at protocol.Instant,
 ) (protocol.NotificationSettings, error) {
 	return readRowOrZero(ctx, db, "change notification settings", scanStruct[protocol.NotificationSettings], changeNotificationSettings,
-		protocol.NewRandomID[anyRow](), user, at,
-		c.DesktopEnabled, c.PlaySound, c.SoundType, c.DoNotDisturb, c.DNDStartTime.Given, c.DNDStartTime.Value,
-		c.DNDEndTime.Given, c.DNDEndTime.Value, c.DefaultChannelLevel, c.DMNotifications, c.TimeZone.Given, c.TimeZone.Value)
+		protocol.NewRandomID[anyRow](), user, at, c.DesktopEnabled, c.PlaySound, c.SoundType, c.DoNotDisturb, // $1 to $7
+		c.DNDStartTime.Given, c.DNDStartTime.Value, c.DNDEndTime.Given, c.DNDEndTime.Value, // $8 to $11
+		c.DefaultChannelLevel, c.DMNotifications, c.TimeZone.Given, c.TimeZone.Value) // $12 to $15
 }
 
 // ChannelOverride reads the notification level that a user has set for a channel; nil: the user's default level applies.
@@ -222,15 +223,14 @@ func (db *DB) DeleteChannelOverride(ctx context.Context, user protocol.UserID, c
 	return db.exec(ctx, "delete level of channel", deleteOverride, user, channel)
 }
 
-// notificationRetention is how long notifications are kept, in milliseconds.
-const notificationRetention = 90 * 24 * 60 * 60 * 1000
+const notificationRetention = 90 * 24 * 60 * 60 * 1000 // 90 days in milliseconds
 
 var (
 	sweepOldNotifications = withdrawBatch(`SELECT id FROM notification WHERE created_at < $1 LIMIT $2`)
 
-	// sweepManyNotifications checks the next $2 users after the user $1, and returns the last of them. For each user it keeps
-	// the newest $3 notifications, and deletes at most $4 of the older ones.
-	sweepManyNotifications = query(`
+	// sweepExcessNotifications checks the next $2 users after the user $1, and returns the last of them. For each user it
+	// keeps the newest $3 notifications, and deletes at most $4 of the older ones.
+	sweepExcessNotifications = query(`
 		WITH checked AS (
 			SELECT id FROM app_user WHERE $1::uuid IS NULL OR id > $1::uuid ORDER BY id LIMIT $2
 		), ` + withdrawnAs(`
@@ -249,9 +249,9 @@ func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (
 
 // SweepNotifications deletes all but the newest protocol.MaxNotifications of each user, for one page of users. It deletes
 // at most sweepBatch per user, and leaves the rest to a later sweep. It returns the last user of the page, or zero when all
-// users are done. The unused time is part of the signature that package jobs expects.
+// users are done. The Instant parameter exists only because package jobs expects this signature.
 func (db *DB) SweepNotifications(ctx context.Context, _ protocol.Instant, after protocol.UserID) (last protocol.UserID, err error) {
 	const checkedUsers = 500
-	return readValue[protocol.UserID](ctx, db, "sweep notifications", sweepManyNotifications, after, checkedUsers,
+	return readValue[protocol.UserID](ctx, db, "sweep notifications", sweepExcessNotifications, after, checkedUsers,
 		protocol.MaxNotifications, sweepBatch)
 }

@@ -19,11 +19,10 @@ const (
 // needs space, it drops the least recently used pages. Only the actor of a conversation knows which pages are still
 // correct. So a page belongs to the activation that has cached it, and the next activation begins with no pages.
 type pageCache struct {
-	mu        sync.Mutex
-	bytes     int
-	recent    list.List // of *cachedPage, the most recently used first
-	fullDrops uint64    // how often all pages were dropped at once
-
+	mu           sync.Mutex
+	bytes        int
+	recent       list.List // of *cachedPage, the most recently used first
+	fullDrops    uint64    // how often all pages were dropped at once
 	hits, misses uint64
 }
 
@@ -114,7 +113,7 @@ func (p *CachedPages) Get(g protocol.PageGrant) json.RawMessage {
 	return e.Value.(*cachedPage).Text
 }
 
-// PageMark is a point in time, given as the numbers of message changes and of calls of DropCachedPages so far.
+// PageMark is a snapshot of two counters. They later show whether cached data may have changed since the snapshot.
 type PageMark struct{ changes, fullDrops uint64 }
 
 // Mark returns the mark for the present moment. Call it before a page is read from the database.
@@ -139,7 +138,7 @@ func (p *CachedPages) Stale(page *StoredPage, since PageMark) bool {
 
 // Put caches a page that was read after the mark, unless the page is unsuitable for the cache or stale.
 func (p *CachedPages) Put(g protocol.PageGrant, page *StoredPage, since PageMark) {
-	hasNoKey := g.Cursor == 0         // it begins at an end of the history or at a message ID, which pageKey cannot express
+	hasNoKey := g.Cursor == 0         // a pageKey needs a seq, but this page begins at a message ID or an end of the history
 	isNewest := g.Newer && !page.More // no page follows, so each new message would change it
 	isEmpty := page.HighestSeq == 0
 	if hasNoKey || isNewest || isEmpty || len(page.Text) > maxPageBytes || p.Stale(page, since) {

@@ -36,7 +36,7 @@ type AddMember struct {
 type ListMembers struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	// After is the joinedAt and the id of the last membership on the previous page, such as
-	// "2025-03-01T12:00:00.000Z,<uuid>". It is empty for the first page. In the rule, \\, stands for a literal comma.
+	// "2025-03-01T12:00:00.000Z,<uuid>". It is empty for the first page. Backslashes escape the commas in the rule.
 	After string `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"`
 	Limit int    `query:"limit" json:"limit" rule:"queryWindow=1000"` // 1000 is both the default and the maximum
 }
@@ -200,9 +200,9 @@ type OwnerChanged struct {
 	Owner bool   `json:"o"` // whether the user is an instance owner now
 }
 
-// NotMember is a community's message to a user actor that has reported a non-member as online. One of the two actors is
-// out of date, so the user actor reads the memberships from Postgres. If the user is a member after all, it sends
-// ReloadMember to the community.
+// NotMember notifies a user actor that a community does not know the user as a member. The community sends it after the
+// user actor has reported the user as online. One of the two actors is out of date, so the user actor reads the
+// memberships from Postgres. If the user is a member after all, the user actor sends ReloadMember to the community.
 type NotMember struct {
 	Community CommunityID `json:"c"`
 }

@@ -167,14 +167,15 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 		s.replaceRoles(role)
 		after := protocol.ParseActionSet(role.Actions)
 		lost, gained := before&^after, after&^before
-		return s.rolesChanged(t, []protocol.Role{role}, lost, gained, &role)
+		return s.publishRoleChanges(t, []protocol.Role{role}, lost, gained, &role)
 	})
 }
 
 func isAdminRole(r protocol.Role) bool { return r.IsDefault && r.Name == rules.RoleCommunityAdmin }
 
-// rolesChanged publishes changed roles, invalidates cached rights, and moves sockets if the right to read changed.
-func (s *State) rolesChanged(t turn.Turn, changed []protocol.Role, lost, gained protocol.ActionSet,
+// publishRoleChanges publishes the changed roles and invalidates cached rights. lost and gained are the actions that the
+// roles have lost and gained. If the right to read is among them, sockets leave or join the rooms of the channels.
+func (s *State) publishRoleChanges(t turn.Turn, changed []protocol.Role, lost, gained protocol.ActionSet,
 	reply any) (turn.Outcome, error) {
 	events := make([]protocol.Event, len(changed))
 	for i, r := range changed {
@@ -182,7 +183,7 @@ func (s *State) rolesChanged(t turn.Turn, changed []protocol.Role, lost, gained 
 	}
 	out, err := s.publishAndInvalidate(t, allUsers, lost|gained, turn.Outcome{Reply: reply}, events...)
 	if lost.Has(protocol.ActionReadMessage) {
-		out.MoveSockets = s.removeNonReaders() // from the rooms of all channels
+		out.MoveSockets = s.removeNonReaders()
 	}
 	if gained.Has(protocol.ActionReadMessage) {
 		out.MoveSockets = append(out.MoveSockets, s.addReadersToRooms()...)
@@ -190,8 +191,8 @@ func (s *State) rolesChanged(t turn.Turn, changed []protocol.Role, lost, gained 
 	return out, err
 }
 
-// publishAndInvalidate publishes the events and sends the reply in out. If the users have gained or lost any actions, the
-// reply waits until the channels have acknowledged that they dropped the users' cached rights.
+// publishAndInvalidate publishes the events and replies with out.Reply. If the users have gained or lost any actions,
+// the reply waits until the channels have acknowledged that they dropped the users' cached rights.
 func (s *State) publishAndInvalidate(t turn.Turn, users []protocol.UserID, gainedOrLost protocol.ActionSet,
 	out turn.Outcome, events ...protocol.Event) (turn.Outcome, error) {
 	if gainedOrLost == 0 {
@@ -249,7 +250,7 @@ func (s *State) resetRoles(t turn.Turn, _ protocol.ResetRoles) (turn.Outcome, er
 		for _, role := range added {
 			s.addRole(role)
 		}
-		return s.rolesChanged(t, slices.Concat(changed, added), lost, gained, s.communityRoles())
+		return s.publishRoleChanges(t, slices.Concat(changed, added), lost, gained, s.communityRoles())
 	})
 }
 

@@ -11,12 +11,10 @@ import (
 const maxWindows = 8 // of one connection
 
 // memberWindow is the part of a member list that a native client shows. The client gets all rows once, and then the
-// changed ones.
-//
-// An operation reads the rows: MemberList in the order of joining, or MemberRoster by presence, role and name.
+// changed ones. A window shows a roster, sorted by presence, role and name, or a plain list, in the order of joining.
 type memberWindow struct {
 	community protocol.CommunityID
-	operation *protocol.Operation // MemberList or MemberRoster
+	operation *protocol.Operation // reads the rows: MemberRoster, or MemberList for a plain list
 	body      json.RawMessage     // request for the operation
 	opened    bool                // the client has the first rows
 	reading   bool                // the operation is running
@@ -38,8 +36,8 @@ func (w *memberWindow) isRoster() bool { return w.operation == &protocol.MemberR
 type windowOptions struct {
 	CommunityID protocol.CommunityID `json:"communityId"`
 	Count       int                  `json:"count"`  // rows; 0 closes the window
-	After       string               `json:"after"`  // for a list: the cursor at which it begins, see protocol.ListMembers
-	Offset      *int                 `json:"offset"` // number of the first row of a roster; nil: the client wants a list
+	After       string               `json:"after"`  // the cursor at which a plain list begins, see protocol.ListMembers
+	Offset      *int                 `json:"offset"` // number of the first row of a roster; nil for a plain list
 }
 
 func (o *windowOptions) valid() bool {
@@ -109,7 +107,7 @@ func (c *conn) onCommunityChanged(m *protocol.MemberListChanged) {
 	}
 }
 
-// rereadWindow reads the rows and the number of online members again. The client gets the changes.
+// rereadWindow reads the rows and the number of online members again. onWindowRead gets the rows.
 func (c *conn) rereadWindow(window *memberWindow) {
 	window.stale, window.reading = false, true
 	c.countOnline(window)
@@ -128,8 +126,12 @@ func (c *conn) onWindowRead(window *memberWindow, result any, err error) {
 		c.schedulePresencePoll(window) // onPresencePollDue reads stale windows again
 		return
 	}
-	rows, groups, parseErr := window.parseResult(result) // ignored if err is set
-	if err != nil || parseErr != nil {                   // usually the user may not see the members any more
+	var rows []json.RawMessage
+	var groups json.RawMessage
+	if err == nil {
+		rows, groups, err = window.parseResult(result)
+	}
+	if err != nil { // usually the user may not see the members any more
 		delete(c.windows, window.community)
 		c.watchCommunities()
 		if window.opened {
@@ -137,7 +139,7 @@ func (c *conn) onWindowRead(window *memberWindow, result any, err error) {
 		}
 		return
 	}
-	if !window.isRoster() { // the rows of a list do not say who is online
+	if !window.isRoster() { // the rows of a plain list do not say who is online
 		window.memberIDs = memberIDsOf(rows) // the members whose presence is polled
 	}
 	isFirst := !window.opened

@@ -13,7 +13,7 @@ import (
 
 var errTooManyEmoji = protocol.BadRequest(fmt.Sprintf("A message can have at most %d different reactions", rules.MaxReactionKinds))
 
-// A reaction event lists all users who reacted. So a popular message is throttled: it gets at most one event per interval.
+// A reaction event lists all users who reacted. So popular messages are throttled: each event starts an interval of silence.
 const (
 	throttleThreshold   = 100         // a message with more reactions than this is throttled
 	throttleInterval    = time.Second // the shortest interval; it grows with the reactions: 500 reactions give 5 s
@@ -42,7 +42,7 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 			})
 			s.setReactions(e, append(slices.Clip(e.reactions), added)) // Clip forces a copy: the old list must not change
 		}
-		out, isThrottled := s.reactionsChanged(e, rows, added.Emoji)
+		out, isThrottled := s.reactionOutcome(e, rows, added.Emoji)
 		if !isThrottled { // recordEvent creates the event, and also keeps it for clients that reconnect
 			out.Events = []protocol.Event{s.recordEvent(t, "reactionAdded", encode(protocol.ReactionAdded{
 				MessageID: e.msg.ID, Reaction: e.msg.Reactions[indexEmoji(e.msg.Reactions, req.Emoji)],
@@ -70,7 +70,7 @@ func (s *State) removeReaction(t turn.Turn, req protocol.RemoveReaction) (turn.O
 		if len(rows) > 0 {
 			s.setReactions(e, slices.DeleteFunc(slices.Clone(e.reactions), removed.Same))
 		}
-		out, isThrottled := s.reactionsChanged(e, rows, removed.Emoji)
+		out, isThrottled := s.reactionOutcome(e, rows, removed.Emoji)
 		if !isThrottled {
 			out.Events = []protocol.Event{s.allReactionsEvent(t, e, removed.Emoji, &removed.User)}
 		}
@@ -91,9 +91,9 @@ func (s *State) setReactions(e *entry, reactions []protocol.Reacted) {
 	s.replaceMessage(e, &m, reactions)
 }
 
-// reactionsChanged returns the outcome for an added or removed reaction, without the event. The calling handler adds
-// the event unless isThrottled is true; in that case publishThrottledReactions publishes the change later.
-func (s *State) reactionsChanged(e *entry, rows []persistence.Row, emoji string) (out turn.Outcome, isThrottled bool) {
+// reactionOutcome returns the outcome for an added or removed reaction, without the event. During an interval, isThrottled
+// is true, and the event follows when the interval ends. Otherwise the handler adds the event, and an interval may start.
+func (s *State) reactionOutcome(e *entry, rows []persistence.Row, emoji string) (out turn.Outcome, isThrottled bool) {
 	m := e.msg
 	out = turn.Outcome{
 		Reply: &protocol.ReactedMessage{ // the message without spans and attachments

@@ -50,8 +50,8 @@ const (
 	MaxReactionKinds = 20 // different emoji on one message
 )
 
-// NewSpans checks the spans that a client has sent, and returns them with ids and positions. A message with only a file
-// has a span too, with an empty text.
+// NewSpans checks the spans that a client has sent, and returns them with ids and positions. It requires at least one span,
+// so for a message with only a file, clients send a span with an empty text.
 func NewSpans(message protocol.MessageID, sent []protocol.SpanInput) ([]protocol.Span, error) {
 	if len(sent) == 0 {
 		return nil, spansError("arrayMinLength", "At least one span is required")
@@ -90,8 +90,6 @@ func newSpan(s protocol.SpanInput) (protocol.Span, error) {
 		return span, spansError("isText", "text of a span must not contain NUL or invalid characters")
 	case s.SpecialKind != nil && len(*s.SpecialKind) > MaxSpecialKind:
 		return span, spansError("maxLength", fmt.Sprintf("specialKind of a span must be shorter than or equal to %d characters", MaxSpecialKind))
-	}
-	switch {
 	case !parseOptionalID(&span.UserID, s.UserID):
 		return span, spansError("isUuid", "userId of a span must be a UUID")
 	case !parseOptionalID(&span.CommunityID, s.CommunityID):

@@ -60,8 +60,8 @@ type activation[S any] struct {
 	changeCount    uint32  // counter for numbering the changes that others must acknowledge
 	unacknowledged []int64 // numbers of stored changes that others have not acknowledged
 
-	pendingWork atomic.Int64 // number of writes, goroutines and so on that have not finished
-	stopping    atomic.Bool  // new requests are refused; atomic, because finishWork runs on any goroutine
+	pendingWork atomic.Int64 // number of unfinished background tasks, such as writes
+	stopping    atomic.Bool  // new requests are refused; atomic, because background tasks read it
 	lastTurnDue bool         // Kind.LastTurn must run before the activation ends
 	stopped     bool         // the activation has ended
 }
@@ -165,7 +165,7 @@ func (a *activation[S]) finishLoad(data loadedData[S], err error) {
 	a.state, a.epoch, a.unacknowledged = data.state, data.epoch, data.unacknowledged
 	a.reportMove()
 	if a.kind.FirstTurn != nil {
-		a.perform(a.kind.FirstTurn(a.state, a.newTurn()), nil /* no error */, hot, noReply) // as for a hot handler's Outcome
+		a.perform(a.kind.FirstTurn(a.state, a.newTurn()), nil /* no error */, hot, noReply) // carries out the Outcome
 	}
 	if len(a.unacknowledged) > 0 {
 		a.redeliverAfterLoad()
@@ -277,8 +277,8 @@ func (a *activation[S]) clientError(err error) error {
 	switch {
 	case errors.Is(err, persistence.ErrFenced): // a newer activation has the lease; package cluster retries there
 		return cluster.ErrMoving
-	case errors.Is(err, persistence.ErrAlreadyDone): // a repeated command that is already stored
-		return protocol.ErrUnavailable // its reply is lost; if the reply has no data, successIfStored reports success
+	case errors.Is(err, persistence.ErrAlreadyDone): // a repeated command is already stored, but its reply is lost
+		return protocol.ErrUnavailable // successIfStored later replaces this error by success if the reply needs no data
 	case persistence.IsUnreachable(err):
 		a.log().Warn("Postgres is unreachable, the request failed and the caller may repeat it", "error", err)
 		return protocol.ErrUnavailable

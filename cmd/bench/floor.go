@@ -48,11 +48,11 @@ func runFloor(ctx context.Context, args []string) {
 	rounds := decodeLines[load](os.Stdin) // the parent process sends a load for each round
 	for ctx.Err() == nil {
 		select {
-		case load, ok := <-rounds:
+		case roundLoad, ok := <-rounds:
 			if !ok {
 				return
 			}
-			writeLine(f.broadcast(ctx, &load))
+			writeLine(f.broadcast(ctx, &roundLoad))
 		default:
 		}
 		f.poll(10 * time.Millisecond)
@@ -92,6 +92,7 @@ func (f *floor) poll(timeout time.Duration) {
 
 // accept accepts all clients that wait.
 func (f *floor) accept() {
+	const sendBufferBytes = 256 << 10 // the same as the server's default
 	for {
 		fd, _, err := unix.Accept4(f.listener, unix.SOCK_NONBLOCK|unix.SOCK_CLOEXEC)
 		if errors.Is(err, unix.EAGAIN) {
@@ -99,7 +100,7 @@ func (f *floor) accept() {
 		}
 		check(err)
 		_ = unix.SetsockoptInt(fd, unix.IPPROTO_TCP, unix.TCP_NODELAY, 1)
-		_ = unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_SNDBUF, 256<<10)
+		_ = unix.SetsockoptInt(fd, unix.SOL_SOCKET, unix.SO_SNDBUF, sendBufferBytes)
 		f.conns[fd] = &floorConn{fd: fd}
 		f.addToEpoll(fd)
 	}
@@ -135,7 +136,8 @@ func (f *floor) continueHandshake(c *floorConn, op ws.OpCode, p []byte) {
 	}
 	switch packet := must(socketio.Decode(p)); {
 	case packet.Kind == socketio.Connect:
-		f.write(c.fd, serverFrame(socketio.AppendConnect(nil, "floor", "" /* clients cannot resume */)))
+		const socketID, sessionID = "floor", "" // without a session id, clients cannot resume
+		f.write(c.fd, serverFrame(socketio.AppendConnect(nil, socketID, sessionID)))
 	case packet.HasAck: // the client wants an acknowledgement only for presenceOnline, the last packet of its handshake
 		f.ready = append(f.ready, c.fd)
 		f.write(c.fd, serverFrame(socketio.AppendAck(nil, packet.AckID, []byte(`"ACK"`))))

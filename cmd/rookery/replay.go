@@ -21,7 +21,7 @@ const (
 )
 
 // defineReplay defines the settings of replays. Each has a flag, an environment variable, a default and a help text.
-// The help shows the word in backquotes as the flag's value: --recordings number.
+// Backquotes in a help text name the flag's value: with `number`, the help shows "--recordings number".
 func (c *config) defineReplay(s *settings.Set) {
 	s.Text(&c.replayMode, "replay-mode", "ROOKERY_REPLAY_MODE", modeRecorder,
 		"who records screen shares for replays: `recorder` means this server, and egress means LiveKit Egress next to the "+

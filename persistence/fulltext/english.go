@@ -18,7 +18,7 @@ var stopWords = func() map[string]bool {
 	return set
 }()
 
-// endings are removed from an English word to find its stem. Only the first that fits is removed, so "ings" comes before "s".
+// endings are removed from an English word to find its stem. stemOf removes only the first match, so their order matters.
 var endings = []string{"ings", "ing", "edly", "ed", "es", "s", "ly", "e"}
 
 const (
@@ -33,8 +33,8 @@ type stem struct {
 	endsWithY bool
 }
 
-// stemOf returns the stem of a folded word. It is zero if the word is short or not English. It is also zero for words
-// such as "class" and "plan", which need no stem, because their other forms contain them.
+// stemOf returns the stem of a folded word: "plan" for "planned". The stem is zero if the word is short or not English.
+// It is also zero for words such as "class" and "plan", which need no stem, because their other forms contain them.
 func stemOf(word string) stem {
 	if !isASCII(word) || strings.ContainsAny(word, "0123456789_.") || strings.HasSuffix(word, "ss") {
 		return stem{}

@@ -47,7 +47,7 @@ func newTransportConverter(position int64) *transportConverter {
 	c := &transportConverter{}
 	const unlimited = time.Hour // the segmenter must never cut by itself: each MPEG-TS segment becomes exactly one segment
 	c.segmenter = newSegmenter(unlimited, func(p pendingSegment) { c.converted = append(c.converted, p) })
-	c.segmenter.end = position // the next segment starts where the previous one ended
+	c.segmenter.end = position // as if a previous segment had ended there
 	c.segmenter.audio.packetDuration = func([]byte) uint32 { return aacPacketSamples }
 	return c
 }
@@ -70,8 +70,8 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 	for _, frame := range content.video {
 		s.addFrame(frame, began)
 	}
-	// To align audio with video, the segmenter must know the timestamp of each track at one moment: here, the first frame.
-	var sameMoment time.Time // any value will do
+	// Align audio with video: tell the clocks of both tracks that content.start happened at the same wall-clock time.
+	var sameMoment time.Time // only the equality matters, not the value
 	s.videoClock.report(uint32(content.start), sameMoment)
 	s.audio.clock.report(uint32(content.start*fmp4.AudioRate/fmp4.VideoRate), sameMoment)
 	s.endWithLastFrame(s.frameDuration) // as if the last frame lasts as long as the one before
@@ -84,7 +84,7 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 		c.aac = content.aac
 	}
 	segment := &converted[0]
-	segment.aac = c.aac // set even without audio: dropping the configuration would need a new initialisation segment
+	segment.aac = c.aac // also in a segment without audio, so that it can use the same initialisation segment
 	c.lastFrame, c.afterGap = content.end, false
 	return segment, nil
 }

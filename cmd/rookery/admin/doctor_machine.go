@@ -20,7 +20,7 @@ const (
 func (e *examination) checkFiles(context.Context) {
 	const subject = "files"
 	serverUID, err := e.serverUser()
-	if errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) { // there is no data directory
 		e.note(subject, "name the data directory with --data, unless this server is new", "%s does not exist", e.Data)
 		return
 	} else if err != nil {
@@ -49,12 +49,13 @@ func (e *examination) checkFiles(context.Context) {
 func (e *examination) findForeignFile(serverUID int) (foreign string, err error) {
 	examined := 0
 	err = filepath.WalkDir(e.Data, func(path string, entry fs.DirEntry, err error) error {
+		isInPostgresDir := filepath.Dir(path) == e.Postgres
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
 			return nil // the server deleted the file during the walk
 		case err != nil:
 			return err
-		case entry.IsDir() && filepath.Dir(path) == e.Postgres: // the embedded Postgres may run as another user
+		case isInPostgresDir && entry.IsDir(): // belongs to the embedded Postgres, which may run as another user
 			return filepath.SkipDir
 		case path == e.Data: // may belong to root, as a Kubernetes volume does
 			return nil

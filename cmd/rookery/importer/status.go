@@ -10,9 +10,9 @@ import (
 
 // status shows the progress of an import with an estimate of the remaining time.
 type status struct {
-	out        *os.File // nil: none
+	out        *os.File // where the progress is written; nil: nowhere
 	isTerminal bool
-	onProgress func(share float64, remaining time.Duration) // Options.OnProgress; callers set either it or out
+	onProgress func(share float64, remaining time.Duration) // gets the progress instead of out; may be nil
 	started    time.Time
 	updated    time.Time // the last time when progress was shown
 	total      int64     // work that this process has to do: the sum of Step.Size, which is roughly a number of rows

@@ -65,7 +65,7 @@ func (s *Stats) counters() []figure {
 // family is a metric with one label. For example, "actors" has the label "kind", and one number for each kind of actor.
 type family struct {
 	name, help, label string
-	kind              prometheus.ValueType
+	valueType         prometheus.ValueType
 	values            map[string]float64 // by value of the label
 }
 
@@ -120,15 +120,15 @@ func (collector) Describe(chan<- *prometheus.Desc) {}
 // Collect implements prometheus.Collector.
 func (c collector) Collect(metrics chan<- prometheus.Metric) {
 	s := c.read()
-	for _, g := range s.gauges() {
-		metrics <- prometheus.MustNewConstMetric(newDesc(g.name, g.help), prometheus.GaugeValue, g.value)
+	for _, f := range s.gauges() {
+		metrics <- prometheus.MustNewConstMetric(newDesc(f.name, f.help), prometheus.GaugeValue, f.value)
 	}
 	for _, f := range s.counters() {
 		metrics <- prometheus.MustNewConstMetric(newDesc(f.name, f.help), prometheus.CounterValue, f.value)
 	}
 	for _, f := range s.families() {
 		for labelValue, value := range f.values {
-			metrics <- prometheus.MustNewConstMetric(newDesc(f.name, f.help, f.label), f.kind, value, labelValue)
+			metrics <- prometheus.MustNewConstMetric(newDesc(f.name, f.help, f.label), f.valueType, value, labelValue)
 		}
 	}
 	for _, d := range s.distributions() {

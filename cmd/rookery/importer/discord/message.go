@@ -45,7 +45,7 @@ func (r *placeReader) addMessage(m *message) error {
 	if err != nil {
 		return err
 	}
-	mentions, err := r.mentions(location, m)
+	mentions, err := r.addMentionedUsers(location, m)
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (r *placeReader) addMessage(m *message) error {
 		return nil
 	}
 	converted := r.convertMessage(m, author, body)
-	if converted.Reactions, err = r.reactions(location, m); err != nil {
+	if converted.Reactions, err = r.addReactingUsers(location, m); err != nil {
 		return err
 	}
 	r.recentMessages.add(m.ID, m.Author.shownName(), body.summary) // so that later replies can quote m
@@ -70,9 +70,8 @@ func (r *placeReader) addMessage(m *message) error {
 			r.pins.addNotice(importer.Pin{Message: importer.Key(m.Reference.MessageID), User: author, At: converted.SentAt})
 		}
 	case "ThreadCreated":
-		// On this server, every thread needs a first message in its channel. If the export lacks that message, this notice
-		// replaces it. That is known only when the whole channel is read, so the notice is held back until then.
-		// The notice of a thread that was not exported is passed on as an ordinary message.
+		// On this server, every thread needs a first message in its channel. This notice becomes that message if the export
+		// lacks the real one. So the notice of an exported thread is held back until the whole channel is read.
 		if isHeld := r.holdThreadNotice(location, m.Reference, converted); isHeld {
 			return nil
 		}
@@ -100,10 +99,10 @@ func (r *placeReader) convertMessage(m *message, author importer.Key, c *content
 	} else {
 		converted.Channel = r.place.destination() // for a thread, the channel into which it is imported
 	}
-	// On Discord, a thread has the same id as the message on which it was started.
+	// On Discord, a thread has the same id as its first message: the message on which it was started.
 	isInThread := r.place.parent != "" // only a thread has a parent channel
-	isThreadReply := isInThread && m.ID != r.place.channel.ID
-	if isThreadReply {
+	isFirstMessage := m.ID == r.place.channel.ID
+	if isInThread && !isFirstMessage {
 		converted.Thread = importer.Key(r.place.channel.ID)
 	} else if startedThread := r.places[m.ID]; startedThread != nil { // r.places has all places, by id
 		startedThread.hasFirstMessage = true
@@ -135,8 +134,8 @@ func sentAt(m *message) time.Time {
 	return timeOf(m.ID)
 }
 
-// mentions passes on the mentioned users and returns their names.
-func (r *placeReader) mentions(location string, m *message) (list []mentioned, err error) {
+// addMentionedUsers passes on the users whom m mentions, and returns their ids and names.
+func (r *placeReader) addMentionedUsers(location string, m *message) (list []mentioned, err error) {
 	// eachOf decodes a JSON array, and calls its last argument for each element, up to the limit.
 	eachOf(m.Mentions, maxMentions, r.invalidElementReporter(m.ID, "a mention"), func(u user) {
 		if err != nil || !isID(u.ID) {
@@ -154,8 +153,8 @@ func (r *placeReader) invalidElementReporter(messageID, elementName string) func
 	return func() { r.reportRepair(messageID, elementName+" has a wrong type, or there are too many") }
 }
 
-// reactions passes on the users who have reacted to m, and returns one Reaction for each emoji of each user.
-func (r *placeReader) reactions(location string, m *message) (list []importer.Reaction, err error) {
+// addReactingUsers passes on the users who have reacted to m, and returns one Reaction for each emoji of each user.
+func (r *placeReader) addReactingUsers(location string, m *message) (list []importer.Reaction, err error) {
 	onInvalid := r.invalidElementReporter(m.ID, "a reaction")
 	eachOf(m.Reactions, maxReactions, onInvalid, func(exported reaction) {
 		emoji := exported.Emoji.Name
@@ -214,8 +213,8 @@ const maxPins = 10_000
 
 // pins joins pinned messages with the notices that say who pinned them and when. Both can be anywhere in the files.
 type pins struct {
-	pinned  map[string]string       // locations by the ids of messages
-	notices map[string]importer.Pin // by the ids of messages
+	pinned  map[string]string       // where each pinned message is in the export, by message id
+	notices map[string]importer.Pin // the latest notice about each message, by message id
 }
 
 func (p *pins) addMessage(id, location string) {
