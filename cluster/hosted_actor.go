@@ -114,7 +114,7 @@ func (h *hostedActor) accept(message any) (mailbox *actor.PID, result status) {
 	return h.pid, statusDone
 }
 
-// send gives each message its own envelope, because the receiving side overwrites envelope.Message, for example to decode it.
+// send puts a message into the mailbox. Each message needs its own envelope, because the receiver overwrites its Message.
 func (h *hostedActor) send(mailbox *actor.PID, message any) {
 	h.node.system.Root.Send(mailbox, &actor.MessageEnvelope{Message: message})
 }
@@ -198,14 +198,9 @@ func Identity(ctx actor.Context) string {
 	return ""
 }
 
-// hostedActorOf returns the hostedActor in the actor's context, or nil if this package did not start the actor. For
-// such an actor, ctx.Get may panic with an index out of range, which is why the function recovers.
+// hostedActorOf returns the hostedActor in the actor's context, or nil if this package did not start the actor.
 func hostedActorOf(ctx actor.Context) (h *hostedActor) {
-	defer func() {
-		if recover() != nil {
-			h = nil
-		}
-	}()
+	defer func() { _ = recover() }() // for such an actor, ctx.Get may panic with an index out of range; h then stays nil
 	h, _ = ctx.Get(hostedActorExtension).(*hostedActor)
 	return h
 }

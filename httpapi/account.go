@@ -12,15 +12,16 @@ func (s *Server) changePassword(ctx context.Context, c *operationCall) (*loginRe
 	if _, err := s.perform(ctx, c, &protocol.AccountPassword.Operation); err != nil {
 		return nil, err
 	}
-	// The operation has closed the sockets of the user's other sessions. Publishing end closes those of the caller's session.
-	end := sessionEnd("Password has been changed", c.caller.Session)
+	// The operation has closed the sockets of the user's other sessions. Those of the caller's session close when the
+	// event oldSessionEnd is published.
+	oldSessionEnd := sessionEnd("Password has been changed", c.caller.Session)
 	reply, err := s.startSessionAfterChange(ctx, c)
 	if err != nil { // there is no new session, but the password has changed and the old session has ended
-		s.publishSessionEnd(ctx, c, c.caller.UserID, end)
+		s.publishSessionEnd(ctx, c, c.caller.UserID, oldSessionEnd)
 		return nil, err
 	}
-	end.HasNewLogin = true // the client connects again at once, so the user stays online
-	reply.ended = &end     // end is published after the reply, because the client needs the new tokens to reconnect
+	oldSessionEnd.HasNewLogin = true // the client connects again at once, so the user stays online
+	reply.ended = &oldSessionEnd     // published after the reply, because the client needs the new tokens to reconnect
 	return reply, nil
 }
 

@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// socketsPerAddress is the default of Config.SocketsPerAddress. It is high, because all clients of an office share a
-	// network. Package connection limits the sockets of a user.
+	// socketsPerAddress is the default of Config.SocketsPerAddress, the limit of open sockets per network. It is high,
+	// because all clients of an office share a network. Package connection limits the sockets of a user.
 	socketsPerAddress = 2000
 	// fullRetryAfter is how long a client must wait if its network has too many open sockets.
 	fullRetryAfter = 10 * time.Second
@@ -160,6 +160,7 @@ func (s *Server) upgrade(x *exchange, accept http.HandlerFunc) {
 		Address: addressText(x.address), Agent: x.r.UserAgent(),
 		CountSocket: func() (release func()) { return s.sockets.add(network) },
 	})
-	x.response.status = http.StatusSwitchingProtocols // for the log; accept writes to the connection, not to x.response
+	// x.response normally records the status for the log. accept bypasses it, so set the status here.
+	x.response.status = http.StatusSwitchingProtocols
 	accept(x.response.ResponseWriter, x.r.WithContext(ctx))
 }

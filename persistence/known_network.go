@@ -22,8 +22,9 @@ var (
 		DELETE FROM login_place WHERE user_id = $1 AND network IN (
 			SELECT network FROM login_place WHERE user_id = $1 ORDER BY used_at DESC, network OFFSET $2)`)
 
+	// sweepNetworks deletes networks that were unused for 90 days, or for the instance's log_retention_days if that is less.
+	sweepNetworks      = query(`DELETE FROM login_place WHERE used_at < ` + ipCutoff(`90 days`))
 	deleteNetworks     = query(`DELETE FROM login_place WHERE user_id = $1`)
-	sweepNetworks      = query(`DELETE FROM login_place WHERE used_at < ` + ipCutoff(`90 days`)) // at most as long as logs
 	selectNetworkKnown = query(`SELECT EXISTS (SELECT FROM login_place WHERE user_id = $1 AND network = $2)`)
 )
 

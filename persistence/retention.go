@@ -13,9 +13,23 @@ import (
 // Jobs delete old messages in small steps. They store no progress in Postgres: the next messages to delete are the oldest
 // of each conversation, which Postgres finds quickly by an index.
 
+// ExpiringPlace is a conversation that may have messages older than its retention period.
+type ExpiringPlace struct {
+	protocol.Place
+	Before *protocol.Instant // messages from before this time are too old; nil: there are none
+}
+
+// tooOldBefore returns an SQL expression for ExpiringPlace.Before: the current time $2 minus the retention period, or
+// null if even the first message is newer than that. days is an SQL expression for the period (null: unlimited). The
+// conversation must have the table alias c. column is the column of the table message that refers to c.id.
+func tooOldBefore(days, column string) string {
+	return `(SELECT kept_since FROM (SELECT $2::timestamptz - make_interval(days => ` + days + `) AS kept_since) AS period
+		WHERE kept_since IS NOT NULL AND (SELECT m.sent_at FROM message m WHERE m.` + column + ` = c.id ORDER BY m.seq LIMIT 1) < kept_since)`
+}
+
 var (
-	// expiredMessages returns the next $4 messages of the conversation $1 after the seq $2, as checkedMessage. Those sent
-	// before $3 are too old. rowExists means EXISTS, but keeps Postgres from reading the replies of all conversations.
+	// expiredMessages returns the next $4 messages of the conversation $1 after the seq $2, old or not, as checkedMessage.
+	// $3 is the cutoff time. With a plain EXISTS in place of rowExists, Postgres would read the replies of all conversations.
 	expiredMessages = forChannelsAndGroups(func(column string) string {
 		return query(`
 			SELECT m.id, m.seq, m.sent_at < $3, m.pinned OR ` + rowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `
@@ -42,20 +56,6 @@ var (
 				ORDER BY created_at LIMIT $2
 			) AS l WHERE least(i.log_retention_days, co.log_retention_days) IS NOT NULL LIMIT $2)`)
 )
-
-// tooOldBefore returns an SQL expression for ExpiringPlace.Before: the current time $2 minus the retention period, or
-// null if even the first message is newer than that. days is an SQL expression for the period (null: unlimited). The
-// conversation must have the table alias c. column is the column of the table message that refers to c.id.
-func tooOldBefore(days, column string) string {
-	return `(SELECT kept_since FROM (SELECT $2::timestamptz - make_interval(days => ` + days + `) AS kept_since) AS period
-		WHERE kept_since IS NOT NULL AND (SELECT m.sent_at FROM message m WHERE m.` + column + ` = c.id ORDER BY m.seq LIMIT 1) < kept_since)`
-}
-
-// ExpiringPlace is a conversation that may have messages older than its retention period.
-type ExpiringPlace struct {
-	protocol.Place
-	Before *protocol.Instant // messages from before this time are too old; nil: there are none
-}
 
 // ExpiringPlaces lists a page of all conversations, with or without old messages: first the channels, then the groups.
 func (db *DB) ExpiringPlaces(ctx context.Context, now protocol.Instant, after protocol.Place, limit int) ([]ExpiringPlace, error) {

@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The search index lists the messages that have each term. A term is the hash of something to search for: up to three
-// letters of a word, an author or a file type. In all its tables, context_id is the ID of a conversation.
+// The search index lists the messages that have each term. A term is the hash of something to search for: an author,
+// a file type, or up to three letters of a word. In all tables of the index, context_id is the ID of a conversation.
 //   - search_state says up to which seq a conversation is indexed.
 //   - search_segment divides the indexed messages into segments: ranges of consecutive seqs.
 //   - search_shard has the terms of a segment with their messages, divided into several rows by the term's hash.
@@ -51,7 +51,7 @@ var (
 	selectLastSegments = query(`SELECT first_seq FROM search_segment WHERE context_id = $1 ORDER BY first_seq DESC LIMIT 32`)
 
 	// deleteSearchChanged must run before selectIndexedTexts, so that a rebuild loses no change:
-	//   - A change that has committed loses its row, but selectIndexedTexts reads the new text.
+	//   - If a change has committed, its row in search_changed is deleted, and selectIndexedTexts reads the new text.
 	//   - A change in progress has locked its row, and a later change inserts one. Both rows remain for the next rebuild.
 	deleteSearchChanged = query(`
 		DELETE FROM search_changed WHERE (context_id, seq) IN (
@@ -66,8 +66,8 @@ var (
 			(SELECT array_agg(f.file_type) FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id)
 		FROM ` + messagesInRange)
 
-	// selectSegmentEnd returns the seq at which the texts from seq $2 on reach $4 bytes together, or $3 if they stay below.
-	// text_before is the size of all texts before a message. So min(seq) is the first message of the next segment.
+	// selectSegmentEnd returns the last seq of a segment that begins at seq $2 and ends at $3 at the latest. The next
+	// segment begins with the first message that has at least $4 bytes of text before it.
 	selectSegmentEnd = query(`
 		SELECT coalesce(min(seq) - 1, $3) FROM (
 			SELECT seq, sum(octet_length(search_text)) OVER (ORDER BY seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS text_before
@@ -122,9 +122,9 @@ var (
 const searchConversationDeleted = `NOT EXISTS (SELECT FROM channel WHERE id = entry.context_id)
 	AND NOT EXISTS (SELECT FROM direct_message_group WHERE id = entry.context_id)`
 
-// recordDeletedForSearch is an INSERT for WITH queries that delete messages and return their IDs from a part named "deleted".
-// It makes a job rebuild the segments of these messages, so that their words disappear from the index. DO UPDATE changes
-// nothing but locks the row. Without the lock, a concurrent rebuild could delete the row and index the message again.
+// recordDeletedForSearch makes a job remove deleted messages from the index. It is part of a statement of the form
+// "WITH deleted AS (<IDs of messages>), ...". DO UPDATE changes nothing but locks the row in search_changed.
+// Without the lock, a concurrent rebuild could delete that row and index the message again.
 const recordDeletedForSearch = `
 		INSERT INTO search_changed (context_id, seq)
 		SELECT coalesce(m.channel_id, m.direct_message_group_id), m.seq FROM message m
@@ -180,7 +180,8 @@ func mergeStart(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last i
 		if previousSize > maxMergeRatio*newSize || previousSize+newSize > fulltext.MaxTexts {
 			break
 		}
-		if end, err := segmentEnd(ctx, tx, id, start, last); err != nil || end < last { // end < last: too much text to merge
+		end, err := segmentEnd(ctx, tx, id, start, last)
+		if hasTooMuchText := end < last; err != nil || hasTooMuchText {
 			return first, err
 		}
 		first = start
@@ -188,8 +189,7 @@ func mergeStart(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last i
 	return first, nil
 }
 
-// segmentEnd returns the last seq of a segment that begins at first: the seq at which the texts of its messages reach
-// maxSegmentText together, or last if they do not reach it before.
+// segmentEnd returns the highest seq, at most last, for a segment that begins at first. maxSegmentText limits its size.
 func segmentEnd(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last int64) (end int64, err error) {
 	err = tx.QueryRow(ctx, selectSegmentEnd, id, first, last, maxSegmentText).Scan(&end)
 	return end, err
@@ -207,10 +207,10 @@ func indexRange(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last i
 	}
 	for first <= last {
 		end, err := segmentEnd(ctx, tx, id, first, last)
-		if err == nil {
-			err = buildSegment(ctx, tx, id, first, end)
-		}
 		if err != nil {
+			return err
+		}
+		if err := buildSegment(ctx, tx, id, first, end); err != nil {
 			return err
 		}
 		first = end + 1

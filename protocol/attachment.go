@@ -1,7 +1,7 @@
 package protocol
 
-// UploadTimeout is how long a message waits for its next upload: 10 minutes. After that, the message counts as complete.
-// The value is a duration in milliseconds. It has the type Instant so that it can be added to a time.
+// UploadTimeout is how long a message waits for the upload of its next attachment: 10 minutes, in milliseconds.
+// Although it is a duration, it has the type Instant, so that it can be added to a time.
 const UploadTimeout Instant = 10 * 60 * 1000
 
 // AddAttachment adds an uploaded file to a message. A client can send a message first and upload its files afterwards;

@@ -91,8 +91,8 @@ var (
 	PushStatusGet = Define[None, PushStatus](Operation{
 		Name: "push.status", Method: "GET", Path: "/api/push/status", Home: KindEdge,
 	})
-	// PushTest sends a message to all browsers of the caller. It has the strict rate limits of passwords, because it sends a
-	// request to the push service of each browser.
+	// PushTest sends a message to all browsers of the caller. That is expensive, because it takes one request to a push
+	// service per browser. So it has the strict rate limits RatePassword, although it involves no password.
 	PushTest = Define[None, PushTested](Operation{
 		Name: "push.test", Method: "POST", Path: "/api/push/test", Status: 200, Rate: RatePassword, Home: KindEdge,
 	})

@@ -50,8 +50,7 @@ type (
 	ReplayLocation struct {
 		Session AnyID  `json:"s"` // id of the recording
 		Node    string `json:"n"` // the node whose recorder has the recording
-		// Last is how much of the end of the recording to download, such as the last 5 minutes. Only the answer to the
-		// request StreamReplay sets it.
+		// Last is set only for a download. For example, 5 minutes selects the last 5 minutes of the recording.
 		Last time.Duration `json:"l,omitempty"`
 	}
 )
@@ -126,8 +125,8 @@ type (
 	// AskRecording asks a recorder for the state of a recording. The answer is *Recording, or a NotFound.
 	AskRecording struct {
 		Session AnyID `json:"s"`
-		// ForViewer means that the answer is shown to the user. The recorder then keeps the existing segments 50% longer,
-		// so that the user has time to choose a part for a clip.
+		// ForViewer means that the answer is shown to the user. The recorder then keeps the existing segments 50% longer
+		// than usual, so that the user has time to choose a part for a clip.
 		ForViewer bool `json:"h"`
 	}
 	// Recording answers AskRecording.
@@ -141,7 +140,7 @@ type (
 	// AskReplayList asks a recorder for the playlist of a recording. The answer is *ReplayList.
 	AskReplayList struct {
 		Session AnyID  `json:"s"`
-		Prefix  string `json:"p"` // of the URLs in the playlist
+		Prefix  string `json:"p"` // each URL in the playlist is this prefix and a file name
 	}
 	// ReplayList answers AskReplayList.
 	ReplayList struct {

@@ -27,7 +27,7 @@ func (s *Server) Drain(ctx context.Context) error {
 				return ctx.Err()
 			}
 		}
-		frame := c.codec.drainFrame(rand.Float64() /* jitter */) // tells a native client to reconnect after a random delay
+		frame := c.codec.drainFrame(rand.Float64()) // a close frame; for a native client it names a random reconnect delay
 		c.post(func(c *conn) { c.onNodeDraining(frame) })
 	}
 	select {

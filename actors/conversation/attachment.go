@@ -17,13 +17,36 @@ var (
 	errTooManyAttachments = protocol.BadRequest("The message has as many attachments as it can have")
 )
 
+// loadedFiles holds those files of a request that were found in Postgres.
+type loadedFiles []persistence.StoredFile
+
+func (f loadedFiles) index(id protocol.FileID) int {
+	return slices.IndexFunc(f, func(s persistence.StoredFile) bool { return s.ID == id })
+}
+
+// attachments returns the wanted files without duplicates. It fails if a file is missing or the author may not attach it.
+func (f loadedFiles) attachments(wanted []protocol.FileID) ([]protocol.Attachment, error) {
+	list := []protocol.Attachment{}
+	for _, id := range wanted {
+		if slices.ContainsFunc(list, func(a protocol.Attachment) bool { return a.ID == id }) {
+			continue
+		}
+		i := f.index(id)
+		if i < 0 || !f[i].Attachable {
+			return nil, errNoAttachment
+		}
+		list = append(list, f[i].Attachment)
+	}
+	return list, nil
+}
+
 // addAttachment attaches an uploaded file to the caller's message. A request without a file reports a failed upload.
 func (s *State) addAttachment(t turn.Turn, req protocol.AddAttachment) (turn.Outcome, error) {
-	var wanted []protocol.FileID
+	var fileIDs []protocol.FileID
 	if req.FileID != nil {
-		wanted = append(wanted, *req.FileID)
+		fileIDs = append(fileIDs, *req.FileID)
 	}
-	return s.withMessageAndFiles(t, req.ID, wanted, protocol.AttachmentAdd.Permission, func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) {
+	return s.withMessageAndFiles(t, req.ID, fileIDs, protocol.AttachmentAdd.Permission, func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) {
 		return s.attach(t, e, req, files)
 	})
 }
@@ -111,7 +134,8 @@ func notYetAttached(m *protocol.Message, wanted []protocol.FileID) []protocol.Fi
 // ignored: a client sends the ids of all files that it displays, and one of them may have been deleted in the meantime.
 func replaceAttachments(t turn.Turn, message *protocol.Message, wanted []protocol.FileID, files loadedFiles) ([]persistence.Row, error) {
 	doesNotExist := func(id protocol.FileID) bool { return files.index(id) < 0 }
-	added, err := files.attachments(slices.DeleteFunc(notYetAttached(message, wanted), doesNotExist))
+	toAdd := slices.DeleteFunc(notYetAttached(message, wanted), doesNotExist)
+	added, err := files.attachments(toAdd)
 	if err != nil {
 		return nil, err
 	}
@@ -132,9 +156,6 @@ func replaceAttachments(t turn.Turn, message *protocol.Message, wanted []protoco
 	return rows, nil
 }
 
-// loadedFiles holds those files of a request that were found in Postgres.
-type loadedFiles []persistence.StoredFile
-
 // withMessageAndFiles calls run with a message (nil if there is none) and with those of the wanted files that exist.
 // It may skip loading the files if all are attached already. The permission is checked again after loading.
 func (s *State) withMessageAndFiles(
@@ -146,7 +167,7 @@ func (s *State) withMessageAndFiles(
 		return run(t, e, nil /* no new files */)
 	}
 	var files loadedFiles
-	var stored *persistence.MessageWithReactions // from Postgres; findOrAdd prefers the message in memory, if any
+	var stored *persistence.MessageWithReactions // as read from Postgres; used only if the message is not in memory
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: id}, caller: t.Caller, needs: permission,
 		isLoaded: func() bool { return hasAll(s.byID[id]) }, // an earlier request in the queue may have loaded everything
@@ -158,26 +179,6 @@ func (s *State) withMessageAndFiles(
 		},
 		run: func(t turn.Turn) (turn.Outcome, error) { return run(t, s.findOrAdd(id, stored), files) },
 	}), nil
-}
-
-func (f loadedFiles) index(id protocol.FileID) int {
-	return slices.IndexFunc(f, func(s persistence.StoredFile) bool { return s.ID == id })
-}
-
-// attachments returns the wanted files without duplicates. It fails if a file is missing or the author may not attach it.
-func (f loadedFiles) attachments(wanted []protocol.FileID) ([]protocol.Attachment, error) {
-	list := []protocol.Attachment{}
-	for _, id := range wanted {
-		if slices.ContainsFunc(list, func(a protocol.Attachment) bool { return a.ID == id }) {
-			continue
-		}
-		i := f.index(id)
-		if i < 0 || !f[i].Attachable {
-			return nil, errNoAttachment
-		}
-		list = append(list, f[i].Attachment)
-	}
-	return list, nil
 }
 
 // checkUploadForMessage checks, before a file is uploaded, that the caller may attach it to the message.

@@ -57,7 +57,7 @@ func (d *Dispatcher) preparePasswordChange(ctx context.Context, cmd *protocol.Co
 }
 
 // verifyOwnPassword checks that *password is the caller's current password, and returns the stored hash. It always
-// empties *password. If the request has a fault, it returns the fault instead.
+// empties *password. If the request has a fault, it checks nothing and returns the fault.
 func (d *Dispatcher) verifyOwnPassword(ctx context.Context, caller protocol.Caller, password *string, fault *protocol.Error) (string, error) {
 	plain := *password
 	*password = ""
@@ -75,16 +75,16 @@ func (d *Dispatcher) verifyOwnPassword(ctx context.Context, caller protocol.Call
 	return hash, err
 }
 
-// preparePasswordReset replaces the reset link's token and the new password by their hashes. It refuses an invalid link.
+// preparePasswordReset replaces the link's token and the new password by their hashes. It refuses unknown or used links.
 func (d *Dispatcher) preparePasswordReset(ctx context.Context, cmd *protocol.Command[protocol.ResetPassword]) error {
 	cmd.Req.TokenHash = sha256.Sum256([]byte(cmd.Req.Token))
 	cmd.Req.Token = ""
 	if cmd.Invalid == nil {
-		valid, err := d.cfg.DB.ResetPending(ctx, cmd.Req.TokenHash)
+		linkExists, err := d.cfg.DB.ResetPending(ctx, cmd.Req.TokenHash)
 		if err != nil {
 			return err
 		}
-		if !valid {
+		if !linkExists {
 			return protocol.BadRequest("Invalid or expired reset link")
 		}
 	}

@@ -103,19 +103,19 @@ func (s *Servers) IsUsable(node string) bool {
 		slices.ContainsFunc(s.node.View().Members, func(m cluster.Member) bool { return m.ID == node && !m.Draining })
 }
 
-// ownURL returns the API URL of this node's media server. It starts an idle server and waits until it is ready.
-// With leaveIdle it does neither, and returns errIdle for an idle server.
+// ownURL returns the API URL of this node's media server. Normally it starts an idle server and waits until it is ready.
+// With leaveIdle it returns at once, and an idle server gives errIdle.
 func (s *Servers) ownURL(ctx context.Context, leaveIdle bool) (string, error) {
 	own := s.OwnServer()
 	switch {
 	case own == nil: // Start has not finished yet
 		return "", nil
-	case !leaveIdle:
-		return own.AwaitReady(ctx)
-	case own.IsIdle():
+	case leaveIdle && own.IsIdle():
 		return "", errIdle
+	case leaveIdle:
+		return own.APIURL(), nil // empty if the server is down
 	}
-	return own.APIURL(), nil // empty if the server is down
+	return own.AwaitReady(ctx)
 }
 
 // apiURL returns the API URL of a node's media server. It starts an idle server, or returns errIdle if leaveIdle is set.
@@ -198,7 +198,7 @@ func (s *Servers) SignalURL() string {
 }
 
 // Token returns a signed token with which a user joins a room. grant is the permission from the room's actor. The token
-// includes grant.Ticket, a random id by which that actor refuses the token once the user's login has ended.
+// includes grant.Ticket, a random id that this actor accepts only until the user's login ends.
 func (s *Servers) Token(room, identity, name string, grant *protocol.VoiceGrant, expires time.Time) (string, error) {
 	return s.OwnServer().Sign(sfu.Token{
 		Identity: identity, Name: name, Room: room, Muted: grant.Muted, Ticket: grant.Ticket.String(), Expires: expires,

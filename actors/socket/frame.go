@@ -31,7 +31,7 @@ type Event struct {
 	// Native framing only:
 	Stream string // the event's conversation, for example "channel:" and an id; empty for none
 	Epoch  int64  // changes when a new actor takes over the conversation
-	Seq    int64  // numbers the conversation's messages; left out if negative, or if it is 0 and Rev is set
+	Seq    int64  // numbers the conversation's messages; negative for none. With a Rev, 0 also means none.
 	Rev    int64  // numbers the changes of messages, such as edits; 0 for none
 
 	Offset string // Socket.IO only: a client that reconnects sends its last offset to get the events it missed; empty for none
@@ -43,7 +43,7 @@ type Frame struct {
 
 	// Encoded forms and variants of the event, each created on first use.
 	socketIOFrame    atomic.Pointer[[]byte] // complete websocket frame
-	tail             atomic.Pointer[[]byte] // a native event without its head, which differs between receivers
+	tail             atomic.Pointer[[]byte] // the part of a native event that is the same for all receivers
 	offsetRemoved    atomic.Pointer[Frame]
 	reactionsCounted atomic.Pointer[Frame]
 
@@ -104,7 +104,7 @@ func (f *Frame) DropEncoded() {
 	f.reactionsCounted.Store(nil)
 }
 
-// nativeTail returns the payload for native clients after the event number.
+// nativeTail returns the JSON of a native event after the event number. In {"n":7,"ev":...} that is "ev":...}.
 func (f *Frame) nativeTail() []byte {
 	return *cached(&f.tail, func() *[]byte {
 		ev := &f.event

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// bareLoop is how the table of results names the command floor.
+// bareLoop is the name of the command "floor" in the table of results.
 const bareLoop = "bare epoll loop"
 
 // target is a sender of events that bench measures: the server, the floor or the transport.
@@ -37,7 +37,7 @@ type roundResult struct {
 	received receiveReport
 }
 
-// cleanP99 is the limit for the p99 latency of a clean round, in milliseconds.
+// cleanP99 is the p99 latency, in milliseconds, below which the events of a round count as in time.
 const cleanP99 = 250
 
 // clean reports whether each client has received every event once and in time, and none was disconnected.
@@ -71,9 +71,10 @@ func openSession(ctx context.Context, t target, conns, maxHandshakes int) *sessi
 func connectClients(ctx context.Context, t runningTarget, conns, maxHandshakes int) *session {
 	s := &session{runningTarget: t, conns: conns, idleSeconds: 5}
 	err := catch(func() {
-		s.subscribers = spawn(ctx, append([]string{
-			"subscribers", "--addr", s.addr(), "--conns", strconv.Itoa(conns), "--window", strconv.Itoa(maxHandshakes),
-		}, s.subscriberArgs()...)...)
+		args := []string{"subscribers", "--addr", s.addr(), "--conns", strconv.Itoa(conns)}
+		args = append(args, "--window", strconv.Itoa(maxHandshakes))
+		args = append(args, s.subscriberArgs()...)
+		s.subscribers = spawn(ctx, args...)
 		var ready readyLine
 		s.subscribers.readResult("ready", &ready)
 		s.connectSeconds = ready.Seconds

@@ -17,8 +17,8 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 )
 
-// version is the newest Git tag, set by the linker. In builds without that step, such as go install, run sets it to the
-// module version.
+// version is the newest Git tag, set by the linker. In builds without that step, such as go install, the function run
+// sets it to the module version.
 var version = "dev"
 
 // errUsage marks a mistake in the command line. An error that wraps it ends the process with exit code 2.
@@ -59,8 +59,8 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 	return root.Run(ctx, args) //nolint:wrapcheck // the commands have already wrapped their errors
 }
 
-// commands returns all subcommands. withConfig lets a command accept all settings of the server. The help of backup and
-// restore lists only some of them, the storageFlags.
+// commands returns all subcommands. withConfig(command, action, flagsInHelp...) returns a command that accepts all settings
+// of the server. If flagsInHelp are given, its help lists only those.
 func commands() []*cli.Command {
 	list := []*cli.Command{
 		withConfig(cli.Command{Name: "serve", Usage: "start the server"}, serve),

@@ -34,7 +34,7 @@ type Config struct {
 }
 
 func (c Config) withDefaults(poolSize int) Config {
-	c.Lanes = cmp.Or(c.Lanes, min(4, max(2, runtime.GOMAXPROCS(0)))) // one per CPU, but 2 to 4: more make smaller batches
+	c.Lanes = cmp.Or(c.Lanes, min(4, max(2, runtime.GOMAXPROCS(0)))) // one per CPU, but 2 to 4: more lanes shrink batches
 	c.Lanes = max(1, min(c.Lanes, poolSize/2))                       // the other half of the pool is for reads
 	c.MaxBatchRows = cmp.Or(c.MaxBatchRows, 1000)
 	c.MaxRows = cmp.Or(c.MaxRows, 100_000)
@@ -110,10 +110,10 @@ func (w *Writer) Enqueue(write Write) error {
 		err = protocol.ErrTooLarge
 	case totalRows > int64(w.cfg.MaxRows) || totalBytes > int64(w.cfg.MaxBytes):
 		err = errFull
-	case !w.laneOf(write.Owner).push(q):
-		err = errClosing
-	default:
+	case w.laneOf(write.Owner).push(q): // queues the write, unless the lane is closing
 		return nil
+	default:
+		err = errClosing
 	}
 	w.release(q) // subtracts q from the totals again
 	w.counters.refused.Add(1)

@@ -91,7 +91,7 @@ func (b *Buffer) Info(forViewer bool) Info {
 		return Info{}
 	}
 	first, last := b.segments[0], b.segments[n-1]
-	// A playlist that the viewer has loaded determines 0:00 until all of its segments have expired.
+	// If the viewer has loaded a playlist, its start remains the viewer's 0:00 until all of its segments have expired.
 	viewerHasPlaylist := b.lastShown.byPlaylist && b.lastShown.lastSegment >= first.Number
 	if forViewer && !viewerHasPlaylist {
 		b.lastShown = shownRange{start: first.Start, lastSegment: last.Number}
@@ -160,7 +160,7 @@ func (b *Buffer) add(pending *pendingSegment) (Segment, error) {
 func (b *Buffer) audioChannels(aac []byte) int {
 	switch {
 	case len(aac) >= 2:
-		return int(aac[1] >> 3 & 0xf) // the 4 bits channelConfiguration follow 9 other bits (ISO 14496-3, 1.6.2.1)
+		return int(aac[1] >> 3 & 0xf) // the bits are .CCCC..., where C is channelConfiguration (ISO 14496-3, 1.6.2.1)
 	case b.hasOpus:
 		return 2
 	}
@@ -231,7 +231,7 @@ func (b *Buffer) deleteExpired() {
 		}
 		othersFillWindow := last.end()-second.Start >= window
 		isOverLimit := b.size > maxBufferSize || len(b.segments) > maxSegments
-		if mustDelete := othersFillWindow || isOverLimit || !first.StartsWithKeyFrame; !mustDelete {
+		if !othersFillWindow && !isOverLimit && first.StartsWithKeyFrame {
 			return
 		}
 		b.segments = b.segments[1:]

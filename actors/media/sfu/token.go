@@ -16,7 +16,7 @@ type Token struct {
 	Name     string // the user's name, as the other participants see it
 	Room     string // id of the channel or group
 	Muted    bool   // the participant may not publish from the microphone
-	Ticket   string // optional: a random id by which Rookery refuses the token once the user's login has ended
+	Ticket   string // optional: a random id that Rookery stores for the user's login; it is valid until that login ends
 	Expires  time.Time
 }
 

@@ -20,7 +20,7 @@ const (
 // checkPostgres checks the database, and the keys for web push (VAPID keys), which may be stored there.
 func (e *examination) checkPostgres(ctx context.Context) {
 	const subject = "postgres"
-	if e.DatabaseURL == "" { // the embedded Postgres has a URL only while the server runs
+	if e.DatabaseURL == "" { // the server uses its embedded Postgres, and is stopped
 		e.checkStoppedPostgres(ctx)
 		e.checkPush(e.Push) // the keys that the operator has set, if any
 		return
@@ -120,7 +120,8 @@ func (e *examination) checkPush(keys persistence.VAPID) {
 		e.problem(subject, "set both keys of one pair, or neither", "%v", err)
 		return
 	}
-	// Push services contact the operator at a URL or e-mail address. VAPID calls this contact "subject".
+	// Push services contact the operator at a URL or e-mail address. VAPID calls this contact "Subject".
+	// The server prefers the configured contact, then its public URL, then the contact that is stored with the keys.
 	contact := push.FirstValidSubject(e.Push.Subject, e.PublicURL, keys.Subject)
 	if contact == push.DefaultSubject { // the fallback if none of the three is valid
 		e.note(subject, "set --public-url or --vapid-subject",

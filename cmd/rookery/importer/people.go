@@ -79,10 +79,13 @@ const (
 	kindConversationMember Kind = "members of direct conversations"
 )
 
-// The functions below queue rows with addRow(table, location, kind, key, id, changes, values...). location, kind, key and
-// changes describe the record. The values are the columns after the id, in the order of persistence/import_schema.go.
-// Rows that have no key in the export, such as memberships, use addRowWithoutKey(table, location, kind, id, values...).
-// Both return false if the row was already added.
+// The functions below queue rows with these two methods, which return false if the row was already added:
+//
+//	addRow(table, location, kind, key, id, changes, columns...)
+//	addRowWithoutKey(table, location, kind, id, columns...)     if the export has no key for the row, as for a membership
+//
+// changes are notes for the report on how the record was repaired. columns are the values after the id, in the order of
+// persistence/import_schema.go. Each is a *string, and nil is NULL.
 //
 // idOf derives an id from a table name and keys. optionalID returns such an id as a column value: nil for an empty key.
 
@@ -94,11 +97,22 @@ func (w *recordWriter) addUser(location string, u User) error {
 	username := cleanWord(strings.ToLower(u.Username), maxLength, fallback) + placeholderSuffix
 	display := cleanName(cmp.Or(u.DisplayName, u.Username), maxDisplayName, username, &changes)
 	added := w.addRow(persistence.ImportUsers, location, KindUser, u.Key, id, changes,
-		&username, nil /* email */, new("false") /* verified */, new("") /* password */, new(protocol.RoleUser),
-		w.timeOrImportStart(u.CreatedAt), nil /* last seen */, display,
-		optionalText(u.About, maxAbout), nil /* status */, nil, /* time of the status */
+		&username,
+		nil,                    // email
+		new("false"),           // verified
+		new(""),                // password
+		new(protocol.RoleUser), // role
+		w.timeOrImportStart(u.CreatedAt),
+		nil, // last seen
+		display,
+		optionalText(u.About, maxAbout),
+		nil, // status
+		nil, // time of the status
 		new(strconv.FormatInt(w.defaults.Quota, 10)),
-		new("false") /* banned */, nil /* time of the ban */, new("true") /* placeholder */)
+		new("false"), // banned
+		nil,          // time of the ban
+		new("true"),  // placeholder
+	)
 	if !added || u.Avatar == nil {
 		return nil
 	}
@@ -153,8 +167,8 @@ func (w *recordWriter) addMember(location string, m Member) {
 
 // mayJoin reports whether the import may give a user a new membership. If not, it reports the membership as left out.
 //
-// A community's administrator can make claim links too, and may have given one to the wrong person. So a placeholder that was
-// claimed with such a link (communityClaims) gets no more access from later imports, but keeps existing memberships.
+// w.communityClaims has the placeholders that were claimed with a link from a community's administrator, not from an owner.
+// The administrator may have given the link to the wrong person. So later imports give these users no new memberships.
 func (w *recordWriter) mayJoin(location string, kind Kind, user protocol.AnyID) bool {
 	if w.communityClaims[user] {
 		w.LeaveOut(location, kind, "an administrator of a community has made the link for this person: nothing new is added")
@@ -181,9 +195,9 @@ func (w *recordWriter) addMembership(location string, community Key, user protoc
 
 func (w *recordWriter) addChannel(location string, c Channel) {
 	var changes []string
-	kind := protocol.ChannelText
+	channelType := protocol.ChannelText
 	if c.Voice {
-		kind = protocol.ChannelVoice
+		channelType = protocol.ChannelVoice
 	}
 	name := cleanName(c.Name, maxName, "channel", &changes)
 	if c.Topic != "" {
@@ -191,8 +205,8 @@ func (w *recordWriter) addChannel(location string, c Channel) {
 	}
 	position := min(max(c.Position, 0), math.MaxInt32)
 	w.addRow(persistence.ImportChannels, location, KindChannel, c.Key, w.idOf("channel", c.Key), changes,
-		name, w.optionalID("community", c.Community), w.timeOrImportStart(c.CreatedAt), &kind, new(strconv.Itoa(position)),
-		new("0") /* slow mode */, new(strconv.FormatBool(c.Private)))
+		name, w.optionalID("community", c.Community), w.timeOrImportStart(c.CreatedAt), &channelType,
+		new(strconv.Itoa(position)), new("0") /* slow mode */, new(strconv.FormatBool(c.Private)))
 	if !c.Private {
 		return
 	}
@@ -231,8 +245,8 @@ func (w *recordWriter) addConversation(location string, c Conversation) {
 	members = slices.DeleteFunc(members,
 		func(m Key) bool { return !w.mayJoin(location, kindConversationMember, w.idOf("app_user", m)) })
 	id := w.idOf("direct_message_group", c.Key)
-	// The server looks up the conversation of two users by the lower and the higher of their ids. Both columns stay NULL if
-	// one of the users may not join, so that the server does not use this conversation for their future messages.
+	// The server finds the conversation of two users by two columns: the lower and the higher user id.
+	// If one of the users may not join, both columns stay NULL. Their future messages then go to a new conversation.
 	var low, high *string
 	hasTwoKnownUsers := len(members) == 2 && members[0] != "" // an unknown user has the empty key, which sorts first
 	if !isGroup && hasTwoKnownUsers {

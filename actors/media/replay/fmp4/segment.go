@@ -25,16 +25,19 @@ type TrackRun struct {
 	Samples []Sample
 }
 
-// WriteSegment writes a media segment and returns its size in bytes. sequence is the segment's number. A segment has three
-// boxes: styp names the standards (msdh, msix), moof is the index that lists the samples, and mdat contains their data.
+// WriteSegment writes a media segment and returns its size in bytes. sequence is the segment's number. The boxes are:
+//   - styp names the standards that the file follows.
+//   - moof is the index. Inside it, mfhd has the segment's number, and one traf per track lists the samples.
+//   - mdat contains the data of the samples: first video, then audio.
 func WriteSegment(w io.Writer, sequence uint32, video, audio TrackRun) (size int64, err error) {
 	videoSize, audioSize := video.size(), audio.size()
-	var index []byte
-	for range 2 { // the first pass finds the size of the index; the second needs that size to write the right offsets
-		dataOffset := len(index) + 8 // the samples start after the index and the 8-byte header of the mdat box
-		videoTraf, audioTraf := video.encodeTraf(videoTrack, dataOffset), audio.encodeTraf(audioTrack, dataOffset+videoSize)
-		index = box(&mp4.Moof{}, box(&mp4.Mfhd{SequenceNumber: sequence}), videoTraf, audioTraf) // box(fields, inner boxes...)
+	encodeIndex := func(dataOffset int) []byte {
+		videoTraf := video.encodeTraf(videoTrack, dataOffset)
+		audioTraf := audio.encodeTraf(audioTrack, dataOffset+videoSize)
+		return box(&mp4.Moof{}, box(&mp4.Mfhd{SequenceNumber: sequence}), videoTraf, audioTraf) // box(fields, inner boxes...)
 	}
+	indexSize := len(encodeIndex(0))                               // a trial run: the real offset of the data depends on this size
+	index := encodeIndex(indexSize + 8)                            // the data follows the index and the 8-byte header of mdat
 	styp := rawBox("styp", []byte("msdh\x00\x00\x00\x00msdhmsix")) // main standard, its version (0), compatible standards
 	header := slices.Concat(styp, index, boxHeader("mdat", videoSize+audioSize))
 	out := bufio.NewWriter(w) // Flush returns the first error of Write
@@ -161,14 +164,14 @@ func (index *SegmentIndex) parse(moof []byte, moofOffset int64) error {
 		if _, err := binary.Decode(content, binary.BigEndian, numbers); err != nil {
 			return fmt.Errorf("%w: %w", ErrFormat, err)
 		}
-		switch n := len(numbers); { // the first number is the version and flags
-		case info.Type == mp4.BoxTypeMfhd() && n == 2:
+		switch n := len(numbers); {
+		case info.Type == mp4.BoxTypeMfhd() && n == 2: // flags, segment number
 			index.Sequence = numbers[1]
-		case info.Type == mp4.BoxTypeTfhd() && n == 2:
+		case info.Type == mp4.BoxTypeTfhd() && n == 2: // flags, track
 			if numbers[1] == audioTrack {
 				track = &index.Audio
 			}
-		case info.Type == mp4.BoxTypeTfdt() && n == 3:
+		case info.Type == mp4.BoxTypeTfdt() && n == 3: // flags, upper and lower half of the start time
 			track.Start = uint64(numbers[1])<<32 | uint64(numbers[2])
 		case info.Type == mp4.BoxTypeTrun() && n > 3 && n%3 == 0: // flags, sample count, data offset; then 3 numbers per sample
 			track.Offset = moofOffset + int64(numbers[2])

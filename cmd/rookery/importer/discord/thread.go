@@ -7,13 +7,14 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 )
 
-// A thread of Discord has the id of the message on which it was started. That message is in the export of the channel,
-// or, in a forum, in that of the thread. Some threads have no such message, because it was deleted or the thread was
-// started without one. On this server every thread needs a first message, so the import uses a substitute. Its Key, by
-// which the replies refer to it, is the id of the thread. The substitute is:
+// On this server every thread needs a first message. In Discord, that is the message on which the thread was started, and
+// it has the same id as the thread. It is in the export of the channel or, in a forum, in the export of the thread.
 //
-//  1. the notice "Started a thread" in the channel, which is passed on at the end of the channel,
-//  2. otherwise a message with the name of the thread, which is passed on at the end of the thread.
+// The first message may be missing: it was deleted, or the thread was started without one. The import then passes on a
+// substitute with the thread's id as its Key, so that the replies find it. The substitute is:
+//
+//  1. the notice "Started a thread" from the channel, which is passed on after the whole channel was read,
+//  2. otherwise a message with the name of the thread, which is passed on after the whole thread was read.
 
 // maxHeldNotices is how many notices "Started a thread" of one channel stay in memory.
 const maxHeldNotices = 100_000
@@ -24,18 +25,20 @@ type threadNotice struct {
 	message  importer.Message
 }
 
-// holdThreadNotice keeps the notice m in r.threads until the end of the channel, if it is about an exported thread of this
-// channel. Otherwise it returns false: the notice is an ordinary message. about is what the notice refers to, or nil.
-func (r *placeReader) holdThreadNotice(location string, about *reference, m importer.Message) bool {
-	if about == nil || len(r.threads) >= maxHeldNotices {
+// isReadingThread reports whether the place that is being read becomes a thread of a parent channel.
+func (r *placeReader) isReadingThread() bool { return r.place.parent != "" }
+
+// holdThreadNotice keeps the notice m for addThreadStarts, if it announces an exported thread of this channel. Otherwise it
+// returns false: the notice is an ordinary message. announced is the notice's reference to the thread, or nil.
+func (r *placeReader) holdThreadNotice(location string, announced *reference, m importer.Message) bool {
+	if announced == nil || len(r.threads) >= maxHeldNotices {
 		return false
 	}
-	threadID := about.ChannelID // Discord treats a thread as a kind of channel
+	threadID := announced.ChannelID // Discord treats a thread as a kind of channel
 	thread := r.places[threadID]
-	isReadingThread := r.place.parent != ""      // parent is the id of the channel into which a thread is imported
 	thisChannel := string(r.place.destination()) // the channel that gets the messages that are being read
 	isThreadOfThisChannel := thread != nil && thread.parent == thisChannel
-	if isReadingThread || !isThreadOfThisChannel {
+	if r.isReadingThread() || !isThreadOfThisChannel {
 		return false
 	}
 	m.Key = importer.Key(threadID)
@@ -57,8 +60,8 @@ func (r *placeReader) addThreadStarts() error {
 			return err
 		}
 	}
-	isReadingThread := r.place.parent != ""
-	if !isReadingThread || r.place.hasFirstMessage || r.place.hasNotice {
+	// Channels are read before their threads, so hasNotice is already set if the channel had a notice for this thread.
+	if !r.isReadingThread() || r.place.hasFirstMessage || r.place.hasNotice {
 		return nil
 	}
 	return r.addTitleMessage()
@@ -66,11 +69,12 @@ func (r *placeReader) addThreadStarts() error {
 
 // addTitleMessage passes on a first message for the thread that was just read. Its text is the name of the thread.
 func (r *placeReader) addTitleMessage() error {
-	// A Discord id contains the time of its creation. As a number, it also orders messages of the same millisecond.
 	id := r.place.channel.ID
 	return r.out.Add(shortPath(r.place.path), importer.Message{
-		Key: importer.Key(id), Channel: r.place.destination(), SentAt: timeOf(id), Order: int64(numberOf(id)),
-		Text: []importer.Span{{Text: threadTitle(r.place)}},
+		Key: importer.Key(id), Channel: r.place.destination(),
+		SentAt: timeOf(id),          // a Discord id contains the time of its creation
+		Order:  int64(numberOf(id)), // messages of the same millisecond are sorted by id
+		Text:   []importer.Span{{Text: threadTitle(r.place)}},
 	})
 }
 
