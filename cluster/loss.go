@@ -26,7 +26,7 @@ const (
 
 // sentMessages counts the messages from this node to the named actors of another one.
 type sentMessages struct {
-	pair      uint64 // hash of both node ids; the other node gets it as Envelope.Tally and finds its counter by it
+	pair      uint64 // hash of both node ids; sent in Envelope.Tally as the key of the receiver's counter
 	count     atomic.Int64
 	confirmed atomic.Int64 // the value of count that the other node compared last
 }
@@ -41,7 +41,7 @@ type lossDetector struct {
 }
 
 // ignoreLosses prevents recoveries for lost messages from a former member. That node may still send messages, because it
-// may not know yet that others own its actors. Of the argument, only the key of the member's counter is used.
+// may not know yet that others own its actors. Only toMember.pair is used, which is the same in both directions.
 func (l *lossDetector) ignoreLosses(toMember *sentMessages) {
 	const moreThanSent = math.MaxInt64 / 2 // so no message ever seems missing; halved, because later messages add to it
 	l.received.counter(toMember.pair).Store(moreThanSent)
@@ -106,9 +106,9 @@ func (n *Node) Recovering() bool { return n.lossDetector.openRecoveries.Load() >
 
 // OnLoss registers f to be called when messages to named actors of this node may have been lost.
 //
-// A node that was declared dead rejoins under a new ID, without its activations. Its named actors and client connections
-// continue, so f must resend what other nodes have stored under the old ID, such as the node of each socket. Such a node
-// calls f twice: for the messages that were lost before the rejoin, and for those lost during it.
+// A node also calls f when it rejoins after it was declared dead: once for earlier losses, and once for losses during the
+// rejoin. The node then has a new ID and no activations, but it keeps its named actors and its clients. So f must resend
+// what other nodes have stored under the old ID, such as the node of each socket.
 func (n *Node) OnLoss(f func()) {
 	n.onLossMu.Lock()
 	defer n.onLossMu.Unlock()

@@ -74,12 +74,12 @@ func canonicalType(mimeType string) string {
 // declaredType returns the type that a client declares for a file, in the Content-Type header of the file's part of
 // a multipart upload. It returns "" if the type is missing or malformed, and ignores parameters such as charset.
 func declaredType(header string) string {
-	kind, _, _ := strings.Cut(header, ";")
-	kind = strings.ToLower(strings.TrimSpace(kind))
-	if !isMediaType(kind) {
+	name, _, _ := strings.Cut(header, ";")
+	name = strings.ToLower(strings.TrimSpace(name))
+	if isWellFormed := isMediaType(name); !isWellFormed {
 		return ""
 	}
-	return canonicalType(kind)
+	return canonicalType(name)
 }
 
 // detectType detects the type of a file by its beginning, head. Text is recognized as text even if its first letters
@@ -120,9 +120,8 @@ func storedType(declared string, head []byte) string {
 	if isDeclaredTypeBetter(declared, chosen, head) {
 		chosen = declared
 	}
-	downloadType, _ := protocol.SentType(chosen)
-	isSupported := downloadType == chosen // downloads of all other types are sent as TypeUnknown
-	if isMedia(chosen) && !isSupported {
+	sentAs, _ := protocol.SentType(chosen) // the Content-Type of a download: chosen if it is supported, else TypeUnknown
+	if isMedia(chosen) && sentAs != chosen {
 		return protocol.TypeUnknown
 	}
 	return chosen
@@ -147,6 +146,7 @@ func isDeclaredTypeBetter(declared, detected string, head []byte) bool {
 	}
 }
 
+// isMedia reports whether a type is that of a picture, a video or a sound.
 func isMedia(mimeType string) bool {
 	main, _, _ := strings.Cut(mimeType, "/")
 	return main == "image" || main == "video" || main == "audio"
@@ -155,8 +155,8 @@ func isMedia(mimeType string) bool {
 // matchesContent reports whether a declared type fits the content of a file. The type must be a key of confirmingTypes.
 //
 // Package mimetype does not recognize some valid files: logs with control characters, text in some encodings, and some
-// recordings of sound or video. So unrecognized content matches every type except audio/mpeg and pictures. This is safe,
-// because the server forbids browsers to detect types themselves (nosniff).
+// recordings of sound or video. So unrecognized content usually matches. This is safe, because the server forbids
+// browsers to detect types themselves (nosniff). Only pictures and MP3 files must always be recognizable.
 func matchesContent(declared string, head []byte) bool {
 	accepted := confirmingTypes[declared]
 	detected := mimetype.Detect(head)

@@ -22,21 +22,21 @@ const (
 	minConns = connsOutsidePool + 3
 )
 
-// limitConnections sets pc.MaxConns, the size of the pool, to cfg.MaxConns. If that is 0, the size follows from the URL:
-// pool_max_conns=20 limits the whole process, and leaves 18 for the pool. pgxpool has already parsed the 20 into pc.
-func limitConnections(pc *pgxpool.Config, cfg Config) error {
+// limitConnections sets the size of the pool. The size is cfg.MaxConns, if that is set. Otherwise it follows from the
+// URL: pool_max_conns=20 limits the whole process to 20 connections, which leaves 18 for the pool.
+func limitConnections(pool *pgxpool.Config, cfg Config) error {
 	if cfg.MaxConns > 0 {
-		pc.MaxConns = int32(cfg.MaxConns)
+		pool.MaxConns = int32(cfg.MaxConns)
 		return nil
 	}
-	if !strings.Contains(cfg.URL, "pool_max_conns") { // pgxpool's own default depends on the number of cores
-		pc.MaxConns = defaultConns
+	total := pool.MaxConns // pool_max_conns, which pgxpool has read from the URL
+	if !strings.Contains(cfg.URL, "pool_max_conns") {
+		total = defaultConns // pgxpool's own default depends on the number of cores
 	}
-	if pc.MaxConns < minConns {
-		return fmt.Errorf("read database URL: pool_max_conns is %d, at least %d connections are needed",
-			pc.MaxConns, minConns)
+	if total < minConns {
+		return fmt.Errorf("read database URL: pool_max_conns is %d, at least %d connections are needed", total, minConns)
 	}
-	pc.MaxConns -= connsOutsidePool
+	pool.MaxConns = total - connsOutsidePool
 	return nil
 }
 

@@ -81,10 +81,10 @@ func (db *DB) FriendshipBetween(ctx context.Context, a, b protocol.UserID) (*pro
 	return findRow(ctx, db, "read friendship", scanStruct[protocol.Friendship], selectFriendship, a, b)
 }
 
-func lockTwoUsers(ctx context.Context, tx pgx.Tx, a, b protocol.UserID, errMissing error) error {
+func lockTwoUsers(ctx context.Context, tx pgx.Tx, a, b protocol.UserID, errIfMissing error) error {
 	tag, err := tx.Exec(ctx, lockUsers, []protocol.UserID{a, b})
 	if err == nil && tag.RowsAffected() < 2 { // one of the users does not exist
-		return errMissing
+		return errIfMissing
 	}
 	return err
 }
@@ -136,8 +136,8 @@ type FriendChange struct {
 	Conflict       *protocol.Error                  // error if the status is not RequiredStatus
 }
 
-// ChangeFriendship accepts or deletes a friendship and returns it. If the owner's command was already done, an acceptance
-// returns the friendship again, and a deletion returns ErrAlreadyDone. It locks the friendship instead of checking the lease.
+// ChangeFriendship accepts or deletes a friendship and returns it. It locks the friendship and does not check the lease:
+// owner only identifies the command. A repeated acceptance succeeds, and a repeated deletion returns ErrAlreadyDone.
 func (db *DB) ChangeFriendship(ctx context.Context, owner Owner, id protocol.FriendshipID,
 	c FriendChange) (protocol.Friendship, error) {
 	var changed protocol.Friendship
@@ -165,7 +165,7 @@ func (db *DB) ChangeFriendship(ctx context.Context, owner Owner, id protocol.Fri
 		_, err = tx.Exec(ctx, acceptFriendship, id)
 		return err
 	})
-	if errors.Is(err, ErrAlreadyDone) && c.Accept {
+	if errors.Is(err, ErrAlreadyDone) && c.Accept { // return the friendship again, or ErrAlreadyDone if it no longer exists
 		return readRow(ctx, db, "read friendship", ErrAlreadyDone, scanStruct[protocol.Friendship], selectFriendshipByID, id)
 	}
 	return changed, translateError(err, "change friendship")
@@ -182,8 +182,9 @@ var (
 		SELECT ` + publicUserColumns + ` FROM user_block x JOIN app_user u ON u.id = x.blocked_id
 		WHERE x.blocker_id = $1 ORDER BY ` + byUsername + ` LIMIT $2`)
 
-	// selectGroupBlocked returns whether a block applies to the group $1. A block between two users applies to groups with
-	// only these two members, and to their one-to-one conversation (of pair_low and pair_high), even if one has left it.
+	// selectGroupBlocked returns whether a block applies to the group $1. A block between two users applies to their
+	// one-to-one conversation, even if one has left it, and to other groups with only these two members.
+	// In a one-to-one conversation, pair_low is the smaller and pair_high the greater of the two user IDs.
 	selectGroupBlocked = query(`
 		SELECT EXISTS (SELECT FROM direct_message_group g
 				JOIN user_block b ON (b.blocker_id = g.pair_low AND b.blocked_id = g.pair_high)

@@ -14,7 +14,7 @@ import (
 var (
 	insertSpooled = query(`
 		INSERT INTO import_message (id, run_id, place_id, sent_at, position, data)
-		SELECT u.id, $1, u.place_id, coalesce(u.sent_at, 'epoch'), u.position, u.data -- the time 0 comes as null
+		SELECT u.id, $1, u.place_id, coalesce(u.sent_at, 'epoch'), u.position, u.data -- a zero SentAt arrives as NULL
 		FROM unnest($2::uuid[], $3::uuid[], $4::timestamptz[], $5::bigint[], $6::json[]) AS u (id, place_id, sent_at, position, data)
 		ON CONFLICT (id) DO NOTHING`)
 
@@ -41,8 +41,7 @@ func (i *Import) Spool(ctx context.Context, tx pgx.Tx, list []SpooledMessage) er
 	return translateError(err, "keep messages until the export is read")
 }
 
-// Spooled returns a page of at most limit messages from import_message, sorted by channel or group and then by time. Pass
-// the last message of the previous page as after, or zero for the first page.
+// Spooled returns a page of at most limit messages from import_message, sorted by channel or group and then by time.
 func (i *Import) Spooled(ctx context.Context, after SpooledMessage, limit int) ([]SpooledMessage, error) {
 	list, err := collect(ctx, i.conn, scanStruct[SpooledMessage], selectSpooled,
 		i.run, zeroNotNull(after.Place), after.SentAt, after.Position, zeroNotNull(protocol.AnyID(after.ID)), limit)

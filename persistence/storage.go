@@ -20,8 +20,8 @@ const (
 var (
 	selectUserStorage = query(`SELECT ` + userStorageColumns + ` FROM app_user u WHERE u.id = $1`)
 
-	// selectFullestUsers returns a page of the users who have used at least $3 percent of their quota. It selects the
-	// page in a subquery, so that it counts files only for the users of the page.
+	// selectFullestUsers lists the users who have used at least $3 percent of their quota. It skips $1 of them and returns
+	// at most $2. A subquery selects these users first, so that only their files are counted.
 	selectFullestUsers = query(`
 		SELECT ` + userStorageColumns + ` FROM (
 			SELECT u.* FROM app_user u WHERE ` + fullness + ` >= $3::float8 / 100
@@ -85,10 +85,10 @@ func (db *DB) UsersByStorage(ctx context.Context, q protocol.ListStorage) (l pro
 
 // InstanceStorage adds up what all users store. It is slow: it reads all users and files. It leaves the field Server empty.
 func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, err error) {
-	userCounts := &s.UserStorageDistribution // by the part of the quota that the users have used
+	userCounts := &s.UserStorageDistribution // a struct with five counts: under 25 % of the quota, 25 to 50 %, ...
 	b := &pgx.Batch{}
-	scanUserCounts := func(row pgx.Row) error { return row.Scan(fieldsOf(&s.TotalUserCount, userCounts)...) }
-	b.Queue(countUsersByFullness).QueryRow(scanUserCounts)
+	totalAndCounts := fieldsOf(&s.TotalUserCount, userCounts)
+	b.Queue(countUsersByFullness).QueryRow(func(row pgx.Row) error { return row.Scan(totalAndCounts...) })
 	queueList(b, &s.StorageByType, scanStruct[protocol.TypeStorage], selectStorageByType)
 	b.Queue(selectStorageLimits).QueryRow(func(row pgx.Row) error { return row.Scan(&s.DefaultQuotaBytes, &s.MaxFileSizeBytes) })
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
@@ -102,7 +102,7 @@ func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, 
 		s.AverageStoragePerUserBytes = int64(math.Round(float64(s.TotalStorageUsedBytes) / float64(s.TotalUserCount)))
 	}
 	s.UsersApproachingQuota = userCounts.Under90Percent // from 75 to 90 %
-	s.UsersOverQuota = userCounts.Over90Percent
+	s.UsersOverQuota = userCounts.Over90Percent         // despite its name, this field counts from 90 %
 	return s, nil
 }
 

@@ -2,7 +2,6 @@ package protocol
 
 import (
 	"encoding/json"
-	"slices"
 	"strconv"
 	"time"
 )
@@ -170,21 +169,25 @@ func (e *Error) Exception(event string, data json.RawMessage) []byte {
 	if len(data) > maxEchoed {
 		data = nil
 	}
-	text := e.Message
-	isBadThreadReply := e.Code == CodeBadRequest && event == "sendThreadReply"
-	// Existing Socket.IO clients expect "Internal server error" in all these cases, even if the request was at fault.
-	if isBadThreadReply || slices.Contains([]Code{CodeInternal, CodeNotFound, CodeConflict}, e.Code) {
-		text = ErrInternal.Message
-	}
 	out, err := json.Marshal(struct {
 		Status  string `json:"status"`
 		Message string `json:"message"`
 		Cause   cause  `json:"cause"`
-	}{"error", text, cause{Pattern: event, Data: data}})
+	}{"error", e.exceptionMessage(event), cause{Pattern: event, Data: data}})
 	if err != nil { // data was not JSON
 		return []byte(`{"status":"error","message":"Internal server error","cause":{"pattern":` + strconv.Quote(event) + `}}`)
 	}
 	return out
+}
+
+// exceptionMessage returns the text that Socket.IO clients see when the given event fails. Existing clients expect
+// "Internal server error" also for some mistakes in the request.
+func (e *Error) exceptionMessage(event string) string {
+	isBadThreadReply := e.Code == CodeBadRequest && event == "sendThreadReply"
+	if e.Code == CodeInternal || e.Code == CodeNotFound || e.Code == CodeConflict || isBadThreadReply {
+		return ErrInternal.Message
+	}
+	return e.Message
 }
 
 // fieldsException returns the payload for CodeInvalid: one object for each field, with the rules that it breaks.

@@ -66,7 +66,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	case !c.IsPrivate:
 		out.MoveSockets = s.addReadersToPublicRooms(c.ID)
 	case s.canRead(creator): // false, for example, for an instance owner who is not a member
-		out = s.joinPrivateChannel(creator, c, out.Reply)
+		out = s.joinPrivateChannel(creator, c, &c)
 	}
 	out.Events = []protocol.Event{s.channelEvent("channelCreated", c)}
 	return out
@@ -181,13 +181,12 @@ func (s *State) channelUpdated(
 	case old.IsPrivate && !updated.IsPrivate:
 		return s.channelMadePublic(t, updated)
 	}
-	success, event := turn.Outcome{Reply: &updated}, s.channelEvent("channelUpdated", updated)
-	if updated.SlowmodeSeconds != old.SlowmodeSeconds {
-		// The channel's actor caches the slow mode. invalidateAccessIn sends it the new value before the caller gets the reply.
-		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, replyIfAcknowledged(success), event)
+	event := s.channelEvent("channelUpdated", updated)
+	if updated.SlowmodeSeconds != old.SlowmodeSeconds { // the channel's actor caches the slow mode, and needs the new value
+		thenReply := replyIfAcknowledged(turn.Outcome{Reply: &updated})
+		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, thenReply, event)
 	}
-	success.Events = []protocol.Event{event}
-	return success, nil
+	return turn.Outcome{Reply: &updated, Events: []protocol.Event{event}}, nil
 }
 
 func (s *State) replaceChannels(changed ...protocol.Channel) {
@@ -256,12 +255,14 @@ func (s *State) moveChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.
 	if len(moved) == 0 { // the channel is already the first or last of its type
 		return s.replyChannelList(t.Caller), nil
 	}
+	onlyReply := func(turn.Turn) (turn.Outcome, error) { return s.replyChannelList(t.Caller), nil }
+	applyAndReply := func(turn.Turn) (turn.Outcome, error) { return s.channelsMoved(t.Caller, moved), nil }
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) { // its result runs in a new turn
 		err := s.db.MoveChannels(ctx, t.Owner, moved)
 		if errors.Is(err, persistence.ErrAlreadyDone) { // a retry: an earlier activation stored the move but did not reply
-			return func(turn.Turn) (turn.Outcome, error) { return s.replyChannelList(t.Caller), nil }, nil
+			return onlyReply, nil
 		}
-		return func(turn.Turn) (turn.Outcome, error) { return s.channelsMoved(t.Caller, moved), nil }, err
+		return applyAndReply, err
 	}}, nil
 }
 
@@ -294,12 +295,12 @@ func reorder(channels []protocol.Channel, id protocol.ChannelID, step int) (move
 func (s *State) channelsMoved(caller protocol.Caller, moved []protocol.Channel) turn.Outcome {
 	s.replaceChannels(moved...)
 	out := s.replyChannelList(caller)
-	isPublic := func(c protocol.Channel) bool { return !c.IsPrivate }
 	for _, c := range moved {
-		if !isPublic(c) {
+		if c.IsPrivate {
 			out.Events = append(out.Events, s.channelEvent("channelUpdated", c))
 		}
 	}
+	isPublic := func(c protocol.Channel) bool { return !c.IsPrivate }
 	if slices.ContainsFunc(moved, isPublic) {
 		order := protocol.ChannelsReordered{CommunityID: s.id, Channels: s.channelsWhere(isPublic)}
 		out.Events = append(out.Events, s.eventForMembers("channelsReordered", order))

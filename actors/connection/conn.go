@@ -32,8 +32,7 @@ type conn struct {
 	pid            *actor.PID
 	releaseAddress func()       // stops counting this connection for the client's IP address
 	backlog        atomic.Int32 // unfinished frames and requests; large ones count as several, see weightOf
-
-	heartbeatGroup uint8 // the server refreshes its connections one group at a time, to spread the work
+	heartbeatGroup uint8        // the server refreshes its connections one group at a time, to spread the work
 
 	// Everything below belongs to the actor. The small fields are together because padding costs memory per connection.
 	state               connState
@@ -64,7 +63,7 @@ type conn struct {
 	roomsVersion    int64            // version of the rooms that the socket has joined
 
 	// Native protocol only.
-	frameBucket int64 // a time, by socket.Now: when the token bucket that limits the client's frames is full again
+	frameBucket int64 // rate limit for the client's frames: the time (socket.Now) when its token bucket is full again
 	windows     map[protocol.CommunityID]*memberWindow
 }
 
@@ -136,12 +135,12 @@ func (c *conn) receive(ctx actor.Context) {
 	}
 }
 
-// attachSocket sets the socket, and closes it if the connection was closed before it had one. It is called after the
+// attachSocket sets the socket, and closes it if the connection began to close before it had one. It is called after the
 // HTTP upgrade and also for each frame, because the first frame may overtake the call from the upgrade.
 func (c *conn) attachSocket(s *socket.Socket) {
-	closedBefore := c.socket == nil && c.state == stateClosing
+	closeIsPending := c.socket == nil && c.state == stateClosing
 	c.socket = s
-	if closedBefore && !c.socketClosed {
+	if closeIsPending && !c.socketClosed {
 		c.abort()
 	}
 }
@@ -187,7 +186,7 @@ func (c *conn) onGreetingSent() {
 		if c.state == stateLive {
 			c.enqueueRequest(r)
 		} else {
-			c.reduceBacklog(r.weight)
+			c.reduceBacklog(r.weight) // the request is dropped
 		}
 	}
 }

@@ -21,7 +21,7 @@ type receiptTimer struct{}
 // addReceipt adds a pending receipt for the author of m, because a sender has read everything up to the new message.
 // Once m is stored, the author's actor is informed, and shows the conversation as read on the author's other devices.
 func (s *State) addReceipt(m *protocol.Message, out *turn.Outcome) {
-	if len(s.pendingReceipts) == 0 {
+	if len(s.pendingReceipts) == 0 { // otherwise an earlier receipt has already started the timer
 		out.Timers = []turn.Timer{{After: receiptDelay, Msg: &receiptTimer{}}}
 	}
 	s.pendingReceipts[*m.AuthorID] = protocol.ReadPosition{Message: m.ID, Seq: m.Seq, At: m.SentAt}
@@ -38,7 +38,7 @@ func (s *State) storeReceipts(t turn.Turn, _ *receiptTimer) (turn.Outcome, error
 		return turn.Outcome{}, nil
 	}
 	rows := make([]persistence.Row, 0, len(pending))
-	for user, last := range pending {
+	for user, last := range pending { // an author reads a message when sending it, so the row has the same time twice
 		rows = append(rows, &persistence.ReceiptRow{
 			ID: newRowID(), User: user, In: s.place, Message: last.Message, Seq: last.Seq, SentAt: last.At, At: last.At,
 		})

@@ -18,7 +18,7 @@ func (d *Dispatcher) addImportOperations() {
 	})
 	addEdgeOperation(d, protocol.ImportPart, d.authorizeImportPart)
 	addEdgeOperation(d, protocol.ImportStart, func(c command[protocol.StartImport]) (protocol.Import, error) {
-		if c.Req.DatabaseURL != "" { // to retry a failed import, the client sends the URL again: the failure has deleted it
+		if c.Req.DatabaseURL != "" { // a retry needs the URL again, because a failed import does not keep it
 			if _, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL); err != nil {
 				return protocol.Import{}, err
 			}

@@ -22,8 +22,8 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 		DisplayName: req.DisplayName, Avatar: avatar, Banner: banner,
 		Bio: trimmed(req.Bio), Status: trimmed(req.Status), At: t.Now,
 	}
-	if name := change.DisplayName.Value; name != nil { // the request sets a name
-		*name = strings.TrimSpace(*name) // unlike trimmed, this never clears it; package dispatch refuses an empty name
+	if name := change.DisplayName.Value; name != nil { // package dispatch has already refused an empty name
+		*name = strings.TrimSpace(*name)
 	}
 	return turn.QueryThen(func(ctx context.Context) (persistence.Profile, error) {
 		return s.db.ChangeProfile(ctx, s.id, change)
@@ -33,7 +33,7 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 func (s *State) publishProfile(_ turn.Turn, p persistence.Profile) (turn.Outcome, error) {
 	user := p.User
 	s.setUser(user)
-	event := s.event("userProfileUpdated", protocol.ProfileUpdated{ // its first topic is the user's own devices
+	event := s.event("userProfileUpdated", protocol.ProfileUpdated{ // s.event addresses it to the user's own devices
 		UserID: user.ID, DisplayName: user.DisplayName, AvatarID: user.AvatarID, BannerID: user.BannerID, Bio: user.Bio, Status: user.Status,
 	})
 	for _, c := range p.Communities {

@@ -64,7 +64,7 @@ func (s Span) AsParent() string {
 	return ParentOf(oteltrace.ContextWithSpan(context.Background(), s.span))
 }
 
-// ParentOf returns Span.AsParent of the span in a context. It is empty if the request is not traced.
+// ParentOf is like Span.AsParent, for the span in ctx. It returns "" if the request is not traced.
 func ParentOf(ctx context.Context) string {
 	if tracer.Load() == nil || !oteltrace.SpanContextFromContext(ctx).IsSampled() {
 		return ""

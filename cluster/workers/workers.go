@@ -29,7 +29,7 @@ type pool struct {
 
 	mu           sync.Mutex
 	idle         []chan func() // the worker that was busy most recently comes last
-	unused       int           // idle[:unused] have been idle since the last sweep
+	longIdle     int           // how many workers at the start of idle have had no work since the last sweep
 	sweepPlanned bool
 }
 
@@ -44,7 +44,7 @@ func (p *pool) run(f func()) {
 	}
 	worker := p.idle[last]
 	p.idle = slices.Delete(p.idle, last, last+1)
-	p.unused = min(p.unused, len(p.idle)) // the worker may have been one of the unused ones
+	p.longIdle = min(p.longIdle, len(p.idle)) // if the worker was counted in longIdle, it no longer is
 	p.mu.Unlock()
 	worker <- f // does not block: the channel of an idle worker has room
 }
@@ -73,11 +73,11 @@ func (p *pool) planSweep() {
 func (p *pool) sweep() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	for _, worker := range p.idle[:p.unused] {
+	for _, worker := range p.idle[:p.longIdle] {
 		close(worker)
 	}
-	p.idle = slices.Delete(p.idle, 0, p.unused)
-	p.unused = len(p.idle) // the next sweep ends these workers, unless they get work first
+	p.idle = slices.Delete(p.idle, 0, p.longIdle)
+	p.longIdle = len(p.idle) // the next sweep ends these workers, unless they get work first
 	p.sweepPlanned = false
 	if len(p.idle) > 0 {
 		p.planSweep()

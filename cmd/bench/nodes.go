@@ -30,7 +30,7 @@ import (
 const (
 	maxNodes        = 100                   // with more, the process has too many connections for its limit of open files
 	steadyRate      = 4                     // events per second from each node, so that no connection becomes idle
-	burst           = 50                    // events that a node sends at once
+	eventsPerBurst  = 50                    // events that a node sends at once
 	burstPause      = 50 * time.Millisecond // between bursts; leaves processor time for gossip, by which nodes check each other
 	measureNodesFor = 5 * time.Second
 	clusterTimeout  = 30 * time.Second // for all nodes to know each other, and for events to arrive
@@ -157,7 +157,7 @@ func (c *simulatedCluster) measure(ctx context.Context, results *resultTable, d 
 		note: fmt.Sprintf("%.1f KB per second from other nodes", perNodeAndSecond(steady.bytes, steady.seconds)/1e3),
 	})
 
-	bursts := c.publishFor(ctx, d, burst, burstPause)
+	bursts := c.publishFor(ctx, d, eventsPerBurst, burstPause)
 	cpuPerEvent, bytesPerEvent := bursts.cpu/bursts.events, bursts.bytes/bursts.events
 	results.add(result{
 		name:  fmt.Sprintf("%.0f nodes: an event to all: CPU µs per node", nodes),
@@ -205,7 +205,11 @@ func (c *simulatedCluster) publish(ctx context.Context, eventsPerNode int) {
 
 // sampleEvent returns an event that is as large as that of a new chat message. Only its size matters.
 func sampleEvent() *protocol.Fanout {
-	const textSize, payloadSize = messageSize, 2*messageSize - eventOverhead // the whole event is twice as large as its text
+	const (
+		textSize    = messageSize
+		eventSize   = 2 * textSize
+		payloadSize = eventSize - eventOverhead // without the bytes that Socket.IO puts around the payload
+	)
 	return &protocol.Fanout{Event: protocol.Event{
 		Name: "newMessage", Topics: []protocol.Topic{{Kind: protocol.TopicKindChannel, ID: protocol.AnyID{1}}}, Seq: 1,
 		Payload: payload(0 /* number */, textSize, payloadSize, 0 /* due time */), Message: protocol.MessageID{1},

@@ -18,7 +18,8 @@ func checkDataOwner(cfg *config) error {
 	if cfg.databaseURL == "" {
 		postgres := filepath.Join(cfg.data, postgresDir)
 		inside, _ := filepath.Glob(filepath.Join(postgres, "*")) // fails only for a wrong pattern
-		paths = append(append(paths, postgres), inside...)
+		paths = append(paths, postgres)
+		paths = append(paths, inside...)
 	}
 	return checkOwner(cfg.data, paths)
 }

@@ -29,7 +29,8 @@ func avifConfig(r io.Reader) (c image.Config, err error) {
 	properties := fieldReader{b: findBox(findBox(index, "iprp"), "ipco")}
 	isSideways := false
 	for properties.hasMore() {
-		switch kind, content := properties.box(); { // reads the next box
+		kind, content := properties.box() // reads the next box
+		switch {
 		case kind == "ispe" && len(content) >= 12: // size of a picture: version and flags, width, height
 			c.Width = max(c.Width, int(binary.BigEndian.Uint32(content[4:])))
 			c.Height = max(c.Height, int(binary.BigEndian.Uint32(content[8:])))
@@ -54,21 +55,20 @@ func readIndex(r io.Reader) ([]byte, error) {
 			return nil, ErrFormat
 		}
 		contentSize := int64(binary.BigEndian.Uint32(header)) - int64(len(header))
-		kind := string(header[4:])
-		switch {
-		case contentSize < 0, kind == "meta" && contentSize > maxHEIFIndex:
+		isIndex := string(header[4:]) == "meta"
+		if contentSize < 0 || (isIndex && contentSize > maxHEIFIndex) {
 			return nil, ErrFormat
-		case kind != "meta":
-			if _, err := io.CopyN(io.Discard, r, contentSize); err != nil {
+		}
+		if isIndex {
+			index, err := io.ReadAll(io.LimitReader(r, contentSize))
+			if err != nil || len(index) < 4 {
 				return nil, ErrFormat
 			}
-			continue
+			return index[4:], nil // without version and flags
 		}
-		index, err := io.ReadAll(io.LimitReader(r, contentSize))
-		if err != nil || len(index) < 4 {
+		if _, err := io.CopyN(io.Discard, r, contentSize); err != nil {
 			return nil, ErrFormat
 		}
-		return index[4:], nil // without version and flags
 	}
 }
 

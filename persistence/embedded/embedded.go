@@ -47,9 +47,9 @@ type Postgres struct {
 	dir     *os.File // the open Config.Dir
 	lock    *os.File // from lockDir
 
-	ctx     context.Context // ends when Stop is called
-	stop    context.CancelFunc
-	stopped chan struct{} // closed when the server has ended and will not start again
+	ctx     context.Context    // ends when Stop or Kill is called
+	cancel  context.CancelFunc // ends ctx
+	stopped chan struct{}      // closed when the server has ended and will not start again
 
 	mu   sync.Mutex
 	proc *process // nil while no server process runs; only supervise changes it
@@ -86,7 +86,7 @@ func Start(ctx context.Context, cfg Config) (*Postgres, error) {
 		return nil, persistence.OneLine(err)
 	}
 	e.cluster.portFixed = true // callers get the port with URL, so restarts must keep it
-	e.ctx, e.stop = context.WithCancel(context.Background())
+	e.ctx, e.cancel = context.WithCancel(context.Background())
 	go e.supervise()
 	return e, nil
 }
@@ -107,7 +107,7 @@ func (e *Postgres) PID() int {
 // Stop shuts the server down and unlocks the directory. If ctx ends before that, Stop kills the server and returns an
 // error. No data is lost, but the next start takes longer, because Postgres must recover.
 func (e *Postgres) Stop(ctx context.Context) error {
-	e.stop()
+	e.cancel() // makes supervise shut the server down
 	select {
 	case <-e.stopped:
 		return nil
@@ -126,7 +126,7 @@ func (e *Postgres) Kill() {
 		_ = e.proc.cmd.Process.Kill() // fails only if the process has ended
 	}
 	e.mu.Unlock()
-	e.stop() // after the signal: otherwise supervise would shut the server down properly
+	e.cancel() // after the signal: otherwise supervise would shut the server down properly
 	<-e.stopped
 }
 

@@ -36,8 +36,7 @@ func (r *Recorder) buffer(id protocol.AnyID) (*replay.Buffer, error) {
 	return b, nil
 }
 
-// describe returns a recording's length and state. If the user will see the answer (m.ForViewer), the buffer keeps
-// its present segments 50% longer than usual. That gives the user time to select a part for a clip.
+// describe returns a recording's length and state.
 func (r *Recorder) describe(m *protocol.AskRecording) (any, error) {
 	isRunning := r.findRunning(m.Session) != nil
 	b, err := r.buffer(m.Session)
@@ -47,6 +46,7 @@ func (r *Recorder) describe(m *protocol.AskRecording) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	// If the user will see the answer, Info makes the buffer keep these segments longer, so that the user can select a clip.
 	info := b.Info(m.ForViewer)
 	answer := &protocol.Recording{Running: isRunning, Segments: info.Segments, Duration: info.Duration.Milliseconds()}
 	if !info.Began.IsZero() {

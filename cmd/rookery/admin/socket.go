@@ -51,7 +51,7 @@ func listen(ctx context.Context, dir string) (l net.Listener, remove func(), err
 		return nil, nil, err
 	}
 	privatePath, path := filepath.Join(private, socketName), filepath.Join(dir, socketName)
-	ownSocket, err := os.Lstat(privatePath) // lets remove recognize this socket
+	ownSocket, err := os.Lstat(privatePath) // to check later that the file at path is still this socket
 	if err == nil {
 		err = os.Chmod(privatePath, 0o600)
 	}

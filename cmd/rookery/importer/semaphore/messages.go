@@ -31,13 +31,20 @@ var messageColumns = []string{
 
 // selectMessages returns the query for all messages. Its last column has the spans of the message as a JSON array.
 //
-// The messages of each channel and of each direct conversation are sorted by time. A reply (m) always comes after its
-// parent (p), even if the reply has an earlier time. OFFSET 0 makes Postgres sort the messages before it reads their
-// spans.
+// The messages of each channel and of each direct conversation are sorted by time. A reply (m) must come after its
+// parent (p). So a reply with an earlier time is sorted by its parent's time, and among equal times replies come last.
+// OFFSET 0 makes Postgres sort the messages before it reads their spans.
 func (s *source) selectMessages() string {
+	selectSpans := `
+		SELECT json_agg(json_build_array(
+			span.id, span.type, left(span.text, ` + strconv.Itoa(maxSpanText) + `),
+			span."userId", span."specialKind", span."communityId", span."aliasId"))
+		FROM (
+			SELECT * FROM "MessageSpan" span WHERE span."messageId" = t.id
+			ORDER BY span.position, span.id LIMIT ` + strconv.Itoa(maxSpans) + `
+		) AS span`
 	return `SELECT ` + s.columnList("Message", messageColumns...) + `,
-		(SELECT json_agg(json_build_array(s.id, s.type, left(s.text, ` + strconv.Itoa(maxSpanText) + `), s."userId", s."specialKind", s."communityId", s."aliasId"))
-			FROM (SELECT * FROM "MessageSpan" s WHERE s."messageId" = t.id ORDER BY s.position, s.id LIMIT ` + strconv.Itoa(maxSpans) + `) AS s)::text
+		(` + selectSpans + `)::text
 		FROM (
 			SELECT m.* FROM "Message" m LEFT JOIN "Message" p ON p.id = m."parentMessageId"
 			ORDER BY m."channelId", m."directMessageGroupId", greatest(m."sentAt", p."sentAt"), p.id IS NOT NULL, m.id OFFSET 0
@@ -69,8 +76,8 @@ func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
 func (s *source) message(location string, values []*string) *importer.MessageRow {
 	m := &importer.MessageRow{Location: location}
 	get := func(column string) *string { return values[slices.Index(messageColumns, column)] }
-	// checked runs the check c on a column and collects its notes in m.Changes. Use only checks that never
-	// refuse a row, because nobody reads the field refused.
+	// checked runs the check c on a column and collects its notes in m.Changes. The check must be one that never
+	// refuses a row, because checked would ignore the refusal.
 	checked := func(column string, c check) *string {
 		return c(value{text: get(column), source: s, changes: &m.Changes, refused: new("")})
 	}

@@ -55,7 +55,7 @@ type conversation struct {
 	id, name              string
 	isDirect              bool
 	isGeneral, isArchived bool
-	hasPins               bool   // true: the pins are taken from its listEntry; false: from its messages
+	hasPins               bool   // its listEntry names pins; if not, the pins are taken from its messages
 	position              int    // among the channels of the workspace
 	folder                string // contains the day files; no trailing slash; empty: there are no day files
 	size                  int64  // of all day files, in bytes
@@ -67,16 +67,17 @@ func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 	seen := map[string]bool{}
 	for _, list := range conversationLists {
 		file := w.folder + list.file
-		err := archive.ReadList(ctx, s.files, file, importer.KindChannel, archive.Discard{}, func(_ string, e *listEntry) error {
-			c := &conversation{
-				id: string(e.ID), name: string(e.Name), isDirect: list.isDirect, isGeneral: e.General, isArchived: e.Archived,
-				hasPins: len(e.Pins) > 0 && !list.isDirect,
-			}
+		noReport := archive.Discard{}
+		err := archive.ReadList(ctx, s.files, file, importer.KindChannel, noReport, func(_ string, e *listEntry) error {
 			// The workspace counts as created when its oldest conversation was.
 			at := unixTime(e.Created)
 			isOldestSoFar := w.createdAt.IsZero() || at.Before(w.createdAt)
 			if !at.IsZero() && isOldestSoFar {
 				w.createdAt = at
+			}
+			c := &conversation{
+				id: string(e.ID), name: string(e.Name), isDirect: list.isDirect, isGeneral: e.General, isArchived: e.Archived,
+				hasPins: len(e.Pins) > 0 && !list.isDirect,
 			}
 			if c.id != "" && !seen[c.id] {
 				seen[c.id] = true
@@ -118,9 +119,9 @@ var dayFileName = regexp.MustCompile(`(?i)^\d{4}-\d\d-\d\d.*\.json$`)
 
 // isDayFile reports whether f, a file below w.folder, is a day file in a direct subfolder of w.folder.
 func (w *workspace) isDayFile(f archive.File) bool {
-	// For teams/acme/general/2024-01-31.json below teams/acme/, the depth is 3 - 2.
-	depth := strings.Count(f.Name, "/") - strings.Count(w.folder, "/")
-	return depth == 1 && dayFileName.MatchString(path.Base(f.Name))
+	// In teams/acme/general/2024-01-31.json, there is one folder below teams/acme/.
+	foldersBelow := strings.Count(f.Name, "/") - strings.Count(w.folder, "/")
+	return foldersBelow == 1 && dayFileName.MatchString(path.Base(f.Name))
 }
 
 // findFolder sets c.folder and c.size. The folder of a conversation is named after its name or its id. Several
