@@ -56,7 +56,7 @@ func (h *hostedActor) kill() {
 		h.node.log.Warn("an actor did not stop in time and was killed; its last changes may not be stored", "actor", h.name())
 	}
 	tryAgain := askResult{status: statusNotHere}
-	if pid := h.removeAndAnswerAsks(tryAgain); pid != nil { // nil if it has stopped or is starting; h.spawn stops the latter
+	if pid := h.removeAndAnswerAsks(tryAgain); pid != nil { // an actor that is still starting is stopped by h.spawn instead
 		h.node.system.Root.Stop(pid)
 	}
 }
@@ -96,8 +96,7 @@ func (h *hostedActor) isIdle(now time.Time) bool {
 // An actor moves in three steps, so that other actors receive the messages of the old activation before those of the
 // new one:
 //
-//  1. The new owner sends a release signal to the previous owners and holds back messages to the actor
-//     (releaseAtPreviousOwners).
+//  1. The new owner sends a release signal to the previous owners and holds back messages to the actor.
 //  2. The previous owner stops its activation, waits until all other nodes have received what the activation sent
 //     (flush), and answers.
 //  3. The new owner starts the actor.
@@ -122,16 +121,6 @@ func (n *Node) releaseAtPreviousOwners(key actorKey, previous []*Member) {
 	wg.Wait()
 }
 
-// flushRounds lets calls of flush share their requests to other nodes: a thousand actors that move together need a few
-// requests. In each round, the node sends a signal to every other node, and waits for the confirmations.
-// A call during a round waits for the next round, because the current one may have begun before the caller's last message.
-type flushRounds struct {
-	running sync.Mutex // held during a round
-
-	mu   sync.Mutex // guards next
-	next func()     // runs the next round once, and blocks all its callers until the round ends; nil if nobody waits for it
-}
-
 // flush returns when every other node has received what this node has sent so far, or when Node.compareTimeout has
 // passed because a node does not answer.
 func (n *Node) flush() {
@@ -143,9 +132,19 @@ func (n *Node) flush() {
 	if r.next == nil {
 		r.next = sync.OnceFunc(n.runFlushRound)
 	}
-	next := r.next
+	awaitNextRound := r.next
 	r.mu.Unlock()
-	next()
+	awaitNextRound() // the first caller runs the round, and the others wait for its end
+}
+
+// flushRounds lets calls of flush share their requests to other nodes: a thousand actors that move together need a few
+// requests. In each round, the node sends a signal to every other node, and waits for the confirmations.
+// A call during a round waits for the next round, because the current one may have begun before the caller's last message.
+type flushRounds struct {
+	running sync.Mutex // held during a round
+
+	mu   sync.Mutex // guards next
+	next func()     // runs the next round once, however often it is called; nil if nobody waits for that round
 }
 
 func (n *Node) runFlushRound() {

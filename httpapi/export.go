@@ -33,7 +33,7 @@ func (s *Server) exportAccount(x *exchange) error {
 	}
 	defer release()
 	exportID := protocol.AnyID(protocol.NewRandomID[struct{}]())
-	// A second limit allows each user one export at a time. It holds across all nodes, so it needs a claim in Postgres.
+	// A user may run only one export at a time in the whole cluster. A claim in Postgres enforces that.
 	claimed, err := s.cfg.DB.ClaimExport(x.r.Context(), user, exportID, protocol.InstantOf(s.now()), exportTimeout)
 	switch {
 	case err != nil:

@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	// claimExport reserves the account $1 for the export $2 until $4. It replaces only a claim that expired before $3 (now).
+	// claimExport claims an account for one export, unless another claim is still valid at $3 (now). run is the export's ID.
 	claimExport = query(`
 		INSERT INTO account_export (user_id, run, until) VALUES ($1, $2, $4)
 		ON CONFLICT (user_id) DO UPDATE SET run = excluded.run, until = excluded.until WHERE account_export.until < $3`)
@@ -31,8 +31,7 @@ func iso(column string) string {
 	return `to_char(` + column + ` AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')`
 }
 
-// exportParts are the files of an export, without secrets. Other users appear only with ID and name. As
-// everywhere in the API, avatarUrl is the ID of a file.
+// exportParts contain no secrets, and of other users only the ID and name. As in the API, avatarUrl is the ID of a file.
 var exportParts = []exportPart{
 	{"profile.jsonl", query(`
 		SELECT json_build_object('id', id, 'username', username, 'displayName', display_name, 'email', email,
@@ -53,6 +52,7 @@ var exportParts = []exportPart{
 			'roles', ARRAY (SELECT r.name FROM role_assignment a JOIN role r ON r.id = a.role_id
 				WHERE a.user_id = m.user_id AND a.community_id = c.id ORDER BY r.name COLLATE "C"))
 		FROM membership m JOIN community c ON c.id = m.community_id WHERE m.user_id = $1 ORDER BY m.joined_at, m.id`)},
+	// In a friendship, user_a_id is the user who sent the request.
 	{"friends.jsonl", query(`
 		SELECT json_build_object('userId', u.id, 'username', u.username, 'status', f.status, 'asked', f.user_a_id = $1,
 			'createdAt', ` + iso("f.created_at") + `)
@@ -69,6 +69,7 @@ var exportParts = []exportPart{
 	{"networks.jsonl", query(`
 		SELECT json_build_object('network', network, 'usedAt', ` + iso("used_at") + `)
 		FROM login_place WHERE user_id = $1 ORDER BY used_at, network`)},
+	// The user's uploads (uploaded_by), avatar and banner (user_id).
 	{"files.jsonl", query(`
 		SELECT json_build_object('id', id, 'filename', filename, 'mimeType', mime_type, 'size', size, 'checksum', checksum,
 			'resourceType', resource_type, 'uploadedAt', ` + iso("uploaded_at") + `)

@@ -10,8 +10,8 @@ import (
 )
 
 var (
-	// updateInstance does not change a setting whose argument is null. Settings that can be null themselves have two
-	// arguments: whether a value is given, and the value.
+	// updateInstance keeps a setting whose argument is null. For a setting that can be null itself, a flag such as $3 says
+	// whether to store the argument after it, such as $4.
 	updateInstance = query(`
 		UPDATE instance_settings SET updated_at = $1, name = coalesce($2, name),
 			description = CASE WHEN $3 THEN $4 ELSE description END, registration_mode = coalesce($5, registration_mode),
@@ -52,13 +52,13 @@ const (
 )
 
 // setupTokenName is the name of the set-up token in the table instance_secret. While the instance has no users, the
-// server logs the token, and the person who enters it becomes the first instance owner.
+// server gives the token to any client that asks. The client must send it back to create the first instance owner.
 const setupTokenName = "onboarding/setup-token"
 
 var (
+	// ensureSettings inserts the only row of the table. The column singleton is unique and always true.
 	ensureSettings = query(`INSERT INTO instance_settings (id) VALUES ($1) ON CONFLICT (singleton) DO NOTHING`)
 
-	// selectInstance returns the fields of InstanceRows.
 	selectInstance = query(`
 		SELECT s.id, s.name, s.description, s.registration_mode, s.default_storage_quota_bytes, s.max_file_size_bytes,
 			s.created_at, s.updated_at, s.vapid_public_key, s.vapid_subject,
@@ -129,7 +129,7 @@ func (db *DB) PutSetupToken(ctx context.Context, owner Owner, token string, unti
 
 // NewInstance is everything that the set-up of a new instance stores.
 type NewInstance struct {
-	SetupToken  string // as the user has entered it
+	SetupToken  string // as the client has sent it
 	At          protocol.Instant
 	Name        string
 	Description *string
@@ -143,7 +143,7 @@ type NewInstance struct {
 
 	Community *NewCommunity   // nil: none
 	Welcome   string          // first message in the first channel of Community
-	Invite    protocol.Invite // to the instance and, if it is created, to Community
+	Invite    protocol.Invite // to the instance, and also to Community unless that is nil
 }
 
 // SetUpInstance creates the first owner of the instance, the first community and an invite, in one transaction. It also

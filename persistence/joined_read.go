@@ -11,8 +11,8 @@ import (
 	"github.com/jackc/pgx/v5"
 )
 
-// joinedRead batches concurrent reads: all calls of get that arrive while a statement runs are served together by the
-// next statement. When all clients of a node connect at once, this saves Postgres most of the work.
+// joinedRead lets concurrent reads share one statement: all calls of get that arrive while a statement runs join the
+// next one. When all clients of a node connect at once, this saves Postgres most of the work.
 type joinedRead[K comparable, V any] struct {
 	// read returns the values of distinct keys. Keys without a value are missing in the map.
 	read func(ctx context.Context, keys []K) (map[K]V, error)
@@ -106,8 +106,8 @@ func (j *joinedRead[K, V]) answer(calls []*joinedCall[K, V]) {
 	}
 }
 
-// usersArg is the argument $1, the user IDs of a joinedRead. The subquery hides the number of users from the planner,
-// so Postgres reuses one plan. Planning each call would take longer than running the query.
+// usersArg stands in SQL for $1, an array of user IDs. The subquery hides the length of the array from the planner, so
+// Postgres reuses one plan. Planning each call would take longer than running the query.
 const usersArg = `(SELECT $1::uuid[])::uuid[]` // without the second cast, = ANY would expect a set of rows
 
 // forEachUser returns a query that runs sql for each user in the array $1, and puts the user's ID before each row.
@@ -117,8 +117,8 @@ func forEachUser(sql string) string {
 		strings.ReplaceAll(sql, "$1", "of_user.id") + `) AS result`
 }
 
-// useGenericPlan makes Postgres plan each statement of this transaction only once per connection. Otherwise it would
-// plan the first five executions, too, and after a restart that would take longer than the executions themselves.
+// useGenericPlan makes Postgres reuse a statement's first plan, for the rest of the transaction. By default, a connection
+// plans each of the first five executions anew. After a restart, that would take longer than the executions themselves.
 var useGenericPlan = query(`SELECT set_config('plan_cache_mode', 'force_generic_plan', true)`)
 
 // forEachJoinedRow runs the statement of a joinedRead. It scans each row into the pointers in columns, and calls onRow.

@@ -14,8 +14,10 @@ type OnboardingStatus struct {
 }
 
 // SetupInstance creates the first instance owner and, by default, a first community. Anybody may call it until the
-// instance is set up. The caller must first get the SetupToken with GetOnboarding. This keeps out web pages of other
-// sites, because a browser does not let them read that reply.
+// instance is set up.
+//
+// The caller must first get the SetupToken with GetOnboarding. This prevents cross-site request forgery: a page of another
+// site can make a browser send both requests, but it cannot read the token from the first reply.
 //
 // In the tags, "nfc" normalises the encoding of accented letters, and "name" removes invisible characters and extra spaces.
 type SetupInstance struct {

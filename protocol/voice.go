@@ -31,8 +31,8 @@ type (
 	ListVoice struct {
 		ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	}
-	// JoinVoice says that the caller has joined the call. Normally the server learns that from the media server. It
-	// needs JoinVoice only while the media server does not answer or reports an empty room.
+	// JoinVoice says that the caller has joined the call. It is only a fallback: normally the server learns from the
+	// media server who has joined.
 	JoinVoice ListVoice
 	// LeaveVoice says that the caller leaves the call.
 	LeaveVoice ListVoice
@@ -186,8 +186,8 @@ type (
 	}
 )
 
-// VoiceParticipant describes a user in a room of the media server. Nodes exchange it under these field names, so the
-// names must not change.
+// VoiceParticipant describes a user in a room of the media server. The fields have no tags, so nodes exchange them under
+// their Go names. Do not rename them.
 type VoiceParticipant struct {
 	SID      string // the media server's id for the connection; each join has a new one
 	Identity string // user id
@@ -248,7 +248,7 @@ type (
 	}
 	// EndVoice ends the call.
 	EndVoice struct{}
-	// AskVoiceNode asks which node's media server has the room; each node can run its own. The answer is *VoiceNode.
+	// AskVoiceNode asks which node runs the media server for this call. The answer is *VoiceNode.
 	// If User is set, the answer is ErrForbidden when this user may not join.
 	AskVoiceNode struct {
 		User   UserID `json:"u"`
@@ -270,7 +270,7 @@ type (
 	}
 	// AskMediaServerAddress asks a node for the address of its media server. The answer is *MediaServerAddress.
 	AskMediaServerAddress struct {
-		// A media server is idle until it is started. This request starts it, unless LeaveIdle is set.
+		// If the media server was not started yet, this request starts it. LeaveIdle means: do not start it.
 		LeaveIdle bool `json:"i,omitempty"`
 	}
 	// MediaServerAddress answers AskMediaServerAddress.

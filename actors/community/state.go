@@ -19,7 +19,7 @@ const generalChannel = "general"
 // allActions are the rights of an instance owner.
 var allActions = protocol.NewActionSet(protocol.AllActions()...)
 
-// State is a community in memory. Replies refer to the slices channels and roles: replace them, never modify them.
+// State is a community in memory. Never modify s.channels or s.roles in place, because replies share these slices.
 type State struct {
 	db *persistence.DB
 	id protocol.CommunityID
@@ -44,7 +44,7 @@ type State struct {
 	online   map[protocol.UserID]protocol.Instant // when each online member was last reported
 	loadedAt protocol.Instant                     // when this activation loaded the community
 
-	memberList  memberList       // cached from the last request; memberListPage may reuse it
+	memberList  memberList       // the members in the order in which clients show them; a cache for memberListPage
 	namesReadAt protocol.Instant // when roster.byName, the members sorted by name, was read from Postgres
 }
 
@@ -57,7 +57,7 @@ func load(ctx context.Context, db *persistence.DB, id protocol.CommunityID, t tu
 	refused, _ := simplelru.NewLRU[protocol.UserID, struct{}](maxRefusedUsers, nil /* onEvict */) // never fails
 	s := &State{
 		db: db, id: id,
-		accessVersion:   t.Owner.Epoch << 32, // the low 32 bits count changes, so it exceeds all earlier versions
+		accessVersion:   t.Owner.Epoch << 32, // above all versions of earlier activations, which add 1 for each change
 		cachingChannels: map[protocol.ChannelID]int64{},
 		refusedUsers:    refused,
 		online:          map[protocol.UserID]protocol.Instant{},
@@ -117,7 +117,7 @@ func (s *State) actions(user protocol.UserID, isInstanceOwner bool) protocol.Act
 // authorize reports whether the caller's roles allow an operation. Package turn calls it before the handler, unless the
 // operation needs no permission or an instance-wide one. Access to private channels is left to the handlers.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
-	if s.missing && t.Caller.Owner { // only instance owners learn this; others are refused below as non-members
+	if s.missing && t.Caller.Owner { // other callers are refused below, and do not learn that the community is missing
 		return turn.Verdict{Err: errNoCommunity}
 	}
 	return turn.Verdict{Allowed: s.actions(t.Caller.UserID, t.Caller.Owner).Has(op.Permission)}

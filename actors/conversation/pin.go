@@ -29,11 +29,10 @@ func (s *State) pinMessage(t turn.Turn, req protocol.PinMessage) (turn.Outcome, 
 		m.Pinned, m.PinnedAt, m.PinnedBy = true, new(at), new(by)
 		s.replaceMessage(e, &m, e.reactions /* unchanged */)
 		pinned := protocol.MessagePinned{MessageID: m.ID, ChannelID: s.place.Channel, PinnedBy: by, PinnedAt: at}
-		event := s.recordEvent(t, "messagePinned", encode(pinned)) // recorded for clients that reconnect
-		return s.moderationOutcome(m.ID, "Message pinned successfully", []persistence.Row{
-			&persistence.PinRow{ID: m.ID, Pinned: true, At: at, By: by},
-			s.moderationRow(t, m.ID, protocol.LogPin, req.Reason, nil /* no metadata */),
-		}, s.pinEvents(t, e, event)), nil
+		events := s.pinEvents(t, e, s.recordEvent(t, "messagePinned", encode(pinned))) // recorded for clients that reconnect
+		pinRow := &persistence.PinRow{ID: m.ID, Pinned: true, At: at, By: by}
+		logRow := s.moderationRow(t, m.ID, protocol.LogPin, req.Reason, nil /* no metadata */)
+		return s.moderationOutcome(m.ID, "Message pinned successfully", []persistence.Row{pinRow, logRow}, events), nil
 	})
 }
 
@@ -48,10 +47,10 @@ func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outco
 		m := *e.msg
 		m.Pinned, m.PinnedAt, m.PinnedBy = false, nil, nil
 		s.replaceMessage(e, &m, e.reactions /* unchanged */)
-		return s.moderationOutcome(m.ID, "Message unpinned successfully", []persistence.Row{
-			&persistence.PinRow{ID: m.ID, Pinned: false},
-			s.moderationRow(t, m.ID, protocol.LogUnpin, req.Reason, nil /* no metadata */),
-		}, s.pinEvents(t, e, s.messageUnpinnedEvent(t, m.ID))), nil
+		pinRow := &persistence.PinRow{ID: m.ID, Pinned: false}
+		logRow := s.moderationRow(t, m.ID, protocol.LogUnpin, req.Reason, nil /* no metadata */)
+		events := s.pinEvents(t, e, s.messageUnpinnedEvent(t, m.ID))
+		return s.moderationOutcome(m.ID, "Message unpinned successfully", []persistence.Row{pinRow, logRow}, events), nil
 	})
 }
 
@@ -76,7 +75,6 @@ func (s *State) moderationOutcome(id protocol.MessageID, text string, rows []per
 	}
 }
 
-// moderationRow returns the row that records the action in the moderation log.
 func (s *State) moderationRow(t turn.Turn, id protocol.MessageID, action string, reason *string, metadata json.RawMessage) *persistence.ModerationRow {
 	return &persistence.ModerationRow{
 		ID: newRowID(), Community: s.rules.Community(), Moderator: t.Caller.UserID, Message: id,
@@ -94,11 +92,12 @@ func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn
 		metadata := encode(struct {
 			AuthorID *protocol.UserID `json:"authorId"`
 		}{e.msg.AuthorID})
-		out := s.moderationOutcome(req.MessageID, "Message deleted successfully", []persistence.Row{
+		rows := []persistence.Row{
 			&persistence.DeleteNoticesRow{Message: req.MessageID},
 			&persistence.HideMessageRow{ID: req.MessageID, At: t.Now, By: t.Caller.UserID, Reason: rules.TruncateReason(req.Reason)},
 			s.moderationRow(t, req.MessageID, protocol.LogDeleteMessage, req.Reason, metadata),
-		}, s.deletionEvents(t, e.msg))
+		}
+		out := s.moderationOutcome(req.MessageID, "Message deleted successfully", rows, s.deletionEvents(t, e.msg))
 		out.OnStored = s.storage.wakeNotice // wakes package notice, which withdraws the notifications about the message
 		out.OnRefused = stopActivation
 		return out, nil
@@ -118,7 +117,7 @@ func (s *State) replyNotFound(id protocol.MessageID) (turn.Outcome, error) {
 	})
 }
 
-// listPins replies with a grant to read the pins from Postgres. The grant's Now has no effect on pins.
+// listPins replies with a grant to read the pins from Postgres.
 func (s *State) listPins(t turn.Turn, _ protocol.ListPins) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}, ReplyWhenStored: true}, nil
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A recording, also called a replay, holds the last minutes of a user's shared screen. It is kept on one node, whose
-// recorder can cut a clip (a video file) from it. A user's library is the list of their clips.
+// A recording, also called a replay or a session, holds the recent video of a user's shared screen. It is kept on one
+// node, whose recorder can cut a clip (a video file) from it. A user's library is the list of their clips.
 
 // Recorders sends messages to the recorder of a node, which records the shared screens of calls.
 type Recorders interface {
@@ -36,8 +36,7 @@ func (d *Dispatcher) replayInfo(c command[protocol.None]) (info protocol.ReplayI
 	return describeReplay(row, reply), nil
 }
 
-// describeReplay combines the stored row of a recording with the reply of its recorder. If the reply has no start or
-// end time, describeReplay derives it from the row's start time and the duration.
+// describeReplay combines the stored row of a recording with the reply of its recorder.
 func describeReplay(row *persistence.Replay, reply *protocol.Recording) protocol.ReplayInfo {
 	seconds := float64(reply.Duration / 1000) // from milliseconds, rounded down
 	info := protocol.ReplayInfo{HasActiveSession: true, SessionID: &row.ID, TotalSegments: &reply.Segments, TotalDuration: &seconds}
@@ -58,7 +57,7 @@ func (d *Dispatcher) locateReplay(ctx context.Context, user protocol.UserID) (pr
 	return protocol.ReplayLocation{Session: row.ID, Node: row.Node}, nil
 }
 
-// locateLastMinutes is locateReplay for the last minutes of the caller's own recording. The request says how many.
+// locateLastMinutes returns where the caller's recording is, and how much of its end to serve: c.Req.Minutes.
 func (d *Dispatcher) locateLastMinutes(c command[protocol.StreamReplay]) (location protocol.ReplayLocation, err error) {
 	minutes, err := strconv.ParseFloat(c.Req.Minutes, 64)
 	if err != nil || !protocol.IsReplayLength(minutes) {
@@ -81,8 +80,7 @@ func (d *Dispatcher) activeReplay(ctx context.Context, user protocol.UserID, ifN
 }
 
 // captureReplay creates a clip from the caller's recording and adds it to the caller's library. If the request names a
-// channel or group, it also posts the clip there. It creates no clip if the caller may not post there. If posting fails
-// after the clip was created, the clip stays in the library.
+// channel or group, it also posts the clip there. If only the posting fails, the clip stays in the library.
 func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured protocol.CapturedReplay, err error) {
 	part, err := captureRange(&c.Req)
 	if err != nil {
@@ -93,7 +91,7 @@ func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured 
 		if target, err = protocol.ClipPlace(c.Req.Destination, c.Req.ChannelID, c.Req.GroupID); err != nil {
 			return captured, err
 		}
-		mayPost := &protocol.CheckClipTarget{User: c.Caller.UserID, Owner: c.Caller.Owner}
+		mayPost := &protocol.CheckClipTarget{User: c.Caller.UserID, Owner: c.Caller.Owner} // asked before a clip is made
 		if _, err := askPlace(c, d.cfg.Cluster, target, mayPost); err != nil {
 			return captured, err
 		}
@@ -105,7 +103,7 @@ func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured 
 	}
 	requestedSeconds := part.Last.Seconds()
 	if part.Last == 0 { // the request has a start and an end instead
-		requestedSeconds = *c.Req.End - *c.Req.Start // from the request, because captureRange may have shortened part
+		requestedSeconds = *c.Req.End - *c.Req.Start // not taken from part, whose times are capped at maxReplaySeconds
 	}
 	captured = protocol.CapturedReplay{
 		ClipID: clip, Requested: int(math.Round(requestedSeconds)), FileID: made.File, Seconds: made.Seconds, Size: made.Size,

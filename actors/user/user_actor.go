@@ -54,7 +54,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.On(k, protocol.AppearanceUpdate, (*State).updateAppearance, turn.Structural)
 
 	turn.On(k, protocol.FriendAsk, (*State).requestFriend, turn.Structural)
-	turn.On(k, protocol.FriendAccept, (*State).acceptFriend, turn.Structural, turn.RunsOnce) // once even after a failover
+	turn.On(k, protocol.FriendAccept, (*State).acceptFriend, turn.Structural, turn.RunsOnce) // a retry is not run again
 	turn.On(k, protocol.FriendDecline, (*State).declineFriend, turn.Structural)
 	turn.On(k, protocol.FriendCancel, (*State).cancelFriend, turn.Structural)
 	turn.On(k, protocol.FriendRemove, (*State).removeFriend, turn.Structural)

@@ -12,13 +12,13 @@ import (
 // historySize is the number of messages in the history channel.
 const historySize = 1_000_000
 
-// Measurements read pages backwards, starting at the newest message, at middleSeq or at oldestSeq. So only the messages
-// just before these three seqs are complete: they have mentions, reactions and attachments.
+// Measurements read pages backwards from three starting points: the newest message, middleSeq and oldestSeq. Only the
+// messages that they reach are complete, which means that they have a text, a mention, reactions and an attachment.
 const (
-	completeRows = 8000 // how far measurements go back from each of the three seqs
-	largestPage  = 100  // the last page that they read reaches at most this many messages further back
+	completeRows = 8000 // how many messages a measurement goes back from its starting point
+	largestPage  = 100  // its last page can reach this many messages further back
 	middleSeq    = historySize / 2
-	oldestSeq    = completeRows + largestPage // the lowest start: reading backwards from it reaches the first message
+	oldestSeq    = completeRows + largestPage // the oldest starting point: from here, a measurement can reach seq 1
 )
 
 // The id of a message is computed from its seq n (historyID), so that the statements below need not read ids. The last
@@ -32,8 +32,10 @@ const (
 		INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments)
 		SELECT ` + historyID + `, $1, n, $2, now() - make_interval(secs => $4 - n), 0 FROM generate_series($3::bigint, $4::bigint) n`
 
-	// insertSpans gives each message a text and a mention of the user $1. It writes them as a JSON array of two
-	// objects: the text at the position p = 0, and the mention at p = 1.
+	// insertSpans gives each message a text (p = 0) and a mention of the user $1 (p = 1). Its result, shortened:
+	//
+	//	[{"position":0,"type":"PLAINTEXT",   "text":"message 7 says ...","userId":null},
+	//	 {"position":1,"type":"USER_MENTION","text":"message 7 says ...","userId":"<$1>"}]
 	insertSpans = `
 		UPDATE message SET spans = (
 			SELECT ('[' || string_agg('{"id":"' || gen_random_uuid() || '","messageId":"' || message.id || '","position":' || p || ',"type":"'
@@ -53,6 +55,7 @@ const (
 		SELECT gen_random_uuid(), ` + historyID + `, e, u
 		FROM generate_series($2::bigint, $3::bigint) n, unnest(ARRAY['👍', '🎉']) e, unnest($1::uuid[]) u`
 
+	// insertFiles adds a file for each message. The file has the same id as its message.
 	insertFiles = `
 		INSERT INTO file (id, filename, mime_type, file_type, size, checksum, resource_type, storage_path)
 		SELECT ` + historyID + `, 'picture.png', 'image/png', 'IMAGE', 12345, 'none', 'MESSAGE_ATTACHMENT', 'none'

@@ -6,7 +6,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -37,6 +36,19 @@ type sizedCommunity struct {
 	outsider    user // not a member
 }
 
+// sizeSteps are the steps that sizes measures in both communities. run performs a step once and returns its duration.
+var sizeSteps = []struct {
+	name string
+	run  func(c *sizedCommunity, ctx context.Context, round int) time.Duration
+}{
+	{"a member opens the community", (*sizedCommunity).open},
+	{"a user joins", (*sizedCommunity).join},
+	{"the role of all members changes", (*sizedCommunity).changeRole},
+	{"a search for members", (*sizedCommunity).searchMembers},
+	{"a ban", (*sizedCommunity).ban},
+	{"@channel, until all notifications are stored", (*sizedCommunity).mentionAll},
+}
+
 // sizes measures the same requests in a small community and in one that is ten times as large. The goal is that
 // durations grow no faster than the community, with 20 % allowed for noise.
 func sizes(ctx context.Context, s *setup) {
@@ -52,17 +64,7 @@ func sizes(ctx context.Context, s *setup) {
 		s.connectSized(ctx, c, server)
 		defer func() { _ = c.db.Close(context.WithoutCancel(ctx)); c.ownerSocket.Close() }()
 	}
-	for _, step := range []struct {
-		name string
-		run  func(c *sizedCommunity, ctx context.Context, round int) time.Duration
-	}{
-		{"a member opens the community", (*sizedCommunity).open},
-		{"a user joins", (*sizedCommunity).join},
-		{"the role of all members changes", (*sizedCommunity).changeRole},
-		{"a search for members", (*sizedCommunity).searchMembers},
-		{"a ban", (*sizedCommunity).ban},
-		{"@channel, until all notifications are stored", (*sizedCommunity).mentionAll},
-	} {
+	for _, step := range sizeSteps {
 		times := map[*sizedCommunity][]time.Duration{}
 		for round := range sizeRounds {
 			for _, c := range []*sizedCommunity{small, large} {
@@ -85,8 +87,8 @@ func (s *setup) compareSizes(ctx context.Context, name, baseName string, onSmall
 	check(ctx.Err())
 }
 
-// createSized creates a community with the first users as its members. It writes members and channels directly to Postgres,
-// so only a server that starts afterwards knows them.
+// createSized creates a community whose members are s.users[:members]. It writes members and channels directly to
+// Postgres, so only a server that starts afterwards knows them.
 func (s *setup) createSized(ctx context.Context, name string, members, channels int) *sizedCommunity {
 	server := s.startServer(ctx)
 	defer server.stop()
@@ -133,14 +135,14 @@ func (s *setup) timeLoading(ctx context.Context, c *sizedCommunity) (times []tim
 	for range 3 {
 		server := s.startServer(ctx)
 		c.logIn(ctx, server)
-		times = append(times, c.timeRequest(ctx, c.asMember, "GET", "/api/channels/community/"+c.id, nil))
+		times = append(times, timeRequest(ctx, c.asMember, "GET", "/api/channels/community/"+c.id, nil))
 		server.stop()
 	}
 	return times
 }
 
 // timeRequest sends a request and returns how long it took.
-func (*sizedCommunity) timeRequest(ctx context.Context, api client.API, method, path string, body any) time.Duration {
+func timeRequest(ctx context.Context, api client.API, method, path string, body any) time.Duration {
 	start := time.Now()
 	check(api.Call(ctx, method, path, body, nil))
 	return time.Since(start)
@@ -152,7 +154,7 @@ func (c *sizedCommunity) open(ctx context.Context, _ int) (sum time.Duration) {
 		"/api/community/" + c.id, "/api/channels/community/" + c.id, "/api/roles/my/community/" + c.id,
 		"/api/membership/community/" + c.id + "/roster", "/api/messages/channel/" + c.general,
 	} {
-		sum += c.timeRequest(ctx, c.asMember, "GET", path, nil)
+		sum += timeRequest(ctx, c.asMember, "GET", path, nil)
 	}
 	return sum
 }
@@ -160,30 +162,30 @@ func (c *sizedCommunity) open(ctx context.Context, _ int) (sum time.Duration) {
 // join measures adding the outsider to the community. It then removes the outsider again, for the next round.
 func (c *sizedCommunity) join(ctx context.Context, _ int) time.Duration {
 	membership := map[string]string{"userId": c.outsider.id, "communityId": c.id}
-	took := c.timeRequest(ctx, c.asOwner, "POST", "/api/membership", membership)
-	c.timeRequest(ctx, c.asOwner, "DELETE", "/api/membership/community/"+c.id+"/user/"+c.outsider.id, nil)
+	took := timeRequest(ctx, c.asOwner, "POST", "/api/membership", membership)
+	check(c.asOwner.Call(ctx, "DELETE", "/api/membership/community/"+c.id+"/user/"+c.outsider.id, nil, nil))
 	return took
 }
 
 func (c *sizedCommunity) changeRole(ctx context.Context, round int) time.Duration {
 	actions := c.actions
 	if round%2 == 0 { // remove and restore a permission in turn, so that every round changes the role
-		actions = slices.DeleteFunc(slices.Clone(actions), func(a string) bool { return strings.HasPrefix(a, "CREATE_REACTION") })
+		actions = slices.DeleteFunc(slices.Clone(actions), func(a string) bool { return a == "CREATE_REACTION" })
 	}
 	path := "/api/roles/community/" + c.id + "/" + c.memberRole
-	return c.timeRequest(ctx, c.asOwner, "PUT", path, map[string]any{"actions": actions})
+	return timeRequest(ctx, c.asOwner, "PUT", path, map[string]any{"actions": actions})
 }
 
 func (c *sizedCommunity) searchMembers(ctx context.Context, round int) time.Duration {
 	// Users have names such as bench01042. Round 0 searches for bench00, round 1 for bench01: 1,000 members in either community.
 	path := fmt.Sprintf("/api/membership/community/%s/search?query=bench0%d", c.id, round)
-	return c.timeRequest(ctx, c.asMember, "GET", path, nil)
+	return timeRequest(ctx, c.asMember, "GET", path, nil)
 }
 
 func (c *sizedCommunity) ban(ctx context.Context, round int) time.Duration {
 	const firstBanned = 100 // arbitrary, but not 0: the other steps need members[0]
 	path := "/api/moderation/ban/" + c.id + "/" + c.members[firstBanned+round].id
-	return c.timeRequest(ctx, c.asOwner, "POST", path, map[string]string{"reason": "spam"})
+	return timeRequest(ctx, c.asOwner, "POST", path, map[string]string{"reason": "spam"})
 }
 
 // mentionAll sends a message with @channel, and measures the time until all its notifications are stored.

@@ -18,8 +18,8 @@ type API struct {
 	Token string       // access token; empty: not logged in
 	HTTP  *http.Client // nil: http.DefaultClient
 
-	// Password is what Register and Login send; empty: the default password, load.Password.
-	// Leave it empty for Setup, whose owner always has the default password.
+	// Password is what Register and Login send. If it is empty, they send the constant Password.
+	// Leave it empty for Setup, which always creates the owner with that constant.
 	Password string
 }
 

@@ -136,21 +136,25 @@ func metadataItems(infos []byte) (ids map[uint64]bool, err error) {
 		return ids, nil
 	}
 	f := fieldReader{b: infos}
+	version := f.uint(1)
+	f.take(3) // flags
 	countSize := 2
-	if f.uint(1) > 0 { // version
+	if version > 0 {
 		countSize = 4
 	}
-	f.take(3 + countSize) // flags and number of items
+	f.take(countSize) // number of items
 	for f.hasMore() {
 		kind, content := f.box()
 		if kind != "infe" {
 			continue
 		}
-		item, idSize := fieldReader{b: content}, 2
-		if item.uint(1) > 2 { // version
+		item := fieldReader{b: content}
+		itemVersion := item.uint(1)
+		item.take(3) // flags
+		idSize := 2
+		if itemVersion > 2 {
 			idSize = 4
 		}
-		item.take(3) // flags
 		id := item.uint(idSize)
 		item.take(2) // the field item_protection_index
 		itemType := string(item.take(4))
@@ -176,7 +180,12 @@ type extent struct {
 	isMetadata bool
 }
 
-// locateItems returns where the items with the given ids are. itemData is the span of the box idat.
+// locateItems returns where the items with the given ids are. itemData is the span of the box idat. locations is the
+// content of the box iloc, which has these fields:
+//
+//	version, flags, sizes of the fields below, number of items
+//	for each item:      id, construction method, reference to another file, base offset, number of extents
+//	  for each extent:  extent index, offset from the base, length
 func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex, inFile []span, err error) {
 	f := fieldReader{b: locations}
 	version := f.uint(1)
@@ -231,15 +240,14 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 	return metadataSpans(indexExtents, itemData.to), metadataSpans(fileExtents, math.MaxInt64), nil
 }
 
-// metadataSpans returns the spans of the extents that are metadata, ordered by offset. end is the end of their file or
-// box. In the format, a length of 0 means "up to the end". metadataSpans lets such an extent end where the next one
-// begins, so that no picture data is zeroed. If both begin at the same offset, the first is empty and is left out.
+// metadataSpans returns the spans of the extents that are metadata, ordered by offset. It leaves out empty spans. end is
+// the end of the file or box that contains the extents.
 func metadataSpans(extents []extent, end int64) (metadata []span) {
 	slices.SortFunc(extents, func(a, b extent) int { return cmp.Or(cmp.Compare(a.from, b.from), cmp.Compare(a.to, b.to)) })
 	for i, e := range extents {
-		if e.from == e.to {
+		if length := e.to - e.from; length == 0 { // in the format, this means "up to the end"
 			e.to = end
-			if i+1 < len(extents) {
+			if i+1 < len(extents) { // but stop at the next extent, so that no picture data is zeroed
 				e.to = extents[i+1].from
 			}
 		}

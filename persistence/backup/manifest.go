@@ -32,7 +32,7 @@ type Manifest struct {
 	Schema  int64     `json:"schema"`  // version of the newest migration that the database had
 	Created time.Time `json:"created"`
 	Tables  []Table   `json:"tables"`
-	Files   int64     `json:"files"` // includes missing ones
+	Files   int64     `json:"files"` // how many files the database names, even if the storage lacks some
 }
 
 // Table describes a table in an archive.
@@ -81,7 +81,7 @@ func readManifest(archive io.Reader) (m Manifest, err error) {
 var omittedTables = []string{
 	"schema_migration",                                             // the migrations write it
 	"voice_room", "voice_member", "voice_ticket", "egress_session", // calls and recordings end with their server
-	"import_task", // imports of other servers' exports; an archive lacks the exports, and owners can upload them again
+	"import_task", // an import needs the file that was uploaded for it, which is not backed up
 }
 
 // selectTables returns the ordinary tables (relkind 'r') with their columns. It omits the tables in the list $1, tables

@@ -37,7 +37,7 @@ func NewPair(t testing.TB) *Pair {
 	settings := maps.Clone(fastSettings) // the usual settings for tests, such as fsync=off
 	settings["hba_file"] = hbaFile
 	standbySettings := maps.Clone(settings)
-	// Commits wait for a standby. The primary can still start alone: it creates its database before this setting applies.
+	// Commits wait for a standby. Starting the primary does not: embedded.Start creates the database without these settings.
 	settings["synchronous_standby_names"] = "*"
 
 	p := &Pair{t: t}

@@ -38,15 +38,15 @@ type pendingSegment struct {
 // segmenter makes segments from frames and audio packets. It starts no goroutine and reads no clock.
 //
 // A frame's position is its RTP timestamp minus startTimestamp, which changes after a pause. An example with frames
-// every 40 ms, which is 3600 units, and a target length of one second:
+// every 40 ms, which is 3600 ticks, and a target length of one second:
 //
 //	timestamp  event                      position
 //	500000     first key frame            0, startTimestamp is 500000
 //	503600     frame                      3600
 //	590000     key frame, length is 1 s   90000: the first segment is emitted, the second starts
 //	593600     last frame before a mute   93600
-//	           40 ms later: pause()       97200: the second segment is emitted
-//	950000     key frame                  97200, startTimestamp is 950000 - 97200
+//	-          pause(), 40 ms later       97200: the second segment is emitted
+//	950000     key frame after the mute   97200, startTimestamp is 950000 - 97200
 type segmenter struct {
 	target int64                // length of a segment, in VideoRate
 	emit   func(pendingSegment) // called with each complete segment
@@ -72,10 +72,13 @@ type segmenter struct {
 
 func newSegmenter(target time.Duration, emit func(pendingSegment)) *segmenter {
 	return &segmenter{
-		target: int64(target * fmp4.VideoRate / time.Second), emit: emit, awaitsKeyFrame: true, frameDuration: defaultFrameDuration,
-		videoClock: rtpClock{rate: fmp4.VideoRate}, audio: audioQueue{clock: rtpClock{rate: fmp4.AudioRate}, packetDuration: opusDuration},
+		target: toTicks(target), emit: emit, awaitsKeyFrame: true, frameDuration: defaultFrameDuration,
+		videoClock: rtpClock{rate: fmp4.VideoRate},
+		audio:      audioQueue{clock: rtpClock{rate: fmp4.AudioRate}, packetDuration: opusDuration},
 	}
 }
+
+func (s *segmenter) hasOpenSegment() bool { return len(s.current.video.Samples) > 0 }
 
 // addFrame records a frame if a player can decode it. After lost or blank frames or a pause, it waits for a key frame.
 func (s *segmenter) addFrame(frame *fmp4.Frame, now time.Time) {
@@ -86,7 +89,7 @@ func (s *segmenter) addFrame(frame *fmp4.Frame, now time.Time) {
 	timestamp := s.videoClock.advance(frame.Timestamp) // extended to 64 bits, so that it does not wrap around
 	lastTimestamp := s.startTimestamp + s.lastFramePosition
 	clockRestarted := timestamp <= lastTimestamp || timestamp-lastTimestamp > maxTimestampStep
-	if len(s.current.video.Samples) > 0 && clockRestarted {
+	if s.hasOpenSegment() && clockRestarted {
 		s.pause(now) // emits the current segment and sets awaitsKeyFrame
 	}
 	if s.awaitsKeyFrame && !frame.IsKey {
@@ -106,7 +109,7 @@ func (s *segmenter) appendFrame(frame *fmp4.Frame, params *fmp4.Parameters, time
 			s.endSegment(position)
 		}
 	}
-	if len(s.current.video.Samples) == 0 { // at the start, after a pause, or after endSegment above
+	if !s.hasOpenSegment() { // at the start, after a pause, or after endSegment above
 		s.startSegment(timestamp, params, now)
 	}
 	s.current.video.Samples = append(s.current.video.Samples, fmp4.Sample{Data: frame.Data, IsKey: frame.IsKey})
@@ -165,9 +168,9 @@ func (s *segmenter) framesLost() { s.awaitsKeyFrame = true }
 
 // pause ends the current segment. The next segment is discontinuous.
 func (s *segmenter) pause(now time.Time) {
-	if len(s.current.video.Samples) > 0 {
+	if s.hasOpenSegment() {
 		// The last frame lasts until now, but at least as long as the frame before, and at most as long as a segment.
-		sinceLast := int64(now.Sub(s.lastFrameArrived) * fmp4.VideoRate / time.Second)
+		sinceLast := toTicks(now.Sub(s.lastFrameArrived))
 		s.endWithLastFrame(min(max(sinceLast, s.frameDuration), s.target))
 		s.afterPause = true
 	}
@@ -184,7 +187,7 @@ func (s *segmenter) endWithLastFrame(duration int64) {
 
 // needsKeyFrameRequest reports, at most once per keyFrameRequestInterval, whether the caller must request a key frame.
 func (s *segmenter) needsKeyFrameRequest(now time.Time) bool {
-	isLongEnough := len(s.current.video.Samples) > 0 && now.Sub(s.current.began) >= toDuration(s.target-cutTolerance)
+	isLongEnough := s.hasOpenSegment() && now.Sub(s.current.began) >= toDuration(s.target-cutTolerance)
 	needsKeyFrame := s.awaitsKeyFrame || isLongEnough
 	if !needsKeyFrame || now.Sub(s.keyFrameRequested) < keyFrameRequestInterval {
 		return false

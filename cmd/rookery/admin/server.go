@@ -72,7 +72,7 @@ func Serve(ctx context.Context, dir string, cfg Config) (stop func(), err error)
 	}, nil
 }
 
-// Server is a command's connection to a server that runs on this machine.
+// Server is the other end of Serve: a command's client for a server that runs on this machine.
 type Server struct{ client *client }
 
 // FindServer returns the running server that uses a data directory, or nil if there is none.

@@ -40,8 +40,8 @@ type recordWriter struct {
 	defaults persistence.ImportDefaults        // what new users and communities get, such as the storage quota
 	claimed  map[protocol.AnyID]protocol.AnyID // accounts that have claimed placeholders, by the ids of the placeholders
 
-	// communityClaims has the placeholders that were claimed with a link from a community's administrator. Such a link
-	// may have gone to the wrong person, so the import gives them no new memberships.
+	// communityClaims has those of the claimed placeholders whose claim link came from a community's administrator. Such
+	// a link may have gone to the wrong person, so the import adds no memberships for these placeholders.
 	communityClaims map[protocol.AnyID]bool
 
 	// What the next flush stores.
@@ -53,8 +53,9 @@ type recordWriter struct {
 	pendingBytes   int                          // size of these messages
 
 	// Caches.
-	seen             map[protocol.AnyID]bool // ids of rows that need not be stored again
-	avatarHasContent map[protocol.AnyID]bool // by the file id of a message's own avatar: whether the export has the file
+	seen map[protocol.AnyID]bool // ids of rows that need not be stored again
+	// A message can show an avatar other than its author's. By the file id of such an avatar: whether the export has it.
+	avatarHasContent map[protocol.AnyID]bool
 
 	// toRecords converts the progress that a source reports, for example in bytes, into an estimated number of records.
 	toRecords func(done int64) int64
@@ -87,7 +88,8 @@ func (w *recordWriter) idOf(table string, keys ...Key) protocol.AnyID {
 		fmt.Fprintf(sum, " %q", string(k))
 	}
 	id := protocol.AnyID(sum.Sum(nil)[:16])
-	id[6], id[8] = id[6]&0x0f|0x80, id[8]&0x3f|0x80 // version and variant of a UUIDv8, the custom format of RFC 9562
+	id[6] = id[6]&0x0f | 0x80 // UUID version 8: a custom format
+	id[8] = id[8]&0x3f | 0x80 // UUID variant of RFC 9562
 	return id
 }
 
@@ -196,7 +198,7 @@ func (w *recordWriter) addRow(t *persistence.ImportTable, location string, kind 
 // addRowWithoutKey is addRow for a row that has no key of its own in the export, such as a membership.
 func (w *recordWriter) addRowWithoutKey(t *persistence.ImportTable, location string, kind Kind, id protocol.AnyID,
 	values ...*string) (added bool) {
-	return w.addRow(t, location, kind, "", id, nil, values...)
+	return w.addRow(t, location, kind, "" /* key */, id, nil /* changes */, values...)
 }
 
 // flush stores everything that was added.

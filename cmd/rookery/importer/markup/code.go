@@ -8,6 +8,9 @@ import (
 // MaxText is how much of a text is converted, in bytes. It is more than a message can have.
 const MaxText = 500_000
 
+// maxInlineBackticks is the longest run of backticks whose code must end on the same line.
+const maxInlineBackticks = 2
+
 // Pieces splits a text into pieces, and yields each piece with whether it is code. Code includes its backticks. Code in
 // one or two backticks must end on the same line. Code in three or more can span several lines.
 func Pieces(text string) iter.Seq2[string, bool] {
@@ -25,8 +28,9 @@ func Pieces(text string) iter.Seq2[string, bool] {
 			end := -1 // index after the closing backticks; -1: there are none
 			if !neverClosed[backticks] {
 				end = findCodeEnd(text, at+backticks, backticks)
-				searchedAllLines := backticks > 2 // for one or two backticks, findCodeEnd searches only the current line
-				neverClosed[backticks] = end < 0 && searchedAllLines
+				if end < 0 && backticks > maxInlineBackticks { // findCodeEnd has searched all lines, not only this one
+					neverClosed[backticks] = true
+				}
 			}
 			if end < 0 {
 				at += backticks
@@ -54,7 +58,7 @@ func countBackticks(text string) int { return len(text) - len(strings.TrimLeft(t
 // run.
 func findCodeEnd(text string, codeStart, backticks int) int {
 	limit := len(text)
-	if backticks <= 2 { // code within a line
+	if backticks <= maxInlineBackticks {
 		if restOfLine := strings.IndexByte(text[codeStart:], '\n'); restOfLine >= 0 {
 			limit = codeStart + restOfLine
 		}
