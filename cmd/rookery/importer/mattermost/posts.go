@@ -41,6 +41,7 @@ func (s *Source) addThread(location string, lineNumber int, p *post, out importe
 	}
 	for i := range p.Replies {
 		reply := &p.Replies[i]
+		reply.Team = p.Team // the export names it only once, but mentions of channels need it
 		m := s.convertPost(reply)
 		m.Channel, m.Conversation = root.Channel, root.Conversation
 		m.Thread = root.Key

@@ -30,7 +30,7 @@ const lines = `{"type":"version","version":1,"info":{"generator":"mattermost-ser
 {"type":"user","user":{"username":"gone","delete_at":1700000000000,"teams":[{"name":"club"}]}}
 {"type":"user","user":{"username":"lonely","teams":null}}
 {"type":"bot","bot":{"username":"weather","display_name":"Weather","owner":"ann"}}
-{"type":"post","post":{"team":"club","channel":"plants","user":"ann","type":"","message":"Hello @ben.e. See ~board, @all :tada: and mail ben@example.org","props":{},"create_at":1700000001000,"edit_at":1700000060000,"is_pinned":true,"reactions":[{"user":"ben.e","emoji_name":"+1","create_at":1700000002000}],"replies":[{"user":"ben.e","message":"a reply","create_at":1700000003000,"attachments":[{"path":"20231114/leaf.png"}]},{"user":"ann","message":"another","create_at":1700000003000}],"attachments":null}}
+{"type":"post","post":{"team":"club","channel":"plants","user":"ann","type":"","message":"Hello @ben.e. See ~board, @all :tada: and mail ben@example.org","props":{},"create_at":1700000001000,"edit_at":1700000060000,"is_pinned":true,"reactions":[{"user":"ben.e","emoji_name":"+1","create_at":1700000002000}],"replies":[{"user":"ben.e","message":"a reply","create_at":1700000003000,"attachments":[{"path":"20231114/leaf.png"}]},{"user":"ann","message":"another in ~board","create_at":1700000003000}],"attachments":null}}
 {"type":"post","post":{"team":"club","channel":"plants","user":"ann","type":"system_join_channel","message":"ann joined","create_at":1700000000000}}
 {"type":"post","post":{"team":"club","channel":"board","user":"weather","type":"slack_attachment","message":"","props":{"from_bot":"true","attachments":[{"title":"Rain","text":"**Soon**"}]},"create_at":1700000004000}}
 {"type":"emoji","emoji":{"name":"our_logo","image":"exported_emoji/1/image"}}
@@ -82,7 +82,7 @@ func TestRecords(t *testing.T) {
 		"user ann (Ann Example) picture true", "ann in club/board", "member club ann", "user ben.e (Ben) picture false", "member club ben.e",
 		"user guest (guest) picture false", "guest in club/board", "user gone (gone) picture false", "user lonely (lonely) picture false", "user weather (Weather) picture false",
 		`club/plants ann thread "": Hello [user ben.e @Ben]. See [channel club/board #Board], [everyone] 🎉 and mail ben@example.org`, "pin club/plants/ann/1700000001000",
-		`club/plants ben.e thread "club/plants/ann/1700000001000": a reply`, `club/plants ann thread "club/plants/ann/1700000001000": another`,
+		`club/plants ben.e thread "club/plants/ann/1700000001000": a reply`, `club/plants ann thread "club/plants/ann/1700000001000": another in [channel club/board #Board]`,
 		`club/board weather thread "": [bot ][embed Rain () **Soon**]`, "conversation [ben.e ann]", "conversation [ann ann]", "conversation [ann ben.e]", ` ann thread "": direct`,
 	}
 	if !slices.Equal(got, want) {
