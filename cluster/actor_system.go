@@ -81,9 +81,9 @@ func (n *Node) extendProps(props *actor.Props, onPanic actor.SupervisorStrategy)
 // extendedProps is a cache entry: an argument of extendProps and its result.
 type extendedProps struct{ original, extended *actor.Props }
 
-// clusterProps is extendProps with a cache, because extended Props need more memory than most actors. Each kind keeps its
+// cachedExtendedProps is extendProps with a cache, because extended Props need more memory than most actors. Each kind keeps its
 // last result in lastProps, so activations with the same Props share it.
-func (h *hostedActor) clusterProps(props *actor.Props) *actor.Props {
+func (h *hostedActor) cachedExtendedProps(props *actor.Props) *actor.Props {
 	if h.kind == nil { // a named actor
 		return h.node.extendProps(props, h.node.restartOnPanic)
 	}

@@ -65,7 +65,7 @@ const (
 	previousOwnerTimeout = 1500 * time.Millisecond // how long the node waits for their answers
 	handedOverTTL        = time.Second             // how long they refuse to start the actor again
 
-	defaultCompareTimeout = 500 * time.Millisecond // for other nodes to compare our count of sent messages with theirs
+	defaultDeliveryCheckTimeout = 500 * time.Millisecond // for other nodes to compare our count of sent messages with theirs
 
 	maxQueuedMessages = 16384    // messages that wait to be written to one other node
 	maxQueuedBytes    = 32 << 20 // total size of those messages; answers and signals may fill the queue to twice that

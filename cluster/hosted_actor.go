@@ -129,7 +129,7 @@ func (h *hostedActor) spawn(props *actor.Props, processName string) error {
 	}
 	h.node.spawning.Store(processName, h) // the new actor looks h up by its process name and stores it in its context
 	defer h.node.spawning.Delete(processName)
-	pid, err := h.node.system.Root.SpawnNamed(h.clusterProps(props), processName) // props plus this package's hooks
+	pid, err := h.node.system.Root.SpawnNamed(h.cachedExtendedProps(props), processName) // props plus this package's hooks
 	if err != nil {
 		return fmt.Errorf("spawn %s: %w", processName, err)
 	}

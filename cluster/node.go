@@ -79,7 +79,7 @@ func newNode(cfg Config) *Node {
 	n := &Node{
 		cfg: cfg, log: cfg.Log, kinds: map[string]*hostedKind{},
 		system: newActorSystem(cfg.Log), pendingAsks: newPendingAsks(),
-		resendDelay: defaultResendDelay, compareTimeout: defaultCompareTimeout,
+		resendDelay: defaultResendDelay, compareTimeout: defaultDeliveryCheckTimeout,
 	}
 	n.counters.mailboxWait = histogram.NewTimes()
 	n.ctx, n.cancel = context.WithCancel(context.Background())

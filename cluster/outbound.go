@@ -81,7 +81,7 @@ func (n *Node) encodeResult(result askResult) *wirepb.Envelope {
 	}
 	env, err := encode(result.reply)
 	if err != nil {
-		n.logUnencodable(err)
+		n.dropUnencodable(err)
 		return encodeError(protocol.ErrInternal)
 	}
 	return env

@@ -85,7 +85,7 @@ func (o *outgoingMessage) envelopeFor(n *Node, key actorKey, m *Member) (*wirepb
 	if o.encoded == nil {
 		env, err := encode(o.value)
 		if err != nil {
-			n.logUnencodable(err)
+			n.dropUnencodable(err)
 			return nil, protocol.ErrInternal
 		}
 		o.encoded = env
@@ -93,7 +93,7 @@ func (o *outgoingMessage) envelopeFor(n *Node, key actorKey, m *Member) (*wirepb
 	return &wirepb.Envelope{Type: o.encoded.Type, Body: o.encoded.Body, Kind: key.kind, Id: key.id, Node: m.idHash}, nil
 }
 
-func (n *Node) logUnencodable(err error) {
+func (n *Node) dropUnencodable(err error) {
 	n.counters.dropped.Add(1)
 	n.log.Error("a message cannot be encoded for another node and was dropped; this is a defect of the program",
 		"error", err)

@@ -9,8 +9,8 @@ import (
 	"sync"
 )
 
-// minCompressed is the size in bytes from which responses are compressed. Smaller ones fit into one packet anyway.
-const minCompressed = 1 << 10
+// minBytesToCompress is the size in bytes from which responses are compressed. Smaller ones fit into one packet anyway.
+const minBytesToCompress = 1 << 10
 
 // gzipWriters are reused, because a new one allocates about a megabyte.
 var gzipWriters = sync.Pool{New: func() any {

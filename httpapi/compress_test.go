@@ -42,7 +42,7 @@ func TestCompression(t *testing.T) {
 		if got, err := io.ReadAll(body); err != nil || string(got) != string(c.body) {
 			t.Errorf("%q: got %d bytes, %v, want the %d bytes of the reply", c.accept, len(got), err, len(c.body))
 		}
-		if len(c.body) < minCompressed {
+		if len(c.body) < minBytesToCompress {
 			continue
 		}
 		if h.Get("Vary") != "Accept-Encoding" || tag != "" && h.Get("Etag") != tag {

@@ -132,7 +132,7 @@ func TestDocumentHasEveryOperation(t *testing.T) {
 		if strings.Contains(got.Description, "Native websocket") == op.RESTOnly {
 			t.Errorf("%s has RESTOnly %v, but the description %s", op.Name, op.RESTOnly, got.Description)
 		}
-		if name := op.Body().Name(); strings.HasSuffix(name, "Grant") {
+		if name := op.ResponseType().Name(); strings.HasSuffix(name, "Grant") {
 			t.Errorf("%s returns a %s, which is for actors: set Operation.ClientReply to the type that clients get", op.Name, name)
 		}
 	}

@@ -76,7 +76,7 @@ func canonicalType(mimeType string) string {
 func declaredType(header string) string {
 	name, _, _ := strings.Cut(header, ";")
 	name = strings.ToLower(strings.TrimSpace(name))
-	if isWellFormed := isMediaType(name); !isWellFormed {
+	if isWellFormed := isWellFormedType(name); !isWellFormed {
 		return ""
 	}
 	return canonicalType(name)

@@ -15,7 +15,7 @@ func ParseTypes(list string) []string { return splitList(strings.ToLower(list)) 
 func CheckTypes(types []string) error {
 	for _, t := range types {
 		main, isWildcard := strings.CutSuffix(t, "/*")
-		isValid := isMediaType(t) || (isWildcard && isTypeOrSubtype(main))
+		isValid := isWellFormedType(t) || (isWildcard && isTypeOrSubtype(main))
 		if !isValid {
 			return fmt.Errorf("%q is no media type such as application/zip or video/*", t)
 		}
@@ -23,8 +23,8 @@ func CheckTypes(types []string) error {
 	return nil
 }
 
-// isMediaType reports whether a text is a media type of at most 127 characters, without parameters (RFC 6838, 4.2).
-func isMediaType(s string) bool {
+// isWellFormedType reports whether a text is a media type of at most 127 characters, without parameters (RFC 6838, 4.2).
+func isWellFormedType(s string) bool {
 	main, sub, _ := strings.Cut(s, "/")
 	return len(s) <= 127 && isTypeOrSubtype(main) && isTypeOrSubtype(sub)
 }

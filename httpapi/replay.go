@@ -136,7 +136,7 @@ func (s *Server) downloadReplay(x *exchange) error {
 	})
 	switch {
 	case errors.Is(err, protocol.NotFound("")): // matches every "not found"
-		return protocol.ErrNoReplayToCut // has the text that existing clients expect for a download
+		return protocol.ErrNoReplayToDownload // has the text that existing clients expect for a download
 	case err != nil:
 		return err
 	}

@@ -66,7 +66,7 @@ func writeJSON(w http.ResponseWriter, r *http.Request, status int, body []byte) 
 		}
 	}
 	h["Content-Type"] = jsonType
-	if len(body) >= minCompressed && r.Method != http.MethodHead { // smaller bodies are not worth compressing
+	if len(body) >= minBytesToCompress && r.Method != http.MethodHead { // smaller bodies are not worth compressing
 		h.Add("Vary", "Accept-Encoding")
 		if acceptsGzip(r) {
 			writeCompressed(w, status, body)

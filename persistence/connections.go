@@ -46,10 +46,10 @@ func (db *DB) Connections() int { return int(db.pool.Config().MaxConns) + connsO
 // pingAfterIdle is the idle time after which a connection is pinged before its next use. It is pgxpool's default.
 const pingAfterIdle = time.Second
 
-// pingBrokenConns configures the pool for restarts of Postgres, which break all connections. Once the pool has found a
+// pingIdleConnsAfterBreak configures the pool for restarts of Postgres, which break all connections. Once the pool has found a
 // broken connection, it pings each connection that was idle at that time before using it again. So only one statement
 // fails, instead of one on each connection.
-func (db *DB) pingBrokenConns(pc *pgxpool.Config) {
+func (db *DB) pingIdleConnsAfterBreak(pc *pgxpool.Config) {
 	pc.BeforeClose = func(c *pgx.Conn) {
 		if c.IsClosed() { // an error has closed it; a working connection is still open at this point
 			db.brokenConnFound.Store(time.Now().UnixNano())

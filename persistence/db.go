@@ -108,7 +108,7 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 	if err := limitConnections(pc, cfg); err != nil {
 		return err
 	}
-	db.pingBrokenConns(pc) // once one connection has broken, the pool pings the idle ones before it uses them
+	db.pingIdleConnsAfterBreak(pc) // once one connection has broken, the pool pings the idle ones before it uses them
 	db.failover.configure(pc)
 	pc.PingTimeout = pingTimeout
 	// The jitter keeps the pool from renewing all connections at once.

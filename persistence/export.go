@@ -120,7 +120,7 @@ var exportParts = []exportPart{
 // The claim ends with ReleaseExport, or when ttl has passed. claimed is false if another export has a claim.
 func (db *DB) ClaimExport(ctx context.Context, user protocol.UserID, export protocol.AnyID, now protocol.Instant,
 	ttl time.Duration) (claimed bool, err error) {
-	return db.hasChanged(ctx, "claim export", claimExport, user, export, now, protocol.InstantOf(now.Time().Add(ttl)))
+	return db.execAndReportChange(ctx, "claim export", claimExport, user, export, now, protocol.InstantOf(now.Time().Add(ttl)))
 }
 
 // ReleaseExport ends the claim of an export, so that another one of the account can begin.

@@ -58,7 +58,7 @@ func PeopleSearches(part string, community protocol.CommunityID) map[string][]an
 }
 
 // ExpiredMessagesSQL is the statement of ExpiredMessages for channels.
-var ExpiredMessagesSQL = expiredMessages.channel
+var ExpiredMessagesSQL = selectRetentionCandidates.channel
 
 // ExportQueries returns the SQL texts that read the export of an account.
 func ExportQueries() (all string) {

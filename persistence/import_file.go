@@ -25,8 +25,8 @@ var (
 		WHERE f.id = c.id::uuid AND f.size = 0 AND c.size::bigint > 0 AND f.deleted_at IS NULL RETURNING f.id::text`)
 )
 
-// CompleteFiles returns the IDs of those imported files that already have their content, or were deleted after the import.
-func (i *Import) CompleteFiles(ctx context.Context, ids []string) (map[string]bool, error) {
+// FilesNeedingNoContent returns the IDs of those imported files that already have their content, or were deleted after the import.
+func (i *Import) FilesNeedingNoContent(ctx context.Context, ids []string) (map[string]bool, error) {
 	list, err := collect(ctx, i.conn, pgx.RowTo[string], selectCompleteFiles, ids)
 	return setOf(list), translateError(err, "look for imported files")
 }

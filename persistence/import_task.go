@@ -217,8 +217,8 @@ var (
 		WHERE id = $1 AND worker_id = $2 AND state IN ('CHECKING', 'IMPORTING')`)
 )
 
-// ImportClaim is an import that a worker carries out.
-type ImportClaim struct {
+// ClaimedImport is an import that a worker carries out.
+type ClaimedImport struct {
 	ID       protocol.AnyID
 	Source   string
 	Name     string
@@ -234,14 +234,14 @@ type ImportClaim struct {
 }
 
 // ClaimImport gives a worker the next import to carry out; nil: there is none.
-func (db *DB) ClaimImport(ctx context.Context, worker protocol.AnyID) (*ImportClaim, error) {
-	return findRow(ctx, db, "look for an import", scanStruct[ImportClaim], claimImport, worker, ImportClaimTime)
+func (db *DB) ClaimImport(ctx context.Context, worker protocol.AnyID) (*ClaimedImport, error) {
+	return findRow(ctx, db, "look for an import", scanStruct[ClaimedImport], claimImport, worker, ImportClaimTime)
 }
 
 // ExtendImportClaim stores the progress of an import. A worker must call it every few seconds. isOwn is false if
 // somebody has deleted the import, or another worker has taken it: then the worker must stop.
 func (db *DB) ExtendImportClaim(ctx context.Context, id, worker protocol.AnyID, p protocol.ImportProgress) (isOwn bool, err error) {
-	return db.hasChanged(ctx, "store progress of an import", extendImportClaim, id, worker, &p, ImportClaimTime)
+	return db.execAndReportChange(ctx, "store progress of an import", extendImportClaim, id, worker, &p, ImportClaimTime)
 }
 
 // ReleaseImport lets any worker continue an import after a delay. This attempt does not count, as if it had not begun.

@@ -16,9 +16,9 @@ const (
 	maxUsages  = 100
 )
 
-// mayCreateInvites is an SQL condition: a user may create invites to the instance, as an instance owner or by a role. It also
+// mayInviteToInstance is an SQL condition: a user may create invites to the instance, as an instance owner or by a role. It also
 // holds while there are no users, because the first user needs an invite without a creator. userID is an SQL expression.
-func mayCreateInvites(userID string) string {
+func mayInviteToInstance(userID string) string {
 	return `(EXISTS (SELECT FROM app_user creator WHERE creator.id = ` + userID + ` AND NOT creator.banned
 			AND (creator.role = 'OWNER' OR 'CREATE_INSTANCE_INVITE' = ANY (` + instanceActions("creator.id") + `)))
 		OR NOT EXISTS (SELECT FROM app_user WHERE NOT placeholder))`
@@ -38,7 +38,7 @@ var mayInviteInto = `(u.role = 'OWNER' OR (` + isMember("u.id") + ` AND EXISTS (
 
 // creatorMayStillInvite is an SQL condition: the creator of the invite i may invite others to the instance, or into one of
 // the communities into which the invite leads. The schema calls these its default communities.
-var creatorMayStillInvite = `(` + mayCreateInvites("i.created_by") + ` OR EXISTS (
+var creatorMayStillInvite = `(` + mayInviteToInstance("i.created_by") + ` OR EXISTS (
 		SELECT FROM instance_invite_default_community d JOIN community c ON c.id = d.community_id AND c.deleted_at IS NULL
 			JOIN app_user u ON u.id = i.created_by AND NOT u.banned
 		WHERE d.invite_id = i.id AND ` + mayInviteInto + `))`
@@ -78,7 +78,7 @@ var (
 		UPDATE instance_invite i SET uses = uses + 1, disabled = coalesce(uses + 1 >= max_uses, false)
 		WHERE code = $1 AND NOT disabled AND (valid_until IS NULL OR valid_until >= $2)
 			AND (max_uses IS NULL OR uses < max_uses)
-			AND (` + mayCreateInvites("i.created_by") + ` OR ($3 AND ` + creatorMayStillInvite + `))
+			AND (` + mayInviteToInstance("i.created_by") + ` OR ($3 AND ` + creatorMayStillInvite + `))
 		RETURNING id`)
 
 	// lockInviteForUser reads the invite $1 for the user $2, who has an account: whether the invite can be used at the
@@ -109,7 +109,7 @@ var (
 
 	// selectAllowsRegistration returns whether new users may register with the invite $1, assuming that it is valid.
 	selectAllowsRegistration = query(`
-		SELECT s.registration_mode = 'OPEN' OR (s.registration_mode <> 'CLOSED' AND ` + mayCreateInvites("i.created_by") + `)
+		SELECT s.registration_mode = 'OPEN' OR (s.registration_mode <> 'CLOSED' AND ` + mayInviteToInstance("i.created_by") + `)
 		FROM instance_invite i, instance_settings s WHERE i.code = $1`)
 
 	// selectInvitedTo returns what clients show about the communities of an invite. Deleted ones have an empty name.

@@ -191,7 +191,7 @@ func TestSweepNotifications(t *testing.T) {
 	var last protocol.UserID
 	for more := true; more; more = !last.IsZero() {
 		var err error
-		if last, err = r.db.SweepNotifications(t.Context(), 0, last); err != nil {
+		if last, err = r.db.SweepExcessNotifications(t.Context(), 0, last); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -241,16 +241,16 @@ var (
 )
 
 // SweepOldNotifications deletes up to sweepBatch notifications that are older than notificationRetention. more reports whether
-// there may be others. The call may read much of the table, so make it less often than SweepNotifications.
+// there may be others. The call may read much of the table, so make it less often than SweepExcessNotifications.
 func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	tag, err := db.pool.Exec(ctx, sweepOldNotifications, now-notificationRetention, sweepBatch)
 	return tag.RowsAffected() == sweepBatch, translateError(err, "sweep old notifications")
 }
 
-// SweepNotifications deletes all but the newest protocol.MaxNotifications of each user, for one page of users. It deletes
+// SweepExcessNotifications deletes all but the newest protocol.MaxNotifications of each user, for one page of users. It deletes
 // at most sweepBatch per user, and leaves the rest to a later sweep. It returns the last user of the page, or zero when all
 // users are done. The Instant parameter exists only because package jobs expects this signature.
-func (db *DB) SweepNotifications(ctx context.Context, _ protocol.Instant, after protocol.UserID) (last protocol.UserID, err error) {
+func (db *DB) SweepExcessNotifications(ctx context.Context, _ protocol.Instant, after protocol.UserID) (last protocol.UserID, err error) {
 	const checkedUsers = 500
 	return readValue[protocol.UserID](ctx, db, "sweep notifications", sweepExcessNotifications, after, checkedUsers,
 		protocol.MaxNotifications, sweepBatch)

@@ -45,7 +45,7 @@ var (
 	//   - For a link with a community, u must be an instance owner or have UPDATE_COMMUNITY in that community. Also, the
 	//     placeholder must not be knownElsewhere.
 	selectClaim = query(`
-		SELECT c.user_id, c.created_by, c.community_id, p.merging_into, ` + mayCreateInvites("c.created_by") + `
+		SELECT c.user_id, c.created_by, c.community_id, p.merging_into, ` + mayInviteToInstance("c.created_by") + `
 		FROM placeholder_claim c JOIN app_user p ON p.id = c.user_id JOIN app_user u ON u.id = c.created_by AND NOT u.banned
 		WHERE c.token_hash = $1 AND c.expires_at > $2 AND ` + isPlaceholder + ` AND (u.role = 'OWNER'
 			OR c.community_id IS NULL AND 'UPDATE_USER' = ANY (` + instanceActions("u.id") + `)

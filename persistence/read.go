@@ -103,8 +103,8 @@ func (db *DB) exec(ctx context.Context, operation, sql string, args ...any) erro
 	return translateError(err, operation)
 }
 
-// hasChanged runs a statement on the pool, and reports whether it has changed a row.
-func (db *DB) hasChanged(ctx context.Context, operation, sql string, args ...any) (bool, error) {
+// execAndReportChange runs a statement on the pool, and reports whether it has changed a row.
+func (db *DB) execAndReportChange(ctx context.Context, operation, sql string, args ...any) (bool, error) {
 	tag, err := db.pool.Exec(ctx, sql, args...)
 	return tag.RowsAffected() > 0, translateError(err, operation)
 }

@@ -58,7 +58,7 @@ func (db *DB) ActiveReplay(ctx context.Context, user protocol.UserID) (*Replay, 
 // BeginReplay stores a new recording, or returns false if the community already has maxActive active recordings.
 func (db *DB) BeginReplay(ctx context.Context, r Replay, community protocol.CommunityID, maxActive int) (bool, error) {
 	roomName, segmentPath := r.Channel.String(), r.ID.String() // filled because these columns must not be null
-	return db.hasChanged(ctx, "begin a recording", insertReplay, r.ID, r.EgressID, r.User, roomName, r.Channel,
+	return db.execAndReportChange(ctx, "begin a recording", insertReplay, r.ID, r.EgressID, r.User, roomName, r.Channel,
 		segmentPath, r.StartedAt, r.Node, community, maxActive)
 }
 
@@ -70,12 +70,12 @@ func (db *DB) EndReplay(ctx context.Context, id protocol.AnyID, failure string, 
 
 // SetEgressID stores the ID that LiveKit Egress has given to a recording. It returns false if the recording has ended.
 func (db *DB) SetEgressID(ctx context.Context, id protocol.AnyID, egress string) (bool, error) {
-	return db.hasChanged(ctx, "name a recording", setEgressID, id, egress)
+	return db.execAndReportChange(ctx, "name a recording", setEgressID, id, egress)
 }
 
 // MoveReplay hands a recording over from oldNode to newNode. It returns false if oldNode does not have it, or it has ended.
 func (db *DB) MoveReplay(ctx context.Context, id protocol.AnyID, oldNode, newNode string) (bool, error) {
-	return db.hasChanged(ctx, "move a recording", moveReplay, id, oldNode, newNode)
+	return db.execAndReportChange(ctx, "move a recording", moveReplay, id, oldNode, newNode)
 }
 
 // NodesOfReplays returns the node that has each of the given recordings. It leaves out recordings that have ended.

@@ -28,9 +28,9 @@ func tooOldBefore(days, column string) string {
 }
 
 var (
-	// expiredMessages returns the next $4 messages of the conversation $1 after the seq $2, old or not, as checkedMessage.
+	// selectRetentionCandidates returns the next $4 messages of the conversation $1 after the seq $2, old or not, as checkedMessage.
 	// $3 is the cutoff time. With a plain EXISTS in place of rowExists, Postgres would read the replies of all conversations.
-	expiredMessages = forChannelsAndGroups(func(column string) string {
+	selectRetentionCandidates = forChannelsAndGroups(func(column string) string {
 		return query(`
 			SELECT m.id, m.seq, m.sent_at < $3, m.pinned OR ` + rowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `
 			FROM message m WHERE m.` + column + ` = $1 AND m.seq > $2 ORDER BY m.seq LIMIT $4`)
@@ -80,7 +80,7 @@ type ExpiredBatch struct {
 // ExpiredMessages checks the next limit messages whose seq is greater than after. It returns those that were sent before the
 // cutoff, except messages that are pinned or have replies.
 func (db *DB) ExpiredMessages(ctx context.Context, in protocol.Place, after int64, cutoff protocol.Instant, limit int) (ExpiredBatch, error) {
-	list, err := listByIndex(ctx, db, "look for old messages in "+in.String(), scanStruct[checkedMessage], expiredMessages.of(in),
+	list, err := listByIndex(ctx, db, "look for old messages in "+in.String(), scanStruct[checkedMessage], selectRetentionCandidates.of(in),
 		in.ID(), after, cutoff, limit)
 	b := ExpiredBatch{Through: after, More: len(list) == limit}
 	for _, m := range list {
@@ -96,7 +96,7 @@ func (db *DB) ExpiredMessages(ctx context.Context, in protocol.Place, after int6
 	return b, err
 }
 
-// checkedMessage is a row of expiredMessages.
+// checkedMessage is a row of selectRetentionCandidates.
 type checkedMessage struct {
 	ID    protocol.MessageID
 	Seq   int64

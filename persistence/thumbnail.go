@@ -57,7 +57,7 @@ func (db *DB) MissingThumbnails(ctx context.Context, limit int) ([]protocol.File
 // CountThumbnailTry counts a try to make a thumbnail. allowed is false if there were five tries already. Call it before
 // the try: otherwise a video that crashes the server would be tried again after each restart.
 func (db *DB) CountThumbnailTry(ctx context.Context, id protocol.FileID) (allowed bool, err error) {
-	return db.hasChanged(ctx, "count thumbnail", countThumbnailTry, id) // true if the UPDATE changes a row
+	return db.execAndReportChange(ctx, "count thumbnail", countThumbnailTry, id) // true if the UPDATE changes a row
 }
 
 // MarkThumbnailFailed records that no thumbnail can be made of a video, so that the server does not try again.

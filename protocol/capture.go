@@ -101,9 +101,9 @@ var (
 // Errors of StreamReplay and CaptureReplay. Clients see the texts. In the names, "cut" means extracting a part of a
 // recording, for a clip or for a download.
 var (
-	ErrReplayMinutes   = BadRequest("Duration must be 1, 2, 5, or 10 minutes")
-	ErrNoReplayToCut   = NotFound("No active replay buffer session found. Start screen sharing first.")
-	ErrReplayNoSegment = BadRequest("No segments available in replay buffer. " +
+	ErrReplayMinutes      = BadRequest("Duration must be 1, 2, 5, or 10 minutes")
+	ErrNoReplayToDownload = NotFound("No active replay buffer session found. Start screen sharing first.")
+	ErrReplayNoSegment    = BadRequest("No segments available in replay buffer. " +
 		"Start screen sharing and wait for the buffer to accumulate.")
 	ErrReplayOrder    = BadRequest("Start time must be before end time")
 	ErrReplayRange    = BadRequest("Requested range has no available segments. The buffer may have been cleaned up.")

@@ -18,8 +18,8 @@ const (
 const (
 	// MaxReason is the maximum length of a moderator's reason, in code points. The rest is cut off.
 	MaxReason = 512
-	// MaxModerated is the page size of the lists of bans, timeouts and pins.
-	MaxModerated = 1000
+	// ModerationPageSize is the page size of the lists of bans, timeouts and pins.
+	ModerationPageSize = 1000
 )
 
 // Moderated is the answer to an action of a moderator.

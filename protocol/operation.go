@@ -162,8 +162,8 @@ func (o *Operation) Request() reflect.Type { return o.request }
 // Reply returns the type of the actor's reply.
 func (o *Operation) Reply() reflect.Type { return o.reply }
 
-// Body returns the type of the response body that clients get. It returns the type None if there is no body.
-func (o *Operation) Body() reflect.Type {
+// ResponseType returns the type of the response body that clients get. It returns the type None if there is no body.
+func (o *Operation) ResponseType() reflect.Type {
 	switch {
 	case o.ClientReply != nil:
 		return o.ClientReply

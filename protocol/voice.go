@@ -270,8 +270,8 @@ type (
 	}
 	// AskMediaServerAddress asks a node for the address of its media server. The answer is *MediaServerAddress.
 	AskMediaServerAddress struct {
-		// If the media server was not started yet, this request starts it. LeaveIdle means: do not start it.
-		LeaveIdle bool `json:"i,omitempty"`
+		// If the media server was not started yet, this request starts it. StayIdle means: do not start it.
+		StayIdle bool `json:"i,omitempty"`
 	}
 	// MediaServerAddress answers AskMediaServerAddress.
 	MediaServerAddress struct {

@@ -58,7 +58,7 @@ func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
 	s := newState(protocol.ChannelID(id), settings)
 	s.conversation = conversation.New(env, t, protocol.InChannel(s.id), s /* as Rules */, messages)
 	if settings.Voice { // a stored voice room means that a call is running
-		if s.call.HasStarted, err = env.DB.HasVoiceRoom(ctx, protocol.AnyID(s.id)); err != nil {
+		if s.call.MayBeRunning, err = env.DB.HasVoiceRoom(ctx, protocol.AnyID(s.id)); err != nil {
 			return nil, err
 		}
 	}

@@ -99,7 +99,7 @@ func (s *State) listVoice(turn.Turn, protocol.ListVoice) (turn.Outcome, error) {
 
 // checkVoice answers the voice room, which asks which of the given users are allowed in the call.
 func (s *State) checkVoice(t turn.Turn, request *protocol.CheckVoice) (turn.Outcome, error) {
-	s.call.HasStarted = true // a call may be running, so notify the voice room from now on when permissions change
+	s.call.MayBeRunning = true // a call may be running, so notify the voice room from now on when permissions change
 	isInstanceOwner := func(u protocol.UserID) bool { return slices.Contains(request.Owners, u) }
 	ordinaryUsers := slices.DeleteFunc(slices.Clone(request.Users), isInstanceOwner)
 	return s.withAccess(t, ordinaryUsers, func(turn.Turn) (turn.Outcome, error) { // runs once their permissions are cached

@@ -255,14 +255,13 @@ func (s *State) moveChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.
 	if len(moved) == 0 { // the channel is already the first or last of its type
 		return s.replyChannelList(t.Caller), nil
 	}
-	onlyReply := func(turn.Turn) (turn.Outcome, error) { return s.replyChannelList(t.Caller), nil }
-	applyAndReply := func(turn.Turn) (turn.Outcome, error) { return s.channelsMoved(t.Caller, moved), nil }
 	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) { // its result runs in a new turn
+		next := func(turn.Turn) (turn.Outcome, error) { return s.channelsMoved(t.Caller, moved), nil }
 		err := s.db.MoveChannels(ctx, t.Owner, moved)
-		if errors.Is(err, persistence.ErrAlreadyDone) { // a retry: an earlier activation stored the move but did not reply
-			return onlyReply, nil
+		if errors.Is(err, persistence.ErrAlreadyDone) { // a retry: an earlier activation stored the move, so only reply
+			next, err = func(turn.Turn) (turn.Outcome, error) { return s.replyChannelList(t.Caller), nil }, nil
 		}
-		return applyAndReply, err
+		return next, err
 	}}, nil
 }
 

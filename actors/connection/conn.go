@@ -63,8 +63,8 @@ type conn struct {
 	roomsVersion    int64            // version of the rooms that the socket has joined
 
 	// Native protocol only.
-	frameBucket int64 // rate limit for the client's frames: the time (socket.Now) when its token bucket is full again
-	windows     map[protocol.CommunityID]*memberWindow
+	frameBucketFullAt int64 // rate limit for the client's frames: the time (socket.Now) when its token bucket is full again
+	windows           map[protocol.CommunityID]*memberWindow
 }
 
 // handshake is what a connection needs until its greeting, the first message after the login, was sent.

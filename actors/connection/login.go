@@ -186,7 +186,7 @@ func (c *conn) startSession(l *loginAttempt) {
 		}
 		if l.resumed != nil {
 			c.session.socketID = l.resumed.SocketID
-			c.session.takenBy = l.resumed.RequestIDs // so that a repeated request cannot resume the session twice
+			c.session.resumeRequestIDs = l.resumed.RequestIDs // so that a repeated request cannot resume the session twice
 		}
 		c.server.sessions.add(c.session)
 	}

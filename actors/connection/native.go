@@ -35,7 +35,7 @@ func (native) canResume() bool { return true }
 // handleFrame handles a frame of the client. It returns the request that the caller must run, if there is one.
 func (native) handleFrame(c *conn, data []byte) *request {
 	var isWithinLimit bool
-	c.frameBucket, isWithinLimit = c.server.frameLimit.take(c.frameBucket, socket.Now()) // a token bucket limits the frames
+	c.frameBucketFullAt, isWithinLimit = c.server.frameLimit.take(c.frameBucketFullAt, socket.Now()) // a token bucket limits the frames
 	if !isWithinLimit {
 		c.closeWithStandardReason(rookeryws.CloseTooMany)
 		return nil

@@ -79,18 +79,18 @@ func (l *loginAttempt) overview(ctx context.Context) (*protocol.Overview, error)
 	return overview, err
 }
 
-// groups returns all direct message groups of the user. The overview contains only groups with unread messages.
+// groups returns all direct message groups of the user. The overview lacks those that have no counts.
 func (l *loginAttempt) groups(overview *protocol.Overview) []protocol.GroupOverview {
-	withUnread := make(map[protocol.GroupID]protocol.GroupOverview, len(overview.Groups))
+	withCounts := make(map[protocol.GroupID]protocol.GroupOverview, len(overview.Groups))
 	for _, g := range overview.Groups {
-		withUnread[g.ID] = g
+		withCounts[g.ID] = g
 	}
 	groups := []protocol.GroupOverview{}
 	for _, topic := range l.connected.Topics { // the rooms of the user
 		if topic.Kind != protocol.TopicKindGroup {
 			continue
 		}
-		g, ok := withUnread[topic.ID]
+		g, ok := withCounts[topic.ID]
 		if !ok {
 			g = protocol.GroupOverview{ID: topic.ID}
 			if !l.withoutUnread {

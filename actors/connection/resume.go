@@ -105,8 +105,8 @@ func (a *sessionActor) Receive(ctx actor.Context) {
 	// The relay unsubscribes the old socket, and calls the function with the events that the client has missed.
 	a.server.cfg.Relay.TakeSession(s.socket, s.caller, m, func(taken *protocol.SessionTaken) {
 		taken.SocketID = s.socketID
-		ids := append(slices.Clone(s.takenBy), m.RequestID)       // the requests that have taken this session
-		taken.RequestIDs = ids[max(len(ids)-rememberedTakes, 0):] // only the newest
+		ids := append(slices.Clone(s.resumeRequestIDs), m.RequestID) // the requests that have taken this session
+		taken.RequestIDs = ids[max(len(ids)-rememberedTakes, 0):]    // only the newest
 		reply(taken, nil)
 		a.server.sessions.handovers.Add(-1) // undoes the Add in sessions.take; a drain waits until the count is 0
 		s.conn.post((*conn).onSessionTaken)
@@ -126,7 +126,7 @@ func (t *sessions) take(m *protocol.TakeSession) (*session, protocol.SessionFate
 		return nil, protocol.SessionUnknown
 	}
 	isSameLogin := s.caller.UserID == m.User && s.caller.Session == m.Login
-	isLateCopy := slices.Contains(s.takenBy, m.RequestID)
+	isLateCopy := slices.Contains(s.resumeRequestIDs, m.RequestID)
 	if !isSameLogin || s.native != m.Native || isLateCopy {
 		return nil, protocol.SessionUnknown
 	}

@@ -24,13 +24,13 @@ const (
 
 // session is immutable. When its client resumes it, the new connection takes the session and creates its own value for it.
 type session struct {
-	key      protocol.SessionKey // secret that the client must know
-	socketID string              // Socket.IO: id that the client sees, which stays the same on later sockets
-	native   bool
-	caller   *protocol.Caller // as it was at the time of the login
-	socket   *socket.Socket   // the relay keeps the events under this socket
-	conn     *conn            // the connection that has created this value
-	takenBy  []protocol.AnyID // ids of the latest requests to resume it; a late copy of such a request is refused
+	key              protocol.SessionKey // secret that the client must know
+	socketID         string              // Socket.IO: id that the client sees, which stays the same on later sockets
+	native           bool
+	caller           *protocol.Caller // as it was at the time of the login
+	socket           *socket.Socket   // the relay keeps the events under this socket
+	conn             *conn            // the connection that has created this value
+	resumeRequestIDs []protocol.AnyID // ids of the latest requests to resume it; a late copy of such a request is refused
 }
 
 // sessions holds the sessions of this node.

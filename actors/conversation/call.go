@@ -8,13 +8,13 @@ import (
 // Call is the voice call of a conversation. Its methods contact the voice room, the actor that knows who is in the call.
 // They do not check the caller's permissions.
 type Call struct {
-	VoiceRoom  protocol.AnyID // the id of the channel or group
-	HasStarted bool           // true if a call might be running; then the voice room must learn of changed permissions
+	VoiceRoom    protocol.AnyID // the id of the channel or group
+	MayBeRunning bool           // true if a call might be running; then the voice room must learn of changed permissions
 }
 
 // RequestVoiceGrant returns an outcome whose reply is a protocol.VoiceGrant, which allows the caller to join the call.
 func (c *Call) RequestVoiceGrant(t turn.Turn) turn.Outcome {
-	c.HasStarted = true // from now on the caller may start the call
+	c.MayBeRunning = true // from now on the caller may start the call
 	prepare := &protocol.PrepareVoiceRoom{User: t.Caller.UserID, Session: t.Caller.Session}
 	return c.AskVoiceRoom(prepare, func(grant any) any { return grant })
 }
@@ -34,7 +34,7 @@ func (c *Call) AskVoiceRoom(msg any, convert func(answer any) any) turn.Outcome 
 
 // WithPermissionCheck adds a message to out that makes the voice room recheck its participants' permissions at once.
 func (c *Call) WithPermissionCheck(out turn.Outcome) turn.Outcome {
-	if c.HasStarted {
+	if c.MayBeRunning {
 		check := &protocol.VoiceHint{AskAtOnce: true} // the room asks the media server who is in the call, and checks each user
 		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindVoiceRoom, ID: c.VoiceRoom.String(), Msg: check})
 	}

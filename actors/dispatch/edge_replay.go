@@ -63,7 +63,7 @@ func (d *Dispatcher) locateLastMinutes(c command[protocol.StreamReplay]) (locati
 	if err != nil || !protocol.IsReplayLength(minutes) {
 		return location, protocol.ErrReplayMinutes
 	}
-	row, err := d.activeReplay(c, c.Caller.UserID, protocol.ErrNoReplayToCut)
+	row, err := d.activeReplay(c, c.Caller.UserID, protocol.ErrNoReplayToDownload)
 	if err != nil {
 		return location, err
 	}
@@ -122,7 +122,7 @@ func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured 
 // makeClip asks the recorder to cut a part from a user's recording. id becomes the id of the new clip.
 func (d *Dispatcher) makeClip(ctx context.Context, user protocol.UserID, id protocol.AnyID,
 	part protocol.ReplayRange) (*protocol.MadeClip, error) {
-	row, err := d.activeReplay(ctx, user, protocol.ErrNoReplayToCut)
+	row, err := d.activeReplay(ctx, user, protocol.ErrNoReplayToDownload)
 	if err != nil {
 		return nil, err
 	}

@@ -75,7 +75,7 @@ func (d *Dispatcher) addFinishers() {
 		return d.roleHolders(c, g.RoleID, c.Req.ContinuationToken)
 	})
 
-	const pageSize = protocol.MaxModerated // of bans, timeouts and pins
+	const pageSize = protocol.ModerationPageSize // of bans, timeouts and pins
 	addFinisher(d, protocol.ModerationBans, func(c command[protocol.ListBans], g *protocol.TimedGrant) ([]protocol.Ban, error) {
 		return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.Ban, error) {
 			return db.Bans(c, c.Req.CommunityID, g.Now, after, pageSize) // without bans that ended before g.Now

@@ -35,7 +35,7 @@ func registerVoice(k *turn.Kind[State]) {
 // declineCall publishes to the members that the caller declines the call. Without a call, it only replies.
 func (s *State) declineCall(t turn.Turn, _ protocol.DeclineGroupCall) (turn.Outcome, error) {
 	out := turn.Outcome{Reply: &protocol.None{}}
-	if s.call.HasStarted { // a call may be running
+	if s.call.MayBeRunning { // a call may be running
 		e := protocol.CallDeclined{GroupID: s.id, UserID: t.Caller.UserID}
 		out.Events = []protocol.Event{turn.NewEvent("dmVoiceCallDeclined", e, protocol.GroupTopic(s.id))}
 	}
@@ -44,7 +44,7 @@ func (s *State) declineCall(t turn.Turn, _ protocol.DeclineGroupCall) (turn.Outc
 
 // checkVoice answers the voice room, which asks which of m.Users are allowed in the call.
 func (s *State) checkVoice(_ turn.Turn, m *protocol.CheckVoice) (turn.Outcome, error) {
-	s.call.HasStarted = true // a call may be running, so notify the voice room when members leave or block each other
+	s.call.MayBeRunning = true // a call may be running, so notify the voice room when members leave or block each other
 	allowed := &protocol.VoiceAllowed{}
 	for _, u := range m.Users {
 		if s.isMember(u) && !s.isBlocked() {

@@ -23,7 +23,7 @@ func TestDeclineCall(t *testing.T) {
 	if events := decline(); len(events) != 0 {
 		t.Errorf("without a call: %+v", events)
 	}
-	s.call.HasStarted = true
+	s.call.MayBeRunning = true
 	events := decline()
 	if len(events) != 1 || events[0].Name != "dmVoiceCallDeclined" || events[0].Topics[0] != protocol.GroupTopic(s.id) {
 		t.Fatalf("events = %+v", events)

@@ -58,7 +58,7 @@ func (s *Servers) Join(n *cluster.Node) error {
 		go func() { // the media server may need a second to start
 			starting, cancel := context.WithTimeout(context.Background(), startTimeout)
 			defer cancel()
-			url, err := s.ownURL(starting, ask.LeaveIdle)
+			url, err := s.ownURL(starting, ask.StayIdle)
 			reply(&protocol.MediaServerAddress{URL: url, Idle: errors.Is(err, errIdle)}, nil) // no URL and not idle: a failure
 		}()
 	}))
@@ -104,29 +104,29 @@ func (s *Servers) IsUsable(node string) bool {
 }
 
 // ownURL returns the API URL of this node's media server. Normally it starts an idle server and waits until it is ready.
-// With leaveIdle it returns at once, and an idle server gives errIdle.
-func (s *Servers) ownURL(ctx context.Context, leaveIdle bool) (string, error) {
+// With stayIdle it returns at once, and an idle server gives errIdle.
+func (s *Servers) ownURL(ctx context.Context, stayIdle bool) (string, error) {
 	own := s.OwnServer()
 	switch {
 	case own == nil: // Start has not finished yet
 		return "", nil
-	case leaveIdle && own.IsIdle():
+	case stayIdle && own.IsIdle():
 		return "", errIdle
-	case leaveIdle:
+	case stayIdle:
 		return own.APIURL(), nil // empty if the server is down
 	}
 	return own.AwaitReady(ctx)
 }
 
-// apiURL returns the API URL of a node's media server. It starts an idle server, or returns errIdle if leaveIdle is set.
-func (s *Servers) apiURL(ctx context.Context, node string, leaveIdle bool) (url string, err error) {
+// apiURL returns the API URL of a node's media server. It starts an idle server, or returns errIdle if stayIdle is set.
+func (s *Servers) apiURL(ctx context.Context, node string, stayIdle bool) (url string, err error) {
 	switch {
 	case s.isExternal() || node == s.node.ID():
-		url, err = s.ownURL(ctx, leaveIdle)
+		url, err = s.ownURL(ctx, stayIdle)
 	case !s.IsUsable(node):
 		return "", voiceroom.ErrNodeLost // then the actor of the room moves it to another media server
 	default:
-		ask := &protocol.AskMediaServerAddress{LeaveIdle: leaveIdle}
+		ask := &protocol.AskMediaServerAddress{StayIdle: stayIdle}
 		address, askErr := cluster.ReplyAs[protocol.MediaServerAddress](s.node.AskNode(ctx, node, actorName, ask))
 		switch {
 		case askErr != nil:
@@ -144,7 +144,7 @@ func (s *Servers) apiURL(ctx context.Context, node string, leaveIdle bool) (url 
 
 // unlessIdle calls request with the API URL of a node's media server. It does nothing if that server is idle.
 func (s *Servers) unlessIdle(ctx context.Context, node string, request func(api string) error) error {
-	api, err := s.apiURL(ctx, node, true /* leaveIdle */)
+	api, err := s.apiURL(ctx, node, true /* stayIdle */)
 	switch {
 	case errors.Is(err, errIdle):
 		return nil
@@ -229,7 +229,7 @@ func (s *Servers) locateRoom(ctx context.Context, token *sfu.Token) (string, err
 	if err != nil {
 		return "", err
 	}
-	return s.apiURL(ctx, voiceNode.ID, false /* leaveIdle */)
+	return s.apiURL(ctx, voiceNode.ID, false /* stayIdle */)
 }
 
 // Reports returns the webhook handler for the reports of media servers. It passes each report to the actor of the room. If

@@ -41,7 +41,8 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	}
 	author = shorten(author, maxName)
 	text := textOf(delivery.Spans)
-	title, body := "New notification", ""
+	var body string
+	title := "New notification"
 	if delivery.ChannelName != nil {
 		title = "#" + shorten(*delivery.ChannelName, maxName)
 	}

@@ -73,7 +73,7 @@ func (s *shard) dropMissed(r *resumption) {
 	if n := len(r.missed); n > 0 {
 		r.startOffset, r.missed = r.missed[n-1].Offset, nil
 	}
-	s.greetingBytes -= r.bytes // greetingBytes is the sum of resumption.bytes in this shard
+	s.missedEventBytes -= r.bytes // missedEventBytes is the sum of resumption.bytes in this shard
 	r.bytes = 0
 }
 
@@ -91,14 +91,14 @@ func (s *shard) remove(sub *subscriber) {
 	delete(s.updatesDue, sub)
 }
 
-// removeFromStats subtracts a subscriber from the figures of Stats, and its missed events from s.greetingBytes.
+// removeFromStats subtracts a subscriber from the figures of Stats, and its missed events from s.missedEventBytes.
 func (s *shard) removeFromStats(sub *subscriber) {
 	s.relay.sockets.Add(-1)
 	if sub.parked {
 		s.relay.parked.Add(-1)
 	}
 	if sub.resumption != nil {
-		s.greetingBytes -= sub.resumption.bytes
+		s.missedEventBytes -= sub.resumption.bytes
 	}
 }
 
@@ -257,8 +257,8 @@ func (s *shard) resume(sub *subscriber, taken *protocol.SessionTaken, now int64)
 	if !sub.parked {
 		sub.socket.PushAll(frames, sub.lastNumber, now)
 	}
-	s.greetingBytes += resumed.bytes
-	if s.greetingBytes > s.relay.cfg.MaxHistoryBytes/s.relay.cfg.Shards { // this shard's share of the memory limit
+	s.missedEventBytes += resumed.bytes
+	if s.missedEventBytes > s.relay.cfg.MaxHistoryBytes/s.relay.cfg.Shards { // this shard's share of the memory limit
 		s.dropMissed(resumed)
 		resumed.droppedAt = s.rooms.lastPosition
 	}

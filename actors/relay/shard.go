@@ -12,12 +12,12 @@ import (
 
 // shard is the actor that holds some of the node's subscribers and writes to their sockets.
 type shard struct {
-	relay         *Relay
-	ref           *shardRef // what the front knows of this shard
-	front         *actor.PID
-	rooms         *rooms // the same as ref.rooms
-	history       history
-	greetingBytes int // size of the missed events that the shard keeps for resumed sessions
+	relay            *Relay
+	ref              *shardRef // what the front knows of this shard
+	front            *actor.PID
+	rooms            *rooms // the same as ref.rooms
+	history          history
+	missedEventBytes int // size of the missed events that the shard keeps for resumed sessions
 
 	self *actor.PID
 	root *actor.RootContext // sends messages to actors, also from the goroutines of timers

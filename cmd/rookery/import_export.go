@@ -35,8 +35,8 @@ func openArgument(ctx context.Context, command *cli.Command) (job importer.Job, 
 		return job, nil, fmt.Errorf("name one export: %s, %w", command.ArgsUsage, errUsage)
 	}
 	// A subcommand has only one of the flags --name, --server and --public; the other two read as zero values.
-	// ImportClaim is the database record of an import from the web client. Here it only carries the flags to openExport.
-	options := &persistence.ImportClaim{
+	// ClaimedImport is the database record of an import from the web client. Here it only carries the flags to openExport.
+	options := &persistence.ClaimedImport{
 		Name:   cmp.Or(command.String("name"), command.String("server")),
 		Public: command.Bool("public"),
 	}
@@ -59,7 +59,7 @@ func openArgument(ctx context.Context, command *cli.Command) (job importer.Job, 
 //
 //   - Name is the name of the new community for Slack, and the name of the old server for Mattermost.
 //   - Public lets every member read the channels from Discord.
-func openExport(ctx context.Context, platform string, options *persistence.ImportClaim,
+func openExport(ctx context.Context, platform string, options *persistence.ClaimedImport,
 	path string) (worker.Source, error) {
 	switch platform {
 	case "slack":

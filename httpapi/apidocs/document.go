@@ -298,7 +298,7 @@ func (d *document) successes(op *protocol.Operation) object {
 			"200": response(200, file), "206": response(206, file), "304": response(304, nil), "416": response(416, nil),
 		}
 	}
-	status, replyType := op.SuccessStatus(), op.Body() // Body is the type of the response, not of the request
+	status, replyType := op.SuccessStatus(), op.ResponseType()
 	var body object
 	if replyType != reflect.TypeFor[protocol.None]() && status != http.StatusNoContent {
 		body = content(jsonType, d.schemas.of(replyType, inReply))

@@ -12,7 +12,7 @@ func TestSchemaNamesAreUnique(t *testing.T) {
 	t.Parallel()
 	types := map[string]reflect.Type{}
 	for _, op := range protocol.Operations() {
-		for _, typ := range []reflect.Type{op.Request(), op.Body()} {
+		for _, typ := range []reflect.Type{op.Request(), op.ResponseType()} {
 			if typ = dereference(typ); typ.Kind() == reflect.Slice {
 				typ = typ.Elem()
 			}

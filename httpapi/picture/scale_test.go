@@ -101,7 +101,7 @@ func TestVideoSize(t *testing.T) {
 			matrix[1], matrix[17] = 1, 1
 		}
 		tail := big.AppendUint32(big.AppendUint32(matrix, w<<16), h<<16)
-		return box("trak", box("tkhd", string(make([]byte, trackHeader-trackHeaderTail)), string(tail)), box("mdia", "..."))
+		return box("trak", box("tkhd", string(make([]byte, trackHeaderSize-trackHeaderTail)), string(tail)), box("mdia", "..."))
 	}
 	for _, c := range []struct {
 		video string

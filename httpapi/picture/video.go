@@ -16,7 +16,7 @@ const maxVideoBoxes = 64
 //	the tail            a transformation matrix (36), the width (4) and the height (4)
 const (
 	trackHeaderTail = 36 + 4 + 4
-	trackHeader     = 4 + 20 + 16 + trackHeaderTail
+	trackHeaderSize = 4 + 20 + 16 + trackHeaderTail
 	longTrackHeader = 4 + 32 + 16 + trackHeaderTail
 )
 
@@ -30,7 +30,7 @@ func VideoSize(in io.ReadSeeker) (width, height int, err error) {
 			return 0, 0, err
 		case kind == "moov", kind == "trak": // the movie and its tracks: continue with the boxes inside
 			continue
-		case kind == "tkhd" && (size == trackHeader || size == longTrackHeader):
+		case kind == "tkhd" && (size == trackHeaderSize || size == longTrackHeader):
 			b := make([]byte, size)
 			if _, err := io.ReadFull(in, b); err != nil {
 				return 0, 0, eofToFormat(err)

@@ -59,10 +59,10 @@ func Chores(db *persistence.DB) []Chore {
 		{"lease.sweep", "30 4 * * *", db.SweepLeases},               // ownership records of deleted users, channels and so on
 		{"notice.sweep", "15 * * * *", db.SweepNotices},             // messages whose notifications still fail after a day
 		{"notification.expire", "35 * * * *", db.SweepOldNotifications},
-		{"notification.sweep", "45 * * * *", walk(db.SweepNotifications)}, // all but each user's newest notifications
-		{"push.sweep", "*/10 * * * *", sweepPushes(db)},                   // push jobs that have ended
-		{"upload.sweep", "40 3 * * *", walk(db.SweepUploads)},             // uploads that nothing uses
-		{"file.expire", "50 * * * *", walk(db.ExpireFiles)},               // files past their retention period
+		{"notification.sweep", "45 * * * *", walk(db.SweepExcessNotifications)}, // all but each user's newest notifications
+		{"push.sweep", "*/10 * * * *", sweepPushes(db)},                         // push jobs that have ended
+		{"upload.sweep", "40 3 * * *", walk(db.SweepUploads)},                   // uploads that nothing uses
+		{"file.expire", "50 * * * *", walk(db.ExpireFiles)},                     // files past their retention period
 		{"moderation.expire", "55 * * * *", func(ctx context.Context, now protocol.Instant) (bool, error) {
 			return db.ExpireModerationLogs(ctx, now, purgeLimit)
 		}},

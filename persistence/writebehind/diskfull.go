@@ -41,8 +41,8 @@ func (w *Writer) checkFullDisk(err error) bool {
 
 func isUndoable(q queuedWrite) bool { return q.CanUndo }
 
-// refuseQueued refuses the writes in the queue that their owners can undo. The other writes stay in the queue.
-func (l *lane) refuseQueued() {
+// refuseQueuedUndoable refuses the writes in the queue that their owners can undo. The other writes stay in the queue.
+func (l *lane) refuseQueuedUndoable() {
 	l.mu.Lock()
 	all := l.queue
 	l.queue, l.queuedRows = nil, 0

@@ -121,7 +121,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 		l.writer.counters.retries.Add(1)
 		l.failure.Store(&laneFailure{since: start, err: err})      // lets the Writer report a lasting outage
 		if isDiskFull := l.writer.checkFullDisk(err); isDiskFull { // also makes Writer.Full return true
-			l.refuseQueued()                    // refuses the undoable writes that wait behind this batch
+			l.refuseQueuedUndoable()            // refuses the undoable writes that wait behind this batch
 			maybeStored := len(l.conn.lost) > 0 // a session whose connection broke may have committed the batch
 			if slices.ContainsFunc(batch, isUndoable) && !maybeStored {
 				return errDiskFull

@@ -67,8 +67,8 @@ func (r *Recorder) takeOver(ctx context.Context, row *persistence.Replay) error 
 	return nil
 }
 
-// stopImport stops the import of a recording that another node has taken over. The recording continues.
-func (r *Recorder) stopImport(id protocol.AnyID) {
+// stopReadingSegments stops the import of a recording that another node has taken over. The recording continues.
+func (r *Recorder) stopReadingSegments(id protocol.AnyID) {
 	r.mu.Lock()
 	rec := r.running[id]
 	delete(r.running, id)

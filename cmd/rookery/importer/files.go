@@ -49,7 +49,7 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 	// cleanName removes invisible characters and shortens the name. r.Changes collects the notes for the report.
 	name := cleanName(nameWithoutFolders, maxFilename, "file" /* if the name is empty */, &r.Changes)
 	id := meta.id.String()
-	complete, err := w.Import.CompleteFiles(w.ctx, []string{id})
+	complete, err := w.Import.FilesNeedingNoContent(w.ctx, []string{id})
 	if err != nil {
 		return nil, false, err
 	}

@@ -245,7 +245,7 @@ var earliest = protocol.InstantOf(time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC))
 
 // timeOrImportStart returns a time as text. If it is unknown or impossible, the result is the time when the import began.
 func (w *recordWriter) timeOrImportStart(t time.Time) *string {
-	t = possibleTime(t, w.now) // the zero time if t is before 1980 or in the future
+	t = timeOrZeroIfImpossible(t, w.now) // the zero time if t is before 1980 or in the future
 	return new(cmp.Or(instantOrZero(t), w.Import.Started).String())
 }
 

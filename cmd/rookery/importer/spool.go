@@ -48,9 +48,9 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 		changes = append(changes, "its time is impossible: changed to the nearest possible one")
 	}
 	m.SentAt = at.Time()
-	m.EditedAt = possibleTime(m.EditedAt, w.now)
+	m.EditedAt = timeOrZeroIfImpossible(m.EditedAt, w.now)
 	for i := range m.Reactions {
-		m.Reactions[i].At = possibleTime(m.Reactions[i].At, w.now)
+		m.Reactions[i].At = timeOrZeroIfImpossible(m.Reactions[i].At, w.now)
 	}
 	if m.Extra != nil {
 		m.Extra = withoutOutOfRangeTimes(*m.Extra)
@@ -65,7 +65,7 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 }
 
 func (w *recordWriter) addPin(location string, p Pin) {
-	p.At = possibleTime(p.At, w.now)
+	p.At = timeOrZeroIfImpossible(p.At, w.now)
 	w.spool(spooled{Location: printable(location), Pin: &p},
 		persistence.SpooledMessage{ID: protocol.MessageID(w.idOf("pin", p.Message)), Place: pinChannel})
 }
@@ -78,8 +78,8 @@ func nearestPossibleTime(t time.Time, now protocol.Instant) protocol.Instant {
 	return min(max(protocol.InstantOf(t), earliest), now)
 }
 
-// possibleTime returns t, or the zero time if t is before 1980 or in the future.
-func possibleTime(t time.Time, now protocol.Instant) time.Time {
+// timeOrZeroIfImpossible returns t, or the zero time if t is before 1980 or in the future.
+func timeOrZeroIfImpossible(t time.Time, now protocol.Instant) time.Time {
 	if t.Year() < 1980 || t.Year() > 9999 /* could overflow an Instant */ || protocol.InstantOf(t) > now {
 		return time.Time{}
 	}

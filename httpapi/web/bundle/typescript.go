@@ -36,7 +36,7 @@ func clientTypes() string {
 		if op.RESTOnly || op.Debug { // RESTOnly: not available over the websocket; Debug: only for debugging
 			continue
 		}
-		reply := op.Body() // the type of the response body
+		reply := op.ResponseType()
 		if slices.Contains(sendOperations, op.Name) {
 			reply = reflect.TypeFor[protocol.Sent]()
 		}

@@ -22,7 +22,7 @@ type Archive struct {
 	// Skipped are the files that were refused when the export was opened. The caller reports them.
 	Skipped []Skipped
 	// Top is a prefix that error reports leave out of paths. If the caller sets it to "export/", they show "users.json"
-	// instead of "export/users.json". Unlike RemoveTop, it does not change the paths of the files.
+	// instead of "export/users.json". Unlike StripEnclosingFolder, it does not change the paths of the files.
 	Top string
 	// Incomplete is true for a zip file whose end is missing.
 	Incomplete bool
@@ -85,10 +85,10 @@ func Open(name string) (*Archive, error) {
 	return a, nil
 }
 
-// RemoveTop makes the paths in a zip file the same as those in the folder that was packed: if all files lie in one
+// StripEnclosingFolder makes the paths in a zip file the same as those in the folder that was packed: if all files lie in one
 // folder, it removes that folder from their paths, and repeats this with the next folder. Call it before other methods,
 // because their paths change.
-func (a *Archive) RemoveTop() {
+func (a *Archive) StripEnclosingFolder() {
 	for a.isZip && len(a.files) > 0 {
 		folder, _, found := strings.Cut(a.files[0].Name, "/")
 		top := folder + "/"

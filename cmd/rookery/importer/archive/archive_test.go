@@ -66,7 +66,7 @@ func TestRemoveTop(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		a.RemoveTop()
+		a.StripEnclosingFolder()
 		var names []string
 		for f := range a.WithPrefix("") {
 			names = append(names, f.Name)
@@ -86,7 +86,7 @@ func TestRemoveTop(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = a.Close() }()
-	if a.RemoveTop(); a.files[0].Name != "x/a.json" {
+	if a.StripEnclosingFolder(); a.files[0].Name != "x/a.json" {
 		t.Errorf("the path in a folder became %s", a.files[0].Name)
 	}
 }

@@ -180,7 +180,7 @@ func (r *placeReader) addReactingUsers(location string, m *message) (list []impo
 	return list, err
 }
 
-// contentCounts counts the messages of users with and without content, for reportUnreadable.
+// contentCounts counts the messages of users with and without content, for warnIfMostlyEmpty.
 type contentCounts struct{ filled, empty int }
 
 func (c *contentCounts) add(messageType string, hasContent bool) {
@@ -193,13 +193,13 @@ func (c *contentCounts) add(messageType string, hasContent bool) {
 	}
 }
 
-// minEmpty is the number of empty messages from which reportUnreadable warns. A few empty messages are normal: polls
+// minEmpty is the number of empty messages from which warnIfMostlyEmpty warns. A few empty messages are normal: polls
 // are exported without content, for example.
 const minEmpty = 20
 
-// reportUnreadable warns if more than 90% of the messages are empty. This happens if the bot that made the export was
+// warnIfMostlyEmpty warns if more than 90% of the messages are empty. This happens if the bot that made the export was
 // not allowed to read the content of messages.
-func (r *placeReader) reportUnreadable() {
+func (r *placeReader) warnIfMostlyEmpty() {
 	empty, total := r.contents.empty, r.contents.empty+r.contents.filled
 	if empty >= minEmpty && 100*empty > 90*total {
 		r.out.LeaveOut(shortPath(r.place.path), archive.KindExport,

@@ -63,7 +63,7 @@ func (r *placeReader) addLastRecords() error {
 	if err := r.addPins(); err != nil {
 		return err
 	}
-	r.reportUnreadable() // warns if nearly all messages are empty: Discord probably hid their content from the exporter
+	r.warnIfMostlyEmpty() // warns if nearly all messages are empty: Discord probably hid their content from the exporter
 	if r.place.isDirect() {
 		return r.addConversation() // its members are known only now: the users who wrote or reacted
 	}

@@ -39,7 +39,7 @@ func Open(ctx context.Context, path string, options Options) (*Export, error) {
 	if err != nil {
 		return nil, err
 	}
-	a.RemoveTop() // in a zip file, removes the enclosing folder from all paths
+	a.StripEnclosingFolder() // in a zip file, removes the enclosing folder from all paths
 	e := &Export{
 		options: options, archive: a,
 		byHash: map[string]string{}, places: map[string]*place{}, channelNames: map[string]string{},

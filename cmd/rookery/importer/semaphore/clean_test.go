@@ -136,7 +136,7 @@ func TestFilePaths(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { _ = files.Close() })
-		files.RemoveTop()
+		files.StripEnclosingFolder()
 		s := &source{files: files}
 		for stored, want := range map[string]string{
 			"/srv/old/uploads/a": "a", "a": "a", "/srv/old/uploads/thumbnails/a": "thumbnail", // not the file a

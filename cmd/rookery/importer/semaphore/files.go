@@ -117,7 +117,7 @@ func (s *source) copyContents(ctx context.Context, to *importer.Store, rows []*i
 	for i, r := range rows {
 		ids[i] = *r.Values[fileID]
 	}
-	complete, err := to.Import.CompleteFiles(ctx, ids) // files that have their content already, or were deleted here
+	complete, err := to.Import.FilesNeedingNoContent(ctx, ids) // files that have their content already, or were deleted here
 	if err != nil {
 		return err
 	}

@@ -60,7 +60,7 @@ func Open(ctx context.Context, cfg Config) (job importer.Job, closeSource func()
 		if s.files, err = archive.Open(cfg.Files); err != nil {
 			return job, nil, &FilesError{err}
 		}
-		s.files.RemoveTop() // if a zip file wraps everything in one folder, drop that folder from the paths
+		s.files.StripEnclosingFolder() // if a zip file wraps everything in one folder, drop that folder from the paths
 	}
 	job, err = s.job(ctx)
 	return job, s.close, persistence.OneLine(err)

@@ -55,7 +55,7 @@ type conversation struct {
 	id, name              string
 	isDirect              bool
 	isGeneral, isArchived bool
-	hasPins               bool   // its listEntry names pins; if not, the pins are taken from its messages
+	pinsComeFromList      bool   // its listEntry names pins; if not, the pins are taken from its messages
 	position              int    // among the channels of the workspace
 	folder                string // contains the day files; no trailing slash; empty: there are no day files
 	size                  int64  // of all day files, in bytes
@@ -77,7 +77,7 @@ func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 			}
 			c := &conversation{
 				id: string(e.ID), name: string(e.Name), isDirect: list.isDirect, isGeneral: e.General, isArchived: e.Archived,
-				hasPins: len(e.Pins) > 0 && !list.isDirect,
+				pinsComeFromList: len(e.Pins) > 0 && !list.isDirect,
 			}
 			if c.id != "" && !seen[c.id] {
 				seen[c.id] = true

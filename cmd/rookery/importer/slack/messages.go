@@ -122,7 +122,7 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	if err := out.Add(location, record); err != nil {
 		return err
 	}
-	if c.hasPins { // the list of channels names this channel's pins, and they are passed on from there
+	if c.pinsComeFromList { // the list of channels names this channel's pins, and they are passed on from there
 		return nil
 	}
 	for _, conversationID := range m.PinnedTo {

@@ -27,8 +27,8 @@ const (
 
 // task is the work on a claimed import: to check the export or, in the state IMPORTING, to import it.
 type task struct {
-	*Worker                  // provides Open and Target
-	*persistence.ImportClaim // provides State, FileName, Source (such as "slack"), Parts (how many) and the options
+	*Worker                    // provides Open and Target
+	*persistence.ClaimedImport // provides State, FileName, Source (such as "slack"), Parts (how many) and the options
 
 	log      *slog.Logger
 	progress atomic.Pointer[protocol.ImportProgress]
@@ -79,7 +79,7 @@ func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTas
 // openExport opens an uploaded export, and counts what it has.
 func (t *task) openExport(ctx context.Context, file string) (job importer.Job, closeSource func(), err error) {
 	onProgress := t.showPhase(phaseChecking)
-	source, err := t.Open(ctx, t.Source, t.ImportClaim, file)
+	source, err := t.Open(ctx, t.Source, t.ClaimedImport, file)
 	if err != nil {
 		return job, nil, t.explainSource(ctx, file, err)
 	}
@@ -163,7 +163,7 @@ func (t *task) explainSource(ctx context.Context, file string, err error) error 
 		if other == t.Source {
 			continue
 		}
-		if source, otherErr := t.Open(ctx, other, t.ImportClaim, file); otherErr == nil {
+		if source, otherErr := t.Open(ctx, other, t.ClaimedImport, file); otherErr == nil {
 			_ = source.Close()
 			return &failure{fmt.Sprintf("%s is an export of %s, not of %s. Delete this import, and choose %s for a new one.",
 				t.FileName, otherTexts.name, sourceTexts[t.Source].name, otherTexts.name), err}

@@ -61,7 +61,7 @@ func TestStopAfterImport(t *testing.T) {
 	}
 	reloading, stopping := make(chan struct{}), make(chan struct{})
 	w := Start(Config{
-		Dir: t.TempDir(), Open: func(context.Context, string, *persistence.ImportClaim, string) (Source, error) {
+		Dir: t.TempDir(), Open: func(context.Context, string, *persistence.ClaimedImport, string) (Source, error) {
 			return emptySource{}, nil
 		},
 		Target: importer.Target{DB: db, Blobs: blobs, Reload: func(ctx context.Context) error {

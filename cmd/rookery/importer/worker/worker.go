@@ -35,7 +35,7 @@ type Config struct {
 	// Dir is a directory for temporary copies of exports. Start deletes it.
 	Dir string
 	// Open opens file as an export of a platform, such as "slack". claim has the options that the owner has chosen.
-	Open func(ctx context.Context, platform string, claim *persistence.ImportClaim, file string) (Source, error)
+	Open func(ctx context.Context, platform string, claim *persistence.ClaimedImport, file string) (Source, error)
 	// FreeSpace returns the free disk space of a directory.
 	FreeSpace func(dir string) (bytes uint64, known bool)
 	Log       *slog.Logger
@@ -96,9 +96,9 @@ func (w *Worker) run(ctx context.Context) {
 }
 
 // carryOut carries out the next task of an import, and stores how it has ended.
-func (w *Worker) carryOut(ctx context.Context, claim *persistence.ImportClaim) {
+func (w *Worker) carryOut(ctx context.Context, claim *persistence.ClaimedImport) {
 	log := w.Log.With("import", claim.ID, "file", claim.FileName)
-	t := &task{Worker: w, ImportClaim: claim, log: log}
+	t := &task{Worker: w, ClaimedImport: claim, log: log}
 	claimCtx, stopExtending := t.extendClaim(ctx) // claimCtx ends at shutdown, or if this worker loses the claim
 	outcome, taskErr := t.try(claimCtx)
 	shutdownOrClaimLost := claimCtx.Err() != nil // read this first, because stopExtending cancels claimCtx
