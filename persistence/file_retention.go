@@ -30,14 +30,14 @@ const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - in
 		WHERE i.kind = 'file' AND i.id = f.id AND r.finished_at IS NULL)
 	AND NOT ` + isPicture + `)` // isPicture covers only communities and groups
 
-// isExpired is an SQL condition: at the time $2 the file f has outlived the shortest file retention period of its instance,
-// community and channel. If several messages show a file, it must have expired in all of them. Clips, and files of pinned
-// messages, never expire. The condition is false if no period is set (inner coalesce) or no message shows f (outer one).
+// filePeriod is the shortest file retention period of a message's instance, community and channel; NULL if none is set.
+const filePeriod = `make_interval(days => least(i.file_retention_days, co.file_retention_days, c.file_retention_days))`
+
+// isExpired is an SQL condition: at the time $2, every message that shows the file f is unpinned and older than its
+// filePeriod. It is false for a clip, if a message has no period (inner coalesce), or if no message shows f (outer one).
 const isExpired = `(f.deleted_at IS NULL AND f.resource_type = 'MESSAGE_ATTACHMENT'
 	AND NOT EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id)
-	AND coalesce((
-		SELECT bool_and(NOT m.pinned AND coalesce(m.sent_at < $2::timestamptz
-			- make_interval(days => least(i.file_retention_days, co.file_retention_days, c.file_retention_days)), false))
+	AND coalesce((SELECT bool_and(NOT m.pinned AND coalesce(m.sent_at < $2::timestamptz - ` + filePeriod + `, false))
 		FROM message_attachment a JOIN message m ON m.id = a.message_id CROSS JOIN instance_settings i
 		LEFT JOIN channel c ON c.id = m.channel_id LEFT JOIN community co ON co.id = c.community_id
 		WHERE a.file_id = f.id AND m.deleted_at IS NULL), false))`

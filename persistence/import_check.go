@@ -41,6 +41,21 @@ type possibleParent struct {
 	Parent protocol.MessageID // zero: it is not a reply itself
 }
 
+// ImportRowResult says what has happened to a row or message. ImportRow and ImportMessage embed it.
+type ImportRowResult struct {
+	Outcome ImportOutcome
+	Reason  string   // why the row was refused, if Outcome is ImportRefused
+	Changes []string // what was changed so that it could be stored
+}
+
+func (r *ImportRowResult) refuse(reason string) { r.Outcome, r.Reason = ImportRefused, reason }
+
+func (r *ImportRowResult) recordChange(change string) {
+	if !slices.Contains(r.Changes, change) {
+		r.Changes = append(r.Changes, change)
+	}
+}
+
 // messageBatch checks the messages of one call of InsertMessages.
 type messageBatch struct {
 	existing map[importReference]bool
@@ -138,20 +153,5 @@ func clearUnknown[T any](b *messageBatch, m *ImportMessage, kind string, id **pr
 	if *id != nil && !b.existing[importReference{kind, protocol.AnyID(**id)}] {
 		*id = nil
 		m.recordChange(change)
-	}
-}
-
-// ImportRowResult says what has happened to a row or message.
-type ImportRowResult struct {
-	Outcome ImportOutcome
-	Reason  string   // why the row was refused, if Outcome is ImportRefused
-	Changes []string // what was changed so that it could be stored
-}
-
-func (r *ImportRowResult) refuse(reason string) { r.Outcome, r.Reason = ImportRefused, reason }
-
-func (r *ImportRowResult) recordChange(change string) {
-	if !slices.Contains(r.Changes, change) {
-		r.Changes = append(r.Changes, change)
 	}
 }

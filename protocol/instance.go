@@ -28,7 +28,8 @@ type GetInstanceSettings struct{}
 //   - The rule "name" removes invisible characters and extra spaces.
 //   - "numeric" accepts a number that is sent as text, such as "5".
 //   - "number" demands a number, and "whole" demands that it is an integer.
-//   - "atMost" is like "max", but leaves it to "number" to report a value that is not a number.
+//   - "max" and "atMost" limit a number, or the length of a string.
+//   - "max" also reports a value of the wrong type. "atMost" leaves that to another rule, here "number".
 type UpdateInstanceSettings struct {
 	Name                     *string       `json:"name" rule:"optional,name,max=100,string"`
 	Description              Patch[string] `json:"description" rule:"optional,max=500,string"`

@@ -37,7 +37,7 @@ type DebugSubscriptions struct {
 	PushEnabled   bool               `json:"pushEnabled"`
 }
 
-// Requests about push subscriptions. The rule atMost limits the length of a string.
+// Requests about push subscriptions. On a string, the rule atMost limits the number of characters.
 type (
 	// Subscribe makes a browser receive the caller's push messages. It replaces another user's subscription of that browser.
 	Subscribe struct {

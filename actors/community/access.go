@@ -11,7 +11,7 @@ import (
 
 const (
 	// maxRefusedUsers bounds State.refusedUsers, the users whom channels may have cached as "not a member". When one of them
-	// joins, the community tells the channels. If the list has evicted the user, channels may refuse them for another 10 s.
+	// joins, the community tells the channels. A user evicted from the list stays refused until that cache expires (10 s).
 	maxRefusedUsers = 4096
 	// invalidationTimeout is how long a channel may take to acknowledge. Another node may have to load it first.
 	invalidationTimeout = 15 * time.Second

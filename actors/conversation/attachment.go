@@ -156,28 +156,28 @@ func replaceAttachments(t turn.Turn, message *protocol.Message, wanted []protoco
 	return rows, nil
 }
 
-// withMessageAndFiles calls run with a message (nil if there is none) and with those of the wanted files that exist.
-// It may skip loading the files if all are attached already. The permission is checked again after loading.
+// withMessageAndFiles calls handle with a message (nil if there is none) and with those of the wanted files that exist.
+// If the message is in memory and has all wanted files already, nothing is loaded, and handle gets no files.
 func (s *State) withMessageAndFiles(
 	t turn.Turn, id protocol.MessageID, wanted []protocol.FileID, permission protocol.Action,
-	run func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error),
+	handle func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error),
 ) (turn.Outcome, error) {
 	hasAll := func(e *entry) bool { return e != nil && len(notYetAttached(e.msg, wanted)) == 0 }
 	if e := s.availableEntry(id); hasAll(e) { // available: in memory, and no earlier request waits for it
-		return run(t, e, nil /* no new files */)
+		return handle(t, e, nil /* no new files */) // the permission was checked when the request arrived
 	}
 	var files loadedFiles
-	var stored *persistence.MessageWithReactions // as read from Postgres; used only if the message is not in memory
+	var stored *persistence.MessageWithReactions // set by load; findOrAdd ignores it if the message is in memory
 	return s.loadThenRun(loadJob{
-		queue: queueKey{message: id}, caller: t.Caller, needs: permission,
-		isLoaded: func() bool { return hasAll(s.byID[id]) }, // an earlier request in the queue may have loaded everything
+		queue: queueKey{message: id}, caller: t.Caller, needs: permission, // checked again before run
+		isLoaded: func() bool { return hasAll(s.byID[id]) }, // asked after waiting in the queue; true skips load
 		load: func(ctx context.Context) (err error) {
 			if files, err = s.storage.files(ctx, wanted, t.Caller.UserID); err == nil {
 				stored, err = s.storage.message(ctx, id)
 			}
 			return err
 		},
-		run: func(t turn.Turn) (turn.Outcome, error) { return run(t, s.findOrAdd(id, stored), files) },
+		run: func(t turn.Turn) (turn.Outcome, error) { return handle(t, s.findOrAdd(id, stored), files) },
 	}), nil
 }
 

@@ -12,8 +12,9 @@ func (d *Dispatcher) markRead(c command[protocol.MarkRead], g *protocol.ReadGran
 	if m.Seq, m.SentAt, err = d.messagePosition(c, m.Message, g); err != nil {
 		return nil, err
 	}
-	lastSentSeq := g.UnstoredPosition.Seq  // of the caller's own last message; 0 once Postgres has stored that position
-	m.ReadByWriting = lastSentSeq >= m.Seq // the caller wrote this or a later message, so others need no "has read" event
+	// Others need no "has read" event if the caller has sent this or a later message. Only an unstored position needs this
+	// check: if Postgres already has the caller's position that far, the position does not move, and others get no event.
+	m.ReadByWriting = g.UnstoredPosition.Seq >= m.Seq
 	return d.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), m)
 }
 

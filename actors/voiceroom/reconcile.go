@@ -92,7 +92,8 @@ func (s *State) snapshot() State {
 // run finds out who is in the call, removes and mutes participants, and stores the users. An error means: no result.
 func (r *reconciliation) run(ctx context.Context) error {
 	participants, err := r.participants(ctx)
-	// r.room.node is the node whose media server has the call. It may have left the cluster.
+	// Each node has its own media server, or all share an external one. During a call, the room is assigned to one node
+	// (r.room.node) and uses that node's media server. The node may have left the cluster.
 	nodeLeft := err == ErrNodeLost //nolint:errorlint // Media returns it unwrapped
 	if !nodeLeft {
 		r.outage = err
@@ -103,9 +104,9 @@ func (r *reconciliation) run(ctx context.Context) error {
 			participants = append(participants, c.participant)
 		}
 	}
-	// A room without a node can have participants: on an external media server, an old token still works after the call ended.
+	// After a call, the room has no node. But with an old token, a user can still join it on an external media server.
 	unassigned := r.outage == nil && r.room.node == "" && len(participants) > 0
-	if nodeLeft || unassigned { // the media server of this node takes over
+	if nodeLeft || unassigned { // assign the room to this node; an external media server stays the same
 		if err := r.room.db.SetVoiceRoomNode(ctx, r.room.id, r.thisNode); err != nil {
 			return err
 		}
@@ -205,11 +206,10 @@ func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID
 }
 
 // enforce corrects the mute state of a user who stays, or removes a user who does not.
-func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stays bool) error {
+func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stays bool) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, enforceTimeout)
 	defer cancel()
 	media, node, room := r.room.cfg.Media, cmp.Or(r.room.node, r.thisNode), r.room.id.String()
-	var err error
 	if stays {
 		err = media.SetMuted(ctx, node, room, user.String(), r.room.isMuted(user, r.startedAt))
 	} else {
@@ -235,11 +235,11 @@ func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.
 		if saidLeft && hiddenUntil > r.startedAt {
 			continue
 		}
-		mayHaveMovedOn := saidLeft || r.noParticipants // a user who left, or has only a claim, may be in a newer call
+		isSurelyHere := !saidLeft && !r.noParticipants // false if the user said that they left, or has only a claim
 		u.JoinedAt = participant.JoinedAt
 		if i := indexOf(r.room.users, id); i >= 0 {
 			u.JoinedAt = r.room.users[i].JoinedAt
-		} else if !mayHaveMovedOn {
+		} else if isSurelyHere { // otherwise the other call may be the newer one, and the user must stay in it
 			joined = append(joined, id)
 		}
 		r.users = append(r.users, u)

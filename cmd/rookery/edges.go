@@ -71,7 +71,8 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 	if err != nil {
 		return nil, err
 	}
-	// The suffix of cookie names keeps the cookies of several instances on one host apart. keys.Cookies is not secret.
+	// Cookie names get a suffix, so that several instances on one host do not share cookies. keys.Cookies is a random
+	// text that identifies this instance. Unlike the other keys, it may be public.
 	cookieSuffix := keys.Cookies[:min(8, len(keys.Cookies))]
 	mediaWebhook := httpapi.Route{ // at which media servers report who joins or leaves
 		Method: http.MethodPost, Path: mediaReportPath, Handler: s.media.Reports(),

@@ -223,7 +223,9 @@ func locateItems(locations []byte, ids map[uint64]bool, itemData span) (inIndex,
 			}
 			e := extent{span: span{int64(offset), int64(offset + length)}, isMetadata: ids[id]} // #nosec G115 -- bounded
 			switch {
-			case method == relativeToFile && e.to == 0: // offset and length are 0: the extent is empty, so skip it
+			case method == relativeToFile && e.to == 0:
+				// Skip an item without data. The length 0 normally means "up to the end". But here the offset is 0 too,
+				// and the file begins with the box ftyp, not with the data of an item.
 			case method == relativeToFile:
 				fileExtents = append(fileExtents, e)
 			case method == relativeToIdat && e.to <= itemData.to-itemData.from: // and it fits into idat

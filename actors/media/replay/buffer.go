@@ -83,6 +83,7 @@ type Info struct {
 
 // Info returns a summary. If forViewer is true, the Buffer remembers the start of its first segment as the viewer's 0:00.
 // A clip that the viewer selects later, such as "0:10 to 0:30", counts from there, even if that segment has expired.
+// But if the viewer has loaded a playlist, 0:00 stays at the start of that playlist until all its segments have expired.
 func (b *Buffer) Info(forViewer bool) Info {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -91,8 +92,7 @@ func (b *Buffer) Info(forViewer bool) Info {
 		return Info{}
 	}
 	first, last := b.segments[0], b.segments[n-1]
-	// If the viewer has loaded a playlist, its start remains the viewer's 0:00 until all of its segments have expired.
-	viewerHasPlaylist := b.lastShown.byPlaylist && b.lastShown.lastSegment >= first.Number
+	viewerHasPlaylist := b.lastShown.byPlaylist && b.lastShown.lastSegment >= first.Number // not all of it has expired
 	if forViewer && !viewerHasPlaylist {
 		b.lastShown = shownRange{start: first.Start, lastSegment: last.Number}
 	}
@@ -216,7 +216,6 @@ func withoutPath(err error) error {
 func (b *Buffer) Remove() error { return os.RemoveAll(b.dir) }
 
 // deleteExpired deletes the oldest segment as long as one of the following is true, but always keeps one segment:
-//
 //   - the other segments fill the window
 //   - the Buffer has too many segments or bytes
 //   - the first segment has no key frame at its start, so that it can't be decoded

@@ -39,8 +39,8 @@ type fileMetadata struct {
 // importFile copies the content of a file into the storage, and returns the file's row. isMissing reports that the export
 // has no content to copy.
 //
-// If an earlier import has copied the content, or somebody has since deleted the imported file, the file is complete. Then
-// importFile copies nothing, and isMissing is false.
+// importFile copies nothing if an earlier import has copied the content, or if somebody has deleted the imported file.
+// Then isMissing is false, and the row only counts the file for the report: storing it changes nothing, as its id is known.
 func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r *Row, isMissing bool, err error) {
 	r = &Row{Location: location, Kind: KindFile}
 	shortKey := f.Key[:min(len(f.Key), maxKey)]
@@ -49,13 +49,12 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 	// cleanName removes invisible characters and shortens the name. r.Changes collects the notes for the report.
 	name := cleanName(nameWithoutFolders, maxFilename, "file" /* if the name is empty */, &r.Changes)
 	id := meta.id.String()
-	complete, err := w.Import.FilesNeedingNoContent(w.ctx, []string{id})
+	needsNoContent, err := w.Import.FilesNeedingNoContent(w.ctx, []string{id})
 	if err != nil {
 		return nil, false, err
 	}
-	// The row of a complete file keeps these defaults. They are never stored, because the import recognises the file's id.
 	storagePath, content, mediaType := persistence.NewBlobPath(), Content{}, protocol.TypeUnknown
-	if !complete[id] {
+	if !needsNoContent[id] {
 		content, mediaType, err = w.copyFile(f, storagePath)
 		if missing, ok := errors.AsType[*noContentError](err); ok {
 			r.Changes = append(r.Changes, missing.reason+": only its name is imported")
@@ -64,11 +63,13 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 		}
 		isMissing = content.Size == 0 // an empty file cannot be distinguished from missing content
 	}
+	storageType := w.Blobs.NewFileStorageType() // where new files are stored, such as "LOCAL" or "S3"
+
 	r.Values = []*string{ // the id, and then the columns of persistence.ImportFiles
 		&id, name, &mediaType, new(protocol.FileTypeOf(mediaType)),
 		new(strconv.FormatInt(content.Size, 10)), &content.Checksum,
 		meta.uploader, new(meta.uploadedAt.String()), &meta.resource,
-		new(w.Blobs.NewFileStorageType()), &storagePath, nil, // no thumbnail
+		&storageType, &storagePath, nil, // no thumbnail
 		meta.user, meta.community, meta.message,
 	}
 	return r, isMissing, nil

@@ -118,11 +118,12 @@ func (w *recordWriter) addUser(location string, u User) error {
 	}
 	file, hasContent, err := w.addAvatar(location, *u.Avatar, u.Key,
 		fileMetadata{resource: protocol.FileUserAvatar, user: new(id.String())})
-	if hasContent { // the export contains the picture itself
-		// The user and the file refer to each other. So w.flush first stores both rows, and then sets the avatar.
-		w.userLinks = append(w.userLinks, persistence.UserLinks{User: protocol.UserID(id), Avatar: file})
+	if err != nil || !hasContent { // if the export lacks the picture, the user gets no avatar
+		return err
 	}
-	return err
+	// The user and the file refer to each other. So w.flush first stores both rows, and then sets the avatar.
+	w.userLinks = append(w.userLinks, persistence.UserLinks{User: protocol.UserID(id), Avatar: file})
+	return nil
 }
 
 // addCommunity adds a community with the roles that every new one gets.
@@ -147,11 +148,11 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 	}
 	file, hasContent, err := w.addAvatar(location, *c.Avatar, c.Key,
 		fileMetadata{resource: protocol.FileCommunityAvatar, community: new(id.String())})
-	if hasContent {
-		w.communityLinks = append(w.communityLinks,
-			persistence.CommunityLinks{Community: protocol.CommunityID(id), Avatar: file})
+	if err != nil || !hasContent {
+		return err
 	}
-	return err
+	w.communityLinks = append(w.communityLinks, persistence.CommunityLinks{Community: protocol.CommunityID(id), Avatar: file})
+	return nil
 }
 
 // roleOf returns the id of a default role of a community.
@@ -237,6 +238,8 @@ func (w *recordWriter) addAliasGroup(location string, g AliasGroup) {
 	}
 }
 
+// addConversation adds a direct conversation with its members. A member's key is empty if the export does not say who it
+// is. The row of such a member is refused when it is stored, and the report says so.
 func (w *recordWriter) addConversation(location string, c Conversation) {
 	members := slices.Clone(c.Members)
 	slices.Sort(members)
@@ -248,7 +251,7 @@ func (w *recordWriter) addConversation(location string, c Conversation) {
 	// The server finds the conversation of two users by two columns: the lower and the higher user id.
 	// If one of the users may not join, both columns stay NULL. Their future messages then go to a new conversation.
 	var low, high *string
-	hasTwoKnownUsers := len(members) == 2 && members[0] != "" // an unknown user has the empty key, which sorts first
+	hasTwoKnownUsers := len(members) == 2 && !slices.Contains(members, "")
 	if !isGroup && hasTwoKnownUsers {
 		low, high = w.optionalID("app_user", members[0]), w.optionalID("app_user", members[1])
 		if *low > *high {

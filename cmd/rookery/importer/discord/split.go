@@ -194,17 +194,20 @@ func (s *splitter) skipValue() error {
 // endsMessages reports whether the closing bracket at s.rest[index] ends the array of messages. If not, it is what is
 // left of a damaged message.
 func (s *splitter) endsMessages(index int) bool {
-	switch {
-	case s.messagePrefix == nil:
+	if s.messagePrefix == nil {
 		return true
-	case s.lineStart: // brackets inside of a message are indented further than the message
+	}
+	if s.lineStart { // brackets inside of a message are indented further than the message
 		messageIndent := len(s.messagePrefix) - len("{")
 		return index <= messageIndent
-	default: // a reformatted file may end the array on the line of the last message, with "}]," or "}]}"
-		endsLine := len(bytes.Trim(s.rest[index+1:], separators+"}")) == 0
-		followsIntactMessage := json.Valid(s.value) // s.value was read last
-		return endsLine && followsIntactMessage
 	}
+	// The bracket is on the same line as the previous message. In a reformatted file, the array may end like this:
+	//
+	//	{"id": "9"}],    another field follows on the next line
+	//	{"id": "9"}]}    the document ends too
+	previousMessage, afterBracket := s.value, s.rest[index+1:]
+	nothingElseFollows := len(bytes.Trim(afterBracket, blanks+",}")) == 0
+	return nothingElseFollows && json.Valid(previousMessage)
 }
 
 // skipToNextMessage skips damaged lines, up to the next message or the end of the array. It does nothing if the
