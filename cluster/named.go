@@ -34,7 +34,7 @@ func (n *Node) Spawn(name string, props *actor.Props) (*actor.PID, error) {
 	n.namedActors.actors[name] = h
 	n.namedActors.mu.Unlock()
 	if err := h.spawn(props, name); err != nil {
-		h.removeAndAnswerAsks(askResult{status: statusNotHere}) // frees the name; asks that arrived meanwhile are retried
+		h.removeAndAnswerAsks(askResult{status: statusNotHere}) // frees the name; asks that arrived during the spawn are retried
 		return nil, err
 	}
 	return h.pid, nil

@@ -53,7 +53,7 @@ func (n *Node) sendToMember(m *Member, key actorKey, outgoing *outgoingMessage) 
 	}
 	isToNamedActor := key.kind == "" // sender and receiver both count such messages, to detect losses
 	if isToNamedActor {
-		env.Tally = m.sent.pair // tells the receiver which counter to increase: the one for messages from this node
+		env.Tally = m.sent.pair // selects the counter that the receiver increases: the one for messages from this node
 	}
 	_ = n.enqueue(m.endpoint, env, nil /* no answer is expected */, false /* not urgent */)
 	if isToNamedActor {

@@ -173,7 +173,7 @@ func (db *DB) DeleteAlias(ctx context.Context, owner Owner, community protocol.C
 	})
 }
 
-// AliasChange lists the users who became members of an alias group, and those who are no longer members.
+// AliasChange lists the users who became members of an alias group, and the users who are no longer members.
 type AliasChange struct {
 	Joined, Left []protocol.UserID
 }

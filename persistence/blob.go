@@ -194,7 +194,7 @@ func (f *syncedFile) Close() error {
 	return nil
 }
 
-// SyncPath makes sure that the content of a file, or the names in a directory, survive a loss of power.
+// SyncPath ensures that the content of a file, or the names in a directory, survive a loss of power.
 func SyncPath(path string) error {
 	f, err := os.Open(path)
 	if err != nil {

@@ -71,9 +71,9 @@ func TestMessagesToErase(t *testing.T) {
 	db := pgtest.New(t)
 	ada, eve := addUser(t, db, "ada"), addUser(t, db, "eve")
 	c := newCommunity("Nest", ada, protocol.InstantOf(time.Now()))
-	gone := c.Channels[0]
-	gone.ID, gone.Name = protocol.ChannelID(protocol.NewID[tag]()), "gone"
-	c.Channels = append(c.Channels, gone)
+	deleted := c.Channels[0]
+	deleted.ID, deleted.Name = protocol.ChannelID(protocol.NewID[tag]()), "deleted"
+	c.Channels = append(c.Channels, deleted)
 	if err := db.CreateCommunity(t.Context(), pgtest.TakeLease(t, db, "community", c.Community.ID.String()), c); err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +86,7 @@ func TestMessagesToErase(t *testing.T) {
 		run(t, db, `INSERT INTO message (id, direct_message_group_id, seq, author_id) VALUES (gen_random_uuid(), $1, $2, $3)`, group, i+1, by)
 	}
 	run(t, db, `UPDATE message SET deleted_at = now(), deleted_by = $1 WHERE seq = 3`, ada)
-	run(t, db, `UPDATE channel SET deleted_at = now() WHERE id = $1`, gone.ID)
+	run(t, db, `UPDATE channel SET deleted_at = now() WHERE id = $1`, deleted.ID)
 	list, err := db.MessagesToErase(t.Context(), eve, 10)
 	if err != nil {
 		t.Fatal(err)

@@ -87,7 +87,7 @@ func isTransientCode(pe *pgconn.PgError) bool {
 	case "40001", "40003", "40P01", // serialization failure, completion unknown, deadlock
 		"55P03", "55006", // a lock was not available in time, object in use
 		"25006", // read-only: after a failover the connection leads to a standby
-		"25P03", // the client was silent for too long during a transaction, so Postgres ended the session
+		"25P03", // the client was idle for too long during a transaction, so Postgres ended the session
 		"26000": // a pooler lost a prepared statement
 		return true
 	}

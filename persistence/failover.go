@@ -23,8 +23,8 @@ const (
 	// dialTimeout bounds an attempt to reach one of several servers.
 	dialTimeout = 3 * time.Second
 
-	// skipSilentFor is how long the dialer skips a server that did not answer, if another server accepts connections.
-	skipSilentFor = 10 * time.Second
+	// skipUnresponsiveFor is how long the dialer skips a server that did not answer, if another server accepts connections.
+	skipUnresponsiveFor = 10 * time.Second
 
 	codeReadOnly = "25006" // the error code of Postgres for a write in a read-only transaction
 )
@@ -33,14 +33,14 @@ const (
 type failover struct {
 	dialer net.Dialer
 
-	mu         sync.Mutex
-	lastServer string               // address of the last server that accepted a connection of the pool
-	lastSilent map[string]time.Time // when each server last did not answer, by address
+	mu               sync.Mutex
+	lastServer       string               // address of the last server that accepted a connection of the pool
+	lastUnresponsive map[string]time.Time // when each server last did not answer, by address
 }
 
 // configure makes the pool open its connections with f.dial, and close those that lead to a read-only server.
 func (f *failover) configure(pc *pgxpool.Config) {
-	f.lastSilent = map[string]time.Time{}
+	f.lastUnresponsive = map[string]time.Time{}
 	f.dialer.Control = limitSilence
 	isOtherServer := func(c *pgconn.FallbackConfig) bool { // false for the fallback that only retries without TLS
 		return c.Host != pc.ConnConfig.Host || c.Port != pc.ConnConfig.Port
@@ -65,7 +65,7 @@ func (f *failover) configure(pc *pgxpool.Config) {
 func (f *failover) dial(ctx context.Context, network, address string) (net.Conn, error) {
 	f.mu.Lock()
 	anotherHasTakenOver := f.lastServer != "" && f.lastServer != address
-	skip := anotherHasTakenOver && time.Since(f.lastSilent[address]) < skipSilentFor
+	skip := anotherHasTakenOver && time.Since(f.lastUnresponsive[address]) < skipUnresponsiveFor
 	f.mu.Unlock()
 	if skip {
 		return nil, fmt.Errorf("%s did not answer recently and is skipped", address)
@@ -73,7 +73,7 @@ func (f *failover) dial(ctx context.Context, network, address string) (net.Conn,
 	conn, err := f.dialer.DialContext(ctx, network, address)
 	if e, ok := errors.AsType[net.Error](err); ok && e.Timeout() {
 		f.mu.Lock()
-		f.lastSilent[address] = time.Now()
+		f.lastUnresponsive[address] = time.Now()
 		f.mu.Unlock()
 	}
 	return conn, err
@@ -86,7 +86,7 @@ func (f *failover) connected(c *pgconn.PgConn) {
 	f.mu.Unlock()
 }
 
-// limitSilence is a net.Dialer.Control that makes Linux close a connection whose peer is silent for silenceTimeout.
+// limitSilence is a net.Dialer.Control that makes Linux close a connection whose peer does not respond for silenceTimeout.
 func limitSilence(network, _ string, c syscall.RawConn) error {
 	const tcpUserTimeout = 18 // TCP_USER_TIMEOUT of Linux, which package syscall lacks
 	if runtime.GOOS != "linux" || !strings.HasPrefix(network, "tcp") {

@@ -46,9 +46,9 @@ func TestReadOnlyConnectionsLeavePool(t *testing.T) {
 	}
 }
 
-// silentServer returns an address at which connection attempts get no answer, until the test calls the returned function:
+// unresponsiveServer returns an address at which connection attempts get no answer, until the test calls the returned function:
 // the queue of its listener is full.
-func silentServer(t *testing.T) (address string, wakeUp func()) {
+func unresponsiveServer(t *testing.T) (address string, wakeUp func()) {
 	t.Helper()
 	fd, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)
 	if err != nil {
@@ -83,14 +83,14 @@ func silentServer(t *testing.T) (address string, wakeUp func()) {
 }
 
 // The machine of the first server is lost. Only the first connection waits for it.
-func TestSilentServerIsSkipped(t *testing.T) {
+func TestUnresponsiveServerIsSkipped(t *testing.T) {
 	t.Parallel()
-	silent, wakeUp := silentServer(t)
+	unresponsive, wakeUp := unresponsiveServer(t)
 	u, err := url.Parse(pgtest.URL(t))
 	if err != nil {
 		t.Fatal(err)
 	}
-	u.Host = silent + "," + u.Host
+	u.Host = unresponsive + "," + u.Host
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: u.String(), MaxConns: 4})
 	if err != nil {
 		t.Fatal(err)
@@ -98,7 +98,7 @@ func TestSilentServerIsSkipped(t *testing.T) {
 	defer db.Close()
 	wakeUp() // if a connection reaches the server now, it waits for an answer that never comes
 	dial := db.Pool().Config().ConnConfig.DialFunc
-	if c, err := dial(context.Background(), "tcp", silent); err == nil || !strings.Contains(err.Error(), "skipped") {
+	if c, err := dial(context.Background(), "tcp", unresponsive); err == nil || !strings.Contains(err.Error(), "skipped") {
 		if err == nil {
 			_ = c.Close()
 		}

@@ -33,7 +33,7 @@ var (
 		SELECT id, storage_type, storage_path, coalesce(thumbnail_path, ''), file_type = 'IMAGE' FROM file
 		WHERE deleted_at IS NOT NULL AND id > $1 AND ` + noBackupIsRunning + ` ORDER BY id LIMIT $2`)
 
-	// deleteFileRows keeps a row until clients were told of the deletion (untold_after IS NULL), for one day at most.
+	// deleteFileRows keeps a row until clients were notified of the deletion (untold_after IS NULL), for one day at most.
 	deleteFileRows = query(`
 		DELETE FROM file
 		WHERE id = ANY ($1) AND deleted_at IS NOT NULL AND (untold_after IS NULL OR deleted_at < now() - interval '1 day')`)

@@ -159,7 +159,7 @@ func TestTakeLeaseWaitsForWriter(t *testing.T) {
 }
 
 // A node stops in the middle of a transaction. Another node can still take the lease, and the transaction is rolled back.
-func TestTakeLeaseFromSilentWriter(t *testing.T) {
+func TestTakeLeaseFromUnresponsiveWriter(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
 	owner := pgtest.TakeLease(t, db, "channel", "a")

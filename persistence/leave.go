@@ -152,7 +152,7 @@ func checkDeletable(ctx context.Context, tx pgx.Tx, d AccountDeletion) error {
 	if err != nil {
 		return err
 	}
-	// A merge moves the messages of a placeholder to an account. Neither of the two can be deleted meanwhile.
+	// A merge moves the messages of a placeholder to an account. Neither of the two can be deleted during the merge.
 	if err := refuseIf(ctx, tx, errMerging, selectIsMerging, d.User); err != nil {
 		return err
 	}

@@ -87,7 +87,7 @@ type VoiceProfile struct {
 	TimeoutUntil    protocol.Instant // a moderator has forbidden the user to speak until then; can be in the past; 0: none
 }
 
-// VoiceUsers reads the profiles of users. It leaves out those who are banned or deleted, or whose ticket for the call
+// VoiceUsers reads the profiles of users. It leaves out users who are banned or deleted, or whose ticket for the call
 // is invalid because their login session has ended. tickets[i] belongs to users[i]; nil: tickets are not checked.
 func (db *DB) VoiceUsers(ctx context.Context, room protocol.AnyID, users []protocol.UserID, tickets []protocol.AnyID) ([]VoiceProfile, error) {
 	return listRows(ctx, db, "read users of a call", func(row pgx.CollectableRow) (p VoiceProfile, err error) {

@@ -149,7 +149,7 @@ var (
 )
 
 // GroupOpened notifies a group that CreateDirect has created it or found it again. All Users become members, even
-// those who had left, and their sockets join the group's topic. The answer is *Done when the members are stored.
+// users who had left, and their sockets join the group's topic. The answer is *Done when the members are stored.
 type GroupOpened struct {
 	Users []UserID `json:"u"`
 }

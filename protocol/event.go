@@ -64,7 +64,7 @@ type Event struct {
 
 // OwnerReplaced is the name of an event that a conversation's new owner sends to the relays after the previous owner
 // has failed. Clients never see it. Its Seq is that of the last stored message. The previous owner may have published
-// later messages without storing them. The relays tell clients to delete those messages, because the new owner will
+// later messages without storing them. The relays instruct clients to delete those messages, because the new owner will
 // reuse their seqs.
 const OwnerReplaced = "succeeded" // as in "the old owner was succeeded by a new one"
 

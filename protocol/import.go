@@ -84,7 +84,7 @@ type ImportReason struct {
 // Requests about imports.
 type (
 	// CreateImport announces the upload of an export. A client that resumes an upload compares FileName, FileSize and
-	// FileModifiedAt with the user's file, to be sure that it is the same file.
+	// FileModifiedAt with the user's file, to verify that it is the same file.
 	CreateImport struct {
 		Source         string  `json:"source" rule:"enum=slack;mattermost;discord"`
 		FileName       string  `json:"fileName" rule:"trim,max=200,string,nonempty"`

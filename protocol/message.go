@@ -268,7 +268,7 @@ type (
 	}
 )
 
-// Typing tells the actor of a conversation that a user has started or stopped typing. It comes from the relay, which
+// Typing notifies the actor of a conversation that a user has started or stopped typing. It comes from the relay, which
 // knows whether the user's socket belongs to the conversation.
 type Typing struct {
 	User   UserID `json:"u"`

@@ -148,7 +148,7 @@ type MoveReadPositionBack struct {
 	UnstoredPosition ReadPosition `json:"o"` // see ReadGrant
 }
 
-// SendersHaveRead tells a conversation's actor to mark notifications as read. When Ada writes a message, she counts as
+// SendersHaveRead asks a conversation's actor to mark notifications as read. When Ada writes a message, she counts as
 // having read all earlier ones, so her notifications about them become read too. The actor sends SendersHaveRead to
 // itself once her new read position is stored.
 type SendersHaveRead struct {

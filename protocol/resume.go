@@ -81,7 +81,7 @@ type TakeSession struct {
 // SessionFate is the result of TakeSession.
 type SessionFate uint8
 
-// Results of TakeSession. With every result but SessionUnknown, the node has given up the session.
+// Results of TakeSession. With every result but SessionUnknown, the node has released the session.
 const (
 	SessionUnknown  SessionFate = iota // the node does not have the session, or it belongs to another user or login
 	SessionResumed                     // Events contains what the client has missed

@@ -177,7 +177,7 @@ func (c *channelCounter) add(channel string, now time.Time) {
 	}
 }
 
-// advance begins a new minute if the present one is over.
+// advance begins a new minute if the current one has ended.
 func (c *channelCounter) advance(now time.Time) {
 	minute := now.Truncate(time.Minute)
 	switch {

@@ -64,7 +64,7 @@ func (s *State) answerOnlineMembers(_ turn.Turn, m *protocol.AskOnlineMembers) (
 	return turn.Outcome{Reply: reply}, nil
 }
 
-// forwardToChannels tells the channels that a user now wants notifications for all messages. While nobody wants that, a
+// forwardToChannels notifies the channels that a user now wants notifications for all messages. While nobody wants that, a
 // channel may skip the notifications for messages without a mention.
 func (s *State) forwardToChannels(_ turn.Turn, m *protocol.AllMessagesMayNotify) (turn.Outcome, error) {
 	var out turn.Outcome

@@ -17,7 +17,7 @@ import (
 // roster holds the members and their roles. Members with the same roles share a roleSet.
 type roster struct {
 	members map[protocol.UserID]*roleSet
-	byName  []protocol.UserID   // the members, sorted by name; those who joined after setNameOrder are at the end
+	byName  []protocol.UserID   // the members, sorted by name; members who joined after setNameOrder are at the end
 	sets    map[string]*roleSet // by keyOf(roleSet.roles)
 	rights  map[protocol.RoleID]roleRights
 }

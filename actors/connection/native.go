@@ -275,7 +275,7 @@ func (native) closeRevoked(c *conn, reason string, hasNewLogin bool) {
 
 func (native) closeReplaced(c *conn) { c.closeWithStandardReason(rookeryws.CloseReplaced) } // resumed on another socket
 
-// drainFrame returns the close frame of a draining node, which tells the client when to reconnect.
+// drainFrame returns the close frame of a draining node, which says when the client should reconnect.
 func (native) drainFrame(jitter float64) closeFrame {
 	reconnectAfter := time.Duration(jitter * float64(drainSpread)) // jitter is a random number from 0 to 1
 	return closeFrame{rookeryws.CloseGoingAway, rookeryws.DrainReason(reconnectAfter)}

@@ -150,7 +150,7 @@ func (s *Server) askUser(ctx context.Context, caller *protocol.Caller, msg any) 
 // *protocol.Connect or a *protocol.SyncTopics.
 //
 // The rooms may change in between, for example when somebody creates a channel. The relay then moves the subscribed
-// sockets into the new room, but this socket is not subscribed yet. So unless joinRooms is sure that nothing has changed,
+// sockets into the new room, but this socket is not subscribed yet. So unless joinRooms has confirmed that nothing has changed,
 // it asks again, and subscribes again if the answer differs.
 func (s *Server) joinRooms(
 	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, request any,

@@ -122,8 +122,8 @@ func (t *sessions) notParked() (list []*session) {
 func (t *sessions) stillHeld(list []*session) (held []*session, isSending bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	isGone := func(s *session) bool { return t.byKey[s.key] != s }
-	return slices.DeleteFunc(list, isGone), t.handovers.Load() > 0
+	isRemoved := func(s *session) bool { return t.byKey[s.key] != s }
+	return slices.DeleteFunc(list, isRemoved), t.handovers.Load() > 0
 }
 
 // SessionStats counts the sessions of a node.

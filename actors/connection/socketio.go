@@ -146,7 +146,7 @@ func (c *conn) eventRequest(packet *socketio.Packet) *request {
 	switch {
 	case op == nil: // an unknown event is ignored
 		return nil
-	case !c.allowEvent(op.EventGroup, packet): // over the rate limit; allowEvent has told the client
+	case !c.allowEvent(op.EventGroup, packet): // over the rate limit; allowEvent has notified the client
 		return nil
 	case op == &protocol.MessageSend.Operation && isForGroup(packet.Payload): // groups have the event sendDirectMessage
 		c.sendException(protocol.ErrForbidden, packet.Name, packet.Payload)
@@ -201,7 +201,7 @@ func (c *conn) refuseEvent(op *protocol.Operation, packet *socketio.Packet, e *p
 	}
 }
 
-// sendException tells the client that its event with this name and payload has failed.
+// sendException notifies the client that its event with this name and payload has failed.
 func (c *conn) sendException(e *protocol.Error, event string, payload json.RawMessage) {
 	c.socket.Send(socketio.AppendEvent(nil, "exception", e.Exception(event, payload)))
 }

@@ -53,7 +53,7 @@ func (c *conn) countOnline(window *memberWindow) {
 		}
 		counted.onlineCount, counted.quiet = presence.Online, presence.TooManyOnline // too many for presence events
 		reliesOnEvents := !counted.quiet && !wasQuiet
-		if isRoster || reliesOnEvents { // the groups of the roster, or events, tell the client who is online
+		if isRoster || reliesOnEvents { // the groups of the roster, or events, show the client who is online
 			return
 		}
 		answer := &protocol.OnlineMembers{}

@@ -49,7 +49,7 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 }
 
 // send reads the rows of a draft's files from Postgres, and then accepts the draft. Later drafts of the same author wait
-// meanwhile, so that an author's messages keep their order, in the conversation and in each thread.
+// for that read, so that an author's messages keep their order, in the conversation and in each thread.
 func (s *State) send(t turn.Turn, draft *draft) (turn.Outcome, error) {
 	author := t.Caller.UserID
 	earlierDraftWaits := s.queues[queueKey{author: author}] != nil // each author has a queue of drafts that wait for files

@@ -87,7 +87,7 @@ func (j *Jobs) EraseAccounts(ctx context.Context, now protocol.Instant) (more bo
 	}
 }
 
-// eraseSome deletes a batch of an account's messages. If none remain, it tells the instance actor to delete the account.
+// eraseSome deletes a batch of an account's messages. If none remain, it asks the instance actor to delete the account.
 func (j *Jobs) eraseSome(ctx context.Context, account persistence.ErasingAccount, now protocol.Instant) (progressed bool, err error) {
 	messages, err := j.DB.MessagesToErase(ctx, account.User, protocol.MaxErased /* limit */)
 	if err != nil {

@@ -28,7 +28,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	if verdict.Allowed || !t.Caller.Owner {
 		return verdict
 	}
-	switch op { // instance owners expect to be allowed everything, so tell them the reason instead of only "forbidden"
+	switch op { // instance owners expect to be allowed everything, so send them the reason instead of only "forbidden"
 	case &protocol.DirectGet.Operation, &protocol.DirectMessages.Operation, &protocol.DirectAdd.Operation:
 		verdict.Err = protocol.ErrNotInGroup
 	case &protocol.MessagePin.Operation:

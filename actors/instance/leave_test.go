@@ -181,7 +181,7 @@ func TestRepeatNotifications(t *testing.T) {
 	}
 }
 
-// TestLongDeletion deletes a user with so many messages that the deletion continues after the reply. Meanwhile
+// TestLongDeletion deletes a user with so many messages that the deletion continues after the reply. Until it ends,
 // no timer may start it a second time. After an interruption all conversations must be notified.
 func TestLongDeletion(t *testing.T) {
 	t.Parallel()

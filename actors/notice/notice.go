@@ -159,8 +159,8 @@ func (s *Service) notifyUsers(ctx context.Context) bool {
 	return true
 }
 
-// handleResult wakes the sender if there are new notifications. It also tells a channel if its message notified nobody
-// because no user has the level "all". For a while, the channel then stores no NoticeRow for messages without mentions.
+// handleResult wakes the sender if there are new notifications. It also informs a channel if its message notified nobody
+// because no user has the level "all". For 30 seconds, the channel then stores no NoticeRow for messages without mentions.
 func (s *Service) handleResult(r *persistence.NotifyStepResult) {
 	if n := &r.Notice; !n.Deleted && n.NotifiesOnlyLevelAll() && !n.HasLevelAllUsers {
 		s.cfg.Node.Send(string(protocol.KindChannel), n.In.Channel.String(), &protocol.OnlyMentionsNotify{})

@@ -205,7 +205,7 @@ func (c *crowd) notifyAll() (items []protocol.AddedNotification, steps int) {
 }
 
 // wanted returns the type of notification that notificationType wants for a person; empty: none. The community is
-// so large that only messages in the private channel notify those who want to be notified of every message.
+// so large that only messages in the private channel notify users who want to be notified of every message.
 func (m testMessage) wanted(p person, author protocol.AnyID) string {
 	r := recipient{
 		IsAuthor: p.id == author, BlocksAuthor: p.blocks, Subscribed: p.subscribed, WantsDirect: p.dms, Level: "mentions",

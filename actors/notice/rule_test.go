@@ -34,7 +34,7 @@ func notificationType(message messageFacts, recipient recipient) string {
 		return ""
 	case message.Reply && recipient.Subscribed:
 		return protocol.NoticeThreadReply
-	case message.Direct && (!message.Reply || recipient.IsMentioned): // other replies notify only those who have subscribed to the thread
+	case message.Direct && (!message.Reply || recipient.IsMentioned): // other replies notify only users who have subscribed to the thread
 		return protocol.NoticeDirectMessage
 	case message.Direct, recipient.Level == protocol.LevelNone:
 		return ""

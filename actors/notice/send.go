@@ -92,7 +92,7 @@ func receiptEvent(e *persistence.NotificationEvent) *protocol.Fanout {
 	eventID := binary.LittleEndian.Uint64(first.ID[:8]) // first half, because the notification's own events use the second
 	return &protocol.Fanout{
 		Event: protocol.Event{Name: "readReceiptUpdated", Topics: topics, Payload: e.Receipt},
-		// N = MaxUint64 tells the relay that the event is about a notification, and that From is the id of the event.
+		// N = MaxUint64 signals to the relay that the event is about a notification, and that From is the id of the event.
 		Serial: protocol.Serial{From: eventID, N: math.MaxUint64},
 	}
 }

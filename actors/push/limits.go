@@ -33,7 +33,7 @@ func newDeliveryLimits() *deliveryLimits {
 	return &deliveryLimits{now: time.Now, slowUntil: slow, running: map[protocol.UserID]int{}}
 }
 
-// start registers a running delivery; call end when it is over. If the delivery must wait, start returns a RetryLaterError.
+// start registers a running delivery; call end when it finishes. If the delivery must wait, start returns a RetryLaterError.
 func (l *deliveryLimits) start(user protocol.UserID, subscription protocol.AnyID) (end func(), err error) {
 	until, _ := l.slowUntil.Get(subscription) // zero if the endpoint is not slow
 	if wait := until.Sub(l.now()); wait > 0 {

@@ -88,7 +88,7 @@ func (s *State) checkAndChooseNode(ctx context.Context, recording *persistence.R
 	if err != nil {
 		return err
 	}
-	recording.Node = s.cfg.Recorders.RecordingNode(voiceNode.ID) // voiceNode, or our own node if voiceNode is gone
+	recording.Node = s.cfg.Recorders.RecordingNode(voiceNode.ID) // voiceNode, or our own node if voiceNode has left the cluster
 	return nil
 }
 

@@ -6,7 +6,7 @@
 //	connection actor - Send(reply) ---------+    (mutex)        +--> written when the send buffer has room
 //
 //	epoll loop --> read --> frames --> Handler.OnMessage
-//	clock -------> pings, and deadlines for slow or silent peers
+//	clock -------> pings, and deadlines for slow or unresponsive peers
 //
 // The package owns the file descriptor, the framing (RFC 6455), the outbound queue, the heartbeat and the closing
 // handshake. It knows no users, topics or operations, upgrades no HTTP requests, and keeps no written events.

@@ -78,7 +78,7 @@ func (p *Poller) newSocket(o Options) *Socket {
 	s := &Socket{
 		poller: p, handler: o.Handler, framing: o.Framing, fd: -1, lastWrite: longAgo, maxMessage: MaxSocketIOMessage,
 	}
-	if o.NoOffsets { // the Socket.IO client cannot resume, so events need not tell it where to resume
+	if o.NoOffsets { // the Socket.IO client cannot resume, so events need no offset to resume from
 		s.flags |= withoutOffsets
 	}
 	if o.Framing == Native {

@@ -186,7 +186,7 @@ func (a *activation[S]) reportMove() {
 	}
 }
 
-// release stops the activation because the actor moves to another node, or because it got no requests for a while
+// release stops the activation because the actor moves to another node, or because it got no requests for Kind.IdleAfter
 // (m.Idle). In the idle case a busy activation keeps running.
 func (a *activation[S]) release(m *cluster.Release) {
 	if m.Idle && a.isBusy() {

@@ -53,7 +53,7 @@ func (a *activation[S]) serve(r request) {
 		t.Caller = cmd.By()
 		repliesOnlySuccess := h.successReply() != nil // the handler is structural, and its reply says only "success"
 		if h.has(RunsOnce) || repliesOnlySuccess {
-			// t.Owner tells Postgres who writes. The handler's transaction stores this id, so that repeats are detected.
+			// t.Owner identifies the writer to Postgres. The handler's transaction stores this id, so that repeats are detected.
 			t.Owner.Command = int64(cmd.CommandID())
 		}
 		// A command can remove its own caller's permission, so authorize may refuse the repeat of a successful command.

@@ -44,7 +44,7 @@ func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotification
 }
 
 // updateNotificationSettings changes the notification settings. If the user now wants a notification for every message,
-// it tells the user's communities. Their channels may have been creating notifications only for mentions.
+// it notifies the user's communities. Their channels may have been creating notifications only for mentions.
 func (s *State) updateNotificationSettings(t turn.Turn, req protocol.UpdateNotificationSettings) (turn.Outcome, error) {
 	return turn.QueryThen(func(ctx context.Context) (protocol.NotificationSettings, error) {
 		return s.db.ChangeNotificationSettings(ctx, s.id, req, t.Now)

@@ -14,7 +14,7 @@ const (
 )
 
 type (
-	gracePeriodTimer struct{ end protocol.Instant } // the grace period that ends at this time is over
+	gracePeriodTimer struct{ end protocol.Instant } // the grace period that ends at this time has expired
 	presenceTimer    struct{}                       // publish whether the user is online
 )
 

@@ -183,7 +183,7 @@ func TestOfflineAfterFailover(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.newCommunity("Nest")
-	beat := &protocol.Heartbeat{Connect: protocol.Connect{Conn: protocol.ConnID{1}, Node: "n1"}}
+	heartbeat := &protocol.Heartbeat{Connect: protocol.Connect{Conn: protocol.ConnID{1}, Node: "n1"}}
 	parked := &protocol.Heartbeat{Connect: protocol.Connect{Conn: protocol.ConnID{2}, Node: "n1", Parked: true}}
 	for _, tt := range []struct {
 		name   string
@@ -193,7 +193,7 @@ func TestOfflineAfterFailover(t *testing.T) {
 		{"no disconnect", func() {}, 0},
 		{"the last disconnects", func() { w.disconnect(protocol.ConnID{1}) }, 1},
 		{"the last is parked", func() { w.run(w.s.heartbeat(w.turn(), parked)) }, 1},
-		{"another is connected", func() { w.disconnect(protocol.ConnID{3}); w.run(w.s.heartbeat(w.turn(), beat)) }, 0},
+		{"another is connected", func() { w.disconnect(protocol.ConnID{3}); w.run(w.s.heartbeat(w.turn(), heartbeat)) }, 0},
 	} {
 		w.activate(w.s.user.ID)
 		tt.do()

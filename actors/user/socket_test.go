@@ -122,8 +122,8 @@ func TestHeartbeat(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	conn, _ := w.connect("n1")
-	beat := &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1", Idle: true}}
-	r := w.run(w.s.heartbeat(w.turn(), beat))
+	heartbeat := &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1", Idle: true}}
+	r := w.run(w.s.heartbeat(w.turn(), heartbeat))
 	if c := r.reply.(*protocol.Connected); c.Version != w.s.roomsVersion || c.Topics != nil || len(r.timers)+len(r.asks) != 0 {
 		t.Errorf("heartbeat = %+v", r)
 	}
@@ -134,7 +134,7 @@ func TestHeartbeat(t *testing.T) {
 
 	t.Run("after a failover", func(t *testing.T) {
 		w.activate(w.s.user.ID)
-		r := w.run(w.s.heartbeat(w.turn(), beat))
+		r := w.run(w.s.heartbeat(w.turn(), heartbeat))
 		if len(w.s.sockets) != 1 || !w.s.online || len(r.timers) == 0 {
 			t.Errorf("the socket was not registered again: %+v", r)
 		}

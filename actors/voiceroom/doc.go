@@ -32,7 +32,7 @@
 // # Rights
 //
 // A token for the media server is valid for hours. So every reconciliation checks the rights and tickets of all
-// participants, and removes those who lost access. When a login ends, its tickets become invalid.
+// participants, and removes participants who lost access. When a login ends, its tickets become invalid.
 //
 // The media server blocks the microphones of users who are timed out or muted by a moderator. A mute lasts until the call ends.
 //

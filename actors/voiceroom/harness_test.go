@@ -49,10 +49,10 @@ type world struct {
 type mediaServer struct{ cannotList, cannotMute bool }
 
 var (
-	working    = mediaServer{}
-	notMuting  = mediaServer{cannotMute: true}
-	notListing = mediaServer{cannotList: true}
-	silent     = mediaServer{cannotList: true, cannotMute: true}
+	working       = mediaServer{}
+	notMuting     = mediaServer{cannotMute: true}
+	notListing    = mediaServer{cannotList: true}
+	notResponding = mediaServer{cannotList: true, cannotMute: true}
 )
 
 // setMutedCall is a call of SetMuted.

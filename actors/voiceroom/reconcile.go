@@ -221,7 +221,7 @@ func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stay
 	return nil
 }
 
-// addUsers adds the allowed users to the result, and returns those who have newly joined and so must leave any other call.
+// addUsers adds the allowed users to the result, and returns the users who have newly joined and so must leave any other call.
 func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.UserID]protocol.VoiceUser) (joined []protocol.UserID) {
 	r.connections, r.deafened = map[protocol.UserID]string{}, map[protocol.UserID]bool{}
 	for _, id := range users {

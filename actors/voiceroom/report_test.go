@@ -24,7 +24,7 @@ func TestReports(t *testing.T) {
 		t.Helper()
 		w.ask(&protocol.VoiceReport{HasLeft: true, Participant: participant(u, sid)})
 	}
-	w.setMedia(silent)
+	w.setMedia(notResponding)
 	w.ask(&protocol.VoiceHint{User: alice}) // a hint without HasJoined is no claim
 	reportJoined(bob, "PA_1")
 	w.wantEvent("voiceChannelUserJoined")
@@ -99,7 +99,7 @@ func TestClaims(t *testing.T) {
 	claim(alice)
 	wantUsersToStay(bob)
 
-	w.setMedia(silent)
+	w.setMedia(notResponding)
 	w.wantEvent("voiceChannelUserLeft")
 	claim(alice)
 	w.wantEvent("voiceChannelUserJoined")

@@ -33,7 +33,7 @@ func importCommand() *cli.Command {
 					Usage: "`file` with the JWT_REFRESH_SECRET of the old server: users stay logged in"}),
 			newFileImport("discord", "copy the JSON exports of DiscordChatExporter", "FILE.zip | FOLDER",
 				&cli.BoolFlag{Name: "public",
-					Usage: "let every member read the channels; otherwise only those can who wrote or reacted there"}),
+					Usage: "let every member read the channels; otherwise only users who wrote or reacted there can"}),
 			newFileImport("slack", "copy an export of a Slack workspace", "FILE.zip | FOLDER",
 				&cli.StringFlag{Name: "name", Usage: "`name` of the new community (default: from the name of the file)"}),
 			newFileImport("mattermost", "copy a bulk export of a Mattermost server", "FILE.zip | FOLDER | FILE.jsonl",

@@ -50,7 +50,7 @@ func openArgument(ctx context.Context, command *cli.Command) (job importer.Job, 
 	}
 	if command.Name == "discord" && !options.Public {
 		job.Notes = append(job.Notes, "The export does not say who could read a channel. "+
-			"So only those who wrote or reacted there can read it, and owners. With --public every member can.")
+			"So only users who wrote or reacted there can read it, and owners. With --public every member can.")
 	}
 	return job, func() { _ = source.Close() }, nil
 }

@@ -152,7 +152,7 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 	chores := append(jobs.Chores(s.db),
 		jobs.Chore{Name: "upload.expire", Schedule: everyMinute, Do: actorWork.ExpireUploads},
 		jobs.Chore{Name: "replay.expire", Schedule: everyMinute, Do: s.recorder.Expire},
-		jobs.Chore{Name: "file.gone", Schedule: everyMinute, Do: s.dispatcher.ContinueFileDeletions},
+		jobs.Chore{Name: "file.gone", Schedule: everyMinute, Do: s.dispatcher.ContinueFileDeletions}, // the name is stored in the database: do not rename it
 		jobs.Chore{Name: "message.expire", Schedule: everyHour, Do: actorWork.ExpireMessages},
 		jobs.Chore{Name: "account.erase", Schedule: everyMinute, Do: actorWork.EraseAccounts},
 		jobs.MeasureFiles(s.db, s.blobs, httpapi.MeasureFile)) // finds the width and height of images and videos

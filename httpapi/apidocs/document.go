@@ -239,7 +239,7 @@ func (d *document) parameter(f reflect.StructField) parameter {
 	if name == "" {
 		name, in = f.Tag.Get("query"), "query"
 	}
-	// The tag "parameter" tells the schema builder that the field cannot be null, unlike an optional field of a body.
+	// The tag "parameter" signals to the schema builder that the field cannot be null, unlike an optional field of a body.
 	f.Tag = reflect.StructTag(fmt.Sprintf(`json:%q rule:%q parameter:"true"`, name, f.Tag.Get("rule")))
 	f.Type = dereference(f.Type)
 	structSchema := d.schemas.of(reflect.StructOf([]reflect.StructField{f}), inRequest)

@@ -67,20 +67,20 @@ func Check(domain, directory string) error {
 func NewOrder(cfg OrderConfig) *Order {
 	usable := make(chan struct{})
 	o := &Order{cfg: cfg, usable: usable, markUsable: sync.OnceFunc(func() { close(usable) })}
-	silent := zap.NewNop() // onEvent logs what matters to operators
+	nopLogger := zap.NewNop() // onEvent logs what matters to operators
 	o.cache = certmagic.NewCache(certmagic.CacheOptions{
-		GetConfigForCert: func(certmagic.Certificate) (*certmagic.Config, error) { return o.magic, nil }, Logger: silent,
+		GetConfigForCert: func(certmagic.Certificate) (*certmagic.Config, error) { return o.magic, nil }, Logger: nopLogger,
 		RenewCheckInterval: cfg.CheckInterval,
 	})
 	o.magic = certmagic.New(o.cache, certmagic.Config{
-		Storage: cfg.Storage, Logger: silent, OnEvent: o.onEvent,
+		Storage: cfg.Storage, Logger: nopLogger, OnEvent: o.onEvent,
 		DefaultServerName: cfg.Domain,                                  // for clients that send no server name (SNI)
 		OCSP:              certmagic.OCSPConfig{DisableStapling: true}, // Let's Encrypt no longer supports OCSP
 	})
 	host, httpsPort := splitAddress(cfg.HTTPSAddress)
 	_, httpPort := splitAddress(cfg.HTTPAddress)
 	o.issuer = certmagic.NewACMEIssuer(o.magic, certmagic.ACMEIssuer{
-		CA: cfg.Directory, Agreed: true /* to the terms of the authority */, Logger: silent,
+		CA: cfg.Directory, Agreed: true /* to the terms of the authority */, Logger: nopLogger,
 		DisableHTTPChallenge: cfg.HTTPAddress == "", ListenHost: host,
 		AltHTTPPort: httpPort, AltTLSALPNPort: httpsPort, // the local ports for the challenges, instead of 80 and 443
 	})

@@ -49,7 +49,7 @@ var closeReasons = map[ws.StatusCode]string{
 // CloseReason returns the standard reason for a close code, and "" for codes that the server does not send.
 func CloseReason(code ws.StatusCode) string { return closeReasons[code] }
 
-// DrainReason returns a reason that tells the client how long to wait before it reconnects, such as {"retryAfterMs":1200}.
+// DrainReason returns a reason that says how long the client should wait before it reconnects, such as {"retryAfterMs":1200}.
 // A node that is about to stop sends it with CloseGoingAway, instead of the standard reason.
 func DrainReason(retryAfter time.Duration) string {
 	return `{"retryAfterMs":` + strconv.FormatInt(retryAfter.Milliseconds(), 10) + `}`

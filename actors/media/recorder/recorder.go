@@ -24,7 +24,7 @@ const (
 	startTimeout      = 20 * time.Second
 	readTimeout       = 10 * time.Second // for requests that do not cut a part out of a recording
 	cutTimeout        = 50 * time.Second // for requests that make a clip or open a download
-	sendReportTimeout = 5 * time.Second  // for telling a user's actor that a recording is ready or has ended
+	sendReportTimeout = 5 * time.Second  // for notifying a user's actor that a recording is ready or has ended
 
 	maxRequests = 16 // how many requests a recorder handles at the same time
 )
@@ -256,7 +256,7 @@ func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 	go r.sendReport(report)
 }
 
-// sendReport tells the user's actor that a recording is ready or has ended. It deletes a recording that has ended.
+// sendReport notifies the user's actor that a recording is ready or has ended. It deletes a recording that has ended.
 func (r *Recorder) sendReport(report *protocol.RecorderReport) {
 	rec := r.findRunning(report.Session)
 	if rec == nil { // the user's actor has stopped the recording itself

@@ -57,7 +57,7 @@ type recording struct {
 	*Buffer
 	notify func(Event)
 
-	finish   context.CancelCauseFunc // tells the recording to end: with an error, or normally with nil
+	finish   context.CancelCauseFunc // ends the recording: with an error, or normally with nil
 	ending   context.Context         // canceled by the first call of finish, whose argument is the cause
 	finished chan struct{}           // closed by sendEnd, when the recording has ended
 }

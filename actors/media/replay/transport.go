@@ -70,7 +70,7 @@ func (c *transportConverter) convert(input io.Reader, began time.Time) (*pending
 	for _, frame := range content.video {
 		s.addFrame(frame, began)
 	}
-	// Align audio with video: tell the clocks of both tracks that content.start happened at the same wall-clock time.
+	// Align audio with video: set the clocks of both tracks so that content.start is at the same wall-clock time.
 	var sameMoment time.Time // only the equality matters, not the value
 	s.videoClock.report(uint32(content.start), sameMoment)
 	s.audio.clock.report(uint32(content.start*fmp4.AudioRate/fmp4.VideoRate), sameMoment)

@@ -84,8 +84,8 @@ func TestSizeIsLimited(t *testing.T) {
 	}
 }
 
-// TestSilentNode: the others are described when one does not answer. Nodes with the same name are distinguished.
-func TestSilentNode(t *testing.T) {
+// TestUnresponsiveNode: the others are described when one does not answer. Nodes with the same name are distinguished.
+func TestUnresponsiveNode(t *testing.T) {
 	t.Parallel()
 	view := cluster.View{Members: []cluster.Member{{ID: "a", Name: "holm", Port: 1}, {ID: "b", Name: "holm", Port: 2}, {ID: "c", Name: "islet"}}}
 	running := &metrics.Stats{}

@@ -25,7 +25,7 @@ func Share(n *cluster.Node, read func() Stats) error {
 			return
 		}
 		reply := cluster.Replier(ctx) // a function that answers this request, even after the handler has returned
-		go func() {                   // reading the figures takes a while, and must not block the actor
+		go func() {                   // reading the figures is slow, and must not block the actor
 			text, err := json.Marshal(read())
 			reply(&protocol.Statistics{JSON: text}, err)
 		}()

@@ -29,7 +29,7 @@ func startStockProxy(t *testing.T, target *atomic.Pointer[node]) string {
 	t.Helper()
 	forward := func(upgrades bool) http.Handler {
 		return &httputil.ReverseProxy{
-			ErrorLog: log.New(io.Discard, "", 0), // the test stops the node for a while
+			ErrorLog: log.New(io.Discard, "", 0), // the test stops the node, and requests fail until it is back
 			Rewrite: func(p *httputil.ProxyRequest) {
 				p.SetURL(&url.URL{Scheme: "http", Host: target.Load().addr})
 				p.SetXForwarded()

@@ -125,7 +125,7 @@ func newViewer(t *testing.T, name string, n *node, scene *scene, token string) *
 func (v *viewer) receive(name string, payload json.RawMessage) {
 	eventShapes.add(name, payload)
 	if name == "userOnline" || name == "userOffline" {
-		return // other viewers connect meanwhile; no view shows presence
+		return // other viewers connect during the test; no view shows presence
 	}
 	v.mu.Lock()
 	v.events = append(v.events, receivedEvent{name, slices.Clone(payload)})

@@ -62,7 +62,7 @@ func (d *apiDiff) markRequestSchemas(v any, schemas map[string]any) {
 	}
 }
 
-// compare adds what the new description lacks. at is the position for messages. inRequest tells that the
+// compare adds what the new description lacks. at is the position for messages. inRequest means that the
 // value describes a request, where limits may only become wider.
 func (d *apiDiff) compare(was, is any, at string, inRequest bool) {
 	switch was := was.(type) {

@@ -143,7 +143,7 @@ func (c *resumingClient) applyUntilReaction(stream string) frame {
 	})
 }
 
-// gap is an event that tells a resumed client what it has to fetch.
+// gap is an event that lists what a resumed client has to fetch.
 type gap struct {
 	Messages, Changes []string // streams that lack messages, or other changes
 	Others            bool     // things outside of conversations
@@ -184,7 +184,7 @@ func (c *resumingClient) resume(n *node) (g gap, missed map[string][]string) {
 }
 
 // conversationAPI sends REST requests about conversations. It retries them, because the node that owns a
-// conversation may crash meanwhile.
+// conversation may crash during a request.
 type conversationAPI struct {
 	t            *testing.T
 	api          load.API
@@ -275,8 +275,8 @@ func (a *conversationAPI) changeConversation(stream string, ids []string) (event
 // is focused on one channel. While they are disconnected, every kind of change happens in channels and
 // direct messages. Some of these conversations were owned by the killed node.
 //
-// A resumed client either receives all events of a conversation once, or the gap event tells it to fetch
-// the conversation. The gap event also tells it to fetch everything else.
+// A resumed client either receives all events of a conversation once, or the gap event asks it to fetch
+// the conversation. The gap event also asks it to fetch everything else.
 func TestResumeChanges(t *testing.T) {
 	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 3)

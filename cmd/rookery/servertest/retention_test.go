@@ -27,7 +27,7 @@ func runJob(t *testing.T, db *pgxpool.Pool, kind string) {
 	})
 }
 
-// TestRetention deletes messages whose time is over, in a cluster of two nodes. Clients of both nodes receive the
+// TestRetention deletes expired messages, in a cluster of two nodes. Clients of both nodes receive the
 // deletions, and lists, pins, unread counts, searches and the storage of the author are right afterwards.
 func TestRetention(t *testing.T) {
 	t.Parallel()

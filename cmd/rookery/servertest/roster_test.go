@@ -10,7 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The list of a community with thousands of members has each of them once: those who are online at
+// The list of a community with thousands of members has each of them once: members who are online at
 // the top, and everybody by name below the heading of a group.
 func TestRosterOfManyMembers(t *testing.T) {
 	t.Parallel()

@@ -336,7 +336,7 @@ func (s *scene) addAttachments() {
 		"emoji.png", "image/png", "IMAGE", 0, 0, 0, "x", s.id("founder"), "CUSTOM_EMOJI", newID().String(), s.id("community")))
 }
 
-// addClip adds an empty replay clip that is attached to a message. The server has given up on its thumbnail.
+// addClip adds an empty replay clip that is attached to a message. The server has abandoned its thumbnail.
 func (s *scene) addClip(name, by, message string, public bool) {
 	file := s.setVar(name+"File", s.insertNew("file", "filename,mime_type,file_type,size,width,height,checksum,uploaded_by,user_id,resource_type,storage_path,thumbnail_tries",
 		name+".mp4", "video/mp4", "VIDEO", 0, 0, 0, "x", s.id(by), s.id(by), "REPLAY_CLIP", newID().String(), 5))

@@ -71,7 +71,7 @@ var sharedCluster = sync.OnceValue(func() *stage {
 
 // sharedStage returns a cluster of two nodes on which many tests run at the same time. A test may use it if
 // it changes only its own scenes and communities, counts nothing that other tests add to, and stops no node.
-// The test fails if a node logs an error meanwhile.
+// The test fails if a node logs an error while it runs.
 func sharedStage(t *testing.T) *stage {
 	t.Helper()
 	stage := sharedCluster()

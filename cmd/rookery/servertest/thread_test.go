@@ -19,7 +19,7 @@ func replyBody(parent, text string) map[string]any {
 }
 
 // TestThreads sends replies in a direct message group over Socket.IO and REST, on two nodes. All members
-// must receive the same events. The ack and an exception event tell why the server refuses a reply.
+// must receive the same events. The ack and an exception event say why the server refuses a reply.
 func TestThreads(t *testing.T) {
 	t.Parallel()
 	stage := sharedStage(t)

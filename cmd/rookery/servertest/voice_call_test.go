@@ -154,7 +154,7 @@ func (s *callScene) checkTokenRefused(name string, token protocol.VoiceToken) {
 // must follow from webhooks and requests.
 func TestVoiceCalls(t *testing.T) {
 	t.Parallel()
-	nodes := startCluster(t, pgtest.URL(t), 2, "--livekit-url", "", "--voice", "on", "--voice-look", "1h")
+	nodes := startCluster(t, pgtest.URL(t), 2, "--livekit-url", "", "--voice", "on", "--voice-reconcile-interval", "1h")
 	s := newCallScene(t, nodes)
 	t.Run("parts", func(t *testing.T) {
 		for name, part := range map[string]func(*callScene){
@@ -358,13 +358,13 @@ func (s *callScene) testMute() {
 	}
 	first, oldToken := alice.enterCall(s.t, "/api/livekit/token", lounge)
 	s.driver.expect("bob", "voiceChannelUserJoined", 1)
-	cb, heard, ended := audioCallbacks()
+	cb, received, ended := audioCallbacks()
 	bob.connectWithCallbacks(s.t, bob.token(s.t, "/api/livekit/token", lounge).Token, cb)
 	microphone, err := publishMicrophone(s.t, first)
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	awaitTrack(s.t, "bob receives alice's sound", heard, microphone)
+	awaitTrack(s.t, "bob receives alice's sound", received, microphone)
 	mute(true)
 	awaitTrack(s.t, "alice's sound ends", ended, microphone)
 
@@ -382,7 +382,7 @@ func (s *callScene) testMute() {
 	if microphone, err = publishMicrophone(s.t, third); err != nil {
 		s.t.Fatal(err)
 	}
-	awaitTrack(s.t, "bob receives alice's sound again", heard, microphone)
+	awaitTrack(s.t, "bob receives alice's sound again", received, microphone)
 }
 
 // testTimeout times a participant out in the community. The media server must refuse the microphone, also
@@ -393,13 +393,13 @@ func (s *callScene) testTimeout() {
 	timeout := "/api/moderation/timeout/" + s.owner.Community + "/" + alice.id
 	first, _ := alice.enterCall(s.t, "/api/livekit/token", lounge)
 	s.driver.expect("bob", "voiceChannelUserJoined", 1)
-	cb, heard, ended := audioCallbacks()
+	cb, received, ended := audioCallbacks()
 	bob.connectWithCallbacks(s.t, bob.token(s.t, "/api/livekit/token", lounge).Token, cb)
 	microphone, err := publishMicrophone(s.t, first)
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	awaitTrack(s.t, "bob receives alice's sound", heard, microphone)
+	awaitTrack(s.t, "bob receives alice's sound", received, microphone)
 	s.callAsOwner("POST", timeout, map[string]any{"durationSeconds": 600}, nil)
 	awaitTrack(s.t, "alice's sound ends", ended, microphone)
 	second, _ := alice.enterCall(s.t, "/api/livekit/token", lounge)
@@ -411,7 +411,7 @@ func (s *callScene) testTimeout() {
 	if microphone, err = publishMicrophone(s.t, second); err != nil {
 		s.t.Fatal(err)
 	}
-	awaitTrack(s.t, "bob receives alice's sound again", heard, microphone)
+	awaitTrack(s.t, "bob receives alice's sound again", received, microphone)
 }
 
 // testLogout ends login sessions of a participant. The server must disconnect the participant when the

@@ -188,17 +188,17 @@ func publishMicrophone(t *testing.T, r *lksdk.Room) (*lksdk.LocalTrackPublicatio
 	return pub, nil
 }
 
-// audioCallbacks returns callbacks for a participant, and two channels that they fill: heard gets the id of
+// audioCallbacks returns callbacks for a participant, and two channels that they fill: received gets the id of
 // each track whose first sound arrives, ended the id of each track that ends.
-func audioCallbacks() (cb *lksdk.RoomCallback, heard, ended chan string) {
-	cb, heard, ended = lksdk.NewRoomCallback(), make(chan string, 16), make(chan string, 16)
+func audioCallbacks() (cb *lksdk.RoomCallback, received, ended chan string) {
+	cb, received, ended = lksdk.NewRoomCallback(), make(chan string, 16), make(chan string, 16)
 	cb.OnTrackSubscribed = func(track *webrtc.TrackRemote, pub *lksdk.RemoteTrackPublication, _ *lksdk.RemoteParticipant) {
 		if _, _, err := track.ReadRTP(); err == nil {
-			heard <- pub.SID()
+			received <- pub.SID()
 		}
 	}
 	cb.OnTrackUnpublished = func(pub *lksdk.RemoteTrackPublication, _ *lksdk.RemoteParticipant) { ended <- pub.SID() }
-	return cb, heard, ended
+	return cb, received, ended
 }
 
 // awaitTrack waits until a channel of audioCallbacks returns the id of a track.

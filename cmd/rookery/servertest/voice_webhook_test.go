@@ -214,13 +214,13 @@ func TestVoiceExternal(t *testing.T) {
 
 // TestVoiceWebhookRetry makes the node unavailable for webhooks for ten seconds. The node does not poll the
 // media server, which must retry. Then the node shows who is in the call, and nobody who has left
-// meanwhile.
+// during the outage.
 func TestVoiceWebhookRetry(t *testing.T) {
 	t.Parallel()
 	webhooks, webhookURL := startWebhookProxy(t)
 	webhooks.unavailableUntil = untilFirstReport
 	_, _, flags := startLiveKit(t, webhookURL, binary, "sfu")
-	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--voice-look", "1h")...)
+	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--voice-reconcile-interval", "1h")...)
 	webhooks.setTarget(n.url() + reportPath)
 	s := newCallScene(t, []*node{n})
 	alice, bob, carol := s.addUser("alice", 0), s.addUser("bob", 0), s.addUser("carol", 0)

@@ -37,7 +37,7 @@ func (i *Init) Bytes() []byte {
 	for _, t := range tracks {
 		trackDefaults = append(trackDefaults, box(&mp4.Trex{TrackID: t.number, DefaultSampleDescriptionIndex: 1}))
 	}
-	mvex := box(&mp4.Mvex{}, trackDefaults...) // tells players that the samples are in media segments, and not in this one
+	mvex := box(&mp4.Mvex{}, trackDefaults...) // declares that the samples are in media segments, and not in this one
 	moov := movie(tracks, 0 /* duration */, 0 /* dataOffset */, mvex)
 	const mainStandard, version, allStandards = "iso6", "\x00\x00\x00\x00", "iso6" + "mp41" + "dash" + "hlsf"
 	return append(rawBox("ftyp", []byte(mainStandard+version+allStandards)), moov...)

@@ -116,11 +116,11 @@ func (r *placeReader) addConversation() error {
 		c.Name = r.place.channel.Name
 	}
 	if len(c.Members) == 1 { // the other user never wrote or reacted; the channel is usually named after that user
-		silent := importer.User{Key: "silent/" + c.Key, Username: r.place.channel.Name}
-		if err := r.out.Add(location, silent); err != nil {
+		otherUser := importer.User{Key: "silent/" + c.Key, Username: r.place.channel.Name}
+		if err := r.out.Add(location, otherUser); err != nil {
 			return err
 		}
-		c.Members = append(c.Members, silent.Key)
+		c.Members = append(c.Members, otherUser.Key)
 	}
 	if len(c.Members) == 0 {
 		return nil // without members, nobody would be able to read the conversation
