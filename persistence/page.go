@@ -64,7 +64,8 @@ func buildPage(rows pgx.Rows, listName string, in protocol.Place, limit int, rev
 	const usualMessageBytes = 1024
 	page := &StoredPage{}
 	var row messageScan
-	var messages [][]byte // JSON
+	buffer := make([]byte, 0, limit*usualMessageBytes)
+	messages := make([][]byte, 0, limit) // parts of buffer: the JSON of each message, after a comma
 	var lastSeq int64
 	_, err := pgx.ForEachRow(rows, row.targets(), func() error {
 		page.includeSeq(row.m.Seq)
@@ -72,8 +73,9 @@ func buildPage(rows pgx.Rows, listName string, in protocol.Place, limit int, rev
 			page.More = true
 			return nil
 		}
-		messages = append(messages, row.appendJSON(make([]byte, 0, usualMessageBytes)))
-		lastSeq = row.m.Seq
+		start := len(buffer)
+		buffer = row.appendJSON(append(buffer, ','))
+		messages, lastSeq = append(messages, buffer[start:]), row.m.Seq
 		return nil
 	})
 	if err != nil {
@@ -86,7 +88,11 @@ func buildPage(rows pgx.Rows, listName string, in protocol.Place, limit int, rev
 	if page.More {
 		token = `,"continuationToken":"` + protocol.Cursor{In: in, Seq: lastSeq}.Token() + `"`
 	}
-	page.Text = slices.Concat([]byte(`{"`+listName+`":[`), bytes.Join(messages, []byte(",")), []byte(`]`+token+`}`))
+	if len(messages) > 0 {
+		messages[0] = messages[0][1:] // without its comma
+	}
+	parts := slices.Concat([][]byte{[]byte(`{"` + listName + `":[`)}, messages, [][]byte{[]byte(`]` + token + `}`)})
+	page.Text = bytes.Join(parts, nil)
 	return page, nil
 }
 
