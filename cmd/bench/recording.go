@@ -53,7 +53,7 @@ func recording(ctx context.Context, s *setup) {
 	defer cancel()
 	channel := newID() // a voice channel, at the end of the community's list
 	s.execute(ctx, `INSERT INTO channel (id, community_id, name, type, is_private, position)
-		VALUES ($1, $2, 'recorded', 'VOICE', false, 99)`, channel, s.community)
+		VALUES ($1, $2, $3, 'VOICE', false, 99)`, channel, s.community, "recorded-"+channel)
 	var screens []screen
 	for _, u := range s.users[:screenCount] {
 		shared := shareScreen(ctx, &sending, client.API{Base: "http://" + server.addr}.WithToken(u.token), channel)

@@ -50,8 +50,11 @@ func word(rank int) string {
 
 // searches measures the latency of searches.
 func searches(ctx context.Context, s *setup) {
-	progress("search: storing messages")
-	private := s.insertSearchMessages(ctx)
+	if s.searchedPrivate == "" { // --runs and --compare repeat the searches in the same messages
+		progress("search: storing messages")
+		s.searchedPrivate = s.insertSearchMessages(ctx)
+	}
+	private := s.searchedPrivate
 	server := s.startServer(ctx)
 	defer server.stop()
 	s.waitForIndex(ctx)

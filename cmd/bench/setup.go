@@ -47,6 +47,7 @@ type setup struct {
 	plainSQLChannels []string     // ids of channels without members, into which bench inserts messages with plain SQL
 	historyChannel   string       // id of the channel with the long history
 	hasHistory       bool         // the long history is stored
+	searchedPrivate  string       // id of the private channel of the searches; empty until their messages are stored
 	generalMessages  int          // how many messages failover.go has sent to generalChannel; used to number them
 	targetMessages   int          // the flag --messages: the number of messages to import, or to store as history
 	results          *resultTable // of the build that is being measured
