@@ -247,6 +247,9 @@ func (w *recordWriter) addConversation(location string, c Conversation) {
 	isGroup := len(members) > 2       // even if the import leaves out some of them
 	members = slices.DeleteFunc(members,
 		func(m Key) bool { return !w.mayJoin(location, kindConversationMember, w.idOf("app_user", m)) })
+	members = slices.CompactFunc(members, func(a, b Key) bool { // one account may have claimed both placeholders
+		return a != "" && b != "" && *w.optionalID("app_user", a) == *w.optionalID("app_user", b)
+	})
 	id := w.idOf("direct_message_group", c.Key)
 	// The server finds the conversation of two users by two columns: the lower and the higher user id.
 	// If one of the users may not join, both columns stay NULL. Their future messages then go to a new conversation.

@@ -84,6 +84,24 @@ func TestMembershipAfterClaim(t *testing.T) {
 	}
 }
 
+// A conversation between two placeholders that one account has claimed becomes a conversation of this account with itself.
+func TestConversationOfOneAccount(t *testing.T) {
+	t.Parallel()
+	to := newTargetWithOwner(t)
+	records := []importer.Record{importer.User{Key: "work", Username: "mia"}, importer.User{Key: "home", Username: "mia2"}}
+	run(t, to, &export{records: records})
+	if _, err := to.DB.Pool().Exec(t.Context(), `
+		WITH account AS (INSERT INTO app_user (id, username, password_hash) VALUES (gen_random_uuid(), 'mia', '') RETURNING id)
+		INSERT INTO import_row (kind, id, run_id, foreign_id) SELECT 'claimed placeholder', p.id, 0, a.id::text FROM app_user p, account a WHERE p.placeholder`); err != nil {
+		t.Fatal(err)
+	}
+	run(t, to, &export{records: append(records, importer.Conversation{Key: "d", Members: []importer.Key{"work", "home"}})})
+	got := list(t, to.DB, `SELECT u.username FROM direct_message_group_member m JOIN app_user u ON u.id = m.user_id`)
+	if !slices.Equal(got, []string{"mia"}) {
+		t.Errorf("members: %q", got)
+	}
+}
+
 // TestManyMentions: everything behind the last possible mention stays visible as text.
 func TestManyMentions(t *testing.T) {
 	t.Parallel()
