@@ -18,7 +18,6 @@
 //     stores the bytes.
 //   - The storage, a directory or a bucket, has the content of files. Postgres has a row for each file.
 //   - A signed link is the URL of a file for one user. It works without a token until it expires.
-//   - A socket is an open websocket of a client.
 //   - An exchange, x in the code, is an HTTP request and its response. It contains an operationCall, c: a call of an
 //     operation by an HTTP request or a socket. x.caller and c.caller are the user who calls; zero if nobody is logged
 //     in. x.s is the Server, x.r the request and x.w the response writer.
@@ -37,8 +36,9 @@
 //  3. The handler of the route passes the operation to Config.Do, which asks the actor of the channel.
 //  4. writeReply encodes the reply. If a step returns an error, exchange.fail writes that instead.
 //
-// Clients with a socket call most operations without this package. Only login operations and those with strict rate
-// limits pass through Server.Call. ServeHTTP and Call both fill in an operationCall and then run the same functions.
+// Clients with a socket (an open websocket) call most operations without this package. Only login operations and those
+// with strict rate limits pass through Server.Call. ServeHTTP and Call both fill in an operationCall and then run the
+// same functions, which know nothing of HTTP. They are in this package because they share its rate limiter.
 //
 // # Concurrency
 //

@@ -56,7 +56,8 @@
 //
 // A change that other nodes must acknowledge, such as a lost right, has a number (Owner.Change). The number stays in the
 // database until they all have acknowledged it, so that the next owner can publish the change again after a crash.
-// Such outboxes stay tables instead of jobs while nodes of the previous release write them: jobs would be a second path.
+// Such an outbox exists for changes, for deleted files and for deleted accounts. Nodes of the previous release write and
+// read all three, so jobs could only be a second path beside them.
 //
 // # Concurrency
 //

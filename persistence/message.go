@@ -92,7 +92,7 @@ var (
 	selectMessages       = query(`SELECT ` + messageColumns + messageTable + ` WHERE m.id = ANY ($1) AND m.deleted_at IS NULL AND ` + threadVisible)
 	selectPlaceOfMessage = query(`SELECT channel_id, direct_message_group_id FROM message WHERE id = $1`)
 
-	// selectChannelSettings returns a protocol.ChannelSettings. The column "false" fills its field Missing.
+	// selectChannelSettings returns a protocol.ChannelSettings. The column "false" fills its field NotFound.
 	selectChannelSettings = query(`
 		SELECT community_id, slowmode_seconds, is_private, false, type = 'VOICE' FROM channel WHERE id = $1 AND deleted_at IS NULL`)
 
@@ -163,7 +163,7 @@ func (l *Log) queue(b *pgx.Batch, in protocol.Place, scope LogScope) {
 
 // ChannelLog reads the settings and the newest messages of a channel in one round trip.
 func (db *DB) ChannelLog(ctx context.Context, channel protocol.ChannelID, scope LogScope) (protocol.ChannelSettings, *Log, error) {
-	settings, log := protocol.ChannelSettings{Missing: true}, &Log{} // Missing stays true if there is no such channel
+	settings, log := protocol.ChannelSettings{NotFound: true}, &Log{} // NotFound stays true if there is no such channel
 	b := &pgx.Batch{}
 	queueRow(b, &settings, selectChannelSettings, channel)
 	log.queue(b, protocol.InChannel(channel), scope)

@@ -183,7 +183,7 @@ func TestChannelLogOfNoChannel(t *testing.T) {
 	t.Parallel()
 	m := newMessages(t)
 	settings, log, err := m.db.ChannelLog(t.Context(), protocol.ChannelID{9}, persistence.LogScope{MaxMessages: 10, MaxRecentSends: 10, Now: 1})
-	if err != nil || !settings.Missing || log.LastSeq != 0 || len(log.Messages) != 0 {
+	if err != nil || !settings.NotFound || log.LastSeq != 0 || len(log.Messages) != 0 {
 		t.Errorf("%+v %v", log, err)
 	}
 	for name, err := range map[string]error{

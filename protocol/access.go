@@ -23,7 +23,7 @@ type ChannelSettings struct {
 	Community CommunityID `json:"c"`
 	Slowmode  int         `json:"s"` // seconds between two messages of a user; 0: no limit
 	Private   bool        `json:"p"`
-	Missing   bool        `json:"x"` // the channel is deleted or never existed
+	NotFound  bool        `json:"x"` // the channel is deleted or never existed
 	Voice     bool        `json:"v"` // a voice channel
 }
 

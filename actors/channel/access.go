@@ -63,7 +63,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	switch {
 	case t.Caller.Owner:
 		return turn.Allow
-	case s.settings.Missing: // the channel is deleted or never existed
+	case s.settings.NotFound: // the channel is deleted or never existed
 		return turn.Deny
 	}
 	if a := s.access.get(user, t.Now); a != nil {
@@ -82,7 +82,7 @@ func (s *State) newAccessAsk(user protocol.UserID) turn.Ask {
 }
 
 // withAccess calls next once the cache has the permissions of all given users, and asks the community for missing ones.
-// If the channel is deleted (settings.Missing), it calls next at once.
+// If the channel is deleted (settings.NotFound), it calls next at once.
 func (s *State) withAccess(t turn.Turn, users []protocol.UserID, next turn.Continuation) (turn.Outcome, error) {
 	var unknown []protocol.UserID
 	var asks []turn.Ask
@@ -91,7 +91,7 @@ func (s *State) withAccess(t turn.Turn, users []protocol.UserID, next turn.Conti
 			unknown, asks = append(unknown, u), append(asks, s.newAccessAsk(u))
 		}
 	}
-	if s.settings.Missing || len(asks) == 0 {
+	if s.settings.NotFound || len(asks) == 0 {
 		return next(t)
 	}
 	return turn.Outcome{Asks: asks, OnAnswers: func(t turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
@@ -115,9 +115,9 @@ func (s *State) storeAccess(t turn.Turn, user protocol.UserID, reply any) {
 		return
 	}
 	switch {
-	case access.Settings.Missing:
+	case access.Settings.NotFound:
 		s.markDeleted()
-	case !s.settings.Missing: // a deleted channel stays deleted
+	case !s.settings.NotFound: // a deleted channel stays deleted
 		s.settings = access.Settings
 	}
 }
@@ -125,7 +125,7 @@ func (s *State) storeAccess(t turn.Turn, user protocol.UserID, reply any) {
 // accessChanged drops outdated permissions and stores new settings. The reply acknowledges the change to the community.
 func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outcome, error) {
 	s.access.invalidate(m)
-	if m.Settings != nil && !s.settings.Missing { // a deleted channel stays deleted
+	if m.Settings != nil && !s.settings.NotFound { // a deleted channel stays deleted
 		s.settings = *m.Settings
 	}
 	if m.Deleted {
@@ -135,7 +135,7 @@ func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outc
 }
 
 func (s *State) markDeleted() {
-	s.settings.Missing = true
+	s.settings.NotFound = true
 	clear(s.access.users)
 	s.conversation.Clear()
 }
@@ -146,7 +146,7 @@ var errNoChannel = protocol.NotFound("Channel not found")
 
 // CheckExists returns an error if there is no such channel. Only instance owners see this error: authorize refuses all others.
 func (s *State) CheckExists() error {
-	if s.settings.Missing {
+	if s.settings.NotFound {
 		return errNoChannel
 	}
 	return nil
@@ -159,7 +159,7 @@ func (s *State) CheckStillAllowed(c protocol.Caller, needs protocol.Action) erro
 	}
 	a := s.access.users[c.UserID]
 	switch {
-	case s.settings.Missing:
+	case s.settings.NotFound:
 		return protocol.ErrForbidden
 	case a == nil: // invalidated in the meantime
 		return protocol.ErrUnavailable // the client repeats the request, and authorize asks the community

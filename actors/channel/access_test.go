@@ -118,9 +118,9 @@ func TestMissingChannel(t *testing.T) {
 		t.Fatal(err)
 	}
 	unknown := newStateWithoutDB(protocol.ChannelSettings{})
-	unknown.storeAccess(turn.Turn{}, alice, &protocol.Access{Settings: protocol.ChannelSettings{Missing: true}})
+	unknown.storeAccess(turn.Turn{}, alice, &protocol.Access{Settings: protocol.ChannelSettings{NotFound: true}})
 	for name, s := range map[string]*State{
-		"never existed": newStateWithoutDB(protocol.ChannelSettings{Missing: true}), "deleted": deleted, "unknown to its community": unknown,
+		"never existed": newStateWithoutDB(protocol.ChannelSettings{NotFound: true}), "deleted": deleted, "unknown to its community": unknown,
 	} {
 		op := &protocol.MessageList.Operation
 		if v := s.authorize(turn.Turn{Caller: by(alice)}, op); v.Allowed || v.Ask != nil {

@@ -40,7 +40,7 @@ func TestClipTarget(t *testing.T) {
 		"owner and member":                  {access: protocol.Access{Member: true, TimeoutUntil: 20_000}, owner: true},
 		"owner and member, private channel": {access: protocol.Access{Member: true}, private: true, owner: true},
 	} {
-		s := newStateWithoutDB(protocol.ChannelSettings{Private: c.private, Missing: c.missing})
+		s := newStateWithoutDB(protocol.ChannelSettings{Private: c.private, NotFound: c.missing})
 		a := c.access
 		s.access.put(10_000, alice, &a)
 		out, err := s.checkClipTarget(turn.Turn{Now: 10_000}, &protocol.CheckClipTarget{User: alice, Owner: c.owner})
@@ -83,7 +83,7 @@ func TestClipTargetOfUnknownUser(t *testing.T) {
 	}
 	deleted := newStateWithoutDB(protocol.ChannelSettings{})
 	out, _ = deleted.checkClipTarget(turn.Turn{}, &protocol.CheckClipTarget{User: alice})
-	if _, err := out.OnAnswers(turn.Turn{}, []turn.Answer{{Reply: &protocol.Access{Settings: protocol.ChannelSettings{Missing: true}}}}); !errors.Is(err, protocol.ErrNoClipChannel) {
+	if _, err := out.OnAnswers(turn.Turn{}, []turn.Answer{{Reply: &protocol.Access{Settings: protocol.ChannelSettings{NotFound: true}}}}); !errors.Is(err, protocol.ErrNoClipChannel) {
 		t.Errorf("the community does not know the channel: %v", err)
 	}
 }

@@ -104,7 +104,7 @@ func (s *State) checkVoice(t turn.Turn, request *protocol.CheckVoice) (turn.Outc
 	ordinaryUsers := slices.DeleteFunc(slices.Clone(request.Users), isInstanceOwner)
 	return s.withAccess(t, ordinaryUsers, func(turn.Turn) (turn.Outcome, error) { // runs once their permissions are cached
 		allowed := &protocol.VoiceAllowed{}
-		if s.settings.Missing || !s.settings.Voice { // a deleted channel or a text channel: nobody is allowed
+		if s.settings.NotFound || !s.settings.Voice { // a deleted channel or a text channel: nobody is allowed
 			return turn.Outcome{Reply: allowed}, nil
 		}
 		for _, u := range request.Users {
@@ -160,7 +160,7 @@ func (s *State) postClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 func (s *State) runAsPoster(t turn.Turn, user protocol.Caller, run turn.Continuation) (turn.Outcome, error) {
 	return s.withAccess(t, []protocol.UserID{user.UserID}, func(t turn.Turn) (turn.Outcome, error) {
 		t.Caller = user
-		if s.settings.Missing {
+		if s.settings.NotFound {
 			return turn.Outcome{}, protocol.ErrNoClipChannel
 		}
 		access := s.access.users[user.UserID]

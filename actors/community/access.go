@@ -11,7 +11,7 @@ import (
 
 const (
 	// maxRefusedUsers bounds State.refusedUsers, the users whom channels may have cached as "not a member". When one of them
-	// joins, the community tells the channels. A user evicted from the list stays refused until that cache expires (10 s).
+	// joins, the community notifies the channels. A user evicted from the list stays refused until that cache expires (10 s).
 	maxRefusedUsers = 4096
 	// invalidationTimeout is how long a channel may take to acknowledge. Another node may have to load it first.
 	invalidationTimeout = 15 * time.Second
@@ -23,7 +23,7 @@ var allUsers []protocol.UserID
 // answerAccess answers a channel that asks what a user may do in it, and records that the channel caches the answer.
 func (s *State) answerAccess(t turn.Turn, m *protocol.AskAccess) (turn.Outcome, error) {
 	access := s.access(t.Now, m)
-	if channelExists := !access.Settings.Missing; channelExists {
+	if channelExists := !access.Settings.NotFound; channelExists {
 		s.cachingChannels[m.Channel] = access.Version // the channel now caches rights of this version
 	}
 	if !access.Member { // the channel will cache a refusal
@@ -40,7 +40,7 @@ func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Acc
 	}
 	c, ok := s.channelByID(m.Channel)
 	if !ok {
-		access.Settings = protocol.ChannelSettings{Community: s.id, Missing: true}
+		access.Settings = protocol.ChannelSettings{Community: s.id, NotFound: true}
 		return access
 	}
 	access.Settings = *s.channelSettings(c)

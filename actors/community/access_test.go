@@ -21,13 +21,13 @@ func TestAccess(t *testing.T) {
 	general := w.s.channels[0].ID
 
 	a := w.askAccess(general, member)
-	if a.Actions != memberActions || !a.Member || a.Settings.Missing || a.Settings.Community != w.s.id || a.Version != w.s.accessVersion {
+	if a.Actions != memberActions || !a.Member || a.Settings.NotFound || a.Settings.Community != w.s.id || a.Version != w.s.accessVersion {
 		t.Errorf("member: %+v", a)
 	}
 	if a := w.askAccess(general, outsider); a.Actions != 0 || a.Member {
 		t.Errorf("outsider: %+v", a)
 	}
-	if a := w.askAccess(newChannelID(), member); !a.Settings.Missing || a.Actions != 0 {
+	if a := w.askAccess(newChannelID(), member); !a.Settings.NotFound || a.Actions != 0 {
 		t.Errorf("unknown channel: %+v", a)
 	}
 

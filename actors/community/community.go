@@ -19,7 +19,7 @@ func (s *State) getCommunity(turn.Turn, protocol.GetCommunity) (turn.Outcome, er
 
 // createCommunity stores a new community and makes the caller its first member and admin.
 func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn.Outcome, error) {
-	if exists := !s.missing; exists {
+	if exists := !s.notFound; exists {
 		if isRetry := s.roster.has(t.Caller.UserID); isRetry { // the first attempt has made the caller a member
 			return s.joinRoomsThenReply(t.Caller.UserID, new(s.row)), nil
 		}
@@ -108,7 +108,7 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 
 // deleteCommunity marks the community as deleted; its content is deleted later. It serves two operations, hence Req.
 func deleteCommunity[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error) {
-	if s.missing { // State.authorize usually checks this, but it does not run for the operation CommunityDeleteByAdmin
+	if s.notFound { // State.authorize usually checks this, but it does not run for the operation CommunityDeleteByAdmin
 		return turn.Outcome{}, errNoCommunity
 	}
 	row := s.row

@@ -194,7 +194,7 @@ func TestDeleteCommunity(t *testing.T) {
 			t.Errorf("sockets remain in %v", topic)
 		}
 	}
-	if !w.s.missing || w.s.authorize(w.turn(admin), &protocol.CommunityGet.Operation).Allowed {
+	if !w.s.notFound || w.s.authorize(w.turn(admin), &protocol.CommunityGet.Operation).Allowed {
 		t.Error("the state still contains the community")
 	}
 	wantError(t, w.run(deleteCommunity(w.s, w.turn(admin), protocol.RemoveCommunity{ID: id})).err, errNoCommunity)

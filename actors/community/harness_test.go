@@ -165,7 +165,7 @@ type snapshot struct {
 
 func (s *State) snapshot() snapshot {
 	v := snapshot{
-		Missing: s.missing, Row: s.row, Channels: slices.Clone(s.channels), Roles: slices.Clone(s.roles),
+		Missing: s.notFound, Row: s.row, Channels: slices.Clone(s.channels), Roles: slices.Clone(s.roles),
 		Members: map[protocol.UserID][]protocol.RoleID{}, Actions: map[protocol.UserID]protocol.ActionSet{},
 		Private: map[protocol.ChannelID][]string{}, Owners: s.instanceOwners, Timeouts: s.timeouts,
 	}

@@ -24,7 +24,7 @@ var (
 // public, the user is also stored as its member, in order to keep access if the channel becomes private later.
 func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, error) {
 	switch {
-	case s.missing: // the community does not exist
+	case s.notFound: // the community does not exist
 		return turn.Outcome{}, errNoUserOrCommunity
 	case s.roster.has(req.UserID):
 		return s.addExistingMember(req)

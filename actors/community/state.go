@@ -25,7 +25,7 @@ type State struct {
 	id protocol.CommunityID
 
 	// These fields mirror what Postgres stores.
-	missing        bool // not created yet, or deleted
+	notFound       bool // not created yet, or deleted
 	row            protocol.Community
 	channels       []protocol.Channel // in the order in which clients show them
 	roles          []protocol.Role    // oldest first
@@ -76,9 +76,9 @@ func load(ctx context.Context, db *persistence.DB, id protocol.CommunityID, t tu
 
 // setRows replaces the part of the state that comes from Postgres.
 func (s *State) setRows(rows persistence.CommunityRows) {
-	s.missing = rows.Community == nil
+	s.notFound = rows.Community == nil
 	s.row = protocol.Community{}
-	if !s.missing {
+	if !s.notFound {
 		s.row = *rows.Community
 	}
 	s.channels, s.roles = rows.Channels, rows.Roles
@@ -117,7 +117,7 @@ func (s *State) actions(user protocol.UserID, isInstanceOwner bool) protocol.Act
 // authorize reports whether the caller's roles allow an operation. Package turn calls it before the handler, unless the
 // operation needs no permission or an instance-wide one. Access to private channels is left to the handlers.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
-	if s.missing && t.Caller.Owner { // other callers are refused below, and do not learn that the community is missing
+	if s.notFound && t.Caller.Owner { // other callers are refused below, and do not learn that the community is missing
 		return turn.Verdict{Err: errNoCommunity}
 	}
 	return turn.Verdict{Allowed: s.actions(t.Caller.UserID, t.Caller.Owner).Has(op.Permission)}

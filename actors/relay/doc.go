@@ -47,6 +47,9 @@
 // published but did not store (failover.go). A relay that may have lost events aborts all its sockets: the clients
 // reconnect and fetch the current state.
 //
+// A conversation sends its events to every node. Leaving out nodes without readers saves at most 4 % on three nodes, and
+// each login would have to wait until the owners know its node.
+//
 // # Concurrency
 //
 // The front and the shards are actors: their state is touched only while they handle a message. Any goroutine may call

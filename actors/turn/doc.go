@@ -42,6 +42,8 @@
 //     option RunsOnce, Postgres has stored the id of the command together with its effect. The new activation finds
 //     the id and replies with success (successIfStored) or the present state. Other commands may run again.
 //
+// A client that repeats a message creates a new command, so package conversation also compares the client's nonce.
+//
 // # Changes that others must acknowledge
 //
 // Some changes, such as the removal of a member, take effect only when other actors and nodes know about them. The

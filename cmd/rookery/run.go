@@ -10,6 +10,7 @@ import (
 
 	"github.com/urfave/cli/v3"
 
+	"github.com/rookery-chat/rookery/cmd/rookery/garbage"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/embedded"
 	"github.com/rookery-chat/rookery/persistence/jobs"
@@ -69,7 +70,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	}
 	if os.Getenv("GOGC") == "" { // tune the garbage collector to the load, unless the operator has configured it
 		countOpenSockets := func() int { return s.socketPoller.Stats().Open }
-		go governGarbage(ctx, countOpenSockets)
+		go garbage.Govern(ctx, countOpenSockets)
 	}
 	httpsListeners, err := https.start(db)
 	if err != nil {

@@ -84,7 +84,7 @@ func (s *Server) APIURL() string {
 	return s.api
 }
 
-// ChildPID returns the process id of the child; 0: there is none.
+// ChildPID returns the process id of the child; 0: there is none. Tests use it to kill the child.
 func (s *Server) ChildPID() int {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -1,4 +1,4 @@
-package main
+package garbage
 
 import (
 	"context"
@@ -18,12 +18,12 @@ const (
 	calmGrowthPercent = 15 // a calm server releases memory again when it has grown this much since the last release
 )
 
-// governGarbage lets the server spend memory while it is busy, and return the memory to the system when it is calm. It
+// Govern lets the server spend memory while it is busy, and return the memory to the system when it is calm. It
 // runs until ctx ends. sockets returns the number of open connections. Do not run it if the operator has set GOGC.
 //
 // A connection storm does not count as being busy. With highGOGC, the data of the new connections would be scattered
 // among so much garbage that each connection would occupy 50 % more memory for as long as it is open.
-func governGarbage(ctx context.Context, sockets func() int) {
+func Govern(ctx context.Context, sockets func() int) {
 	formerGOGC := debug.SetGCPercent(lowGOGC)
 	defer debug.SetGCPercent(formerGOGC)
 	ticker := time.NewTicker(governPeriod)
