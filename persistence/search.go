@@ -35,7 +35,7 @@ const (
 	minUnindexedShare   = 4096    // but the limit for one conversation is never lower than this
 	maxChangedRows      = 20_000  // messages to read that have changed since they were indexed
 	maxCandidateRows    = 30_000  // candidates to read
-	candidatesPerRead   = 128     // candidates of each segment that one query reads
+	candidatesPerRead   = 128     // most candidates of each segment that one query reads
 	segmentsPerRead     = 64      // segments that one query reads
 )
 

@@ -87,17 +87,17 @@ func (seg *segment) shardOf(term fulltext.Term) shardKey {
 // findCandidates reads the shards that have the terms of the query, and sets the candidates of the segments.
 func (s *search) findCandidates(ctx context.Context, batch []segment) error {
 	shards := map[shardKey][]byte{}
-	for _, seg := range batch {
-		for _, term := range slices.Concat(seg.terms.required, seg.terms.wholeWords) {
-			shards[seg.shardOf(term)] = []byte{0} // encodes a shard with 0 terms, in case the query below finds no row
-		}
-	}
 	var conversations []protocol.AnyID
 	var firstSeqs []int64
 	var numbers []int32
-	for key := range shards {
-		conversations, firstSeqs = append(conversations, key.segment.conversation), append(firstSeqs, key.segment.seq)
-		numbers = append(numbers, int32(key.number))
+	for _, seg := range batch {
+		for _, term := range slices.Concat(seg.terms.required, seg.terms.wholeWords) {
+			if key := seg.shardOf(term); shards[key] == nil {
+				shards[key] = []byte{0} // encodes a shard with 0 terms, in case the query below finds no row
+				conversations, firstSeqs = append(conversations, seg.conversation), append(firstSeqs, seg.firstSeq)
+				numbers = append(numbers, int32(key.number))
+			}
+		}
 	}
 	rows, _ := s.tx.Query(ctx, selectSearchShards, conversations, firstSeqs, numbers) // ForEachRow returns the error
 	var key shardKey
@@ -135,45 +135,47 @@ func (seg *segment) setCandidates(shards map[shardKey][]byte) error {
 	return nil
 }
 
-// readCandidates reads the candidates of the segments, and compares them with the query. Each round reads a few
-// candidates of each segment, until none of the remaining ones can be among the results.
+// readCandidates reads the candidates of the segments, and compares them with the query. Each round reads the newest
+// candidates of each segment, until none of the remaining ones can be among the results. The first round reads only a
+// few, because a frequent word has enough matches among them. Each further round reads twice as many.
 func (s *search) readCandidates(ctx context.Context, batch []segment) error {
-	for {
-		next := map[messageKey]*candidates{} // the messages to read, with the set from which each was taken
+	const spare = 4 // some candidates will not match
+	for perSet := min(s.wanted/len(batch)+spare, candidatesPerRead); ; perSet = min(2*perSet, candidatesPerRead) {
+		round := candidateRound{perSet: perSet, takenFrom: map[messageKey]*candidates{}}
 		for i := range batch {
-			s.takeCandidates(next, &batch[i], &batch[i].whole, fulltext.WholeMatch)
-			s.takeCandidates(next, &batch[i], &batch[i].part, fulltext.PartMatch)
+			s.takeCandidates(&round, &batch[i], &batch[i].whole, fulltext.WholeMatch)
+			s.takeCandidates(&round, &batch[i], &batch[i].part, fulltext.PartMatch)
 		}
-		if len(next) == 0 || s.limitReached() {
+		if len(round.seqs) == 0 || s.limitReached() {
 			return nil
 		}
-		s.rowsRead += len(next)
-		var conversations []protocol.AnyID
-		var seqs []int64
-		for message := range next {
-			conversations, seqs = append(conversations, message.conversation), append(seqs, message.seq)
-		}
-		args := append(slices.Clone(s.filters), conversations, seqs) // s.filters are $1 to $5, such as the author
+		s.rowsRead += len(round.seqs)
+		args := append(slices.Clone(s.filters), round.conversations, round.seqs) // s.filters are $1 to $5, such as the author
 		rows, _ := s.tx.Query(ctx, s.sql.candidates, args...)
-		if err := s.addHits(rows, next); err != nil { // keeps the best matches; also returns an error of Query
+		if err := s.addHits(rows, round.takenFrom); err != nil { // keeps the best matches; also returns an error of Query
 			return err
 		}
 	}
 }
 
-// takeCandidates moves the newest candidates of set, which belongs to the segment seg, to next. match is the best match
-// that these candidates can be. If none of them can be among the results, takeCandidates empties the set.
-func (s *search) takeCandidates(next map[messageKey]*candidates, seg *segment, set *candidates, match fulltext.Match) {
-	if !s.canImprove(match, set.newest) {
-		set.Set = fulltext.Set{}
-		return
-	}
-	const spare = 8 // the search needs s.wanted matches, but some candidates will not match
-	for range min(candidatesPerRead, s.wanted+spare) {
+// candidateRound lists the messages that one query reads. Neighbours stay together, because Postgres reads them faster.
+type candidateRound struct {
+	perSet        int // most messages to take from one set of candidates
+	conversations []protocol.AnyID
+	seqs          []int64 // seqs[i] is a message in conversations[i]
+	takenFrom     map[messageKey]*candidates
+}
+
+// takeCandidates moves the newest candidates of set, which belongs to the segment seg, to the round. match is the best
+// match that these candidates can be. It takes nothing if none of them can be among the results.
+func (s *search) takeCandidates(round *candidateRound, seg *segment, set *candidates, match fulltext.Match) {
+	for taken := 0; taken < round.perSet && s.canImprove(match, set.newest); taken++ {
 		n := set.Pop()
 		if n < 0 { // the set is empty
 			return
 		}
-		next[messageKey{seg.conversation, seg.firstSeq + int64(n)}] = set
+		seq := seg.firstSeq + int64(n)
+		round.conversations, round.seqs = append(round.conversations, seg.conversation), append(round.seqs, seq)
+		round.takenFrom[messageKey{seg.conversation, seq}] = set
 	}
 }
