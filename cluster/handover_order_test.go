@@ -51,7 +51,11 @@ func TestMessagesOfPreviousOwnerArriveFirst(t *testing.T) {
 	}
 	previousOwner, newOwner, receiver := nodes[0], nodes[1], nodes[2]
 	knows := func(n, other *Node) bool { return n.topology.Load().view.find(other.ID()) != nil }
+	deadline := time.Now().Add(time.Minute)
 	for !knows(previousOwner, receiver) || !knows(newOwner, previousOwner) || !knows(newOwner, receiver) {
+		if time.Now().After(deadline) {
+			t.Fatal("the nodes do not know each other after a minute")
+		}
 		time.Sleep(time.Millisecond)
 	}
 	previousOwner.compareTimeout = time.Minute

@@ -28,7 +28,7 @@ var (
 
 	selectReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL`)
 
-	// useReset marks a link as used, unless another request has used it. Whoever made the link could use it to take over the
+	// useReset marks a link as used, unless another request has used it. The maker of the link could use it to take over the
 	// account. So the link works only while this maker is not banned and one of these conditions holds:
 	//   - The maker is an instance owner, and already was one when making the link (by_owner).
 	//   - The account is not an owner, and the maker has the permission UPDATE_USER and every permission that the

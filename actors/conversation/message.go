@@ -12,7 +12,7 @@ import (
 var errNoMessage = protocol.NotFound("Message not found")
 
 // hideNotFound returns the error for a missing message in operations on threads and reactions. Only instance owners get
-// notFound. Everybody else gets "forbidden", so that they cannot tell a missing message from one that they may not read.
+// notFound. Everybody else gets "forbidden", so they cannot distinguish a missing message from one that they may not read.
 func hideNotFound(c protocol.Caller, notFound error) error {
 	if c.Owner {
 		return notFound

@@ -55,7 +55,7 @@ func cpuSeconds() float64 {
 	return float64(u.Utime.Nano()+u.Stime.Nano()) / 1e9
 }
 
-// The text of each message starts with a marker. ~7:123456~ tells a client that it has received message 7, which was
+// The text of each message starts with a marker. ~7:123456~ identifies it as message 7, which was
 // due at the time 123456.
 const (
 	markerDelimiter = '~'

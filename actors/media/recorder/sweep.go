@@ -131,7 +131,7 @@ func (r *Recorder) activeRecordings(ctx context.Context, ids []protocol.AnyID) (
 	for id, node := range nodes {
 		active = append(active, id)
 		if node != r.node.ID() {
-			r.stopReadingSegments(id) // stops reading its segments; the recording continues
+			r.stopReadingSegments(id) // the recording continues
 		}
 	}
 	return active, err

@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// logins is the table of refresh tokens. The old server stores only their bcrypt hashes, which cannot tell a user's
-// tokens apart: bcrypt reads only the first 72 bytes, and these are the same in all of them. So the hashes are not
+// logins is the table of refresh tokens. The old server stores only their bcrypt hashes, which cannot distinguish a user's
+// tokens: bcrypt reads only the first 72 bytes, and these are the same in all of them. So the hashes are not
 // imported, and this server recognises an imported token by its signature and its id.
 //
 // Each entry of columns is a column of the source, or an SQL expression in parentheses, with its check. The entries fill
