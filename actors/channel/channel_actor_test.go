@@ -104,15 +104,6 @@ func TestRefusedMessage(t *testing.T) {
 	}
 }
 
-func TestEveryOperationHasHandler(t *testing.T) {
-	k := New()
-	for _, op := range protocol.Operations() {
-		if op.Home == protocol.KindChannel && !k.Handles(op) {
-			t.Errorf("%s has no handler", op.Name)
-		}
-	}
-}
-
 // After a user has sent a message, a timer stores that he has read the channel up to it.
 func TestReceiptTimer(t *testing.T) {
 	t.Parallel()

@@ -121,8 +121,3 @@ func (k *Kind[S]) add(msgType reflect.Type, op *protocol.Operation, opts []Optio
 	}
 	k.handlers[msgType] = h
 }
-
-// Handles reports whether the kind has a handler for the operation. Tests use it.
-func (k *Kind[S]) Handles(op *protocol.Operation) bool {
-	return k.handlers[reflect.PointerTo(op.Command())] != nil // op.Command() is the type protocol.Command[Req]
-}

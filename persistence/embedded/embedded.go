@@ -94,16 +94,6 @@ func Start(ctx context.Context, cfg Config) (*Postgres, error) {
 // URL returns the connection URL. It includes the password.
 func (e *Postgres) URL() string { return e.cluster.url() }
 
-// PID returns the process id of the server, or 0 while it does not run.
-func (e *Postgres) PID() int {
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	if e.proc == nil {
-		return 0
-	}
-	return e.proc.cmd.Process.Pid
-}
-
 // Stop shuts the server down and unlocks the directory. If ctx ends before that, Stop kills the server and returns an
 // error. No data is lost, but the next start takes longer, because Postgres must recover.
 func (e *Postgres) Stop(ctx context.Context) error {

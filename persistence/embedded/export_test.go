@@ -38,3 +38,13 @@ func StartOrphan(ctx context.Context, dir string) (int, <-chan struct{}, error) 
 	}
 	return cmd.Process.Pid, p.exited, c.awaitReady(ctx, p)
 }
+
+// PID returns the process id of the server, or 0 while it does not run.
+func (e *Postgres) PID() int {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if e.proc == nil {
+		return 0
+	}
+	return e.proc.cmd.Process.Pid
+}

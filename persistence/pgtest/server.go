@@ -2,12 +2,13 @@ package pgtest
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
+	"strings"
 	"sync"
 	"syscall"
 	"testing"
@@ -128,6 +129,7 @@ type Server struct {
 	dir      string
 	settings map[string]string
 	postgres *embedded.Postgres // nil while stopped
+	killed   int                // process id of the last Kill
 }
 
 // NewServer starts a server, which stops when the test ends. It has one empty database: open it with persistence.Open
@@ -194,12 +196,14 @@ func (s *Server) Stop() {
 // recovered, but existing ones may still answer for a moment.
 func (s *Server) Kill() {
 	s.t.Helper()
-	pid := 0
-	Eventually(s.t, "private Postgres runs again", func() bool { // after a previous Kill
-		pid = s.postgres.PID()
-		return pid != 0
+	Eventually(s.t, "private Postgres runs", func() bool { // after a previous Kill, it must restart first
+		file, _ := os.ReadFile(filepath.Join(s.dir, "pgdata", "postmaster.pid"))
+		firstLine, _, isComplete := strings.Cut(string(file), "\n")
+		pid, _ := strconv.Atoi(firstLine)
+		if !isComplete || pid <= 0 || pid == s.killed {
+			return false
+		}
+		s.killed = pid
+		return syscall.Kill(pid, syscall.SIGKILL) == nil
 	})
-	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil && !errors.Is(err, syscall.ESRCH) { // ESRCH: it has ended already
-		s.t.Fatalf("kill private Postgres: %v", err)
-	}
 }

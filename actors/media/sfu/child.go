@@ -35,7 +35,7 @@ func (s *Server) supervise(ctx context.Context) {
 	for {
 		began := time.Now()
 		err := s.runChild(ctx)
-		s.setChild("" /* URL */, 0 /* pid */) // no child is running
+		s.setAPIURL("") // no child is running
 		if ctx.Err() != nil {
 			return
 		}
@@ -98,7 +98,7 @@ func (s *Server) runChild(ctx context.Context) error {
 	err = awaitReachable(running, url)
 	if err == nil {
 		s.log.Info("LiveKit is running", "signalling", url, "udp", udpPort, "media", s.cfg.MediaAddress)
-		s.setChild(url, cmd.Process.Pid)
+		s.setAPIURL(url)
 		<-running.Done()
 	}
 	stop()

@@ -140,20 +140,22 @@ func checkSTUN(t *testing.T, server string) {
 // ignores the signals that supervisors send to all processes of a service.
 func TestStopLooksLikeACrash(t *testing.T) {
 	t.Parallel()
-	s := start(t, config())
+	cfg := config()
+	childPID := recordPID(&cfg, t.TempDir())
+	s := start(t, cfg)
 	api, err := s.AwaitReady(within(t))
 	if err != nil {
 		t.Fatal(err)
 	}
 	c, _ := joinAsBrowser(t, s, api, "")
 	for _, signal := range []syscall.Signal{syscall.SIGTERM, syscall.SIGINT} {
-		if err := syscall.Kill(s.ChildPID(), signal); err != nil {
+		if err := syscall.Kill(childPID(), signal); err != nil {
 			t.Fatal(err)
 		}
 	}
-	pid := s.ChildPID()
+	pid := childPID()
 	joinAsBrowser(t, s, api, "another")
-	if s.ChildPID() != pid {
+	if childPID() != pid {
 		t.Error("a signal ended the media server")
 	}
 	s.Stop()

@@ -23,7 +23,6 @@ type Server struct {
 
 	mu           sync.Mutex
 	api          string        // URL of the API; empty while the server is down
-	childPID     int           // 0: there is no child
 	childChanged chan struct{} // closed and replaced when api changes
 }
 
@@ -84,13 +83,6 @@ func (s *Server) APIURL() string {
 	return s.api
 }
 
-// ChildPID returns the process id of the child; 0: there is none. Tests use it to kill the child.
-func (s *Server) ChildPID() int {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.childPID
-}
-
 // AwaitReady starts the child if it is idle, waits until the server is ready, and returns the URL of its API.
 func (s *Server) AwaitReady(ctx context.Context) (string, error) {
 	s.markNeeded()
@@ -134,11 +126,11 @@ func (s *Server) Stop() {
 	<-s.stopped
 }
 
-// setChild sets the API URL and the process id of the child, and wakes AwaitReady.
-func (s *Server) setChild(api string, pid int) {
+// setAPIURL sets the URL of the child's API, and wakes AwaitReady.
+func (s *Server) setAPIURL(api string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.api, s.childPID = api, pid
+	s.api = api
 	close(s.childChanged)
 	s.childChanged = make(chan struct{})
 }

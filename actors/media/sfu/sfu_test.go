@@ -9,6 +9,7 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"syscall"
@@ -52,15 +53,29 @@ func TestMain(m *testing.M) {
 
 // parent starts a child, prints its process id and waits to be killed.
 func parent() {
-	s, err := sfu.Start(config())
+	cfg := config()
+	childPID := recordPID(&cfg, os.Getenv("ROOKERY_SFU_DIR"))
+	s, err := sfu.Start(cfg)
 	if err != nil {
 		panic(err)
 	}
 	if _, err := s.AwaitReady(context.Background()); err != nil {
 		panic(err)
 	}
-	fmt.Println(s.ChildPID())
+	fmt.Println(childPID())
 	select {}
+}
+
+// recordPID makes each child write its process id to a file in dir. The function that it returns reads the id of the
+// latest child, or 0.
+func recordPID(cfg *sfu.Config, dir string) func() int {
+	file := filepath.Join(dir, "pid")
+	cfg.Command = append([]string{"/bin/sh", "-c", `echo $$ >"$0.new" && mv "$0.new" "$0" && exec "$@"`, file}, cfg.Command...)
+	return func() int {
+		text, _ := os.ReadFile(file)
+		pid, _ := strconv.Atoi(strings.TrimSpace(string(text)))
+		return pid
+	}
 }
 
 // config returns a configuration that starts this test binary as the child.
@@ -155,22 +170,23 @@ func TestChildIsStartedAgain(t *testing.T) {
 	t.Parallel()
 	cfg := config()
 	running := watchLog(&cfg, "LiveKit is running")
+	childPID := recordPID(&cfg, t.TempDir())
 	s := start(t, cfg)
-	if !s.IsIdle() || s.ChildPID() != 0 {
-		t.Errorf("the child %d runs before it is needed", s.ChildPID())
+	if !s.IsIdle() || childPID() != 0 {
+		t.Errorf("the child %d runs before it is needed", childPID())
 	}
 	first, err := s.AwaitReady(within(t))
 	if err != nil {
 		t.Fatal(err)
 	}
-	pid := s.ChildPID()
+	pid := childPID()
 	if !sfu.Reachable(within(t), first) {
 		t.Error("the child has ended before it was killed")
 	}
 	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
 		t.Fatal(err)
 	}
-	awaitChildExit(t, s, pid)
+	awaitChildExit(t, s, pid, childPID)
 	if sfu.Reachable(within(t), first) {
 		t.Error("the child has not ended")
 	}
@@ -182,11 +198,11 @@ func TestChildIsStartedAgain(t *testing.T) {
 		}
 	}
 	second, err := s.AwaitReady(within(t))
-	if err != nil || s.ChildPID() == pid {
-		t.Fatalf("child %d at %q after %d at %q: %v", s.ChildPID(), second, pid, first, err)
+	if err != nil || childPID() == pid {
+		t.Fatalf("child %d at %q after %d at %q: %v", childPID(), second, pid, first, err)
 	}
 	join(t, s, second, "room", "ada", lksdk.NewRoomCallback())
-	last := s.ChildPID()
+	last := childPID()
 	s.Stop()
 	if err := syscall.Kill(last, 0); !errors.Is(err, syscall.ESRCH) {
 		t.Errorf("the child %d is there after Stop: %v", last, err)
@@ -194,9 +210,9 @@ func TestChildIsStartedAgain(t *testing.T) {
 }
 
 // awaitChildExit waits until the server has noticed that its child has exited.
-func awaitChildExit(t *testing.T, s *sfu.Server, pid int) {
+func awaitChildExit(t *testing.T, s *sfu.Server, pid int, childPID func() int) {
 	t.Helper()
-	for ctx := within(t); s.ChildPID() == pid; time.Sleep(time.Millisecond) {
+	for ctx := within(t); s.APIURL() != "" && childPID() == pid; time.Sleep(time.Millisecond) {
 		if ctx.Err() != nil {
 			t.Fatalf("the child %d does not exit", pid)
 		}
@@ -209,6 +225,7 @@ func TestMediaPortIsTaken(t *testing.T) {
 	t.Parallel()
 	cfg := config()
 	running := watchLog(&cfg, "LiveKit is running")
+	childPID := recordPID(&cfg, t.TempDir())
 	s := start(t, cfg)
 	awaitChildPort := func() int { // from the log
 		t.Helper()
@@ -234,11 +251,11 @@ func TestMediaPortIsTaken(t *testing.T) {
 		if _, err := s.AwaitReady(ctx); err != nil {
 			t.Fatal(err)
 		}
-		pid := s.ChildPID()
+		pid := childPID()
 		if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
 			t.Fatal(err)
 		}
-		awaitChildExit(t, s, pid)
+		awaitChildExit(t, s, pid, childPID)
 		l, err := net.ListenUDP("udp", &net.UDPAddr{IP: net.IPv4(127, 0, 0, 1), Port: port})
 		if err != nil {
 			if ctx.Err() != nil {
@@ -273,7 +290,7 @@ func TestGivenPortIsTaken(t *testing.T) {
 func TestNoChildIsLeftBehind(t *testing.T) {
 	t.Parallel()
 	cmd := exec.Command(os.Args[0])
-	cmd.Env = append(os.Environ(), "ROOKERY_SFU_TEST=parent")
+	cmd.Env = append(os.Environ(), "ROOKERY_SFU_TEST=parent", "ROOKERY_SFU_DIR="+t.TempDir())
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)

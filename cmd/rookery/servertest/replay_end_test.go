@@ -3,6 +3,8 @@ package servertest
 import (
 	"os"
 	"path/filepath"
+	"strconv"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -213,7 +215,7 @@ func TestReplayRefusesVP8(t *testing.T) {
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	// The shell command replaces H.264 by VP8 in the configuration of the media server.
-	_, _, flags := startLiveKit(t, "", "/bin/sh", "-c", `sed -u s,video/h264,video/vp8, | "$0" sfu`, binary)
+	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `sed -u s,video/h264,video/vp8, | "$0" sfu`, binary)
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t))...)
 	vp8 := filepath.Join(t.TempDir(), "x.ivf")
 	mediatest.Run(t, "ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc2=size=320x180:rate=5:duration=60",
@@ -234,14 +236,20 @@ func TestReplayRefusesVP8(t *testing.T) {
 func TestExternalMediaServerDies(t *testing.T) {
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
-	media, _, flags := startLiveKit(t, "", binary, "sfu")
+	pidFile := filepath.Join(t.TempDir(), "pid")
+	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `echo $$ >"$1" && exec "$0" sfu`, binary, pidFile)
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--replay-segment", "1s")...)
 	s := newStudio(t, []*node{n}, mediatest.Video(t, 60, 320, 180), mediatest.Audio(t, 60))
 	d := startDriver(t)
 	d.online("alice", n, s.token)
 	session := s.start(t)
 	s.awaitRecorded(t, 1)
-	if err := syscall.Kill(media.ChildPID(), syscall.SIGKILL); err != nil {
+	text, _ := os.ReadFile(pidFile)
+	pid, err := strconv.Atoi(strings.TrimSpace(string(text)))
+	if err != nil {
+		t.Fatalf("the process id of the media server: %v", err)
+	}
+	if err := syscall.Kill(pid, syscall.SIGKILL); err != nil {
 		t.Fatal(err)
 	}
 	killed := time.Now()

@@ -148,7 +148,7 @@ func (p *webhookProxy) awaitHeld(event string) webhook {
 
 // startLiveKit starts a media server that belongs to no node. command runs it, usually with "rookery sfu".
 // It returns the server, its URL, and the flags with which a node uses it.
-func startLiveKit(t *testing.T, webhook string, command ...string) (media *sfu.Server, url string, flags []string) {
+func startLiveKit(t *testing.T, webhook string, command ...string) (url string, flags []string) {
 	t.Helper()
 	const key, secret = "outside", "a-secret-of-more-than-thirty-two-characters"
 	media, err := sfu.Start(sfu.Config{Key: key, Secret: secret, Command: command, Webhook: webhook})
@@ -161,14 +161,14 @@ func startLiveKit(t *testing.T, webhook string, command ...string) (media *sfu.S
 		t.Fatal(err)
 	}
 	url = "ws" + strings.TrimPrefix(api, "http")
-	return media, url, []string{"--voice", "on", "--livekit-url", url, "--livekit-api-key", key, "--livekit-api-secret", secret}
+	return url, []string{"--voice", "on", "--livekit-url", url, "--livekit-api-key", key, "--livekit-api-secret", secret}
 }
 
 // TestVoiceExternal uses an external media server whose webhooks are delayed, repeated and lost.
 func TestVoiceExternal(t *testing.T) {
 	t.Parallel()
 	webhooks, webhookURL := startWebhookProxy(t)
-	_, url, flags := startLiveKit(t, webhookURL, binary, "sfu")
+	url, flags := startLiveKit(t, webhookURL, binary, "sfu")
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t))...)
 	webhooks.setTarget(n.url() + reportPath)
 	s := newCallScene(t, []*node{n})
@@ -219,7 +219,7 @@ func TestVoiceWebhookRetry(t *testing.T) {
 	t.Parallel()
 	webhooks, webhookURL := startWebhookProxy(t)
 	webhooks.unavailableUntil = untilFirstReport
-	_, _, flags := startLiveKit(t, webhookURL, binary, "sfu")
+	_, flags := startLiveKit(t, webhookURL, binary, "sfu")
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--voice-reconcile-interval", "1h")...)
 	webhooks.setTarget(n.url() + reportPath)
 	s := newCallScene(t, []*node{n})

@@ -1,0 +1,28 @@
+package turn_test
+
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/actors/channel"
+	"github.com/rookery-chat/rookery/actors/community"
+	"github.com/rookery-chat/rookery/actors/dm"
+	"github.com/rookery-chat/rookery/actors/instance"
+	"github.com/rookery-chat/rookery/actors/replaysession"
+	"github.com/rookery-chat/rookery/actors/user"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+func TestEveryOperationHasHandler(t *testing.T) {
+	kinds := map[protocol.Kind]interface {
+		Handles(*protocol.Operation) bool
+	}{
+		protocol.KindChannel: channel.New(), protocol.KindDM: dm.New(), protocol.KindCommunity: community.New(),
+		protocol.KindUser: user.New(nil), protocol.KindInstance: instance.New(),
+		protocol.KindReplay: replaysession.New(replaysession.Config{}),
+	}
+	for _, op := range protocol.Operations() {
+		if kind := kinds[op.Home]; op.Home != protocol.KindEdge && (kind == nil || !kind.Handles(op)) {
+			t.Errorf("%s has no handler in the kind %s", op.Name, op.Home)
+		}
+	}
+}
