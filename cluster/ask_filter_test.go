@@ -43,7 +43,8 @@ func TestAskWithoutOwner(t *testing.T) {
 	draining := Member{ID: "other", Draining: true, kinds: []string{"draining"}}
 	n.topology.Store(&topology{view: newView(n.ID(), []Member{*n.topology.Load().self(), draining})})
 	for kind, want := range map[string]status{"draining": statusNotHere, "unknown": statusUnknownKind} {
-		if got := n.askOwner(t.Context(), actorKey{kind, "1"}, &outgoingMessage{}); got.status != want {
+		a := &sentAsk{node: n, key: actorKey{kind, "1"}}
+		if receiver, got := a.findReceiver(); receiver != nil || got.status != want {
 			t.Errorf("kind %s: status %d, want %d", kind, got.status, want)
 		}
 	}

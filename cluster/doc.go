@@ -29,8 +29,8 @@
 //
 // # Concurrency
 //
-// Every method of Node may be called from any goroutine. An actor must not call Ask while it handles a message: its
-// mailbox would wait for another actor. Kind.Props and the actor's producer must not block, because they may run on the
+// Every method of Node may be called from any goroutine. An actor must use AskAsync and not Ask: otherwise its mailbox
+// would wait for another actor. Kind.Props and the actor's producer must not block, because they may run on the
 // goroutine that reads a connection.
 //
 // Messages from one goroutine to one actor arrive in order, unless the actor moves to another node or a connection

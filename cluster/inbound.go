@@ -35,22 +35,14 @@ func (e *inboundEndpoint) Stop(*actor.PID)                   {}
 // handleAnswer passes an answer to the pending ask. env is nil if remoting could not connect to the other node and
 // answered with a DeadLetterResponse.
 func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
-	p := e.node.pendingAsks.find(request)
-	if p == nil {
-		return // already answered, or its deadline has passed
-	}
+	pending := e.node.pendingAsks
 	if env == nil {
-		p.answer(askResult{status: statusLost})
-		return
+		pending.answer(request, askResult{status: statusLost})
+	} else if failure := slices.Index(statusSignals, env.Type); failure > 0 { // for example, "!full" is at index statusFull
+		pending.answer(request, askResult{status: status(failure)})
+	} else if env.Type != signalAccepted { // nodes of the previous release send this before the real answer
+		pending.answer(request, askResult{encodedReply: env})
 	}
-	if env.Type == signalAccepted {
-		return // nodes of the previous release send this before the real answer
-	}
-	if failure := slices.Index(statusSignals, env.Type); failure > 0 { // for example, "!full" is at index statusFull
-		p.answer(askResult{status: status(failure)})
-		return
-	}
-	p.answer(askResult{encodedReply: env})
 }
 
 // handleMessage delivers a message to its actor, or handles a signal. sender is nil if no answer is expected.
@@ -109,13 +101,14 @@ func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) 
 // requestSignal sends the signal env to m and waits for the answer.
 func (n *Node) requestSignal(ctx context.Context, m *Member, env *wirepb.Envelope) askResult {
 	env.Node = m.idHash // a later node at the same address refuses the signal
-	pending := n.pendingAsks.add(m)
-	defer n.pendingAsks.remove(pending)
-	if err := n.enqueue(m.endpoint, env, n.answerAddress(pending.request), true /* urgent */); err != nil {
+	answered := make(chan askResult, 1)
+	request := n.pendingAsks.add(m, func(result askResult) { answered <- result })
+	defer n.pendingAsks.answer(request, askResult{}) // removes the request if no answer came
+	if err := n.enqueue(m.endpoint, env, n.answerAddress(request), true /* urgent */); err != nil {
 		return askResult{status: statusFull}
 	}
 	select {
-	case result := <-pending.result:
+	case result := <-answered:
 		return result
 	case <-ctx.Done():
 		return askResult{status: statusLost}

@@ -180,17 +180,17 @@ func TestLossDuringPartitionIsReported(t *testing.T) {
 func TestAskAfterLostTry(t *testing.T) {
 	n := newNode(Config{Log: slog.New(slog.DiscardHandler)})
 	defer n.close()
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	tries := []askResult{{status: statusLost}, {status: statusNotHere}}
-	_, err := n.askUntilAnswered(ctx, func(context.Context) (result askResult) {
-		result, tries = tries[0], tries[1:]
-		if len(tries) == 0 {
-			cancel()
+	for first, want := range map[status]error{statusLost: protocol.ErrDeadline, statusNotHere: protocol.ErrUnavailable} {
+		ended := make(chan error, 1)
+		// The actor does not exist, so all further tries are refused.
+		a := &sentAsk{node: n, key: actorKey{id: "absent"}, nodeID: n.ID(), onEnd: func(result askResult) { ended <- result.err }}
+		a.mayHaveArrived.Add(1)
+		a.onTryDone(askResult{status: first})
+		a.try()
+		a.expire()
+		if err := <-ended; !errors.Is(err, want) {
+			t.Errorf("after a try with status %d: %v, want %v", first, err, want)
 		}
-		return result
-	})
-	if !errors.Is(err, protocol.ErrDeadline) {
-		t.Error(err)
 	}
 }
 

@@ -43,8 +43,8 @@ type receivedAsk struct {
 	message any // from another node: a *wirepb.Envelope, which the actor's goroutine decodes
 
 	// Where the answer goes:
-	localAsker  *pendingAsk // an ask of this node; nil if another node asks
-	remoteAsker *actor.PID  // the answer address on the other node; its RequestId identifies the ask
+	localAsker  *sentAsk   // an ask of this node; nil if another node asks
+	remoteAsker *actor.PID // the answer address on the other node; its RequestId identifies the ask
 
 	queuedAt time.Time // when the ask entered the mailbox; set only for a sample of asks, to measure how long they wait
 
@@ -57,7 +57,7 @@ func (a *receivedAsk) answer(result askResult) {
 		return
 	}
 	if a.localAsker != nil {
-		a.localAsker.answer(result)
+		a.localAsker.onTryDone(result)
 	} else {
 		a.actor.node.sendAnswer(a.remoteAsker, result)
 		a.actor.node.askFilter.recordAnswered(a)

@@ -40,7 +40,7 @@ func (x *exchange) logAccess() {
 	attributes := []slog.Attr{
 		slog.String("method", x.r.Method), slog.String("path", x.r.URL.Path), slog.String("route", routeName),
 		slog.Int("status", x.response.status), slog.Int64("bytes", x.response.bytes), slog.Duration("took", took),
-		slog.String("user", userText(x.caller.UserID)), slog.String("request", x.requestID),
+		slog.String("user", userText(x.Caller.UserID)), slog.String("request", x.RequestID),
 	}
 	if !x.s.cfg.HideAddresses {
 		attributes = append(attributes, slog.String("address", addressText(x.address)))

@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"net/http"
@@ -9,6 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/operation"
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -43,15 +44,13 @@ func (d *discardResponse) Write(b []byte) (int, error) { return len(b), nil }
 // benchmarkGet measures an authenticated GET. With limits it is counted, but never refused.
 func benchmarkGet(b *testing.B, limits bool, target string) {
 	raw := messagePage(b)
-	s := New(Config{
-		Auth: testAuthenticator{}, NoRateLimits: !limits,
-		Do: func(context.Context, *protocol.Operation, protocol.Caller, protocol.Input) (any, error) {
-			return raw, nil
-		},
-	})
-	if found := mustFind(b, s, target); limits {
-		found.limits = []Limit{{"short", 1 << 40, time.Second}, {"medium", 1 << 40, time.Second}, {"long", 1 << 40, time.Second}}
+	cfg := operation.Config{Do: func(context.Context, *protocol.Operation, protocol.Caller, protocol.Input) (any, error) {
+		return raw, nil
+	}}
+	if now := time.Now(); limits {
+		cfg.Limiter = ratelimit.NewInMemory(func() time.Time { now = now.Add(time.Second); return now })
 	}
+	s := New(Config{Auth: testAuthenticator{}, Service: operation.New(cfg)})
 	r := httptest.NewRequest("GET", target, nil)
 	r.Header.Set("Authorization", "Bearer good")
 	b.ReportAllocs()
@@ -62,16 +61,6 @@ func benchmarkGet(b *testing.B, limits bool, target string) {
 			b.Fatal(w.status)
 		}
 	}
-}
-
-func mustFind(b *testing.B, s *Server, target string) *route {
-	b.Helper()
-	path, _, _ := bytes.Cut([]byte(target), []byte("?"))
-	r, _ := s.router.find("GET", string(path))
-	if r == nil {
-		b.Fatal("no route for ", target)
-	}
-	return r
 }
 
 const pageTarget = "/api/messages/channel/" + someID + "?limit=50&continuationToken="

@@ -181,12 +181,3 @@ func formToJSON(body []byte) (json.RawMessage, error) {
 	}
 	return json.Marshal(fields)
 }
-
-// bodyFields returns the fields of a JSON object. It returns nil if the body is empty or an array.
-func bodyFields(body json.RawMessage) map[string]any {
-	var fields map[string]any
-	if len(body) == 0 || json.Unmarshal(body, &fields) != nil {
-		return nil
-	}
-	return fields
-}

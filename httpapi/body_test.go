@@ -11,7 +11,7 @@ import (
 // has begun to read.
 func TestRefusalOfExpectedBody(t *testing.T) {
 	t.Parallel()
-	c := dialRaw(t, startServer(t, Config{NoRateLimits: true}, nil))
+	c := dialRaw(t, startServer(t, Config{}, nil))
 	c.send("PATCH", "/api/users/profile", "Content-Type: application/json", "Transfer-Encoding: chunked", "Expect: 100-continue")
 	if res := c.response(); res.StatusCode != http.StatusContinue {
 		t.Fatalf("got %d, want permission to send the body", res.StatusCode)

@@ -6,24 +6,20 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/redis/go-redis/v9"
-
+	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/httpapi/web"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Config configures a Server. With the zero value it serves only the front page and health checks. Everything else
-// needs Auth, DB, Do, EndSockets, Blobs and Recorders.
+// needs Auth, DB, Service, Blobs and Recorders.
 type Config struct {
 	Operations []*protocol.Operation // the operations to serve; nil: all
 	Debug      bool                  // also serves the operations for debugging
-	Auth       Authenticator         // checks tokens and passwords
-	DB         *persistence.DB       // stores sessions and files
-	// Do runs an operation. It returns a *protocol.Error for every failure that the client may see.
-	Do func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error)
-	// EndSockets closes the sockets of ended sessions.
-	EndSockets func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error
+	Auth       Authenticator         // checks tokens
+	DB         *persistence.DB       // stores files
+	Service    *operation.Service    // runs operations and counts rate limits
 
 	// SocketIO and NativeWS upgrade the requests for /socket.io/ and /ws. The context of the request has a
 	// protocol.Peer, which describes the client. If a function is nil, its path is not served.
@@ -50,9 +46,7 @@ type Config struct {
 	// exists for programs that know no suffix. All nodes of an instance need the same suffix; empty: no second cookie.
 	CookieSuffix string
 
-	NoRateLimits      bool                  // turns off all limits for requests and upgrades
-	Redis             redis.UniversalClient // makes all nodes count rate limits together; nil: each node counts on its own
-	SocketsPerAddress int                   // limit per client network on this node; default 2,000, negative: no limit
+	SocketsPerAddress int // limit per client network on this node; default 2,000; none if negative or without rate limits
 
 	Health []HealthPart // what GET /api/health checks
 	// Ready returns an error while load balancers should send no requests to this node; nil: always ready.
@@ -71,23 +65,12 @@ type Config struct {
 	Now           func() time.Time // nil: time.Now
 }
 
-// Authenticator issues and checks tokens and passwords. *auth.Authenticator implements it and documents
-// the methods in detail.
+// Authenticator checks access tokens. *auth.Authenticator implements it and documents the methods in detail.
 type Authenticator interface {
 	// Authenticate returns the caller to whom an access token belongs.
 	Authenticate(ctx context.Context, token string) (protocol.Caller, error)
 	// ReadAccess verifies only the signature of an access token. It accepts expired and revoked tokens.
 	ReadAccess(token string) (caller protocol.Caller, expires time.Time, err error)
-	// ReadRefresh verifies the signature and lifetime of a refresh token. Its session may have ended.
-	ReadRefresh(token string) (user protocol.UserID, tokenID protocol.AnyID, err error)
-	IssueAccess(user protocol.UserID, username, role string, session protocol.SessionID) (token string, err error)
-	IssueRefresh(user protocol.UserID) (token string, tokenID protocol.AnyID, err error)
-	// Verify checks a password against a hash. No password matches an empty hash, but the check takes as long as with a
-	// real hash. isOutdated reports that the hash was made with an older method and should be replaced.
-	Verify(ctx context.Context, hash, password string) (ok, isOutdated bool, err error)
-	Hash(ctx context.Context, password string) (string, error)
-	// InvalidateAccount removes a user's account from the caches of all nodes.
-	InvalidateAccount(ctx context.Context, user protocol.UserID)
 }
 
 // Route is an additional HTTP route that is not an operation. It needs no access token.

@@ -1,20 +1,18 @@
 package httpapi_test
 
 import (
-	"context"
 	"net/http/httptest"
 	"testing"
 	"time"
 
 	"github.com/rookery-chat/rookery/httpapi"
-	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestInstancesOnOneHost logs in to two instances on different ports of one host with the same
 // browser, which sends all its cookies to both. The logins must not affect each other.
 func TestInstancesOnOneHost(t *testing.T) {
-	one := newTestServerWith(t, httpapi.Config{NoRateLimits: true, CookieSuffix: "one"})
-	two := newTestServerWith(t, httpapi.Config{NoRateLimits: true, CookieSuffix: "two"})
+	one := newTestServerWith(t, httpapi.Config{CookieSuffix: "one"}, nil)
+	two := newTestServerWith(t, httpapi.Config{CookieSuffix: "two"}, nil)
 	first, second := one.client(chrome), two.client(chrome)
 	second.cookies = first.cookies
 	first.login()
@@ -40,14 +38,12 @@ func TestInstancesOnOneHost(t *testing.T) {
 // TestPlainCookies uses a browser with a node that has a CookieSuffix and one that has none, like
 // nodes of an earlier release during an upgrade. Programs send cookies with plain names too.
 func TestPlainCookies(t *testing.T) {
-	server := newTestServerWith(t, httpapi.Config{NoRateLimits: true, CookieSuffix: "one"})
+	server := newTestServerWith(t, httpapi.Config{CookieSuffix: "one"}, nil)
 	server.stopClock()
 	old := &testServer{t: t, auth: server.auth, ada: server.ada} // the node without a CookieSuffix
 	srv := httptest.NewServer(httpapi.New(httpapi.Config{
-		NoRateLimits: true, DB: server.db, Auth: server.auth, Now: server.now,
-		Do: func(context.Context, *protocol.Operation, protocol.Caller, protocol.Input) (any, error) {
-			return &protocol.Text{}, nil
-		},
+		DB: server.db, Auth: server.auth, Now: server.now,
+		Service: server.service,
 	}))
 	t.Cleanup(srv.Close)
 	old.url = srv.URL

@@ -11,39 +11,31 @@
 //     and configures the nodes. Instance owners are users with all permissions.
 //   - An operation is a function that clients can call, such as channel.update. Most run in the actor that owns the
 //     data.
-//   - A session is one login of a user on one device. It has access tokens, which authenticate requests for an hour,
-//     and a refresh token, which the client exchanges for new tokens. Postgres keeps the id of an ended session for an
-//     hour, so that its access tokens are refused. A login operation issues or revokes tokens of sessions.
+//   - A session is one login of a user on one device. A login operation issues or revokes its tokens, see package
+//     operation.
 //   - A grant is an operation's reply that allows the caller to read or upload a file. This package then sends or
 //     stores the bytes.
 //   - The storage, a directory or a bucket, has the content of files. Postgres has a row for each file.
 //   - A signed link is the URL of a file for one user. It works without a token until it expires.
-//   - An exchange, x in the code, is an HTTP request and its response. It contains an operationCall, c: a call of an
-//     operation by an HTTP request or a socket. x.caller and c.caller are the user who calls; zero if nobody is logged
-//     in. x.s is the Server, x.r the request and x.w the response writer.
+//   - An exchange, x in the code, is an HTTP request and its response. x.Caller is the user who calls; zero if nobody
+//     is logged in. x.s is the Server, x.r the request and x.w the response writer.
 //   - clientErr in the code is a *protocol.Error: an error that the client may see. Other errors are logged, and the
 //     client learns only that the request failed. errors.Is compares only the Code of two such errors.
-//   - A hit is a call, an upgrade to a websocket or a login attempt that counts against a rate limit.
-//   - The network of a client is its IPv4 address, or the first half of its IPv6 address: one customer of an internet
-//     provider usually has all addresses with the same first half.
+//   - The network of a client is its IPv4 address, or the first half of its IPv6 address.
 //
 // # A request
 //
 // A client changes a channel with PATCH /api/channels/{id}:
 //
 //  1. Server.ServeHTTP makes an exchange and sets the common headers.
-//  2. Server.runHandler finds the route, reads the body, authenticates the caller and counts a hit.
-//  3. The handler of the route passes the operation to Config.Do, which asks the actor of the channel.
+//  2. Server.runHandler finds the route, reads the body, authenticates the caller and checks the rate limits.
+//  3. The handler of the route passes the operation to Config.Service, and that to the actor of the channel.
 //  4. writeReply encodes the reply. If a step returns an error, exchange.fail writes that instead.
-//
-// Clients with a socket (an open websocket) call most operations without this package. Only login operations and those
-// with strict rate limits pass through Server.Call. ServeHTTP and Call both fill in an operationCall and then run the
-// same functions, which know nothing of HTTP. They are in this package because they share its rate limiter.
 //
 // # Concurrency
 //
-// Handlers run on the goroutines of net/http. They may wait for Postgres, for Redis (at most 100 ms) and for Config.Do,
-// which has its own timeout. Routes do not change after New.
+// Handlers run on the goroutines of net/http. They may wait for Postgres, for Redis (at most 100 ms) and for operations,
+// which have their own timeouts. Routes do not change after New.
 //
 // # Files
 //

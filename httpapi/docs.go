@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/httpapi/apidocs"
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -52,7 +53,7 @@ func newAPIDocs(cfg Config) *apiDocs {
 // describeLimits returns the limits of a rate class as text, for example "20 in 1s, 100 in 10s".
 func describeLimits(class protocol.RateClass) string {
 	var parts []string
-	for _, l := range limitsOf[class] {
+	for _, l := range ratelimit.ByClass[class] {
 		parts = append(parts, fmt.Sprintf("%d in %v", l.Max, l.Per))
 	}
 	return strings.Join(parts, ", ")

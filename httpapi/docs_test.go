@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
@@ -225,7 +226,7 @@ func schemasIn(v any, at string) (places []string) {
 // TestServeDocs checks the headers and content of the documentation, and that it can be turned off.
 func TestServeDocs(t *testing.T) {
 	t.Parallel()
-	addr := startServer(t, Config{APIDocs: true}, nil)
+	addr := startServer(t, Config{APIDocs: true, Service: limitedService(time.Now)}, nil)
 	page := call(t, addr, "GET", "/api-docs/", "")
 	policy := page.header.Get("Content-Security-Policy")
 	if page.status != 200 || !strings.Contains(policy, "default-src 'none'; script-src 'sha256-") || strings.Contains(policy, "unsafe") {

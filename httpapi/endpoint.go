@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -20,9 +21,9 @@ type handler func(x *exchange) error
 // runHandler finds the route of a request, makes the checks that all routes share, and runs the handler. Existing
 // clients rely on the order of the errors: first a malformed body, then an unknown route, then a missing token.
 func (s *Server) runHandler(x *exchange) (err error) {
-	x.route, x.params = s.router.find(x.r.Method, x.r.URL.EscapedPath())
+	x.route, x.Input.Path = s.router.find(x.r.Method, x.r.URL.EscapedPath())
 	if x.route == nil || !x.route.rawBody { // rawBody: the handler reads the body itself
-		if x.body, err = readBody(x.w, x.r); err != nil {
+		if x.Input.Body, err = readBody(x.w, x.r); err != nil {
 			return err
 		}
 	}
@@ -34,26 +35,27 @@ func (s *Server) runHandler(x *exchange) (err error) {
 		_ = rc.SetReadDeadline(time.Now().Add(s.uploadTimePer128KiB)) // the handler extends it while it reads
 		_ = rc.SetWriteDeadline(time.Time{})                          // no deadline
 	}
-	if x.route.login != nil { // a login operation
-		x.tokenCookies = tokenCookies{access: s.cookieValues(x.r, accessCookie), refresh: s.cookieValues(x.r, refreshCookie)}
-		x.tokensInBody = isDesktopClient(x.r.UserAgent()) // this client has no cookies
+	if x.route.isLogin {
+		x.Cookies = operation.TokenCookies{Access: s.cookieValues(x.r, accessCookie), Refresh: s.cookieValues(x.r, refreshCookie)}
+		x.TokensInBody = isDesktopClient(x.r.UserAgent()) // this client has no cookies
 	}
-	x.query = queryValues(x.r.URL)
+	x.Input.Query = queryValues(x.r.URL)
 	switch { // for public routes, the caller stays the zero Caller
 	case x.route.acceptsLinks: // a signed link can replace the access token
-		x.caller, err = s.authenticateFile(x)
+		x.Caller, err = s.authenticateFile(x)
 	case !x.route.public:
-		x.caller, err = s.authenticate(x, s.accessTokens(x.r))
+		x.Caller, err = s.authenticate(x, s.accessTokens(x.r))
 	}
 	if err != nil {
 		return err
 	}
-	x.caller.Address, x.caller.Agent = addressText(x.address), x.r.UserAgent()
-	limits, hit := s.countCall(x.r.Context(), &x.operationCall) // counts a hit against the rate limits of the route
-	if err := hit.errorIfRefused(limits); err != nil {
+	x.Caller.Address, x.Caller.Agent = addressText(x.address), x.r.UserAgent()
+	x.Name = x.route.name
+	usage, err := s.cfg.Service.Count(x.r.Context(), &x.Call, x.route.rate) // counts a hit against the rate limits
+	if err != nil {
 		return err
 	}
-	hit.setHeaders(x.w.Header(), limits)
+	setUsageHeaders(x.w.Header(), &usage)
 	return x.route.handler(x)
 }
 
@@ -80,9 +82,9 @@ func (s *Server) performHTTP(x *exchange, op *protocol.Operation) (any, error) {
 	case &protocol.VoiceTokenGet.Operation, &protocol.VoiceTokenGroup.Operation, &protocol.VoiceInfoGet.Operation:
 		// These replies contain the URL for voice and video. The operation may derive it from Origin, which is this
 		// server's address as the client sees it.
-		ctx = protocol.WithPeer(ctx, protocol.Peer{Address: x.caller.Address, Agent: x.caller.Agent, Origin: s.origin(x.r)})
+		ctx = protocol.WithPeer(ctx, protocol.Peer{Address: x.Caller.Address, Agent: x.Caller.Agent, Origin: s.origin(x.r)})
 	}
-	return s.perform(ctx, &x.operationCall, op)
+	return s.cfg.Service.Perform(ctx, &x.Call, op)
 }
 
 // performAs runs an operation whose reply the handler itself needs, such as a grant. T is the type of the reply.

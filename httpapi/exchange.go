@@ -6,18 +6,23 @@ import (
 	"fmt"
 	"log/slog"
 	"net/http"
+	"net/netip"
 	"runtime/debug"
 	"strings"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/operation"
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // exchange is one HTTP request and its response.
 type exchange struct {
-	operationCall // its field route is nil for unknown paths and for upgrades to websockets
+	operation.Call // the caller and the input
 
+	route    *route     // nil for unknown paths and for upgrades to websockets
+	address  netip.Addr // of the client; the zero value if unknown
 	s        *Server
 	r        *http.Request
 	w        http.ResponseWriter // always &x.response
@@ -75,8 +80,8 @@ func (x *exchange) fail(err error) {
 	if x.response.status != 0 { // the response has already begun
 		return
 	}
-	if exceeded, ok := errors.AsType[*limitError](err); ok { // a rate limit was exceeded
-		exceeded.setHeaders(x.w.Header())
+	if exceeded, ok := errors.AsType[*ratelimit.Error](err); ok { // a rate limit was exceeded
+		setRefusalHeaders(x.w.Header(), exceeded)
 	}
 	writeError(x.w, clientErr)
 }
@@ -104,7 +109,7 @@ func (x *exchange) finish() {
 func (x *exchange) log(level slog.Level, text string, err error) {
 	x.s.log.LogAttrs(x.r.Context(), level, text, slog.Any("error", err),
 		slog.String("method", x.r.Method), slog.String("path", x.r.URL.Path),
-		slog.String("user", userText(x.caller.UserID)), slog.String("request", x.requestID))
+		slog.String("user", userText(x.Caller.UserID)), slog.String("request", x.RequestID))
 }
 
 // userText formats a user id for logs. It returns "" for an anonymous caller.
@@ -127,9 +132,7 @@ func requestIDOf(r *http.Request) string {
 	id := r.Header.Get("X-Request-Id")
 	isForbidden := func(c rune) bool { return !strings.ContainsRune(requestIDCharacters, c) }
 	if id == "" || len(id) > maxRequestID || strings.ContainsFunc(id, isForbidden) {
-		return newRequestID()
+		return protocol.NewID[struct{}]().String()
 	}
 	return id
 }
-
-func newRequestID() string { return protocol.NewID[struct{}]().String() }

@@ -26,7 +26,7 @@ var (
 // exportAccount sends all stored data of the caller as a ZIP archive. It streams the archive while it reads the data,
 // so after an error the client receives only a part of the archive.
 func (s *Server) exportAccount(x *exchange) error {
-	user := x.caller.UserID
+	user := x.Caller.UserID
 	release, err := s.exports.acquire(x.r.Context(), user) // waits until this node runs fewer than maxExports
 	if err != nil {
 		return err

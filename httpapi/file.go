@@ -50,7 +50,7 @@ func (s *Server) authenticateLink(x *exchange, signature, expires, userID string
 	if err != nil {
 		return protocol.Caller{}, errLinkMalformed
 	}
-	fileID := x.params["id"]
+	fileID := x.Input.Path["id"]
 	signer := s.cfg.Files
 	if s.now().Unix() > expiresAt || !signer.Verify(signature, fileID, userID, expires) {
 		return protocol.Caller{}, errLinkInvalid
@@ -62,7 +62,7 @@ func (s *Server) authenticateLink(x *exchange, signature, expires, userID string
 	caller := protocol.Caller{UserID: protocol.UserID(user)}
 	account, err := s.cfg.DB.AccountState(x.r.Context(), caller.UserID, protocol.InstantOf(s.now()))
 	switch {
-	case isNotFound(err):
+	case errors.Is(err, protocol.NotFound("")): // any NotFound, whatever its text
 		return protocol.Caller{}, errLinkUser
 	case err != nil:
 		return protocol.Caller{}, err

@@ -85,7 +85,7 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 		x.w.WriteHeader(http.StatusNotModified)
 		return nil
 	}
-	release, err := s.downloads.acquire(r.Context(), x.caller.UserID)
+	release, err := s.downloads.acquire(r.Context(), x.Caller.UserID)
 	if err != nil {
 		return err
 	}

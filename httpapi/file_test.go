@@ -39,6 +39,10 @@ func (noActors) Ask(context.Context, string, string, any) (any, error) {
 	return nil, protocol.ErrUnavailable
 }
 
+func (n noActors) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) {
+	onAnswer(n.Ask(context.Background(), kind, id, msg))
+}
+
 // fileServer is a Server with a database and a directory for files. Its user is ada.
 type fileServer struct {
 	t    *testing.T
@@ -61,7 +65,7 @@ func newFileServer(t *testing.T) *fileServer {
 	}
 	key := protocol.FileSigner("key of links")
 	ops := dispatch.New(dispatch.Config{Cluster: noActors{}, DB: server.db, Files: key})
-	cfg := Config{Do: ops.Do, Auth: testAuthenticator{}, DB: server.db, Blobs: blobs, Files: key, NoRateLimits: true}
+	cfg := Config{Service: serviceOf(ops.Do), Auth: testAuthenticator{}, DB: server.db, Blobs: blobs, Files: key}
 	server.http = New(cfg)
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {

@@ -39,7 +39,7 @@ var errUnprocessable = &protocol.Error{Code: protocol.CodeUnprocessable}
 // return the reply.
 func (s *Server) uploadHandler(op *protocol.Operation, handle func(*exchange) (any, error)) handler {
 	waitAndHandle := func(x *exchange) (any, error) {
-		release, err := s.uploads.acquire(x.r.Context(), x.caller.UserID) // waits while too many uploads run
+		release, err := s.uploads.acquire(x.r.Context(), x.Caller.UserID) // waits while too many uploads run
 		if err != nil {
 			return nil, err
 		}
@@ -71,7 +71,7 @@ func (s *Server) uploadHandler(op *protocol.Operation, handle func(*exchange) (a
 // If a step fails, discard deletes the content.
 func (s *Server) receiveFile(x *exchange) (any, error) {
 	ctx := x.r.Context()
-	allowance, err := s.cfg.DB.UploadAllowance(ctx, x.caller.UserID) // the size limit for a file, and the user's free quota
+	allowance, err := s.cfg.DB.UploadAllowance(ctx, x.Caller.UserID) // the size limit for a file, and the user's free quota
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +124,7 @@ func (u *upload) check() (*protocol.File, error) {
 	case u.isDamaged:
 		return nil, protocol.ErrWrongFileType(resourceType)
 	}
-	uploader := u.x.caller.UserID
+	uploader := u.x.Caller.UserID
 	return &protocol.File{
 		ID: protocol.FileID(protocol.NewRandomID[struct{}]()), Filename: u.name, Size: storedSize,
 		MimeType: u.mimeType, FileType: protocol.FileTypeOf(u.mimeType), Checksum: hex.EncodeToString(u.checksum.Sum(nil)),
@@ -143,7 +143,7 @@ func (u *upload) authorize() (*protocol.UploadGrant, error) {
 		}
 	}
 	var err error
-	if u.x.body, err = json.Marshal(fields); err != nil {
+	if u.x.Input.Body, err = json.Marshal(fields); err != nil {
 		return nil, err
 	}
 	return performAs[protocol.UploadGrant](u.x, &protocol.FileUpload.Operation)

@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,164 +11,18 @@ import (
 	"net/netip"
 	"strconv"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/persistence/redistest"
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-// TestLimiters checks that memoryLimiter and redisLimiter return the same results. The windows are long, so that none
-// ends during the test.
-func TestLimiters(t *testing.T) {
-	const hour = int64(time.Hour / time.Millisecond)
-	limits := []Limit{{"short", 2, time.Hour}, {"medium", 3, 2 * time.Hour}}
-	for name, l := range map[string]limiter{
-		"memory": newMemoryLimiter(),
-		"redis":  sharedLimiter(redistest.New(t)),
-	} {
-		t.Run(name, func(t *testing.T) {
-			now := time.Now().UnixMilli()
-			for i, want := range []hitResult{
-				{notRefused, [maxLimits]limitState{{1, hour}, {2, 2 * hour}}},
-				{notRefused, [maxLimits]limitState{{0, hour}, {1, 2 * hour}}},
-				{0, [maxLimits]limitState{{0, hour}}},
-				{0, [maxLimits]limitState{{0, hour}}},
-			} {
-				got := l.hit(t.Context(), "k", limits, now)
-				for j, state := range got.states { // rounded up to hours, because the clock of Redis goes on
-					got.states[j].resetIn = (state.resetIn + hour - 1) / hour * hour
-				}
-				if got != want {
-					t.Errorf("hit %d = %+v, want %+v", i+1, got, want)
-				}
-			}
-			if v := l.hit(t.Context(), "other", limits, now); v.refusedBy != notRefused {
-				t.Error("the hits of one key count against another")
-			}
-			// A hit that the first limit allows counts against the second one.
-			wide := []Limit{{"short", 100, time.Hour}, {"long", 1, time.Hour}}
-			l.hit(t.Context(), "w", wide, now)
-			if v := l.hit(t.Context(), "w", wide, now); v.refusedBy != 1 {
-				t.Errorf("refused by %d, want the second limit", v.refusedBy)
-			}
-		})
-	}
-}
-
-// TestBlocksEnd checks that a block lasts one window, that hits do not prolong it, and that
-// counting starts again afterwards.
-func TestBlocksEnd(t *testing.T) {
-	m := newMemoryLimiter()
-	limits := []Limit{{"short", 1, time.Second}}
-	for _, hit := range []struct {
-		at      int64 // milliseconds
-		refused bool
-	}{{0, false}, {900, true}, {1200, true}, {1899, true}, {1900, false}, {1901, true}, {2901, false}} {
-		if refused := m.hit(t.Context(), "k", limits, hit.at).refusedBy != notRefused; refused != hit.refused {
-			t.Errorf("at %d ms: refused = %v, want %v", hit.at, refused, hit.refused)
-		}
-	}
-}
-
-// TestMemoryLimiterIsBounded adds more keys than a limiter may keep. It must evict those that end first.
-func TestMemoryLimiterIsBounded(t *testing.T) {
-	m := newMemoryLimiter()
-	blocked := []Limit{{"short", 0, time.Hour}}
-	m.hit(t.Context(), "blocked", blocked, 0)
-	for i := range 2 * maxLimitKeys {
-		m.hit(t.Context(), strconv.Itoa(i), []Limit{{"short", 1, time.Second}}, 0)
-	}
-	if len(m.keys) != maxLimitKeys {
-		t.Errorf("%d keys were kept, want %d", len(m.keys), maxLimitKeys)
-	}
-	if m.hit(t.Context(), "blocked", blocked, 1).refusedBy != 0 {
-		t.Error("a block was evicted before keys that end earlier")
-	}
-}
-
-// TestRedisOutage checks that the node counts in memory while Redis is down, and uses Redis again
-// afterwards.
-func TestRedisOutage(t *testing.T) {
-	r := redistest.New(t)
-	l := sharedLimiter(r)
-	limits := []Limit{{"short", 1, time.Hour}}
-	now := time.Now().UnixMilli()
-	if l.hit(t.Context(), "k", limits, now).refusedBy != notRefused || l.hit(t.Context(), "k", limits, now).refusedBy != 0 {
-		t.Fatal("Redis does not count")
-	}
-	r.Kill()
-	if v := l.hit(t.Context(), "k", limits, now); v.refusedBy != notRefused {
-		t.Error("hits in Redis count in memory too")
-	}
-	if v := l.hit(t.Context(), "k", limits, now); v.refusedBy != 0 {
-		t.Error("hits are not counted while Redis is down")
-	}
-	r.Start()
-	afterPause := now + redisPause.Milliseconds() + 1
-	if v := l.hit(t.Context(), "new", limits, afterPause); v.refusedBy != notRefused {
-		t.Error("a new key was refused")
-	}
-	if n := r.Client().Exists(context.Background(), redisPrefix+"new").Val(); n != 1 {
-		t.Error("Redis is not used again")
-	}
-}
-
-// TestRedisLimiterIsShared sends hits to two nodes at the same time. Together they must allow the limit.
-func TestRedisLimiterIsShared(t *testing.T) {
-	r := redistest.New(t)
-	a := sharedLimiter(r)
-	b := sharedLimiter(r)
-	limits := []Limit{{"short", 50, time.Hour}}
-	var allowed atomic.Int64
-	var all sync.WaitGroup
-	for range 100 {
-		for _, l := range []*redisLimiter{a, b} {
-			all.Go(func() {
-				v, err := l.hitRedis(context.Background(), "k", limits)
-				if err != nil {
-					t.Error(err)
-				} else if v.refusedBy == notRefused {
-					allowed.Add(1)
-				}
-			})
-		}
-	}
-	all.Wait()
-	if n := allowed.Load(); n != 50 {
-		t.Errorf("%d of 200 hits were allowed by two nodes, want 50", n)
-	}
-}
-
-// sharedLimiter returns a redisLimiter with a long timeout, because the machine may be busy.
-func sharedLimiter(r *redistest.Server) *redisLimiter {
-	l := newRedisLimiter(r.Client(), slog.New(slog.DiscardHandler))
-	l.timeout = time.Minute
-	return l
-}
-
-// TestClearHits checks that clear allows a key again that was refused.
-func TestClearHits(t *testing.T) {
-	limits := []Limit{{"short", 1, time.Hour}}
-	for name, l := range map[string]limiter{"memory": newMemoryLimiter(), "redis": sharedLimiter(redistest.New(t))} {
-		now := time.Now().UnixMilli()
-		l.hit(t.Context(), "k", limits, now)
-		if v := l.hit(t.Context(), "k", limits, now); v.refusedBy != 0 {
-			t.Errorf("%s: not refused", name)
-		}
-		l.clear(t.Context(), "k")
-		if v := l.hit(t.Context(), "k", limits, now); v.refusedBy != notRefused {
-			t.Errorf("%s: not cleared", name)
-		}
-	}
-}
 
 // TestRateLimitHeaders checks the headers of allowed and refused requests, and which requests count.
 func TestRateLimitHeaders(t *testing.T) {
 	now := time.Now()
-	addr := startServer(t, Config{Now: func() time.Time { return now }}, nil)
+	addr := startServer(t, Config{Service: limitedService(func() time.Time { return now })}, nil)
 	a := call(t, addr, "POST", "/api/users", `{}`)
 	for name, want := range map[string]string{
 		"X-RateLimit-Limit-short": "3", "X-RateLimit-Remaining-short": "2", "X-RateLimit-Reset-short": "1",
@@ -213,56 +66,6 @@ func TestRateLimitHeaders(t *testing.T) {
 	}
 }
 
-// isAllowed counts a call and reports whether it is allowed.
-func isAllowed(t *testing.T, s *Server, c *operationCall) bool {
-	t.Helper()
-	_, hit := s.countCall(t.Context(), c)
-	return hit.refusedBy == notRefused
-}
-
-// TestRefreshesFromOneAddress refreshes tokens like the clients of an office. Users have separate
-// limits, and all requests without a valid token share one.
-func TestRefreshesFromOneAddress(t *testing.T) {
-	now := time.Now()
-	s := New(Config{Auth: testAuthenticator{}, Now: func() time.Time { return now }})
-	refresh := func(token string) bool {
-		now = now.Add(300 * time.Millisecond) // slow enough for the limits per second
-		return isAllowed(t, s, &operationCall{
-			route: s.routesByName[protocol.SessionRefresh.Name], address: netip.MustParseAddr("192.0.2.1"), tokenCookies: tokenCookies{refresh: []string{token}},
-		})
-	}
-	for i := range 30 {
-		if !refresh(protocol.NewRandomID[struct{}]().String()) {
-			t.Fatalf("user %d is refused", i+1)
-		}
-	}
-	user := protocol.NewRandomID[struct{}]().String() // testAuthenticator reads it as the token of this user
-	perMinute := func(limits []Limit) int { return limits[len(limits)-1].Max }
-	for token, want := range map[string]int{user: perMinute(refreshLimits), "not a token": perMinute(limitsOf[protocol.RateLogin])} {
-		allowed := 0
-		for refresh(token) {
-			allowed++
-		}
-		if allowed != want {
-			t.Errorf("%d refreshes with %q, want %d", allowed, token, want)
-		}
-	}
-}
-
-// TestCallsOfOnePage makes 100 calls at once of operations that a client calls for every user,
-// picture or voice channel on a page.
-func TestCallsOfOnePage(t *testing.T) {
-	now := time.Now()
-	s := New(Config{Auth: testAuthenticator{}, Now: func() time.Time { return now }})
-	for _, name := range []string{protocol.FileGet.Name, protocol.UserGet.Name, protocol.VoiceList.Name} {
-		for i := range 100 {
-			if !isAllowed(t, s, &operationCall{route: s.routesByName[name], caller: protocol.Caller{UserID: adaID}}) {
-				t.Fatalf("%s: call %d is refused", name, i+1)
-			}
-		}
-	}
-}
-
 // TestUntrustedProxy checks that the warning about a proxy is logged once, and only if the proxy is
 // not trusted.
 func TestUntrustedProxy(t *testing.T) {
@@ -291,19 +94,19 @@ func TestUntrustedProxy(t *testing.T) {
 // operations by address, others by user.
 func TestRateLimitsOfSockets(t *testing.T) {
 	now := time.Now()
-	s := New(Config{Auth: testAuthenticator{}, Now: func() time.Time { return now }})
+	s := New(Config{Auth: testAuthenticator{}, Service: limitedService(func() time.Time { return now })})
 	callOverSocket := func(op *protocol.Operation, user protocol.UserID, address string) error {
 		t.Helper()
-		if !s.HandlesSocketCall(op) {
-			t.Fatalf("HandlesSocketCall(%s) = false", op.Name)
+		done := make(chan error, 1)
+		caller, in := protocol.Caller{UserID: user, Address: address}, protocol.Input{Body: json.RawMessage(`{}`)}
+		if waitAndSend := s.cfg.Service.Start(op, caller, in, func(_ any, err error) { done <- err }); waitAndSend != nil {
+			waitAndSend()
 		}
-		_, err := s.Call(t.Context(), op, protocol.Caller{UserID: user, Address: address}, json.RawMessage(`{}`))
-		return err
+		return <-done
 	}
 	isLimited := func(err error) bool { return errors.Is(err, protocol.ErrRateLimited) }
-	login, logout, other := &protocol.SessionLogin.Operation, &protocol.SessionLogout.Operation, protocol.UserID(protocol.NewID[struct{}]())
-	s.routesByName[logout.Name].login = func(context.Context, *operationCall) (*loginReply, error) { return &loginReply{}, nil } // needs no database
-	for i := range 5 {                                                                                                           // 4 a second from one address
+	login, testPush, other := &protocol.SessionLogin.Operation, &protocol.PushTest.Operation, protocol.UserID(protocol.NewID[struct{}]())
+	for i := range 5 { // 4 a second from one address
 		if err := callOverSocket(login, protocol.UserID(protocol.NewID[struct{}]()), "192.0.2.1"); isLimited(err) != (i == 4) {
 			t.Fatalf("login %d: %v, want only the fifth refused", i+1, err)
 		}
@@ -322,12 +125,12 @@ func TestRateLimitsOfSockets(t *testing.T) {
 		t.Errorf("a login from another address: %v, want it allowed", err)
 	}
 	for i := range 3 { // 2 a second of one user
-		if err := callOverSocket(logout, adaID, fmt.Sprint("192.0.2.", i)); isLimited(err) != (i == 2) {
-			t.Fatalf("logout %d: %v, want only the third refused", i+1, err)
+		if err := callOverSocket(testPush, adaID, fmt.Sprint("192.0.2.", i)); isLimited(err) != (i == 2) {
+			t.Fatalf("test message %d: %v, want only the third refused", i+1, err)
 		}
 	}
-	if err := callOverSocket(logout, other, "192.0.2.1"); isLimited(err) {
-		t.Errorf("a logout of another user: %v, want it allowed", err)
+	if err := callOverSocket(testPush, other, "192.0.2.1"); isLimited(err) {
+		t.Errorf("a test message of another user: %v, want it allowed", err)
 	}
 	now = now.Add(time.Minute + time.Second)
 	if err := callOverSocket(login, adaID, "192.0.2.1"); isLimited(err) {
@@ -399,7 +202,7 @@ func TestUpgrades(t *testing.T) {
 		_ = c.Close()
 	}
 	addr := startServer(t, Config{SocketIO: accept, NativeWS: accept, SocketsPerAddress: 2, CORSOrigins: []string{"https://a.test"},
-		Now: func() time.Time { return now }}, nil)
+		Service: limitedService(func() time.Time { return now })}, nil)
 	upgrade := []string{"Connection: keep-alive, Upgrade", "Upgrade: WebSocket"}
 	socketIO := "/socket.io/?EIO=4&transport=websocket&t=abc"
 	for _, tt := range []struct {
@@ -500,46 +303,21 @@ func TestUpgradesBehindProxy(t *testing.T) {
 		}
 		return -1
 	}
-	addr := startServer(t, Config{SocketIO: accept, TrustProxy: loopback, Now: func() time.Time { return now }}, nil)
+	addr := startServer(t, Config{SocketIO: accept, TrustProxy: loopback, Service: limitedService(func() time.Time { return now })}, nil)
 	if n := refusedAfter(addr, client); n != -1 || upgrades.Load() != 1000 {
 		t.Errorf("a client was refused after %d upgrades of others, want none refused", n)
 	}
-	if n := refusedAfter(addr, func(int) string { return "203.0.113.9" }); n != upgradeLimits[0].Max {
-		t.Errorf("one address was refused after %d attempts, want %d", n, upgradeLimits[0].Max)
+	if n := refusedAfter(addr, func(int) string { return "203.0.113.9" }); n != ratelimit.Upgrades[0].Max {
+		t.Errorf("one address was refused after %d attempts, want %d", n, ratelimit.Upgrades[0].Max)
 	}
-	if n := refusedAfter(addr, func(i int) string { return client(i) + ", 203.0.113.10" }); n != upgradeLimits[0].Max {
-		t.Errorf("one address with a header that it sent itself was refused after %d attempts, want %d", n, upgradeLimits[0].Max)
+	if n := refusedAfter(addr, func(i int) string { return client(i) + ", 203.0.113.10" }); n != ratelimit.Upgrades[0].Max {
+		t.Errorf("one address with a header that it sent itself was refused after %d attempts, want %d", n, ratelimit.Upgrades[0].Max)
 	}
 	if a := upgrade(addr, "203.0.113.11"); a.status != http.StatusNoContent {
 		t.Errorf("another address: got %d, want 204", a.status)
 	}
-	addr = startServer(t, Config{SocketIO: accept, Now: func() time.Time { return now }}, nil)
-	if n := refusedAfter(addr, client); n != upgradeLimits[0].Max {
-		t.Errorf("without a trusted proxy it was refused after %d attempts, want %d", n, upgradeLimits[0].Max)
-	}
-}
-
-// TestDeviceNames checks the names that the list of sessions shows for user agents.
-func TestDeviceNames(t *testing.T) {
-	for agent, want := range map[string]string{
-		"": "Unknown Device",
-		"Mozilla/5.0 (X11; Linux) Electron/30 Chrome/120": "Semaphore Chat Desktop (Linux)",
-		"Mozilla/5.0 (Windows NT 10.0) Electron/30":       "Semaphore Chat Desktop (Windows)",
-		"electron": "Semaphore Chat Desktop",
-		"Mozilla/5.0 (iPhone; CPU iPhone OS 17_0 like Mac OS X) Safari":                 "Safari on iPhone",
-		"Mozilla/5.0 (Linux; Android 14) Chrome/120 Mobile":                             "Chrome on Android",
-		"Mozilla/5.0 (Android 14; Mobile) Firefox/120":                                  "Firefox on Android",
-		"Dalvik (Linux; Android 9)":                                                     "Browser on Android",
-		"Mozilla/5.0 (Windows NT 10.0) Chrome/120":                                      "Chrome on Windows",
-		"Mozilla/5.0 (Windows NT 10.0; Win64) AppleWebKit Chrome/120 Safari Edg/120":    "Edge on Windows",
-		"Mozilla/5.0 (Macintosh; Intel Mac OS X) Firefox/120":                           "Firefox on macOS",
-		"Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15) AppleWebKit Version/17 Safari/6": "Safari on macOS",
-		"Mozilla/5.0 (X11; CrOS x86_64) Chrome/120":                                     "Chrome on Chrome OS",
-		"Opera/9.80 (X11; Linux x86_64) Presto/2.12":                                    "Opera on Linux",
-		"curl/8": "Browser",
-	} {
-		if got := deviceName(agent); got != want {
-			t.Errorf("deviceName(%q) = %q, want %q", agent, got, want)
-		}
+	addr = startServer(t, Config{SocketIO: accept, Service: limitedService(func() time.Time { return now })}, nil)
+	if n := refusedAfter(addr, client); n != ratelimit.Upgrades[0].Max {
+		t.Errorf("without a trusted proxy it was refused after %d attempts, want %d", n, ratelimit.Upgrades[0].Max)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/httpapi"
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 )
 
 // TestLoginAttempts exceeds the limits for login attempts at one account: from one network, and
@@ -17,7 +18,7 @@ func TestLoginAttempts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := newTestServerWith(t, httpapi.Config{TrustProxy: proxy})
+	server := newTestServerWith(t, httpapi.Config{TrustProxy: proxy}, ratelimit.NewInMemory)
 	login := func(name, password, address string) *http.Response {
 		t.Helper()
 		body := fmt.Sprintf(`{"username":%q,"password":%q}`, name, password)

@@ -60,7 +60,7 @@ func (l timeoutListener) Accept() (net.Conn, error) {
 func TestLongResponse(t *testing.T) {
 	t.Parallel()
 	started, proceed := make(chan struct{}), make(chan struct{})
-	s := New(Config{Auth: testAuthenticator{}, NoRateLimits: true, Do: func(ctx context.Context, op *protocol.Operation, _ protocol.Caller, _ protocol.Input) (any, error) {
+	s := New(Config{Auth: testAuthenticator{}, Service: serviceOf(func(ctx context.Context, op *protocol.Operation, _ protocol.Caller, _ protocol.Input) (any, error) {
 		if op.Name == "user.get" { // the next request
 			return nil, ctx.Err()
 		}
@@ -71,7 +71,7 @@ func TestLongResponse(t *testing.T) {
 		case <-proceed:
 			return nil, nil
 		}
-	}})
+	})})
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)

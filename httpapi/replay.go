@@ -84,7 +84,7 @@ func (s *Server) servePlaylist(x *exchange) error {
 
 // serveSegment sends one of the video files in the playlist.
 func (s *Server) serveSegment(x *exchange) error {
-	name := x.params["segmentFile"]
+	name := x.Input.Path["segmentFile"]
 	if !segmentNames.MatchString(name) {
 		return protocol.ErrReplayName
 	}
@@ -132,7 +132,7 @@ func (s *Server) downloadReplay(x *exchange) error {
 	}()
 	lastMinutes := protocol.ReplayRange{Last: recording.Last} // Last is a duration, such as 5 minutes
 	opened, err := askRecorder[protocol.OpenedReplay](x, recording.Node, &protocol.OpenReplay{
-		ID: videoID, Session: recording.Session, User: x.caller.UserID, Range: lastMinutes,
+		ID: videoID, Session: recording.Session, User: x.Caller.UserID, Range: lastMinutes,
 	})
 	switch {
 	case errors.Is(err, protocol.NotFound("")): // matches every "not found"

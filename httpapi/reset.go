@@ -58,7 +58,7 @@ func (s *Server) submitResetPage(x *exchange) error {
 			problems = append(problems, f.Message)
 		}
 	}
-	token, _ := bodyFields(x.body)["token"].(string)
+	token, _ := x.BodyFields()["token"].(string)
 	return s.writeResetPage(x, clientErr.Status(), resetView{Token: token, Problem: strings.Join(problems, ", ")})
 }
 
@@ -73,4 +73,17 @@ func (s *Server) writeResetPage(x *exchange, status int, view resetView) error {
 	policy := strings.Replace(frontPolicy, "form-action 'none'", "form-action 'self'", 1)
 	const cacheControl = "no-store"
 	return writePage(x, status, page.Bytes(), policy, cacheControl)
+}
+
+// makeResetLink makes a link with which a user can set a new password. The operation returns only the
+// path of the link, so this handler prepends the address at which browsers reach the server.
+func (s *Server) makeResetLink(x *exchange) error {
+	op := &protocol.AccountResetLink.Operation
+	link, err := performAs[protocol.ResetLink](x, op)
+	if err != nil {
+		return err
+	}
+	link.URL = s.origin(x.r) + link.URL
+	x.w.Header()["Cache-Control"] = []string{"no-store"}
+	return writeReply(x.w, x.r, op.SuccessStatus(), link)
 }

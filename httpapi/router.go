@@ -3,6 +3,8 @@ package httpapi
 import (
 	"net/url"
 	"strings"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // router finds routes by method and path. In the pattern /api/users/{id}, "api" and "users" match in any letter case,
@@ -23,15 +25,12 @@ type route struct {
 	name    string   // of the operation, for limits and logs
 	params  []string // names of the path parameters in their order
 	handler handler
-	login   loginOperation // runs a login operation, both for HTTP and for sockets; nil for other routes
-	limits  []Limit        // nil: not limited
-	public  bool           // needs no access token
-	rawBody bool           // the handler reads the body itself
+	rate    protocol.RateClass
+	isLogin bool // a login operation, which reads and sets cookies
+	public  bool // needs no access token
+	rawBody bool // the handler reads the body itself
 
 	acceptsLinks bool // a signed link is accepted in place of an access token
-	// perNetwork counts calls by network even if the user is known, so that nobody can get around the limits by using
-	// several accounts.
-	perNetwork bool
 }
 
 // add registers a route. It panics if another route has the same method and pattern.

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -24,19 +25,16 @@ const (
 
 // Server serves the HTTP interface. It is an http.Handler, and Serve makes it accept connections.
 type Server struct {
-	cfg          Config
-	log          *slog.Logger
-	now          func() time.Time
-	origins      map[string]bool // Config.CORSOrigins
-	router       router
-	routesByName map[string]*route    // by name of the operation, for calls that arrive over sockets
-	limiter      limiter              // nil: no rate limits
-	responses    responseCounts       // for statistics
-	refusals     atomic.Uint64        // how often a rate limit was exceeded
-	sockets      *socketCounts        // open sockets by network
-	health       cached[report]       // result of checkHealth
-	cachedInfo   cached[InstanceInfo] // result of Config.Instance
-	docs         func() *apiDocs      // returns the API documentation; nil: it is not served
+	cfg        Config
+	log        *slog.Logger
+	now        func() time.Time
+	origins    map[string]bool // Config.CORSOrigins
+	router     router
+	responses  responseCounts       // for statistics
+	sockets    *socketCounts        // open sockets by network
+	health     cached[report]       // result of checkHealth
+	cachedInfo cached[InstanceInfo] // result of Config.Instance
+	docs       func() *apiDocs      // returns the API documentation; nil: it is not served
 
 	// Each transferSlots limits how many transfers run at the same time, on the node and per user.
 	exports   *transferSlots
@@ -60,7 +58,7 @@ type Server struct {
 
 // New returns a Server. It panics if two routes have the same method and path.
 func New(cfg Config) *Server {
-	s := &Server{cfg: cfg, log: cfg.Log, now: cfg.Now, origins: map[string]bool{}, routesByName: map[string]*route{}}
+	s := &Server{cfg: cfg, log: cfg.Log, now: cfg.Now, origins: map[string]bool{}}
 	if s.log == nil {
 		s.log = slog.New(slog.DiscardHandler)
 	}
@@ -73,14 +71,10 @@ func New(cfg Config) *Server {
 	for _, o := range cfg.CORSOrigins {
 		s.origins[o] = true
 	}
-	switch {
-	case cfg.NoRateLimits: // s.limiter stays nil
-	case cfg.Redis != nil:
-		s.limiter = newRedisLimiter(cfg.Redis, s.log)
-	default:
-		s.limiter = newMemoryLimiter()
+	if cfg.Service == nil {
+		s.cfg.Service = operation.New(operation.Config{})
 	}
-	s.sockets = newSocketCounts(cfg)
+	s.sockets = newSocketCounts(s.cfg)
 	if cfg.APIDocs {
 		s.docs = sync.OnceValue(func() *apiDocs { return newAPIDocs(s.cfg) })
 	}
@@ -107,31 +101,28 @@ func (s *Server) addRoutes() {
 			continue
 		}
 		r := &route{
-			name: op.Name, limits: limitsOf[op.Rate],
-			perNetwork:   op.Rate == protocol.RateCapture,                     // capturing a clip is limited per network
+			name: op.Name, rate: op.Rate,
 			public:       op.Public || op.Name == protocol.SessionLogout.Name, // logout also works with an expired token
 			acceptsLinks: slices.Contains(linkedOperations, op.Name),          // a signed link can replace the token
 			rawBody:      op.Multipart != "" || op.Receives != "",             // the request contains a file
 		}
-		r.login = s.findLoginOperation(op)
-		if r.login != nil {
-			r.handler = s.loginHandler(op, r.login)
+		if login := s.cfg.Service.FindLogin(op); login != nil {
+			r.handler, r.isLogin = s.loginHandler(op, login), true
 		} else if special := s.specialHandler(op); special != nil {
 			r.handler = special
 		} else {
 			r.handler = s.operationHandler(op)
 		}
 		s.router.add(op.Method, op.Path, r)
-		s.routesByName[op.Name] = r
 	}
 	s.router.add("POST", "/reset", &route{
-		name: "POST /reset", handler: s.submitResetPage, limits: limitsOf[protocol.RateReset], public: true,
+		name: "POST /reset", handler: s.submitResetPage, rate: protocol.RateReset, public: true,
 	})
-	addPage := func(path string, limits []Limit, h handler) {
-		s.router.add("GET", path, &route{name: path, handler: h, limits: limits, public: true})
+	addPage := func(path string, rate protocol.RateClass, h handler) {
+		s.router.add("GET", path, &route{name: path, handler: h, rate: rate, public: true})
 	}
-	defaultLimits := limitsOf[protocol.RateDefault]
-	var noLimits []Limit // load balancers request some pages every few seconds
+	const defaultLimits = protocol.RateDefault
+	const noLimits = protocol.RateExempt // load balancers request some pages every few seconds
 	addPage("/", noLimits, s.serveFront)
 	addPage("/reset", defaultLimits, s.serveResetPage)
 	addPage("/healthz", noLimits, s.serveAlive)
@@ -144,9 +135,9 @@ func (s *Server) addRoutes() {
 	}
 	for _, extra := range s.cfg.Routes {
 		s.router.add(extra.Method, extra.Path, &route{
-			name: extra.Method + " " + extra.Path, limits: limitsOf[extra.Rate], public: true, rawBody: extra.RawBody,
+			name: extra.Method + " " + extra.Path, rate: extra.Rate, public: true, rawBody: extra.RawBody,
 			handler: func(x *exchange) error {
-				ctx := protocol.WithRequestID(x.r.Context(), x.requestID)
+				ctx := protocol.WithRequestID(x.r.Context(), x.RequestID)
 				extra.Handler(x.w, x.r.WithContext(ctx))
 				return nil
 			},
@@ -172,15 +163,14 @@ func (s *Server) specialHandler(op *protocol.Operation) handler {
 
 // ServeHTTP serves one request.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	call := operationCall{requestID: requestIDOf(r), address: s.clientAddress(r)}
-	x := &exchange{s: s, r: r, start: s.now(), operationCall: call}
+	x := &exchange{Call: operation.Call{RequestID: requestIDOf(r)}, s: s, r: r, address: s.clientAddress(r), start: s.now()}
 	// The recorder notes the status and size of the response, and calls beginResponse before the first byte is written.
 	x.response = responseRecorder{ResponseWriter: w, beforeBegin: func() { s.beginResponse(w, r) }}
 	x.w = &x.response
 	defer x.finish()
 	h := w.Header()
 	s.setCommonHeaders(h, r)
-	h["X-Request-Id"] = []string{x.requestID}
+	h["X-Request-Id"] = []string{x.RequestID}
 	switch {
 	case r.Method == http.MethodOptions:
 		answerPreflight(x.w, r)

@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/operation"
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -26,7 +28,7 @@ var (
 
 // testAuthenticator accepts the token "good" as that of ada. The real Authenticator is used in
 // session_test.go.
-type testAuthenticator struct{ Authenticator }
+type testAuthenticator struct{ operation.Authenticator }
 
 func (testAuthenticator) Authenticate(_ context.Context, token string) (protocol.Caller, error) {
 	switch token {
@@ -63,17 +65,36 @@ type doCall struct {
 	ctx    context.Context
 }
 
-// startServer serves HTTP on a loopback address until the test ends. The function reply answers all
-// operations; nil: they have no reply. It returns the address.
+// serviceOf returns a Service without rate limits, whose operations do carries out.
+func serviceOf(do func(context.Context, *protocol.Operation, protocol.Caller, protocol.Input) (any, error)) *operation.Service {
+	return operation.New(operation.Config{Do: do, Auth: testAuthenticator{}})
+}
+
+// limitedService returns a Service with rate limits, whose operations have no reply.
+func limitedService(now func() time.Time) *operation.Service {
+	return operation.New(operation.Config{
+		Auth: testAuthenticator{}, Limiter: ratelimit.NewInMemory(now),
+		Do: func(context.Context, *protocol.Operation, protocol.Caller, protocol.Input) (any, error) {
+			return nil, nil
+		},
+		Start: func(_ *protocol.Operation, _ protocol.Caller, _ protocol.Input, onDone func(any, error)) func() {
+			onDone(nil, nil)
+			return nil
+		},
+	})
+}
+
+// startServer serves HTTP on a loopback address until the test ends, and returns the address. Unless cfg has a Service,
+// the function reply answers all operations; nil: they have no reply.
 func startServer(t testing.TB, cfg Config, reply func(doCall) (any, error)) string {
 	t.Helper()
-	if cfg.Do == nil {
-		cfg.Do = func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error) {
+	if cfg.Service == nil {
+		cfg.Service = serviceOf(func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error) {
 			if reply == nil {
 				return nil, nil
 			}
 			return reply(doCall{op, caller, in, ctx})
-		}
+		})
 	}
 	if cfg.Auth == nil {
 		cfg.Auth = testAuthenticator{}
@@ -142,7 +163,7 @@ const (
 
 // TestConventions checks which status and body the API has for all kinds of requests and errors.
 func TestConventions(t *testing.T) {
-	addr := startServer(t, Config{NoRateLimits: true, CORSOrigins: []string{"https://a.test", "null"}}, func(do doCall) (any, error) {
+	addr := startServer(t, Config{CORSOrigins: []string{"https://a.test", "null"}}, func(do doCall) (any, error) {
 		switch do.op.Name {
 		case "community.create":
 			return json.RawMessage(createdBody), nil
@@ -261,7 +282,7 @@ func TestConventions(t *testing.T) {
 // TestForms checks that the fields of an HTML form arrive as JSON.
 func TestForms(t *testing.T) {
 	var got protocol.Input
-	addr := startServer(t, Config{NoRateLimits: true}, func(do doCall) (any, error) { got = do.in; return nil, nil })
+	addr := startServer(t, Config{}, func(do doCall) (any, error) { got = do.in; return nil, nil })
 	call(t, addr, "POST", "/api/users", "username=a%20b&code=&list=1&list=2&one[]=x", "Content-Type: application/x-www-form-urlencoded")
 	if want := `{"code":"","list":["1","2"],"one":["x"],"username":"a b"}`; string(got.Body) != want {
 		t.Errorf("body = %s, want %s", got.Body, want)
@@ -276,7 +297,7 @@ func TestCallerAndRequestID(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	addr := startServer(t, Config{NoRateLimits: true, TrustProxy: trust}, func(do doCall) (any, error) { got = do; return nil, nil })
+	addr := startServer(t, Config{TrustProxy: trust}, func(do doCall) (any, error) { got = do; return nil, nil })
 	a := call(t, addr, "GET", "/api/community/mine", "", withToken, "X-Forwarded-For: 9.9.9.9, 203.0.113.7", "User-Agent: tester", "X-Request-Id: proxy-1")
 	if got.caller.UserID != adaID || got.caller.Address != "203.0.113.7" || got.caller.Agent != "tester" {
 		t.Errorf("caller = %+v, want ada at 203.0.113.7 with the agent tester", got.caller)
@@ -291,7 +312,7 @@ func TestCallerAndRequestID(t *testing.T) {
 
 // TestCORS checks the headers for allowed and other origins.
 func TestCORS(t *testing.T) {
-	addr := startServer(t, Config{NoRateLimits: true, CORSOrigins: ParseOrigins(" https://a.test , null,")}, nil)
+	addr := startServer(t, Config{CORSOrigins: ParseOrigins(" https://a.test , null,")}, nil)
 	for origin, want := range map[string]string{"https://a.test": "https://a.test", "null": "null", "https://evil.test": "", "https://a.test.evil.test": ""} {
 		for _, target := range []string{"/api", "/api/nope", "/api/community"} {
 			a := call(t, addr, "GET", target, "", "Origin: "+origin)
@@ -313,7 +334,7 @@ func TestCORS(t *testing.T) {
 
 // TestEntityTags checks that a client which has the content gets 304.
 func TestEntityTags(t *testing.T) {
-	addr := startServer(t, Config{NoRateLimits: true}, func(doCall) (any, error) { return json.RawMessage(`{"messages":[]}`), nil })
+	addr := startServer(t, Config{}, func(doCall) (any, error) { return json.RawMessage(`{"messages":[]}`), nil })
 	target := "/api/messages/channel/" + someID
 	first := call(t, addr, "GET", target, "", withToken)
 	tag := first.header.Get("Etag")
@@ -341,7 +362,7 @@ func TestEntityTags(t *testing.T) {
 // TestLongRequestLine sends a path of almost 128 KiB.
 func TestLongRequestLine(t *testing.T) {
 	var got protocol.Input
-	addr := startServer(t, Config{NoRateLimits: true}, func(do doCall) (any, error) { got = do.in; return nil, nil })
+	addr := startServer(t, Config{}, func(do doCall) (any, error) { got = do.in; return nil, nil })
 	long := strings.Repeat("x", 128<<10-100)
 	if a := call(t, addr, "GET", "/api/presence/user/"+long, "", withToken); a.status != 200 || got.Path["userId"] != long {
 		t.Errorf("got %d with %d bytes, want 200 with %d", a.status, len(got.Path["userId"]), len(long))
@@ -423,9 +444,9 @@ func TestCanceledRequest(t *testing.T) {
 	t.Parallel()
 	var log bytes.Buffer
 	s := New(Config{Auth: testAuthenticator{}, Log: slog.New(slog.NewTextHandler(&log, &slog.HandlerOptions{Level: slog.LevelWarn})),
-		Do: func(ctx context.Context, _ *protocol.Operation, _ protocol.Caller, _ protocol.Input) (any, error) {
+		Service: serviceOf(func(ctx context.Context, _ *protocol.Operation, _ protocol.Caller, _ protocol.Input) (any, error) {
 			return nil, fmt.Errorf("read profile: %w", ctx.Err())
-		}})
+		})})
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	for _, token := range []string{"good", "canceled"} {
@@ -440,7 +461,7 @@ func TestCanceledRequest(t *testing.T) {
 
 // TestRoutes checks that a route with RawBody gets a large body, and the request id.
 func TestRoutes(t *testing.T) {
-	addr := startServer(t, Config{NoRateLimits: true, Routes: []Route{
+	addr := startServer(t, Config{Routes: []Route{
 		{Method: "POST", Path: "/api/report", RawBody: true, Handler: func(w http.ResponseWriter, r *http.Request) {
 			b, err := io.ReadAll(r.Body)
 			_, _ = fmt.Fprintf(w, "%d %v %s", len(b), err, protocol.RequestID(r.Context()))
@@ -454,7 +475,7 @@ func TestRoutes(t *testing.T) {
 // TestAbortedBody sends half a body and closes the connection for writing. The server must answer
 // at once and not wait for the rest.
 func TestAbortedBody(t *testing.T) {
-	addr := startServer(t, Config{NoRateLimits: true}, nil)
+	addr := startServer(t, Config{}, nil)
 	c, err := net.Dial("tcp", addr)
 	if err != nil {
 		t.Fatal(err)

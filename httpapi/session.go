@@ -1,327 +1,84 @@
 package httpapi
 
 import (
-	"context"
-	"crypto/sha256"
 	"errors"
-	"fmt"
-	"log/slog"
+	"net/http"
 	"strings"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Errors of login operations. Clients depend on their texts.
-var (
-	errBanned         = protocol.Unauthorized("Account has been banned")
-	errNoRefreshToken = protocol.Unauthorized("No refresh token provided")
-	errBadRefresh     = protocol.Unauthorized("Invalid refresh token")
-	errNoUser         = protocol.Unauthorized("Could not find user")
-	errNoSession      = protocol.NotFound("Session not found")
-	errUnknownSession = protocol.Unauthorized("Could not determine current session")
-)
-
-// maxAgent is how many bytes of a User-Agent are stored.
-const maxAgent = 512
-
-// loginOperation runs an operation that issues or revokes the tokens of a session. HTTP clients get the tokens as
-// cookies, and sockets in the reply.
-type loginOperation func(ctx context.Context, c *operationCall) (*loginReply, error)
-
-// loginReply is the result of a loginOperation.
-type loginReply struct {
-	body any
-	// accessToken and refreshToken are new tokens for the cookies of browsers; empty: the cookies stay.
-	accessToken, refreshToken string
-	// clearAccess and clearRefresh make browsers delete the cookie.
-	clearAccess, clearRefresh bool
-	// ended names the sessions that a change of the password has ended; nil: none. Their sockets are closed only after
-	// the reply is sent, because the client needs the new tokens to reconnect.
-	ended *protocol.EndSessions
-}
-
-// findLoginOperation returns the function that runs a login operation, or nil for any other operation.
-func (s *Server) findLoginOperation(op *protocol.Operation) loginOperation {
-	return map[string]loginOperation{
-		protocol.SessionLogin.Name:        s.login,
-		protocol.SessionRefresh.Name:      s.refresh,
-		protocol.SessionLogout.Name:       s.logout,
-		protocol.SessionList.Name:         s.listSessions,
-		protocol.SessionRevoke.Name:       s.revokeSession,
-		protocol.SessionRevokeOthers.Name: s.revokeOtherSessions,
-		protocol.AccountPassword.Name:     s.changePassword,
-		protocol.AccountDelete.Name:       s.deleteAccount(op),
-		protocol.AccountErase.Name:        s.deleteAccount(op),
-	}[op.Name]
-}
-
-// login starts a session for a user name and a password. An unknown user, a wrong password and a malformed request get
-// the same error. The first two also take the same time, so that nobody can find out which users exist.
-func (s *Server) login(ctx context.Context, c *operationCall) (*loginReply, error) {
-	fields := bodyFields(c.body)
-	username, _ := fields["username"].(string)
-	username = strings.ToLower(strings.TrimSpace(username)) // phone keyboards append a space
-	password, _ := fields["password"].(string)
-	if username == "" || password == "" || strings.ContainsRune(username, 0) { // Postgres accepts no zero bytes
-		return nil, protocol.ErrUnauthorized
-	}
-	account, err := s.cfg.DB.LoginByUsername(ctx, username)
-	// An unknown user is no reason to return yet: account.Hash is then empty, so Verify below refuses every password.
-	if err != nil && !isNotFound(err) {
-		return nil, err
-	}
-	attempt, err := s.countLoginAttempt(ctx, c, username, account.ID)
-	if err != nil {
-		return nil, err
-	}
-	isCorrect, isHashOutdated, err := s.cfg.Auth.Verify(ctx, account.Hash, password)
-	switch {
-	case err != nil:
-		return nil, err
-	case !isCorrect:
-		return nil, protocol.ErrUnauthorized
-	case account.Banned:
-		return nil, errBanned
-	}
-	reply, err := s.startSession(ctx, c, account)
-	if err != nil {
-		return nil, err
-	}
-	if isHashOutdated {
-		s.renewPasswordHash(ctx, c, account, password)
-	}
-	s.clearLoginAttempts(ctx, attempt)
-	return reply, nil
-}
-
-// startSession starts a session for an account whose password was checked against account.Hash. If the request has a
-// refresh token of this account, the new session replaces the session of that token. Only the token can identify the
-// client's previous session, because many clients share a device name and an IP address.
-func (s *Server) startSession(
-	ctx context.Context, c *operationCall, account persistence.LoginRow,
-) (*loginReply, error) {
-	row, refreshToken, err := s.newRefreshToken(c, account.ID)
-	if err != nil {
-		return nil, err
-	}
-	previous, err := s.sessionsOfRefreshTokens(ctx, c, account.ID)
-	if err != nil {
-		return nil, err
-	}
-	row.Session = protocol.SessionID(protocol.NewRandomID[struct{}]())
-	// The client's network is stored, because later logins of this user from there have less strict rate limits.
-	row.Network = c.caller.Network()
-	if len(previous) > 0 {
-		row.ReplacedSession = previous[0] // if a browser has sent two refresh cookies, the first may be the newer one
-	}
-	isStored, err := s.cfg.DB.OpenSession(ctx, row, account.Hash)
-	switch {
-	case err != nil:
-		return nil, err
-	case !isStored: // the account was banned, or its password changed, since the check
-		return nil, protocol.ErrUnauthorized
-	}
-	return s.tokenReply(c, account.ID, account.Username, account.Role, row.Session, refreshToken)
-}
-
-// renewPasswordHash replaces a password hash that was made by an older method. If this fails, the next login tries it
-// again.
-func (s *Server) renewPasswordHash(ctx context.Context, c *operationCall, account persistence.LoginRow, password string) {
-	renewed, err := s.cfg.Auth.Hash(ctx, password)
-	if err == nil {
-		err = s.cfg.DB.RenewPasswordHash(ctx, account.ID, account.Hash, renewed)
-	}
-	if err != nil {
-		s.logCall(ctx, c, slog.LevelWarn, "old password hash could not be replaced; the next login tries again", err)
-	}
-}
-
-// refresh exchanges a refresh token for new tokens. Browsers keep the token in two cookies. All instances on a host name
-// share the first cookie, so another instance may have overwritten it. If its token is refused, refresh tries the second.
-func (s *Server) refresh(ctx context.Context, c *operationCall) (*loginReply, error) {
-	var lastRefusal error = errNoRefreshToken
-	for _, token := range c.refreshTokensToExchange() {
-		reply, err := s.exchangeRefreshToken(ctx, c, token)
-		tryNext := err == errBadRefresh || err == errNoUser //nolint:errorlint // errors.Is compares only codes
-		if !tryNext {
-			return reply, err
+// loginHandler returns the HTTP handler of a login operation. The handler sets the tokens as cookies.
+func (s *Server) loginHandler(op *protocol.Operation, run operation.Login) handler {
+	return func(x *exchange) error {
+		if op.Name == protocol.SessionLogout.Name {
+			if err := s.authenticateLogout(x); err != nil {
+				return err
+			}
 		}
-		lastRefusal = err
+		reply, err := run(x.r.Context(), &x.Call)
+		if err != nil {
+			return err
+		}
+		hasEndedSessions := reply.EndOldSession != nil
+		if hasEndedSessions {
+			// Close the sockets of these sessions only after the response was sent, because the client may need the
+			// new tokens in it to reconnect. With defer, they are closed even if writing the response fails.
+			defer reply.EndOldSession()
+		}
+		s.setTokenCookies(x.w.Header(), reply)
+		if err := writeReply(x.w, x.r, op.SuccessStatus(), reply.Body); err != nil {
+			return err
+		}
+		if hasEndedSessions { // send the response now, before the deferred call
+			_ = http.NewResponseController(x.w).Flush() // if it fails, the client has disconnected
+		}
+		return nil
 	}
-	return nil, lastRefusal
 }
 
-// exchangeRefreshToken invalidates a refresh token and issues new tokens for its session.
-func (s *Server) exchangeRefreshToken(ctx context.Context, c *operationCall, token string) (*loginReply, error) {
-	user, tokenID, err := s.cfg.Auth.ReadRefresh(token)
-	if err != nil {
-		return nil, errBadRefresh
+// setTokenCookies sets the cookies for new tokens, and deletes cookies that are no longer valid.
+//
+// The access token has SameSite=Lax, so that links from other sites work, for example to a file. The refresh token has
+// SameSite=Strict: browsers never send it with a request that comes from another site.
+func (s *Server) setTokenCookies(h http.Header, reply *operation.LoginReply) {
+	if reply.AccessToken != "" {
+		s.setCookies(h, accessCookie, reply.AccessToken, protocol.AccessTokenLifetime, "Lax")
+		s.setCookies(h, refreshCookie, reply.RefreshToken, protocol.RefreshLifetime, "Strict")
 	}
-	account, err := s.cfg.DB.AccountState(ctx, user, protocol.InstantOf(s.now()))
-	switch {
-	case isNotFound(err):
-		return nil, errNoUser
-	case err != nil:
-		return nil, err
-	case account.Banned:
-		return nil, errBanned
+	if reply.ClearRefresh {
+		s.clearCookies(h, refreshCookie)
 	}
-	newRow, newToken, err := s.newRefreshToken(c, user)
-	if err != nil {
-		return nil, err
+	if reply.ClearAccess {
+		s.clearCookies(h, accessCookie)
 	}
-	rotation, err := s.cfg.DB.RotateSession(ctx, tokenID, sha256.Sum256([]byte(token)), newRow)
-	switch {
-	case err != nil:
-		return nil, err
-	case rotation.Stolen:
-		s.logCall(ctx, c, slog.LevelWarn, "a refresh token was used twice and may be stolen; its session was ended",
-			fmt.Errorf("session %s of user %s", rotation.Session, user))
-		s.publishSessionEnd(ctx, c, user, sessionEnd("session revoked", rotation.Session))
-		return nil, errBadRefresh
-	case !rotation.Valid:
-		return nil, errBadRefresh
-	}
-	return s.tokenReply(c, user, account.Username, account.Role, rotation.Session, newToken)
 }
 
-// newRefreshToken issues a refresh token. It returns the token and its row for Postgres, which does not name a session
-// yet.
-func (s *Server) newRefreshToken(
-	c *operationCall, user protocol.UserID,
-) (row persistence.RefreshToken, token string, err error) {
-	token, id, err := s.cfg.Auth.IssueRefresh(user)
-	if err != nil {
-		return persistence.RefreshToken{}, "", err
+// authenticateLogout adds the user to x.Caller, which already has the client's address. It accepts expired access
+// tokens too, so that users can log out of a client that they have not used for some time.
+func (s *Server) authenticateLogout(x *exchange) error {
+	caller, err := s.authenticate(x, s.accessTokens(x.r))
+	// An expired token yields exactly ErrUnauthorized. Compare with ==, because errors.Is would also match the errors
+	// for revoked tokens and banned users, who must still be refused.
+	if clientErr, _ := errors.AsType[*protocol.Error](err); clientErr == protocol.ErrUnauthorized {
+		caller, err = s.callerOfExpiredToken(x.r)
 	}
-	// Postgres stores only UTF-8 without zero bytes. Truncating can split a character, so ToValidUTF8 runs again
-	// afterwards.
-	agent := strings.ToValidUTF8(strings.ReplaceAll(c.caller.Agent, "\x00", ""), "")
-	storedAgent := strings.ToValidUTF8(agent[:min(len(agent), maxAgent)], "")
-	now := s.now()
-	return persistence.RefreshToken{
-		ID: id, User: user, TokenHash: sha256.Sum256([]byte(token)),
-		At: protocol.InstantOf(now), Expires: protocol.InstantOf(now.Add(protocol.RefreshLifetime)),
-		DeviceName: deviceName(agent), UserAgent: storedAgent, IPAddress: c.caller.Address,
-	}, token, nil
+	x.Caller.UserID, x.Caller.Session, x.Caller.Token = caller.UserID, caller.Session, caller.Token
+	return err
 }
 
-// tokenReply issues an access token for a session and returns the reply with this token and the given refresh token.
-func (s *Server) tokenReply(
-	c *operationCall, user protocol.UserID, username, role string, session protocol.SessionID, refreshToken string,
-) (*loginReply, error) {
-	accessToken, err := s.cfg.Auth.IssueAccess(user, username, role, session)
-	if err != nil {
-		return nil, err
-	}
-	body := protocol.Tokens{AccessToken: accessToken}
-	if c.tokensInBody { // the client has no cookies
-		body.RefreshToken = refreshToken
-	}
-	return &loginReply{body: body, accessToken: accessToken, refreshToken: refreshToken}, nil
-}
-
-// logout ends the caller's session, and other sessions of the caller if the client has sent their tokens.
-func (s *Server) logout(ctx context.Context, c *operationCall) (*loginReply, error) {
-	user := c.caller.UserID
-	sessions, err := s.sessionsOfRefreshTokens(ctx, c, user)
-	if err != nil {
-		return nil, err
-	}
-	sessions = append(sessions, c.caller.Session)
-	accessTokenIDs := []protocol.AnyID{c.caller.Token} // the id of the access token that authenticated this request
-	for _, token := range c.tokenCookies.access {
-		if holder, _, err := s.cfg.Auth.ReadAccess(token); err == nil && holder.UserID == user {
-			sessions = append(sessions, holder.Session)
-			accessTokenIDs = append(accessTokenIDs, holder.Token)
+// callerOfExpiredToken returns the caller that the request's access token names, even if the token has expired. The
+// cookies may hold several tokens. The first one with a valid signature counts.
+func (s *Server) callerOfExpiredToken(r *http.Request) (protocol.Caller, error) {
+	for _, token := range s.accessTokens(r) {
+		if caller, _, err := s.cfg.Auth.ReadAccess(token); err == nil {
+			return caller, nil
 		}
 	}
-	now := protocol.InstantOf(s.now())
-	if err := s.cfg.DB.LogOut(ctx, user, sessions, accessTokenIDs, now); err != nil {
-		return nil, err
-	}
-	s.publishSessionEnd(ctx, c, user, sessionEnd("logged out", sessions...))
-	reply := &loginReply{body: protocol.Text{Message: "Logged out successfully"}, clearAccess: true}
-	// Existing clients expect the refresh cookie to be deleted only if they have sent a refresh token.
-	_, sentRefreshToken := c.refreshTokens()
-	reply.clearRefresh = sentRefreshToken
-	return reply, nil
+	return protocol.Caller{}, protocol.ErrUnauthorized
 }
 
-// refreshTokens returns the refresh tokens in the cookies of a request or, if there are none, the one in its body.
-// If the body's refreshToken is not a string, tokens is empty but wasSent is true.
-func (c *operationCall) refreshTokens() (tokens []string, wasSent bool) {
-	if len(c.tokenCookies.refresh) > 0 {
-		return c.tokenCookies.refresh, true
-	}
-	field := bodyFields(c.body)["refreshToken"]
-	if field == nil || field == "" {
-		return nil, false
-	}
-	if token, ok := field.(string); ok {
-		tokens = []string{token}
-	}
-	return tokens, true
-}
-
-// refreshTokensToExchange returns the refresh tokens that the client may exchange for new ones.
-// Browsers must send theirs as cookies, which scripts cannot read.
-func (c *operationCall) refreshTokensToExchange() []string {
-	if !c.tokensInBody {
-		return c.tokenCookies.refresh
-	}
-	tokens, _ := c.refreshTokens()
-	return tokens
-}
-
-// refreshingUser returns the user id of a valid refresh token in a request, or "". The rate limit needs the id to count
-// the refreshes of each user separately.
-func (s *Server) refreshingUser(c *operationCall) string {
-	for _, token := range c.refreshTokensToExchange() {
-		if user, _, err := s.cfg.Auth.ReadRefresh(token); err == nil {
-			return user.String()
-		}
-	}
-	return ""
-}
-
-// sessionsOfRefreshTokens returns the sessions to which the refresh tokens of a request belong. It ignores tokens of
-// other users. A token that was already exchanged for a new one still identifies its session.
-func (s *Server) sessionsOfRefreshTokens(
-	ctx context.Context, c *operationCall, user protocol.UserID,
-) ([]protocol.SessionID, error) {
-	tokens, _ := c.refreshTokens()
-	var sessions []protocol.SessionID
-	for _, token := range tokens {
-		owner, tokenID, err := s.cfg.Auth.ReadRefresh(token)
-		if err != nil || owner != user {
-			continue
-		}
-		session, err := s.cfg.DB.SessionByToken(ctx, user, tokenID, sha256.Sum256([]byte(token)))
-		switch {
-		case err == nil:
-			sessions = append(sessions, session)
-		case !isNotFound(err):
-			return nil, err
-		}
-	}
-	return sessions, nil
-}
-
-// publishSessionEnd makes all nodes reject the access tokens of ended sessions, and closes their sockets. It must be
-// called after the end of the sessions was stored.
-func (s *Server) publishSessionEnd(ctx context.Context, c *operationCall, user protocol.UserID, end protocol.EndSessions) {
-	s.cfg.Auth.InvalidateAccount(ctx, user)
-	if err := s.cfg.EndSockets(context.WithoutCancel(ctx), user, end); err != nil {
-		s.logCall(ctx, c, slog.LevelWarn, "sockets of an ended session could not be closed and may still receive events", err)
-	}
-}
-
-// sessionEnd returns the message that closes the sockets of the given sessions.
-func sessionEnd(reason string, sessions ...protocol.SessionID) protocol.EndSessions {
-	return protocol.EndSessions{Logins: protocol.Logins{Only: sessions}, Reason: reason}
-}
-
-// isNotFound reports whether err is a *protocol.Error with the code NotFound, whatever its text.
-func isNotFound(err error) bool { return errors.Is(err, protocol.NotFound("")) }
+// isDesktopClient reports whether a User-Agent is that of the existing desktop client. This client has no cookies, so
+// it sends and receives refresh tokens in bodies.
+func isDesktopClient(agent string) bool { return strings.Contains(agent, "Electron") }

@@ -24,6 +24,8 @@ import (
 	"github.com/rookery-chat/rookery/actors/auth"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/httpapi"
+	"github.com/rookery-chat/rookery/httpapi/operation"
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -38,12 +40,12 @@ const (
 
 // testServer is a Server with a real database, cluster node and Authenticator. It has one user, ada.
 type testServer struct {
-	t    testing.TB
-	db   *persistence.DB
-	auth *auth.Authenticator
-	http *httpapi.Server
-	url  string
-	ada  protocol.UserID
+	t       testing.TB
+	db      *persistence.DB
+	auth    *auth.Authenticator
+	service *operation.Service
+	url     string
+	ada     protocol.UserID
 
 	mu           sync.Mutex
 	clockOffset  time.Duration          // of now, against the real time
@@ -52,10 +54,10 @@ type testServer struct {
 }
 
 func newTestServer(t testing.TB) *testServer {
-	return newTestServerWith(t, httpapi.Config{NoRateLimits: true})
+	return newTestServerWith(t, httpapi.Config{}, nil)
 }
 
-func newTestServerWith(t testing.TB, cfg httpapi.Config) *testServer {
+func newTestServerWith(t testing.TB, cfg httpapi.Config, newLimiter func(now func() time.Time) *ratelimit.Limiter) *testServer {
 	t.Helper()
 	server := &testServer{t: t, db: pgtest.New(t), ada: protocol.UserID(protocol.NewID[struct{}]())}
 	node, err := cluster.Start(t.Context(), cluster.Config{})
@@ -79,10 +81,14 @@ func newTestServerWith(t testing.TB, cfg httpapi.Config) *testServer {
 	}
 	server.exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'ada', $2)`, server.ada, hash)
 	cfg.DB, cfg.Auth, cfg.Now = server.db, server.auth, server.now
-	cfg.Do = func(_ context.Context, _ *protocol.Operation, caller protocol.Caller, _ protocol.Input) (any, error) {
+	operations := operation.Config{DB: server.db, Auth: server.auth, Now: server.now}
+	if newLimiter != nil {
+		operations.Limiter = newLimiter(server.now)
+	}
+	operations.Do = func(_ context.Context, _ *protocol.Operation, caller protocol.Caller, _ protocol.Input) (any, error) {
 		return &protocol.Text{Message: caller.UserID.String()}, nil
 	}
-	cfg.EndSockets = func(_ context.Context, user protocol.UserID, end protocol.EndSessions) error {
+	operations.EndSockets = func(_ context.Context, user protocol.UserID, end protocol.EndSessions) error {
 		server.mu.Lock()
 		defer server.mu.Unlock()
 		if user == server.ada {
@@ -90,8 +96,9 @@ func newTestServerWith(t testing.TB, cfg httpapi.Config) *testServer {
 		}
 		return nil
 	}
-	server.http = httpapi.New(cfg)
-	srv := httptest.NewServer(server.http)
+	server.service = operation.New(operations)
+	cfg.Service = server.service
+	srv := httptest.NewServer(httpapi.New(cfg))
 	t.Cleanup(srv.Close)
 	server.url = srv.URL
 	return server
@@ -302,11 +309,15 @@ func TestLoginOverSocket(t *testing.T) {
 	call := func(op *protocol.Operation, caller protocol.Caller, body string, reply any) error {
 		t.Helper()
 		caller.Address, caller.Agent = "127.0.0.1", chrome
-		raw, err := server.http.Call(t.Context(), op, caller, json.RawMessage(body))
-		if err != nil {
-			return err
-		}
-		return json.Unmarshal(raw.(json.RawMessage), reply)
+		done := make(chan error)
+		server.service.Start(op, caller, protocol.Input{Body: json.RawMessage(body)}, func(result any, err error) {
+			if err == nil {
+				encoded, _ := json.Marshal(result)
+				err = json.Unmarshal(encoded, reply)
+			}
+			done <- err
+		})
+		return <-done
 	}
 	if err := call(&protocol.SessionLogin.Operation, protocol.Caller{}, fmt.Sprintf(`{"username":"ada","password":%q}`, password), &tokens); err != nil {
 		t.Fatal(err)

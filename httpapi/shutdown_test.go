@@ -59,14 +59,14 @@ func TestFinishRequests(t *testing.T) {
 	t.Parallel()
 	started, proceed := make(chan struct{}), make(chan struct{})
 	s := New(Config{
-		Auth: testAuthenticator{}, NoRateLimits: true,
-		Do: func(_ context.Context, op *protocol.Operation, _ protocol.Caller, _ protocol.Input) (any, error) {
+		Auth: testAuthenticator{},
+		Service: serviceOf(func(_ context.Context, op *protocol.Operation, _ protocol.Caller, _ protocol.Input) (any, error) {
 			if op.Name == protocol.CommunityMine.Name {
 				started <- struct{}{}
 				<-proceed
 			}
 			return nil, nil
-		},
+		}),
 		Routes: []Route{{Method: "GET", Path: "/long", Rate: protocol.RateExempt, Handler: func(w http.ResponseWriter, r *http.Request) {
 			w.WriteHeader(http.StatusOK)
 			_ = http.NewResponseController(w).Flush()

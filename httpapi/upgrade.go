@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"errors"
 	"math"
 	"net/http"
 	"net/url"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/socketio"
 )
@@ -22,14 +24,6 @@ const (
 	fullRetryAfter = 10 * time.Second
 )
 
-// upgradeLimits are the rate limits for the upgrade requests of one network. The server refuses an excess upgrade
-// instead of accepting it and then closing the socket, because Socket.IO clients retry only after a refused upgrade.
-var upgradeLimits = []Limit{
-	{Name: "short", Max: 200, Per: time.Second},
-	{Name: "medium", Max: 600, Per: 10 * time.Second},
-	{Name: "long", Max: 1200, Per: time.Minute},
-}
-
 // socketCounts counts the open sockets of this node by network.
 type socketCounts struct {
 	perNetwork int // largest number of open sockets of one network
@@ -40,7 +34,7 @@ type socketCounts struct {
 func newSocketCounts(cfg Config) *socketCounts {
 	c := &socketCounts{perNetwork: cfg.SocketsPerAddress, open: map[string]int{}}
 	switch {
-	case cfg.NoRateLimits, c.perNetwork < 0: // a negative setting means no limit
+	case cfg.Service.Limiter() == nil, c.perNetwork < 0: // a negative setting means no limit
 		c.perNetwork = math.MaxInt
 	case c.perNetwork == 0: // not configured
 		c.perNetwork = socketsPerAddress
@@ -148,15 +142,16 @@ func isUpgrade(r *http.Request) bool {
 // websocket and counts the socket with Peer.CountSocket.
 func (s *Server) upgrade(x *exchange, accept http.HandlerFunc) {
 	network := protocol.NetworkOf(x.address)
-	if hit := s.countHit(x.r.Context(), "upgrade|"+network, upgradeLimits); hit.refusedBy != notRefused {
-		x.fail(rateLimited(hit.retryAfter()))
+	// Refuse the upgrade instead of accepting it and closing the socket: Socket.IO clients retry only after a refusal.
+	if _, err := s.cfg.Service.Limiter().Hit(x.r.Context(), "upgrade|"+network, ratelimit.Upgrades); err != nil {
+		x.fail(errors.Unwrap(err)) // without the name of the limit, which only responses of routes have
 		return
 	}
 	if s.sockets.isFull(network) {
-		x.fail(rateLimited(fullRetryAfter))
+		x.fail(ratelimit.Refusal(fullRetryAfter))
 		return
 	}
-	ctx := protocol.WithPeer(protocol.WithRequestID(x.r.Context(), x.requestID), protocol.Peer{
+	ctx := protocol.WithPeer(protocol.WithRequestID(x.r.Context(), x.RequestID), protocol.Peer{
 		Address: addressText(x.address), Agent: x.r.UserAgent(),
 		CountSocket: func() (release func()) { return s.sockets.add(network) },
 	})

@@ -73,7 +73,7 @@ var (
 	}
 )
 
-// RateClass names a set of limits for the rate of requests. Package httpapi has the numbers. A class applies to both
+// RateClass names a set of limits for the rate of requests. Package ratelimit has the numbers. A class applies to both
 // REST and sockets, unless its comment says otherwise.
 type RateClass uint8
 

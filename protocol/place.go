@@ -39,6 +39,18 @@ func (p Place) Topic() Topic {
 	return ChannelTopic(p.Channel)
 }
 
+// Place returns the channel or group of a topic, or the zero Place for any other topic.
+func (t Topic) Place() Place {
+	switch t.Kind {
+	case TopicKindChannel:
+		return InChannel(ChannelID(t.ID))
+	case TopicKindGroup:
+		return InGroup(GroupID(t.ID))
+	default:
+		return Place{}
+	}
+}
+
 // Place returns where the message was written.
 func (m *Message) Place() Place {
 	place, _ := PlaceOf(m.ChannelID, m.DirectMessageGroupID) // cannot fail: exactly one of the two pointers is set

@@ -2,7 +2,7 @@
 // on every node. An account's role, rights, ban and revoked tokens decide whether a valid token is still accepted.
 //
 // It owns the format of the tokens, the password hashes, and the actor named "gate" that runs on every node and
-// receives invalidations. It stores nothing: package httpapi creates sessions (logins) and stores their refresh tokens.
+// receives invalidations. It stores nothing: package operation creates sessions (logins) and stores their refresh tokens.
 //
 // # A change of an account
 //

@@ -46,7 +46,7 @@ func (c *conn) onFrame(data []byte) {
 		return
 	}
 	r.weight = weightOf(data)
-	c.runAfterGreeting(r) // r waits only if the greeting has not been sent yet
+	c.enqueueRequest(r)
 }
 
 // reduceBacklog subtracts the weight of a finished frame. When the backlog falls to resumeBacklog, reading resumes.
@@ -55,12 +55,5 @@ func (c *conn) reduceBacklog(weight int32) {
 	before := after + weight
 	if before > resumeBacklog && after <= resumeBacklog {
 		c.socket.Resume()
-	}
-}
-
-// dropWaitingRequests removes the requests that have not started. They get no answer, because the socket closes.
-func (c *conn) dropWaitingRequests() {
-	for _, r := range c.requests.dropWaiting() {
-		c.reduceBacklog(r.weight)
 	}
 }

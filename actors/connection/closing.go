@@ -3,7 +3,6 @@ package connection
 import (
 	"github.com/gobwas/ws"
 
-	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
@@ -43,7 +42,7 @@ func (c *conn) onLoginRevoked(reason string, hasNewLogin bool) {
 	waitsForReplies := c.closeAfterRequests != nil
 	switch {
 	case c.state == stateClosing && !waitsForReplies: // the socket is already being closed: nothing to do
-	case c.requests.isRunning(&protocol.AccountPassword.Operation):
+	case c.isChangingPassword():
 		// This client is changing the password and needs the new tokens in the reply, so close only after the replies.
 		c.state, c.closeAfterRequests = stateClosing, &closeFrame{rookeryws.CloseBadToken, reason}
 	default:
@@ -57,5 +56,8 @@ func (c *conn) onLoginRevoked(reason string, hasNewLogin bool) {
 func (c *conn) onNodeDraining(frame closeFrame) {
 	if c.state != stateClosing && c.state != stateParked {
 		c.state, c.closeAfterRequests = stateClosing, &frame
+	}
+	if c.handshake != nil { // its requests would wait for a greeting that may never be sent
+		c.dropWaitingRequests()
 	}
 }

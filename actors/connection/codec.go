@@ -3,7 +3,6 @@ package connection
 import (
 	"context"
 	"encoding/json"
-	"errors"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -21,7 +20,7 @@ type codec interface {
 	loginFailed(c *conn, err error)
 	loginTimedOut(c *conn) // closes the connection
 	// sendResult and sendError answer a request, if the client wants an answer.
-	sendResult(c *conn, r *request)
+	sendResult(c *conn, r *request, result any)
 	sendError(c *conn, r *request, e *protocol.Error)
 	// closeRevoked closes a connection whose login was revoked. hasNewLogin means that the user got new tokens at the
 	// same time, as after a change of the password. Then a native client is asked to reconnect with its new token.
@@ -43,15 +42,4 @@ func encodeResult(result any) (json.RawMessage, error) {
 		return *v, nil
 	}
 	return json.Marshal(result)
-}
-
-// clientError returns the error of a request for the client: r.err if it is a *protocol.Error, and ErrInternal
-// otherwise. In the second case it logs r.err, which the client does not see.
-func (s *Server) clientError(r *request) *protocol.Error {
-	if e, ok := errors.AsType[*protocol.Error](r.err); ok {
-		return e
-	}
-	s.cfg.Log.Error("operation failed; the client received an internal error",
-		"op", r.op.Name, "user", r.caller.UserID.String(), "error", r.err)
-	return protocol.ErrInternal
 }

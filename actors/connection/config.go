@@ -3,7 +3,6 @@ package connection
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"log/slog"
 	"time"
 
@@ -47,8 +46,10 @@ type Relay interface {
 // Authenticate returns the caller to whom a token belongs. After a retryable error, the token may still be valid.
 type Authenticate func(ctx context.Context, token string) (protocol.Caller, error)
 
-// Do runs an operation with the JSON body of the client. The reply is a pointer to a value, encoded JSON, or nil.
-type Do func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error)
+// Start begins an operation with the JSON body of the client, and does not block. It passes the reply to onDone: a
+// pointer to a value, encoded JSON, or nil. If Start cannot send the request to its actor without waiting, it returns
+// a function that does. Otherwise it returns nil. Service.Start of package httpapi/operation implements it.
+type Start func(op *protocol.Operation, caller protocol.Caller, in protocol.Input, onDone func(any, error)) (waitAndSend func())
 
 // Accounts rechecks the login of a socket, which may be days old. *auth.Authenticator implements it.
 type Accounts interface {
@@ -65,7 +66,7 @@ type Config struct {
 	Relay  Relay
 	Poller *socket.Poller
 	Auth   Authenticate
-	Do     Do
+	Start  Start
 	// Issued reports whether this instance issued a token, which may have expired. A login with such a token does not
 	// count toward Limits.FailedLogins: in the morning, all clients of an office return with expired tokens.
 	Issued   func(token string) bool
@@ -93,9 +94,8 @@ type Limits struct {
 }
 
 const (
-	loginTimeout   = 15 * time.Second // for a login, not counting its wait for other logins (ParallelLogins)
-	requestTimeout = 65 * time.Second // for an operation; a message may wait a minute for Postgres
-	lingerTimeout  = 6 * time.Second  // a stopping node gives up if other nodes take none of its sessions for this long
+	loginTimeout  = 15 * time.Second // for a login, not counting its wait for other logins (ParallelLogins)
+	lingerTimeout = 6 * time.Second  // a stopping node gives up if other nodes take none of its sessions for this long
 )
 
 func (l Limits) withDefaults() Limits {

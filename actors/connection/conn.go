@@ -12,6 +12,7 @@ import (
 	"github.com/gobwas/ws"
 
 	"github.com/rookery-chat/rookery/actors/socket"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -47,12 +48,13 @@ type conn struct {
 	wantsReactionCounts bool  // native: the client gets counts of reactions instead of their users
 	failedLogins        uint8 // on this socket
 	refreshCount        uint8 // counts refreshes, modulo 256, because every 16th also reloads the account and rooms
-	goroutines          int32 // running goroutines that will post their result to this actor
+	requestsPaused      bool  // see pauseRequests
+	unfinishedTasks     int32 // started requests and background work, whose results this actor will receive
 
 	socket             *socket.Socket
 	handshake          *handshake  // nil after the greeting was sent
 	closeAfterRequests *closeFrame // not nil: close as soon as all requests are answered
-	requests           requests
+	requests           []*request  // unanswered, in the order in which the client sent them
 
 	caller          *protocol.Caller // nil before the login; the value is shared and never changed
 	accountRevision uint32           // revision of the account when caller was last checked
@@ -76,7 +78,6 @@ type handshake struct {
 	cancelLogin   context.CancelFunc // nil: no login is in progress
 	toResume      *resumeRequest     // session that the login resumes; nil: a new one
 	focus         *protocol.Focus    // nil: the client gets all events
-	earlyRequests []*request         // run after the greeting
 	withoutUnread bool               // the client wants no counts of unread messages
 }
 
@@ -91,6 +92,18 @@ type task func(*conn)
 
 // post runs f on the connection's actor. Any goroutine may call it.
 func (c *conn) post(f task) { c.server.root.Send(c.pid, f) }
+
+// runInBackground runs work on a goroutine, and then onDone on the actor. The actor does not stop in between.
+func (c *conn) runInBackground(work, onDone func()) {
+	c.unfinishedTasks++
+	workers.Go(func() {
+		work()
+		c.post(func(c *conn) {
+			c.unfinishedTasks--
+			onDone()
+		})
+	})
+}
 
 // Receive implements actor.Actor. A panic closes this connection only.
 func (a *connActor) Receive(ctx actor.Context) {
@@ -126,11 +139,11 @@ func (c *conn) receive(ctx actor.Context) {
 	default: // a message of the actor system
 		return
 	}
-	if c.closeAfterRequests != nil && len(c.requests.list) == 0 {
+	if c.closeAfterRequests != nil && len(c.requests) == 0 {
 		c.close(c.closeAfterRequests.code, c.closeAfterRequests.reason)
 		c.closeAfterRequests = nil
 	}
-	if c.socketClosed && c.goroutines == 0 && c.state != stateParked { // no goroutine will post to the actor any more
+	if c.socketClosed && c.unfinishedTasks == 0 && c.state != stateParked { // nothing will post to the actor any more
 		c.stop(ctx)
 	}
 }
@@ -180,13 +193,9 @@ func (c *conn) onGreetingSent() {
 	if c.handshake == nil { // this is a second call, which happens if the socket broke while resuming
 		return
 	}
-	early := c.handshake.earlyRequests
 	c.handshake = nil
-	for _, r := range early {
-		if c.state == stateLive {
-			c.enqueueRequest(r)
-		} else {
-			c.reduceBacklog(r.weight) // the request is dropped
-		}
+	if c.state != stateLive {
+		c.dropWaitingRequests()
 	}
+	c.startRequests()
 }

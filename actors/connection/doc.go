@@ -5,9 +5,8 @@
 //
 //	socket (epoll loop)      copies the frame into the connection's mailbox
 //	codec.handleFrame        decodes it and finds the operation "message.send"
-//	conn.enqueueRequest      waits until earlier requests of the client are delivered to the same kind of actor
-//	Server.runRequest        on a goroutine: checks the login, calls Config.Do
-//	conn.onRequestDone       sends the reply
+//	conn.startOperation      calls Config.Start, which sends the command to the channel's actor
+//	conn.onRequestDone       gets the result as a message, and writes the reply
 //
 // Events bypass the connection: the relay, which is one actor per node, sends them to the sockets directly.
 //
@@ -36,12 +35,12 @@
 //
 // # Concurrency
 //
-// Only the actor of a connection uses its state, and this actor never waits. Logins, operations and questions to other
-// actors run on goroutines, which post a function to the actor when they are done. An idle connection has no goroutine.
+// Only the actor of a connection uses its state, and this actor never waits. Logins and refreshes run on goroutines,
+// see runInBackground. An idle connection has no goroutine.
 //
-// Requests for one kind of actor reach the mailboxes in the order in which the client sent them. A request waits until
-// the previous one is delivered, but not until it is answered, so users can send while Postgres is down.
-// A request keeps its goroutine until it is answered, because many operations also read Postgres.
+// Requests start in the order in which the client sent them, and none waits for the answer to another. So users can
+// send while Postgres is down. A request delays later ones only while it waits to be sent: when its actor or the user's
+// rights are not in a cache, or a strict rate limit is counted.
 //
 // # Sessions
 //
@@ -56,7 +55,7 @@
 //
 // # What it does not do
 //
-// It does not check permissions or requests; Config.Do does. The HTTP edge limits connections per address.
+// It does not check permissions or requests; Config.Start does. The HTTP edge limits connections per address.
 //
 // # Decisions
 //

@@ -49,6 +49,7 @@ type environment struct {
 	failingCounts int               // how many of the next AskOnlineCount fail
 	holdConnect   chan struct{}     // not nil: the user actor answers Connect when it is closed
 	runOperation  func(op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error)
+	beforeSend    func(body json.RawMessage) (wait func()) // see start
 
 	// Received by the fakes.
 	conns          map[protocol.ConnID]protocol.Connect // registered with user actors
@@ -61,6 +62,7 @@ type environment struct {
 	oldUserActors  bool   // they answer as those of the previous release
 	afterRoomsRead func() // not nil: runs between reading the rooms for Connect and the answer
 	typing         []protocol.Typing
+	sentBodies     []string                  // of operations, in the order in which they were sent
 	takeRequests   chan protocol.TakeSession // see settings
 
 	serial uint64 // number of the last published event
@@ -139,7 +141,7 @@ func (env *environment) startNode(cfg *settings, join []string) *testNode {
 		r = silentRelay{n.relay}
 	}
 	n.server = connection.NewServer(connection.Config{
-		Node: n.node, Relay: countingRelay{r, env}, Poller: n.poller, Log: log, Auth: env.authenticate, Do: env.do, Limits: cfg.limits, Accounts: cfg.accounts,
+		Node: n.node, Relay: countingRelay{r, env}, Poller: n.poller, Log: log, Auth: env.authenticate, Start: env.start, Limits: cfg.limits, Accounts: cfg.accounts,
 		Issued: func(token string) bool { return strings.HasPrefix(token, "token-") },
 	})
 	mux := http.NewServeMux()
@@ -166,11 +168,11 @@ func (n *testNode) stop(t testing.TB) {
 	}
 }
 
-// panicCounter counts the panics in the log. Tests cause one on purpose: "at the disco".
+// panicCounter counts the panics in the log.
 type panicCounter struct{ env *environment }
 
 func (p *panicCounter) Write(b []byte) (int, error) {
-	if strings.Contains(string(b), "panicked") && !strings.Contains(string(b), "at the disco") {
+	if strings.Contains(string(b), "panicked") {
 		p.env.panics.Add(1)
 		_, _ = os.Stderr.Write(b)
 	}
@@ -342,15 +344,27 @@ func (env *environment) authenticate(_ context.Context, token string) (protocol.
 	return caller, nil
 }
 
-// do runs an operation with runOperation.
-func (env *environment) do(_ context.Context, op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error) {
+// start runs an operation with runOperation, on a goroutine. If beforeSend returns a function, that runs first.
+func (env *environment) start(op *protocol.Operation, caller protocol.Caller, in protocol.Input, onDone func(any, error)) func() {
+	body := in.Body
 	env.mu.Lock()
-	run := env.runOperation
+	run, beforeSend := env.runOperation, env.beforeSend
 	env.mu.Unlock()
-	if run == nil {
-		return nil, errors.New("the test has not set runOperation")
+	send := func() {
+		env.update(func() { env.sentBodies = append(env.sentBodies, string(body)) })
+		if run == nil {
+			onDone(nil, errors.New("the test has not set runOperation"))
+			return
+		}
+		go func() { onDone(run(op, caller, body)) }()
 	}
-	return run(op, caller, body)
+	if beforeSend != nil {
+		if wait := beforeSend(body); wait != nil {
+			return func() { wait(); send() }
+		}
+	}
+	send()
+	return nil
 }
 
 // publish sends an event to the relay of every node, as the actor that owns the event does.

@@ -37,7 +37,6 @@ var errTooManyConnections = protocol.Unavailable("Too many connections")
 // logIn starts a login. toResume is the session that the client wants to resume, or nil for a new one.
 func (c *conn) logIn(token string, toResume *resumeRequest) {
 	c.state = stateLoggingIn
-	c.goroutines++ // keeps the actor running until onLoginDone
 	ctx, cancel := context.WithCancel(c.server.ctx)
 	c.handshake.cancelLogin, c.handshake.toResume = cancel, toResume // handshake holds what is needed until the greeting
 	c.handshake.timer.Reset(c.server.cfg.Limits.ConnectTimeout)      // covers the wait for other logins and the login itself
@@ -48,12 +47,11 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 			Conn: protocol.ConnID(protocol.NewRandomID[struct{}]()), Address: c.handshake.address, Agent: c.handshake.userAgent,
 		},
 	}
-	go func() {
+	c.runInBackground(func() {
 		defer cancel()
 		l.err = l.run(ctx)
 		l.suspicious = l.err != nil && !retryable(l.err) && !l.server.cfg.Issued(l.token) // refused, and not our token
-		l.conn.post(func(c *conn) { c.onLoginDone(l) })
-	}()
+	}, func() { c.onLoginDone(l) })
 }
 
 // run logs in. If Limits.ParallelLogins logins are running already, it first waits for one of them to end.
@@ -131,7 +129,6 @@ func retryable(err error) bool {
 
 // onLoginDone starts the session, or informs the client that the login failed.
 func (c *conn) onLoginDone(l *loginAttempt) {
-	c.goroutines--
 	c.handshake.cancelLogin = nil
 	if l.registered {
 		c.registered, c.caller, c.accountRevision = true, l.caller, l.accountRevision

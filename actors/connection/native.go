@@ -219,11 +219,10 @@ func (c *conn) replyError(id int64, e *protocol.Error) {
 }
 
 // sendResult answers a request. A client that has sent a chat message gets back only its id, seq and time.
-func (native) sendResult(c *conn, r *request) {
+func (native) sendResult(c *conn, r *request, result any) {
 	if !r.wantsReply {
 		return
 	}
-	result := r.result
 	sendsMessage := r.op == &protocol.MessageSend.Operation || r.op == &protocol.DirectSend.Operation ||
 		r.op == &protocol.ThreadReply.Operation
 	if m, ok := result.(*protocol.Message); ok && sendsMessage {
@@ -236,7 +235,7 @@ func (native) sendResult(c *conn, r *request) {
 		return
 	}
 	if c.wantsReactionCounts {
-		value = protocol.CountReactions(value, r.caller.UserID)
+		value = protocol.CountReactions(value, c.caller.UserID)
 	}
 	c.socket.SendReply(rookeryws.AppendOK(nil, r.id, value)) // not Send, because results may be large
 }

@@ -190,65 +190,6 @@ func TestNativeCloseCodes(t *testing.T) {
 	c.expectClose(4012)
 }
 
-// Requests for one kind of actor run in the order in which they were sent, others in parallel. Here each
-// request waits for the answer to the one before, because runOperation does not report a delivery.
-func TestRequestOrder(t *testing.T) {
-	env := newEnvironment(t)
-	a := newChannel()
-	started := make(chan string, 10)
-	release := map[string]chan struct{}{}
-	for _, name := range []string{"a1", "a2", "b1", "x", "a3"} {
-		release[name] = make(chan struct{})
-	}
-	env.runOperation = func(_ *protocol.Operation, _ protocol.Caller, body json.RawMessage) (any, error) {
-		var m struct{ Name string }
-		_ = json.Unmarshal(body, &m)
-		started <- m.Name
-		<-release[m.Name]
-		return json.RawMessage(`"` + m.Name + `"`), nil
-	}
-	c, _ := hello(t, env.nodes[0], newUser())
-	send := func(id int, op string, fields string) {
-		c.send(fmt.Sprintf(`{"id":%d,"op":"%s","d":{%s}}`, id, op, fields))
-	}
-	expectStarted := func(names ...string) {
-		t.Helper()
-		want := map[string]bool{}
-		for _, n := range names {
-			want[n] = true
-		}
-		for range names {
-			select {
-			case n := <-started:
-				if !want[n] {
-					t.Fatalf("%s started", n)
-				}
-			case <-time.After(testTimeout):
-				t.Fatalf("none of %v started", names)
-			}
-		}
-	}
-	send(1, "message.send", `"name":"a1","channelId":"`+a.String()+`"`)
-	send(2, "message.send", `"name":"a2","channelId":"`+a.String()+`"`)
-	send(3, "community.update", `"name":"b1"`)
-	send(4, "message.delete", `"name":"x","id":"`+a.String()+`"`)
-	send(5, "message.send", `"name":"a3","channelId":"`+a.String()+`"`)
-	expectStarted("a1", "b1")
-	close(release["a1"])
-	c.expect(`{"id":1,"ok":"a1"}`)
-	expectStarted("a2")
-	close(release["b1"])
-	c.expect(`{"id":3,"ok":"b1"}`)
-	close(release["a2"])
-	c.expect(`{"id":2,"ok":"a2"}`)
-	expectStarted("x")
-	close(release["x"])
-	c.expect(`{"id":4,"ok":"x"}`)
-	expectStarted("a3")
-	close(release["a3"])
-	c.expect(`{"id":5,"ok":"a3"}`)
-}
-
 // A client may send more requests than fit into the backlog. All of them are answered.
 func TestFullBacklog(t *testing.T) {
 	env := newEnvironment(t, func(s *settings) { s.limits.Off = true })

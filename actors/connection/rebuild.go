@@ -84,8 +84,7 @@ func (l *loginAttempt) askOwners(
 	slots := make(chan struct{}, maxParallelQueries)
 	notAsked = maps.Clone(l.toResume.positions)
 	for _, topic := range l.connected.Topics { // the user's rooms
-		kind, isConversation := conversationKind(topic)
-		if _, named := l.toResume.positions[topic.String()]; !named || !isConversation {
+		if _, named := l.toResume.positions[topic.String()]; !named || topic.Place().IsZero() {
 			continue
 		}
 		asked++
@@ -93,7 +92,7 @@ func (l *loginAttempt) askOwners(
 		go func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			results <- ownerAnswer{topic.String(), l.askMissed(ctx, kind, topic)}
+			results <- ownerAnswer{topic.String(), l.askMissed(ctx, topic)}
 		}()
 	}
 	return results, asked, notAsked
@@ -101,27 +100,16 @@ func (l *loginAttempt) askOwners(
 
 // askMissed asks the owner of a conversation for the events after the client's position. Without an answer it returns a
 // zero Missed, which says that messages are missing.
-func (l *loginAttempt) askMissed(ctx context.Context, kind protocol.Kind, topic protocol.Topic) *protocol.Missed {
+func (l *loginAttempt) askMissed(ctx context.Context, topic protocol.Topic) *protocol.Missed {
 	position := l.toResume.positions[topic.String()]
 	m := &protocol.AskMissed{ // the epoch of a conversation grows with each new owner
 		LastMessage: protocol.SeqMark{Epoch: position.Epoch, Seq: position.Seq},
 		LastChange:  protocol.RevMark{Epoch: position.RevEpoch, Rev: position.Rev},
 	}
-	id := protocol.AnyID(topic.ID).String()
-	missed, err := cluster.ReplyAs[protocol.Missed](l.server.cfg.Node.Ask(ctx, string(kind), id, m))
+	place := topic.Place()
+	missed, err := cluster.ReplyAs[protocol.Missed](l.server.cfg.Node.Ask(ctx, string(place.Kind()), place.ID().String(), m))
 	if err != nil {
 		return &protocol.Missed{}
 	}
 	return missed
-}
-
-func conversationKind(t protocol.Topic) (kind protocol.Kind, isConversation bool) {
-	switch t.Kind {
-	case protocol.TopicKindChannel:
-		return protocol.KindChannel, true
-	case protocol.TopicKindGroup:
-		return protocol.KindDM, true
-	default:
-		return "", false
-	}
 }

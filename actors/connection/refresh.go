@@ -18,22 +18,20 @@ func (c *conn) refresh() {
 		return
 	}
 	c.refreshing = true
-	c.goroutines++ // the actor does not stop until the goroutine below has posted its result
 	c.refreshedAt = socket.Now()
 	c.refreshCount++
 	t := &refreshTask{
-		server: c.server, socket: c.socket, conn: c, caller: c.caller, accountRevision: c.accountRevision,
+		server: c.server, socket: c.socket, pid: c.pid, caller: c.caller, accountRevision: c.accountRevision,
 		roomsVersion: c.roomsVersion, idle: c.idle, parked: c.state == stateParked,
 		fullCheck: c.refreshCount%fullCheckEvery == 0,
 	}
-	go func() {
+	c.runInBackground(func() {
 		ctx, cancel := context.WithTimeout(t.server.ctx, loginTimeout)
 		defer cancel()
 		if t.err = t.checkAccount(ctx); t.err == nil {
 			t.err = t.syncRooms(ctx)
 		}
-		t.conn.post(func(c *conn) { c.onRefreshDone(t) })
-	}()
+	}, func() { c.onRefreshDone(t) })
 }
 
 // Every 16th refresh, about once every eight minutes, is a full check. It reloads the account and the rooms even
@@ -47,7 +45,7 @@ const unknownVersion = -1
 type refreshTask struct {
 	server          *Server
 	socket          *socket.Socket
-	conn            *conn // the goroutine may use only conn.post and conn.pid
+	pid             *actor.PID // of the connection
 	caller          *protocol.Caller
 	accountRevision uint32
 	roomsVersion    int64 // version of the rooms that the socket has joined
@@ -93,7 +91,7 @@ func (t *refreshTask) syncRooms(ctx context.Context) error {
 	}
 	t.roomsVersion = unknownVersion // if joining fails, the next refresh tries again
 	request := &protocol.SyncTopics{Conn: t.caller.Conn, Version: unknownVersion}
-	rooms, err := t.server.joinRooms(ctx, t.socket, t.conn.pid, t.caller, request)
+	rooms, err := t.server.joinRooms(ctx, t.socket, t.pid, t.caller, request)
 	if err != nil {
 		return err
 	}
@@ -104,7 +102,6 @@ func (t *refreshTask) syncRooms(ctx context.Context) error {
 // onRefreshDone closes the connection if its login was revoked. Otherwise it stores the results, and starts the next
 // refresh if one was requested while this one ran.
 func (c *conn) onRefreshDone(t *refreshTask) {
-	c.goroutines--
 	c.refreshing = false
 	c.roomsVersion = t.roomsVersion
 	if t.accountChanged {

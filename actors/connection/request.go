@@ -1,9 +1,10 @@
 package connection
 
 import (
+	"context"
 	"encoding/json"
+	"errors"
 	"slices"
-	"sync/atomic"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -17,87 +18,114 @@ type request struct {
 	weight     int32         // how much the request adds to the backlog until it is done; more for a large frame
 	window     *memberWindow // the window whose rows the request reads; nil for most requests
 	internal   bool          // the connection itself made the request, and sends no answer
-
-	running   bool
-	delivered atomic.Bool // the request is in the mailbox of its actor
-
-	// Set when the request starts. While it runs, only its goroutine uses these fields.
-	conn            *conn            // the goroutine may use only conn.post and conn.requests.hasWaiting
-	caller          *protocol.Caller // the logged-in user, whose rights the operation uses
-	accountRevision uint32           // the account revision that caller reflects
-	accountChanged  bool             // the goroutine has updated caller and accountRevision, which were outdated
-	result          any
-	err             error
+	started    bool
 }
 
-// actorKind returns the kind of actor that executes the request, or "" if the request need not wait for earlier ones.
-func (r *request) actorKind() protocol.Kind {
+// enqueueRequest starts a request after those that the client has sent before.
+func (c *conn) enqueueRequest(r *request) {
+	c.requests = append(c.requests, r)
+	c.startRequests()
+}
+
+// startRequests starts the waiting requests in order. They wait until the greeting was sent, and during pauseRequests.
+func (c *conn) startRequests() {
+	for _, r := range c.requests {
+		if c.handshake != nil || c.requestsPaused {
+			return
+		}
+		if r.started {
+			continue
+		}
+		r.started = true
+		c.unfinishedTasks++ // until onRequestDone
+		if c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision {
+			c.startOperation(r)
+		} else {
+			c.recheckLoginAndStart(r)
+		}
+	}
+}
+
+// startOperation sends a request on to its actor. The result comes back as a message to the connection.
+func (c *conn) startOperation(r *request) {
+	body := r.body
+	if len(body) == 0 {
+		body = json.RawMessage("{}")
+	}
+	waitAndSend := c.server.cfg.Start(r.op, *c.caller, protocol.Input{Body: body}, func(result any, err error) {
+		c.post(func(c *conn) { c.onRequestDone(r, result, err) })
+	})
+	if waitAndSend != nil {
+		c.pauseRequests(waitAndSend, func() {})
+	}
+}
+
+// recheckLoginAndStart reads the user's rights, which may have changed. It refuses the request if the login was revoked.
+func (c *conn) recheckLoginAndStart(r *request) {
+	caller, revision := *c.caller, c.accountRevision
+	var err error
+	recheck := func() {
+		ctx, cancel := context.WithTimeout(context.Background(), loginTimeout)
+		defer cancel()
+		caller, revision, err = c.server.cfg.Accounts.Recheck(ctx, caller, revision)
+	}
+	c.pauseRequests(recheck, func() {
+		if err != nil {
+			c.onRequestDone(r, nil, err)
+			return
+		}
+		c.caller, c.accountRevision = &caller, revision
+		c.startOperation(r)
+	})
+}
+
+// pauseRequests runs slowStep on a goroutine, and afterwards onDone on the actor. No request starts in between.
+func (c *conn) pauseRequests(slowStep, onDone func()) {
+	c.requestsPaused = true
+	c.runInBackground(slowStep, func() {
+		c.requestsPaused = false
+		onDone()
+		c.startRequests()
+	})
+}
+
+// onRequestDone answers the client.
+func (c *conn) onRequestDone(r *request, result any, err error) {
+	c.unfinishedTasks--
+	c.requests = slices.DeleteFunc(c.requests, func(other *request) bool { return other == r })
+	if r.window != nil { // the request has read the members in a window, so update that window
+		c.onWindowRead(r.window, result, err)
+	}
 	switch {
-	case r.op.Home == protocol.KindEdge, r.op.Key == protocol.KeyNew: // needs no actor, or creates a new one
-		return ""
-	case r.op.Home == protocol.KindDM: // counts as KindChannel, because some channel operations also serve direct messages
-		return protocol.KindChannel
+	case c.socketClosed || r.internal: // the client has left, or the connection itself made the request
+	case err != nil:
+		c.codec.sendError(c, r, c.clientError(r, err))
 	default:
-		return r.op.Home
+		c.codec.sendResult(c, r, result)
 	}
+	c.reduceBacklog(r.weight)
 }
 
-// requests are the unanswered requests of a connection, in the order in which the client sent them.
-type requests struct {
-	list []*request // used only by the connection's actor
-	// While hasWaiting is set, each delivery of a request wakes the connection's actor, which starts the waiting requests.
-	hasWaiting atomic.Bool
-}
-
-// add appends a request. Call startRunnable afterwards.
-func (q *requests) add(r *request) {
-	q.list = append(q.list, r)
-	if len(q.list) > 1 {
-		q.hasWaiting.Store(true) // before startRunnable checks r, so that no delivery after the check is missed
+// clientError returns err if it is a *protocol.Error. It logs any other error, and returns ErrInternal instead.
+func (c *conn) clientError(r *request, err error) *protocol.Error {
+	if e, ok := errors.AsType[*protocol.Error](err); ok {
+		return e
 	}
+	c.server.cfg.Log.Error("operation failed; the client received an internal error",
+		"op", r.op.Name, "user", c.caller.UserID.String(), "error", err)
+	return protocol.ErrInternal
 }
 
-func (q *requests) remove(r *request) {
-	q.list = slices.DeleteFunc(q.list, func(other *request) bool { return other == r })
-}
-
-// startRunnable calls start for each request that may run now, and marks it as running.
-func (q *requests) startRunnable(start func(*request)) {
-	hasWaiting := false
-	for i, r := range q.list {
-		switch {
-		case r.running:
-		case q.mayRun(i):
-			r.running = true
-			start(r)
-		default:
-			hasWaiting = true
+// dropWaitingRequests removes the requests that have not started. They get no answer, because the socket closes.
+func (c *conn) dropWaitingRequests() {
+	c.requests = slices.DeleteFunc(c.requests, func(r *request) bool {
+		if !r.started {
+			c.reduceBacklog(r.weight)
 		}
-	}
-	if !hasWaiting {
-		q.hasWaiting.Store(false)
-	}
-}
-
-// mayRun reports whether all requests before list[i] for the same kind of actor are delivered.
-func (q *requests) mayRun(i int) bool {
-	kind := q.list[i].actorKind()
-	return kind == "" || !slices.ContainsFunc(q.list[:i], func(earlier *request) bool {
-		return earlier.actorKind() == kind && !earlier.delivered.Load()
+		return !r.started
 	})
 }
 
-// dropWaiting removes and returns the requests that are not running.
-func (q *requests) dropWaiting() (dropped []*request) {
-	q.list = slices.DeleteFunc(q.list, func(r *request) bool {
-		if !r.running {
-			dropped = append(dropped, r)
-		}
-		return !r.running
-	})
-	return dropped
-}
-
-func (q *requests) isRunning(op *protocol.Operation) bool {
-	return slices.ContainsFunc(q.list, func(r *request) bool { return r.op == op && r.running })
+func (c *conn) isChangingPassword() bool {
+	return slices.ContainsFunc(c.requests, func(r *request) bool { return r.started && r.op == &protocol.AccountPassword.Operation })
 }

@@ -207,11 +207,10 @@ func (c *conn) sendException(e *protocol.Error, event string, payload json.RawMe
 }
 
 // sendResult acknowledges a request if its operation has a reply in Socket.IO. A chat message is reduced to its id.
-func (socketIO) sendResult(c *conn, r *request) {
+func (socketIO) sendResult(c *conn, r *request, result any) {
 	if !r.wantsReply || !r.op.AckHasReply {
 		return
 	}
-	result := r.result
 	if m, ok := result.(*protocol.Message); ok {
 		result = m.ID
 	}

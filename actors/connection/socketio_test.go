@@ -138,8 +138,6 @@ func TestSocketIOAcksAndExceptions(t *testing.T) {
 			return nil, protocol.Invalid([]protocol.FieldError{{Field: "spans", Rule: "isArray", Message: "spans must be an array"}})
 		case strings.Contains(string(body), "broken"):
 			return nil, fmt.Errorf("secret detail")
-		case strings.Contains(string(body), "panic"):
-			panic("at the disco")
 		}
 		return &protocol.Message{ID: id}, nil
 	}
@@ -150,7 +148,6 @@ func TestSocketIOAcksAndExceptions(t *testing.T) {
 		{`422["sendMessage"]`, `42["exception",{"status":"error","message":"Internal server error","cause":{"pattern":"sendMessage"}}]`},
 		{`423["sendMessage",{"a":"invalid"}]`, `42["exception",[{"property":"spans","children":[],"constraints":{"isArray":"spans must be an array"}}]]`},
 		{`424["sendMessage",{"a":"broken"}]`, `42["exception",{"status":"error","message":"Internal server error","cause":{"pattern":"sendMessage","data":{"a":"broken"}}}]`},
-		{`425["sendMessage",{"a":"panic"}]`, `42["exception",{"status":"error","message":"Internal server error","cause":{"pattern":"sendMessage","data":{"a":"panic"}}}]`},
 		{`42["sendMessage",{"a":"unacked"}]`, ``},
 		{`426["addReaction",{"messageId":"x"}]`, ``}, // this operation is never acknowledged
 		{`427["noSuchEvent",{}]`, ``},

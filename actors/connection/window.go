@@ -111,7 +111,7 @@ func (c *conn) onCommunityChanged(m *protocol.MemberListChanged) {
 func (c *conn) rereadWindow(window *memberWindow) {
 	window.stale, window.reading = false, true
 	c.countOnline(window)
-	c.runAfterGreeting(&request{op: window.operation, body: window.body, window: window, internal: true /* no reply */})
+	c.enqueueRequest(&request{op: window.operation, body: window.body, window: window, internal: true /* no reply */})
 }
 
 // onWindowRead handles the result of the window's operation. The first result answers the client's own request, and

@@ -38,14 +38,12 @@ type presenceCounted struct {
 // countOnline asks the community how many members are online. If the community is quiet, it also asks which members of
 // the window are online. When the community stops being quiet, it asks for them one last time; then events take over.
 func (c *conn) countOnline(window *memberWindow) {
-	c.goroutines++ // keeps the actor alive until the goroutine below has posted its result
 	node, community, ctx := c.server.cfg.Node, window.community.String(), c.server.ctx
 	members, wasQuiet, isRoster := slices.Clone(window.memberIDs), window.wasQuiet, window.isRoster()
 	counted := &presenceCounted{window: window, onlineCount: -1}
-	go func() {
+	c.runInBackground(func() {
 		ctx, cancel := context.WithTimeout(ctx, presenceTimeout)
 		defer cancel()
-		defer c.post(func(c *conn) { c.onPresenceCounted(counted) })
 		kind := string(protocol.KindCommunity)
 		presence, err := cluster.ReplyAs[protocol.PresenceAnswer](node.Ask(ctx, kind, community, &protocol.AskOnlineCount{}))
 		if err != nil {
@@ -64,12 +62,11 @@ func (c *conn) countOnline(window *memberWindow) {
 			}
 		}
 		counted.hasMembers, counted.askedFor, counted.onlineMembers = true, members, slices.Clone(answer.Users)
-	}()
+	}, func() { c.onPresenceCounted(counted) })
 }
 
 // onPresenceCounted sends the changes to the client, and schedules the next poll of a quiet community.
 func (c *conn) onPresenceCounted(counted *presenceCounted) {
-	c.goroutines--
 	window := counted.window
 	if c.state != stateLive || c.windows[window.community] != window { // the client has closed or moved the window
 		return

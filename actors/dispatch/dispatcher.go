@@ -3,13 +3,11 @@ package dispatch
 import (
 	"cmp"
 	"context"
-	"errors"
 	"log/slog"
 	"time"
 
 	lru "github.com/hashicorp/golang-lru/v2"
 
-	"github.com/rookery-chat/rookery/cluster/trace"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -17,9 +15,10 @@ import (
 // cacheSize is the highest number of entries in most caches. An entry takes about 100 bytes.
 const cacheSize = 1 << 16
 
-// Asker sends a message to an actor and waits for the answer. *cluster.Node implements it.
+// Asker sends a message to an actor and gets its answer. *cluster.Node implements it.
 type Asker interface {
 	Ask(ctx context.Context, kind, id string, msg any) (any, error)
+	AskAsync(kind, id string, msg any, timeout time.Duration, onAnswer func(reply any, err error))
 }
 
 // Pusher sends web push messages. *push.Sender implements it.
@@ -102,117 +101,13 @@ func newCache[K comparable, V any](size int) *lru.Cache[K, V] {
 // RememberMessage caches the place of a message. It is called for every message that this node delivers to its
 // clients, even before the message is stored. topic is the channel or group to which the message was published.
 func (d *Dispatcher) RememberMessage(id protocol.MessageID, topic protocol.Topic) {
-	var place protocol.Place
-	switch topic.Kind {
-	case protocol.TopicKindChannel:
-		place = protocol.InChannel(protocol.ChannelID(topic.ID))
-	case protocol.TopicKindGroup:
-		place = protocol.InGroup(protocol.GroupID(topic.ID))
-	default: // messages exist only in channels and groups
-		return
-	}
+	place := topic.Place()
 	d.messages.Add(id, place)
 	d.recent.Add(place, id)
 }
 
-// Do carries out an operation for a caller. The reply is a pointer to the reply type of the operation, a
-// json.RawMessage that is already encoded, or nil when the operation has no reply. Every error is a *protocol.Error.
-func (d *Dispatcher) Do(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error) {
-	reply, err := d.run(ctx, op, caller, in)
-	if err == nil {
-		err = d.hideLastSeen(ctx, caller, reply)
-	}
-	if err == nil {
-		return reply, nil
-	}
-	public := d.publicError(ctx, op, caller, err)
-	if op.Name == protocol.ReceiptPeers.Name && public.Code == protocol.CodeForbidden {
-		return nil, protocol.ErrNotInGroup // existing clients expect this error when they ask what a group's members have read
-	}
-	return nil, public
-}
-
-// publicError converts an error into the error that the caller gets. It logs internal errors and hides their text.
-func (d *Dispatcher) publicError(ctx context.Context, op *protocol.Operation, caller protocol.Caller, err error) *protocol.Error {
-	var known *protocol.Error
-	switch {
-	case errors.As(err, &known):
-		return known
-	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
-		return protocol.ErrDeadline
-	case persistence.IsUnreachable(err):
-		d.cfg.Log.Warn("operation failed because Postgres is not available", "op", op.Name, "error", err)
-		return protocol.ErrUnavailable
-	}
-	d.cfg.Log.Error("operation failed with an internal error",
-		"op", op.Name, "user", caller.UserID, "request", protocol.RequestID(ctx), "error", err)
-	return protocol.ErrInternal
-}
-
-// run carries out an operation. Its results are not yet safe for the caller: Do hides internal errors and lastSeen.
-func (d *Dispatcher) run(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error) {
-	p := d.plans[op.Name]
-	switch {
-	case op.Debug && !d.cfg.Debug:
-		return nil, errUnknownOperation
-	case op.RESTOnly && !caller.Conn.IsZero(): // the caller uses a socket
-		return nil, errUnknownOperation
-	case caller.Anonymous() && !op.Public:
-		return nil, protocol.ErrUnauthorized
-	case op.Debug && !caller.Owner:
-		return nil, protocol.ErrDebugOwners
-	case op.OwnersOnly && !caller.Owner:
-		return nil, protocol.ErrForbidden
-	}
-	ctx, cancel := context.WithTimeout(ctx, p.deadline)
-	defer cancel()
-	req := p.decode(caller, in)
-	if op.Home == protocol.KindEdge { // no actor carries out the operation
-		return d.runEdgeOperation(ctx, p, caller, req)
-	}
-	kind, id, err := d.locate(ctx, p, caller, req)
-	if err != nil {
-		return nil, err
-	}
-	cmd := req.command.Interface()                    // the *protocol.Command[Req] in this reflect.Value
-	if err := d.hashPasswords(ctx, cmd); err != nil { // here, because hashing is too slow for an actor
-		return nil, err
-	}
-	if parent := trace.ParentOf(ctx); parent != "" { // the request is traced, see package trace
-		cmd.(protocol.AnyCommand).SetTraceParent(parent)
-	}
-	reply, err := d.cfg.Cluster.Ask(ctx, string(kind), id, cmd)
-	if err != nil {
-		return nil, err
-	}
-	if finish := d.handlers[op.Name]; finish != nil {
-		return finish(ctx, cmd, reply)
-	}
-	switch reply.(type) {
-	case *protocol.Done, *protocol.None: // both mean success without a reply for the caller
-		return nil, nil
-	}
-	return reply, nil
-}
-
 func askPlace(ctx context.Context, actors Asker, place protocol.Place, msg any) (any, error) {
 	return actors.Ask(ctx, string(place.Kind()), place.ID().String(), msg)
-}
-
-var errUnknownOperation = &protocol.Error{Code: protocol.CodeMethodNotFound, Message: "No such operation"}
-
-// runEdgeOperation carries out an edge operation. Like an actor, it first checks the permission, and then the request.
-func (d *Dispatcher) runEdgeOperation(ctx context.Context, p *plan, caller protocol.Caller, req decoded) (any, error) {
-	carryOut := d.handlers[p.op.Name]
-	switch {
-	case carryOut == nil: // an operation about logins, which the HTTP server carries out itself
-		return nil, errUnknownOperation
-	case !permitted(p.op, caller):
-		return nil, protocol.ErrForbidden
-	case req.fault != nil:
-		return nil, req.fault
-	}
-	return carryOut(ctx, req.command.Interface(), nil) // nil: no actor has replied
 }
 
 // permitted reports whether the caller may use an operation, as far as that is known without asking an actor. It is

@@ -37,6 +37,10 @@ func (s *clusterStub) Ask(_ context.Context, kind, id string, msg any) (any, err
 	return s.reply, s.err
 }
 
+func (s *clusterStub) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) {
+	onAnswer(s.Ask(context.Background(), kind, id, msg))
+}
+
 // plainHasher returns hashes that contain the password.
 type plainHasher struct{}
 

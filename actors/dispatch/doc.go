@@ -6,8 +6,8 @@
 //
 //  1. The plan of message.send decodes the body into a protocol.SendMessage and checks it.
 //  2. locate reads the field channelId, because the command goes to the actor of that channel.
-//  3. Cluster.Ask sends the command. The actor checks the permission and replies with the message.
-//  4. finishSend caches the channel of the message: later requests for replies and reactions name only the message.
+//  3. The cluster delivers the command. The actor checks the permission and replies with the message.
+//  4. finish caches the channel of the message: later requests for replies and reactions name only the message.
 //
 // # Terms
 //
@@ -36,8 +36,8 @@
 //
 // # Concurrency
 //
-// All methods may be called from any goroutine. Do blocks until the actor has replied, at most until the deadline of
-// the operation: 60 s for writes to a place, 10 s for most others. Only the caches, which have locks, change after New.
+// All methods may be called from any goroutine. Do waits for the result, and Start passes it to a callback. Both end at
+// the deadline of the operation: 60 s for writes to a place, 10 s for most others. Only the caches change after New.
 //
 // # What it does not do
 //
@@ -55,6 +55,6 @@
 //   - Messages never move to another place, so the caches of places have no expiry. The owner refuses what was deleted.
 //   - Dispatch refuses ids of places and communities that are not in Postgres. A request to such an id would start an
 //     actor, whose lease (the row that records its ownership) would never be removed.
-//   - Do removes lastSeen from every reply that contains users, unless the caller may see their presence. So a new
+//   - Dispatch removes lastSeen from every reply that contains users, unless the caller may see their presence. So a new
 //     operation cannot leak it by mistake.
 package dispatch

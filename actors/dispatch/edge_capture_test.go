@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"testing"
+	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -33,6 +34,10 @@ func (s *captureScene) Ask(_ context.Context, _, _ string, msg any) (any, error)
 	}
 	s.t.Errorf("asked %T", msg)
 	return nil, protocol.ErrInternal
+}
+
+func (s *captureScene) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) {
+	onAnswer(s.Ask(context.Background(), kind, id, msg))
 }
 
 // captureRecorder replaces the recorder. It stores a clip without a file.

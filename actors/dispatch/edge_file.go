@@ -20,7 +20,7 @@ func (d *Dispatcher) authorizeUpload(c command[protocol.UploadFile]) (grant prot
 	}
 	// check runs op only for its permission check. idParameter names the path parameter that receives the resource id.
 	check := func(op *protocol.Operation, idParameter string) error {
-		_, err := d.run(c, op, c.Caller, protocol.Input{Path: map[string]string{idParameter: c.Req.ResourceID}})
+		_, err := d.Do(c, op, c.Caller, protocol.Input{Path: map[string]string{idParameter: c.Req.ResourceID}})
 		return err
 	}
 	switch c.Req.ResourceType {

@@ -32,6 +32,10 @@ func (c *channelStub) Ask(_ context.Context, _, _ string, msg any) (any, error) 
 	return &protocol.Done{}, nil
 }
 
+func (c *channelStub) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) {
+	onAnswer(c.Ask(context.Background(), kind, id, msg))
+}
+
 // TestFileDeletionContinues deletes a file, but only the first notification succeeds. ContinueFileDeletions must notify the
 // channel of the other messages, once for each, and only then may the row of the file be deleted.
 func TestFileDeletionContinues(t *testing.T) {

@@ -126,23 +126,16 @@ func (d *Dispatcher) addFinishers() {
 	addFinisher(d, protocol.NotificationOverrideDelete, d.deleteNotificationLevel)
 }
 
-// finishSend caches the place of the new message. If the request was a retry of an old send, the actor may no longer
-// have the message in memory, and finishSend reads it from Postgres.
+// finishSend runs if the request was a retry of an old send, and the actor no longer has the message in memory.
 func (d *Dispatcher) finishSend(ctx context.Context, _, reply any) (any, error) {
-	switch m := reply.(type) {
-	case *protocol.MessageNotInMemory:
+	if m, ok := reply.(*protocol.MessageNotInMemory); ok {
 		return toReply(d.cfg.DB.Message(ctx, m.ID)) // toReply converts a typed result to the form that Do returns
-	case *protocol.Message:
-		d.messages.Add(m.ID, m.Place())
 	}
 	return reply, nil
 }
 
-// finishMessage returns the message in the actor's reply. If the reply is only a grant, it reads the message from Postgres.
-func (d *Dispatcher) finishMessage(ctx context.Context, cmd, reply any) (any, error) {
-	if m, ok := reply.(*protocol.Message); ok {
-		return m, nil
-	}
+// finishMessage reads a message from Postgres. It runs if the actor has replied with a grant and not with the message.
+func (d *Dispatcher) finishMessage(ctx context.Context, cmd, _ any) (any, error) {
 	get := cmd.(*protocol.Command[protocol.GetMessage])
 	m, err := d.cfg.DB.Message(ctx, get.Req.ID)
 	if errors.Is(err, protocol.NotFound("")) && !get.Caller.Owner { // only instance owners may learn that it does not exist

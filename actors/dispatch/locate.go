@@ -21,7 +21,8 @@ import (
 //
 // For an unknown id, no actor can check the caller's permission. So the caller gets ErrForbidden, which hides whether
 // the id exists. Exceptions are the operations in revealsUnknownIDs, and callers who are permitted whatever the id is.
-func (d *Dispatcher) locate(ctx context.Context, p *plan, caller protocol.Caller, req decoded) (kind protocol.Kind, actor string, err error) {
+func (c *call) locate(ctx context.Context, req decoded) (kind protocol.Kind, actor string, err error) {
+	d, p, caller := c.d, c.plan, c.caller
 	kind = p.op.Home  // the kind of actor that normally handles the operation
 	switch p.op.Key { // three special keys name no request field
 	case protocol.KeySingleton: // the only actor of its kind
@@ -43,23 +44,25 @@ func (d *Dispatcher) locate(ctx context.Context, p *plan, caller protocol.Caller
 	switch {
 	case p.op.Locate == protocol.LocateMessage:
 		var place protocol.Place
-		place, err = d.placeOfMessage(ctx, protocol.MessageID(id))
+		place, err = cachedOrLoad(ctx, c.mayWait, d.messages, protocol.MessageID(id), d.placeOfMessage)
 		kind, actor = place.Kind(), place.ID().String()
 	case p.op.Locate == protocol.LocateChannel:
 		var community protocol.CommunityID
-		community, err = cachedOrLoad(ctx, d.channels, protocol.ChannelID(id), d.cfg.DB.CommunityOfChannel)
+		community, err = cachedOrLoad(ctx, c.mayWait, d.channels, protocol.ChannelID(id), d.cfg.DB.CommunityOfChannel)
 		actor = community.String()
+	case p.op.Locate == protocol.LocateAlias && !c.mayWait: // alias groups have no cache
+		err = errMustWait
 	case p.op.Locate == protocol.LocateAlias:
 		var community protocol.CommunityID
 		community, err = d.cfg.DB.CommunityOfAlias(ctx, protocol.AliasGroupID(id))
 		actor = community.String()
 	// In the remaining cases, id names the actor itself. A client has sent the id, so check that the place or community exists.
 	case kind == protocol.KindChannel:
-		_, err = cachedOrLoad(ctx, d.channels, protocol.ChannelID(id), d.cfg.DB.CommunityOfChannel)
+		_, err = cachedOrLoad(ctx, c.mayWait, d.channels, protocol.ChannelID(id), d.cfg.DB.CommunityOfChannel)
 	case kind == protocol.KindDM:
-		_, err = cachedOrLoad(ctx, d.groups, protocol.GroupID(id), d.cfg.DB.ExistingGroup)
+		_, err = cachedOrLoad(ctx, c.mayWait, d.groups, protocol.GroupID(id), d.cfg.DB.ExistingGroup)
 	case kind == protocol.KindCommunity:
-		_, err = cachedOrLoad(ctx, d.communities, protocol.CommunityID(id), d.cfg.DB.ExistingCommunity)
+		_, err = cachedOrLoad(ctx, c.mayWait, d.communities, protocol.CommunityID(id), d.cfg.DB.ExistingCommunity)
 	}
 	if errors.Is(err, protocol.NotFound("")) {
 		if req.fault != nil { // a fault takes precedence over NotFound, as in the replies of actors
@@ -101,10 +104,11 @@ func hideUnless(isVisible bool, err error) error {
 	return protocol.ErrForbidden
 }
 
-// placeOfMessage returns the place of a message, or NotFound if the message does not exist.
+// placeOfMessage reads the place of a message, or returns NotFound if the message does not exist. It also tries the
+// cache, which this node may fill in the meantime.
 func (d *Dispatcher) placeOfMessage(ctx context.Context, id protocol.MessageID) (place protocol.Place, err error) {
 	d.retryWhileUnstored(ctx, func() (done bool) {
-		place, err = cachedOrLoad(ctx, d.messages, id, d.cfg.DB.PlaceOfMessage)
+		place, err = cachedOrLoad(ctx, true /* may wait */, d.messages, id, d.cfg.DB.PlaceOfMessage)
 		return !errors.Is(err, protocol.NotFound("")) || !mayBeUnstored(id)
 	})
 	return place, err
@@ -135,9 +139,13 @@ func mayBeUnstored(id protocol.MessageID) bool { return time.Since(id.Time()).Ab
 
 // cachedOrLoad returns the value of a key from the cache, or loads it. load returns NotFound for a key that does not
 // exist. NotFound is not cached, because the key may be created a moment later.
-func cachedOrLoad[K comparable, V any](ctx context.Context, cache *lru.Cache[K, V], key K, load func(context.Context, K) (V, error)) (V, error) {
+func cachedOrLoad[K comparable, V any](
+	ctx context.Context, mayWait bool, cache *lru.Cache[K, V], key K, load func(context.Context, K) (V, error),
+) (V, error) {
 	if v, ok := cache.Get(key); ok {
 		return v, nil
+	} else if !mayWait {
+		return v, errMustWait
 	}
 	v, err := load(ctx, key)
 	if err == nil {

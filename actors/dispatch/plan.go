@@ -32,9 +32,10 @@ var errNUL = protocol.BadRequest("NUL characters are not allowed")
 
 // plan says how to build the command of an operation from raw input.
 type plan struct {
-	op       *protocol.Operation
-	deadline time.Duration
-	command  reflect.Type // protocol.Command[request type]
+	op          *protocol.Operation
+	deadline    time.Duration
+	command     reflect.Type // protocol.Command[request type]
+	hasPassword bool         // the request has a password, see hashPasswords
 
 	idField, callerField, reqField, invalidField int // indexes of these fields in command
 
@@ -89,6 +90,7 @@ func (p *plan) compile(request reflect.Type) {
 			}
 			continue
 		}
+		p.hasPassword = p.hasPassword || strings.HasSuffix(f.Name, "Password")
 		if protocol.Key(name) == p.op.Key {
 			p.keyField = len(p.fields)
 		}

@@ -2,7 +2,6 @@ package relay
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"slices"
 	"time"
@@ -136,14 +135,9 @@ func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 	if json.Unmarshal(payload, &published) != nil {
 		return nil
 	}
-	deleted := protocol.MessageDeleted{MessageID: published.Message.ID}
-	if published.Message.ID.IsZero() {
-		deleted.MessageID = published.Reply.ID
-	}
-	if stream.Kind == protocol.TopicKindChannel {
-		deleted.ChannelID = protocol.ChannelID(stream.ID).Ptr()
-	} else {
-		deleted.DirectMessageGroupID = protocol.GroupID(stream.ID).Ptr()
+	place := stream.Place()
+	deleted := protocol.MessageDeleted{
+		MessageID: cmp.Or(published.Message.ID, published.Reply.ID), ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(),
 	}
 	event := func(name string, v any) protocol.Event {
 		payload, _ := json.Marshal(v) // ids always encode
@@ -162,21 +156,15 @@ func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 func (f *front) fetchMissed(stream protocol.Topic, running *failover) {
 	mostBehind := slices.MinFunc(running.behind, func(a, b *failoverReport) int { return cmp.Compare(a.newest.Seq, b.newest.Seq) })
 	ask := &protocol.AskMissed{LastMessage: mostBehind.newest, LastChange: protocol.RevMark{Rev: -1 /* unknown */}}
-	root, self, node := f.ctx.ActorSystem().Root, f.ctx.Self(), f.relay.node
-	go func() {
-		ctx, cancel := context.WithTimeout(context.Background(), missedTimeout)
-		defer cancel()
-		answer := &missedMessages{stream: stream, failover: running}
-		if kind, id, ok := ownerOf(stream); ok {
-			reply, err := node.Ask(ctx, string(kind), id, ask)
-			if err != nil {
-				f.relay.cfg.Log.Warn("relay could not fetch messages of a failed owner: some clients may miss them until they reload",
-					"conversation", stream.String(), "error", err)
-			}
-			answer.missed, _ = reply.(*protocol.Missed) // nil after an error
+	root, self, place := f.ctx.ActorSystem().Root, f.ctx.Self(), stream.Place()
+	f.relay.node.AskAsync(string(place.Kind()), place.ID().String(), ask, missedTimeout, func(reply any, err error) {
+		if err != nil {
+			f.relay.cfg.Log.Warn("relay could not fetch messages of a failed owner: some clients may miss them until they reload",
+				"conversation", stream.String(), "error", err)
 		}
-		root.Send(self, answer)
-	}()
+		missed, _ := reply.(*protocol.Missed) // nil after an error
+		root.Send(self, &missedMessages{stream: stream, failover: running, missed: missed})
+	})
 }
 
 func (f *front) deliverMissed(m *missedMessages) {

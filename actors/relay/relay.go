@@ -190,20 +190,3 @@ type (
 		onTaken func(*protocol.SessionTaken)
 	}
 )
-
-// ownerOf returns the actor that owns a topic. ok is false for a topic without an owner.
-func ownerOf(t protocol.Topic) (kind protocol.Kind, id string, ok bool) {
-	switch t.Kind {
-	case protocol.TopicKindUser:
-		kind = protocol.KindUser
-	case protocol.TopicKindCommunity:
-		kind = protocol.KindCommunity
-	case protocol.TopicKindChannel:
-		kind = protocol.KindChannel
-	case protocol.TopicKindGroup:
-		kind = protocol.KindDM
-	default:
-		return "", "", false
-	}
-	return kind, protocol.AnyID(t.ID).String(), true
-}

@@ -233,11 +233,9 @@ func (s *shard) open(sock *socket.Socket, greeting []byte, taken *protocol.Sessi
 // typing forwards a typing indicator to the owner of the topic, which publishes it.
 func (s *shard) typing(sock *socket.Socket, topic protocol.Topic, active bool) {
 	sub := s.rooms.subscribers[sock]
-	if sub == nil || !sub.isIn(topic) {
-		return
-	}
-	if kind, id, ok := ownerOf(topic); ok {
-		s.relay.node.Send(string(kind), id, &protocol.Typing{User: sub.caller.UserID, Conn: sub.caller.Conn, Active: active})
+	if place := topic.Place(); !place.IsZero() && sub != nil && sub.isIn(topic) {
+		m := &protocol.Typing{User: sub.caller.UserID, Conn: sub.caller.Conn, Active: active}
+		s.relay.node.Send(string(place.Kind()), place.ID().String(), m)
 	}
 }
 

@@ -52,6 +52,6 @@
 //
 // # Concurrency
 //
-// Only the goroutine of the actor touches the state, and it never waits. Loading, Commit and requests to other actors
-// run on their own goroutines and post their results to the mailbox.
+// Only the goroutine of the actor touches the state, and it never waits. Loading and Commit run on their own
+// goroutines. Their results, and the answers of other actors, arrive through the mailbox.
 package turn

@@ -1,12 +1,10 @@
 package turn_test
 
 import (
-	"context"
 	"fmt"
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -22,21 +20,16 @@ func TestRepeatedCommand(t *testing.T) {
 
 	answers := map[uint64][]chan string{} // by command
 	move := func(id uint64) {             // returns when the actor has received the command
-		delivered, answer := make(chan struct{}, 10), make(chan string, 1)
+		answer := make(chan string, 1)
 		answers[id] = append(answers[id], answer)
-		go func() {
-			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-			defer cancel()
-			reply, err := w.node.Ask(cluster.WithDelivered(ctx, func() { delivered <- struct{}{} }), string(protocol.KindChannel), "a", &protocol.Command[protocol.MoveChannelUp]{
-				ID: id, Caller: protocol.Caller{UserID: protocol.UserID{1}},
-			})
+		command := &protocol.Command[protocol.MoveChannelUp]{ID: id, Caller: protocol.Caller{UserID: protocol.UserID{1}}}
+		w.node.AskAsync(string(protocol.KindChannel), "a", command, time.Minute, func(reply any, err error) {
 			if err != nil {
 				answer <- err.Error()
 				return
 			}
 			answer <- fmt.Sprint((*reply.(*[]protocol.Channel))[0].Position)
-		}()
-		<-delivered
+		})
 	}
 	move(1)
 	<-committing

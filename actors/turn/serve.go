@@ -2,13 +2,11 @@ package turn
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"reflect"
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/cluster/trace"
-	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -168,10 +166,7 @@ func (a *activation[S]) waitForVerdict(v Verdict, r request) {
 
 // ask sends a request to another actor. onAnswer runs on this actor's goroutine, with the answer or the error.
 func (a *activation[S]) ask(q Ask, onAnswer func(*activation[S], Answer)) {
-	workers.Go(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), cmp.Or(q.Timeout, askTimeout))
-		defer cancel()
-		reply, err := a.env.Node.Ask(ctx, string(q.Kind), q.ID, q.Msg)
+	a.env.Node.AskAsync(string(q.Kind), q.ID, q.Msg, cmp.Or(q.Timeout, askTimeout), func(reply any, err error) {
 		a.post(func(a *activation[S]) { onAnswer(a, Answer{reply, err}) })
 	})
 }

@@ -34,7 +34,7 @@ var layers = []struct {
 	{"actors/media/recorder", []string{"actors/media/replay", "actors/media/sfu", "cluster", "persistence", "protocol"}},
 	{"actors/replaysession", []string{"actors/turn", "actors/rules", "actors/socket", "cluster", "persistence", "protocol"}},
 	{"actors/", []string{"actors/turn", "actors/rules", "actors/socket", "cluster", "persistence", "protocol"}},
-	{"cluster", []string{"protocol"}},
+	{"cluster", []string{"cluster/workers", "protocol"}},
 	{"persistence", []string{"persistence", "protocol"}},
 	{"protocol", []string{"protocol"}},
 }

@@ -2,14 +2,16 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"net/http"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/connection"
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/cmd/rookery/console"
 	"github.com/rookery-chat/rookery/httpapi"
+	"github.com/rookery-chat/rookery/httpapi/operation"
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -34,9 +36,31 @@ func (s *server) openEdges(keys *secrets) error {
 	}
 	// A client can refer to a message before it is in Postgres, so the dispatcher caches where each new message was posted.
 	s.relay.OnNewMessage(s.dispatcher.RememberMessage)
+	s.operations = s.newOperationService()
 	s.sockets = s.newSocketServer()
 	s.http, err = s.newHTTPServer(keys, linkKey)
 	return err
+}
+
+// newOperationService makes what both edges use for logins and rate limits.
+func (s *server) newOperationService() *operation.Service {
+	var limiter *ratelimit.Limiter
+	switch {
+	case s.cfg.rateLimits == "off":
+	case s.redis != nil:
+		limiter = ratelimit.NewInRedis(s.redis, s.log)
+	default:
+		limiter = ratelimit.NewInMemory(time.Now)
+	}
+	return operation.New(operation.Config{
+		Do: s.dispatcher.Do, Start: s.dispatcher.Start,
+		Auth: s.authenticator, DB: s.db, Limiter: limiter, Log: s.log,
+		EndSockets: func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error {
+			// The user's actor closes the sockets of the ended logins.
+			_, err := s.node.Ask(ctx, string(protocol.KindUser), user.String(), &end)
+			return err
+		},
+	})
 }
 
 // newSocketServer makes the WebSocket server. It speaks Socket.IO and Rookery's own (native) protocol.
@@ -50,13 +74,7 @@ func (s *server) newSocketServer() *connection.Server {
 			_, _, err := s.authenticator.ReadAccess(token) // accepts expired and revoked tokens
 			return err == nil
 		},
-		Do: func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error) {
-			// The HTTP server handles logins, and operations with strict rate limits, even if they arrive on a socket.
-			if s.http.HandlesSocketCall(op) {
-				return s.http.Call(ctx, op, caller, body)
-			}
-			return s.doTraced(ctx, op, caller, protocol.Input{Body: body}) // passes the operation to the dispatcher
-		},
+		Start:  s.operations.Start,
 		Limits: connection.Limits{Off: s.cfg.rateLimits == "off", ResumeWindow: s.cfg.sessionWindow()},
 	})
 }
@@ -80,19 +98,14 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 		Rate:    protocol.RateExempt, // a busy media server sends many reports
 	}
 	return httpapi.New(httpapi.Config{
-		Do: s.doTraced, Auth: s.authenticator, DB: s.db, Debug: s.cfg.debugPanel, Blobs: s.blobs, Files: linkKey,
+		Service: s.operations, Auth: s.authenticator, DB: s.db, Debug: s.cfg.debugPanel, Blobs: s.blobs, Files: linkKey,
 		RefusedTypes: httpapi.ParseTypes(s.cfg.refusedTypes),
 		VideoStored:  func(ctx context.Context, id protocol.FileID) error { return s.jobs.EnqueueThumbnail(ctx, id) },
-		EndSockets: func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error {
-			// The user's actor closes the sockets of the ended logins.
-			_, err := s.node.Ask(ctx, string(protocol.KindUser), user.String(), &end)
-			return err
-		},
-		SocketIO: s.sockets.ServeSocketIO, NativeWS: s.sockets.ServeNative, Signal: s.media.Signalling(),
+		SocketIO:     s.sockets.ServeSocketIO, NativeWS: s.sockets.ServeNative, Signal: s.media.Signalling(),
 		Routes:    append(s.metricsRoutes(), mediaWebhook),
 		PublicURL: s.cfg.publicURL, CORSOrigins: httpapi.ParseOrigins(s.cfg.corsOrigin), TrustProxy: proxy,
 		SecureCookies: s.cfg.secureCookies, CookieSuffix: cookieSuffix,
-		NoRateLimits: s.cfg.rateLimits == "off", Redis: s.redis, Recorders: s.recorder, Log: s.log,
+		Recorders: s.recorder, Log: s.log,
 		Health: s.healthParts(), Ready: s.checkReady, Instance: s.instanceInfo, Version: version,
 		APIDocs: s.cfg.apiDocs == "on", AccessLog: httpapi.AccessLog(s.cfg.monitoring.accessLog),
 		HideAddresses: s.cfg.monitoring.logAddresses == "off", Web: client,

@@ -72,15 +72,6 @@ func (m *monitoring) stop(ctx context.Context) (err error) {
 	return err
 }
 
-// doTraced carries out an operation. If the operator collects traces, the operation is the first span of a trace.
-func (s *server) doTraced(ctx context.Context, op *protocol.Operation, caller protocol.Caller,
-	in protocol.Input) (any, error) {
-	ctx, span := trace.Start(ctx, op.Name)
-	reply, err := s.dispatcher.Do(ctx, op, caller, in)
-	span.End(err)
-	return reply, err
-}
-
 var processStart = time.Now()
 
 // stats reads the current statistics of this node.

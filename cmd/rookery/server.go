@@ -25,6 +25,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/worker"
 	"github.com/rookery-chat/rookery/httpapi"
+	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
@@ -58,6 +59,7 @@ type server struct {
 	push          *push.Sender            // web push
 	nodeDirectory *dispatch.NodeDirectory // lists, drains and reloads the nodes of the cluster
 	dispatcher    *dispatch.Dispatcher    // sends requests of clients to actors
+	operations    *operation.Service      // logins and rate limits
 	sockets       *connection.Server      // Socket.IO and the native protocol
 	http          *httpapi.Server         // REST, files and the web client
 	profileServer *http.Server            // Go profiles; nil: --profile-listen is not set

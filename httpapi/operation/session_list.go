@@ -1,4 +1,4 @@
-package httpapi
+package operation
 
 import (
 	"context"
@@ -8,9 +8,9 @@ import (
 )
 
 // listSessions lists the caller's sessions and marks the current one. Like all functions in this file that return a
-// loginReply, it is a login operation.
-func (s *Server) listSessions(ctx context.Context, c *operationCall) (*loginReply, error) {
-	rows, err := s.cfg.DB.Sessions(ctx, c.caller.UserID, protocol.InstantOf(s.now()))
+// LoginReply, it is a login operation.
+func (s *Service) listSessions(ctx context.Context, c *Call) (*LoginReply, error) {
+	rows, err := s.cfg.DB.Sessions(ctx, c.Caller.UserID, protocol.InstantOf(s.cfg.Now()))
 	if err != nil {
 		return nil, err
 	}
@@ -23,30 +23,30 @@ func (s *Server) listSessions(ctx context.Context, c *operationCall) (*loginRepl
 		list[i] = row.Session
 		list[i].IsCurrent = row.SessionID == current
 	}
-	return &loginReply{body: list}, nil
+	return &LoginReply{Body: list}, nil
 }
 
 // currentSession returns the session of the refresh token that the client sent. A browser may send several in its
 // cookies; then the first valid one counts. Without a valid one, it returns the session of the access token.
-func (s *Server) currentSession(ctx context.Context, c *operationCall) (protocol.SessionID, error) {
-	presented, err := s.sessionsOfRefreshTokens(ctx, c, c.caller.UserID)
+func (s *Service) currentSession(ctx context.Context, c *Call) (protocol.SessionID, error) {
+	presented, err := s.sessionsOfRefreshTokens(ctx, c, c.Caller.UserID)
 	switch {
 	case err != nil:
 		return protocol.SessionID{}, err
 	case len(presented) > 0:
 		return presented[0], nil
 	}
-	return c.caller.Session, nil
+	return c.Caller.Session, nil
 }
 
 // revokeSession ends one session of the caller. Despite its name, the parameter sessionId is the id of the session's
 // refresh token.
-func (s *Server) revokeSession(ctx context.Context, c *operationCall) (*loginReply, error) {
-	tokenID, err := protocol.ParseID[struct{}](c.params["sessionId"])
+func (s *Service) revokeSession(ctx context.Context, c *Call) (*LoginReply, error) {
+	tokenID, err := protocol.ParseID[struct{}](c.Input.Path["sessionId"])
 	if err != nil {
 		return nil, protocol.ErrBadPathUUID
 	}
-	user, now := c.caller.UserID, protocol.InstantOf(s.now())
+	user, now := c.Caller.UserID, protocol.InstantOf(s.cfg.Now())
 	session, err := s.cfg.DB.SessionByTokenID(ctx, user, protocol.AnyID(tokenID), now)
 	switch {
 	case isNotFound(err):
@@ -60,18 +60,18 @@ func (s *Server) revokeSession(ctx context.Context, c *operationCall) (*loginRep
 	}
 	// A new login in a browser replaces the browser's earlier session, but the access tokens of that session still work.
 	// So EndSession also ends the sessions that the chosen one has replaced. It spares those that this request uses.
-	keep := []protocol.SessionID{current, c.caller.Session} // of this request's refresh token and access token
+	keep := []protocol.SessionID{current, c.Caller.Session} // of this request's refresh token and access token
 	ended, err := s.cfg.DB.EndSession(ctx, user, session, keep, now)
 	if err != nil {
 		return nil, err
 	}
 	// Make all nodes reject the access tokens of the ended sessions, and close their sockets.
 	s.publishSessionEnd(ctx, c, user, sessionEnd("session revoked", ended...))
-	return &loginReply{body: protocol.Text{Message: "Session revoked successfully"}}, nil
+	return &LoginReply{Body: protocol.Text{Message: "Session revoked successfully"}}, nil
 }
 
 // revokeOtherSessions ends all sessions of the caller except the current one.
-func (s *Server) revokeOtherSessions(ctx context.Context, c *operationCall) (*loginReply, error) {
+func (s *Service) revokeOtherSessions(ctx context.Context, c *Call) (*LoginReply, error) {
 	current, err := s.currentSession(ctx, c)
 	if err != nil {
 		return nil, err
@@ -79,8 +79,8 @@ func (s *Server) revokeOtherSessions(ctx context.Context, c *operationCall) (*lo
 	if current.IsZero() { // no token names a session, so it is unknown which one to keep
 		return nil, errUnknownSession
 	}
-	user := c.caller.UserID
-	count, err := s.cfg.DB.EndOtherSessions(ctx, user, current, protocol.InstantOf(s.now()))
+	user := c.Caller.UserID
+	count, err := s.cfg.DB.EndOtherSessions(ctx, user, current, protocol.InstantOf(s.cfg.Now()))
 	if err != nil {
 		return nil, err
 	}
@@ -90,5 +90,5 @@ func (s *Server) revokeOtherSessions(ctx context.Context, c *operationCall) (*lo
 	if count == 1 {
 		text = "Revoked 1 session"
 	}
-	return &loginReply{body: protocol.RevokedSessions{Message: text, RevokedCount: count}}, nil
+	return &LoginReply{Body: protocol.RevokedSessions{Message: text, RevokedCount: count}}, nil
 }

@@ -1,10 +1,6 @@
-package httpapi
+package operation
 
 import "strings"
-
-// isDesktopClient reports whether a User-Agent is that of the existing desktop client. This client has no cookies, so
-// it sends and receives refresh tokens in bodies.
-func isDesktopClient(agent string) bool { return strings.Contains(agent, "Electron") }
 
 // agentName gives the name of a browser or operating system, and the substring of a lower-case User-Agent that
 // identifies it.

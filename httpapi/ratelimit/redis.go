@@ -1,4 +1,4 @@
-package httpapi
+package ratelimit
 
 import (
 	"context"
@@ -15,7 +15,7 @@ const (
 	redisPrefix  = "rookery:limit:"
 )
 
-// hitScript counts a hit in Redis, as memoryLimiter does in memory, but with the clock of Redis. A limit allows Max hits in
+// hitScript counts a hit in Redis, as memoryCounter does in memory, but with the clock of Redis. A limit allows Max hits in
 // a window of the length Per. One more hit starts a block: all hits are refused for the time Per.
 //
 // The state of a key is a hash. Each limit has the fields h (hits), e (end of the window) and b (end of the block, or 0).
@@ -70,22 +70,22 @@ end
 table.insert(out, 1, refusedBy)
 return out`)
 
-// redisLimiter counts the hits of all nodes together in Redis. When Redis fails, each node counts its
+// redisCounter counts the hits of all nodes together in Redis. When Redis fails, each node counts its
 // own hits in memory for redisPause.
-type redisLimiter struct {
+type redisCounter struct {
 	client      redis.UniversalClient
-	local       *memoryLimiter
+	local       *memoryCounter
 	log         *slog.Logger
 	timeout     time.Duration // redisTimeout, or more in tests
 	pausedUntil atomic.Int64  // Unix milliseconds
 }
 
-func newRedisLimiter(client redis.UniversalClient, log *slog.Logger) *redisLimiter {
-	return &redisLimiter{client: client, local: newMemoryLimiter(), log: log, timeout: redisTimeout}
+func newRedisCounter(client redis.UniversalClient, log *slog.Logger) *redisCounter {
+	return &redisCounter{client: client, local: newMemoryCounter(), log: log, timeout: redisTimeout}
 }
 
 // hit counts a hit against each of the limits. Hits with the same key are counted together. now is in Unix milliseconds.
-func (l *redisLimiter) hit(ctx context.Context, key string, limits []Limit, now int64) hitResult {
+func (l *redisCounter) hit(ctx context.Context, key string, limits []Limit, now int64) hitResult {
 	if now >= l.pausedUntil.Load() {
 		r, err := l.hitRedis(ctx, key, limits)
 		if err == nil {
@@ -98,7 +98,7 @@ func (l *redisLimiter) hit(ctx context.Context, key string, limits []Limit, now 
 
 // clear deletes a key in memory and in Redis. While Redis is unreachable, the key stays there until its
 // last window or block ends.
-func (l *redisLimiter) clear(ctx context.Context, key string) {
+func (l *redisCounter) clear(ctx context.Context, key string) {
 	l.local.clear(ctx, key)
 	now := time.Now().UnixMilli()
 	if now < l.pausedUntil.Load() {
@@ -113,7 +113,7 @@ func (l *redisLimiter) clear(ctx context.Context, key string) {
 
 // pause makes this node count in memory for redisPause. If several requests fail at the same time, only one
 // logs the failure.
-func (l *redisLimiter) pause(now int64, err error) {
+func (l *redisCounter) pause(now int64, err error) {
 	until := l.pausedUntil.Load()
 	isPaused := now < until
 	if !isPaused && l.pausedUntil.CompareAndSwap(until, now+redisPause.Milliseconds()) {
@@ -121,7 +121,7 @@ func (l *redisLimiter) pause(now int64, err error) {
 	}
 }
 
-func (l *redisLimiter) hitRedis(ctx context.Context, key string, limits []Limit) (hitResult, error) {
+func (l *redisCounter) hitRedis(ctx context.Context, key string, limits []Limit) (hitResult, error) {
 	// A client that disconnects must not cancel the script, because that would count as a failure of Redis.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), l.timeout)
 	defer cancel()

@@ -1,0 +1,43 @@
+package connection
+
+import (
+	"encoding/json"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// setPresence records whether the user is idle: {"idle":true} means idle, and any other payload means active. Clients
+// resend the same value as a heartbeat. Such repeats are ignored, because the server refreshes connections itself.
+func (c *conn) setPresence(payload json.RawMessage) {
+	var m struct {
+		Idle any `json:"idle"`
+	}
+	_ = json.Unmarshal(payload, &m) // after an error, m says active
+	idle := m.Idle == true          // Idle can be any JSON value
+	if idle != c.idle {
+		c.idle = idle
+		c.refresh() // sends c.idle to the user actor
+	}
+}
+
+// publishTyping informs a room that the user is typing, or has stopped. A payload that names no room is ignored.
+// The relay checks that the user is in the room.
+func (c *conn) publishTyping(payload json.RawMessage, active bool) {
+	var m struct {
+		Channel *string `json:"channelId"`
+		Group   *string `json:"directMessageGroupId"`
+	}
+	if json.Unmarshal(payload, &m) != nil {
+		return
+	}
+	kind, idText := protocol.TopicKindChannel, m.Channel
+	if m.Group != nil {
+		kind, idText = protocol.TopicKindGroup, m.Group
+	}
+	if idText == nil {
+		return
+	}
+	if id, err := protocol.ParseID[struct{}](*idText); err == nil {
+		c.server.cfg.Relay.Typing(c.socket, c.caller, protocol.Topic{Kind: kind, ID: id}, active)
+	}
+}

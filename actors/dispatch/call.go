@@ -1,0 +1,204 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"runtime/debug"
+	"time"
+
+	"github.com/rookery-chat/rookery/cluster/trace"
+	"github.com/rookery-chat/rookery/cluster/workers"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+var (
+	errUnknownOperation = &protocol.Error{Code: protocol.CodeMethodNotFound, Message: "No such operation"}
+	errMustWait         = errors.New("the call must wait for Postgres or for the hash of a password")
+)
+
+// call is one use of an operation. Do and Start both run its steps: prepare, ask the actor, finish and end.
+type call struct {
+	d        *Dispatcher
+	ctx      context.Context // has the span, but not the deadline
+	deadline time.Time
+	span     trace.Span
+	plan     *plan
+	caller   protocol.Caller
+	input    protocol.Input
+	mayWait  bool // false: prepare uses only caches, and returns errMustWait if they are not enough
+
+	// Set by prepare.
+	command any           // a *protocol.Command[Req]
+	kind    protocol.Kind // of the actor that gets the command; KindEdge: none does
+	actorID string
+}
+
+func (d *Dispatcher) newCall(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) *call {
+	c := &call{d: d, ctx: ctx, plan: d.plans[op.Name], caller: caller, input: in}
+	c.deadline = time.Now().Add(c.plan.deadline)
+	if isClient := caller != (protocol.Caller{}); isClient { // calls of the server itself, as in health checks, are not traced
+		c.ctx, c.span = trace.Start(ctx, op.Name)
+	}
+	return c
+}
+
+// Do carries out an operation for a caller. The reply is a pointer to the reply type of the operation, a
+// json.RawMessage that is already encoded, or nil when the operation has no reply. Every error is a *protocol.Error.
+func (d *Dispatcher) Do(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (reply any, err error) {
+	c := d.newCall(ctx, op, caller, in)
+	c.mayWait = true
+	ctx, cancel := context.WithDeadline(c.ctx, c.deadline)
+	defer cancel()
+	if err = c.prepare(ctx); err == nil && c.kind != protocol.KindEdge {
+		reply, err = d.cfg.Cluster.Ask(ctx, string(c.kind), c.actorID, c.command)
+	}
+	if err == nil {
+		reply, err = c.finish(ctx, reply)
+	}
+	return c.end(reply, err)
+}
+
+// Start is Do for connection actors, which must not wait. It passes the results to onDone, which may run on any
+// goroutine and must not block.
+//
+// Usually Start sends the command at once and returns nil. If it would have to wait first, for example to read from
+// Postgres which actor gets the command, it returns a function that waits and then sends. The caller must run it.
+func (d *Dispatcher) Start(op *protocol.Operation, caller protocol.Caller, in protocol.Input, onDone func(any, error)) (waitAndSend func()) {
+	c := d.newCall(context.Background(), op, caller, in)
+	if err := c.prepare(c.ctx); !errors.Is(err, errMustWait) {
+		c.send(err, onDone)
+		return nil
+	}
+	return func() {
+		c.mayWait = true
+		ctx, cancel := context.WithDeadline(c.ctx, c.deadline)
+		defer cancel()
+		c.send(c.prepare(ctx), onDone)
+	}
+}
+
+// prepare builds the command and finds its actor.
+func (c *call) prepare(ctx context.Context) (err error) {
+	defer recoverAsError(&err)
+	op, caller := c.plan.op, c.caller
+	switch {
+	case op.Debug && !c.d.cfg.Debug:
+		return errUnknownOperation
+	case op.RESTOnly && !caller.Conn.IsZero(): // the caller uses a socket
+		return errUnknownOperation
+	case caller.Anonymous() && !op.Public:
+		return protocol.ErrUnauthorized
+	case op.Debug && !caller.Owner:
+		return protocol.ErrDebugOwners
+	case op.OwnersOnly && !caller.Owner:
+		return protocol.ErrForbidden
+	case c.plan.hasPassword && !c.mayWait:
+		return errMustWait
+	}
+	req := c.plan.decode(caller, c.input)
+	c.command, c.kind = req.command.Interface(), op.Home
+	if op.Home == protocol.KindEdge {
+		return c.checkEdgeOperation(req)
+	}
+	if c.kind, c.actorID, err = c.locate(ctx, req); err != nil {
+		return err
+	}
+	if parent := trace.ParentOf(ctx); parent != "" { // the request is traced, see package trace
+		c.command.(protocol.AnyCommand).SetTraceParent(parent)
+	}
+	return c.d.hashPasswords(ctx, c.command) // here, because hashing is too slow for an actor
+}
+
+// checkEdgeOperation checks what an actor would check, in the same order: first the permission, then the request.
+func (c *call) checkEdgeOperation(req decoded) error {
+	switch {
+	case c.d.handlers[c.plan.op.Name] == nil: // a login operation, see package httpapi/operation
+		return errUnknownOperation
+	case !permitted(c.plan.op, c.caller):
+		return protocol.ErrForbidden
+	case req.fault != nil:
+		return req.fault
+	}
+	return nil
+}
+
+// send runs the steps that follow prepare, without waiting for them.
+func (c *call) send(prepareErr error, onDone func(any, error)) {
+	onReply := func(reply any, err error) {
+		if _, isMessage := reply.(*protocol.Message); isMessage { // the most frequent reply; finish does not wait for it
+			onDone(c.end(c.finish(c.ctx, reply)))
+		} else if err != nil {
+			onDone(c.end(nil, err))
+		} else {
+			workers.Go(func() {
+				ctx, cancel := context.WithDeadline(c.ctx, c.deadline)
+				defer cancel()
+				onDone(c.end(c.finish(ctx, reply)))
+			})
+		}
+	}
+	if prepareErr != nil || c.kind == protocol.KindEdge {
+		onReply(nil, prepareErr)
+		return
+	}
+	c.d.cfg.Cluster.AskAsync(string(c.kind), c.actorID, c.command, time.Until(c.deadline), onReply)
+}
+
+// finish turns the actor's reply into the reply for the caller, or carries out an edge operation. Both may read Postgres.
+func (c *call) finish(ctx context.Context, reply any) (_ any, err error) {
+	defer recoverAsError(&err)
+	handle := c.d.handlers[c.plan.op.Name]
+	switch m := reply.(type) {
+	case *protocol.Message: // complete. Later requests, such as reactions, name only the message, so cache its place.
+		c.d.messages.Add(m.ID, m.Place())
+		return m, nil
+	case *protocol.Done, *protocol.None: // both mean success without data
+		if handle == nil {
+			return nil, nil
+		}
+	}
+	if handle != nil {
+		if reply, err = handle(ctx, c.command, reply); err != nil {
+			return nil, err
+		}
+	}
+	return reply, c.d.hideLastSeen(c.ctx, c.caller, reply)
+}
+
+// end ends the span, and replaces an error by the one that the caller may see.
+func (c *call) end(reply any, err error) (any, error) {
+	if err != nil {
+		reply, err = nil, c.publicError(err)
+	}
+	c.span.End(err)
+	return reply, err
+}
+
+// publicError converts an error into the error that the caller gets. It logs internal errors and hides their text.
+func (c *call) publicError(err error) *protocol.Error {
+	op, log := c.plan.op, c.d.cfg.Log
+	known, isKnown := errors.AsType[*protocol.Error](err)
+	switch {
+	case isKnown && known.Code == protocol.CodeForbidden && op.Name == protocol.ReceiptPeers.Name:
+		return protocol.ErrNotInGroup // existing clients expect this error when they ask what a group's members have read
+	case isKnown:
+		return known
+	case errors.Is(err, context.DeadlineExceeded), errors.Is(err, context.Canceled):
+		return protocol.ErrDeadline
+	case persistence.IsUnreachable(err):
+		log.Warn("operation failed because Postgres is not available", "op", op.Name, "error", err)
+		return protocol.ErrUnavailable
+	}
+	log.Error("operation failed with an internal error",
+		"op", op.Name, "user", c.caller.UserID, "request", protocol.RequestID(c.ctx), "error", err)
+	return protocol.ErrInternal
+}
+
+// recoverAsError is deferred. It turns a panic into an error, so that only this call fails.
+func recoverAsError(err *error) {
+	if p := recover(); p != nil {
+		*err = fmt.Errorf("operation panicked: %v\n%s", p, debug.Stack())
+	}
+}

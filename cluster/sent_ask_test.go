@@ -1,0 +1,110 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"strconv"
+	"testing"
+	"time"
+
+	"github.com/asynkron/protoactor-go/actor"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// startListeners starts nodes with the kind "listener". Its actors answer a text with the number of texts that came
+// before it, but never answer the text "ignore".
+func startListeners(t *testing.T, count int) []*Node {
+	t.Helper()
+	kind := Kind{Name: "listener", Props: func(string) *actor.Props {
+		received := 0
+		return actor.PropsFromFunc(func(ctx actor.Context) {
+			switch m := ctx.Message().(type) {
+			case *Release:
+				ctx.Stop(ctx.Self())
+			case text:
+				if m != (text{"ignore"}) {
+					Reply(ctx, text{strconv.Itoa(received)})
+					received++
+				}
+			}
+		})
+	}}
+	var nodes []*Node
+	var join []string
+	for range count {
+		n, err := Start(t.Context(), Config{Listen: "127.0.0.1:0", Join: join, Kinds: []Kind{kind}, Log: slog.New(slog.DiscardHandler)})
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = n.Stop(n.ctx) })
+		nodes, join = append(nodes, n), []string{n.GossipAddr()}
+	}
+	for _, n := range nodes {
+		changed := make(chan struct{}, 16)
+		n.OnView(func(View) { changed <- struct{}{} })
+		for view := n.View(); len(view.Members) != count || view.Members[0].Draining || view.Members[count-1].Draining; view = n.View() {
+			<-changed
+		}
+	}
+	return nodes
+}
+
+// Asks without waiting arrive in order and expire, both for an actor of the same node and for one of another node.
+func TestAskAsync(t *testing.T) {
+	SkipWithRaceDetector(t)
+	for _, n := range startListeners(t, 2) {
+		id := "of " + n.ID()
+		for _, wantLocal := range []bool{true, false} {
+			for _, isLocal := n.Owner("listener", id); isLocal != wantLocal; _, isLocal = n.Owner("listener", id) {
+				id += "+"
+			}
+			const asks = 500
+			answered := make(chan struct{})
+			for i := range asks {
+				n.AskAsync("listener", id, text{"count"}, time.Minute, func(reply any, err error) {
+					if reply != (text{strconv.Itoa(i)}) {
+						t.Errorf("local %t: ask %d got %v, %v", wantLocal, i, reply, err)
+					}
+					go func() { answered <- struct{}{} }()
+				})
+			}
+			for range asks {
+				<-answered
+			}
+			expired := make(chan error, 1)
+			n.AskAsync("listener", id, text{"ignore"}, 200*time.Millisecond, func(_ any, err error) { expired <- err })
+			if err := <-expired; !errors.Is(err, protocol.ErrDeadline) {
+				t.Errorf("local %t: an ask without an answer got %v", wantLocal, err)
+			}
+		}
+	}
+}
+
+// A node forgets an ask that another node never answers.
+func TestExpiredAskIsForgotten(t *testing.T) {
+	a, b := startPair(t)
+	a.resendDelay = time.Millisecond
+	ctx, cancel := context.WithCancel(t.Context())
+	if _, err := b.Spawn("silent", actor.PropsFromFunc(func(c actor.Context) {
+		if _, ok := c.Message().(text); ok {
+			cancel()
+		}
+	})); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := a.AskNode(ctx, b.ID(), "silent", text{}); !errors.Is(err, protocol.ErrDeadline) {
+		t.Fatal(err)
+	}
+	pending := func() int {
+		a.pendingAsks.mu.Lock()
+		defer a.pendingAsks.mu.Unlock()
+		return len(a.pendingAsks.byRequest)
+	}
+	for deadline := time.Now().Add(time.Minute); pending() > 0; time.Sleep(time.Millisecond) {
+		if time.Now().After(deadline) {
+			t.Fatal("the ask is still pending")
+		}
+	}
+}

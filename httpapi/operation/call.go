@@ -1,0 +1,76 @@
+package operation
+
+import (
+	"context"
+	"encoding/json"
+	"log/slog"
+
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Call is one call of an operation, either from an HTTP request or from a socket.
+type Call struct {
+	Name      string // of the operation, or of another HTTP route
+	RequestID string // for logs; empty for sockets
+	Caller    protocol.Caller
+	Input     protocol.Input
+
+	Cookies TokenCookies // only for login operations over HTTP
+	// TokensInBody means that the client has no cookies, so it sends and receives its refresh token in the body.
+	TokensInBody bool
+}
+
+// TokenCookies are the tokens that a browser sent as cookies. There can be two of each kind, because the HTTP server
+// sets each cookie under two names.
+type TokenCookies struct {
+	Access, Refresh []string
+}
+
+// BodyFields returns the fields of the call's body. It returns nil if the body is empty or an array.
+func (c *Call) BodyFields() map[string]any {
+	var fields map[string]any
+	if json.Unmarshal(c.Input.Body, &fields) != nil {
+		return nil
+	}
+	return fields
+}
+
+// Perform passes a call to the dispatcher, which validates the input and asks the actor that owns the data.
+func (s *Service) Perform(ctx context.Context, c *Call, op *protocol.Operation) (any, error) {
+	return s.cfg.Do(protocol.WithRequestID(ctx, c.RequestID), op, c.Caller, c.Input)
+}
+
+// Count counts a call against the rate limits of a class, and returns a *ratelimit.Error if it exceeds one. Calls are
+// counted per user, and those of anonymous callers per network. Commands that the operator runs on the server's machine
+// (Caller.Operator) have no limits.
+func (s *Service) Count(ctx context.Context, c *Call, class protocol.RateClass) (ratelimit.Usage, error) {
+	limits := ratelimit.ByClass[class]
+	if s.cfg.Limiter == nil || limits == nil || c.Caller.Operator {
+		return ratelimit.Usage{}, nil
+	}
+	var client string                                          // whose calls are counted together
+	if c.Caller.Anonymous() || class == protocol.RateCapture { // more accounts must not allow more captures of clips
+		client = c.Caller.Network()
+	} else {
+		client = c.Caller.UserID.String()
+	}
+	if c.Name == protocol.SessionRefresh.Name {
+		// The caller of a refresh is anonymous, but a valid refresh token names the user. Count per network and user,
+		// because everybody in an office shares one network and might refresh at once.
+		if user := s.refreshingUser(c); user != "" {
+			client, limits = client+"|"+user, ratelimit.Refreshes
+		}
+	}
+	return s.cfg.Limiter.Hit(ctx, c.Name+"|"+client, limits)
+}
+
+// logCall logs a problem of a call.
+func (s *Service) logCall(ctx context.Context, c *Call, level slog.Level, text string, err error) {
+	user := ""
+	if !c.Caller.Anonymous() {
+		user = c.Caller.UserID.String()
+	}
+	s.cfg.Log.LogAttrs(ctx, level, text, slog.Any("error", err), slog.String("operation", c.Name),
+		slog.String("user", user), slog.String("request", c.RequestID))
+}

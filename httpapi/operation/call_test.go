@@ -1,0 +1,108 @@
+package operation
+
+import (
+	"testing"
+	"time"
+
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+var ada = protocol.Caller{UserID: protocol.UserID(protocol.NewID[struct{}]())}
+
+// userIDTokens reads the id of a user as this user's refresh token.
+type userIDTokens struct{ Authenticator }
+
+func (userIDTokens) ReadRefresh(token string) (protocol.UserID, protocol.AnyID, error) {
+	id, err := protocol.ParseID[struct{}](token)
+	return protocol.UserID(id), protocol.AnyID{}, err
+}
+
+func newLimitedService(now *time.Time) *Service {
+	return New(Config{Auth: userIDTokens{}, Limiter: ratelimit.NewInMemory(func() time.Time { return *now })})
+}
+
+// isAllowed counts a call of op and reports whether it is allowed.
+func isAllowed(t *testing.T, s *Service, op *protocol.Operation, c Call) bool {
+	t.Helper()
+	c.Name = op.Name
+	_, err := s.Count(t.Context(), &c, op.Rate)
+	return err == nil
+}
+
+// TestRefreshesFromOneAddress refreshes tokens like the clients of an office. Users have separate
+// limits, and all requests without a valid token share one.
+func TestRefreshesFromOneAddress(t *testing.T) {
+	now := time.Now()
+	s := newLimitedService(&now)
+	refresh := func(token string) bool {
+		now = now.Add(300 * time.Millisecond) // slow enough for the limits per second
+		return isAllowed(t, s, &protocol.SessionRefresh.Operation, Call{
+			Caller: protocol.Caller{Address: "192.0.2.1"}, Cookies: TokenCookies{Refresh: []string{token}},
+		})
+	}
+	for i := range 30 {
+		if !refresh(protocol.NewRandomID[struct{}]().String()) {
+			t.Fatalf("user %d is refused", i+1)
+		}
+	}
+	user := protocol.NewRandomID[struct{}]().String() // userIDTokens reads it as the token of this user
+	perMinute := func(limits []ratelimit.Limit) int { return limits[len(limits)-1].Max }
+	for token, want := range map[string]int{user: perMinute(ratelimit.Refreshes), "not a token": perMinute(ratelimit.ByClass[protocol.RateLogin])} {
+		allowed := 0
+		for refresh(token) {
+			allowed++
+		}
+		if allowed != want {
+			t.Errorf("%d refreshes with %q, want %d", allowed, token, want)
+		}
+	}
+}
+
+// TestCallsOfOnePage makes 100 calls at once of operations that a client calls for every user,
+// picture or voice channel on a page.
+func TestCallsOfOnePage(t *testing.T) {
+	now := time.Now()
+	s := newLimitedService(&now)
+	for _, op := range []protocol.Operation{protocol.FileGet.Operation, protocol.UserGet.Operation, protocol.VoiceList.Operation} {
+		for i := range 100 {
+			if !isAllowed(t, s, &op, Call{Caller: ada}) {
+				t.Fatalf("%s: call %d is refused", op.Name, i+1)
+			}
+		}
+	}
+}
+
+// TestClientBursts makes 100 calls at once of operations that the original client calls for every
+// notification of a channel, for every conversation after a reconnect, or for every user who comes
+// online.
+func TestClientBursts(t *testing.T) {
+	now := time.Now()
+	s := newLimitedService(&now)
+	for _, op := range []protocol.Operation{
+		protocol.NotificationRead.Operation, protocol.NotificationDismiss.Operation, protocol.NotificationDelete.Operation,
+		protocol.NotificationOverrideGet.Operation, protocol.ReceiptPeers.Operation, protocol.PresenceMulti.Operation, protocol.PresenceGet.Operation, protocol.UserMulti.Operation,
+		protocol.MessageList.Operation, protocol.DirectHistory.Operation, protocol.DirectList.Operation, protocol.ThreadGet.Operation,
+		protocol.ThreadList.Operation, protocol.PinList.Operation, protocol.RoleMine.Operation, protocol.RoleMineInChannel.Operation,
+		protocol.VoiceListGroup.Operation, protocol.FileMetadataGet.Operation, protocol.FileSign.Operation,
+	} {
+		for i := range 100 {
+			if !isAllowed(t, s, &op, Call{Caller: ada}) {
+				t.Errorf("%s: request %d of 100 is refused, want all allowed", op.Name, i+1)
+				break
+			}
+		}
+		if ratelimit.AppliesToSockets(op.Rate) {
+			t.Errorf("%s is rate-limited over sockets too", op.Name)
+		}
+	}
+}
+
+func TestPanicFailsOnlyTheCall(t *testing.T) {
+	s := New(Config{}) // has no database
+	done := make(chan error)
+	s.Start(&protocol.SessionList.Operation, ada, protocol.Input{}, func(_ any, err error) { done <- err })
+	if err := <-done; err == nil {
+		t.Error("the call has succeeded")
+	}
+}

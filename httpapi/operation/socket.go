@@ -1,0 +1,83 @@
+package operation
+
+import (
+	"context"
+	"fmt"
+	"runtime/debug"
+	"strings"
+	"time"
+
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// loginTimeout limits a login operation of a socket. It is longer than every deadline of the dispatcher.
+const loginTimeout = 65 * time.Second
+
+// Start begins an operation that a socket has requested. It works like Config.Start, to which it passes most
+// operations unchanged. Only errors of type *protocol.Error may be shown to the client.
+func (s *Service) Start(op *protocol.Operation, caller protocol.Caller, in protocol.Input, onDone func(any, error)) (waitAndSend func()) {
+	login := s.FindLogin(op)
+	if login == nil && !ratelimit.AppliesToSockets(op.Rate) {
+		return s.cfg.Start(op, caller, in, onDone)
+	}
+	c := newSocketCall(op, caller, in)
+	if login != nil {
+		go func() { onDone(s.runLogin(c, op, login)) }()
+		return nil
+	}
+	return func() { // counting may wait for Redis
+		if _, err := s.Count(context.Background(), c, op.Rate); err != nil {
+			onDone(nil, err)
+		} else if waitAndSend := s.cfg.Start(op, c.Caller, c.Input, onDone); waitAndSend != nil {
+			waitAndSend()
+		}
+	}
+}
+
+// newSocketCall makes a call that looks like the same call over REST.
+func newSocketCall(op *protocol.Operation, caller protocol.Caller, in protocol.Input) *Call {
+	if op.Public { // the call is anonymous: forget the user, and keep only what describes the connection
+		caller = protocol.Caller{Conn: caller.Conn, Address: caller.Address, Agent: caller.Agent}
+	}
+	c := &Call{Name: op.Name, Caller: caller, Input: in, TokensInBody: true} // sockets have no cookies
+	c.Input.Path = pathParameters(c, op)
+	return c
+}
+
+// runLogin runs a login operation for a socket.
+func (s *Service) runLogin(c *Call, op *protocol.Operation, login Login) (reply any, err error) {
+	defer func() {
+		if p := recover(); p != nil {
+			reply, err = nil, fmt.Errorf("operation panicked: %v\n%s", p, debug.Stack())
+		} else if err != nil && persistence.IsUnreachable(err) {
+			err = protocol.ErrUnavailable
+		}
+	}()
+	// Not canceled when the client disconnects: the operation may have changed something already.
+	ctx, cancel := context.WithTimeout(context.Background(), loginTimeout)
+	defer cancel()
+	if _, err := s.Count(ctx, c, op.Rate); err != nil {
+		return nil, err
+	}
+	result, err := login(ctx, c)
+	if err != nil {
+		return nil, err
+	}
+	if result.EndOldSession != nil { // package connection closes the calling socket only after it has sent the reply
+		result.EndOldSession()
+	}
+	return result.Body, nil
+}
+
+// pathParameters returns the parameters in the path of the operation's REST route, taken from the fields of the body.
+func pathParameters(c *Call, op *protocol.Operation) map[string]string {
+	parameters := map[string]string{}
+	for name, value := range c.BodyFields() {
+		if text, ok := value.(string); ok && strings.Contains(op.Path, "{"+name+"}") {
+			parameters[name] = text
+		}
+	}
+	return parameters
+}

@@ -1,0 +1,11 @@
+// Package ratelimit counts how often clients do something, and refuses them when they exceed a limit. limits.go has
+// all the numbers.
+//
+// A hit is one call of an operation, one upgrade to a websocket or one login attempt. Hits with the same key are
+// counted together, such as all calls of one operation by one user. With Redis, all nodes count together. Without it,
+// and while it does not respond, each node counts on its own.
+//
+// # Concurrency
+//
+// Any goroutine may call a Limiter. It waits for Redis for at most 100 ms.
+package ratelimit

@@ -1,0 +1,66 @@
+package ratelimit
+
+import (
+	"time"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Limit allows at most Max hits in a window of length Per, which begins with the first hit. The hit that exceeds the
+// limit starts a block, which also has the length Per. Hits during a block are refused and do not extend it.
+type Limit struct {
+	Name string // short, medium or long; clients see it in the names of headers
+	Max  int
+	Per  time.Duration
+}
+
+// ByClass has the limits of each rate class. Every operation belongs to one class; the class RateExempt has no limits.
+// A hit is counted against the limits of its class one after the other, until one refuses it. Existing clients rely on
+// these numbers.
+var ByClass = map[protocol.RateClass][]Limit{
+	protocol.RateDefault:  perSecondAndMinute(20, 500),
+	protocol.RateLogin:    perSecondAndMinute(4, 10),
+	protocol.RateLogout:   perSecondAndMinute(2, 5),
+	protocol.RateRegister: perSecondAndMinute(3, 10),
+	protocol.RateSetup:    perSecondAndMinute(2, 5),
+	protocol.RateInvite:   perSecondAndMinute(5, 20),
+	protocol.RatePassword: perSecondAndMinute(2, 5),
+	protocol.RateReset:    perSecondAndMinute(3, 10),
+	protocol.RatePerItem:  burstLimits, // differs from RateBurst in that it also limits calls over sockets
+	protocol.RateBurst:    burstLimits,
+	protocol.RateExport:   {{"short", 1, time.Second}, {"medium", 3, time.Minute}, {"long", 10, time.Hour}},
+	// The "short" limit of RateCapture is never reached. It exists because clients see it in headers.
+	protocol.RateCapture: {{"short", 100, 10 * time.Second}, {"medium", 3, time.Minute}, {"long", 15, time.Hour}},
+}
+
+// burstLimits are for operations that clients call many times at once: they mark up to 100
+// notifications as read when a channel is opened, and read every conversation after a reconnect.
+var burstLimits = []Limit{{"short", 200, time.Second}, {"medium", 1000, 10 * time.Second}, {"long", 3000, time.Minute}}
+
+// AppliesToSockets reports whether the limits of a class also count calls over sockets. The other classes limit only
+// REST, because sockets have rate limits of their own.
+func AppliesToSockets(class protocol.RateClass) bool {
+	return class != protocol.RateDefault && class != protocol.RateExempt && class != protocol.RateBurst
+}
+
+var (
+	// Refreshes limit the requests that exchange a valid refresh token for new tokens. They are high, because every
+	// browser tab refreshes its token, and a client that is refused must log in again.
+	Refreshes = perSecondAndMinute(20, 60)
+	// Upgrades limit the upgrades to websockets from one network.
+	Upgrades = []Limit{{"short", 200, time.Second}, {"medium", 600, 10 * time.Second}, {"long", 1200, time.Minute}}
+	// LoginAttempts limit the attempts at one account from one network. A successful login resets their counters.
+	LoginAttempts = []Limit{{"short", 10, time.Minute}, {"medium", 20, 10 * time.Minute}, {"long", 50, time.Hour}}
+	// LoginAttemptsFromNewNetworks limit the attempts at one account from all new networks together. A network is new if
+	// nobody has logged in to the account from it. These limits stop an attacker who has many networks, while the user
+	// can still log in from a known network.
+	LoginAttemptsFromNewNetworks = []Limit{{"long", 100, time.Hour}}
+)
+
+// perSecondAndMinute returns three limits: the two given ones, and between them a fixed one of 100 hits in 10 seconds.
+func perSecondAndMinute(perSecond, perMinute int) []Limit {
+	return []Limit{{"short", perSecond, time.Second}, {"medium", 100, 10 * time.Second}, {"long", perMinute, time.Minute}}
+}
+
+// maxLimits is the greatest number of limits that a hit is counted against.
+const maxLimits = 3
