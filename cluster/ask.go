@@ -17,16 +17,20 @@ import (
 // idempotent or carry an id by which the actor recognizes it.
 //
 // The error is a *protocol.Error: the actor's own; protocol.ErrDeadline if no reply came in time although the actor may
-// have handled msg; or protocol.ErrUnavailable if no node accepted msg.
+// have handled msg; or protocol.ErrUnavailable if no node accepted msg or this node stops.
 func (n *Node) Ask(ctx context.Context, kind, id string, msg any) (any, error) {
 	return n.await(ctx, &sentAsk{node: n, key: actorKey{kind, id}, message: outgoingMessage{value: msg}})
 }
 
-// AskAsync is Ask with a callback, so actors may call it. Messages of one caller reach the actor in order, unless the
-// actor moves in between. onAnswer runs once, on any goroutine, possibly before AskAsync returns. It must not block.
-func (n *Node) AskAsync(kind, id string, msg any, timeout time.Duration, onAnswer func(reply any, err error)) {
+// AskAsync is Ask with a callback, so actors may call it. onAnswer runs once, on any goroutine, possibly before AskAsync
+// returns. It must not block.
+//
+// Usually msg is in the actor's mailbox or in the queue to its node when AskAsync returns, and the result is nil. If msg
+// must wait because the actor stops, a later message could overtake it. To prevent that, first call awaitSent.
+func (n *Node) AskAsync(kind, id string, msg any, timeout time.Duration, onAnswer func(any, error)) (awaitSent func()) {
 	a := &sentAsk{node: n, key: actorKey{kind, id}, message: outgoingMessage{value: msg}}
 	a.onEnd = func(result askResult) {
+		a.markSent()
 		if result.encodedReply == nil {
 			onAnswer(result.reply, result.err)
 			return
@@ -34,8 +38,11 @@ func (n *Node) AskAsync(kind, id string, msg any, timeout time.Duration, onAnswe
 		workers.Go(func() { onAnswer(n.replyOf(result)) }) // a large reply must not delay the connection
 	}
 	a.timeout = time.AfterFunc(timeout, a.expire)
-	n.counters.asks.Add(1)
-	a.try()
+	a.start()
+	if a.isSent.Load() {
+		return nil
+	}
+	return a.unsent.Wait
 }
 
 // AskNode sends msg to a named actor of one node and returns its reply, like Ask. It returns protocol.ErrUnavailable at
@@ -85,8 +92,7 @@ func (n *Node) await(ctx context.Context, a *sentAsk) (any, error) {
 	if _, hasDeadline := ctx.Deadline(); !hasDeadline {
 		a.timeout = time.AfterFunc(defaultAskTimeout, a.expire)
 	}
-	n.counters.asks.Add(1)
-	a.try()
+	a.start()
 	select {
 	case result := <-ended:
 		return n.replyOf(result)

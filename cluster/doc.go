@@ -44,8 +44,7 @@
 //
 // # Design
 //
-//   - The inboundEndpoint of a node receives all messages and checks that the node owns the actor. A sender with an
-//     outdated view therefore cannot start an actor on the wrong node.
+//   - The receiving node checks that it owns the actor. So a sender with an outdated view cannot start it on the wrong node.
 //   - There is no quorum: with two nodes, one node could not continue after the other has failed. So both sides of a
 //     network partition continue, and the smaller one rejoins when the partition ends.
 //

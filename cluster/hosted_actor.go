@@ -75,27 +75,18 @@ func awaitStopped(ctx context.Context, actors []*hostedActor) error {
 // enqueue puts a message into the mailbox, or into the backlog until the actor has started. An ask is a *receivedAsk.
 // The result is statusDone if the message was accepted. Any other status says why it was refused.
 func (h *hostedActor) enqueue(message any) status {
-	mailbox, result := h.accept(message)
-	if mailbox != nil {
-		h.send(mailbox, message)
-	}
-	return result
-}
-
-// accept refuses a message, puts it into the backlog, or returns the mailbox to which the caller must send it.
-func (h *hostedActor) accept(message any) (mailbox *actor.PID, result status) {
 	ask, isAsk := message.(*receivedAsk)
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	switch {
 	case h.state == stateStopped:
-		return nil, statusLost // the caller may start a new activation
+		return statusLost // the caller may start a new activation
 	case h.state == stateReleasing:
-		return nil, statusNotHere // the next owner must get it
+		return statusNotHere // the next owner must get it
 	case isAsk && len(h.unanswered) >= maxUnansweredAsks:
-		return nil, statusFull
+		return statusFull
 	case !isAsk && len(h.backlog) >= maxBacklog: // asks have the limit above
-		return nil, statusFull
+		return statusFull
 	}
 	if isAsk {
 		ask.actor, ask.index = h, len(h.unanswered)
@@ -109,14 +100,15 @@ func (h *hostedActor) accept(message any) (mailbox *actor.PID, result status) {
 	}
 	if h.state == stateStarting {
 		h.backlog = append(h.backlog, message)
-		return nil, statusDone
+	} else {
+		h.putInMailbox(message)
 	}
-	return h.pid, statusDone
+	return statusDone
 }
 
-// send puts a message into the mailbox. Each message needs its own envelope, because the receiver overwrites its Message.
-func (h *hostedActor) send(mailbox *actor.PID, message any) {
-	h.node.system.Root.Send(mailbox, &actor.MessageEnvelope{Message: message})
+// putInMailbox gives each message its own envelope, because receiveMiddleware, which gets it next, overwrites its Message.
+func (h *hostedActor) putInMailbox(message any) {
+	h.node.system.Root.Send(h.pid, &actor.MessageEnvelope{Message: message})
 }
 
 // spawn starts the actor under processName, its name in protoactor-go, and sends it the backlog.
@@ -142,7 +134,7 @@ func (h *hostedActor) spawn(props *actor.Props, processName string) error {
 	}
 	h.state = stateRunning
 	for _, message := range h.backlog {
-		h.send(pid, message)
+		h.putInMailbox(message)
 	}
 	h.backlog = nil
 	return nil

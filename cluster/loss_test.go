@@ -184,7 +184,7 @@ func TestAskAfterLostTry(t *testing.T) {
 		ended := make(chan error, 1)
 		// The actor does not exist, so all further tries are refused.
 		a := &sentAsk{node: n, key: actorKey{id: "absent"}, nodeID: n.ID(), onEnd: func(result askResult) { ended <- result.err }}
-		a.mayHaveArrived.Add(1)
+		a.mayHaveArrived.Add(1) // as the first try does
 		a.onTryDone(askResult{status: first})
 		a.try()
 		a.expire()

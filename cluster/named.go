@@ -40,21 +40,6 @@ func (n *Node) Spawn(name string, props *actor.Props) (*actor.PID, error) {
 	return h.pid, nil
 }
 
-// deliver passes a message to an actor of this node. The actor is a named one if the key has no kind. A message that
-// needs an answer is a *receivedAsk.
-func (n *Node) deliver(key actorKey, message any) status {
-	if key.kind != "" {
-		return n.activations.deliver(key, message)
-	}
-	n.namedActors.mu.RLock()
-	h := n.namedActors.actors[key.id]
-	n.namedActors.mu.RUnlock()
-	if h == nil {
-		return statusNotHere // an ask tries again, because the actor may start soon
-	}
-	return h.enqueue(message)
-}
-
 // removeActor forgets an actor, so that deliver no longer finds it.
 func (n *Node) removeActor(h *hostedActor) {
 	if isActivation := h.kind != nil; isActivation {

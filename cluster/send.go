@@ -63,6 +63,21 @@ func (n *Node) sendToMember(m *Member, key actorKey, outgoing *outgoingMessage) 
 	}
 }
 
+// deliver passes a message to an actor of this node. The actor is a named one if the key has no kind. A message that
+// needs an answer is a *receivedAsk.
+func (n *Node) deliver(key actorKey, message any) status {
+	if key.kind != "" {
+		return n.activations.deliver(key, message)
+	}
+	n.namedActors.mu.RLock()
+	h := n.namedActors.actors[key.id]
+	n.namedActors.mu.RUnlock()
+	if h == nil {
+		return statusNotHere // an ask tries again, because the actor may start soon
+	}
+	return h.enqueue(message)
+}
+
 // deliverOrDrop passes a message that needs no answer to an actor of this node, or counts it as dropped.
 func (n *Node) deliverOrDrop(key actorKey, message any) {
 	result := n.deliver(key, message)

@@ -18,10 +18,24 @@ type sentAsk struct {
 	nodeID  string // where a named actor runs; empty for a virtual actor
 	message outgoingMessage
 	onEnd   func(askResult) // called once
-	timeout *time.Timer     // calls expire; nil if the caller does that itself
+	timeout *time.Timer     // calls expire; may be nil
 
 	ended          atomic.Bool
-	mayHaveArrived atomic.Int32 // number of tries that the actor may have handled
+	mayHaveArrived atomic.Int32   // number of tries that the actor may have handled
+	isSent         atomic.Bool    // a try has reached the mailbox or the queue to the other node
+	unsent         sync.WaitGroup // done when isSent is set
+}
+
+func (a *sentAsk) start() {
+	a.node.counters.asks.Add(1)
+	a.unsent.Add(1)
+	a.try()
+}
+
+func (a *sentAsk) markSent() {
+	if wasSent := a.isSent.Swap(true); !wasSent {
+		a.unsent.Done()
+	}
 }
 
 // try sends the message to the node on which the actor should run now.
@@ -39,7 +53,9 @@ func (a *sentAsk) try() {
 	default: // an accepted ask gets a result even if the actor stops
 		if status := a.node.deliver(a.key, &receivedAsk{message: a.message.value, localAsker: a}); status != statusDone {
 			a.onTryDone(askResult{status: status})
+			return
 		}
+		a.markSent()
 	}
 }
 
@@ -72,6 +88,7 @@ func (a *sentAsk) sendToOtherNode(m *Member) {
 		n.pendingAsks.answer(request, askResult{err: err})
 		return
 	}
+	a.markSent()
 	a.resendAfter(n.resendDelay, request, send)
 }
 
@@ -123,7 +140,7 @@ func (a *sentAsk) expire() {
 }
 
 func (a *sentAsk) resultWithoutAnswer() askResult {
-	if a.mayHaveArrived.Load() > 0 {
+	if nodeRuns := a.node.ctx.Err() == nil; nodeRuns && a.mayHaveArrived.Load() > 0 {
 		return askResult{err: protocol.ErrDeadline}
 	}
 	return askResult{err: protocol.ErrUnavailable}

@@ -108,3 +108,43 @@ func TestExpiredAskIsForgotten(t *testing.T) {
 		}
 	}
 }
+
+// While an actor stops, AskAsync reports that the message is not sent, so that the caller can keep the order.
+func TestAskAsyncWhileActorStops(t *testing.T) {
+	releasing, stop := make(chan struct{}, 2), make(chan struct{})
+	received := make(chan text, 3)
+	n, err := Start(t.Context(), Config{Kinds: []Kind{{Name: "slow", Props: func(string) *actor.Props {
+		return actor.PropsFromFunc(func(ctx actor.Context) {
+			switch m := ctx.Message().(type) {
+			case *Release:
+				releasing <- struct{}{}
+				<-stop
+				ctx.Stop(ctx.Self())
+			case text:
+				received <- m
+				Reply(ctx, m)
+			}
+		})
+	}}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = n.Stop(context.Background()) }()
+	send := func(s string) func() { return n.AskAsync("slow", "1", text{s}, time.Minute, func(any, error) {}) }
+	if send("before") != nil {
+		t.Error("a message to a new actor must wait")
+	}
+	<-received
+	n.activations.matching(matchAll)[0].release()
+	<-releasing
+	awaitSent := send("first")
+	close(stop)
+	if awaitSent == nil {
+		t.Fatal("a stopping actor has accepted a message")
+	}
+	awaitSent()
+	send("second")
+	if first, second := <-received, <-received; first != (text{"first"}) || second != (text{"second"}) {
+		t.Errorf("received %v, then %v", first, second)
+	}
+}

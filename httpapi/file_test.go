@@ -39,8 +39,9 @@ func (noActors) Ask(context.Context, string, string, any) (any, error) {
 	return nil, protocol.ErrUnavailable
 }
 
-func (n noActors) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) {
+func (n noActors) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) func() {
 	onAnswer(n.Ask(context.Background(), kind, id, msg))
+	return nil
 }
 
 // fileServer is a Server with a database and a directory for files. Its user is ada.

@@ -1,5 +1,13 @@
 package protocol
 
+// ValueOr returns the value of an optional field, or byDefault if the field is absent or null.
+func ValueOr[T any](field *T, byDefault T) T {
+	if field == nil {
+		return byDefault
+	}
+	return *field
+}
+
 // Patch is a field of an update request. The client can leave the field out (no change), send null (remove the value)
 // or send a new value. The edge builds the Patch from the client's JSON. The tags below are only for other nodes.
 type Patch[T any] struct {

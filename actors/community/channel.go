@@ -138,10 +138,10 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 		return turn.Outcome{}, err
 	}
 	updated := old
-	setIfGiven(&updated.Name, req.Name)
-	setIfGiven(&updated.Position, req.Position)
-	setIfGiven(&updated.SlowmodeSeconds, req.SlowmodeSeconds)
-	setIfGiven(&updated.IsPrivate, req.IsPrivate)
+	updated.Name = protocol.ValueOr(req.Name, updated.Name)
+	updated.Position = protocol.ValueOr(req.Position, updated.Position)
+	updated.SlowmodeSeconds = protocol.ValueOr(req.SlowmodeSeconds, updated.SlowmodeSeconds)
+	updated.IsPrivate = protocol.ValueOr(req.IsPrivate, updated.IsPrivate)
 	updated.MessageRetentionDays = req.MessageRetentionDays.Or(old.MessageRetentionDays) // old value if not given
 	updated.FileRetentionDays = req.FileRetentionDays.Or(old.FileRetentionDays)
 	oldRetention := []*int{old.MessageRetentionDays, old.FileRetentionDays}
@@ -162,12 +162,6 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	}, func(t turn.Turn, members []protocol.UserID) (turn.Outcome, error) {
 		return s.channelUpdated(t, old, updated, members)
 	})
-}
-
-func setIfGiven[T any](field, value *T) {
-	if value != nil {
-		*field = *value
-	}
 }
 
 // channelUpdated applies and publishes a stored change. members is set only if the channel became private.

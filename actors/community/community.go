@@ -77,7 +77,7 @@ func askUserThenReply(user protocol.UserID, msg, reply any, err error) turn.Outc
 
 func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn.Outcome, error) {
 	old, updated := s.row, s.row
-	setIfGiven(&updated.Name, req.Name)
+	updated.Name = protocol.ValueOr(req.Name, updated.Name)
 	updated.Description = req.Description.Or(old.Description) // Or returns the old value if the request lacks the field
 	avatar, errAvatar := rules.PictureID(req.Avatar)
 	banner, errBanner := rules.PictureID(req.Banner)

@@ -12,7 +12,6 @@ import (
 	"github.com/gobwas/ws"
 
 	"github.com/rookery-chat/rookery/actors/socket"
-	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -48,7 +47,6 @@ type conn struct {
 	wantsReactionCounts bool  // native: the client gets counts of reactions instead of their users
 	failedLogins        uint8 // on this socket
 	refreshCount        uint8 // counts refreshes, modulo 256, because every 16th also reloads the account and rooms
-	requestsPaused      bool  // see pauseRequests
 	unfinishedTasks     int32 // started requests and background work, whose results this actor will receive
 
 	socket             *socket.Socket
@@ -96,13 +94,13 @@ func (c *conn) post(f task) { c.server.root.Send(c.pid, f) }
 // runInBackground runs work on a goroutine, and then onDone on the actor. The actor does not stop in between.
 func (c *conn) runInBackground(work, onDone func()) {
 	c.unfinishedTasks++
-	workers.Go(func() {
+	go func() {
 		work()
 		c.post(func(c *conn) {
 			c.unfinishedTasks--
 			onDone()
 		})
-	})
+	}()
 }
 
 // Receive implements actor.Actor. A panic closes this connection only.
@@ -115,7 +113,17 @@ func (a *connActor) Receive(ctx actor.Context) {
 		return
 	}
 	defer a.c.recoverPanic()
-	a.c.receive(ctx)
+	switch m := ctx.Message().(type) {
+	case task:
+		m(a.c)
+	case *protocol.CloseSockets:
+		a.c.onLoginRevoked(m.Reason, m.HasNewLogin)
+	case *protocol.MemberListChanged:
+		a.c.onCommunityChanged(m)
+	default: // a message of the actor system
+		return
+	}
+	a.c.closeIfDone(ctx)
 }
 
 // recoverPanic is deferred. It logs a panic and closes the connection.
@@ -127,18 +135,8 @@ func (c *conn) recoverPanic() {
 	}
 }
 
-// receive handles a message. Then it closes a socket that waited for the last answer, or stops a finished actor.
-func (c *conn) receive(ctx actor.Context) {
-	switch m := ctx.Message().(type) {
-	case task:
-		m(c)
-	case *protocol.CloseSockets:
-		c.onLoginRevoked(m.Reason, m.HasNewLogin)
-	case *protocol.MemberListChanged:
-		c.onCommunityChanged(m)
-	default: // a message of the actor system
-		return
-	}
+// closeIfDone closes a socket that waited for the last answer, and stops a finished actor.
+func (c *conn) closeIfDone(ctx actor.Context) {
 	if c.closeAfterRequests != nil && len(c.requests) == 0 {
 		c.close(c.closeAfterRequests.code, c.closeAfterRequests.reason)
 		c.closeAfterRequests = nil

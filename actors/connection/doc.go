@@ -1,14 +1,7 @@
 // Package connection runs one actor per websocket. It logs the user in, subscribes to the user's rooms, runs the
 // operations that the client requests, and answers. There are two codecs: socketio.go and native.go.
 //
-// A message on its way from a client:
-//
-//	socket (epoll loop)      copies the frame into the connection's mailbox
-//	codec.handleFrame        decodes it and finds the operation "message.send"
-//	conn.startOperation      calls Config.Start, which sends the command to the channel's actor
-//	conn.onRequestDone       gets the result as a message, and writes the reply
-//
-// Events bypass the connection: the relay, which is one actor per node, sends them to the sockets directly.
+// request.go has the way of a request. Events bypass the connection: package relay sends them to the sockets directly.
 //
 // # Terms
 //
@@ -29,18 +22,17 @@
 //   - A focused session gets only counts of the messages in channels that its client does not show.
 //   - The backlog of a connection is its unfinished frames and requests. If it is too large, the socket is not read.
 //
-// workers.Go is like the go statement, but reuses goroutines. socket.Now is a clock that counts nanoseconds.
-// The Append functions of packages socketio and rookeryws append a frame to a buffer, which may be nil. The type
-// parameter of protocol.NewRandomID[struct{}] and protocol.ParseID[struct{}] has no meaning.
+// socket.Now is a clock that counts nanoseconds. The Append functions of packages socketio and rookeryws append a frame to
+// a buffer, which may be nil. The type parameter in protocol.NewRandomID[struct{}] and ParseID[struct{}] has no meaning.
 //
 // # Concurrency
 //
 // Only the actor of a connection uses its state, and this actor never waits. Logins and refreshes run on goroutines,
 // see runInBackground. An idle connection has no goroutine.
 //
-// Requests start in the order in which the client sent them, and none waits for the answer to another. So users can
-// send while Postgres is down. A request delays later ones only while it waits to be sent: when its actor or the user's
-// rights are not in a cache, or a strict rate limit is counted.
+// Requests for one kind of actor reach the mailboxes in the order in which the client sent them. Most are sent at once.
+// If one must wait, for example for a lookup in Postgres, later ones of its kind wait too. None waits for the answer to
+// another, so users can send while Postgres is down.
 //
 // # Sessions
 //
@@ -55,7 +47,7 @@
 //
 // # What it does not do
 //
-// It does not check permissions or requests; Config.Start does. The HTTP edge limits connections per address.
+// It checks neither permissions nor the fields of operations; Config.Start does. The HTTP edge limits connections per address.
 //
 // # Decisions
 //

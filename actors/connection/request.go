@@ -19,6 +19,19 @@ type request struct {
 	window     *memberWindow // the window whose rows the request reads; nil for most requests
 	internal   bool          // the connection itself made the request, and sends no answer
 	started    bool
+	isSent     bool // to its actor, so later requests need not wait for it
+}
+
+// actorKind returns the kind of actor that executes the request, or "" if its order does not matter.
+func (r *request) actorKind() protocol.Kind {
+	switch {
+	case r.op.Home == protocol.KindEdge, r.op.Key == protocol.KeyNew: // needs no actor, or creates a new one
+		return ""
+	case r.op.Home == protocol.KindDM: // counts as KindChannel, because some channel operations also serve direct messages
+		return protocol.KindChannel
+	default:
+		return r.op.Home
+	}
 }
 
 // enqueueRequest starts a request after those that the client has sent before.
@@ -27,21 +40,28 @@ func (c *conn) enqueueRequest(r *request) {
 	c.startRequests()
 }
 
-// startRequests starts the waiting requests in order. They wait until the greeting was sent, and during pauseRequests.
+// startRequests starts each request, unless an earlier one for the same kind of actor is not sent yet.
 func (c *conn) startRequests() {
+	if c.handshake != nil { // requests wait for the greeting
+		return
+	}
+	var blocked []protocol.Kind
 	for _, r := range c.requests {
-		if c.handshake != nil || c.requestsPaused {
-			return
-		}
-		if r.started {
+		kind := r.actorKind()
+		if slices.Contains(blocked, kind) {
 			continue
 		}
-		r.started = true
-		c.unfinishedTasks++ // until onRequestDone
-		if c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision {
-			c.startOperation(r)
-		} else {
-			c.recheckLoginAndStart(r)
+		if !r.started {
+			r.started = true
+			c.unfinishedTasks++ // until onRequestDone
+			if c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision {
+				c.startOperation(r)
+			} else {
+				c.recheckLoginAndStart(r)
+			}
+		}
+		if !r.isSent && kind != "" {
+			blocked = append(blocked, kind)
 		}
 	}
 }
@@ -55,8 +75,11 @@ func (c *conn) startOperation(r *request) {
 	waitAndSend := c.server.cfg.Start(r.op, *c.caller, protocol.Input{Body: body}, func(result any, err error) {
 		c.post(func(c *conn) { c.onRequestDone(r, result, err) })
 	})
-	if waitAndSend != nil {
-		c.pauseRequests(waitAndSend, func() {})
+	if r.isSent = waitAndSend == nil; !r.isSent {
+		c.runInBackground(waitAndSend, func() {
+			r.isSent = true
+			c.startRequests()
+		})
 	}
 }
 
@@ -69,22 +92,13 @@ func (c *conn) recheckLoginAndStart(r *request) {
 		defer cancel()
 		caller, revision, err = c.server.cfg.Accounts.Recheck(ctx, caller, revision)
 	}
-	c.pauseRequests(recheck, func() {
+	c.runInBackground(recheck, func() {
 		if err != nil {
 			c.onRequestDone(r, nil, err)
-			return
+		} else {
+			c.caller, c.accountRevision = &caller, revision
+			c.startOperation(r)
 		}
-		c.caller, c.accountRevision = &caller, revision
-		c.startOperation(r)
-	})
-}
-
-// pauseRequests runs slowStep on a goroutine, and afterwards onDone on the actor. No request starts in between.
-func (c *conn) pauseRequests(slowStep, onDone func()) {
-	c.requestsPaused = true
-	c.runInBackground(slowStep, func() {
-		c.requestsPaused = false
-		onDone()
 		c.startRequests()
 	})
 }

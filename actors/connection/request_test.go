@@ -39,7 +39,7 @@ func (c *client) ping() {
 	c.expect(rookeryws.PongFrame)
 }
 
-// A request does not wait for the answer to an earlier one, but for its lookup. The connection stays responsive.
+// A request does not wait for the answer to an earlier one, but for its lookup, if both are for one kind of actor.
 func TestRequestOrder(t *testing.T) {
 	env := newEnvironment(t)
 	lookedUp, answer := make(chan struct{}), make(chan struct{})
@@ -57,13 +57,35 @@ func TestRequestOrder(t *testing.T) {
 	for i, name := range []string{"first", "second", "uncached", "last"} {
 		c.sendNamed(i+1, "message.send", name)
 	}
+	c.sendNamed(5, "community.update", "other kind")
 	c.ping()
-	env.expectSent("first", "second")
+	env.expectSent("first", "second", "other kind")
 	close(lookedUp)
-	env.waitFor("all requests", func() bool { return len(env.sentBodies) == 4 })
-	env.expectSent("first", "second", "uncached", "last")
+	env.waitFor("all requests", func() bool { return len(env.sentBodies) == 5 })
+	env.expectSent("first", "second", "other kind", "uncached", "last")
 	close(answer)
-	c.expectAnyOrder(`{"id":1,"ok":1}`, `{"id":2,"ok":1}`, `{"id":3,"ok":1}`, `{"id":4,"ok":1}`)
+	c.expectAnyOrder(`{"id":1,"ok":1}`, `{"id":2,"ok":1}`, `{"id":3,"ok":1}`, `{"id":4,"ok":1}`, `{"id":5,"ok":1}`)
+}
+
+// A message does not wait for the lookups of other operations, which may hang with Postgres.
+func TestMessagePassesOtherLookups(t *testing.T) {
+	env := newEnvironment(t)
+	lookedUp := make(chan struct{})
+	defer close(lookedUp)
+	env.beforeSend = func(body json.RawMessage) func() {
+		if string(body) == named("message") {
+			return nil
+		}
+		return func() { <-lookedUp }
+	}
+	env.runOperation = func(*protocol.Operation, protocol.Caller, json.RawMessage) (any, error) {
+		return json.RawMessage("1"), nil
+	}
+	c, _ := hello(t, env.nodes[0], newUser())
+	c.sendNamed(1, "user.get", "edge operation")
+	c.sendNamed(2, "channel.get", "for the community")
+	c.sendNamed(3, "message.send", "message")
+	c.expect(`{"id":3,"ok":1}`)
 }
 
 // After a change of the account, no request starts until the login was checked again.

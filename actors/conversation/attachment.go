@@ -71,7 +71,7 @@ func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files 
 		changed.Attachments = append(slices.Clone(changed.Attachments), added...)
 		rows = append(rows, &persistence.AttachedRow{ID: newRowID(), Message: changed.ID, File: *req.FileID})
 	}
-	if pending := valueOrZero(changed.PendingAttachments); pending > 0 {
+	if pending := protocol.ValueOr(changed.PendingAttachments, 0); pending > 0 {
 		rows = append(rows, s.setPendingUploads(t, &changed, pending-1))
 	}
 	return s.attachmentsChanged(t, e, &changed, rows), nil
@@ -109,7 +109,7 @@ func (s *State) expireUploads(t turn.Turn, req *protocol.ExpireUploads) (turn.Ou
 		return turn.Outcome{}, nil
 	}
 	return s.withMessage(t, req.Message, protocol.ActionNone, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-		if e == nil || valueOrZero(e.msg.PendingAttachments) == 0 {
+		if e == nil || protocol.ValueOr(e.msg.PendingAttachments, 0) == 0 {
 			return turn.Outcome{}, nil
 		}
 		if lastUpload := max(s.lastUpload[req.Message], e.msg.SentAt); t.Now-lastUpload < protocol.UploadTimeout {

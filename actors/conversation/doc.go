@@ -35,8 +35,8 @@
 // caller's permission again, and run the request in a later turn (load.go). Requests for the same message keep their
 // order, and other requests do not wait. So a conversation accepts new messages even while Postgres is unreachable.
 //
-// When Postgres refuses rows, the change is not undone in memory, because other changes may have followed. After a refused
-// edit or reaction, reloadMessage reads the message again. After a refused message or deletion, the activation stops.
+// When Postgres refuses rows, the state is read again, because other changes may have followed: after a refused edit or
+// reaction by reloadMessage, and after a refused message or deletion by the next activation.
 //
 // # Concurrency
 //

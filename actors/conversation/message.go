@@ -35,7 +35,7 @@ func (s *State) messageGrant(id protocol.MessageID) turn.Outcome {
 
 // editMessage changes the text or the attachments of the caller's own message.
 func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome, error) {
-	fileIDs := valueOrZero(req.Attachments)
+	fileIDs := protocol.ValueOr(req.Attachments, nil)
 	return s.withMessageAndFiles(t, req.ID, fileIDs, protocol.MessageEdit.Permission,
 		func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) { return s.edit(t, e, req, files) })
 }
@@ -63,7 +63,7 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 		}
 		rows = append(rows, attachmentRows...)
 	}
-	filesToUpload := valueOrZero(edited.PendingAttachments)
+	filesToUpload := protocol.ValueOr(edited.PendingAttachments, 0)
 	if err := rules.CheckNotEmpty(edited.Spans, len(edited.Attachments)+filesToUpload); err != nil {
 		return turn.Outcome{}, err
 	}

@@ -12,9 +12,9 @@ import (
 // Every new message takes the same path:
 //
 //	sendMessage, sendReply   turn the request into a draft
-//	send                     waits for earlier messages of the author, and loads the files and the parent
+//	sendDraft                waits for earlier messages of the author, and loads the files and the parent
 //	acceptDraft              checks the draft; a repeated request gets the message that was already sent
-//	addMessage               gives the message the next seq, publishes it and queues its rows
+//	addMessage               gives the message the next seq, and returns its event and its rows
 //	withdrawMessage          removes the message again if Postgres refuses the rows
 
 var (
@@ -42,15 +42,15 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 	if (req.ChannelID == nil) == (req.DirectMessageGroupID == nil) {
 		return turn.Outcome{}, errNotOnePlace
 	}
-	return s.send(t, &draft{
-		id: req.ID, nonce: req.Nonce, spans: req.Spans, files: req.Attachments, pendingUploads: valueOrZero(req.PendingAttachments),
+	return s.sendDraft(t, &draft{
+		id: req.ID, nonce: req.Nonce, spans: req.Spans, files: req.Attachments, pendingUploads: protocol.ValueOr(req.PendingAttachments, 0),
 		needs: protocol.MessageSend.Permission, // MessageSend is the operation of this request
 	})
 }
 
-// send reads the rows of a draft's files from Postgres, and then accepts the draft. Later drafts of the same author wait
-// for that read, so that an author's messages keep their order, in the conversation and in each thread.
-func (s *State) send(t turn.Turn, draft *draft) (turn.Outcome, error) {
+// sendDraft reads the rows of a draft's files from Postgres, and then accepts the draft. Later drafts of the same author
+// wait for that read, so that an author's messages keep their order, in the conversation and in each thread.
+func (s *State) sendDraft(t turn.Turn, draft *draft) (turn.Outcome, error) {
 	author := t.Caller.UserID
 	earlierDraftWaits := s.queues[queueKey{author: author}] != nil // each author has a queue of drafts that wait for files
 	if len(draft.files) == 0 && !earlierDraftWaits {
@@ -180,13 +180,6 @@ func (s *State) withdrawMessage(t turn.Turn, m *protocol.Message) turn.Outcome {
 		s.removeWithReplies(e)
 	}
 	return turn.Outcome{Events: s.deletionEvents(t, m), Stop: true}
-}
-
-func valueOrZero[T any](pointer *T) (value T) {
-	if pointer != nil {
-		value = *pointer
-	}
-	return value
 }
 
 // CheckSend returns an error if the caller may not send a message or post a clip now, for example because of slow mode.

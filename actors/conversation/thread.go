@@ -17,12 +17,12 @@ var (
 func (s *State) sendReply(t turn.Turn, req protocol.SendThreadReply) (turn.Outcome, error) {
 	draft := &draft{
 		id: req.ID, nonce: req.Nonce, parent: req.ParentMessageID, spans: req.Spans, files: req.Attachments,
-		pendingUploads: valueOrZero(req.PendingAttachments), needs: protocol.ThreadReply.Permission,
+		pendingUploads: protocol.ValueOr(req.PendingAttachments, 0), needs: protocol.ThreadReply.Permission,
 	}
 	if len(draft.spans)+len(draft.files)+draft.pendingUploads == 0 {
 		return turn.Outcome{}, errEmptyReply
 	}
-	return s.send(t, draft)
+	return s.sendDraft(t, draft)
 }
 
 // checkReply returns an error if the caller may not reply to a message. Slow mode does not apply to replies.

@@ -27,7 +27,6 @@ type call struct {
 	plan     *plan
 	caller   protocol.Caller
 	input    protocol.Input
-	mayWait  bool // false: prepare uses only caches, and returns errMustWait if they are not enough
 
 	// Set by prepare.
 	command any           // a *protocol.Command[Req]
@@ -46,41 +45,46 @@ func (d *Dispatcher) newCall(ctx context.Context, op *protocol.Operation, caller
 
 // Do carries out an operation for a caller. The reply is a pointer to the reply type of the operation, a
 // json.RawMessage that is already encoded, or nil when the operation has no reply. Every error is a *protocol.Error.
-func (d *Dispatcher) Do(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (reply any, err error) {
+func (d *Dispatcher) Do(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error) {
 	c := d.newCall(ctx, op, caller, in)
-	c.mayWait = true
 	ctx, cancel := context.WithDeadline(c.ctx, c.deadline)
 	defer cancel()
-	if err = c.prepare(ctx); err == nil && c.kind != protocol.KindEdge {
-		reply, err = d.cfg.Cluster.Ask(ctx, string(c.kind), c.actorID, c.command)
+	reply, err := c.prepareAndAsk(ctx)
+	if err != nil {
+		return c.end(nil, err)
 	}
-	if err == nil {
-		reply, err = c.finish(ctx, reply)
+	return c.end(c.finish(ctx, reply))
+}
+
+// prepareAndAsk returns the actor's reply, or nil for an edge operation.
+func (c *call) prepareAndAsk(ctx context.Context) (any, error) {
+	if err := c.prepare(ctx, true /* may wait */); err != nil || c.kind == protocol.KindEdge {
+		return nil, err
 	}
-	return c.end(reply, err)
+	return c.d.cfg.Cluster.Ask(ctx, string(c.kind), c.actorID, c.command)
 }
 
 // Start is Do for connection actors, which must not wait. It passes the results to onDone, which may run on any
 // goroutine and must not block.
 //
 // Usually Start sends the command at once and returns nil. If it would have to wait first, for example to read from
-// Postgres which actor gets the command, it returns a function that waits and then sends. The caller must run it.
+// Postgres which actor gets the command, it returns a function that ends when the command is sent. The caller must run it.
 func (d *Dispatcher) Start(op *protocol.Operation, caller protocol.Caller, in protocol.Input, onDone func(any, error)) (waitAndSend func()) {
 	c := d.newCall(context.Background(), op, caller, in)
-	if err := c.prepare(c.ctx); !errors.Is(err, errMustWait) {
-		c.send(err, onDone)
-		return nil
+	if err := c.prepare(c.ctx, false /* may not wait */); !errors.Is(err, errMustWait) {
+		return c.askAsync(err, onDone)
 	}
 	return func() {
-		c.mayWait = true
 		ctx, cancel := context.WithDeadline(c.ctx, c.deadline)
 		defer cancel()
-		c.send(c.prepare(ctx), onDone)
+		if awaitSent := c.askAsync(c.prepare(ctx, true /* may wait */), onDone); awaitSent != nil {
+			awaitSent()
+		}
 	}
 }
 
-// prepare builds the command and finds its actor.
-func (c *call) prepare(ctx context.Context) (err error) {
+// prepare builds the command and finds its actor. It returns errMustWait if it would have to wait and may not.
+func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 	defer recoverAsError(&err)
 	op, caller := c.plan.op, c.caller
 	switch {
@@ -94,7 +98,7 @@ func (c *call) prepare(ctx context.Context) (err error) {
 		return protocol.ErrDebugOwners
 	case op.OwnersOnly && !caller.Owner:
 		return protocol.ErrForbidden
-	case c.plan.hasPassword && !c.mayWait:
+	case c.plan.hasPassword && !mayWait:
 		return errMustWait
 	}
 	req := c.plan.decode(caller, c.input)
@@ -102,7 +106,7 @@ func (c *call) prepare(ctx context.Context) (err error) {
 	if op.Home == protocol.KindEdge {
 		return c.checkEdgeOperation(req)
 	}
-	if c.kind, c.actorID, err = c.locate(ctx, req); err != nil {
+	if c.kind, c.actorID, err = c.locate(ctx, req, mayWait); err != nil {
 		return err
 	}
 	if parent := trace.ParentOf(ctx); parent != "" { // the request is traced, see package trace
@@ -124,8 +128,8 @@ func (c *call) checkEdgeOperation(req decoded) error {
 	return nil
 }
 
-// send runs the steps that follow prepare, without waiting for them.
-func (c *call) send(prepareErr error, onDone func(any, error)) {
+// askAsync runs the steps that follow prepare, without waiting for them. It returns what Cluster.AskAsync returns.
+func (c *call) askAsync(prepareErr error, onDone func(any, error)) (awaitSent func()) {
 	onReply := func(reply any, err error) {
 		if _, isMessage := reply.(*protocol.Message); isMessage { // the most frequent reply; finish does not wait for it
 			onDone(c.end(c.finish(c.ctx, reply)))
@@ -141,9 +145,9 @@ func (c *call) send(prepareErr error, onDone func(any, error)) {
 	}
 	if prepareErr != nil || c.kind == protocol.KindEdge {
 		onReply(nil, prepareErr)
-		return
+		return nil
 	}
-	c.d.cfg.Cluster.AskAsync(string(c.kind), c.actorID, c.command, time.Until(c.deadline), onReply)
+	return c.d.cfg.Cluster.AskAsync(string(c.kind), c.actorID, c.command, time.Until(c.deadline), onReply)
 }
 
 // finish turns the actor's reply into the reply for the caller, or carries out an edge operation. Both may read Postgres.

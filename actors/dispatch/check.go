@@ -110,7 +110,7 @@ func spanFailures(v value) (failed []protocol.FieldError) {
 	v.ForEach(func(_, element value) bool {
 		var span protocol.SpanInput
 		span, failed = readSpan(element)
-		characters += protocol.CountCharacters(valueOr(span.Text, ""))
+		characters += protocol.CountCharacters(protocol.ValueOr(span.Text, ""))
 		return failed == nil
 	})
 	if failed == nil && characters > protocol.MaxMessageText {

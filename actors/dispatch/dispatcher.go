@@ -18,7 +18,7 @@ const cacheSize = 1 << 16
 // Asker sends a message to an actor and gets its answer. *cluster.Node implements it.
 type Asker interface {
 	Ask(ctx context.Context, kind, id string, msg any) (any, error)
-	AskAsync(kind, id string, msg any, timeout time.Duration, onAnswer func(reply any, err error))
+	AskAsync(kind, id string, msg any, timeout time.Duration, onAnswer func(any, error)) (awaitSent func())
 }
 
 // Pusher sends web push messages. *push.Sender implements it.

@@ -37,8 +37,9 @@ func (s *clusterStub) Ask(_ context.Context, kind, id string, msg any) (any, err
 	return s.reply, s.err
 }
 
-func (s *clusterStub) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) {
+func (s *clusterStub) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) func() {
 	onAnswer(s.Ask(context.Background(), kind, id, msg))
+	return nil
 }
 
 // plainHasher returns hashes that contain the password.

@@ -36,8 +36,9 @@ func (s *captureScene) Ask(_ context.Context, _, _ string, msg any) (any, error)
 	return nil, protocol.ErrInternal
 }
 
-func (s *captureScene) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) {
+func (s *captureScene) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) func() {
 	onAnswer(s.Ask(context.Background(), kind, id, msg))
+	return nil
 }
 
 // captureRecorder replaces the recorder. It stores a clip without a file.

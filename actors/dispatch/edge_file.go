@@ -20,7 +20,8 @@ func (d *Dispatcher) authorizeUpload(c command[protocol.UploadFile]) (grant prot
 	}
 	// check runs op only for its permission check. idParameter names the path parameter that receives the resource id.
 	check := func(op *protocol.Operation, idParameter string) error {
-		_, err := d.Do(c, op, c.Caller, protocol.Input{Path: map[string]string{idParameter: c.Req.ResourceID}})
+		in := protocol.Input{Path: map[string]string{idParameter: c.Req.ResourceID}}
+		_, err := (&call{d: d, plan: d.plans[op.Name], caller: c.Caller, input: in}).prepareAndAsk(c)
 		return err
 	}
 	switch c.Req.ResourceType {

@@ -32,8 +32,9 @@ func (c *channelStub) Ask(_ context.Context, _, _ string, msg any) (any, error) 
 	return &protocol.Done{}, nil
 }
 
-func (c *channelStub) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) {
+func (c *channelStub) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) func() {
 	onAnswer(c.Ask(context.Background(), kind, id, msg))
+	return nil
 }
 
 // TestFileDeletionContinues deletes a file, but only the first notification succeeds. ContinueFileDeletions must notify the

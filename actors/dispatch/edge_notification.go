@@ -12,7 +12,7 @@ const defaultNotificationLimit = 50 // notifications in a page if the request co
 
 func (d *Dispatcher) listNotifications(c command[protocol.ListNotifications]) (protocol.NotificationPage, error) {
 	unreadOnly := !slices.Contains([]string{"", "false", "0"}, c.Req.UnreadOnly) // any other text means true
-	limit, offset := valueOr(c.Req.Limit, defaultNotificationLimit), valueOr(c.Req.Offset, 0)
+	limit, offset := protocol.ValueOr(c.Req.Limit, defaultNotificationLimit), protocol.ValueOr(c.Req.Offset, 0)
 	return d.cfg.DB.Notifications(c, c.Caller.UserID, unreadOnly, limit, offset)
 }
 

@@ -156,7 +156,7 @@ func captureRange(req *protocol.CaptureReplay) (part protocol.ReplayRange, err e
 		}
 		return protocol.ReplayRange{From: toDuration(*req.Start), To: toDuration(*req.End)}, nil
 	}
-	minutes := valueOr(req.Minutes, 1)
+	minutes := protocol.ValueOr(req.Minutes, 1)
 	if !protocol.IsReplayLength(minutes) {
 		return part, protocol.Invalid([]protocol.FieldError{{
 			Field: "durationMinutes", Rule: "isIn", Message: "durationMinutes must be one of the following values: 1, 2, 5, 10",

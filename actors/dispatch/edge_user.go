@@ -68,14 +68,7 @@ func (d *Dispatcher) listAccounts(c command[protocol.ListAccounts]) (protocol.Ac
 		filter.Banned = new(c.Req.Banned == "true")
 	}
 	const defaultLimit = 50
-	return d.cfg.DB.AdminUsers(c, filter, valueOr(c.Req.Limit, defaultLimit))
-}
-
-func valueOr[T any](field *T, byDefault T) T {
-	if field == nil {
-		return byDefault
-	}
-	return *field
+	return d.cfg.DB.AdminUsers(c, filter, protocol.ValueOr(c.Req.Limit, defaultLimit))
 }
 
 // friendStatus says whether the caller and another user are friends, or who has sent a friend request to whom.

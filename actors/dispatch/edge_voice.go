@@ -30,7 +30,7 @@ func (d *Dispatcher) voiceToken(
 	if err != nil {
 		return protocol.VoiceToken{}, err
 	}
-	requestedSeconds := math.Floor(valueOr(ttl, protocol.DefaultVoiceTTL))
+	requestedSeconds := math.Floor(protocol.ValueOr(ttl, protocol.DefaultVoiceTTL))
 	expires := time.Now().Add(time.Duration(min(requestedSeconds, protocol.MaxVoiceTTL)) * time.Second)
 	token, err := d.cfg.Voice.Token(room.String(), user.String(), name, grant, expires)
 	return protocol.VoiceToken{

@@ -249,7 +249,7 @@ func (d *Dispatcher) searchCommunity(c command[protocol.SearchCommunity], grant 
 
 // withFilters adds the optional filters to q and clamps its limit and offset. An empty hasAttachment means no filter.
 func withFilters(q persistence.MessageSearch, author *protocol.UserID, hasAttachment string) persistence.MessageSearch {
-	q.Author = valueOr(author, protocol.UserID{})
+	q.Author = protocol.ValueOr(author, protocol.UserID{})
 	if hasAttachment != "" {
 		q.HasAttachment = new(hasAttachment == "true")
 	}

@@ -21,7 +21,7 @@ import (
 //
 // For an unknown id, no actor can check the caller's permission. So the caller gets ErrForbidden, which hides whether
 // the id exists. Exceptions are the operations in revealsUnknownIDs, and callers who are permitted whatever the id is.
-func (c *call) locate(ctx context.Context, req decoded) (kind protocol.Kind, actor string, err error) {
+func (c *call) locate(ctx context.Context, req decoded, mayWait bool) (kind protocol.Kind, actor string, err error) {
 	d, p, caller := c.d, c.plan, c.caller
 	kind = p.op.Home  // the kind of actor that normally handles the operation
 	switch p.op.Key { // three special keys name no request field
@@ -44,13 +44,13 @@ func (c *call) locate(ctx context.Context, req decoded) (kind protocol.Kind, act
 	switch {
 	case p.op.Locate == protocol.LocateMessage:
 		var place protocol.Place
-		place, err = cachedOrLoad(ctx, c.mayWait, d.messages, protocol.MessageID(id), d.placeOfMessage)
+		place, err = cachedOrLoad(ctx, mayWait, d.messages, protocol.MessageID(id), d.placeOfMessage)
 		kind, actor = place.Kind(), place.ID().String()
 	case p.op.Locate == protocol.LocateChannel:
 		var community protocol.CommunityID
-		community, err = cachedOrLoad(ctx, c.mayWait, d.channels, protocol.ChannelID(id), d.cfg.DB.CommunityOfChannel)
+		community, err = cachedOrLoad(ctx, mayWait, d.channels, protocol.ChannelID(id), d.cfg.DB.CommunityOfChannel)
 		actor = community.String()
-	case p.op.Locate == protocol.LocateAlias && !c.mayWait: // alias groups have no cache
+	case p.op.Locate == protocol.LocateAlias && !mayWait: // alias groups have no cache
 		err = errMustWait
 	case p.op.Locate == protocol.LocateAlias:
 		var community protocol.CommunityID
@@ -58,11 +58,11 @@ func (c *call) locate(ctx context.Context, req decoded) (kind protocol.Kind, act
 		actor = community.String()
 	// In the remaining cases, id names the actor itself. A client has sent the id, so check that the place or community exists.
 	case kind == protocol.KindChannel:
-		_, err = cachedOrLoad(ctx, c.mayWait, d.channels, protocol.ChannelID(id), d.cfg.DB.CommunityOfChannel)
+		_, err = cachedOrLoad(ctx, mayWait, d.channels, protocol.ChannelID(id), d.cfg.DB.CommunityOfChannel)
 	case kind == protocol.KindDM:
-		_, err = cachedOrLoad(ctx, c.mayWait, d.groups, protocol.GroupID(id), d.cfg.DB.ExistingGroup)
+		_, err = cachedOrLoad(ctx, mayWait, d.groups, protocol.GroupID(id), d.cfg.DB.ExistingGroup)
 	case kind == protocol.KindCommunity:
-		_, err = cachedOrLoad(ctx, c.mayWait, d.communities, protocol.CommunityID(id), d.cfg.DB.ExistingCommunity)
+		_, err = cachedOrLoad(ctx, mayWait, d.communities, protocol.CommunityID(id), d.cfg.DB.ExistingCommunity)
 	}
 	if errors.Is(err, protocol.NotFound("")) {
 		if req.fault != nil { // a fault takes precedence over NotFound, as in the replies of actors

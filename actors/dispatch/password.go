@@ -52,7 +52,7 @@ func (d *Dispatcher) preparePasswordChange(ctx context.Context, cmd *protocol.Co
 	if cmd.Req.VerifiedHash, err = d.verifyOwnPassword(ctx, cmd.Caller, &cmd.Req.CurrentPassword, cmd.Invalid); err != nil {
 		return err
 	}
-	cmd.Req.EndOwnLogin = true // log out the caller too; the HTTP server then gives them new tokens
+	cmd.Req.EndOwnLogin = true // log out the caller too; package operation then gives them new tokens
 	return d.hashInto(ctx, &cmd.Req.NewPassword, &cmd.Req.Hash, cmd.Invalid)
 }
 

@@ -79,9 +79,9 @@ func newInstance(t turn.Turn, req protocol.SetupInstance) persistence.NewInstanc
 
 func firstCommunity(t turn.Turn, founder protocol.UserID, req protocol.SetupInstance) *persistence.NewCommunity {
 	id := protocol.CommunityID(protocol.NewID[struct{}]())
-	roles := rules.DefaultCommunityRoles(t.Now)                      // the first one is Community Admin
-	name := valueOr(nilIfEmpty(req.DefaultCommunityName), "General") // the default applies if the field is absent or empty
-	description := valueOr(nilIfEmpty(req.InstanceDescription), "Welcome to "+req.InstanceName+"!")
+	roles := rules.DefaultCommunityRoles(t.Now)                               // the first one is Community Admin
+	name := protocol.ValueOr(nilIfEmpty(req.DefaultCommunityName), "General") // the default applies if the field is absent or empty
+	description := protocol.ValueOr(nilIfEmpty(req.InstanceDescription), "Welcome to "+req.InstanceName+"!")
 	return &persistence.NewCommunity{
 		Community: protocol.Community{ID: id, CreatedAt: t.Now, Name: name, Description: &description},
 		Founder:   founder, Roles: roles, Admin: roles[0].ID, // Admin is the role that the founder gets

@@ -84,23 +84,16 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 	}, func(turn.Turn) (turn.Outcome, error) {
 		rows := &s.rows
 		rows.UpdatedAt = t.Now                                     // as in Postgres
-		rows.Name = valueOr(change.Name, rows.Name)                // an absent or null field keeps the old value
+		rows.Name = protocol.ValueOr(change.Name, rows.Name)       // an absent or null field keeps the old value
 		rows.Description = change.Description.Or(rows.Description) // an absent field keeps the old value, null clears it
-		rows.RegistrationMode = valueOr(change.RegistrationMode, rows.RegistrationMode)
-		rows.DefaultQuota = valueOr(change.DefaultStorageQuotaBytes, rows.DefaultQuota)
-		rows.MaxFileSize = valueOr(change.MaxFileSizeBytes, rows.MaxFileSize)
+		rows.RegistrationMode = protocol.ValueOr(change.RegistrationMode, rows.RegistrationMode)
+		rows.DefaultQuota = protocol.ValueOr(change.DefaultStorageQuotaBytes, rows.DefaultQuota)
+		rows.MaxFileSize = protocol.ValueOr(change.MaxFileSizeBytes, rows.MaxFileSize)
 		rows.MessageRetentionDays = change.MessageRetentionDays.Or(rows.MessageRetentionDays)
 		rows.FileRetentionDays = change.FileRetentionDays.Or(rows.FileRetentionDays)
 		rows.LogRetentionDays = change.LogRetentionDays.Or(rows.LogRetentionDays)
 		return turn.Outcome{Reply: reply()}, nil
 	})
-}
-
-func valueOr[T any](value *T, byDefault T) T {
-	if value == nil {
-		return byDefault
-	}
-	return *value
 }
 
 // setQuota sets a user's storage quota. A caller who may not change an instance owner's account gets errChangeOwner.

@@ -25,8 +25,8 @@
 // things that others depend on, such as channels and roles.
 //
 // A hot handler changes the state at once and returns Rows. Example: alice sends a message. The handler adds it to the
-// state, the relays deliver the event, package writebehind stores the row, and then alice gets her reply. If Postgres
-// refuses the row, Outcome.OnRefused removes the message again.
+// state. The relays deliver the event while package writebehind stores the row. After the commit, alice gets her reply.
+// If Postgres refuses the row, Outcome.OnRefused removes the message again.
 //
 // A structural handler stores first. Example: alice creates a channel. The handler returns Commit, which runs
 // on its own goroutine and inserts the channel. The function that Commit returns then runs as a turn and adds

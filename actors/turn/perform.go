@@ -37,7 +37,7 @@ func (a *activation[S]) perform(out Outcome, err error, isStructural bool, reply
 		reply = a.invalidateBeforeReply(out.InvalidateAccounts, reply)
 	}
 	a.publish(out) // before the reply, so that effects of the caller's next request come later
-	a.store(out, reply)
+	a.storeAndReply(out, reply)
 	if out.Stop {
 		a.stopping.Store(true) // stops without running Kind.LastTurn, because the state may be wrong
 	}
@@ -54,9 +54,9 @@ func (a *activation[S]) postAfter(delay time.Duration, run func(a *activation[S]
 	a.startTimer(Timer{After: delay, Msg: &callback[S]{run}})
 }
 
-// store queues the rows of an outcome and replies when they are stored. Without rows it replies at once, unless
+// storeAndReply queues the rows of an outcome and replies when they are stored. Without rows it replies at once, unless
 // ReplyWhenStored makes it wait for all earlier rows.
-func (a *activation[S]) store(out Outcome, reply replyFunc) {
+func (a *activation[S]) storeAndReply(out Outcome, reply replyFunc) {
 	value := out.Reply
 	if value == nil {
 		value = &protocol.Done{}

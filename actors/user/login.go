@@ -9,7 +9,7 @@ import (
 )
 
 // changePassword stores a new password and ends all logins. It replies once all nodes refuse the old tokens. It does
-// not close the sockets of the caller's own login: they stay open until the HTTP server has issued new tokens. If they
+// not close the sockets of the caller's own login: they stay open until package operation has issued new tokens. If they
 // closed earlier, their clients would reconnect at once with the old tokens.
 func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.Outcome, error) {
 	if s.noAccount {
@@ -28,7 +28,7 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 		}
 		otherLogins := protocol.Logins{Except: ownSession}
 		out, err := s.endSessions(later, &protocol.EndSessions{Logins: otherLogins, Reason: "Password has been changed"})
-		out.Reply = &protocol.Tokens{}                   // empty: the HTTP server replaces them by new ones
+		out.Reply = &protocol.Tokens{}                   // empty: package operation replaces them by new ones
 		out.InvalidateAccounts = []protocol.UserID{s.id} // every node drops the account from its cache
 		return out, err
 	})

@@ -12,7 +12,7 @@ import (
 // Call is one call of an operation, either from an HTTP request or from a socket.
 type Call struct {
 	Name      string // of the operation, or of another HTTP route
-	RequestID string // for logs; empty for sockets
+	RequestID string // for logs
 	Caller    protocol.Caller
 	Input     protocol.Input
 
