@@ -74,6 +74,7 @@ func (s *Source) listPeople(ctx context.Context) error {
 		isBot: map[string]bool{slackbot: true}, cannotJoin: map[string]bool{slackbot: true},
 	}
 	usersByWorkspace, usersByOrganisation, userCount := map[string]int{}, map[string]int{}, 0
+	origins := map[string]origin{} // by id of the user
 	var noReports archive.Discard
 	for _, name := range s.userLists() {
 		err := archive.ReadList(ctx, s.files, name, importer.KindUser, noReports, func(_ string, u *user) error {
@@ -81,7 +82,7 @@ func (s *Source) listPeople(ctx context.Context) error {
 			if id == "" {
 				return nil
 			}
-			s.people.names[id] = u.displayName()
+			s.people.names[id], origins[id] = u.displayName(), u.origin()
 			if u.IsBot {
 				s.people.isBot[id] = true
 			}
@@ -107,6 +108,11 @@ func (s *Source) listPeople(ctx context.Context) error {
 	organisation := mostFrequent(usersByOrganisation)
 	if hasMajority := 2*usersByOrganisation[organisation] > userCount; hasMajority {
 		s.people.team = organisation
+	}
+	for id, from := range origins {
+		if !s.belongsToExport(from) {
+			s.people.cannotJoin[id] = true
+		}
 	}
 	return nil
 }
@@ -182,16 +188,19 @@ func (s *Source) addMember(location string, w *workspace, u *user, out importer.
 		out.LeaveOut(location, importer.KindMember,
 			"as a guest it could read only some channels, but members can read all public ones")
 		return nil
-	case u.IsStranger, !s.belongsToExport(u):
+	case u.IsStranger, !s.belongsToExport(u.origin()):
 		out.LeaveOut(location, importer.KindMember, "it belongs to another workspace, with which channels were shared")
 		return nil
 	}
 	return out.Add(location, importer.Member{Community: w.key, User: importer.Key(u.ID)})
 }
 
-// belongsToExport reports whether a user belongs to the workspace or organisation of the export. It returns true for
-// users of older exports, which do not say where users belong.
-func (s *Source) belongsToExport(u *user) bool {
-	isOlderExport := u.Team == "" && u.Enterprise.ID == ""
-	return isOlderExport || string(u.Team) == s.people.team || string(u.Enterprise.ID) == s.people.team
+// origin has the ids of a user's workspace and organisation. Older exports name neither.
+type origin struct{ workspace, organisation string }
+
+func (u *user) origin() origin { return origin{string(u.Team), string(u.Enterprise.ID)} }
+
+// belongsToExport reports whether a user belongs to the workspace or organisation of the export, or has no origin.
+func (s *Source) belongsToExport(from origin) bool {
+	return from == origin{} || from.workspace == s.people.team || from.organisation == s.people.team
 }

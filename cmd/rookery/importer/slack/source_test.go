@@ -187,8 +187,9 @@ func TestVariants(t *testing.T) {
 func TestOrganisation(t *testing.T) {
 	t.Parallel()
 	files := archivetest.Files{
-		"org_users.json":                       `[{"id":"U1","name":"ann","enterprise_user":{"enterprise_id":"E1"}},{"id":"U2","name":"ben","is_restricted":true,"enterprise_user":{"enterprise_id":"E1"}}]`,
-		"teams/north/channels.json":            `[{"id":"C1","name":"general","members":["U1","U2"]}]`,
+		"org_users.json": `[{"id":"U1","name":"ann","enterprise_user":{"enterprise_id":"E1"}},{"id":"U2","name":"ben","is_restricted":true,"enterprise_user":{"enterprise_id":"E1"}},
+			{"id":"U3","name":"foreign","enterprise_user":{"enterprise_id":"E2"}}]`,
+		"teams/north/channels.json":            `[{"id":"C1","name":"general","members":["U1","U2","U3"]}]`,
 		"teams/north/general/2023-11-14.json":  `[{"user":"U1","text":"north","ts":"1700000000.000100"}]`,
 		"teams/south/channels.json":            `[{"id":"C2","name":"general","members":[]}]`,
 		"teams/south/general/2023-11-14.json":  `[{"user":"U1","text":"south","ts":"1700000000.000100"}]`,
