@@ -49,5 +49,10 @@ func TestCompression(t *testing.T) {
 			t.Errorf("%q: headers = %v, want Vary: Accept-Encoding and the tag %q", c.accept, h, tag)
 		}
 		tag = h.Get("Etag")
+		r.Header.Set("If-None-Match", tag)
+		w = httptest.NewRecorder()
+		if err := writeReply(w, r, 200, c.body); err != nil || w.Code != 304 || w.Header().Get("Vary") != "Accept-Encoding" {
+			t.Errorf("%q with the tag: %d %v, %v, want 304 with Vary: Accept-Encoding", c.accept, w.Code, w.Header(), err)
+		}
 	}
 }

@@ -39,14 +39,15 @@ type cached[T any] struct {
 }
 
 // get returns the value. If the value is too old, get calls read and keeps the result.
-func (c *cached[T]) get(ctx context.Context, now time.Time, read func(context.Context) T) T {
+func (c *cached[T]) get(ctx context.Context, now func() time.Time, read func(context.Context) T) T {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.readAt.IsZero() || now.Sub(c.readAt) >= healthCacheTime {
+	if c.readAt.IsZero() || now().Sub(c.readAt) >= healthCacheTime {
 		// If this client disconnects, read must continue, because other requests will get the same value.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), healthTimeout)
 		defer cancel()
-		c.value, c.readAt = read(ctx), now
+		c.value = read(ctx)
+		c.readAt = now() // after read, so that the requests that have waited for a slow read share its result
 	}
 	return c.value
 }
@@ -76,7 +77,7 @@ func (s *Server) checkHealth(ctx context.Context) report {
 
 // serveHealth answers 200 if all parts are up, else 503. The body has the status of each part.
 func (s *Server) serveHealth(x *exchange) error {
-	body := s.health.get(x.r.Context(), s.now(), s.checkHealth)
+	body := s.health.get(x.r.Context(), s.now, s.checkHealth)
 	body.InstanceName = s.instance(x.r.Context()).Name
 	x.w.Header()["Cache-Control"] = []string{"no-cache, no-store, must-revalidate"}
 	status := http.StatusOK
@@ -91,7 +92,7 @@ func (s *Server) instance(ctx context.Context) InstanceInfo {
 	if s.cfg.Instance == nil {
 		return InstanceInfo{}
 	}
-	return s.cachedInfo.get(ctx, s.now(), s.cfg.Instance)
+	return s.cachedInfo.get(ctx, s.now, s.cfg.Instance)
 }
 
 // serveHello answers GET /api with the text that existing clients expect.

@@ -57,6 +57,10 @@ func encodeReply(buf *bytes.Buffer, reply any) ([]byte, error) {
 // writeJSON writes a JSON body. If the client of a GET already has the same body, writeJSON responds with 304 instead.
 func writeJSON(w http.ResponseWriter, r *http.Request, status int, body []byte) {
 	h := w.Header()
+	mayCompress := len(body) >= minBytesToCompress && r.Method != http.MethodHead // smaller bodies are not worth it
+	if mayCompress {
+		h.Add("Vary", "Accept-Encoding") // also in a 304 response
+	}
 	if status == http.StatusOK && (r.Method == http.MethodGet || r.Method == http.MethodHead) {
 		tag := entityTag(body)
 		h["Etag"] = []string{tag}
@@ -66,12 +70,9 @@ func writeJSON(w http.ResponseWriter, r *http.Request, status int, body []byte) 
 		}
 	}
 	h["Content-Type"] = jsonType
-	if len(body) >= minBytesToCompress && r.Method != http.MethodHead { // smaller bodies are not worth compressing
-		h.Add("Vary", "Accept-Encoding")
-		if acceptsGzip(r) {
-			writeCompressed(w, status, body)
-			return
-		}
+	if mayCompress && acceptsGzip(r) {
+		writeCompressed(w, status, body)
+		return
 	}
 	h["Content-Length"] = []string{strconv.Itoa(len(body))}
 	w.WriteHeader(status)
