@@ -19,18 +19,19 @@ import (
 // The error is a *protocol.Error: the actor's own; protocol.ErrDeadline if no reply came in time although the actor may
 // have handled msg; or protocol.ErrUnavailable if no node accepted msg or this node stops.
 func (n *Node) Ask(ctx context.Context, kind, id string, msg any) (any, error) {
-	return n.await(ctx, &sentAsk{node: n, key: actorKey{kind, id}, message: outgoingMessage{value: msg}})
+	return n.await(ctx, n.newAsk(actorKey{kind, id}, "" /* any node */, msg))
 }
 
 // AskAsync is Ask with a callback, so actors may call it. onAnswer runs once, on any goroutine, possibly before AskAsync
 // returns. It must not block.
 //
-// Usually msg is in the actor's mailbox or in the queue to its node when AskAsync returns, and the result is nil. If msg
-// must wait because the actor stops, a later message could overtake it. To prevent that, first call awaitSent.
+// Usually msg is in the actor's mailbox or in the queue to its node when AskAsync returns, and the result is nil.
+// Otherwise awaitSent blocks until it is there. A message that the caller sends afterwards arrives second, unless the
+// actor stops or moves before it has handled msg.
 func (n *Node) AskAsync(kind, id string, msg any, timeout time.Duration, onAnswer func(any, error)) (awaitSent func()) {
-	a := &sentAsk{node: n, key: actorKey{kind, id}, message: outgoingMessage{value: msg}}
+	a := n.newAsk(actorKey{kind, id}, "" /* any node */, msg)
 	a.onEnd = func(result askResult) {
-		a.markSent()
+		a.markSentOrEnded()
 		if result.encodedReply == nil {
 			onAnswer(result.reply, result.err)
 			return
@@ -38,17 +39,17 @@ func (n *Node) AskAsync(kind, id string, msg any, timeout time.Duration, onAnswe
 		workers.Go(func() { onAnswer(n.replyOf(result)) }) // a large reply must not delay the connection
 	}
 	a.timeout = time.AfterFunc(timeout, a.expire)
-	a.start()
-	if a.isSent.Load() {
+	a.try()
+	if a.isSentOrEnded.Load() {
 		return nil
 	}
-	return a.unsent.Wait
+	return a.untilSent.Wait
 }
 
 // AskNode sends msg to a named actor of one node and returns its reply, like Ask. It returns protocol.ErrUnavailable at
 // once if the node is not a member.
 func (n *Node) AskNode(ctx context.Context, nodeID, name string, msg any) (any, error) {
-	return n.await(ctx, &sentAsk{node: n, key: actorKey{id: name}, nodeID: nodeID, message: outgoingMessage{value: msg}})
+	return n.await(ctx, n.newAsk(actorKey{id: name}, nodeID, msg))
 }
 
 // NodeAnswer is the result of AskNode for one member.
@@ -92,7 +93,7 @@ func (n *Node) await(ctx context.Context, a *sentAsk) (any, error) {
 	if _, hasDeadline := ctx.Deadline(); !hasDeadline {
 		a.timeout = time.AfterFunc(defaultAskTimeout, a.expire)
 	}
-	a.start()
+	a.try()
 	select {
 	case result := <-ended:
 		return n.replyOf(result)

@@ -183,7 +183,8 @@ func TestAskAfterLostTry(t *testing.T) {
 	for first, want := range map[status]error{statusLost: protocol.ErrDeadline, statusNotHere: protocol.ErrUnavailable} {
 		ended := make(chan error, 1)
 		// The actor does not exist, so all further tries are refused.
-		a := &sentAsk{node: n, key: actorKey{id: "absent"}, nodeID: n.ID(), onEnd: func(result askResult) { ended <- result.err }}
+		a := n.newAsk(actorKey{id: "absent"}, n.ID(), nil)
+		a.onEnd = func(result askResult) { ended <- result.err }
 		a.mayHaveArrived.Add(1) // as the first try does
 		a.onTryDone(askResult{status: first})
 		a.try()

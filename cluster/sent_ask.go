@@ -22,19 +22,20 @@ type sentAsk struct {
 
 	ended          atomic.Bool
 	mayHaveArrived atomic.Int32   // number of tries that the actor may have handled
-	isSent         atomic.Bool    // a try has reached the mailbox or the queue to the other node
-	unsent         sync.WaitGroup // done when isSent is set
+	isSentOrEnded  atomic.Bool    // a try has reached the mailbox or the queue to the other node, or the ask has ended
+	untilSent      sync.WaitGroup // Wait returns when isSentOrEnded is set
 }
 
-func (a *sentAsk) start() {
-	a.node.counters.asks.Add(1)
-	a.unsent.Add(1)
-	a.try()
+func (n *Node) newAsk(key actorKey, nodeID string, msg any) *sentAsk {
+	n.counters.asks.Add(1)
+	a := &sentAsk{node: n, key: key, nodeID: nodeID, message: outgoingMessage{value: msg}}
+	a.untilSent.Add(1)
+	return a
 }
 
-func (a *sentAsk) markSent() {
-	if wasSent := a.isSent.Swap(true); !wasSent {
-		a.unsent.Done()
+func (a *sentAsk) markSentOrEnded() {
+	if wasSet := a.isSentOrEnded.Swap(true); !wasSet {
+		a.untilSent.Done()
 	}
 }
 
@@ -55,12 +56,12 @@ func (a *sentAsk) try() {
 			a.onTryDone(askResult{status: status})
 			return
 		}
-		a.markSent()
+		a.markSentOrEnded()
 	}
 }
 
-// findReceiver returns the member that has the actor, or nil and the result of the try.
-func (a *sentAsk) findReceiver() (*Member, askResult) {
+// findReceiver returns the member that has the actor. If there is none, the try ends with resultIfNil.
+func (a *sentAsk) findReceiver() (receiver *Member, resultIfNil askResult) {
 	view := a.node.topology.Load().view
 	if isNamed := a.key.kind == ""; isNamed {
 		return view.find(a.nodeID), askResult{err: protocol.ErrUnavailable}
@@ -88,7 +89,7 @@ func (a *sentAsk) sendToOtherNode(m *Member) {
 		n.pendingAsks.answer(request, askResult{err: err})
 		return
 	}
-	a.markSent()
+	a.markSentOrEnded()
 	a.resendAfter(n.resendDelay, request, send)
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"strconv"
+	"sync"
 	"testing"
 	"time"
 
@@ -147,4 +148,17 @@ func TestAskAsyncWhileActorStops(t *testing.T) {
 	if first, second := <-received, <-received; first != (text{"first"}) || second != (text{"second"}) {
 		t.Errorf("received %v, then %v", first, second)
 	}
+}
+
+// A timeout that is due at once races with the first try. Each ask must still end exactly once.
+func TestAskAsyncWithoutTimeLeft(t *testing.T) {
+	n := startListeners(t, 1)[0]
+	var answers sync.WaitGroup
+	for range 1000 {
+		answers.Add(1)
+		if awaitSent := n.AskAsync("listener", "1", text{}, 0, func(any, error) { answers.Done() }); awaitSent != nil {
+			awaitSent()
+		}
+	}
+	answers.Wait()
 }

@@ -17,8 +17,8 @@
 //     stores the bytes.
 //   - The storage, a directory or a bucket, has the content of files. Postgres has a row for each file.
 //   - A signed link is the URL of a file for one user. It works without a token until it expires.
-//   - An exchange, x in the code, is an HTTP request and its response. x.Caller is the user who calls; zero if nobody
-//     is logged in. x.s is the Server, x.r the request and x.w the response writer.
+//   - An exchange, x in the code, is an HTTP request and its response. It embeds an operation.Call. x.Caller is the user
+//     who calls; zero if nobody is logged in. x.s is the Server, x.r the request and x.w the response writer.
 //   - clientErr in the code is a *protocol.Error: an error that the client may see. Other errors are logged, and the
 //     client learns only that the request failed. errors.Is compares only the Code of two such errors.
 //   - The network of a client is its IPv4 address, or the first half of its IPv6 address.

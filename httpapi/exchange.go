@@ -19,7 +19,7 @@ import (
 
 // exchange is one HTTP request and its response.
 type exchange struct {
-	operation.Call // the caller and the input
+	operation.Call // embedded: has Caller, Input and RequestID
 
 	route    *route     // nil for unknown paths and for upgrades to websockets
 	address  netip.Addr // of the client; the zero value if unknown

@@ -13,7 +13,7 @@ type Stats struct {
 
 // Stats returns the current counters.
 func (s *Server) Stats() Stats {
-	stats := Stats{Responses: map[string]uint64{}, RateLimited: s.cfg.Service.Limiter().Refusals()}
+	stats := Stats{Responses: map[string]uint64{}, RateLimited: s.cfg.Service.Limiter().RefusalCount()}
 	for i, class := range []string{"1xx", "2xx", "3xx", "4xx", "5xx"} {
 		stats.Responses[class] = s.responses[i].Load()
 	}

@@ -148,7 +148,7 @@ func (s *Server) upgrade(x *exchange, accept http.HandlerFunc) {
 		return
 	}
 	if s.sockets.isFull(network) {
-		x.fail(ratelimit.Refusal(fullRetryAfter))
+		x.fail(ratelimit.RefusalError(fullRetryAfter))
 		return
 	}
 	ctx := protocol.WithPeer(protocol.WithRequestID(x.r.Context(), x.RequestID), protocol.Peer{

@@ -1,7 +1,7 @@
 // Package connection runs one actor per websocket. It logs the user in, subscribes to the user's rooms, runs the
 // operations that the client requests, and answers. There are two codecs: socketio.go and native.go.
 //
-// request.go has the way of a request. Events bypass the connection: package relay sends them to the sockets directly.
+// request.go shows the path of a request. Events bypass the connection: package relay sends them to the sockets.
 //
 // # Terms
 //
@@ -32,7 +32,8 @@
 //
 // Requests for one kind of actor reach the mailboxes in the order in which the client sent them. Most are sent at once.
 // If one must wait, for example for a lookup in Postgres, later ones of its kind wait too. None waits for the answer to
-// another, so users can send while Postgres is down.
+// another, so users can send while Postgres is down. The order can change if the actor stops or moves with requests in
+// its mailbox, and later requests may overtake those that check a password.
 //
 // # Sessions
 //

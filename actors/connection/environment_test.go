@@ -95,6 +95,9 @@ func newEnvironment(t testing.TB, options ...func(*settings)) *environment {
 	for _, option := range options {
 		option(&cfg)
 	}
+	if raceEnabled && cfg.nodes > 1 {
+		t.Skip("several nodes in one process, see raceEnabled")
+	}
 	env := &environment{
 		t: t, changed: make(chan struct{}), roomsVersion: 1, takeRequests: cfg.takeRequests,
 		rooms: map[protocol.UserID][]protocol.Topic{}, conns: map[protocol.ConnID]protocol.Connect{},

@@ -18,12 +18,12 @@ type request struct {
 	weight     int32         // how much the request adds to the backlog until it is done; more for a large frame
 	window     *memberWindow // the window whose rows the request reads; nil for most requests
 	internal   bool          // the connection itself made the request, and sends no answer
-	started    bool
-	isSent     bool // to its actor, so later requests need not wait for it
+	started    bool          // the check of the login, or the operation, has begun
+	isSent     bool          // the command is on its way to its actor, so later requests need not wait
 }
 
-// actorKind returns the kind of actor that executes the request, or "" if its order does not matter.
-func (r *request) actorKind() protocol.Kind {
+// orderGroup names the requests that keep their order: those for one kind of actor. It is "" if the order is free.
+func (r *request) orderGroup() protocol.Kind {
 	switch {
 	case r.op.Home == protocol.KindEdge, r.op.Key == protocol.KeyNew: // needs no actor, or creates a new one
 		return ""
@@ -40,15 +40,15 @@ func (c *conn) enqueueRequest(r *request) {
 	c.startRequests()
 }
 
-// startRequests starts each request, unless an earlier one for the same kind of actor is not sent yet.
+// startRequests starts each request, unless an earlier one of its orderGroup is not sent yet.
 func (c *conn) startRequests() {
 	if c.handshake != nil { // requests wait for the greeting
 		return
 	}
-	var blocked []protocol.Kind
+	var blockedGroups []protocol.Kind
 	for _, r := range c.requests {
-		kind := r.actorKind()
-		if slices.Contains(blocked, kind) {
+		group := r.orderGroup()
+		if slices.Contains(blockedGroups, group) {
 			continue
 		}
 		if !r.started {
@@ -60,8 +60,8 @@ func (c *conn) startRequests() {
 				c.recheckLoginAndStart(r)
 			}
 		}
-		if !r.isSent && kind != "" {
-			blocked = append(blocked, kind)
+		if !r.isSent && group != "" {
+			blockedGroups = append(blockedGroups, group)
 		}
 	}
 }
@@ -75,12 +75,14 @@ func (c *conn) startOperation(r *request) {
 	waitAndSend := c.server.cfg.Start(r.op, *c.caller, protocol.Input{Body: body}, func(result any, err error) {
 		c.post(func(c *conn) { c.onRequestDone(r, result, err) })
 	})
-	if r.isSent = waitAndSend == nil; !r.isSent {
-		c.runInBackground(waitAndSend, func() {
-			r.isSent = true
-			c.startRequests()
-		})
+	if waitAndSend == nil {
+		r.isSent = true
+		return
 	}
+	c.runInBackground(waitAndSend, func() {
+		r.isSent = true
+		c.startRequests()
+	})
 }
 
 // recheckLoginAndStart reads the user's rights, which may have changed. It refuses the request if the login was revoked.

@@ -190,7 +190,7 @@ func (c *conn) park() bool {
 	return true
 }
 
-// endParked ends a parked session that was taken, has expired, or was revoked. Then conn.receive stops the actor.
+// endParked ends a parked session that was taken, has expired, or was revoked. Then closeIfDone stops the actor.
 func (c *conn) endParked() {
 	c.parkTimer.Stop()
 	c.state = stateClosing

@@ -172,9 +172,11 @@ func TestWindowOfAFocusedClient(t *testing.T) {
 		}
 	}
 	publishOnline() // not received
-	env.runOperation = func(*protocol.Operation, protocol.Caller, json.RawMessage) (any, error) {
-		return json.RawMessage(`[]`), nil
-	}
+	env.update(func() {
+		env.runOperation = func(*protocol.Operation, protocol.Caller, json.RawMessage) (any, error) {
+			return json.RawMessage(`[]`), nil
+		}
+	})
 	window(1, 10, `[]`)
 	c.expect(fmt.Sprintf(`{"ev":"presence.count","d":{"communityId":"%s","online":0}}`, watched))
 	publishOnline()

@@ -68,7 +68,7 @@ func (c *call) prepareAndAsk(ctx context.Context) (any, error) {
 // goroutine and must not block.
 //
 // Usually Start sends the command at once and returns nil. If it would have to wait first, for example to read from
-// Postgres which actor gets the command, it returns a function that ends when the command is sent. The caller must run it.
+// Postgres which actor gets the command, it returns a function that waits and sends. The caller must run that function.
 func (d *Dispatcher) Start(op *protocol.Operation, caller protocol.Caller, in protocol.Input, onDone func(any, error)) (waitAndSend func()) {
 	c := d.newCall(context.Background(), op, caller, in)
 	if err := c.prepare(c.ctx, false /* may not wait */); !errors.Is(err, errMustWait) {
@@ -128,10 +128,10 @@ func (c *call) checkEdgeOperation(req decoded) error {
 	return nil
 }
 
-// askAsync runs the steps that follow prepare, without waiting for them. It returns what Cluster.AskAsync returns.
+// askAsync runs the steps that follow prepare, without waiting for them. awaitSent is nil unless the send is delayed.
 func (c *call) askAsync(prepareErr error, onDone func(any, error)) (awaitSent func()) {
 	onReply := func(reply any, err error) {
-		if _, isMessage := reply.(*protocol.Message); isMessage { // the most frequent reply; finish does not wait for it
+		if _, isMessage := reply.(*protocol.Message); isMessage { // the most frequent reply; finish needs no Postgres for it
 			onDone(c.end(c.finish(c.ctx, reply)))
 		} else if err != nil {
 			onDone(c.end(nil, err))

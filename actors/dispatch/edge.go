@@ -6,7 +6,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// addEdgeOperations registers the functions that carry out edge operations. Dispatcher.run checks the caller's instance
+// addEdgeOperations registers the functions that carry out edge operations. checkEdgeOperation checks the caller's instance
 // permissions before it calls them. addCallerOperation registers a function that needs only the caller's id.
 func (d *Dispatcher) addEdgeOperations() {
 	db := d.cfg.DB
@@ -70,7 +70,7 @@ func (d *Dispatcher) addEdgeOperations() {
 	addEdgeOperation(d, protocol.InviteAccept, d.acceptInvite)
 
 	addEdgeOperation(d, protocol.DebugStatus, func(command[protocol.None]) (protocol.DebugEnabled, error) {
-		return protocol.DebugEnabled{Enabled: true}, nil // while debugging is disabled, Dispatcher.run refuses the operation
+		return protocol.DebugEnabled{Enabled: true}, nil // while debugging is disabled, call.prepare refuses the operation
 	})
 	addEdgeOperation(d, protocol.InstanceStatsGet, func(c command[protocol.None]) (protocol.InstanceStats, error) { return db.Stats(c, now()) })
 	// The console is the administrators' dashboard.

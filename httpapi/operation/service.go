@@ -16,7 +16,7 @@ type Config struct {
 	// Do passes an operation to the dispatcher. It returns a *protocol.Error for every failure that the client may see.
 	Do func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error)
 	// Start is Do with a callback, and does not block. If it cannot send the operation to its actor without waiting, it
-	// returns a function that does, which the caller must run. Otherwise it returns nil.
+	// returns a function that waits and sends, which the caller must run. Otherwise it returns nil.
 	Start func(op *protocol.Operation, caller protocol.Caller, in protocol.Input, onDone func(any, error)) (waitAndSend func())
 	// EndSockets closes the sockets of ended sessions.
 	EndSockets func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error

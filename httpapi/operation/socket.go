@@ -15,8 +15,8 @@ import (
 // loginTimeout limits a login operation of a socket. It is longer than every deadline of the dispatcher.
 const loginTimeout = 65 * time.Second
 
-// Start begins an operation that a socket has requested. It works like Config.Start, to which it passes most
-// operations unchanged. Only errors of type *protocol.Error may be shown to the client.
+// Start begins an operation that a socket has requested. It does not block, and passes the result to onDone. If it
+// returns a function, the caller must run it. Only errors of type *protocol.Error may be shown to the client.
 func (s *Service) Start(op *protocol.Operation, caller protocol.Caller, in protocol.Input, onDone func(any, error)) (waitAndSend func()) {
 	login := s.FindLogin(op)
 	if login == nil && !ratelimit.AppliesToSockets(op.Rate) {

@@ -3,7 +3,8 @@
 //
 // A hit is one call of an operation, one upgrade to a websocket or one login attempt. Hits with the same key are
 // counted together, such as all calls of one operation by one user. With Redis, all nodes count together. Without it,
-// and while it does not respond, each node counts on its own.
+// and while it does not respond, each node counts on its own. A hit that exceeds a limit starts a block, during
+// which all hits of its key are refused.
 //
 // # Concurrency
 //

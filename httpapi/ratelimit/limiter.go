@@ -80,7 +80,7 @@ func (l *Limiter) Hit(ctx context.Context, key string, limits []Limit) (Usage, e
 		return Usage{Limits: limits, states: r.states}, nil
 	}
 	l.refusals.Add(1)
-	return Usage{}, &Error{Refusal: Refusal(wholeSeconds(r.states[r.refusedBy].resetIn)), Limit: limits[r.refusedBy].Name}
+	return Usage{}, &Error{Refusal: RefusalError(wholeSeconds(r.states[r.refusedBy].resetIn)), Limit: limits[r.refusedBy].Name}
 }
 
 // Clear deletes the hits and blocks of a key.
@@ -90,16 +90,16 @@ func (l *Limiter) Clear(ctx context.Context, key string) {
 	}
 }
 
-// Refusals returns how many hits were refused.
-func (l *Limiter) Refusals() uint64 {
+// RefusalCount returns how many hits were refused.
+func (l *Limiter) RefusalCount() uint64 {
 	if l == nil {
 		return 0
 	}
 	return l.refusals.Load()
 }
 
-// Refusal returns protocol.ErrRateLimited with a time to wait.
-func Refusal(retryAfter time.Duration) *protocol.Error {
+// RefusalError returns protocol.ErrRateLimited with a time to wait.
+func RefusalError(retryAfter time.Duration) *protocol.Error {
 	e := *protocol.ErrRateLimited
 	e.RetryAfter = retryAfter
 	return &e

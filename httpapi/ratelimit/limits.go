@@ -18,14 +18,14 @@ type Limit struct {
 // A hit is counted against the limits of its class one after the other, until one refuses it. Existing clients rely on
 // these numbers.
 var ByClass = map[protocol.RateClass][]Limit{
-	protocol.RateDefault:  perSecondAndMinute(20, 500),
-	protocol.RateLogin:    perSecondAndMinute(4, 10),
-	protocol.RateLogout:   perSecondAndMinute(2, 5),
-	protocol.RateRegister: perSecondAndMinute(3, 10),
-	protocol.RateSetup:    perSecondAndMinute(2, 5),
-	protocol.RateInvite:   perSecondAndMinute(5, 20),
-	protocol.RatePassword: perSecondAndMinute(2, 5),
-	protocol.RateReset:    perSecondAndMinute(3, 10),
+	protocol.RateDefault:  standardLimits(20, 500),
+	protocol.RateLogin:    standardLimits(4, 10),
+	protocol.RateLogout:   standardLimits(2, 5),
+	protocol.RateRegister: standardLimits(3, 10),
+	protocol.RateSetup:    standardLimits(2, 5),
+	protocol.RateInvite:   standardLimits(5, 20),
+	protocol.RatePassword: standardLimits(2, 5),
+	protocol.RateReset:    standardLimits(3, 10),
 	protocol.RatePerItem:  burstLimits, // differs from RateBurst in that it also limits calls over sockets
 	protocol.RateBurst:    burstLimits,
 	protocol.RateExport:   {{"short", 1, time.Second}, {"medium", 3, time.Minute}, {"long", 10, time.Hour}},
@@ -46,7 +46,7 @@ func AppliesToSockets(class protocol.RateClass) bool {
 var (
 	// Refreshes limit the requests that exchange a valid refresh token for new tokens. They are high, because every
 	// browser tab refreshes its token, and a client that is refused must log in again.
-	Refreshes = perSecondAndMinute(20, 60)
+	Refreshes = standardLimits(20, 60)
 	// Upgrades limit the upgrades to websockets from one network.
 	Upgrades = []Limit{{"short", 200, time.Second}, {"medium", 600, 10 * time.Second}, {"long", 1200, time.Minute}}
 	// LoginAttempts limit the attempts at one account from one network. A successful login resets their counters.
@@ -57,8 +57,8 @@ var (
 	LoginAttemptsFromNewNetworks = []Limit{{"long", 100, time.Hour}}
 )
 
-// perSecondAndMinute returns three limits: the two given ones, and between them a fixed one of 100 hits in 10 seconds.
-func perSecondAndMinute(perSecond, perMinute int) []Limit {
+// standardLimits returns three limits: the two given ones, and between them a fixed one of 100 hits in 10 seconds.
+func standardLimits(perSecond, perMinute int) []Limit {
 	return []Limit{{"short", perSecond, time.Second}, {"medium", 100, 10 * time.Second}, {"long", perMinute, time.Minute}}
 }
 

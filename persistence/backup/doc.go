@@ -28,7 +28,7 @@
 //
 // # Concurrency
 //
-// The functions, and their Progress callback, run on the caller's goroutine. Their memory use does not grow with the data.
+// The functions block. Their Progress callback may run on another goroutine. Their memory use does not grow with the data.
 // Servers may run during Create. A server that starts during Restore waits until Restore has finished.
 //
 // # Reasons

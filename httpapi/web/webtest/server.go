@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -125,10 +126,13 @@ func (s *Server) Launch(t testing.TB) {
 				listening <- true
 			}
 		}
-		listening <- false // the server has ended; Launch reads this only if the server never listened
+		_, _ = io.Copy(io.Discard, logs) // the scanner stops at a very long line
+		listening <- false               // the server has ended; Launch reads this only if the server never listened
 	}()
+	timeout := time.AfterFunc(waitTimeout, func() { _ = s.cmd.Process.Kill() })
+	defer timeout.Stop()
 	if !<-listening {
-		t.Fatalf("the server ended: %v", s.cmd.Wait())
+		t.Fatalf("the server ended, or did not listen in time: %v", s.cmd.Wait())
 	}
 }
 
