@@ -44,6 +44,7 @@ const (
 // of the import.
 func importing(ctx context.Context, s *setup) {
 	fresh := &setup{binary: s.binary, dataDir: filepath.Join(s.dataDir, "import")} // a data directory without the shared users
+	check(os.RemoveAll(fresh.dataDir))                                             // of an earlier run
 	// Postgres may run as another user, who must be able to enter the directory.
 	check(os.Mkdir(fresh.dataDir, 0o711))
 	export := filepath.Join(s.dataDir, "export.zip")
