@@ -12,10 +12,12 @@ import (
 // Every new message takes the same path:
 //
 //	sendMessage, sendReply   turn the request into a draft
-//	sendDraft                waits for earlier messages of the author, and loads the files and the parent
+//	sendDraft                waits for earlier messages of the author, and loads the files
+//	loadParentAndAccept      loads the first message of the thread, if the draft is a reply
 //	acceptDraft              checks the draft; a repeated request gets the message that was already sent
 //	addMessage               gives the message the next seq, and returns its event and its rows
-//	withdrawMessage          removes the message again if Postgres refuses the rows
+//
+// If Postgres refuses the rows, withdrawMessage removes the message again.
 
 var (
 	errNotOnePlace = protocol.BadRequest("Either channelId or directMessageGroupId is required, not both")
