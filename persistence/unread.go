@@ -51,7 +51,7 @@ func readableChannels(isOwnerSQL string) string {
 // message up to "seq" that is neither deleted nor a reply. The result is null if "limit" messages contain no such message.
 // All arguments are SQL text. "column" is channel_id or direct_message_group_id.
 func lastReadMessage(message, seq, column, place, limit string) string {
-	return `CASE WHEN ` + message + ` IS NOT NULL AND NOT EXISTS (SELECT FROM message d WHERE d.id = ` + message + ` AND d.deleted_at IS NOT NULL)
+	return `CASE WHEN ` + message + ` IS NOT NULL AND EXISTS (SELECT FROM message d WHERE d.id = ` + message + ` AND d.deleted_at IS NULL)
 		THEN ` + message + ` ELSE (
 			SELECT b.id FROM (
 				SELECT id, seq, parent_message_id, deleted_at FROM message m

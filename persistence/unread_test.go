@@ -396,3 +396,16 @@ func TestUnreadBeforeJoining(t *testing.T) {
 		t.Errorf("marked from message 2 on: %+v, %v, want 4 unread", u, err)
 	}
 }
+
+// A user sends a message and deletes it before its read receipt is stored. The message before it is the last read one.
+func TestLastReadOfDeletedMessageWithUnstoredReceipt(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	kept, deleted := r.message(1, "kept"), r.message(2, "deleted")
+	r.mustStore(&persistence.MessageRow{Message: kept}, &persistence.MessageRow{Message: deleted})
+	r.exec(`DELETE FROM message WHERE id = $1`, deleted.ID)
+	unstored := protocol.ReadPosition{Message: deleted.ID, Seq: 2, At: 1}
+	if got, err := r.db.LastRead(t.Context(), r.me, protocol.InChannel(r.channel), unstored); got != kept.ID || err != nil {
+		t.Errorf("last read message %v, %v, want %v", got, err, kept.ID)
+	}
+}
