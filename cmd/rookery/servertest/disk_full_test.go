@@ -3,6 +3,8 @@ package servertest
 import (
 	"bytes"
 	"context"
+	"crypto/rand"
+	"encoding/hex"
 	"errors"
 	"net/http"
 	"os"
@@ -10,7 +12,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 	"syscall"
 	"testing"
 
@@ -45,7 +46,9 @@ func TestFullDisk(t *testing.T) {
 	const attempts = 50
 	stored := 0
 	for range attempts { // a few more messages may fit into the files of the tables
-		if !expectRetryable(t, send(strings.Repeat("x", 10_000))) {
+		random := make([]byte, 5_000) // Postgres would compress repeated letters so much that all messages could fit
+		_, _ = rand.Read(random)
+		if !expectRetryable(t, send(hex.EncodeToString(random))) {
 			stored++
 		}
 	}
