@@ -33,7 +33,7 @@
 // would wait for another actor. Kind.Props and the actor's producer must not block, because they may run on the
 // goroutine that reads a connection.
 //
-// Messages from one goroutine to one actor arrive in order, unless the actor moves to another node or a connection
+// Messages from one goroutine to one actor arrive in order, unless the actor stops or moves, or a connection
 // breaks. A message to an actor of the same node is not copied, so the sender must not change it afterwards.
 //
 // # Guarantees

@@ -63,6 +63,9 @@
 // caused. The server executes requests about one channel in the order in which they were
 // sent. If a request arrives before ready was sent, its reply follows ready.
 //
+// Unanswered requests can change their order if the channel restarts or moves to another node, as during an upgrade.
+// To keep the order even then, a client waits for each reply before it sends the next request.
+//
 // Retries: a client can send a message again if the connection broke before the reply. With the same nonce, the server
 // returns the first message and stores no second one. This works for ten minutes.
 //
