@@ -18,6 +18,7 @@ var pngKeptChunks = map[string]bool{
 	"acTL": true, "fcTL": true, "fdAT": true, // animation
 	"tRNS": true, "cHRM": true, "gAMA": true, "iCCP": true, "sBIT": true, "sRGB": true, "cICP": true, "mDCV": true, "cLLI": true,
 	"bKGD": true, "hIST": true, "pHYs": true, "sPLT": true,
+	"CgBI": true, // marks Apple's variant of PNG, whose pixels cannot be decoded without this chunk
 }
 
 // pngStart checks and keeps the signature.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/binary"
+	"slices"
 )
 
 // A WebP file has the container format RIFF: a header, followed by chunks.
@@ -23,15 +24,20 @@ const (
 //nolint:gocritic // the space in "VP8 " is intended: every chunk type has four characters
 var webpKeptChunks = map[string]bool{"VP8 ": true, "VP8L": true, "ALPH": true, "ANIM": true, "ANMF": true, "ICCP": true}
 
-// webpStart checks and keeps the header.
+// webpStart checks and keeps the header. It also checks the beginning of the first chunk, which webpChunk must not turn
+// into JUNK, because decoders recognize WebP by its type.
 func webpStart(r *Reader) error {
-	b, err := r.in.Peek(riffHeaderSize)
+	const signature, smallestChunk = "WEBP", chunkHeaderSize + 1
+	b, err := r.in.Peek(riffHeaderSize + smallestChunk)
 	if err != nil {
 		return eofToFormat(err)
 	}
-	const signature = "WEBP"
 	size := int64(binary.LittleEndian.Uint32(b[4:8])) // of the signature and all chunks
-	if string(b[:4]) != "RIFF" || string(b[8:12]) != signature || size < int64(len(signature)) {
+	if string(b[:4]) != "RIFF" || string(b[8:12]) != signature || size < int64(len(signature)+smallestChunk) {
+		return ErrFormat
+	}
+	firstKind, firstLength := string(b[12:16]), binary.LittleEndian.Uint32(b[16:20])
+	if !slices.Contains([]string{"VP8 ", "VP8L", "VP8X"}, firstKind) || firstLength == 0 {
 		return ErrFormat
 	}
 	r.unchanged, r.riffRemaining, r.next = riffHeaderSize, size-int64(len(signature)), webpChunk
