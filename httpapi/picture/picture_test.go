@@ -158,7 +158,7 @@ func TestStrip(t *testing.T) {
 		{"text and time", "image/png", makePNG(t, chunk("tEXt", "Author\x00"+secret), chunk("iTXt", "XML:com.adobe.xmp\x00"+secret), chunk("zTXt", secret), chunk("tIME", "1234567"), chunk("prVt", secret)), "", 0},
 		{"EXIF", "image/png", makePNG(t, chunk("eXIf", string(makeEXIF(big, 5)))), "", 5},
 		{"colours", "image/png", makePNG(t, chunk("gAMA", "\x00\x00\xb1\x8f"), chunk("pHYs", "123456789")), "gAMA", 0},
-		{"Apple's variant", "image/png", makePNG(t, chunk("CgBI", "\x50\x00\x20\x02")), "CgBI", 0},
+		{"Apple's variant", "image/png", insert(makePNG(t), len(pngSignature), chunk("CgBI", "\x50\x00\x20\x02")), "CgBI", 0},
 		{"data after the end", "image/png", append(makePNG(t), secret...), "", 0},
 
 		{"plain", "image/webp", makeWebP(t, nil, nil), "", 0},
@@ -236,8 +236,9 @@ func TestStripErrors(t *testing.T) {
 	for mime, contents := range map[string][]string{
 		"image/jpeg": {"", "\xff", "GIF89a", "\xff\xd8\xff\xe1\x00\x01"},
 		"image/png":  {"", "\x89PNG", "\xff\xd8\xff\xe0", "\x89PNG\r\n\x1a\n\xff\xff\xff\xffIHDR", "\x89PNG\r\n\x1a\n\x00\x00\x00\x01<htm"},
-		"image/webp": {"", "RIFF", "RIFF\x08\x00\x00\x00WAVEfmt ", "RIFF\x00\x00\x00\x00WEBP", "RIFF\x0e\x00\x00\x00WEBPVP80\x02\x00\x00\x00ab"},
-		"image/gif":  {"", "GIF89", "GIF90a\x00\x00\x00\x00\x00\x00\x00"},
+		"image/webp": {"", "RIFF", "RIFF\x0e\x00\x00\x00WAVEVP8L\x02\x00\x00\x00ab", "RIFF\x04\x00\x00\x00WEBPVP8L\x02\x00\x00\x00ab",
+			"RIFF\x0e\x00\x00\x00WEBPVP80\x02\x00\x00\x00ab"},
+		"image/gif": {"", "GIF89", "GIF90a\x00\x00\x00\x00\x00\x00\x00"},
 	} {
 		for _, content := range contents {
 			if got, err := io.ReadAll(Strip(mime, strings.NewReader(content))); !errors.Is(err, ErrFormat) {
