@@ -2,7 +2,6 @@ package httpapi
 
 import (
 	"bufio"
-	"bytes"
 	"context"
 	"errors"
 	"hash"
@@ -150,19 +149,11 @@ const writeSize = 64 << 10
 // protocol.MaxUpload.
 func (u *upload) receiveContent(part *multipart.Part) error {
 	u.received.r = part
-	head, err := io.ReadAll(io.LimitReader(&u.received, sniffLength)) // the first bytes, from which the type is detected
+	mimeType, content, err := CleanFile(&u.received, part.Header.Get("Content-Type"), u.s.cfg.RefusedTypes)
 	if err != nil {
 		return err
 	}
-	declared := declaredType(part.Header.Get("Content-Type"))
-	if err := checkRefused(u.s.cfg.RefusedTypes, declared, head); err != nil { // the operator may forbid some types
-		return err
-	}
-	u.mimeType = storedType(declared, head) // chooses between the declared and the detected type
-	content := io.MultiReader(bytes.NewReader(head), &u.received)
-	if stripped := picture.Strip(detectedTypeName(head), content); stripped != nil { // package picture supports this type
-		content = stripped
-	}
+	u.mimeType = mimeType
 	storage := storageWriter{Writer: u} // u is an io.Writer: its method Write, below, stores the bytes
 	buffered := bufio.NewWriterSize(storage, writeSize)
 	if _, err = buffered.ReadFrom(content); err == nil {

@@ -6,12 +6,10 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"io"
 	"log/slog"
 	"net/http"
 	"time"
 
-	"github.com/rookery-chat/rookery/httpapi/picture"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -31,9 +29,6 @@ var (
 	errManyParts       = protocol.BadRequest("Too many parts")
 	errFieldTooLong    = protocol.BadRequest("Field value too long")
 )
-
-// errUnprocessable matches all errors about the content of a file, because errors.Is compares only their code.
-var errUnprocessable = &protocol.Error{Code: protocol.CodeUnprocessable}
 
 // uploadHandler returns the handler of an operation that receives a file. The function handle must store the file and
 // return the reply.
@@ -159,7 +154,7 @@ func (u *upload) store(f *protocol.File) error {
 	if err := u.complete(); err != nil { // closes the writer, which finishes the file in the storage
 		return err
 	}
-	if err := u.checkPicture(f); err != nil {
+	if err := u.checkImage(f); err != nil {
 		return err
 	}
 	err := u.s.cfg.DB.StoreFile(u.x.r.Context(), *f, u.path)
@@ -170,21 +165,9 @@ func (u *upload) store(f *protocol.File) error {
 	return err
 }
 
-// checkPicture measures a picture or video. It refuses a picture whose header is damaged, or that has too many pixels
-// to be decoded safely. If such a picture is an attachment, checkPicture accepts it as a file of unknown type instead, so
-// that clients do not show it as a picture.
-func (u *upload) checkPicture(f *protocol.File) error {
-	err := u.measure(f)
-	if f.ResourceType == protocol.FileAttachment && errors.Is(err, errUnprocessable) {
-		f.MimeType, f.FileType = protocol.TypeUnknown, protocol.FileTypeOf(protocol.TypeUnknown)
-		return nil
-	}
-	return err
-}
-
-// measure sets the width and height of a picture or video. It fails for pictures that clients cannot show.
-func (u *upload) measure(f *protocol.File) error {
-	if f.FileType != "IMAGE" && f.FileType != "VIDEO" {
+// checkImage applies CheckImage to the stored content.
+func (u *upload) checkImage(f *protocol.File) error {
+	if !hasDimensions(f) {
 		return nil
 	}
 	r, err := u.s.cfg.Blobs.Open(u.x.r.Context(), f.StorageType, u.path, 0 /* offset */, f.Size)
@@ -192,28 +175,5 @@ func (u *upload) measure(f *protocol.File) error {
 		return err
 	}
 	defer r.Close()
-	width, height := MeasureFile(f, r)
-	f.Width, f.Height = &width, &height
-	switch {
-	case f.FileType == "VIDEO", f.MimeType == "image/svg+xml": // these are accepted even if their size is unknown
-		return nil
-	case width == 0 && height == 0:
-		return protocol.ErrWrongFileType(f.ResourceType)
-	}
-	return protocol.CheckPixels(width, height)
-}
-
-// MeasureFile returns the width and height with which a picture or video is shown, or zeros if they are
-// unknown. It reads only the header.
-func MeasureFile(f *protocol.File, content io.ReadSeeker) (width, height int) {
-	var err error
-	if f.FileType == "VIDEO" {
-		width, height, err = picture.VideoSize(content)
-	} else {
-		width, height, err = picture.Size(content)
-	}
-	if err != nil {
-		return 0, 0
-	}
-	return width, height
+	return CheckImage(f, r)
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/picture"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -115,6 +116,7 @@ func scaledWidth(requested string) int {
 func (s *pictureScaler) findOrMake(
 	ctx context.Context, original storedFile, path string, width int,
 ) (scaled scaledPicture, err error) {
+	defer panics.Recover(&err) // singleflight.DoChan would end the process
 	ctx, cancel := context.WithTimeout(ctx, scaleTimeout)
 	defer cancel()
 	scaled.size, err = s.blobs.Size(ctx, original.storage, path)

@@ -55,6 +55,9 @@ func Size(in io.Reader) (width, height int, err error) {
 func readHeader(in io.Reader) (header, error) {
 	start, _ := io.ReadAll(io.LimitReader(in, maxHeader)) // a read error matters only if DecodeConfig needs more bytes
 	c, format, err := image.DecodeConfig(io.MultiReader(bytes.NewReader(start), io.LimitReader(in, maxAfterHeader)))
+	if err == nil && (c.Width <= 0 || c.Height <= 0) { // the decoders of JPEG, GIF and BMP accept a side of 0 pixels
+		return header{}, ErrFormat
+	}
 	h := header{width: c.Width, height: c.Height}
 	switch format {
 	case "jpeg":
