@@ -13,9 +13,9 @@ import (
 // maxExtension is the longest extension, in characters, that a shortened name keeps.
 const maxExtension = 16
 
-// cleanFilename returns a file name that can be shown: without directories and invisible
+// CleanFilename returns a file name that can be shown: without directories and invisible
 // characters, and at most protocol.MaxFilename characters long.
-func cleanFilename(name string) string {
+func CleanFilename(name string) string {
 	name = strings.ToValidUTF8(name, "\uFFFD")
 	if slash := strings.LastIndexAny(name, `/\`); slash >= 0 {
 		name = name[slash+1:]

@@ -13,7 +13,7 @@ func TestCleanFilename(t *testing.T) {
 		{"\u200b", "file"},
 		{"👩\u200d💻.png", "👩\u200d💻.png"},
 	} {
-		if got := cleanFilename(c.name); got != c.want {
+		if got := CleanFilename(c.name); got != c.want {
 			t.Errorf("%+q becomes %+q, want %+q", c.name, got, c.want)
 		}
 	}

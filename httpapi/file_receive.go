@@ -135,7 +135,7 @@ func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 	if part.FormName() != fileFieldName || u.hasFile {
 		return errUnexpectedField
 	}
-	u.hasFile, u.name = true, cleanFilename(part.FileName())
+	u.hasFile, u.name = true, CleanFilename(part.FileName())
 	body.budget = protocol.MaxUpload + maxPartHeaders
 	return u.receiveContent(part)
 }
