@@ -15,7 +15,12 @@ import (
 //   - {"age":"x"} for a struct with an int field: the field stays empty. wrongField is "age", the first such field.
 //   - "x" for a slice or a map: the value stays empty, and wrongField is "".
 //   - "x" for a struct: Decode returns an error.
+//
+// It refuses a value that exceeds MaxDepth or MaxElements.
 func Decode(data []byte, to any) (wrongField string, err error) {
+	if err := checkLimits(data); err != nil {
+		return "", err
+	}
 	err = json.Unmarshal(bytes.TrimPrefix(data, []byte("\ufeff")) /* a byte order mark */, to)
 	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
 		if isOutsideAnyField := mismatch.Field == ""; isOutsideAnyField && mismatch.Type.Kind() == reflect.Struct {
