@@ -1,0 +1,74 @@
+package importer
+
+import (
+	"context"
+	"time"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// NamedSource is a Source whose keys are made of names, because its exports have no ids. If a user or channel was renamed
+// on the origin, it must pass on the key of the first import, or everything would be imported a second time.
+type NamedSource interface {
+	Source
+	// FindRenamed is called before any part is read, if the origin was imported before.
+	FindRenamed(ctx context.Context, earlier Earlier) error
+}
+
+// Earlier says what earlier imports from the same origin have stored, even if it was deleted here since.
+type Earlier struct {
+	Until time.Time // they have stored nothing that was written later
+
+	// The keys of the records. Those of deleted accounts are missing.
+	Users, Communities, Channels []Key
+
+	// WereImported reports for each trace whether an earlier import has stored it.
+	WereImported func(ctx context.Context, traces []Trace) ([]bool, error)
+}
+
+// Trace is a message or, if Reaction is not empty, a reaction to that message.
+type Trace struct {
+	Message  Key
+	Reaction Reaction
+}
+
+// MatchEarlier lets a NamedSource compare its export with earlier imports. It changes nothing in db, which may be nil.
+func MatchEarlier(ctx context.Context, db *persistence.DB, source Source) error {
+	named, isNamed := source.(NamedSource)
+	if !isNamed || db == nil {
+		return nil
+	}
+	stored, err := db.EarlierImports(ctx, source.Origin())
+	if err != nil || stored.Until == 0 {
+		return err
+	}
+	return named.FindRenamed(ctx, Earlier{
+		Until: stored.Until.Time(),
+		Users: toKeys(stored.Users), Communities: toKeys(stored.Communities), Channels: toKeys(stored.Channels),
+		WereImported: func(ctx context.Context, traces []Trace) ([]bool, error) {
+			return db.WereImported(ctx, traceIDs(source, traces))
+		},
+	})
+}
+
+func traceIDs(source Source, traces []Trace) []protocol.AnyID {
+	w := &recordWriter{source: source}
+	ids := make([]protocol.AnyID, len(traces))
+	for i, t := range traces {
+		if t.Reaction == (Reaction{}) {
+			ids[i] = w.idOf("message", t.Message)
+		} else {
+			ids[i] = w.idOf("message_reaction", t.Message, t.Reaction.User, Key(t.Reaction.Emoji))
+		}
+	}
+	return ids
+}
+
+func toKeys(texts []string) []Key {
+	keys := make([]Key, len(texts))
+	for i, text := range texts {
+		keys[i] = Key(text)
+	}
+	return keys
+}

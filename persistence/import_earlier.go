@@ -1,0 +1,43 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+var (
+	selectEarlierImports = query(`
+		SELECT (SELECT max(coalesce(finished_at, now())) FROM import_run WHERE origin = $1),
+			array_agg(r.foreign_id ORDER BY r.foreign_id) FILTER (WHERE r.kind = 'app_user'),
+			array_agg(r.foreign_id ORDER BY r.foreign_id) FILTER (WHERE r.kind = 'community'),
+			array_agg(r.foreign_id ORDER BY r.foreign_id) FILTER (WHERE r.kind = 'channel')
+		FROM import_row r JOIN import_run run ON run.id = r.run_id
+		WHERE run.origin = $1 AND r.kind IN ('app_user', 'community', 'channel') AND r.foreign_id IS NOT NULL`)
+
+	// selectWereImported includes the messages that an interrupted import has read, because it stores them when it continues.
+	selectWereImported = query(`
+		SELECT EXISTS (SELECT FROM import_row r WHERE r.kind IN ('message', 'message_reaction') AND r.id = u.id)
+			OR EXISTS (SELECT FROM import_message m WHERE m.id = u.id)
+		FROM unnest($1::uuid[]) WITH ORDINALITY AS u (id, n) ORDER BY u.n`)
+)
+
+// EarlierImports is what the imports from one server have stored.
+type EarlierImports struct {
+	Until                        protocol.Instant // when the last one ended; 0: there was none
+	Users, Communities, Channels []string         // their IDs on that server
+}
+
+// EarlierImports returns what the imports from the server origin have stored.
+func (db *DB) EarlierImports(ctx context.Context, origin string) (e EarlierImports, err error) {
+	err = db.pool.QueryRow(ctx, selectEarlierImports, origin).Scan(&e.Until, &e.Users, &e.Communities, &e.Channels)
+	return e, translateError(err, "read earlier imports")
+}
+
+// WereImported reports for each ID of a message or reaction whether an import has stored it, even if it was deleted since.
+func (db *DB) WereImported(ctx context.Context, ids []protocol.AnyID) ([]bool, error) {
+	list, err := collect(ctx, db.pool, pgx.RowTo[bool], selectWereImported, ids)
+	return list, translateError(err, "look for imported messages")
+}
