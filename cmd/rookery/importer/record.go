@@ -23,6 +23,7 @@ const (
 	KindReaction      Kind = "reactions"
 	KindPin           Kind = "pins"
 	KindFile          Kind = "files"
+	KindExport        Kind = "exported files" // files of the export itself, as opposed to uploaded files
 )
 
 // Record is one of the types below.

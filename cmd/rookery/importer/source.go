@@ -21,6 +21,12 @@ type Source interface {
 	OpenFile(ctx context.Context, path string) (io.ReadCloser, error)
 }
 
+// Damageable is a Source that can tell whether its archive is intact.
+type Damageable interface {
+	// Damage returns an error if the export is truncated, or if anything that was read from it so far is corrupt.
+	Damage() error
+}
+
 // Part is a part of an export that is read in one go.
 type Part struct {
 	// Name must be unique within the export and contain the size of the part: use SizedName. After an interruption, an

@@ -129,7 +129,12 @@ func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutc
 
 // LeaveOut reports a record that is not stored.
 func (s *Store) LeaveOut(location string, kind Kind, why string) {
-	addReason(&s.report.of(kind).LeftOut, why, 1 /* count */, printable(location))
+	s.LeaveOutMany(location, kind, why, 1 /* count */)
+}
+
+// LeaveOutMany reports several records at one location, such as the rows of a table, that are not stored.
+func (s *Store) LeaveOutMany(location string, kind Kind, why string, count int64) {
+	addReason(&s.report.of(kind).LeftOut, why, count, printable(location))
 	s.detail("left out", kind, location, why)
 }
 

@@ -180,7 +180,7 @@ func (u *importUploader) checkWrongFiles(t *testing.T) {
 		file []byte
 		want string
 	}{
-		{[]byte("no zip file"), "The server cannot read export.zip: it is not a zip file, or only the beginning of one. Delete this import, and upload the ZIP file"},
+		{[]byte("no zip file"), "The server cannot read export.zip: it is neither a zip file nor a JSON file, or only the beginning of one. Delete this import, and upload the ZIP file"},
 		{mattermost, "export.zip is an export of Mattermost, not of Slack. Delete this import, and choose Mattermost for a new one."},
 	} {
 		i := u.create(t, "slack", "export.zip", len(wrong.file))

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"sort"
 	"strings"
+	"sync/atomic"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/charmap"
@@ -31,6 +32,8 @@ type Archive struct {
 	files []File // sorted by compareNames
 	open  func(f File) (io.ReadCloser, error)
 	close func() error
+
+	corruptFile atomic.Pointer[string] // name of the first file that turned out to be corrupt
 }
 
 // File is a file of an export.
@@ -62,7 +65,7 @@ var ErrIncomplete = errors.New("the end of the zip file is missing: download or 
 
 var errTooManyFiles = fmt.Errorf("it has more than %d files", maxFiles)
 
-// Open opens a zip file or a folder.
+// Open opens a zip file, a folder, or a single JSON file.
 func Open(name string) (*Archive, error) {
 	info, err := os.Stat(name)
 	if err != nil {
@@ -71,7 +74,9 @@ func Open(name string) (*Archive, error) {
 	a := &Archive{}
 	switch {
 	case info.IsDir():
-		err = a.openFolder(name)
+		err = a.openFolder(name, ".")
+	case IsJSON(name):
+		err = a.openJSON(name)
 	case info.Mode().IsRegular():
 		a.isZip = true
 		err = a.openZip(name, info.Size())
@@ -82,6 +87,12 @@ func Open(name string) (*Archive, error) {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	slices.SortStableFunc(a.files, func(x, y File) int { return compareNames(x.Name, y.Name) })
+	a.files = slices.CompactFunc(a.files, func(later, earlier File) bool {
+		if later.Name == earlier.Name {
+			a.skip(later.Name, "another file has the same name")
+		}
+		return later.Name == earlier.Name
+	})
 	return a, nil
 }
 

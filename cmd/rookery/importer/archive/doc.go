@@ -1,4 +1,4 @@
-// Package archive reads exports for the sources of package importer: zip files and folders, and the JSON in them.
+// Package archive reads exports for the sources of package importer: zip files, folders and single files, and the JSON in them.
 //
 // An export may come from anybody, and it may be damaged. So the package opens nothing outside of it, limits every
 // size, and reports a bad file while the other files stay readable. Memory use depends on the number

@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"bytes"
 	"errors"
 	"io"
 	"io/fs"
@@ -9,14 +10,44 @@ import (
 	"strings"
 )
 
-// openFolder adds the files of a folder and its subfolders to the archive, and sets a.open and a.close. It follows symbolic
-// links to files, unless they lead out of the folder.
-func (a *Archive) openFolder(folder string) error {
+// IsJSON reports whether a path names an ordinary file that begins like JSON or JSON Lines, whatever its extension.
+func IsJSON(name string) bool {
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	file, err := os.Open(name)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	head, _ := io.ReadAll(io.LimitReader(file, 4096)) // whoever reads the file next reports an error
+	head = bytes.TrimSpace(bytes.TrimPrefix(head, []byte("\ufeff")))
+	return bytes.HasPrefix(head, []byte("{")) || bytes.HasPrefix(head, []byte("["))
+}
+
+// openJSON makes an archive of one JSON file, and of the folder in which DiscordChatExporter stores its attachments.
+// It leaves out everything else beside the file, which may be private.
+func (a *Archive) openJSON(name string) error {
+	name, err := filepath.EvalSymlinks(name)
+	if err != nil {
+		return err
+	}
+	const mediaSuffix = "_Files"
+	entries := []string{filepath.Base(name)}
+	if info, err := os.Stat(name + mediaSuffix); err == nil && info.IsDir() {
+		entries = append(entries, entries[0]+mediaSuffix)
+	}
+	return a.openFolder(filepath.Dir(name), entries...)
+}
+
+// openFolder adds the given entries of a folder, with all files below them, to the archive, and sets a.open and a.close.
+// It follows symbolic links to files, unless they lead out of the folder.
+func (a *Archive) openFolder(folder string, entries ...string) error {
 	root, err := os.OpenRoot(folder)
 	if err != nil {
 		return err
 	}
-	err = fs.WalkDir(root.FS(), ".", func(name string, entry fs.DirEntry, err error) error {
+	addEntry := func(name string, entry fs.DirEntry, err error) error {
 		switch {
 		case err != nil && name == ".":
 			return err
@@ -34,10 +65,12 @@ func (a *Archive) openFolder(folder string) error {
 			a.skip(name, NotRegular)
 		}
 		return nil
-	})
-	if err != nil {
-		_ = root.Close()
-		return err
+	}
+	for _, entry := range entries {
+		if err := fs.WalkDir(root.FS(), entry, addEntry); err != nil {
+			_ = root.Close()
+			return err
+		}
 	}
 	a.close = root.Close
 	a.open = func(f File) (io.ReadCloser, error) { return openRegular(root, f.diskName) }

@@ -12,7 +12,7 @@ import (
 )
 
 // KindExport is the kind under which the report counts files that cannot be read completely.
-const KindExport importer.Kind = "exported files"
+const KindExport = importer.KindExport
 
 // WrongType is the text that reports a JSON field of an unexpected type. Decode leaves such a field empty. Pass the text to
 // Output.Repaired, which reports records that are imported incompletely.

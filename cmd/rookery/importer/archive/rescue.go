@@ -29,6 +29,7 @@ const (
 type packedFile struct {
 	at, size int64  // offset and length in the zip file
 	method   uint16 // zip.Deflate (compressed) or zip.Store (not compressed)
+	isCut    bool   // the zip file ends within the content
 }
 
 // rescue lists the files of a zip file that has no list. A damaged file can be read up to the damage. A decompression
@@ -42,6 +43,7 @@ func (a *Archive) rescue(file *os.File, size int64) error {
 		}
 		sizeFollows := flags&hasDescriptor != 0
 		if remaining := size - content.at; sizeFollows || content.size > remaining {
+			content.isCut = !sizeFollows
 			content.size = remaining // an upper bound: measure finds the real end of compressed content
 		}
 		unpacked, isBomb := content.size, false
@@ -75,10 +77,13 @@ func (a *Archive) rescue(file *os.File, size int64) error {
 	a.open = func(f File) (io.ReadCloser, error) {
 		content := contents[f.index]
 		packed := io.NewSectionReader(file, content.at, content.size)
-		if content.method == zip.Store {
-			return io.NopCloser(packed), nil
+		switch {
+		case content.method == zip.Deflate:
+			return flate.NewReader(packed), nil
+		case content.isCut:
+			return io.NopCloser(io.MultiReader(packed, missingEnd{})), nil
 		}
-		return flate.NewReader(packed), nil
+		return io.NopCloser(packed), nil
 	}
 	return nil
 }

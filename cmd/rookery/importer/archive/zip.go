@@ -18,7 +18,7 @@ const (
 )
 
 var (
-	errNotZip     = errors.New("it is not a zip file, or only the beginning of one")
+	errNotZip     = errors.New("it is neither a zip file nor a JSON file, or only the beginning of one")
 	errOverlap    = errors.New("its files overlap, as only those of a decompression bomb do")
 	errLongList   = errors.New("its list of files is too long")
 	errCompressed = errors.New("it contains nearly nothing but repetitions")
@@ -56,7 +56,12 @@ func (a *Archive) openZip(name string, size int64) error {
 		if isBomb := unpacked > minBomb && unpacked/maxRatio > packed; isBomb {
 			return nil, errCompressed
 		}
-		return from.Open() // it returns at most UncompressedSize64 bytes
+		content, err := from.Open() // it returns at most UncompressedSize64 bytes
+		if err != nil {
+			a.noteDamage(f, err)
+			return nil, err
+		}
+		return &checkedFile{content, f.Size, func(err error) { a.noteDamage(f, err) }}, nil
 	}
 	return nil
 }
