@@ -27,6 +27,8 @@ type Archive struct {
 	Top string
 	// Incomplete is true for a zip file whose end is missing.
 	Incomplete bool
+	// Unread is optional. ReadList uses it to report the fields that its caller does not read.
+	Unread *UnreadFields
 
 	isZip bool
 	files []File // sorted by compareNames

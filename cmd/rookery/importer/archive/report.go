@@ -57,6 +57,7 @@ func ReadList[T any](ctx context.Context, a *Archive, name string, kind importer
 		if wrongField != "" {
 			out.Repaired(location+", "+wrongField, kind, WrongType)
 		}
+		a.Unread.Report(out, location, kind, data, v)
 		if err := onElement(location, v); err != nil {
 			return err
 		}
