@@ -12,6 +12,9 @@ import (
 
 const subscriptionColumns = `s.id, s.user_id, s.endpoint, s.keys ->> 'p256dh', s.keys ->> 'auth', s.user_agent, s.created_at, s.updated_at`
 
+// recipientColumns are those of a Recipient, from the subscription s and the notification settings t, which may be missing.
+const recipientColumns = subscriptionColumns + `, coalesce(t.do_not_disturb, false), t.dnd_start_time, t.dnd_end_time, t.time_zone`
+
 var (
 	// agreeVAPID stores the instance's keys for push services (type VAPID), unless it has some. It keeps an existing subject.
 	agreeVAPID = query(`
@@ -54,9 +57,19 @@ var (
 			LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
 			WHERE n.id = $1 AND NOT n.read AND NOT n.dismissed AND (n.message_id IS NULL OR (m.id IS NOT NULL AND ` + conversationReadable + `))
 		)
-		SELECT n.*, ` + subscriptionColumns + `, coalesce(t.do_not_disturb, false), t.dnd_start_time, t.dnd_end_time, t.time_zone
+		SELECT n.*, ` + recipientColumns + `
 		FROM readable n JOIN push_subscription s ON s.id = $2 AND s.user_id = n.user_id
 		LEFT JOIN user_notification_settings t ON t.user_id = n.user_id`)
+
+	// selectCallRecipients returns the subscriptions of those members of the group $1 who would be notified of a direct
+	// message from the user $2.
+	selectCallRecipients = query(`
+		SELECT ` + recipientColumns + `
+		FROM direct_message_group_member g JOIN app_user u ON u.id = g.user_id AND NOT u.banned AND u.leaving_at IS NULL
+		JOIN push_subscription s ON s.user_id = g.user_id
+		LEFT JOIN user_notification_settings t ON t.user_id = g.user_id
+		WHERE g.group_id = $1 AND g.user_id <> $2 AND coalesce(t.dm_notifications, true)
+			AND NOT EXISTS (SELECT FROM user_block b WHERE b.blocker_id = g.user_id AND b.blocked_id = $2)`)
 
 	// selectPushes returns pairs: one of the notifications $1, and a push subscription of its user. With OFFSET 0
 	// Postgres finds the rows by index. Otherwise it would read both tables, because it does not know that $1 is short.
@@ -129,7 +142,12 @@ type Delivery struct {
 	Spans             []byte // JSON; nil if Message is nil
 	At                protocol.Instant
 	Message           *protocol.MessageID // nil: the notification has no message, such as a test notification
-	Subscription      protocol.PushSubscription
+	Recipient
+}
+
+// Recipient is a browser that receives pushes, with the settings of its user.
+type Recipient struct {
+	Subscription protocol.PushSubscription
 
 	// The user's setting "do not disturb". DNDStart and DNDEnd are its daily start and end; nil: it lasts all day.
 	DoNotDisturb     bool
@@ -141,6 +159,11 @@ type Delivery struct {
 // lost access to the message, or if the notification, the message or the subscription was deleted.
 func (db *DB) PushDelivery(ctx context.Context, notification, subscription protocol.AnyID) (*Delivery, error) {
 	return findRow(ctx, db, "read delivery", scanStruct[Delivery], selectDelivery, notification, subscription)
+}
+
+// CallRecipients lists the browsers that may be notified when a user starts a call in a direct message group.
+func (db *DB) CallRecipients(ctx context.Context, group protocol.GroupID, caller protocol.UserID) ([]Recipient, error) {
+	return listRows(ctx, db, "list recipients of a call", scanStruct[Recipient], selectCallRecipients, group, caller)
 }
 
 // Push identifies a delivery: a notification and the subscription that must receive it.

@@ -3,8 +3,13 @@ package push
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
+	"time"
 
+	webpush "github.com/SherClockHolmes/webpush-go"
+
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -21,6 +26,16 @@ type payload struct {
 	Body  string `json:"body"`
 	Tag   string `json:"tag"` // the id of the notification; a browser shows only one notification per tag
 	Data  any    `json:"data"`
+
+	// These go to the push service in headers.
+	urgency webpush.Urgency // empty: normal
+	ttl     time.Duration   // how long the service stores the message for a browser that is offline; 0: defaultTTL
+}
+
+// span is the part of a stored protocol.Span that notifications need.
+type span struct {
+	Type, Text string
+	UserID     protocol.UserID
 }
 
 // clickData is what the web client needs to open the message when the user clicks on the notification.
@@ -35,12 +50,10 @@ type clickData struct {
 
 // payloadOf returns the notification for a delivery, such as "#general" with the body "Ada: hello".
 func payloadOf(delivery *persistence.Delivery) payload {
-	author := cmp.Or(delivery.AuthorName, "Someone")
-	if delivery.AuthorDisplayName != nil {
-		author = cmp.Or(*delivery.AuthorDisplayName, author)
-	}
-	author = shorten(author, maxName)
-	text := textOf(delivery.Spans)
+	author := nameOf(delivery.AuthorName, delivery.AuthorDisplayName)
+	var spans []span
+	_ = json.Unmarshal(delivery.Spans, &spans) // fails if the notification has no message; then it has no text
+	text := textOf(spans)
 	var body string
 	title := "New notification"
 	if delivery.ChannelName != nil {
@@ -57,7 +70,26 @@ func payloadOf(delivery *persistence.Delivery) payload {
 		body = author + ": " + text
 	}
 	click := clickData{delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message}
-	return payload{Title: title, Body: body, Tag: delivery.ID.String(), Data: click}
+	return payload{Title: title, Body: body, Tag: delivery.ID.String(), Data: click, urgency: urgencyOf(delivery, spans)}
+}
+
+// urgencyOf returns high urgency for mentions and direct messages. Only that wakes a sleeping Android phone.
+func urgencyOf(delivery *persistence.Delivery, spans []span) webpush.Urgency {
+	mentionsUser := func(s span) bool {
+		return s.UserID == delivery.User || s.Type == protocol.SpanSpecial || s.Type == protocol.SpanAlias
+	}
+	switch {
+	case delivery.Type == protocol.NoticeChannelMessage:
+		return webpush.UrgencyNormal
+	// Users who follow a thread get this type even if the reply mentions them or is in a direct message.
+	case delivery.Type == protocol.NoticeThreadReply && delivery.Group == nil && !slices.ContainsFunc(spans, mentionsUser):
+		return webpush.UrgencyNormal
+	}
+	return webpush.UrgencyHigh
+}
+
+func nameOf(username string, displayName *string) string {
+	return shorten(cmp.Or(protocol.ValueOr(displayName, ""), username, "Someone"), maxName)
 }
 
 // phraseByType says what the author did, for messages without text: "Ada mentioned you".
@@ -66,19 +98,15 @@ var phraseByType = map[string]string{
 	protocol.NoticeThreadReply: "replied to a thread",
 }
 
-// textOf returns the text of a message, cut after maxText characters. spans are the parts of the message, as JSON.
-func textOf(spans []byte) string {
-	var list []struct{ Text *string }
-	if json.Unmarshal(spans, &list) != nil {
-		return ""
-	}
+// textOf returns the text of a message without spoilers, cut after maxText characters.
+func textOf(spans []span) string {
 	var texts []string
-	for _, s := range list {
-		if s.Text != nil && *s.Text != "" {
-			texts = append(texts, *s.Text)
+	for _, s := range spans {
+		if s.Text != "" {
+			texts = append(texts, s.Text)
 		}
 	}
-	return shorten(strings.TrimSpace(strings.Join(texts, " ")), maxText)
+	return shorten(strings.TrimSpace(rules.HideSpoilers(strings.Join(texts, " "))), maxText)
 }
 
 func shorten(text string, limit int) string {

@@ -22,6 +22,7 @@ import (
 
 	webpush "github.com/SherClockHolmes/webpush-go"
 	"github.com/hashicorp/golang-lru/v2/expirable"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/cluster"
@@ -30,8 +31,8 @@ import (
 )
 
 const (
-	ttlSeconds = 86400 // how long a push service stores a message for a browser that is offline
-	recordSize = 2048  // bytes of each encrypted message; Firefox on Android accepts at most 2302
+	defaultTTL = 24 * time.Hour
+	recordSize = 2048 // bytes of each encrypted message; Firefox on Android accepts at most 2302
 
 	// While a user seems active, Deliver asks to be retried after activeRetryDelay, until the notification is older than
 	// activeWindow. The window must outlast the 85 s (ping interval plus timeout) for which a frozen page seems active.
@@ -55,9 +56,10 @@ type Config struct {
 
 // Sender sends web push messages. Use New to create one.
 type Sender struct {
-	cfg    Config
-	client *http.Client
-	limits *deliveryLimits
+	cfg     Config
+	client  *http.Client
+	limits  *deliveryLimits
+	ringing errgroup.Group // the goroutines of Ring
 
 	// The refusals that were logged in the last hour. A key is the host of the push service and the HTTP status.
 	refusals *expirable.LRU[string, struct{}]
@@ -84,10 +86,12 @@ func New(cfg Config) (*Sender, error) {
 	}
 	encode := base64.RawURLEncoding.EncodeToString // the form that browsers expect; configured keys may differ
 	cfg.Keys.PublicKey, cfg.Keys.PrivateKey = encode(public), encode(private)
-	return &Sender{
+	s := &Sender{
 		cfg: cfg, client: newClient(cfg.AllowPrivateAddresses), limits: newDeliveryLimits(),
 		refusals: expirable.NewLRU[string, struct{}](maxRefusals, nil /* onEvict */, time.Hour),
-	}, nil
+	}
+	s.ringing.SetLimit(maxRingingCalls)
+	return s, nil
 }
 
 // decodeBase64 decodes base64 of any form: standard or for URLs, with or without padding.
@@ -154,7 +158,7 @@ func (s *Sender) Deliver(ctx context.Context, push persistence.Push) error {
 	if err != nil {
 		return err
 	}
-	if delivery == nil || doNotDisturb(delivery, time.Now()) { // nil: the notification was read or deleted
+	if delivery == nil || doNotDisturb(&delivery.Recipient, time.Now()) { // nil: the notification was read or deleted
 		return nil
 	}
 	if s.isActive(ctx, delivery.User) {
@@ -176,14 +180,14 @@ func (s *Sender) Deliver(ctx context.Context, push persistence.Push) error {
 
 // doNotDisturb reports whether the user's do-not-disturb setting applies now. Its hours are in the user's time zone, or
 // in the server's time zone if the user's is unknown.
-func doNotDisturb(delivery *persistence.Delivery, now time.Time) bool {
+func doNotDisturb(to *persistence.Recipient, now time.Time) bool {
 	now = now.Local()
-	if delivery.TimeZone != nil {
-		if zone, err := time.LoadLocation(*delivery.TimeZone); err == nil {
+	if to.TimeZone != nil {
+		if zone, err := time.LoadLocation(*to.TimeZone); err == nil {
 			now = now.In(zone)
 		}
 	}
-	return rules.DoNotDisturbActive(delivery.DoNotDisturb, delivery.DNDStart, delivery.DNDEnd, now)
+	return rules.DoNotDisturbActive(to.DoNotDisturb, to.DNDStart, to.DNDEnd, now)
 }
 
 // isActive reports whether the user is using a client now. It returns false if the user's actor does not answer.
@@ -230,7 +234,8 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 	subscription := &webpush.Subscription{Endpoint: to.Endpoint, Keys: keys}
 	resp, err := webpush.SendNotificationWithContext(ctx, text, subscription, &webpush.Options{
 		Subscriber: strings.TrimPrefix(s.cfg.Keys.Subject, "mailto:"), // package webpush adds "mailto:" again
-		HTTPClient: s.client, TTL: ttlSeconds, Urgency: webpush.UrgencyNormal, RecordSize: recordSize,
+		HTTPClient: s.client, RecordSize: recordSize,
+		TTL: int(cmp.Or(p.ttl, defaultTTL).Seconds()), Urgency: cmp.Or(p.urgency, webpush.UrgencyNormal),
 		VAPIDPublicKey: s.cfg.Keys.PublicKey, VAPIDPrivateKey: s.cfg.Keys.PrivateKey,
 	})
 	if errors.Is(err, errNotPublic) {

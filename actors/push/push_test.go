@@ -153,9 +153,39 @@ func TestPayload(t *testing.T) {
 		{persistence.Delivery{Type: protocol.NoticeThreadReply, AuthorName: "ada"}, "New notification", "ada replied to a thread"},
 		{persistence.Delivery{Type: protocol.NoticeSpecialMention, AuthorName: "ada", Spans: spans}, "New notification", "You have a new notification"},
 		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", Spans: []byte(`[{"text":"` + long + `"}]`)}, "Message from ada", strings.Repeat("ä", 100) + "..."},
+		// Neither the limit of the length nor a mention cuts a spoiler open.
+		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", Spans: []byte(`[{"text":"It is ||` + long + `||!"}]`)}, "Message from ada", "It is •••!"},
+		{persistence.Delivery{Type: protocol.NoticeUserMention, AuthorName: "ada", Spans: []byte(`[{"text":"It is ||"},{"text":"@bob"},{"text":"himself||"}]`)}, "New notification", "ada: It is •••"},
 	} {
 		if p := payloadOf(&tt.d); p.Title != tt.title || p.Body != tt.body {
 			t.Errorf("%+v: %q %q", tt.d, p.Title, p.Body)
+		}
+	}
+}
+
+func TestUrgency(t *testing.T) {
+	t.Parallel()
+	bob, other := protocol.UserID{1}, protocol.UserID{2}
+	mentionOf := func(user protocol.UserID) string { return `[{"type":"USER_MENTION","userId":"` + user.String() + `"}]` }
+	const plain = `[{"type":"PLAINTEXT","text":"hello","userId":null}]`
+	for _, tt := range []struct {
+		kind, spans string
+		group       *protocol.GroupID
+		want        string
+	}{
+		{protocol.NoticeUserMention, mentionOf(bob), nil, "high"},
+		{protocol.NoticeSpecialMention, plain, nil, "high"},
+		{protocol.NoticeDirectMessage, plain, &protocol.GroupID{1}, "high"},
+		{protocol.NoticeChannelMessage, plain, nil, "normal"},
+		{protocol.NoticeThreadReply, plain, nil, "normal"},
+		{protocol.NoticeThreadReply, mentionOf(other), nil, "normal"},
+		{protocol.NoticeThreadReply, mentionOf(bob), nil, "high"},
+		{protocol.NoticeThreadReply, `[{"type":"SPECIAL_MENTION"}]`, nil, "high"},
+		{protocol.NoticeThreadReply, plain, &protocol.GroupID{1}, "high"},
+	} {
+		p := payloadOf(&persistence.Delivery{User: bob, Type: tt.kind, Group: tt.group, Spans: []byte(tt.spans)})
+		if string(p.urgency) != tt.want {
+			t.Errorf("%s with %s: urgency %s, want %s", tt.kind, tt.spans, p.urgency, tt.want)
 		}
 	}
 }
@@ -164,7 +194,7 @@ func TestPayload(t *testing.T) {
 func TestUndisturbedInTimeZone(t *testing.T) {
 	t.Parallel()
 	start, end, zone := "22:00", "07:00", "Asia/Tokyo"
-	d := persistence.Delivery{DoNotDisturb: true, DNDStart: &start, DNDEnd: &end, TimeZone: &zone}
+	d := persistence.Recipient{DoNotDisturb: true, DNDStart: &start, DNDEnd: &end, TimeZone: &zone}
 	if !doNotDisturb(&d, time.Date(2026, 11, 24, 14, 0, 0, 0, time.UTC)) || doNotDisturb(&d, time.Date(2026, 11, 24, 23, 0, 0, 0, time.UTC)) {
 		t.Error("the user is disturbed at 23:00, or not at 8:00")
 	}

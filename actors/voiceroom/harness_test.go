@@ -109,7 +109,7 @@ func newWorldOn(t *testing.T, db *persistence.DB, cfg voiceroom.Config) *world {
 	var err error
 	w.node, err = cluster.Start(t.Context(), cluster.Config{
 		Log:   log,
-		Kinds: []cluster.Kind{voiceroom.New(cfg).Cluster(env), channelKind()},
+		Kinds: []cluster.Kind{voiceroom.New(cfg).Cluster(env), allowingKind(protocol.KindChannel), allowingKind(protocol.KindDM)},
 		Prepare: func(n *cluster.Node) error {
 			env.Node = n
 			_, err := n.Spawn("relay", actor.PropsFromFunc(w.relay))
@@ -140,9 +140,9 @@ func (f errorLog) Write(line []byte) (int, error) {
 	return len(line), nil
 }
 
-// channelKind is a channel actor that allows every user in its call.
-func channelKind() cluster.Kind {
-	return cluster.Kind{Name: string(protocol.KindChannel), Props: func(string) *actor.Props {
+// allowingKind is a channel or group actor that allows every user in its call.
+func allowingKind(kind protocol.Kind) cluster.Kind {
+	return cluster.Kind{Name: string(kind), Props: func(string) *actor.Props {
 		return actor.PropsFromFunc(func(ctx actor.Context) {
 			if m, ok := ctx.Message().(*protocol.CheckVoice); ok {
 				cluster.Reply(ctx, &protocol.VoiceAllowed{Users: m.Users})

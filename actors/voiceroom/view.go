@@ -117,7 +117,11 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 	for i, u := range users {
 		if old := indexOf(before, u.ID); old < 0 {
 			startsCall := len(before) == 0 && i == 0
-			add(s.joinedEvent(u, startsCall))
+			name, payload := s.joinedEvent(u, startsCall)
+			add(name, payload)
+			if call, rings := payload.(protocol.CallStarted); rings {
+				s.cfg.OnCallStarted(call)
+			}
 		} else if isChannel && (before[old].IsDeafened != u.IsDeafened || before[old].IsServerMuted != u.IsServerMuted) {
 			// Clients have no such event for group calls.
 			add("voiceChannelUserUpdated", protocol.VoiceChanged{ChannelID: s.place.Channel, UserID: u.ID, User: u})

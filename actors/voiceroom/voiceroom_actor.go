@@ -39,6 +39,9 @@ type Config struct {
 	Log   *slog.Logger // nil: discard
 	Calls *Calls       // counts the calls of this node
 
+	// OnCallStarted is called when a call in a direct message group starts to ring. It must not block.
+	OnCallStarted func(protocol.CallStarted)
+
 	ReconcileInterval time.Duration // between reconciliations while somebody is in the call; default DefaultReconcileInterval
 	OutageTolerance   time.Duration // how long users are shown while the media server does not answer; default 20 s
 	ReconnectTime     time.Duration // how long participants may take to reconnect after an outage of the media server; default 10 s
@@ -49,6 +52,9 @@ type Config struct {
 func (c *Config) setDefaults() {
 	c.Log = cmp.Or(c.Log, slog.New(slog.DiscardHandler))
 	c.Calls = cmp.Or(c.Calls, &Calls{})
+	if c.OnCallStarted == nil {
+		c.OnCallStarted = func(protocol.CallStarted) {}
+	}
 	c.ReconcileInterval = cmp.Or(c.ReconcileInterval, DefaultReconcileInterval)
 	c.OutageTolerance = cmp.Or(c.OutageTolerance, 20*time.Second)
 	c.ReconnectTime = cmp.Or(c.ReconnectTime, 10*time.Second)

@@ -46,8 +46,8 @@ type pushBrowser struct {
 // ServeHTTP receives a push, which must be signed by the instance and encrypted for the browser.
 func (b *pushBrowser) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
-	if err != nil || r.Method != http.MethodPost || r.Header.Get("Content-Encoding") != "aes128gcm" || r.Header.Get("TTL") != "86400" || r.Header.Get("Urgency") != "normal" {
-		b.t.Errorf("push request: %s %v, %v, want a POST with the encoding aes128gcm, the TTL 86400 and normal urgency", r.Method, r.Header, err)
+	if err != nil || r.Method != http.MethodPost || r.Header.Get("Content-Encoding") != "aes128gcm" || r.Header.Get("TTL") != "86400" {
+		b.t.Errorf("push request: %s %v, %v, want a POST with the encoding aes128gcm and the TTL 86400", r.Method, r.Header, err)
 	}
 	if err := b.verifySignature(r); err != nil {
 		b.t.Errorf("the VAPID signature is not valid: %v", err)
@@ -59,7 +59,9 @@ func (b *pushBrowser) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if err != nil {
 		b.t.Errorf("decrypt a push: %v", err)
+		return
 	}
+	p["urgency"] = r.Header.Get("Urgency")
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.pushes = append(b.pushes, p)
@@ -176,7 +178,7 @@ func TestPush(t *testing.T) {
 		t.Helper()
 		owner.call("POST", "/api/messages", mentionBody(setup.General, text, userMention("bob", id)), nil)
 	}
-	mentionBob("first")
+	mentionBob("first ||secret||")
 	browser.checkMentionPush(browser.awaitPush("first"), setup)
 
 	// With doNotDisturb the user has the notification, but gets no push.
@@ -251,9 +253,9 @@ func (b *pushBrowser) subscribe(user *socketClient) {
 func (b *pushBrowser) checkMentionPush(p map[string]any, setup *load.Owner) {
 	b.t.Helper()
 	data, _ := p["data"].(map[string]any)
-	if p["title"] != "#general" || p["body"] != "owner: first @bob" || p["tag"] != data["notificationId"] || data["type"] != "USER_MENTION" ||
+	if p["title"] != "#general" || p["body"] != "owner: first ••• @bob" || p["urgency"] != "high" || p["tag"] != data["notificationId"] || data["type"] != "USER_MENTION" ||
 		data["channelId"] != setup.General || data["communityId"] != setup.Community || data["directMessageGroupId"] != nil || data["messageId"] == nil {
-		b.t.Errorf("push = %v, want a USER_MENTION in channel %s of community %s", p, setup.General, setup.Community)
+		b.t.Errorf("push = %v, want an urgent USER_MENTION without the spoiler in channel %s of community %s", p, setup.General, setup.Community)
 	}
 }
 

@@ -1,0 +1,69 @@
+package push
+
+import (
+	"context"
+	"strconv"
+	"time"
+
+	webpush "github.com/SherClockHolmes/webpush-go"
+	"golang.org/x/sync/errgroup"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const (
+	ringTime        = 30 * time.Second // how long clients ring; a later push would be of no use
+	maxRingingCalls = 64               // calls whose pushes a node sends at the same time
+	maxSendsPerCall = 8                // at the same time
+)
+
+// Ring tells the members of a direct message group that a call has started. It returns immediately and sends in the
+// background. It stores nothing and does not retry, because a call rings only briefly.
+func (s *Sender) Ring(call protocol.CallStarted) {
+	started := s.ringing.TryGo(func() error {
+		ctx, cancel := context.WithTimeout(context.Background(), ringTime)
+		defer cancel()
+		if err := s.ring(ctx, call); err != nil {
+			s.cfg.Log.Info("some users did not get a push notification about a call", "error", err)
+		}
+		return nil
+	})
+	if !started {
+		s.cfg.Log.Warn("too many calls are starting at once; one of them gets no push notifications")
+	}
+}
+
+// ring sends the pushes for a call, and returns the first error. It skips active users, whose clients ring anyway.
+func (s *Sender) ring(ctx context.Context, call protocol.CallStarted) error {
+	recipients, err := s.cfg.DB.CallRecipients(ctx, call.GroupID, call.StartedBy)
+	if err != nil {
+		return err
+	}
+	p := callPayload(call)
+	var sends errgroup.Group
+	sends.SetLimit(maxSendsPerCall)
+	for _, to := range recipients {
+		sends.Go(func() error { return s.ringBrowser(ctx, &to, p) })
+	}
+	return sends.Wait()
+}
+
+func (s *Sender) ringBrowser(ctx context.Context, to *persistence.Recipient, p payload) error {
+	if doNotDisturb(to, time.Now()) || s.isActive(ctx, to.Subscription.UserID) {
+		return nil
+	}
+	_, err := s.send(ctx, &to.Subscription, p)
+	return err
+}
+
+// callPayload returns the notification for a call. A click opens the group, where the user can join the call.
+func callPayload(call protocol.CallStarted) payload {
+	return payload{
+		Title: "Call from " + nameOf(call.Starter.Username, call.Starter.DisplayName), Body: "Open the conversation to answer",
+		// Browsers replace a notification that has the same tag without a sound, so each call has its own.
+		Tag:     "call-" + call.GroupID.String() + "-" + strconv.FormatInt(time.Now().UnixMilli(), 10),
+		Data:    map[string]string{"type": "CALL", "directMessageGroupId": call.GroupID.String()},
+		urgency: webpush.UrgencyHigh, ttl: ringTime,
+	}
+}
