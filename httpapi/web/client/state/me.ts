@@ -6,6 +6,7 @@ import { command, connect, connectionState, disconnect, on, onResync, read } fro
 import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../wire/types";
 import { onInitialData } from "./initialdata";
 import { recall, remember } from "./memory";
+import { setupToken } from "./setuptoken";
 
 /**
  * Whether a user is logged in: "in" or "out". "setup": the instance is new, and somebody has to set it up first;
@@ -19,9 +20,6 @@ export const instance = signal<PublicSettings | undefined>(undefined);
 
 /** Whether the login has ended without the user logging out in this browser. */
 export const loginEnded = signal(false);
-
-/** The token from the server that is needed to set up a new instance. */
-export let setupToken = "";
 
 /**
  * The localStorage entry that exists while a user is logged in. It says at the start what to load first.
@@ -73,7 +71,7 @@ async function showLogin(publicInfo = fetchPublicInfo()) {
   remember(wasLoggedInKey, undefined);
   me.value = undefined;
   const [status, settings] = await publicInfo;
-  setupToken = status.setupToken ?? "";
+  if (status.setupToken) setupToken.value = status.setupToken;
   instance.value = settings;
   phase.value = status.needsSetup ? "setup" : "out";
 }

@@ -1,8 +1,8 @@
-import { login, setupToken } from "../state/me";
+import { login } from "../state/me";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import { read } from "../wire/socket";
-import type { SetupInstance } from "../wire/types";
+import type { OnboardingStatus, SetupInstance } from "../wire/types";
 
 /**
  * Logs in after a request to create an account. The request may be the repetition of one that got no answer, but has
@@ -32,7 +32,9 @@ function keepSpelling(username: string) {
 }
 
 /** Sets up a new instance, with the user as its owner. */
-export async function setUp(settings: Omit<SetupInstance, "setupToken">) {
+export async function setUp(settings: SetupInstance) {
+  // If the server gives out the token, it may have replaced it since the page was opened.
+  const { setupToken = settings.setupToken } = await rest<OnboardingStatus>("GET", "/api/onboarding/status");
   const setupRequest = rest("POST", "/api/onboarding/setup", { ...settings, setupToken });
   await logInAfter(setupRequest, settings.adminUsername, settings.adminPassword);
 }

@@ -7,7 +7,9 @@ import { Form, type Values } from "../parts/form";
 import { Icon } from "../parts/icon";
 import { Tile } from "../parts/tile";
 import { go } from "../state/route";
+import { setupToken, setupTokenIn } from "../state/setuptoken";
 import { text } from "../text";
+import type { Failure } from "../wire/failure";
 import { AccountFields, explainAccount } from "./startaccount";
 import { setUp } from "./startentry";
 import * as css from "./startsetup.module.css";
@@ -15,14 +17,16 @@ import * as css from "./startsetup.module.css";
 /** The first page of a new instance. The user who submits it becomes the owner. */
 export function Setup() {
   const [community, setCommunity] = useState("");
-  const submit = async ({ username = "", password = "", community = "" }: Values) => {
+  const submit = async ({ username = "", password = "", community = "", link = "" }: Values) => {
     await setUp({
       adminUsername: username.trim(),
       adminPassword: password,
       instanceName: community,
       defaultCommunityName: community,
       createDefaultCommunity: true,
+      setupToken: setupToken.value || setupTokenIn(link),
     });
+    setupToken.value = "";
     go("/", { replace: true });
   };
   return (
@@ -36,9 +40,24 @@ export function Setup() {
           <h1>{text.start.setupTitle}</h1>
           <p>{text.start.setupLead}</p>
         </header>
-        <Form submit={submit} explainFields={explainAccount}>
+        <Form submit={submit} explainFields={explainSetup}>
           {({ errors, busy }) => (
             <>
+              {!setupToken.value && (
+                <fieldset>
+                  <legend>{text.start.server}</legend>
+                  <TextField
+                    name="link"
+                    label={text.start.setupLink}
+                    hint={text.start.setupLinkHint}
+                    error={errors.link}
+                    required
+                    autocomplete="off"
+                    autocapitalize="none"
+                    spellcheck={false}
+                  />
+                </fieldset>
+              )}
               <fieldset>
                 <legend>{text.start.you}</legend>
                 <AccountFields errors={errors} />
@@ -69,6 +88,13 @@ export function Setup() {
       <Preview community={community || text.start.community} />
     </main>
   );
+}
+
+/** The error messages for the fields. A token that the server has refused is dropped, so that the form asks for one. */
+function explainSetup(reason: Failure): Values {
+  if (!/setup ?token/i.test(reason.message)) return explainAccount(reason);
+  setupToken.value = "";
+  return { link: text.start.setupLinkInvalid };
 }
 
 /** A drawing of the new community. */

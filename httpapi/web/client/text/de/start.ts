@@ -3,6 +3,12 @@ import type { Texts } from "..";
 export const start: Texts["start"] = {
   setupTitle: "Richte dich ein",
   setupLead: "Dieser Server ist neu, noch wohnt niemand hier. Er wird dir gehören.",
+  server: "Dein Server",
+  setupLink: "Einrichtungslink oder Token",
+  setupLinkHint:
+    "Der Server gibt diesen Link beim Start aus. Du findest ihn im Terminal oder im Log, etwa mit „journalctl -u rookery“ oder „docker logs“.",
+  setupLinkInvalid:
+    "Dieser Einrichtungslink ist falsch oder abgelaufen. Nimm den neuesten Link aus dem Log des Servers.",
   you: "Du",
   username: "Name",
   usernameHint: "Damit meldest du dich an. Buchstaben ohne Umlaute, Ziffern, - und _.",

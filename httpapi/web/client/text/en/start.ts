@@ -1,6 +1,11 @@
 export const start = {
   setupTitle: "Make it yours",
   setupLead: "This server is new and nobody lives here yet. You will be its owner.",
+  server: "Your server",
+  setupLink: "Setup link or token",
+  setupLinkHint:
+    "The server prints this link when it starts. Look in its terminal or log, for example with “journalctl -u rookery” or “docker logs”.",
+  setupLinkInvalid: "This setup link is wrong or has expired. Use the newest link in the server's log.",
   you: "You",
   username: "Name",
   usernameHint: "You log in with it. Letters, digits, - and _.",
