@@ -4,6 +4,7 @@ import "./base.css";
 import "./state/appearance";
 import "./state/idle";
 import { start } from "./state/me";
+import { serviceWorker } from "./state/secure";
 import { loadTexts } from "./text";
 import { App } from "./view/app";
 import { makeRoomForKeyboard } from "./view/keyboard";
@@ -17,4 +18,4 @@ const root = document.getElementById("app");
 if (root) render(<App />, root);
 makeRoomForKeyboard();
 await started;
-if ("serviceWorker" in navigator) navigator.serviceWorker.register("/worker.js").catch(() => undefined); // optional
+serviceWorker?.register("/worker.js").catch(() => undefined); // optional

@@ -25,6 +25,7 @@ interface WorkerEvents {
   install: ExtendableEvent;
   activate: ExtendableEvent;
   push: ExtendableEvent & { data: { json(): unknown } | null };
+  pushsubscriptionchange: ExtendableEvent & { oldSubscription?: PushSubscription | null };
   notificationclick: ExtendableEvent & { notification: Notification };
 }
 const worker = self as unknown as Worker;
@@ -57,6 +58,33 @@ worker.addEventListener("push", (event) => {
   });
   event.waitUntil(Promise.all([notificationShown, worker.navigator.setAppBadge?.().catch(() => undefined)]));
 });
+
+worker.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(resubscribe(event.oldSubscription)));
+
+/**
+ * Gives the server a new subscription after the browser has ended the old one, even while no page is open. If this
+ * fails, the client does it at its next start (notice/device.ts).
+ */
+async function resubscribe(old: PushSubscription | null | undefined) {
+  const { accessToken } = await request<{ accessToken: string }>("POST", "/api/auth/refresh"); // fails after a logout
+  const { publicKey } = await request<{ publicKey: string }>("GET", "/api/push/vapid-public-key", accessToken);
+  const options = { userVisibleOnly: true, applicationServerKey: publicKey };
+  const { endpoint, keys } = (await worker.registration.pushManager.subscribe(options)).toJSON();
+  const userAgent = worker.navigator.userAgent.slice(0, 200);
+  await request("POST", "/api/push/subscribe", accessToken, { endpoint, keys, userAgent });
+  if (old && old.endpoint !== endpoint)
+    await request("DELETE", "/api/push/unsubscribe", accessToken, { endpoint: old.endpoint });
+}
+
+/** Sends a REST request. The worker can't import wire/rest.ts, because it must be a single file. */
+async function request<T>(method: string, path: string, accessToken?: string, body?: object): Promise<T> {
+  const headers: Record<string, string> = {};
+  if (accessToken) headers.Authorization = `Bearer ${accessToken}`;
+  if (body) headers["Content-Type"] = "application/json";
+  const response = await fetch(path, { method, headers, body: JSON.stringify(body) });
+  if (!response.ok) throw new Error(`${method} ${path}: ${response.status}`);
+  return response.json();
+}
 
 /** The path of the message that a notification is about. */
 function pathOf({ communityId, channelId, directMessageGroupId, messageId }: Push["data"]): string {

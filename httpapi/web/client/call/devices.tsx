@@ -8,6 +8,7 @@ import { Select } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { call } from "../state/call";
+import { mediaDevices } from "../state/secure";
 import { text } from "../text";
 import * as css from "./devices.module.css";
 import { measure } from "./gate";
@@ -83,8 +84,8 @@ function VoiceSettings() {
 function useDevices(): MediaDeviceInfo[] {
   const [devices, setDevices] = useState<MediaDeviceInfo[]>([]);
   useEffect(() => {
-    const media = navigator.mediaDevices;
-    if (!media) return; // browsers offer devices only to pages from https
+    const media = mediaDevices;
+    if (!media) return;
     const update = () => media.enumerateDevices().then(setDevices, () => undefined);
     void update();
     media.addEventListener("devicechange", update);

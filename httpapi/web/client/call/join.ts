@@ -1,6 +1,9 @@
 import { loadCode } from "../parts/code";
+import { toast, toastFailure } from "../parts/toast";
 import { type Call, call, cameraOn } from "../state/call";
 import type { Conversation } from "../state/conversation";
+import { go } from "../state/route";
+import { text } from "../text";
 import { notify, onResync } from "../wire/socket";
 
 // Loaded only for calls, because the library for them is larger than the rest of the client.
@@ -16,6 +19,7 @@ interface JoinOptions {
 
 /** Joins the call of a conversation, and leaves the current one. A voice channel needs the id of its community. */
 export async function join(where: Conversation, { communityId, camera = false, since = Date.now() }: JoinOptions = {}) {
+  if (!isSecureContext) return toast(text.call.needsHttps, "error");
   if (call.value?.where.id === where.id) return;
   call.value = { where, community: communityId, since, state: "connecting" };
   cameraOn.value = camera;
@@ -25,6 +29,12 @@ export async function join(where: Conversation, { communityId, camera = false, s
     if (call.value?.where.id === where.id) call.value = undefined;
     throw reason;
   }
+}
+
+/** Starts or joins the call of a DM, and opens its page. */
+export function joinAndOpen(groupId: string, { camera = false } = {}) {
+  join({ kind: "group", id: groupId }, { camera }).catch(toastFailure);
+  if (call.value) go("/call");
 }
 
 /** Leaves the current call. */

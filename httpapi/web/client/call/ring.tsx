@@ -4,7 +4,6 @@ import { render } from "preact";
 import { Avatar } from "../parts/avatar";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
-import { toastFailure } from "../parts/toast";
 import { call } from "../state/call";
 import { me } from "../state/me";
 import { sendMessage } from "../state/outbox";
@@ -15,7 +14,7 @@ import { clock } from "../text/format";
 import { command, on } from "../wire/socket";
 import type { CallStarted } from "../wire/types";
 import { Clock } from "./bar";
-import { join } from "./join";
+import { joinAndOpen } from "./join";
 import * as css from "./ring.module.css";
 import { playRing, ringsForMs } from "./tone";
 
@@ -85,12 +84,6 @@ const Rings = () => (
   </div>
 );
 
-/** Joins an incoming call, and opens its page. */
-function answer(groupId: string, { camera = false } = {}) {
-  go("/call");
-  join({ kind: "group", id: groupId }, { camera }).catch(toastFailure);
-}
-
 function IncomingCall({ ring }: { ring: Ring }) {
   const { dmGroupId: groupId, starter } = ring;
   const reply = (message: string) => {
@@ -116,11 +109,11 @@ function IncomingCall({ ring }: { ring: Ring }) {
         <Button
           aria-label={text.call.answerWithCamera}
           title={text.call.answerWithCamera}
-          onClick={() => answer(groupId, { camera: true })}
+          onClick={() => joinAndOpen(groupId, { camera: true })}
         >
           <Icon of={Video} />
         </Button>
-        <Button kind="primary" icon={Phone} onClick={() => answer(groupId)}>
+        <Button kind="primary" icon={Phone} onClick={() => joinAndOpen(groupId)}>
           {text.call.answer}
         </Button>
       </div>
@@ -158,7 +151,7 @@ function MissedCall({ ring }: { ring: Ring }) {
             {text.call.missed}, <time>{clock(new Date(ring.since).toISOString())}</time>
           </small>
         </span>
-        <Button size="small" icon={Phone} onClick={() => answer(groupId)}>
+        <Button size="small" icon={Phone} onClick={() => joinAndOpen(groupId)}>
           {text.call.callBack}
         </Button>
         <IconButton icon={X} label={text.common.close} onClick={() => removeRing(groupId)} />

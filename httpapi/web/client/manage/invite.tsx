@@ -2,6 +2,7 @@ import { Check, Copy } from "lucide";
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
+import { copyText } from "../parts/clipboard";
 import { Dialog } from "../parts/dialog";
 import { communityOf } from "../state/community";
 import { findOrCreateInvite, type InviteTerms, linkOf } from "../state/invite";
@@ -85,14 +86,7 @@ export default function InvitePeople({ communityId, onClose }: { communityId: st
 function LinkField({ link }: { link: string }) {
   const [copied, setCopied] = useState(false);
   useEffect(() => setCopied(false), [link]);
-  const copy = async (event: MouseEvent) => {
-    const field = (event.currentTarget as Element).parentElement?.querySelector("input");
-    field?.select();
-    // Browsers have this API only on pages from https.
-    if (navigator.clipboard) await navigator.clipboard.writeText(link);
-    else document.execCommand("copy");
-    setCopied(true);
-  };
+  const copy = async () => setCopied(await copyText(link));
   return (
     <div class={css.link}>
       <label for="invite-link">{manage.link}</label>

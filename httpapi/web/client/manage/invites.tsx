@@ -1,11 +1,11 @@
 import { Copy, Trash2, UserPlus } from "lucide";
 import { useEffect } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
+import { copyAndConfirm } from "../parts/clipboard";
 import { Row, Rows } from "../parts/rows";
-import { toast, toastFailure } from "../parts/toast";
+import { toastFailure } from "../parts/toast";
 import { deleteInvite, invites, isValid, linkOf, loadInvites } from "../state/invite";
 import { may, mayInvite } from "../state/permission";
-import { text } from "../text";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
 import type { Invite } from "../wire/types";
@@ -40,12 +40,12 @@ export function Invites({ communityId }: { communityId: string }) {
 }
 
 function InviteRow({ invite, communityId }: { invite: Invite; communityId: string }) {
-  const copy = () => navigator.clipboard.writeText(linkOf(invite)).then(() => toast(text.common.copied), toastFailure);
+  const copy = () => copyAndConfirm(linkOf(invite));
   const valid = isValid(invite);
   const until = invite.validUntil ? manage.validUntil(moment(invite.validUntil)) : manage.validAlways;
   return (
     <Row title={invite.code} hint={`${manage.uses(invite.uses, invite.maxUses)} · ${valid ? until : manage.invalid}`}>
-      {valid && navigator.clipboard && <IconButton icon={Copy} label={manage.copyInvite(invite.code)} onClick={copy} />}
+      {valid && <IconButton icon={Copy} label={manage.copyInvite(invite.code)} onClick={copy} />}
       {(may("DELETE_INSTANCE_INVITE") || may("CREATE_INVITE", communityId)) && (
         <IconButton
           icon={Trash2}

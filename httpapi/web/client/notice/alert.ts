@@ -1,3 +1,6 @@
+import { recall, remember } from "../state/memory";
+import { desktopNotifications, locks, serviceWorker } from "../state/secure";
+import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { excerpt } from "../text/excerpt";
 import type { NewNotification } from "../wire/types";
@@ -16,20 +19,30 @@ export async function alertUser(notice: NewNotification) {
 
 /** Whether this is the first tab that alerts the user of a notification. The others must stay quiet. */
 function isFirst(id: string): Promise<boolean> {
-  if (!navigator.locks) return Promise.resolve(true); // browsers have locks only on pages from https
+  const manager = locks;
+  if (!manager) return isFirstByStorage(id);
   return new Promise((resolve) => {
     // The first tab gets the lock, and holds it until all others have tried.
     const hold = (lock: Lock | null) => {
       resolve(lock !== null);
       return lock ? new Promise((release) => setTimeout(release, 3000)) : undefined;
     };
-    void navigator.locks.request(`alert:${id}`, { ifAvailable: true }, hold);
+    void manager.request(`alert:${id}`, { ifAvailable: true }, hold);
   });
 }
 
+/** The same without locks. Tabs may write at the same time, so each checks a moment later whose entry has remained. */
+async function isFirstByStorage(id: string): Promise<boolean> {
+  if (recall("alert")?.startsWith(id)) return false;
+  const entry = `${id} ${newUuid()}`;
+  remember("alert", entry);
+  await new Promise((resolve) => setTimeout(resolve, 100));
+  return (recall("alert") ?? entry) === entry;
+}
+
 async function showOnDesktop(notice: NewNotification) {
-  if (!("Notification" in window) || Notification.permission !== "granted") return;
-  const worker = await navigator.serviceWorker?.getRegistration();
+  if (desktopNotifications?.permission !== "granted") return;
+  const worker = await serviceWorker?.getRegistration();
   const author = notice.author?.displayName || notice.author?.username || text.common.somebody;
   const title = `${author} ${text.notice.did(notice.type)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
   // A push notification for the same event has the same tag, and replaces this one.

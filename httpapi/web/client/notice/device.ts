@@ -1,70 +1,96 @@
 import { signal } from "@preact/signals";
+import { recall, remember } from "../state/memory";
+import { desktopNotifications, serviceWorker } from "../state/secure";
 import { command, read } from "../wire/socket";
 
 /**
  * Whether this browser receives push notifications, which it shows while the client is closed. "blocked": the user has
- * forbidden notifications in the browser; "impossible": the browser does not support them, or the page is not from
- * https.
+ * forbidden notifications in the browser; "insecure": the page is not from HTTPS; "impossible": the browser does not
+ * support them.
  */
-export type PushState = "on" | "off" | "blocked" | "impossible" | "unknown";
+export type PushState = "on" | "off" | "blocked" | "insecure" | "impossible" | "unknown";
 
 export const pushState = signal<PushState>("unknown");
 
-const isSupported = () => "Notification" in window && "PushManager" in window && !!navigator.serviceWorker;
+/** The localStorage entry that exists while the user wants push notifications. A browser may drop its subscription. */
+const wantedKey = "push";
 
-const subscription = async () => (await navigator.serviceWorker.getRegistration())?.pushManager.getSubscription();
+const isSupported = () => !!desktopNotifications && !!serviceWorker && "PushManager" in globalThis;
+
+const subscription = async () => (await serviceWorker?.getRegistration())?.pushManager?.getSubscription();
 
 /** Whether the user allows the browser to show notifications. */
-export const notificationsAllowed = signal(window.Notification?.permission === "granted");
+export const notificationsAllowed = signal(desktopNotifications?.permission === "granted");
 
 /** Makes the browser ask the user whether it may show notifications. Browsers do this only after a click. */
 export async function askPermission() {
-  notificationsAllowed.value = (await window.Notification?.requestPermission()) === "granted";
+  notificationsAllowed.value = (await desktopNotifications?.requestPermission()) === "granted";
   return notificationsAllowed.value;
 }
 
-/** Updates `device`. */
+/** Updates `pushState`. */
 export async function updatePushState() {
-  if (!isSupported()) pushState.value = "impossible";
-  else if (Notification.permission === "denied") pushState.value = "blocked";
+  if (!isSecureContext) pushState.value = "insecure";
+  else if (!isSupported()) pushState.value = "impossible";
+  else if (desktopNotifications?.permission === "denied") pushState.value = "blocked";
   else pushState.value = (await subscription()) ? "on" : "off";
 }
 
 /** Turns push notifications on for this browser, if the user allows them. Call it after a click. */
 export async function enablePush() {
-  if (!(await askPermission())) return updatePushState();
-  const { publicKey } = await read("push.key", {});
-  const worker = await navigator.serviceWorker.ready;
-  if (!publicKey) return;
-  await register(await worker.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: publicKey }));
-  pushState.value = "on";
+  if (await askPermission()) await subscribe();
+  await updatePushState();
 }
 
-/** Informs the server where to send push notifications. */
-async function register(to: PushSubscription) {
-  const { endpoint = "", keys = {} } = to.toJSON();
-  const { p256dh = "", auth = "" } = keys;
+/**
+ * Keeps push notifications working if they are on. Since the last visit, the server may have got another key, the
+ * browser may have replaced or dropped its subscription, or another user may have logged in.
+ */
+export async function renewPush() {
+  if (!isSupported() || desktopNotifications?.permission !== "granted") return;
+  if (!recall(wantedKey) && !(await subscription())) return;
+  remember(wantedKey, "yes"); // so that the next visit tries again if this one fails halfway
+  await subscribe().finally(updatePushState);
+}
+
+/** Makes sure that the browser has a subscription for the server's current key, and that the server knows it. */
+async function subscribe() {
+  const { publicKey } = await read("push.key", {});
+  const manager = (await serviceWorker?.ready)?.pushManager;
+  if (!publicKey || !manager) return;
+  let current = await manager.getSubscription();
+  if (current && !isUsable(current, publicKey)) {
+    await unsubscribe(current);
+    current = null;
+  }
+  current ??= await manager.subscribe({ userVisibleOnly: true, applicationServerKey: publicKey });
+  const { endpoint = "", keys: { p256dh = "", auth = "" } = {} } = current.toJSON();
   await command("push.subscribe", { endpoint, keys: { p256dh, auth }, userAgent: navigator.userAgent.slice(0, 200) });
+  remember(wantedKey, "yes");
+}
+
+/** Whether a subscription has not expired, and belongs to a public key, which is in base64url. */
+function isUsable({ options, expirationTime }: PushSubscription, publicKey: string): boolean {
+  if (expirationTime && expirationTime <= Date.now()) return false;
+  const ownKey = String.fromCharCode(...new Uint8Array(options.applicationServerKey ?? []));
+  return ownKey === atob(publicKey.replaceAll("-", "+").replaceAll("_", "/"));
+}
+
+async function unsubscribe(from: PushSubscription) {
+  await command("push.unsubscribe", { endpoint: from.endpoint });
+  await from.unsubscribe();
 }
 
 /** Turns push notifications off for this browser. */
 export async function disablePush() {
-  const to = await subscription();
-  if (to) {
-    await command("push.unsubscribe", { endpoint: to.endpoint });
-    await to.unsubscribe();
-  }
+  const current = await subscription();
+  if (current) await unsubscribe(current);
+  remember(wantedKey, undefined);
   pushState.value = "off";
-}
-
-/** Registers this browser for the user who is logged in now. Before, it may have belonged to another user. */
-export async function registerAgain() {
-  if (!isSupported() || Notification.permission !== "granted") return;
-  const to = await subscription();
-  if (to) await register(to);
 }
 
 /** Ends push notifications after the user has logged out. The server notices it when the next one fails. */
 export async function unregister() {
-  if (isSupported()) await (await subscription())?.unsubscribe();
+  remember(wantedKey, undefined);
+  await (await subscription())?.unsubscribe();
 }

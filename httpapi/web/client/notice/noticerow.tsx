@@ -6,8 +6,9 @@ import { toastFailure } from "../parts/toast";
 import { channelOf } from "../state/channel";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import { excerpt } from "../text/excerpt";
+import { plainLine } from "../text/excerpt";
 import { clock, moment } from "../text/format";
+import { sourceOf, splitAtMentions } from "../view/markdowninline";
 import { Mention } from "../view/mention";
 import type { ShownNotification, Span } from "../wire/types";
 import * as css from "./inbox.module.css";
@@ -50,9 +51,7 @@ export function NoticeRow({ notice }: { notice: ShownNotification }) {
         </span>
         {notice.message && (
           <span class={css.quote}>
-            {notice.message.spans.map((span) => (
-              <MessagePart key={span.id} span={span} />
-            ))}
+            <Excerpt spans={notice.message.spans} />
           </span>
         )}
       </a>
@@ -68,7 +67,8 @@ export function NoticeRow({ notice }: { notice: ShownNotification }) {
   );
 }
 
-/** A part of the message: a mention, or plain text without Markdown. */
-const MessagePart = ({ span }: { span: Span }) => (
-  <>{span.type === "PLAINTEXT" ? excerpt([span]) : <Mention span={span} />} </>
-);
+/** The message in one line, with its mentions but without Markdown and spoilers. */
+const Excerpt = ({ spans }: { spans: Span[] }) =>
+  splitAtMentions(plainLine(sourceOf(spans)), spans).map((part, i) =>
+    typeof part === "string" ? part : <Mention key={i} span={part} />,
+  );

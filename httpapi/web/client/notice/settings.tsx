@@ -6,6 +6,7 @@ import { Select } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toast, toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
+import { desktopNotifications } from "../state/secure";
 import { text } from "../text";
 import { command } from "../wire/socket";
 import type { UpdateNotificationSettings } from "../wire/types";
@@ -48,9 +49,9 @@ export function NotificationSettings() {
         <PushSwitch />
         <SwitchRow
           label={notice.desktop}
-          hint={notice.desktopHint}
+          hint={isSecureContext ? notice.desktopHint : notice.deviceHint.insecure}
           checked={settings.desktopEnabled && notificationsAllowed.value}
-          disabled={pushState.value === "blocked" || !("Notification" in window)}
+          disabled={pushState.value === "blocked" || !desktopNotifications}
           onChange={async (on) => change({ desktopEnabled: on && (await askPermission()) })}
         />
         <SwitchRow label={notice.sound} checked={settings.playSound} onChange={(playSound) => change({ playSound })} />

@@ -2,6 +2,7 @@ import { Check, Copy } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { text } from "../text";
 import { Button } from "./button";
+import { copyText } from "./clipboard";
 import * as css from "./copyfield.module.css";
 import { TextField } from "./field";
 
@@ -15,13 +16,7 @@ interface Props {
 export function CopyField({ label, hint, value }: Props) {
   const [copied, setCopied] = useState(false);
   useEffect(() => setCopied(false), [value]);
-  const copy = async (event: MouseEvent) => {
-    (event.currentTarget as Element).parentElement?.querySelector("input")?.select();
-    // Browsers have this API only on pages from https.
-    if (navigator.clipboard) await navigator.clipboard.writeText(value);
-    else document.execCommand("copy");
-    setCopied(true);
-  };
+  const copy = async () => setCopied(await copyText(value));
   return (
     <div class={css.copy}>
       <TextField name="copy" label={label} hint={hint} value={value} readOnly />

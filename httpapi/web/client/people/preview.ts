@@ -2,24 +2,15 @@ import { isBlocked } from "../state/block";
 import { me } from "../state/me";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import type { DirectGroup, Span } from "../wire/types";
-
-/** The text of a message in one line, without Markdown and without hidden text. */
-export const textWithoutMarkdown = (spans: readonly Pick<Span, "text">[]): string =>
-  spans
-    .map((span) => span.text ?? "")
-    .join("")
-    .replace(/\|\|.+?\|\|/gs, "…")
-    .replace(/\*\*|__|~~|`+|^#+ |^> /gm, "")
-    .replace(/\s+/g, " ")
-    .trim();
+import { excerpt } from "../text/excerpt";
+import type { DirectGroup } from "../wire/types";
 
 /** The last message of a direct message group, with its author if there are several people. */
 export function preview({ lastMessage, isGroup }: DirectGroup): string {
   if (!lastMessage) return text.people.noMessages;
   const { authorId, spans } = lastMessage;
   if (authorId && isBlocked(authorId)) return text.people.blocked;
-  const message = textWithoutMarkdown(spans) || text.people.file;
+  const message = excerpt(spans) || text.people.file;
   if (authorId === me.value?.id) return text.people.you(message);
   return isGroup && authorId ? text.people.from(nameOf(userOf(authorId)), message) : message;
 }

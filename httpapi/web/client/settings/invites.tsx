@@ -1,10 +1,10 @@
 import { Copy, Trash2 } from "lucide";
 import { IconButton } from "../parts/button";
+import { copyAndConfirm } from "../parts/clipboard";
 import { Row, Rows } from "../parts/rows";
-import { toast, toastFailure } from "../parts/toast";
+import { toastFailure } from "../parts/toast";
 import { communityOf } from "../state/community";
 import { may } from "../state/permission";
-import { text } from "../text";
 import { explain } from "../text/failure";
 import { list, moment } from "../text/format";
 import { texts } from "../text/settings";
@@ -44,15 +44,10 @@ function InviteRow({ invite, onDeleted }: { invite: Invite; onDeleted: () => voi
     texts.instance.used(uses, maxUses),
     isInvalid ? texts.instance.over : validUntil && texts.instance.until(moment(validUntil)),
   ];
-  const copy = () =>
-    navigator.clipboard
-      .writeText(`${location.origin}/join/${code}`)
-      .then(() => toast(text.common.copied), toastFailure);
+  const copy = () => copyAndConfirm(`${location.origin}/join/${code}`);
   return (
     <Row title={list(communityNames as string[]) || texts.instance.title} hint={details.filter(Boolean).join(" · ")}>
-      {!isInvalid && navigator.clipboard && (
-        <IconButton icon={Copy} label={texts.instance.copyInvite(code)} onClick={copy} />
-      )}
+      {!isInvalid && <IconButton icon={Copy} label={texts.instance.copyInvite(code)} onClick={copy} />}
       {may("DELETE_INSTANCE_INVITE") && (
         <IconButton
           icon={Trash2}

@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import type { LocalVideoTrack, RemoteVideoTrack } from "livekit-client";
 import type { Conversation } from "./conversation";
+import { mediaDevices } from "./secure";
 
 /** The call that the user is in. "lost": the connection broke, and the client connects again. */
 export interface Call {
@@ -59,7 +60,7 @@ export function toggleDeafened() {
 }
 
 /** Whether this device can share its screen; phones can't. */
-export const canShareScreen = !!navigator.mediaDevices && "getDisplayMedia" in navigator.mediaDevices;
+export const canShareScreen = !!mediaDevices && "getDisplayMedia" in mediaDevices;
 
 /** The user's own entry in `callers`, while he is in a call. */
 export const ownCaller = () => callers.value.at(-1);

@@ -4,6 +4,7 @@ import type { NewNotification } from "../wire/types";
 import type { Conversation } from "./conversation";
 import { me, phase } from "./me";
 import { go, route } from "./route";
+import { desktopNotifications, serviceWorker } from "./secure";
 
 /** How many notifications the user has not read. */
 export const unreadNotifications = signal(0);
@@ -48,19 +49,18 @@ on("readReceiptUpdated", (receipt) => {
 });
 onResync(() => {
   recountNotifications(0);
-  // Another user may have been logged in when this browser was registered for push notifications.
-  if (window.Notification?.permission === "granted")
-    void import("../notice/device").then((module) => module.registerAgain());
+  if (desktopNotifications?.permission === "granted")
+    void import("../notice/device").then((module) => module.renewPush()).catch(() => undefined); // the next connection tries again
 });
 
 // While nobody is logged in, the browser must not show push notifications.
 phase.subscribe((state) => {
-  if (state === "out" && window.Notification?.permission === "granted")
+  if (state === "out" && desktopNotifications?.permission === "granted")
     void import("../notice/device").then((module) => module.unregister());
 });
 
 // The service worker receives clicks on notifications. It informs the page which path to open.
-navigator.serviceWorker?.addEventListener("message", ({ data }) => {
+serviceWorker?.addEventListener("message", ({ data }) => {
   const { open } = data as { open?: string };
   if (open) go(open);
 });

@@ -7,6 +7,7 @@ import { returnDraft } from "./draft";
 import { me } from "./me";
 import { canSend, onFinishedElsewhere } from "./storageowner";
 import { forgetFile, moveFiles, removeFile, retryFiles, uploads } from "./upload";
+import { newUuid } from "./uuid";
 
 /**
  * A message that the user has sent and the server has not confirmed. "waiting": it needs a connection, or its files are
@@ -44,7 +45,7 @@ outbox.subscribe((messages) => localStorage.setItem(storageKey, JSON.stringify(m
 
 /** Sends a message with the files of its draft, as soon as there is a connection. */
 export function sendMessage(where: Conversation, spans: SpanInput[], parent?: string) {
-  const nonce = crypto.randomUUID();
+  const nonce = newUuid();
   moveFiles(parent ?? where.id, nonce);
   outbox.value = [...outbox.value, { nonce, where, parent, spans, at: new Date().toISOString(), state: "waiting" }];
   void sendNext(where);

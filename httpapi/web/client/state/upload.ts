@@ -5,6 +5,7 @@ import { upload } from "../wire/upload";
 import { deleteStoredFile, storedFile, storeFile } from "./filestore";
 import { instance } from "./me";
 import { canSend, onFinishedElsewhere } from "./storageowner";
+import { newUuid } from "./uuid";
 
 /**
  * A file that the user sends. "next": it waits until others are uploaded; "waiting": the upload has failed and is
@@ -72,7 +73,7 @@ export function previewUrl(id: string): string | undefined {
 export function addFiles(place: string, chosen: File[]): number {
   const freePlaces = maxFiles - uploads.peek().filter((entry) => entry.place === place).length;
   const added = chosen.slice(0, Math.max(0, freePlaces)).map((file): Upload => {
-    const id = crypto.randomUUID();
+    const id = newUuid();
     files.set(id, file);
     const { name, type, size } = file;
     const limit = limitOf(type);

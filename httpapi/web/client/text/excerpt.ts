@@ -1,13 +1,14 @@
 import { nameOf, userOf } from "../state/user";
 import type { Span, SpanInput } from "../wire/types";
+import { hideSpoilers } from "./spoiler";
 
 /** The text of a message in one line, without Markdown. Spoilers are replaced by dots. */
-export const excerpt = (spans: readonly (Span | SpanInput)[]) =>
-  spans
-    .map(wordsOf)
-    .join("")
-    .replace(/\|\|[\s\S]+?\|\|/g, "•••")
-    .replace(/\*\*|~~|__|```\w*|`|^\s*>\s?/gm, "")
+export const excerpt = (spans: readonly (Span | SpanInput)[]) => plainLine(spans.map(wordsOf).join(""));
+
+/** The same for Markdown source. It must be the whole message, because a spoiler may cover several spans. */
+export const plainLine = (source: string) =>
+  hideSpoilers(source)
+    .replace(/\*\*|~~|__|```\w*|`|^\s*>\s?|^#{1,3} /gm, "")
     .replace(/\s+/g, " ")
     .trim();
 

@@ -4,6 +4,7 @@ import { me } from "../state/me";
 import { nameOf, userOf } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
+import { excerpt } from "../text/excerpt";
 import type { Message } from "../wire/types";
 
 /** At most one announcement in this time, in ms. */
@@ -39,5 +40,5 @@ export function Announcer({ messages }: { messages: MessageWindow }) {
 function Announcement({ last, count }: { last: Message; count: number }) {
   const author = nameOf(userOf(last.authorId ?? ""));
   if (count > 1) return text.chat.newBelow(count);
-  return text.chat.arrived(author, last.spans.map((span) => span.text ?? "").join(""));
+  return text.chat.arrived(author, excerpt(last.spans));
 }

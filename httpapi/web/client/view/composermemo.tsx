@@ -2,6 +2,7 @@ import { Check, Mic, X } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { toast } from "../parts/toast";
+import { mediaDevices } from "../state/secure";
 import { text } from "../text";
 import { formatSeconds } from "./attachmentssound";
 import * as css from "./composermemo.module.css";
@@ -27,9 +28,10 @@ export function MemoButton({ onMemo }: { onMemo: (file: File) => void }) {
   useEffect(() => () => finish(), []);
 
   const record = async () => {
+    if (!mediaDevices) return toast(text.message.memoNeedsHttps, "error");
     const [type, extension] = Object.entries(types).find(([name]) => MediaRecorder.isTypeSupported(name)) ?? [];
     if (!type || !extension) return toast(text.message.noMicrophone, "error");
-    const stream = await navigator.mediaDevices.getUserMedia({ audio: true }).catch(() => undefined);
+    const stream = await mediaDevices.getUserMedia({ audio: true }).catch(() => undefined);
     if (!stream) return toast(text.message.noMicrophone, "error");
     const chunks: Blob[] = [];
     const newRecorder = new MediaRecorder(stream, { mimeType: type, audioBitsPerSecond: 32_000 });
@@ -49,7 +51,7 @@ export function MemoButton({ onMemo }: { onMemo: (file: File) => void }) {
     setStartedAt(undefined);
   };
 
-  if (!navigator.mediaDevices || !("MediaRecorder" in window)) return null; // browsers offer recording only to pages from https
+  if (!("MediaRecorder" in window)) return null;
   if (!startedAt) return <IconButton icon={Mic} label={text.message.memo} onClick={record} />;
   return (
     <span class={css.recording}>

@@ -3,7 +3,7 @@
  * opens. Safari lays it over the page, so the client has to make the page smaller.
  */
 export function makeRoomForKeyboard() {
-  const view = window.visualViewport;
+  const view = visualViewport;
   if (!view) return;
   const resizePage = () => {
     const coveredHeight = innerHeight - view.height * view.scale;

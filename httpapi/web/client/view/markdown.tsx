@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { text } from "../text";
 import * as css from "./markdown.module.css";
 import { blocks } from "./markdownblocks";
-import { mentionSign, type Spans } from "./markdowninline";
+import { type Spans, sourceOf } from "./markdowninline";
 
 // Markdown is turned into elements, never into HTML source. So messages can't contain HTML of their own.
 
@@ -24,17 +24,24 @@ interface ParagraphProps {
   children?: ComponentChildren;
 }
 
+/** The part of a long message that is shown at first. */
+export function beginningOf(source: string): string {
+  const beginning = source.slice(0, longest).split("\n", mostLines).join("\n");
+  // A spoiler that lost its closing bars would be shown as text.
+  const bars = beginning.split("||").length - 1;
+  const endsInSpoiler = bars % 2 === 1 && source.includes("||", beginning.length - 1);
+  return endsInSpoiler ? beginning.slice(0, beginning.lastIndexOf("||")) : beginning;
+}
+
 /** The text of a message with its mentions. */
 export function Markdown({ spans }: { spans: Spans }) {
   const [open, setOpen] = useState(false);
-  const source = spans
-    .map((span, i) => (span.type === "PLAINTEXT" ? (span.text ?? "").replace(/[\uE000\uE001]/g, "") : mentionSign(i)))
-    .join("");
+  const source = sourceOf(spans);
   if (!source.trim()) return null;
   if (source.length < maxLargeEmoji && onlyEmoji.test(source)) return <p class={css.emoji}>{source}</p>;
   if (source.length < longest && !marks.test(source)) return <p class={css.text}>{source}</p>;
 
-  const beginning = source.slice(0, longest).split("\n", mostLines).join("\n");
+  const beginning = beginningOf(source);
   // A few lines more are not worth a button.
   const long = source.length > 1.3 * beginning.length;
   const shown = blocks((long && !open ? beginning : source).split("\n"), spans);

@@ -2,6 +2,7 @@ import { Check, Copy } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
+import { copyText } from "../parts/clipboard";
 import { text } from "../text";
 import * as css from "./markdown.module.css";
 
@@ -16,8 +17,7 @@ export function CodeBlock({ code, language }: { code: string; language?: string 
           icon={copied ? Check : Copy}
           label={copied ? text.common.copied : text.common.copy}
           onClick={async () => {
-            await copyText(code);
-            setCopied(true);
+            setCopied(await copyText(code));
             setTimeout(() => setCopied(false), 2000);
           }}
         />
@@ -27,19 +27,6 @@ export function CodeBlock({ code, language }: { code: string; language?: string 
       </pre>
     </figure>
   );
-}
-
-/**
- * Copies text. Browsers have the clipboard API only on pages from https, so on others this selects the text and copies
- * it.
- */
-async function copyText(code: string) {
-  if (navigator.clipboard) return navigator.clipboard.writeText(code);
-  const area = document.body.appendChild(document.createElement("textarea"));
-  area.value = code;
-  area.select();
-  document.execCommand("copy");
-  area.remove();
 }
 
 /** The keywords of common languages. */

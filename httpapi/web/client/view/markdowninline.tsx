@@ -8,7 +8,17 @@ import { Mention } from "./mention";
 export type Spans = readonly (Span | SpanInput)[];
 
 /** The placeholder of a mention in the source text: its index between two characters that nobody types. */
-export const mentionSign = (i: number) => `\uE000${i}\uE001`;
+const mentionSign = (i: number) => `\uE000${i}\uE001`;
+
+/** The Markdown source of a message, with placeholders for its mentions. */
+export const sourceOf = (spans: Spans) =>
+  spans
+    .map((span, i) => (span.type === "PLAINTEXT" ? (span.text ?? "").replace(/[\uE000\uE001]/g, "") : mentionSign(i)))
+    .join("");
+
+/** Splits source text into pieces of text and the spans of its mentions. */
+export const splitAtMentions = (source: string, spans: Spans) =>
+  source.split(/\uE000(\d+)\uE001/).map((part, i) => (i % 2 === 0 ? part : (spans[Number(part)] ?? "")));
 
 /** Replaces the placeholders of mentions by their text. */
 export const withoutMentions = (source: string, spans: Spans) =>

@@ -1,6 +1,7 @@
 import { Copy, type IconNode, Link, MailOpen, MessagesSquare, Pencil, Pin, PinOff, SmilePlus, Trash2 } from "lucide";
 import { pickEmoji } from "../emoji/pick";
-import { toast, toastFailure } from "../parts/toast";
+import { copyAndConfirm } from "../parts/clipboard";
+import { toastFailure } from "../parts/toast";
 import { conversationOf } from "../state/conversation";
 import { startEdit } from "../state/editing";
 import { me } from "../state/me";
@@ -52,8 +53,8 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
         },
       },
     own && { icon: Pencil, label: text.chat.edit, run: () => startEdit(message.id) },
-    { icon: Copy, label: text.chat.copyText, key: "C", run: () => copyToClipboard(plainText(message)) },
-    { icon: Link, label: text.chat.copyLink, key: "L", run: () => copyToClipboard(linkTo(message, communityId)) },
+    { icon: Copy, label: text.chat.copyText, key: "C", run: () => copyAndConfirm(plainText(message)) },
+    { icon: Link, label: text.chat.copyLink, key: "L", run: () => copyAndConfirm(linkTo(message, communityId)) },
     message.parentMessageId === null &&
       communityId !== undefined &&
       may(message.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE", communityId) && {
@@ -94,9 +95,3 @@ function linkTo(message: Message, communityId?: string): string {
   const { id } = conversationOf(message);
   return location.origin + (communityId ? pathOf.channel(communityId, id, message.id) : pathOf.group(id, message.id));
 }
-
-const copyToClipboard = (value: string) =>
-  navigator.clipboard.writeText(value).then(
-    () => toast(text.common.copied),
-    () => toast(text.chat.notCopied, "error"), // browsers allow it only on pages from https
-  );

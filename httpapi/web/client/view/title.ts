@@ -4,6 +4,7 @@ import { nameOfGroup } from "../state/group";
 import { instance } from "../state/me";
 import { unreadNotifications } from "../state/notification";
 import { route } from "../state/route";
+import { setAppBadge } from "../state/secure";
 import { text } from "../text";
 
 /**
@@ -16,10 +17,7 @@ export function useTitle() {
   useEffect(() => {
     if (title) document.title = unread > 0 ? `(${unread}) ${title}` : title;
   }, [title, unread]);
-  useEffect(() => {
-    // Not all browsers have this function, and it fails if the client is not installed.
-    navigator.setAppBadge?.(unread).catch(() => undefined);
-  }, [unread]);
+  useEffect(() => setAppBadge(unread), [unread]);
 }
 
 function placeName(): string | undefined {

@@ -34,6 +34,8 @@ export const call: Texts["call"] = {
   leave: "Verlassen",
   elsewhere: "Du bist diesem Anruf in einem anderen Fenster beigetreten, darum endete er hier.",
   removed: "Du bist nicht mehr im Anruf.",
+  needsHttps:
+    "Anrufe brauchen HTTPS. Öffne diesen Server über eine https://-Adresse oder bitte den Admin, eine einzurichten.",
   noMicrophone: "Es wurde kein Mikrofon gefunden. Du kannst zuhören, und andere sehen, dass du stumm bist.",
   noCamera: "Die Kamera startet nicht. Vielleicht benutzt sie ein anderes Programm.",
   notAllowed: "Der Browser gibt das Gerät nicht frei. Erlaube es neben der Adresse und versuch es noch einmal.",

@@ -68,6 +68,8 @@ export const message: Texts["message"] = {
   recording: "Aufnahme läuft",
   finishMemo: "Aufnahme beenden",
   discardMemo: "Aufnahme verwerfen",
+  memoNeedsHttps:
+    "Sprachnachrichten brauchen HTTPS. Öffne diesen Server über eine https://-Adresse oder bitte den Admin, eine einzurichten.",
   noMicrophone: "Der Browser gibt kein Mikrofon frei.",
 };
 

@@ -38,8 +38,8 @@ export const notice: Texts["notice"] = {
     off: "Dein Browser fragt dich vorher um Erlaubnis.",
     blocked:
       "Dein Browser verbietet es. Erlaube Benachrichtigungen für diese Seite in seinen Einstellungen und komm dann zurück.",
-    impossible:
-      "Dieser Browser kann es nicht, oder die Seite wurde nicht über https geöffnet. Auf dem iPhone: Leg Rookery zuerst auf den Home-Bildschirm.",
+    insecure: "Braucht HTTPS. Öffne diesen Server über eine https://-Adresse oder bitte den Admin, eine einzurichten.",
+    impossible: "Dieser Browser kann es nicht. Auf dem iPhone: Leg Rookery zuerst auf den Home-Bildschirm.",
     unknown: "",
   },
   test: "Test senden",

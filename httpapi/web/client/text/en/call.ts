@@ -33,6 +33,7 @@ export const call = {
   leave: "Leave",
   elsewhere: "You joined this call in another window, so it ended here.",
   removed: "You are no longer in the call.",
+  needsHttps: "Calls need HTTPS. Open this server at an https:// address, or ask its admin to set one up.",
   noMicrophone: "No microphone was found. You can listen, and others see that you are muted.",
   noCamera: "The camera did not start. Another program may use it.",
   notAllowed: "The browser does not let this page use the device. Allow it beside the address, then try again.",

@@ -40,7 +40,7 @@ export const chat = {
   edit: "Edit",
   copyText: "Copy text",
   copyLink: "Copy link",
-  notCopied: "The browser does not allow to copy here.",
+  notCopied: "Couldn't copy. Select the text and copy it yourself.",
   markUnread: "Mark as unread from here",
   deleteMessage: "Delete",
   deleteKey: "Del",

@@ -36,8 +36,8 @@ export const notice = {
     on: "This browser notifies you. It stops while you are looking at Rookery anywhere.",
     off: "Your browser asks for your consent first.",
     blocked: "Your browser forbids it. Allow notifications for this page in the browser's settings, then come back.",
-    impossible:
-      "This browser can't do it, or this page was not opened over https. On an iPhone, add Rookery to the home screen first.",
+    insecure: "Needs HTTPS. Open this server at an https:// address, or ask its admin to set one up.",
+    impossible: "This browser doesn't support push notifications. On iPhone, add Rookery to your Home Screen first.",
     unknown: "",
   },
   test: "Send a test",

@@ -1,0 +1,76 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { pushManager, workerHandlers } from "./pushbrowser";
+import { FakeSocket } from "./server";
+import "../worker";
+import { disablePush, enablePush, renewPush } from "../notice/device";
+import { setAccessToken } from "../wire/access";
+import { connect, disconnect } from "../wire/socket";
+
+/** The server's key, and the endpoints that it sends to. */
+const server = { publicKey: "-_8A", endpoints: new Set<string>() };
+
+function answer(operation: string, { endpoint = "" }: { endpoint?: string } = {}) {
+  if (operation.endsWith("unsubscribe")) server.endpoints.delete(endpoint);
+  else if (operation.endsWith("subscribe")) server.endpoints.add(endpoint);
+  return { publicKey: server.publicKey, accessToken: "t" };
+}
+
+Object.assign(globalThis, {
+  fetch: async (path: string, { body = "{}" }) => Response.json(answer(path, JSON.parse(body))),
+});
+setAccessToken("t");
+connect();
+const socket = FakeSocket.last;
+await socket.open();
+socket.receive({ ev: "ready", d: { session: "s" } });
+socket.send = (frame) => {
+  const { id, op, d } = JSON.parse(frame);
+  queueMicrotask(() => socket.receive({ id, ok: answer(op, d) }));
+};
+
+/** Returns the browser's endpoint, which must be for the server's key and known to the server. */
+function workingEndpoint() {
+  const { key, endpoint = "" } = pushManager.current ?? {};
+  assert.equal(key, server.publicKey);
+  assert.ok(server.endpoints.has(endpoint));
+  return endpoint;
+}
+
+test("a subscription that works is kept", async () => {
+  await enablePush();
+  const endpoint = workingEndpoint();
+  await renewPush();
+  assert.equal(workingEndpoint(), endpoint);
+});
+
+test("a subscription is replaced when the server has another key", async () => {
+  server.publicKey = "AAEC";
+  await renewPush();
+  assert.deepEqual([...server.endpoints], [workingEndpoint()]);
+});
+
+test("a subscription that has expired or is gone is replaced", async () => {
+  const expired = workingEndpoint();
+  Object.assign(pushManager.current ?? {}, { expirationTime: 1 });
+  await renewPush();
+  assert.ok(workingEndpoint() !== expired);
+  pushManager.current = null;
+  await renewPush();
+  workingEndpoint();
+});
+
+test("the worker subscribes again when the browser ends a subscription", async () => {
+  const oldSubscription = pushManager.current;
+  pushManager.current = null;
+  await new Promise((waitUntil) => workerHandlers.get("pushsubscriptionchange")?.({ oldSubscription, waitUntil }));
+  workingEndpoint();
+  assert.ok(!server.endpoints.has(oldSubscription?.endpoint ?? ""));
+});
+
+test("push notifications that were turned off stay off", async () => {
+  await disablePush();
+  await renewPush();
+  assert.equal(pushManager.current, null);
+  disconnect();
+});

@@ -1,0 +1,44 @@
+// Replaces the parts of a browser that manage push subscriptions. Real ones need the push service of their vendor.
+
+import "./browser";
+
+let count = 0;
+
+export const pushManager = {
+  current: null as ReturnType<typeof newSubscription> | null,
+  getSubscription: async () => pushManager.current,
+  async subscribe({ applicationServerKey }: { applicationServerKey: string }) {
+    if (pushManager.current && pushManager.current.key !== applicationServerKey) throw new Error("InvalidStateError");
+    pushManager.current ??= newSubscription(applicationServerKey);
+    return pushManager.current;
+  },
+};
+
+function newSubscription(key: string) {
+  const endpoint = `https://push.test/${++count}`;
+  const bytes = Uint8Array.from(atob(key.replaceAll("-", "+").replaceAll("_", "/")), (c) => c.charCodeAt(0));
+  return {
+    key,
+    endpoint,
+    expirationTime: null as number | null,
+    options: { applicationServerKey: bytes.buffer },
+    toJSON: () => ({ endpoint, keys: { p256dh: "p", auth: "a" } }),
+    async unsubscribe() {
+      pushManager.current = null;
+    },
+  };
+}
+
+/** The event handlers of the service worker. */
+export const workerHandlers = new Map<string, (event: object) => void>();
+
+const registration = { pushManager };
+const serviceWorker = { ready: Promise.resolve(registration), getRegistration: async () => registration };
+const navigator = { userAgent: "test", serviceWorker };
+Object.defineProperty(globalThis, "navigator", { value: navigator });
+Object.assign(globalThis, {
+  isSecureContext: true,
+  PushManager: class {},
+  Notification: { permission: "granted", requestPermission: async () => "granted" },
+  self: { registration, navigator, addEventListener: workerHandlers.set.bind(workerHandlers) },
+});

@@ -1,1 +1,0 @@
-import{Gi as a,Hi as t}from"/assets/chunk-LIATSGTZ.js";var{managing:m}=await(t==="de"?import("/assets/managing-PYSIMIGG.js"):import("/assets/managing-QOOCEJMT.js")),o={...a.manage,...m};export{o as a};

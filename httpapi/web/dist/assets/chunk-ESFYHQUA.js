@@ -1,1 +1,0 @@
-import{ic as e,jc as a}from"/assets/chunk-LIATSGTZ.js";var S=r=>r.map(o).join("").replace(/\|\|[\s\S]+?\|\|/g,"\u2022\u2022\u2022").replace(/\*\*|~~|__|```\w*|`|^\s*>\s?/gm,"").replace(/\s+/g," ").trim();function o({type:r,text:n,userId:p,specialKind:t}){return r==="USER_MENTION"&&p?`@${a(e(p))||(n??"").replace(/^@/,"")}`:r==="SPECIAL_MENTION"?`@${t??""}`:n??""}export{S as a};

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-LZUSFWGA.js";import{b as t}from"/assets/chunk-BRPJB3W7.js";import{b as n}from"/assets/chunk-GYIGMDB3.js";import{Lb as e}from"/assets/chunk-LIATSGTZ.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h}from"/assets/chunk-NTKN4DO2.js";import{Fi as i}from"/assets/chunk-LIATSGTZ.js";import"/assets/chunk-JNWLDPM6.js";export{c as askPermission,f as disablePush,e as enablePush,b as notificationsAllowed,a as pushState,g as registerAgain,i as shell,h as unregister,d as updatePushState};

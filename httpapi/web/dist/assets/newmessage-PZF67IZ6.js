@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-Y5O67S7U.js";import"/assets/chunk-RSJFNAIX.js";import{Fi as c}from"/assets/chunk-LIATSGTZ.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

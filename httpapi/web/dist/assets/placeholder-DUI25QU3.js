@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-H6DVFWCA.js";import"/assets/chunk-3OHBX64W.js";import"/assets/chunk-LZUSFWGA.js";import{Fi as b}from"/assets/chunk-LIATSGTZ.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

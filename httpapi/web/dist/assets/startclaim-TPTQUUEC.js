@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-T3URIXEI.js";import"/assets/chunk-R446V2GT.js";import"/assets/chunk-AGX6TJNM.js";import"/assets/chunk-RIEXDU72.js";import"/assets/chunk-LKY3NMDT.js";import"/assets/chunk-LZUSFWGA.js";import{Fi as c}from"/assets/chunk-LIATSGTZ.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

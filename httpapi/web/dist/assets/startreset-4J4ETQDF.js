@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-D5GWWECL.js";import"/assets/chunk-AGX6TJNM.js";import"/assets/chunk-RIEXDU72.js";import"/assets/chunk-LKY3NMDT.js";import"/assets/chunk-LZUSFWGA.js";import{Fi as b}from"/assets/chunk-LIATSGTZ.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
