@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // joinedRead lets concurrent reads share one statement: all calls of get that arrive while a statement runs join the
@@ -95,15 +97,21 @@ func (j *joinedRead[K, V]) answer(calls []*joinedCall[K, V]) {
 		keySet[c.key] = true
 	}
 	keys := slices.Collect(maps.Keys(keySet))
-	values, err := j.read(ctx, keys)
-	if IsUnreachable(err) && ctx.Err() == nil { // probably a connection that broke while it was idle
-		values, err = j.read(ctx, keys)
-	}
+	values, err := j.readWithRetry(ctx, keys)
 	for _, c := range calls {
 		c.err = err
 		c.value, c.found = values[c.key]
 		close(c.done)
 	}
+}
+
+func (j *joinedRead[K, V]) readWithRetry(ctx context.Context, keys []K) (values map[K]V, err error) {
+	defer panics.Recover(&err)
+	values, err = j.read(ctx, keys)
+	if IsUnreachable(err) && ctx.Err() == nil { // probably a connection that broke while it was idle
+		return j.read(ctx, keys)
+	}
+	return values, err
 }
 
 // usersArg stands in SQL for $1, an array of user IDs. The subquery hides the length of the array from the planner, so

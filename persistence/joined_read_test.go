@@ -123,3 +123,16 @@ func TestJoinedReadRepeats(t *testing.T) {
 		}
 	}
 }
+
+func TestJoinedReadContinuesAfterPanic(t *testing.T) {
+	t.Parallel()
+	j := joinedRead[int, int]{read: func(_ context.Context, keys []int) (map[int]int, error) {
+		return map[int]int{keys[0]: 6 / keys[0]}, nil
+	}}
+	if _, _, err := j.get(t.Context(), 0); err == nil {
+		t.Error("a read that panics has no error")
+	}
+	if value, _, err := j.get(t.Context(), 2); value != 3 || err != nil {
+		t.Errorf("the next read: %d, %v", value, err)
+	}
+}

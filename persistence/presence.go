@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // maxAcquaintances limits the friends in selectPresenceAudience, and the users that selectAcquaintances returns.
@@ -126,6 +127,7 @@ func (db *DB) RecordSeen(id protocol.UserID, at protocol.Instant) {
 
 // FlushSeen stores the times that RecordSeen has recorded.
 func (db *DB) FlushSeen() {
+	defer panics.Log(db.log, "store when users were last online")
 	s := &db.seen
 	s.flush.Lock()
 	defer s.flush.Unlock()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -81,7 +82,8 @@ func (a *accounts) get(ctx context.Context, user protocol.UserID) (*persistence.
 // startLoad loads an account on another goroutine and caches it. Calls with the same revision share one load.
 func (a *accounts) startLoad(user protocol.UserID, revision uint32) <-chan singleflight.Result {
 	key := string(binary.BigEndian.AppendUint32(user[:], revision))
-	return a.loads.DoChan(key, func() (any, error) {
+	return a.loads.DoChan(key, func() (_ any, err error) {
+		defer panics.Recover(&err)
 		expires := a.now().Add(accountLifetime) // counted from before the load, because the account may change during it
 		loaded, err := a.load(user)
 		wasInvalidated := a.revisionCounter(user).Load() != revision

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // ActorName names the actor that receives invalidations. Do not change it: nodes of the previous release use it.
@@ -26,6 +27,7 @@ func InvalidateAccounts(ctx context.Context, node *cluster.Node, log *slog.Logge
 	var all sync.WaitGroup
 	for _, user := range users {
 		all.Go(func() {
+			defer panics.Log(log, "invalidate an account")
 			changed := &protocol.AccountChanged{User: user, From: node.ID()} // nodes of the previous release read From
 			for _, answer := range node.AskAllNodes(ctx, ActorName, changed) {
 				if answer.Err != nil {

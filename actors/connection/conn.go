@@ -3,8 +3,6 @@ package connection
 import (
 	"context"
 	"errors"
-	"fmt"
-	"runtime/debug"
 	"sync/atomic"
 	"time"
 
@@ -13,6 +11,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 type connState uint8
@@ -92,12 +91,17 @@ type task func(*conn)
 func (c *conn) post(f task) { c.server.root.Send(c.pid, f) }
 
 // runInBackground runs work on a goroutine, and then onDone on the actor. The actor does not stop in between.
+// If work panics, the connection is closed instead.
 func (c *conn) runInBackground(work, onDone func()) {
 	c.unfinishedTasks++
 	go func() {
-		work()
+		err := panics.Catch(work)
 		c.post(func(c *conn) {
 			c.unfinishedTasks--
+			if err != nil {
+				c.abortAfterPanic(err)
+				return
+			}
 			onDone()
 		})
 	}()
@@ -112,27 +116,28 @@ func (a *connActor) Receive(ctx actor.Context) {
 	if a.c == nil { // the actor system sends messages of its own before started
 		return
 	}
-	defer a.c.recoverPanic()
+	if err := panics.Catch(func() { a.c.receive(ctx) }); err != nil {
+		a.c.abortAfterPanic(err)
+	}
+}
+
+func (c *conn) receive(ctx actor.Context) {
 	switch m := ctx.Message().(type) {
 	case task:
-		m(a.c)
+		m(c)
 	case *protocol.CloseSockets:
-		a.c.onLoginRevoked(m.Reason, m.HasNewLogin)
+		c.onLoginRevoked(m.Reason, m.HasNewLogin)
 	case *protocol.MemberListChanged:
-		a.c.onCommunityChanged(m)
+		c.onCommunityChanged(m)
 	default: // a message of the actor system
 		return
 	}
-	a.c.closeIfDone(ctx)
+	c.closeIfDone(ctx)
 }
 
-// recoverPanic is deferred. It logs a panic and closes the connection.
-func (c *conn) recoverPanic() {
-	if r := recover(); r != nil {
-		c.server.cfg.Log.Error("connection panicked and was closed",
-			"panic", fmt.Sprint(r), "stack", string(debug.Stack()))
-		c.abort()
-	}
+func (c *conn) abortAfterPanic(err error) {
+	c.server.cfg.Log.Error("connection panicked and was closed", "error", err)
+	c.abort()
 }
 
 // closeIfDone closes a socket that waited for the last answer, and stops a finished actor.

@@ -3,11 +3,11 @@ package connection
 import (
 	"context"
 	"errors"
-	"fmt"
 	"strings"
 
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // loginAttempt is one attempt to log in. It runs on a goroutine of its own and is then passed to onLoginDone.
@@ -56,11 +56,7 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 
 // run logs in. If Limits.ParallelLogins logins are running already, it first waits for one of them to end.
 func (l *loginAttempt) run(ctx context.Context) (err error) {
-	defer func() {
-		if p := recover(); p != nil {
-			err = fmt.Errorf("login panicked: %v", p)
-		}
-	}()
+	defer panics.Recover(&err)
 	select {
 	case l.server.loginSlots <- struct{}{}:
 		defer func() { <-l.server.loginSlots }()

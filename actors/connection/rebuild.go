@@ -8,6 +8,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
@@ -92,7 +93,10 @@ func (l *loginAttempt) askOwners(
 		go func() {
 			slots <- struct{}{}
 			defer func() { <-slots }()
-			results <- ownerAnswer{topic.String(), l.askMissed(ctx, topic)}
+			missed := &protocol.Missed{}
+			defer func() { results <- ownerAnswer{topic.String(), missed} }()
+			defer panics.Log(l.server.cfg.Log, "ask for missed events")
+			missed = l.askMissed(ctx, topic)
 		}()
 	}
 	return results, asked, notAsked

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
@@ -73,8 +74,10 @@ func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 	answers := make(chan *protocol.SessionTaken, len(members))
 	for _, member := range members {
 		go func() {
-			taken, _ := cluster.ReplyAs[protocol.SessionTaken](node.AskNode(ctx, member.ID, sessionActorName, m))
-			answers <- taken // nil after an error: a node that fails has lost its sessions
+			var taken *protocol.SessionTaken // nil after an error: a node that fails has lost its sessions
+			defer func() { answers <- taken }()
+			defer panics.Log(l.server.cfg.Log, "take over a session")
+			taken, _ = cluster.ReplyAs[protocol.SessionTaken](node.AskNode(ctx, member.ID, sessionActorName, m))
 		}()
 	}
 	for range members {

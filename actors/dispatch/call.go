@@ -3,14 +3,13 @@ package dispatch
 import (
 	"context"
 	"errors"
-	"fmt"
-	"runtime/debug"
 	"time"
 
 	"github.com/rookery-chat/rookery/cluster/trace"
 	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 var (
@@ -85,7 +84,7 @@ func (d *Dispatcher) Start(op *protocol.Operation, caller protocol.Caller, in pr
 
 // prepare builds the command and finds its actor. It returns errMustWait if it would have to wait and may not.
 func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
-	defer recoverAsError(&err)
+	defer panics.Recover(&err)
 	op, caller := c.plan.op, c.caller
 	switch {
 	case op.Debug && !c.d.cfg.Debug:
@@ -152,7 +151,7 @@ func (c *call) askAsync(prepareErr error, onDone func(any, error)) (awaitSent fu
 
 // finish turns the actor's reply into the reply for the caller, or carries out an edge operation. Both may read Postgres.
 func (c *call) finish(ctx context.Context, reply any) (_ any, err error) {
-	defer recoverAsError(&err)
+	defer panics.Recover(&err)
 	handle := c.d.handlers[c.plan.op.Name]
 	switch m := reply.(type) {
 	case *protocol.Message: // complete. Later requests, such as reactions, name only the message, so cache its place.
@@ -198,11 +197,4 @@ func (c *call) publicError(err error) *protocol.Error {
 	log.Error("operation failed with an internal error",
 		"op", op.Name, "user", c.caller.UserID, "request", protocol.RequestID(c.ctx), "error", err)
 	return protocol.ErrInternal
-}
-
-// recoverAsError is deferred. It turns a panic into an error, so that only this call fails.
-func recoverAsError(err *error) {
-	if p := recover(); p != nil {
-		*err = fmt.Errorf("operation panicked: %v\n%s", p, debug.Stack())
-	}
 }

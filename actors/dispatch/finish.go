@@ -10,6 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // addFinishers registers the finishers: the functions that complete the replies of actors. Most take the typed command and
@@ -198,6 +199,7 @@ func (d *Dispatcher) finishFirstScreen(ctx context.Context, cmd, reply any) (any
 	var asks sync.WaitGroup
 	for i := range start.Calls {
 		asks.Go(func() {
+			defer panics.Log(d.cfg.Log, "list the users of a call")
 			call := &start.Calls[i]
 			place, _ := protocol.PlaceOf(call.ChannelID, call.DirectMessageGroupID) // a call has one of the two ids
 			answer, _ := d.cfg.Cluster.Ask(ctx, string(protocol.KindVoiceRoom), place.ID().String(), &protocol.AskVoice{})

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -104,7 +105,10 @@ func (d *Dispatcher) onlineAmong(ctx context.Context, caller protocol.UserID, id
 }
 
 // askMembers asks a community which of the users are online, and adds them to found. If users is nil, it asks about all members.
-func (d *Dispatcher) askMembers(ctx context.Context, community protocol.CommunityID, users []protocol.UserID, found *onlineUsers) error {
+func (d *Dispatcher) askMembers(
+	ctx context.Context, community protocol.CommunityID, users []protocol.UserID, found *onlineUsers,
+) (err error) {
+	defer panics.Recover(&err)
 	reply, err := d.cfg.Cluster.Ask(ctx, string(protocol.KindCommunity), community.String(), &protocol.AskOnlineMembers{Users: users})
 	if m, ok := reply.(*protocol.OnlineMembers); ok && err == nil {
 		for _, u := range m.Users {
@@ -117,7 +121,8 @@ func (d *Dispatcher) askMembers(ctx context.Context, community protocol.Communit
 // askUsers starts goroutines in work that ask the first maxUsersAsked user actors and add the online users to found.
 func (d *Dispatcher) askUsers(ctx context.Context, work *errgroup.Group, users []protocol.UserID, found *onlineUsers) {
 	for _, u := range users[:min(len(users), maxUsersAsked)] {
-		work.Go(func() error {
+		work.Go(func() (err error) {
+			defer panics.Recover(&err)
 			reply, err := d.cfg.Cluster.Ask(ctx, string(protocol.KindUser), u.String(), &protocol.AskOnline{})
 			if status, ok := reply.(*protocol.IsOnline); ok && status.Online {
 				found.Store(u, true)

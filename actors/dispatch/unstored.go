@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // Clients receive messages before Postgres has stored them. Unread counts and the list of groups are read from
@@ -42,6 +43,7 @@ func (d *Dispatcher) awaitUnstored(ctx context.Context, caller protocol.Caller, 
 		waited = true
 		request := protocol.GetUnread{ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr()}
 		asks.Go(func() {
+			defer panics.Log(d.cfg.Log, "wait for unstored messages")
 			// The actor replies to GetUnread once its messages are stored. If the request fails, the caller may miss them.
 			_, _ = askPlace(ctx, d.cfg.Cluster, place, &protocol.Command[protocol.GetUnread]{Caller: caller, Req: request})
 		})

@@ -18,6 +18,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -56,6 +57,7 @@ func (s *Servers) Join(n *cluster.Node) error {
 		}
 		reply := cluster.Replier(ctx)
 		go func() { // the media server may need a second to start
+			defer panics.Log(nil, "find the address of the media server")
 			starting, cancel := context.WithTimeout(context.Background(), startTimeout)
 			defer cancel()
 			url, err := s.ownURL(starting, ask.StayIdle)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gobwas/ws"
 
+	"github.com/rookery-chat/rookery/protocol/panics"
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
@@ -142,6 +143,7 @@ func (s *Socket) reportClose() (mayRelease bool) {
 	err := s.closeErr
 	s.mu.Unlock()
 	if mustReport {
+		defer panics.Log(nil, "close a socket")
 		s.handler.OnClose(s, err)
 	}
 	return mayRelease

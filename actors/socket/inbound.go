@@ -4,10 +4,13 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
+	"log/slog"
 	"sync"
 	"unicode/utf8"
 
 	"github.com/gobwas/ws"
+
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 var errBinary = fmt.Errorf("%w: binary message", ErrProtocol)
@@ -38,6 +41,13 @@ func (in *inbound) incomplete() bool {
 
 // parse passes the messages in data to the handler. It may modify data. All functions below run on the reading goroutine.
 func (s *Socket) parse(data []byte) {
+	if err := panics.Catch(func() { s.parseFrames(data) }); err != nil { // other sockets share the goroutine
+		slog.Error("reading a socket panicked; the socket was closed", "error", err)
+		s.abort(err)
+	}
+}
+
+func (s *Socket) parseFrames(data []byte) {
 	for len(data) > 0 {
 		if s.stashOrDrop(data) { // the previous message may have paused or closed the socket
 			break

@@ -16,6 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -130,6 +131,7 @@ type loadedData[S any] struct {
 
 // readData reads what the activation needs. It takes the lease first, so that no older activation can still change the data.
 func (a *activation[S]) readData(ctx context.Context) (data loadedData[S], err error) {
+	defer panics.Recover(&err)
 	if a.kind.Leased {
 		data.epoch, err = a.env.DB.TakeLease(ctx, string(a.kind.Name), a.id, a.env.Node.ID())
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // Values of the parameter isStructural: whether the outcome is that of a structural handler.
@@ -124,10 +125,15 @@ func (a *activation[S]) commit(out Outcome, isStructural bool, reply replyFunc) 
 		ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 		defer cancel()
 		commitSpan := trace.Continue(span.AsParent(), "commit")
-		continuation, err := work(ctx)
+		continuation, err := runCommit(ctx, work)
 		commitSpan.End(err)
 		a.post(func(a *activation[S]) { a.finishCommit(continuation, err, span, isStructural, reply) })
 	})
+}
+
+func runCommit(ctx context.Context, work func(context.Context) (Continuation, error)) (_ Continuation, err error) {
+	defer panics.Recover(&err)
+	return work(ctx)
 }
 
 // finishCommit runs the continuation of a Commit, or replies with its error. Then it serves waiting requests.
@@ -136,10 +142,12 @@ func (a *activation[S]) finishCommit(continuation Continuation, err error, span 
 		a.structuralRunning = false
 	}
 	a.pendingWork.Add(-1)
+	_, hasPanicked := errors.AsType[*panics.Error](err)
 	switch {
 	case errors.Is(err, persistence.ErrFenced): // another activation has taken the lease
 		a.stopWithoutLastTurn() // Kind.LastTurn could store nothing
-	case errors.Is(err, persistence.ErrCommitUnknown): // the change may be stored or not; the next activation loads the state
+	case errors.Is(err, persistence.ErrCommitUnknown), hasPanicked:
+		// The change may be stored or not. The next activation loads the state.
 		a.stopAfterLastTurn()
 	}
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/auth"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // relayName names the actor on every node that delivers events to the sockets there; see package relay.
@@ -71,6 +72,7 @@ func (a *activation[S]) invalidateBeforeReply(users []protocol.UserID, reply rep
 		a.pendingWork.Add(1) // the activation must not stop before the reply: callers repeat unanswered commands
 		go func() {
 			defer a.finishWork()
+			defer panics.Log(a.env.Log, "reply after a change of accounts")
 			auth.InvalidateAccounts(context.Background(), a.env.Node, a.env.Log, users...)
 			reply(value, nil)
 		}()

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -119,6 +120,7 @@ func (a *activation[S]) successIfStored(h *handler[S], owner persistence.Owner, 
 			return
 		}
 		go func() {
+			defer panics.Log(a.env.Log, "look up a repeated command")
 			ctx, cancel := context.WithTimeout(context.Background(), loadTimeout)
 			defer cancel()
 			isStored, lookupErr := a.env.DB.CommandDone(ctx, owner)

@@ -137,10 +137,13 @@ func (w *world) books() *turn.Kind[book] {
 	return k
 }
 
-// loadBook fails for the id "unreadable".
+// loadBook fails for the id "unreadable", and panics for the id "panics".
 func loadBook(ctx context.Context, env *turn.Env, t turn.Turn) (*book, error) {
-	if t.Self.ID == "unreadable" {
+	switch t.Self.ID {
+	case "unreadable":
 		return nil, errors.New("no")
+	case "panics":
+		panic("a defect")
 	}
 	rows, err := env.DB.Pool().Query(ctx, `SELECT text FROM line WHERE book = $1 ORDER BY n`, t.Self.ID)
 	if err != nil {

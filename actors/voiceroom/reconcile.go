@@ -14,6 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -207,6 +208,7 @@ func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID
 
 // enforce corrects the mute state of a user who stays, or removes a user who does not.
 func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stays bool) (err error) {
+	defer panics.Recover(&err)
 	ctx, cancel := context.WithTimeout(ctx, enforceTimeout)
 	defer cancel()
 	media, node, room := r.room.cfg.Media, cmp.Or(r.room.node, r.thisNode), r.room.id.String()

@@ -2,14 +2,13 @@ package operation
 
 import (
 	"context"
-	"fmt"
-	"runtime/debug"
 	"strings"
 	"time"
 
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // loginTimeout limits a login operation of a socket. It is longer than every deadline of the dispatcher.
@@ -49,10 +48,9 @@ func newSocketCall(op *protocol.Operation, caller protocol.Caller, in protocol.I
 
 // runLogin runs a login operation for a socket.
 func (s *Service) runLogin(c *Call, op *protocol.Operation, login Login) (reply any, err error) {
+	defer panics.Recover(&err)
 	defer func() {
-		if p := recover(); p != nil {
-			reply, err = nil, fmt.Errorf("operation panicked: %v\n%s", p, debug.Stack())
-		} else if err != nil && persistence.IsUnreachable(err) {
+		if err != nil && persistence.IsUnreachable(err) {
 			err = protocol.ErrUnavailable
 		}
 	}()

@@ -13,6 +13,8 @@ import (
 	// More formats.
 	_ "golang.org/x/image/bmp"
 	_ "golang.org/x/image/webp"
+
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -52,7 +54,8 @@ func Size(in io.Reader) (width, height int, err error) {
 // readHeader reads the beginning of a picture. It fails if the format is not supported. Like browsers, it ignores the
 // orientation in a WebP file. In a PNG file, it ignores an orientation that is stored after the pixels. It does not set
 // isAnimated for an animated WebP, because image.Decode refuses such a file anyway.
-func readHeader(in io.Reader) (header, error) {
+func readHeader(in io.Reader) (_ header, err error) {
+	defer panics.Recover(&err)
 	start, _ := io.ReadAll(io.LimitReader(in, maxHeader)) // a read error matters only if DecodeConfig needs more bytes
 	c, format, err := image.DecodeConfig(io.MultiReader(bytes.NewReader(start), io.LimitReader(in, maxAfterHeader)))
 	if err == nil && (c.Width <= 0 || c.Height <= 0) { // the decoders of JPEG, GIF and BMP accept a side of 0 pixels

@@ -3,6 +3,8 @@ package picture
 import (
 	"encoding/binary"
 	"io"
+
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // maxVideoBoxes is how many boxes VideoSize reads. Each may cause a request to the bucket that stores the video.
@@ -23,6 +25,7 @@ const (
 // VideoSize returns the width and height with which an MP4 or QuickTime video is shown. For other
 // videos it returns ErrFormat.
 func VideoSize(in io.ReadSeeker) (width, height int, err error) {
+	defer panics.Recover(&err)
 	for range maxVideoBoxes {
 		kind, size, end, err := readBoxHeader(in)
 		switch {

@@ -12,6 +12,7 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // configureSession makes Postgres plan each statement only once, because planning costs more than storing a small batch. It
@@ -86,6 +87,7 @@ type boundStatement struct {
 // bind prepares a statement, unless the session has it already, and encodes its arguments. pgx could do the same, but
 // it would allocate new buffers for each batch.
 func (c *laneConn) bind(ctx context.Context, q *pgx.QueuedQuery) (s boundStatement, err error) {
+	defer panics.Recover(&err) // arguments encode themselves
 	conn := c.conn.Conn()
 	if s.description, err = conn.Prepare(ctx, q.SQL, q.SQL); err != nil { // the SQL text is also the statement's name
 		return s, err

@@ -3,12 +3,12 @@ package writebehind
 import (
 	"context"
 	"errors"
-	"fmt"
 	"math/rand/v2"
 	"slices"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -150,11 +150,7 @@ type transaction struct {
 // newTransaction plans the batch and makes the arguments. It turns a panic of Statement.Args into an error, so that a
 // defect in one statement does not lose the rows of others.
 func newTransaction(batch []queuedWrite) (t transaction, err error) {
-	defer func() {
-		if r := recover(); r != nil {
-			err = fmt.Errorf("make arguments: panic: %v", r)
-		}
-	}()
+	defer panics.Recover(&err)
 	t = transaction{owners: ownersIn(batch), executions: plan(batch)}
 	for _, e := range t.executions {
 		t.args = append(t.args, e.statement.Args(e.rows))

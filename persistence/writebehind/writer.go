@@ -14,6 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/histogram"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // Config tunes a Writer. A zero field means its default.
@@ -195,6 +196,7 @@ func (w *Writer) complete(q queuedWrite, err error) {
 		w.cfg.Log.Error("the database refused rows, which are lost", "owner", q.Owner.String(), "error", err)
 	}
 	if q.Done != nil {
+		defer panics.Log(w.cfg.Log, "reply after a write") // the lane has the rows of other actors too
 		q.Done(err)
 	}
 }

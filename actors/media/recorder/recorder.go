@@ -16,6 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -118,11 +119,20 @@ func (r *Recorder) receive(ctx actor.Context) {
 	case r.requests <- struct{}{}:
 		go func() {
 			defer func() { <-r.requests }()
-			reply(handle())
+			reply(r.run(handle))
 		}()
 	default:
 		reply(nil, protocol.ErrUnavailable)
 	}
+}
+
+// run calls the handler of a request. Handlers parse recorded media, so a panic fails only the request.
+func (r *Recorder) run(handle func() (any, error)) (reply any, err error) {
+	if panicked := panics.Catch(func() { reply, err = handle() }); panicked != nil {
+		r.cfg.Log.Error("a request to the recorder panicked; the client received an internal error", "error", panicked)
+		return nil, protocol.ErrInternal
+	}
+	return reply, err
 }
 
 // handlerOf returns the function that handles a request. It returns nil if msg is not a request.
@@ -205,7 +215,8 @@ func (r *Recorder) clientStartError(m *protocol.StartRecording, err error) error
 }
 
 // startBackend starts to record, with LiveKit Egress or in this process, and sets the fields of rec.
-func (r *Recorder) startBackend(rec *recording, cfg *replay.Config, request *protocol.StartRecording) error {
+func (r *Recorder) startBackend(rec *recording, cfg *replay.Config, request *protocol.StartRecording) (err error) {
+	defer panics.Recover(&err) // others wait for rec.started
 	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
 	defer cancel()
 	src := replay.Source{Room: request.Channel.String(), Identity: request.User.String(), Video: request.Video, Audio: request.Audio}
@@ -251,6 +262,10 @@ func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 		report.HasFirstSegment = true
 	case replay.Failed:
 		report.Error = e.Err.Error()
+		if _, hasPanicked := errors.AsType[*panics.Error](e.Err); hasPanicked {
+			r.cfg.Log.Error("a recording panicked and has ended", "session", session.String(), "error", e.Err)
+			report.Error = protocol.ErrInternal.Message // the user sees this text
+		}
 	case replay.Stopped: // an empty report: the recording has ended and did not fail
 	}
 	go r.sendReport(report)
@@ -258,6 +273,7 @@ func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 
 // sendReport notifies the user's actor that a recording is ready or has ended. It deletes a recording that has ended.
 func (r *Recorder) sendReport(report *protocol.RecorderReport) {
+	defer panics.Log(r.cfg.Log, "report a recording")
 	rec := r.findRunning(report.Session)
 	if rec == nil { // the user's actor has stopped the recording itself
 		return

@@ -16,6 +16,7 @@ import (
 	"github.com/twitchtv/twirp"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -157,8 +158,7 @@ func (e *Egress) run() {
 		case <-e.ending.Done(): // e.finish was called
 			return // without the last segments: the caller deletes a recording that has ended
 		case <-tick.C:
-			e.checkStatus()
-			if importErr := e.importSegments(); importErr != nil {
+			if importErr := e.poll(); importErr != nil {
 				if err := StopEgress(&e.cfg, e.ID); err != nil {
 					e.cfg.Log.Warn("LiveKit Egress could not be stopped and records until the screen share ends", "egress", e.ID, "error", err)
 				}
@@ -166,6 +166,12 @@ func (e *Egress) run() {
 			}
 		}
 	}
+}
+
+func (e *Egress) poll() (err error) {
+	defer panics.Recover(&err)
+	e.checkStatus()
+	return e.importSegments()
 }
 
 // checkStatus calls e.finish if LiveKit says that the recording has ended.

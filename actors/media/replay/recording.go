@@ -5,6 +5,8 @@ import (
 	"errors"
 	"log/slog"
 	"time"
+
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // Defaults of a Config.
@@ -65,6 +67,13 @@ type recording struct {
 func newRecording(b *Buffer, notify func(Event)) recording {
 	ending, finish := context.WithCancelCause(context.Background())
 	return recording{Buffer: b, notify: notify, finish: finish, ending: ending, finished: make(chan struct{})}
+}
+
+// failOnPanic runs f, which handles media that a participant has sent. If f panics, the recording fails.
+func (r *recording) failOnPanic(f func()) {
+	if err := panics.Catch(f); err != nil {
+		r.finish(err)
+	}
 }
 
 func (r *recording) addSegment(p *pendingSegment) error {

@@ -123,17 +123,26 @@ func (s *Session) onTrackSubscribed(track *webrtc.TrackRemote, pub *lksdk.Remote
 // readPackets passes the packets of a track to onPacket, in order, and returns when the track ends.
 func (s *Session) readPackets(track *webrtc.TrackRemote, onPacket func(p *rtp.Packet, afterGap bool)) {
 	var reorderer reorderBuffer
-	for {
-		p, _, err := track.ReadRTP()
-		if err != nil {
-			return
+	s.failOnPanic(func() {
+		for {
+			p, _, err := track.ReadRTP()
+			if err != nil {
+				return
+			}
+			s.withMedia(func() {
+				if s.ending.Err() == nil { // once the recording is ending, packets are dropped, and supervise ends the last segment
+					reorderer.push(p, onPacket)
+				}
+			})
 		}
-		s.mediaMu.Lock()
-		if s.ending.Err() == nil { // once the recording is ending, packets are dropped, and supervise ends the last segment
-			reorderer.push(p, onPacket)
-		}
-		s.mediaMu.Unlock()
-	}
+	})
+}
+
+// withMedia runs f while it holds mediaMu. If f panics, the recording fails.
+func (s *Session) withMedia(f func()) {
+	s.mediaMu.Lock()
+	defer s.mediaMu.Unlock()
+	s.failOnPanic(f)
 }
 
 // onVideoPacket adds a packet of video. afterGap means that packets before it are missing.
@@ -160,22 +169,22 @@ func (s *Session) onRTCP(packet rtcp.Packet) {
 	if !ok {
 		return
 	}
-	s.mediaMu.Lock()
-	defer s.mediaMu.Unlock()
-	switch webrtc.SSRC(sr.SSRC) {
-	case s.videoSSRC:
-		s.segmenter.videoClock.report(sr.RTPTime, ntpTime(sr.NTPTime))
-	case s.audioSSRC:
-		s.segmenter.audio.clock.report(sr.RTPTime, ntpTime(sr.NTPTime))
-	}
+	s.withMedia(func() {
+		switch webrtc.SSRC(sr.SSRC) {
+		case s.videoSSRC:
+			s.segmenter.videoClock.report(sr.RTPTime, ntpTime(sr.NTPTime))
+		case s.audioSSRC:
+			s.segmenter.audio.clock.report(sr.RTPTime, ntpTime(sr.NTPTime))
+		}
+	})
 }
 
 // pause ends the current segment, because no frames will arrive for some time.
 func (s *Session) pause() {
-	s.mediaMu.Lock()
-	defer s.mediaMu.Unlock()
-	s.addFrame(s.depacketizer.Flush())
-	s.segmenter.pause(time.Now())
+	s.withMedia(func() {
+		s.addFrame(s.depacketizer.Flush())
+		s.segmenter.pause(time.Now())
+	})
 }
 
 // queueSegment passes a segment to writeSegments. The caller holds mediaMu, so it must not wait for the disk.
@@ -212,9 +221,11 @@ func (s *Session) supervise() {
 // writeSegments writes pending segments. It sends an Event for each one, and a last Event when the recording has ended.
 func (s *Session) writeSegments() {
 	for p := range s.pending {
-		if err := s.addSegment(&p); err != nil {
-			s.finish(err)
-		}
+		s.failOnPanic(func() {
+			if err := s.addSegment(&p); err != nil {
+				s.finish(err)
+			}
+		})
 	}
 	s.sendEnd()
 }

@@ -20,6 +20,8 @@ import (
 	"github.com/livekit/livekit-server/pkg/telemetry/prometheus"
 	"github.com/livekit/protocol/livekit"
 	"github.com/pion/stun/v3"
+
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // Embedded reports whether this binary contains LiveKit.
@@ -151,6 +153,7 @@ func serveSTUN(socket net.PacketConn) {
 
 // stunResponse returns the response to a binding request, and nil for any other packet.
 func stunResponse(packet []byte, client net.Addr) []byte {
+	defer panics.Log(nil, "answer a STUN request")
 	address, ok := client.(*net.UDPAddr)
 	if !ok || !stun.IsMessage(packet) {
 		return nil

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // actorName is the name of the actor on each node that answers protocol.AskStatistics.
@@ -26,6 +27,7 @@ func Share(n *cluster.Node, read func() Stats) error {
 		}
 		reply := cluster.Replier(ctx) // a function that answers this request, even after the handler has returned
 		go func() {                   // reading the figures is slow, and must not block the actor
+			defer panics.Log(nil, "read the statistics of this node")
 			text, err := json.Marshal(read())
 			reply(&protocol.Statistics{JSON: text}, err)
 		}()
