@@ -7,7 +7,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"time"
+	"strings"
 
 	"github.com/urfave/cli/v3"
 
@@ -18,33 +18,37 @@ import (
 // storageFlags are the flags that say where a server stores its data.
 var storageFlags = []string{"data", "database-url", "files", "blob-url"}
 
+const allowMissingFlag = "allow-missing"
+
+func backupCommand() *cli.Command {
+	return withConfig(cli.Command{
+		Name: "backup", Usage: "write the database and all files into an archive, also beside a running server",
+		ArgsUsage: "FILE | - | verify FILE",
+		Flags: []cli.Flag{
+			&cli.Uint32Flag{Name: allowMissingFlag, Usage: "`number` of uploaded files that are known to be lost", HideDefault: true},
+			unaskedYesFlag(),
+		},
+	}, backUp, storageFlags...)
+}
+
+// unaskedYesFlag returns --yes for a command that asks no questions, so that scripts can pass it to every command.
+func unaskedYesFlag() cli.Flag { return &cli.BoolFlag{Name: "yes", Hidden: true} }
+
 // backUp implements "rookery backup". The argument is a file, "-" for standard output, or "verify" and a file.
 func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 	args := command.Args()
 	switch {
 	case args.Len() == 2 && args.First() == "verify":
 		return verifyBackup(ctx, cfg, command, args.Get(1))
-	case args.Len() != 1 || args.First() == "verify":
+	case args.Len() != 1 || args.First() == "verify" || args.First() == "":
 		return fmt.Errorf("backup needs one file, or - for standard output, or verify and a file, %w", errUsage)
 	}
 	if !hasDatabase(cfg) { // neither --database-url nor an embedded Postgres in the data directory
 		return fmt.Errorf("there is no database in %s: name the directory with --data, or the database with --database-url",
 			cfg.data)
 	}
-	db, err := openOrCreateDatabase(ctx, cfg) // only opens: there is a database
-	if err != nil {
-		return err
-	}
-	defer db.close()
-	blobs, err := persistence.OpenBlobs(ctx, cfg.blobConfig())
-	if err != nil {
-		return fmt.Errorf("open storage of files: %w", err)
-	}
-	defer func() { _ = blobs.Close() }()
-	progress := newProgressLine(os.Stderr)
-	defer progress.clear()
 	create := func(to io.Writer) (*backup.Summary, error) {
-		return backup.Create(ctx, backup.Source{DB: db.DB, Blobs: blobs, Release: version, Progress: progress.show}, to)
+		return writeArchive(ctx, cfg, int64(command.Uint32(allowMissingFlag)), to)
 	}
 	file := args.First()
 	if file == "-" {
@@ -52,20 +56,48 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 		if err != nil {
 			return err
 		}
-		progress.clear()
 		return printSummary(os.Stderr, "backed up", summary)
 	}
 	summary, err := createFile(file, create)
 	if err != nil {
 		return err
 	}
-	progress.clear()
 	return printSummary(command.Root().Writer, "backed up to "+file, summary)
+}
+
+func writeArchive(ctx context.Context, cfg *config, allowedMissing int64, to io.Writer) (*backup.Summary, error) {
+	db, err := openOrCreateDatabase(ctx, cfg) // only opens: there is a database
+	if err != nil {
+		return nil, err
+	}
+	defer db.close()
+	blobs, err := persistence.OpenBlobs(ctx, cfg.blobConfig())
+	if err != nil {
+		return nil, fmt.Errorf("open storage of files: %w", err)
+	}
+	defer func() { _ = blobs.Close() }()
+	progress := newProgressLine(os.Stderr)
+	defer progress.clear()
+	source := backup.Source{DB: db.DB, Blobs: blobs, Release: version, Progress: progress.show, AllowedMissing: allowedMissing}
+	summary, err := backup.Create(ctx, source, to)
+	if lost, ok := errors.AsType[*backup.MissingFilesError](err); ok {
+		storage := cfg.blobConfig().Dir
+		if cfg.blobURL != "" {
+			storage += " and --blob-url" // the URL may have a secret
+		}
+		return nil, fmt.Errorf("no backup was made, because %w in %s: check that this is the server's storage (--files, "+
+			"--blob-url) and that it is mounted; if the files are lost, add --%s %d", err, storage, allowMissingFlag, lost.Missing)
+	}
+	return summary, err
 }
 
 // createFile calls create to write an archive to a temporary file, and renames the file when it is complete. Only the
 // system user who runs the command can read the file.
 func createFile(name string, create func(io.Writer) (*backup.Summary, error)) (*backup.Summary, error) {
+	name, err := archivePath(name)
+	if err != nil {
+		return nil, err
+	}
 	file, err := os.CreateTemp(filepath.Dir(name), "."+filepath.Base(name)+".*.incomplete") // with mode 0600
 	if err != nil {
 		return nil, fmt.Errorf("create archive: %w", err)
@@ -78,138 +110,57 @@ func createFile(name string, create func(io.Writer) (*backup.Summary, error)) (*
 	if err != nil {
 		return nil, err
 	}
+	// On a new machine, the nightly backup of the empty server may run before the operator has restored the old archive.
+	if summary.Users() == 0 && hasUsers(name) {
+		return nil, fmt.Errorf("this server has no users, so its backup does not replace %s, which has some: "+
+			"restore that archive, or name another file", name)
+	}
 	if err := file.Sync(); err != nil {
 		return nil, fmt.Errorf("write archive: %w", err)
 	}
 	if err := os.Rename(file.Name(), name); err != nil {
 		return nil, fmt.Errorf("write archive: %w", err)
 	}
+	_ = persistence.SyncPath(filepath.Dir(name)) // syncs the new name; fails where directories cannot be synced
 	return summary, nil
 }
 
-// verifyBackup implements "rookery backup verify". It checks that the archive is undamaged, and then restores its rows
-// into a temporary database as a test.
-func verifyBackup(ctx context.Context, cfg *config, command *cli.Command, file string) error {
-	progress := newProgressLine(os.Stderr)
-	defer progress.clear()
-	archive, err := backup.Open(file, progress.show)
-	if err != nil {
-		return err
+// archivePath returns the path to which a finished archive is renamed. A rename would fail for a directory, and would
+// replace a device or a symbolic link instead of writing to it.
+func archivePath(name string) (string, error) {
+	info, err := os.Stat(name)
+	switch {
+	case err == nil && info.IsDir(), strings.HasSuffix(name, "/"):
+		return "", fmt.Errorf("%s is a directory: name a file, such as %s, %w", name, filepath.Join(name, "rookery.tar.zst"), errUsage)
+	case err != nil:
+		return name, nil //nolint:nilerr // a new file; creating it reports other problems
+	case !info.Mode().IsRegular():
+		return "", fmt.Errorf("%s is not a regular file: name a file, or - for standard output, %w", name, errUsage)
 	}
-	defer archive.Close()
-	if err := archive.Check(ctx); err != nil {
-		return err
-	}
-	if !hasDatabase(cfg) { // the test restore needs a Postgres server: run the embedded one in a temporary directory
-		if cfg.data, err = os.MkdirTemp("", "rookery-verify-*"); err != nil {
-			return fmt.Errorf("make a temporary database: %w", err)
-		}
-		defer func() { _ = os.RemoveAll(cfg.data) }()
-		if err := os.Chmod(cfg.data, 0o711); err != nil { // Postgres may run as another user
-			return fmt.Errorf("make a temporary database: %w", err)
-		}
-	}
-	db, err := openOrCreateDatabase(ctx, cfg)
-	if err != nil {
-		return err
-	}
-	defer db.close()
-	if err := archive.Verify(ctx, db.url); err != nil {
-		return err
-	}
-	progress.clear()
-	return printSummary(command.Root().Writer, file+" is complete and can be restored", &archive.Summary)
+	return filepath.EvalSymlinks(name)
 }
 
-// restore implements "rookery restore".
-func restore(ctx context.Context, cfg *config, command *cli.Command) error {
-	if command.Args().Len() != 1 {
-		return fmt.Errorf("restore needs one file, %w", errUsage)
-	}
-	progress := newProgressLine(os.Stderr)
-	defer progress.clear()
-	file := command.Args().First()
-	archive, err := backup.Open(file, progress.show)
+// hasUsers reports whether a file is an archive of a server with users.
+func hasUsers(name string) bool {
+	archive, err := backup.Open(name, nil /* no progress */)
 	if err != nil {
-		return err
+		return false
 	}
 	defer archive.Close()
-	if !hasDatabase(cfg) {
-		// Restore checks the archive, too. Checking it here avoids creating a database for a damaged archive.
-		if err := archive.Check(ctx); err != nil {
-			return err
-		}
-		if err := makeDataDir(cfg.data); err != nil {
-			return err
-		}
-	}
-	db, err := openOrCreateDatabase(ctx, cfg)
-	if err != nil {
-		return err
-	}
-	defer db.close()
-	blobs, err := persistence.OpenBlobs(ctx, cfg.blobConfig())
-	if err != nil {
-		return fmt.Errorf("open storage of files: %w", err)
-	}
-	defer func() { _ = blobs.Close() }()
-	if err := archive.Restore(ctx, db.DB, blobs); err != nil {
-		if ctx.Err() != nil {
-			return errors.New("interrupted: the database is still empty, run the same command again")
-		}
-		return err
-	}
-	progress.clear()
-	return printSummary(command.Root().Writer, "restored "+file, &archive.Summary)
+	return archive.Users() > 0
 }
 
 // printSummary prints what an archive contains and what it lacks. The output begins with headline, such as "backed up".
 func printSummary(out io.Writer, headline string, s *backup.Summary) error {
 	archivedFiles := s.Files - s.Missing
 	_, err := fmt.Fprintf(out, "%s: users %d, messages %d, files %d, as of %s\n",
-		headline, s.Rows("app_user"), s.Rows("message"), archivedFiles, s.Created.Local().Format("2006-01-02 15:04:05 MST"))
+		headline, s.Users(), s.Rows("message"), archivedFiles, s.Created.Local().Format("2006-01-02 15:04:05 MST"))
 	if s.Missing > 0 {
-		fmt.Fprintf(out, "%d more files were already missing in the storage: missing/ in the archive lists them\n", s.Missing)
+		fmt.Fprintf(out, "warning: the archive lacks %d of %d files, which were not in the storage: missing/ in it lists them\n",
+			s.Missing, s.Files)
 	}
 	for _, table := range s.UnknownTables {
 		fmt.Fprintf(out, "table %s is not part of Rookery and was left out\n", table)
 	}
 	return err
-}
-
-// progressInterval is the time between two updates of a progressLine.
-const progressInterval = 200 * time.Millisecond
-
-// eraseLine makes a terminal move the cursor to the start of the line and erase the line.
-const eraseLine = "\r\x1b[K"
-
-// progressLine shows the progress of a command in one line of a terminal.
-type progressLine struct {
-	terminal *os.File // nil: the output is not a terminal
-	updated  time.Time
-}
-
-// newProgressLine returns a progressLine that writes to out. If out is not a terminal, the line shows nothing.
-func newProgressLine(out *os.File) *progressLine {
-	info, err := out.Stat()
-	if err != nil || info.Mode()&os.ModeCharDevice == 0 {
-		return &progressLine{}
-	}
-	return &progressLine{terminal: out}
-}
-
-// show replaces the line by the name of a step and its progress in percent. It skips calls that come too soon.
-func (p *progressLine) show(step string, done, total int64) {
-	if p.terminal == nil || time.Since(p.updated) < progressInterval {
-		return
-	}
-	p.updated = time.Now()
-	fmt.Fprintf(p.terminal, eraseLine+"%s: %d%%", step, 100*min(done, total)/max(total, 1))
-}
-
-// clear removes the line.
-func (p *progressLine) clear() {
-	if p.terminal != nil && !p.updated.IsZero() {
-		fmt.Fprint(p.terminal, eraseLine)
-	}
 }

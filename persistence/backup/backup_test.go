@@ -16,6 +16,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
+	"github.com/rookery-chat/rookery/persistence/bouncertest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
 	"github.com/rookery-chat/rookery/protocol"
@@ -155,7 +156,7 @@ func TestInterruptedRestore(t *testing.T) {
 		if !errors.Is(err, context.Canceled) {
 			t.Errorf("interrupted while %s: %v", step, err)
 		}
-		if err := backup.RequireEmpty(t.Context(), to.db); err != nil {
+		if err := backup.RequireUnused(t.Context(), to.db); err != nil {
 			t.Errorf("interrupted while %s: %v", step, err)
 		}
 	}
@@ -170,6 +171,7 @@ func TestNothingIsOverwritten(t *testing.T) {
 	from.fill(10)
 	name, _ := from.backUp(nil)
 	used.exec(`INSERT INTO instance_secret (name, value) VALUES ('a', 'b')`)
+	used.exec(`INSERT INTO community (id, name) VALUES (gen_random_uuid(), 'imported before the setup')`)
 	if err := used.restore(t.Context(), name, nil); err == nil || !strings.Contains(err.Error(), "does not overwrite") {
 		t.Errorf("a database with data: %v", err)
 	}
@@ -241,7 +243,7 @@ func TestFilesDuringBackup(t *testing.T) {
 	}
 }
 
-// TestVerify: an archive is restored into a temporary database, which Verify deletes at the end.
+// TestVerify: an archive is restored into a temporary database, which Verify deletes at the end, also through PgBouncer.
 func TestVerify(t *testing.T) {
 	t.Parallel()
 	server := pgtest.NewServer(t) // because the temporary database has a fixed name
@@ -256,17 +258,24 @@ func TestVerify(t *testing.T) {
 	from := newInstance(t, db)
 	from.fill(5000)
 	from.exec(`CREATE TABLE of_the_operator AS SELECT 1 AS n`)
-	for _, name := range []string{firstArchive, first(from.backUp(nil))} {
+	pooler := bouncertest.New(t, server.URL(), "session") // keeps its connections to the temporary database open
+	for name, url := range map[string]string{releasedArchive: server.URL(), first(from.backUp(nil)): pooler.URL()} {
 		archive, err := backup.Open(name, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer archive.Close()
-		if err := archive.Verify(t.Context(), server.URL()); err != nil {
+		if err := archive.Verify(t.Context(), url); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
-		if name != firstArchive {
-			expectSame(t, "unknown tables", archive.UnknownTables, []string{"of_the_operator"})
+		if name == releasedArchive {
+			continue
+		}
+		expectSame(t, "unknown tables", archive.UnknownTables, []string{"of_the_operator"})
+		for _, url := range []string{bouncertest.NewForDatabase(t, server.URL(), "rookery").URL(), server.URL() + "&dbname=rookery"} {
+			if err := archive.Verify(t.Context(), url); !errors.Is(err, backup.ErrNoTemporaryDatabase) {
+				t.Errorf("an address that leads only to the server's database: %v", err)
+			}
 		}
 	}
 	expectSame(t, "databases", from.texts(`SELECT datname::text FROM pg_database WHERE datname LIKE 'rookery%'`), []string{"rookery"})
@@ -274,13 +283,13 @@ func TestVerify(t *testing.T) {
 
 func first(name string, _ *backup.Summary) string { return name }
 
-// firstArchive is an archive of format 1, which the first release with backups wrote. Never replace it.
+// firstArchive is an archive of format 1 with schema 58. It lacks 44 of its 45 files. Never replace it.
 const firstArchive = "testdata/format1.tar.zst"
 
-// TestFirstArchive restores an archive of the first release and migrates it.
+// TestFirstArchive restores the oldest archive and migrates it.
 func TestFirstArchive(t *testing.T) {
 	t.Parallel()
-	to := empty(t)
+	to := newInstance(t, pgtest.New(t)) // with a newer schema than the archive's
 	to.mustRestore(firstArchive)
 	if err := to.db.Migrate(t.Context()); err != nil {
 		t.Fatal(err)

@@ -21,6 +21,8 @@ type Source struct {
 	Blobs    *persistence.Blobs
 	Release  string // version of this program
 	Progress Progress
+
+	AllowedMissing int64 // how many files the operator knows to be lost; see Summary.CheckMissing
 }
 
 // Summary counts what is in an archive.
@@ -47,7 +49,8 @@ type creator struct {
 	fileBytes int64 // size of all files together, according to the database
 }
 
-// Create writes an archive. Servers may run at the same time.
+// Create writes an archive. Servers may run at the same time. If too many files are missing, it returns a
+// *MissingFilesError. After any error, the output is an archive that Check refuses.
 func Create(ctx context.Context, source Source, output io.Writer) (*Summary, error) {
 	pooled, err := source.DB.Pool().Acquire(ctx)
 	if err != nil {

@@ -15,16 +15,18 @@
 //	missing/000001.txt          files that the database names, but the storage did not have
 //	checksums/000001.sha256     as sha256sum writes them; each list covers the entries since the previous list
 //
-// Every later release must read format 1. testdata has an archive of it.
+// Every later release must read format 1. testdata has archives of it, which earlier releases wrote.
 //
 // # Consistency
 //
 // Create reads all tables in one transaction, and then the files that they name. Files never change. Nodes keep the
-// bytes of files that are deleted during a backup (persistence.KeepDeletedFiles).
+// bytes of files that are deleted during a backup (persistence.KeepDeletedFiles). Create fails if the storage lacks more
+// than a few files (Summary.CheckMissing). Restore accepts such an archive, because it may be the only one.
 //
 // Restore reads the archive twice: first to check all checksums, then to store the data. It creates the archive's version
 // of the schema; the next start of the server applies newer migrations. One transaction stores all rows and commits after
-// the last file, so an interrupted Restore leaves an empty database and can be run again.
+// the last file, so an interrupted Restore can be run again. It replaces what a server has written into a database that
+// has no users yet, because packages and containers start their server before the operator can restore.
 //
 // # Concurrency
 //

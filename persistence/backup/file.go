@@ -62,6 +62,9 @@ func (c *creator) addFiles(ctx context.Context) error {
 			return persistence.OneLine(fmt.Errorf("read the list of files: %w", err))
 		}
 		if len(files) == 0 {
+			if err := c.summary.CheckMissing(c.AllowedMissing); err != nil {
+				return err
+			}
 			return missing.flush()
 		}
 		for _, f := range files {
@@ -82,6 +85,9 @@ func (c *creator) addFile(ctx context.Context, f storedFile, copied *counter) er
 	size, err := c.Blobs.Size(ctx, f.StorageType, f.Path)
 	if err != nil {
 		return err
+	}
+	if c.summary.CheckMissing(c.AllowedMissing) != nil { // the backup has failed, and only counts the missing files
+		return nil
 	}
 	content, err := c.Blobs.Open(ctx, f.StorageType, f.Path, 0 /* from the start */, size)
 	if err != nil {

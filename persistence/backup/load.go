@@ -2,6 +2,7 @@ package backup
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,6 +17,9 @@ import (
 func (a *Archive) load(
 	ctx context.Context, db *persistence.DB, onFile func(entry) error, beforeCommit func(pgx.Tx) error,
 ) error {
+	if err := inTx(ctx, db, func(tx pgx.Tx) error { return dropNewerSchema(ctx, tx, a.Schema) }); err != nil {
+		return err
+	}
 	if err := db.MigrateTo(ctx, a.Schema); err != nil { // a.Schema is the version of the schema
 		return err
 	}
@@ -72,15 +76,15 @@ const selectSchemaChanges = `
 		WHERE t.relnamespace = current_schema()::regnamespace AND attidentity <> '' AND NOT attisdropped
 	) AS change ORDER BY place`
 
-// prepare locks the empty tables, so that a starting server waits. It then makes schema changes that completeSchema undoes.
+// prepare locks the tables, so that a starting server waits. It then makes schema changes that completeSchema undoes, and
+// deletes the rows that migrations or an earlier start of a server have written.
 func (l *loader) prepare(ctx context.Context) error {
 	version, err := schemaVersion(ctx, l.tx)
 	if err != nil {
 		return err
 	}
-	if version != l.archive.Schema { // it cannot be older, because load has just migrated it
-		return fmt.Errorf("the empty database has the schema of a newer release (%d, the archive has %d): create it again",
-			version, l.archive.Schema)
+	if version != l.archive.Schema { // load has just created the archive's version
+		return errors.New("a server has upgraded the database during the restore: stop it, and run the same command again")
 	}
 	tables, err := listTables(ctx, l.tx)
 	if err != nil {
@@ -99,7 +103,7 @@ func (l *loader) prepare(ctx context.Context) error {
 	if _, err := l.tx.Exec(ctx, copySettings+`; LOCK TABLE `+strings.Join(names, ", ")); err != nil {
 		return err
 	}
-	if err := requireNoRows(ctx, l.tx); err != nil {
+	if err := requireUnused(ctx, l.tx); err != nil {
 		return err
 	}
 	var before, after string
@@ -113,6 +117,7 @@ func (l *loader) prepare(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	statements = append(statements, `TRUNCATE `+strings.Join(names, ", ")) // last, because foreign keys would prevent it
 	_, err = l.tx.Exec(ctx, strings.Join(statements, ";"))
 	return err
 }

@@ -52,6 +52,9 @@ func (m *Manifest) Rows(table string) int64 {
 	return 0
 }
 
+// Users returns the number of users.
+func (m *Manifest) Users() int64 { return m.Rows("app_user") }
+
 func readManifest(archive io.Reader) (m Manifest, err error) {
 	const maxManifest = 4 << 20 // bytes; a manifest needs about one line per database column
 	plain, err := decompress(archive)

@@ -16,10 +16,11 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// Restore fills an empty database, and stores the files in blobs. It refuses a damaged archive and a database with data
-// before it changes anything. If it is interrupted, the database stays empty, and Restore can begin again.
+// Restore fills a database that is empty, or that a server has started with but no one has used. It stores the files in
+// blobs. It refuses a damaged archive and a database with data before it changes anything. If it is interrupted, the
+// database has nothing of the archive, and Restore can begin again. No server may be running with the database.
 func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persistence.Blobs) error {
-	if err := RequireEmpty(ctx, db); err != nil { // before anything changes the schema
+	if err := RequireUnused(ctx, db); err != nil { // before anything changes the schema
 		return err
 	}
 	if err := a.Check(ctx); err != nil { // reads the whole archive to find damage
@@ -48,11 +49,6 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persis
 	return a.load(ctx, db, onFile, beforeCommit) // stores the rows in one transaction, and calls onFile for each file
 }
 
-// RequireEmpty returns an error if a database has data, so that Restore would refuse it.
-func RequireEmpty(ctx context.Context, db *persistence.DB) error {
-	return inTx(ctx, db, func(tx pgx.Tx) error { return requireNoRows(ctx, tx) })
-}
-
 // checkRelease returns an error if the format or the schema of the archive is newer than this release supports.
 func (a *Archive) checkRelease() error {
 	var newestSchema int64
@@ -76,24 +72,6 @@ func inTx(ctx context.Context, db *persistence.DB, f func(pgx.Tx) error) error {
 		return ctx.Err() // err may only say that the connection was closed
 	}
 	return persistence.OneLine(err)
-}
-
-func requireNoRows(ctx context.Context, tx pgx.Tx) error {
-	tables, err := listTables(ctx, tx)
-	if err != nil {
-		return err
-	}
-	for _, t := range tables {
-		used := false
-		if err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT FROM `+t.quoted()+`)`).Scan(&used); err != nil {
-			return err
-		}
-		if used {
-			return fmt.Errorf("the database is in use, and restore does not overwrite data: "+
-				"choose another --data or an empty database (table %s has rows)", t.Name)
-		}
-	}
-	return nil
 }
 
 // storeFile stores a file of an archive, unless an interrupted restore has already stored the same file.

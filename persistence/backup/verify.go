@@ -20,8 +20,12 @@ import (
 // next one replaces it.
 const temporaryDatabase = "rookery_backup_verify"
 
+// ErrNoTemporaryDatabase means that Verify cannot use a Postgres server: its role may not create databases, or a
+// connection pooler does not lead to new ones.
+var ErrNoTemporaryDatabase = errors.New("there is no temporary database for the test restore")
+
 // Verify checks all checksums, restores the rows into a temporary database on the server at databaseURL, and compares them
-// with the archive. It stores no files. The role in databaseURL must be allowed to create databases.
+// with the archive. It stores no files, and leaves Summary.CheckMissing to the caller.
 func (a *Archive) Verify(ctx context.Context, databaseURL string) error {
 	if err := a.Check(ctx); err != nil {
 		return err
@@ -31,31 +35,70 @@ func (a *Archive) Verify(ctx context.Context, databaseURL string) error {
 		return errors.New("the address of the database is not a URL")
 	}
 	temporary.Path = "/" + temporaryDatabase
-	db, err := persistence.Open(ctx, persistence.Config{URL: databaseURL}) // only to create and drop the temporary one
+	db, err := persistence.Open(ctx, persistence.Config{URL: databaseURL, MaxConns: 2})
 	if err != nil {
 		return err
 	}
 	defer db.Close()
-	_, err = db.Pool().Exec(ctx, `DROP DATABASE IF EXISTS `+temporaryDatabase)
-	if err == nil {
-		_, err = db.Pool().Exec(ctx, `CREATE DATABASE `+temporaryDatabase+` TEMPLATE template0 ENCODING 'UTF8'`)
-	}
+	pooled, err := db.Pool().Acquire(ctx)
 	if err != nil {
-		return persistence.OneLine(fmt.Errorf("create a temporary database: %w", err))
+		return persistence.OneLine(fmt.Errorf("connect to the database: %w", err))
+	}
+	conn := pooled.Hijack() // only to create and drop the temporary database; closing it releases the lock
+	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }()
+	if err := createTemporary(ctx, conn); err != nil {
+		return persistence.OneLine(err)
 	}
 	err = a.restoreAndCompare(ctx, temporary.String())
-	if _, dropErr := db.Pool().Exec(context.WithoutCancel(ctx), `DROP DATABASE `+temporaryDatabase); dropErr != nil {
-		err = errors.Join(err, persistence.OneLine(fmt.Errorf("drop the temporary database: %w", dropErr)))
+	if dropErr := dropTemporary(context.WithoutCancel(ctx), conn); dropErr != nil {
+		err = errors.Join(err, fmt.Errorf("drop the temporary database: %w", dropErr))
 	}
+	return persistence.OneLine(err)
+}
+
+// createTemporary creates the temporary database, and keeps other calls of Verify from dropping it until conn is closed.
+func createTemporary(ctx context.Context, conn *pgx.Conn) error {
+	locked := false
+	if err := conn.QueryRow(ctx, `SELECT pg_try_advisory_lock(hashtext($1))`, temporaryDatabase).Scan(&locked); err != nil {
+		return fmt.Errorf("lock the temporary database: %w", err)
+	}
+	if !locked {
+		return errors.New("another backup verify is using the temporary database: try again when it has finished")
+	}
+	err := dropTemporary(ctx, conn)
+	if err == nil {
+		_, err = conn.Exec(ctx, `CREATE DATABASE `+temporaryDatabase+` TEMPLATE template0 ENCODING 'UTF8'`)
+	}
+	if err != nil {
+		return fmt.Errorf("%w: %w", ErrNoTemporaryDatabase, err)
+	}
+	return nil
+}
+
+// dropTemporary first ends the connections that a pooler keeps open after its clients have left. DROP DATABASE WITH (FORCE)
+// would do that too, but it fails during an autovacuum, which only a superuser may end.
+func dropTemporary(ctx context.Context, conn *pgx.Conn) error {
+	const disconnect = `SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = $1 AND usename = session_user`
+	if _, err := conn.Exec(ctx, disconnect, temporaryDatabase); err != nil {
+		return err
+	}
+	_, err := conn.Exec(ctx, `DROP DATABASE IF EXISTS `+temporaryDatabase)
 	return err
 }
 
 func (a *Archive) restoreAndCompare(ctx context.Context, databaseURL string) error {
 	db, err := persistence.Open(ctx, persistence.Config{URL: databaseURL})
 	if err != nil {
-		return err
+		return fmt.Errorf("%w: %w", ErrNoTemporaryDatabase, err)
 	}
 	defer db.Close()
+	var name string
+	if err := db.Pool().QueryRow(ctx, `SELECT current_database()`).Scan(&name); err != nil {
+		return err
+	}
+	if name != temporaryDatabase { // a pooler or a parameter of the URL can override its path
+		return fmt.Errorf("%w: its address leads to database %s", ErrNoTemporaryDatabase, name)
+	}
 	ignoreFile := func(entry) error { return nil }
 	beforeCommit := func(tx pgx.Tx) error { return a.compareRows(ctx, tx) }
 	return a.load(ctx, db, ignoreFile, beforeCommit) // restores all rows in one transaction

@@ -27,6 +27,17 @@ type Bouncer struct {
 // which says how long a client keeps a server connection: "session", "transaction" or "statement".
 func New(t testing.TB, databaseURL, mode string) *Bouncer {
 	t.Helper()
+	return start(t, databaseURL, mode, "*")
+}
+
+// NewForDatabase is like New with the mode "session", but this PgBouncer refuses connections to all other databases.
+func NewForDatabase(t testing.TB, databaseURL, name string) *Bouncer {
+	t.Helper()
+	return start(t, databaseURL, "session", name)
+}
+
+func start(t testing.TB, databaseURL, mode, database string) *Bouncer {
+	t.Helper()
 	target, err := url.Parse(databaseURL)
 	if err != nil {
 		t.Fatal(err)
@@ -37,13 +48,13 @@ func New(t testing.TB, databaseURL, mode string) *Bouncer {
 	}
 	b := &Bouncer{t: t, addr: addr, url: *target}
 	b.url.Host = addr
-	b.configure(target, mode)
+	b.configure(target, mode, database)
 	t.Cleanup(b.Kill)
 	b.Start()
 	return b
 }
 
-func (b *Bouncer) configure(target *url.URL, mode string) {
+func (b *Bouncer) configure(target *url.URL, mode, database string) {
 	b.t.Helper()
 	host, port, err := net.SplitHostPort(b.addr)
 	if err != nil {
@@ -54,7 +65,7 @@ func (b *Bouncer) configure(target *url.URL, mode string) {
 	usersFile := filepath.Join(dir, "users.txt")
 	password, _ := target.User.Password()
 	config := `[databases]
-* = host=` + target.Hostname() + ` port=` + target.Port() + `
+` + database + ` = host=` + target.Hostname() + ` port=` + target.Port() + `
 [pgbouncer]
 listen_addr = ` + host + `
 listen_port = ` + port + `

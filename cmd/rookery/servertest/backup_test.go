@@ -1,6 +1,7 @@
 package servertest
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"maps"
@@ -15,6 +16,8 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/persistence/bouncertest"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // runCommand runs a command of the program and returns its output. It must succeed.
@@ -83,6 +86,81 @@ func TestBackupUnderLoad(t *testing.T) {
 	expectCleanLogs(t, n, restored)
 	runCommand(t, "backup", "--data", data, archive)
 	runCommand(t, "backup", "--data", data, "verify", archive)
+}
+
+// expectCommandError runs a command of the program, which must fail and print want.
+func expectCommandError(t *testing.T, want string, args ...string) {
+	t.Helper()
+	out, err := exec.CommandContext(within(t), binary, args...).CombinedOutput()
+	if err == nil || !strings.Contains(string(out), want) {
+		t.Errorf("rookery %s: got %v %s, want an error with %q", strings.Join(args, " "), err, out, want)
+	}
+}
+
+// releasedArchive was written by release 1fa4d355. It has 15 files, and its owner has the password load.Password.
+const releasedArchive = "../../../persistence/backup/testdata/1fa4d355.tar.zst"
+
+// TestBackupOnNewMachine restores a released archive into the database of a server that has started without a setup. Then
+// it backs that database up with the wrong storage. All commands go through a PgBouncer that knows no other database.
+func TestBackupOnNewMachine(t *testing.T) {
+	t.Parallel()
+	direct := pgtest.Empty(t).Pool().Config()
+	database := bouncertest.NewForDatabase(t, direct.ConnString(), direct.ConnConfig.Database).URL()
+	n := startNode(t, "--database-url", database)
+	with := func(args ...string) []string {
+		return append([]string{args[0], "--yes", "--data", n.data, "--database-url", database}, args[1:]...)
+	}
+	folder := t.TempDir()
+	archive := filepath.Join(folder, "nightly.tar.zst")
+	good, err := os.ReadFile(releasedArchive)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(archive, good, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	expectCommandError(t, "this server has no users", with("backup", archive)...)
+	expectCommandError(t, "stop it first", with("restore", archive)...)
+	if err := n.stop(); err != nil {
+		t.Fatal(err)
+	}
+	runCommand(t, with("restore", archive)...)
+
+	n.start()
+	await(t, "the restored server is ready", func() bool { return getStatus(within(t), t, n.url()+"/readyz") == http.StatusOK })
+	token, err := n.api().Login(within(t), "owner")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const channel, video = "01a2b1a1-c929-7000-80ca-f619770191e0", "1df510ae-ef50-42be-a7cc-7bb0b8ef7c58"
+	api := n.api().WithToken(token)
+	if err := api.Call(within(t), "POST", "/api/messages", load.MessageBody(channel, "after the restore"), nil); err != nil {
+		t.Error(err)
+	}
+	if history, err := api.History(within(t), channel); err != nil || len(history) != 3 {
+		t.Errorf("the channel has %v, %v, want two old messages and the new one", history, err)
+	}
+	if res := fetch(t, "GET", n.url()+"/api/file/"+video, token); res.StatusCode != http.StatusOK || len(res.body) != 2685 {
+		t.Errorf("the video: status %d, %d bytes", res.StatusCode, len(res.body))
+	}
+	expectCommandError(t, "does not overwrite", with("restore", archive)...)
+	if err := n.stop(); err != nil {
+		t.Fatal(err)
+	}
+	expectCleanLogs(t, n)
+
+	if err := os.RemoveAll(filepath.Join(n.data, uploadsDir)); err != nil {
+		t.Fatal(err)
+	}
+	expectCommandError(t, "if the files are lost, add --allow-missing ", with("backup", archive)...)
+	if kept, err := os.ReadFile(archive); err != nil || !bytes.Equal(kept, good) || len(filesUnder(folder)) != 1 {
+		t.Errorf("failed backups have changed the good archive, or left files: %v, %v", err, filesUnder(folder))
+	}
+	runCommand(t, with("backup", "--allow-missing", "15", archive)...)
+	expectCommandError(t, "is not a full backup", with("backup", "verify", archive)...)
+	if out := runCommand(t, with("backup", "verify", "--allow-missing", "15", archive)...); !strings.Contains(out, "but lacks files") {
+		t.Errorf("verify of an archive without files: %s", out)
+	}
 }
 
 // uploadAndDelete uploads and deletes files until stop is called.

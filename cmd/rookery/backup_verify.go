@@ -1,0 +1,80 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"github.com/urfave/cli/v3"
+
+	"github.com/rookery-chat/rookery/persistence/backup"
+)
+
+// verifyBackup implements "rookery backup verify". It checks that the archive is undamaged and has its files, and then
+// restores its rows into a temporary database as a test.
+func verifyBackup(ctx context.Context, cfg *config, command *cli.Command, file string) error {
+	progress := newProgressLine(os.Stderr)
+	defer progress.clear()
+	archive, err := backup.Open(file, progress.show)
+	if err != nil {
+		return err
+	}
+	defer archive.Close()
+	if err := archive.Check(ctx); err != nil {
+		return err
+	}
+	if err := archive.CheckMissing(int64(command.Uint32(allowMissingFlag))); err != nil {
+		return fmt.Errorf("%s is not a full backup, because %w: make a new one with the server's --files or --blob-url; "+
+			"if the files are lost, add --%s %d to verify the rest", file, err, allowMissingFlag, archive.Missing)
+	}
+	if err := becomeServerUser(cfg); err != nil { // the embedded Postgres of a stopped server must be started as its user
+		return err
+	}
+	if err := verifyRows(ctx, cfg, archive); err != nil {
+		return err
+	}
+	progress.clear()
+	headline := file + " is complete and can be restored"
+	if archive.Missing > 0 {
+		headline = file + " can be restored, but lacks files"
+	}
+	return printSummary(command.Root().Writer, headline, &archive.Summary)
+}
+
+// verifyRows runs the test restore in the server's Postgres. If there is none, or if it offers no temporary database,
+// verifyRows uses an embedded Postgres in a temporary directory.
+func verifyRows(ctx context.Context, cfg *config, archive *backup.Archive) error {
+	if !hasDatabase(cfg) {
+		return verifyInNewPostgres(ctx, archive)
+	}
+	refusal := verifyInPostgres(ctx, cfg, archive)
+	if !errors.Is(refusal, backup.ErrNoTemporaryDatabase) {
+		return refusal
+	}
+	if err := verifyInNewPostgres(ctx, archive); err != nil {
+		return fmt.Errorf("%w; with a Postgres on this machine instead: %w", refusal, err)
+	}
+	return nil
+}
+
+func verifyInNewPostgres(ctx context.Context, archive *backup.Archive) error {
+	data, err := os.MkdirTemp("", "rookery-verify-*")
+	if err != nil {
+		return fmt.Errorf("make a temporary database: %w", err)
+	}
+	defer func() { _ = os.RemoveAll(data) }()
+	if err := os.Chmod(data, 0o711); err != nil { // Postgres may run as another user
+		return fmt.Errorf("make a temporary database: %w", err)
+	}
+	return verifyInPostgres(ctx, &config{data: data}, archive)
+}
+
+func verifyInPostgres(ctx context.Context, cfg *config, archive *backup.Archive) error {
+	db, err := openOrCreateDatabase(ctx, cfg)
+	if err != nil {
+		return err
+	}
+	defer db.close()
+	return archive.Verify(ctx, db.url)
+}
