@@ -4,12 +4,16 @@ image: ""
 # One node has its own Postgres. More nodes need DATABASE_URL, and ROOKERY_BLOB_URL or filesClaim.
 replicas: 1
 
-# A Secret of yours. Its keys are variables marked with 🔒 in deploy/settings.md, such as DATABASE_URL.
+# A Secret of yours. Its keys are environment variables: those of deploy/settings.md, such as DATABASE_URL, and the
+# credentials of a bucket, such as AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
 secret:
   name: ""
   keys: []
 
-# Other variables of deploy/settings.md.
+# A ServiceAccount of yours, if the cloud grants access to the bucket through it.
+serviceAccount: ""
+
+# Other environment variables. They replace those that the chart sets, such as ROOKERY_MEDIA_ADDRESS.
 settings: {}
 #  ROOKERY_PUBLIC_URL: https://chat.example.com
 #  TRUST_PROXY: 10.0.0.0/8

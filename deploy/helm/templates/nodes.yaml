@@ -1,8 +1,9 @@
 {{- $several := gt (int .Values.replicas) 1 }}
-{{- if and $several (not (has "DATABASE_URL" .Values.secret.keys)) }}
+{{- $given := concat (.Values.secret.keys | default list) (keys (.Values.settings | default dict)) }}
+{{- if and $several (not (has "DATABASE_URL" $given)) }}
 {{- fail "several replicas share one database: put DATABASE_URL into a Secret, and name it at secret.name and secret.keys" }}
 {{- end }}
-{{- if and $several (not .Values.filesClaim) (not (has "ROOKERY_BLOB_URL" .Values.secret.keys)) }}
+{{- if and $several (not .Values.filesClaim) (not (has "ROOKERY_BLOB_URL" $given)) }}
 {{- fail "several replicas share uploaded files: set filesClaim, or put ROOKERY_BLOB_URL into the Secret and secret.keys" }}
 {{- end }}
 {{- if and .Values.secret.keys (not .Values.secret.name) }}
@@ -11,10 +12,10 @@
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}
+  name: {{ quote .Release.Name }}
   labels: &labels
     app.kubernetes.io/name: rookery
-    app.kubernetes.io/instance: {{ .Release.Name }}
+    app.kubernetes.io/instance: {{ quote .Release.Name }}
 spec:
   replicas: {{ .Values.replicas }}
   serviceName: {{ .Release.Name }}-nodes
@@ -27,6 +28,9 @@ spec:
       # Otherwise Kubernetes adds variables such as ROOKERY_PORT, which the server refuses as misspelt settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
+      {{- with .Values.serviceAccount }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       # The server needs up to 90 seconds to hand its work over, after preStop.
       terminationGracePeriodSeconds: 100
       securityContext:
@@ -45,35 +49,7 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           env:
-            {{- if $several }}
-            - name: POD_IP
-              valueFrom: {fieldRef: {fieldPath: status.podIP}}
-            - name: ROOKERY_CLUSTER_LISTEN
-              value: $(POD_IP):7946
-            - name: ROOKERY_JOIN
-              value: {{ .Release.Name }}-nodes:7946
-            {{- end }}
-            {{- if .Values.voicePort }}
-            - name: ROOKERY_MEDIA_ADDRESS
-              valueFrom: {fieldRef: {fieldPath: status.hostIP}}
-            - name: ROOKERY_MEDIA_UDP_PORT
-              value: {{ .Values.voicePort | quote }}
-            {{- else }}
-            - name: ROOKERY_VOICE
-              value: "off"
-            {{- end }}
-            {{- if .Values.filesClaim }}
-            - name: FILE_UPLOAD_DEST
-              value: /files
-            {{- end }}
-            {{- range .Values.secret.keys }}
-            - name: {{ . }}_FILE
-              value: /run/secrets/rookery/{{ . }}
-            {{- end }}
-            {{- range $name, $value := .Values.settings }}
-            - name: {{ $name }}
-              value: {{ $value | quote }}
-            {{- end }}
+            {{- include "rookery.variables" . | trim | nindent 12 }}
           ports:
             - {name: http, containerPort: 3000}
             {{- if .Values.voicePort }}
@@ -98,16 +74,16 @@ spec:
       volumes:
         - {name: tmp, emptyDir: {}}
         {{- if .Values.filesClaim }}
-        - {name: files, persistentVolumeClaim: {claimName: {{ .Values.filesClaim }}}}
+        - {name: files, persistentVolumeClaim: {claimName: {{ quote .Values.filesClaim }}}}
         {{- end }}
         {{- if .Values.secret.name }}
-        - {name: secret, secret: {secretName: {{ .Values.secret.name }}, defaultMode: 0440}}
+        - {name: secret, secret: {secretName: {{ quote .Values.secret.name }}, defaultMode: 0440}}
         {{- end }}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:
         accessModes: [ReadWriteOnce]
         {{- with .Values.storage.class }}
-        storageClassName: {{ . }}
+        storageClassName: {{ quote . }}
         {{- end }}
         resources: {requests: {storage: {{ .Values.storage.size }}}}

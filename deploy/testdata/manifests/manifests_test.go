@@ -4,6 +4,7 @@ package manifests
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,6 +16,7 @@ import (
 	"helm.sh/helm/v3/pkg/engine"
 	"helm.sh/helm/v3/pkg/lint"
 	"helm.sh/helm/v3/pkg/lint/support"
+	apps "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/util/yaml"
@@ -34,6 +36,7 @@ var (
 	sharedFiles = values{
 		"image": "registry.example.com/rookery:1", "replicas": 2, "filesClaim": "uploads", "voicePort": 0,
 		"secret": values{"name": "rookery", "keys": []any{"DATABASE_URL"}}, "storage": values{"class": "fast"},
+		"serviceAccount": "bucket",
 	}
 )
 
@@ -82,12 +85,80 @@ func TestRefusedValues(t *testing.T) {
 	for want, v := range map[string]values{
 		"image is required":        {},
 		"put DATABASE_URL into":    {"image": "x", "replicas": 2},
+		"in both settings and":     {"image": "x", "settings": values{"A": "b"}, "secret": values{"name": "s", "keys": []any{"A"}}},
+		"must be a text":           {"image": "x", "settings": values{"A": values{"b": "c"}}},
 		"needs secret.name":        {"image": "x", "secret": values{"keys": []any{"REDIS_URL"}}},
 		"set filesClaim, or put R": {"image": "x", "replicas": 2, "secret": values{"name": "s", "keys": []any{"DATABASE_URL"}}},
 	} {
 		if _, err := render(t, v); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)
 		}
+	}
+}
+
+// The values are YAML, because it is YAML that changes off and 1000000.
+func TestVariables(t *testing.T) {
+	v, err := chartutil.ReadValues([]byte(`
+image: x
+replicas: 2
+secret: {name: s, keys: [DATABASE_URL, ROOKERY_BLOB_URL, AWS_SECRET_ACCESS_KEY, GOOGLE_APPLICATION_CREDENTIALS, ROOKERY_JOIN]}
+settings:
+  ROOKERY_RATE_LIMITS: off
+  ROOKERY_API_DOCS: on
+  ROOKERY_ACCESS_LOG: off
+  ROOKERY_SECURE_COOKIES: true
+  TRUST_PROXY: false
+  ROOKERY_WRITE_QUEUE: 1000000
+  OTEL_TRACES_SAMPLER_ARG: 0.25
+  ROOKERY_MEDIA_ADDRESS: 203.0.113.5
+  CORS_ORIGIN: [https://a.example.com, https://b.example.com]
+  ROOKERY_NODE_NAME: "a: \"b\" # c"
+  ROOKERY_PUBLIC_URL:
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	files, err := render(t, v)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var nodes apps.StatefulSet
+	if err := yaml.Unmarshal([]byte(files["rookery/templates/nodes.yaml"]), &nodes); err != nil {
+		t.Fatal(err)
+	}
+	var got []string
+	for _, variable := range nodes.Spec.Template.Spec.Containers[0].Env {
+		switch from := variable.ValueFrom; {
+		case from == nil:
+			got = append(got, variable.Name+"="+variable.Value)
+		case from.SecretKeyRef != nil:
+			got = append(got, variable.Name+" from "+from.SecretKeyRef.Name+"/"+from.SecretKeyRef.Key)
+		default:
+			got = append(got, variable.Name+" from "+from.FieldRef.FieldPath)
+		}
+	}
+	want := []string{
+		"POD_IP from status.podIP",
+		"AWS_SECRET_ACCESS_KEY from s/AWS_SECRET_ACCESS_KEY",
+		"CORS_ORIGIN=https://a.example.com,https://b.example.com",
+		"DATABASE_URL_FILE=/run/secrets/rookery/DATABASE_URL",
+		"GOOGLE_APPLICATION_CREDENTIALS=/run/secrets/rookery/GOOGLE_APPLICATION_CREDENTIALS",
+		"OTEL_TRACES_SAMPLER_ARG=0.25",
+		"ROOKERY_ACCESS_LOG=off",
+		"ROOKERY_API_DOCS=on",
+		"ROOKERY_BLOB_URL_FILE=/run/secrets/rookery/ROOKERY_BLOB_URL",
+		"ROOKERY_CLUSTER_LISTEN=$(POD_IP):7946",
+		"ROOKERY_JOIN from s/ROOKERY_JOIN",
+		"ROOKERY_MEDIA_ADDRESS=203.0.113.5",
+		"ROOKERY_MEDIA_UDP_PORT=7882",
+		`ROOKERY_NODE_NAME=a: "b" # c`,
+		"ROOKERY_RATE_LIMITS=off",
+		"ROOKERY_SECURE_COOKIES=true",
+		"ROOKERY_WRITE_QUEUE=1000000",
+		"TRUST_PROXY=false",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got:\n%s\nwant:\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
 }
 

@@ -1,0 +1,74 @@
+{{/*
+rookery.variables renders the list of environment variables. Each name appears once: settings and secret.keys replace what
+the chart would set.
+*/}}
+{{- define "rookery.variables" }}
+{{- $variables := dict }}
+{{- if gt (int .Values.replicas) 1 }}
+{{- /* Kubernetes expands $(POD_IP) only in later variables. */}}
+- {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+{{- $_ := set $variables "ROOKERY_CLUSTER_LISTEN" (dict "value" "$(POD_IP):7946") }}
+{{- $_ = set $variables "ROOKERY_JOIN" (dict "value" (printf "%s-nodes:7946" .Release.Name)) }}
+{{- end }}
+
+{{- if .Values.voicePort }}
+{{- $_ := set $variables "ROOKERY_MEDIA_ADDRESS" (dict "valueFrom" (dict "fieldRef" (dict "fieldPath" "status.hostIP"))) }}
+{{- $_ = set $variables "ROOKERY_MEDIA_UDP_PORT" (dict "value" (toString (int .Values.voicePort))) }}
+{{- else }}
+{{- $_ := set $variables "ROOKERY_VOICE" (dict "value" "off") }}
+{{- end }}
+{{- if .Values.filesClaim }}
+{{- $_ := set $variables "FILE_UPLOAD_DEST" (dict "value" "/files") }}
+{{- end }}
+
+{{- range $name, $value := .Values.settings }}
+{{- if has $name $.Values.secret.keys }}
+{{- fail (printf "%s is in both settings and secret.keys: remove one" $name) }}
+{{- end }}
+{{- if not (kindIs "invalid" $value) }}
+{{- $_ := set $variables $name (dict "value" (include "rookery.text" (list $name $value))) }}
+{{- end }}
+{{- end }}
+
+{{- /* The server reads these from files, which keeps them out of the environment of the programs that it starts. */}}
+{{- $fromFile := list "DATABASE_URL" "REDIS_URL" "ROOKERY_BLOB_URL" "JWT_SECRET" "JWT_REFRESH_SECRET" "FILE_SIGNING_SECRET"
+  "VAPID_PRIVATE_KEY" "ROOKERY_CLUSTER_SECRET" "LIVEKIT_API_SECRET" "ROOKERY_METRICS_TOKEN" }}
+{{- /* The value of these is the path of a file, whose content is in the Secret. */}}
+{{- $paths := list "GOOGLE_APPLICATION_CREDENTIALS" "AWS_SHARED_CREDENTIALS_FILE" "AWS_CA_BUNDLE" "ROOKERY_CLUSTER_CERT"
+  "ROOKERY_CLUSTER_KEY" "ROOKERY_CLUSTER_CA" }}
+{{- range .Values.secret.keys }}
+{{- $file := dict "value" (printf "/run/secrets/rookery/%s" .) }}
+{{- if has . $fromFile }}
+{{- $_ := set $variables (printf "%s_FILE" .) $file }}
+{{- else if has . $paths }}
+{{- $_ := set $variables . $file }}
+{{- else }}
+{{- $_ := set $variables . (dict "valueFrom" (dict "secretKeyRef" (dict "name" (toString $.Values.secret.name) "key" .))) }}
+{{- end }}
+{{- end }}
+
+{{- range $name, $variable := $variables }}
+- {{ toJson (set $variable "name" $name) }}
+{{- end }}
+{{- end }}
+
+{{/*
+rookery.text renders the value of a setting as the operator has written it. It takes a list of the name and the value. YAML
+has turned on and off into booleans, and numbers into floats, which templates would print as 1e+06.
+*/}}
+{{- define "rookery.text" }}
+{{- $name := first . }}
+{{- $value := last . }}
+{{- $saysOnOff := and (hasPrefix "ROOKERY_" $name) (not (has $name (list "ROOKERY_SECURE_COOKIES" "ROOKERY_PUSH_PRIVATE"))) }}
+{{- if kindIs "string" $value }}
+{{- $value }}
+{{- else if kindIs "slice" $value }}
+{{- join "," $value }}
+{{- else if kindIs "map" $value }}
+{{- fail (printf "settings.%s must be a text, number, boolean or list" $name) }}
+{{- else if and (kindIs "bool" $value) $saysOnOff }}
+{{- ternary "on" "off" $value }}
+{{- else }}
+{{- toJson $value }}
+{{- end }}
+{{- end }}
