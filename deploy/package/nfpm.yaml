@@ -13,7 +13,7 @@ description: |
   self-hosted realtime community server
   Communities with text and voice channels, threads, direct messages, roles,
   moderation, files, notifications, voice and video. The web client is included.
-depends: [adduser, postgresql]
+depends: [adduser, ca-certificates, postgresql]
 recommends: [ffmpeg]
 contents:
   - src: ${STAGING}/rookery

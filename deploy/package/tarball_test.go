@@ -1,0 +1,37 @@
+package package_test
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"strings"
+	"testing"
+)
+
+// TestTarballManual: the tarball has every page of the manual, and every file that a page links to.
+func TestTarballManual(t *testing.T) {
+	t.Parallel()
+	if runtime.GOOS != "linux" {
+		t.Skip("pack.sh needs the GNU tools")
+	}
+	folder := t.TempDir()
+	run(t, "./pack.sh", "/bin/true", "v1.0.0", "darwin/arm64", folder) // this platform has no package, which takes long
+	run(t, "tar", "xzf", filepath.Join(folder, "rookery-v1.0.0-darwin-arm64.tar.gz"), "-C", folder, "--strip-components=1")
+	link := regexp.MustCompile(`\]\(([^):#]+)[)#]`) // without a colon, so not a URL
+	for page := range strings.FieldsSeq(run(t, "git", "-C", "../..", "ls-files", "README.md", "deploy/*.md")) {
+		text, err := os.ReadFile(filepath.Join(folder, page))
+		if err != nil {
+			t.Error(err)
+		}
+		for _, match := range link.FindAllStringSubmatch(string(text), -1) {
+			target := filepath.Join(filepath.Dir(page), match[1])
+			if source, err := os.Stat(filepath.Join("../..", target)); err == nil && source.IsDir() { // a folder of sources
+				continue
+			}
+			if _, err := os.Stat(filepath.Join(folder, target)); err != nil {
+				t.Errorf("%s links to %s, which is not in the tarball", page, target)
+			}
+		}
+	}
+}
