@@ -13,6 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -100,7 +101,7 @@ func (s *Service) Stop() {
 func (s *Service) loop(wake <-chan struct{}, step func() (more bool)) {
 	for {
 		for more := true; more && s.running.Err() == nil; {
-			more = step()
+			more = s.runStep(step)
 		}
 		select {
 		case <-wake:
@@ -109,6 +110,12 @@ func (s *Service) loop(wake <-chan struct{}, step func() (more bool)) {
 			return
 		}
 	}
+}
+
+// runStep reports no more work after a panic, so that the loop waits before it tries again.
+func (s *Service) runStep(step func() (more bool)) (more bool) {
+	defer panics.Log(s.cfg.Log, "create or send notifications")
+	return step()
 }
 
 // step creates notifications of a message, or else handles some reviews. It reports whether there may be more to do.

@@ -12,6 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -51,6 +52,7 @@ func (s *Service) sendStep() (more bool) {
 // prepareEvents runs at startup. It adds the missing events for notifications withdrawn by nodes of the previous release.
 // If this is the only node, it then drops all events, because clients must reconnect and fetch their counts anyway.
 func (s *Service) prepareEvents() {
+	defer panics.Log(s.cfg.Log, "prepare notification events")
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
 	defer cancel()
 	err := s.cfg.DB.PublishWithdrawnByOldNodes(ctx)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -22,6 +23,7 @@ const (
 // background. It stores nothing and does not retry, because a call rings only briefly.
 func (s *Sender) Ring(call protocol.CallStarted) {
 	started := s.ringing.TryGo(func() error {
+		defer panics.Log(s.cfg.Log, "find the recipients of a call")
 		ctx, cancel := context.WithTimeout(context.Background(), ringTime)
 		defer cancel()
 		if err := s.ring(ctx, call); err != nil {
@@ -50,6 +52,7 @@ func (s *Sender) ring(ctx context.Context, call protocol.CallStarted) error {
 }
 
 func (s *Sender) ringBrowser(ctx context.Context, to *persistence.Recipient, p payload) error {
+	defer panics.Log(s.cfg.Log, "send the push for a call")
 	if doNotDisturb(to, time.Now()) || s.isActive(ctx, to.Subscription.UserID) {
 		return nil
 	}

@@ -28,6 +28,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -211,6 +212,7 @@ func (s *Sender) Test(ctx context.Context, user protocol.UserID) (sent, failed i
 	var all sync.WaitGroup
 	for i := range list {
 		all.Go(func() {
+			defer panics.Log(s.cfg.Log, "send a test push")
 			if ok, err := s.send(ctx, &list[i], p); ok && err == nil {
 				accepted.Add(1)
 			}
