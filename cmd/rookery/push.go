@@ -6,6 +6,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/push"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // openPush creates the sender of web push. It needs VAPID keys (RFC 8292), which identify this instance to push services.
@@ -35,4 +36,11 @@ func (s *server) openPush(ctx context.Context) error {
 	s.push, err = push.New(push.Config{DB: s.db, Cluster: s.node, Keys: keys, AllowPrivateAddresses: s.cfg.privatePush,
 		Log: s.log})
 	return err
+}
+
+// ringByPush sends the push notifications for a call in a direct message group. Voice room actors call it.
+func (s *server) ringByPush(call protocol.CallStarted) {
+	if s.noticeService.Load() != nil { // actors run before s.push is set; the notice service starts after that
+		s.push.Ring(call)
+	}
 }
