@@ -74,6 +74,7 @@ func startBrowser(additional ...chromedp.ExecAllocatorOption) context.Context {
 		chromedp.WSURLReadTimeout(waitTimeout),
 		chromedp.Flag("use-fake-ui-for-media-stream", true), chromedp.Flag("use-fake-device-for-media-stream", true),
 		chromedp.Flag("lang", "en-GB"),
+		chromedp.Flag("host-resolver-rules", "MAP "+insecureHost+" 127.0.0.1"), chromedp.Flag("no-proxy-server", true),
 		// Animations use much processor time, and no test checks them.
 		chromedp.Flag("force-prefers-reduced-motion", true),
 	}, additional)

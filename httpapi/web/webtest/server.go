@@ -65,6 +65,18 @@ func Start(t testing.TB, args ...string) *Server {
 	return start(t, pgtest.URL(t), args)
 }
 
+// insecureHost is a name that the browser resolves to 127.0.0.1. It looks public to the server, and unlike localhost it
+// is no secure context to the browser.
+const insecureHost = "chat.test"
+
+// StartInsecure starts a server with a media server. Browsers reach it over plain HTTP under a host name, as a phone would.
+func StartInsecure(t testing.TB) *Server {
+	t.Helper()
+	s := Start(t, "--voice", "on", "--media-address", "127.0.0.1")
+	s.URL = strings.Replace(s.URL, "127.0.0.1", insecureHost, 1)
+	return s
+}
+
 // StartWithCalls starts a server with a media server. Each Person of this server can send sound and video.
 func StartWithCalls(t testing.TB) *Server {
 	t.Helper()

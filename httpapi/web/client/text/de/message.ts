@@ -69,7 +69,7 @@ export const message: Texts["message"] = {
   finishMemo: "Aufnahme beenden",
   discardMemo: "Aufnahme verwerfen",
   memoNeedsHttps:
-    "Sprachnachrichten brauchen HTTPS. Öffne diesen Server über eine https://-Adresse oder bitte den Admin, eine einzurichten.",
+    "Aufnahmen brauchen HTTPS. Öffne diesen Server über eine https://-Adresse oder bitte den Admin, eine einzurichten.",
   noMicrophone: "Der Browser gibt kein Mikrofon frei.",
 };
 

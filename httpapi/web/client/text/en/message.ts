@@ -69,7 +69,7 @@ export const message = {
   recording: "Recording",
   finishMemo: "Finish the recording",
   discardMemo: "Discard the recording",
-  memoNeedsHttps: "Voice messages need HTTPS. Open this server at an https:// address, or ask its admin to set one up.",
+  memoNeedsHttps: "Recording needs HTTPS. Open this server at an https:// address, or ask its admin to set one up.",
   noMicrophone: "The browser gives no access to a microphone.",
 };
 

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-VPZYGQP3.js";import{b as t}from"/assets/chunk-UFNVRMW5.js";import{b as n}from"/assets/chunk-G5POJ355.js";import{Qb as e}from"/assets/chunk-LTP3EJCW.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

@@ -1,1 +1,0 @@
-import{Si as a,Ti as t}from"/assets/chunk-LTP3EJCW.js";var{managing:m}=await(t==="de"?import("/assets/managing-WOS2QJQR.js"):import("/assets/managing-CL76VEH7.js")),o={...a.manage,...m};export{o as a};

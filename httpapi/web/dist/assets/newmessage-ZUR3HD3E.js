@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-JCYBRFKH.js";import"/assets/chunk-Q3S6XYAF.js";import{Ri as c}from"/assets/chunk-LTP3EJCW.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

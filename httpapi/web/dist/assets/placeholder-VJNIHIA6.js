@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-HKC4ZY6E.js";import"/assets/chunk-TYXLCNKY.js";import"/assets/chunk-VPZYGQP3.js";import{Ri as b}from"/assets/chunk-LTP3EJCW.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-EZ5RFAZ4.js";import"/assets/chunk-WAAZVSDR.js";import"/assets/chunk-IX3SZMLW.js";import"/assets/chunk-G3NFM2MZ.js";import"/assets/chunk-CTSW2QBB.js";import"/assets/chunk-VPZYGQP3.js";import{Ri as c}from"/assets/chunk-LTP3EJCW.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

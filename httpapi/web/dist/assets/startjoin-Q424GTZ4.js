@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-UU7MQ3CQ.js";import"/assets/chunk-WAAZVSDR.js";import"/assets/chunk-IX3SZMLW.js";import"/assets/chunk-G3NFM2MZ.js";import"/assets/chunk-CTSW2QBB.js";import{Ri as c}from"/assets/chunk-LTP3EJCW.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

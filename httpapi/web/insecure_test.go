@@ -1,0 +1,74 @@
+package web_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+)
+
+// TestPlainHTTP uses the client where browsers withhold the APIs of secure contexts: from the setup to messages with
+// files. Calls, voice messages and push notifications must say that they need HTTPS.
+func TestPlainHTTP(t *testing.T) {
+	t.Parallel()
+	server := webtest.StartInsecure(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.Open("/")
+	bea.Until(`!isSecureContext`)
+	bea.Fill("Name", "bea")
+	bea.Fill("Password", webtest.Password)
+	bea.Fill("Name of the community", "Heron & Hull")
+	bea.Click("Open Heron & Hull")
+	bea.See("Welcome to Heron & Hull")
+
+	recordCopies(bea)
+	bea.Click("Invite people")
+	bea.Until(`find("field", "Link")?.value`)
+	bea.Click("Copy")
+	bea.See("Copied")
+	invite := webtest.Eval[string](bea, `new URL(copied).pathname`)
+	bea.Press("Escape")
+
+	oskar := server.NewVisitor(t, webtest.Phone)
+	oskar.Open(invite)
+	oskar.Fill("Name", "oskar")
+	oskar.Fill("Password", webtest.Password)
+	oskar.Click("Join")
+	oskar.Click("Voice memo")
+	oskar.See("Recording needs HTTPS")
+	oskar.Screenshot("insecure-phone")
+	oskar.Attach("Attach files", "plan.png", picture(t))
+	oskar.Say("The plan")
+	const seesImage = `document.querySelector("main li img[alt='plan.png']")?.naturalWidth === 30`
+	bea.Until(seesImage)
+	bea.Open("/") // the cookies keep the login
+	bea.Until(seesImage)
+
+	recordCopies(bea)
+	webtest.Eval[any](bea, `document.querySelector("main li img[alt='plan.png']").closest("li[tabindex]").focus()`)
+	bea.Press("c")
+	bea.Until(fmt.Sprintf(`globalThis.copied === %q && document.activeElement.matches("main li")`, "The plan"))
+
+	bea.Click("voice-chat")
+	bea.See("Calls need HTTPS")
+	bea.Screenshot("insecure-call")
+
+	// The mention makes the tabs agree on which of them plays a sound. The inbox does not reveal its spoiler.
+	bea.Go("/inbox")
+	mention(oskar, "bea", "it is ||a heron||")
+	bea.See("@bea it is •••")
+	bea.Until(`localStorage.getItem("alert")`)
+	bea.Screenshot("insecure-inbox")
+
+	oskar.Go("/settings/notifications")
+	oskar.See("Needs HTTPS")
+	oskar.Screenshot("insecure-push")
+}
+
+// recordCopies makes the page keep the text that was copied last in the variable "copied". The clipboard itself is
+// shared with other tests.
+func recordCopies(p *webtest.Person) {
+	webtest.Eval[any](p, `addEventListener("copy", ({ target }) => {
+		globalThis.copied = target.value.slice(target.selectionStart, target.selectionEnd);
+	})`)
+}
