@@ -12,8 +12,14 @@
 //
 // testdata/matrix.txt lists who may perform each operation. testdata/access.txt and
 // testdata/events.txt list exceptions, with reasons, for foreign ids and for changes without events.
-// testdata/release holds the data and answers of the first release. TestUpgradeNodeByNode builds the
-// server of the previous release, once for each clone.
+//
+// # Releases
+//
+// testdata/release has a directory for each release, with its data, answers, commands, events and OpenAPI
+// description. TestUpgradeNodeByNode builds the server of the previous release, once for each clone.
+// After a release, add it to the list in release_test.go, and record it in a checkout of its commit:
+//
+//	ROOKERY_TEST_RECORD=DIRECTORY go test -run 'TestRecordRelease|TestEvents$' ./cmd/rookery/servertest
 //
 // # Environment
 //

@@ -13,25 +13,23 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// previousRelease is the commit of the release from which clusters are upgraded node by node.
-const previousRelease = "2671042"
-
 // previousProgram returns the server of the previous release. The first call builds it from the history of this
 // repository and keeps it in bin.
 func previousProgram(t *testing.T) string {
 	t.Helper()
+	const commit = string(previousRelease)
 	root := filepath.Join("..", "..", "..")
-	program, err := filepath.Abs(filepath.Join(root, "bin", "rookery-"+previousRelease))
+	program, err := filepath.Abs(filepath.Join(root, "bin", "rookery-"+commit))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(program); err == nil {
 		return program
 	}
-	if err := exec.Command("git", "-C", root, "cat-file", "-e", previousRelease+"^{commit}").Run(); err != nil {
-		t.Skipf("this clone lacks commit %s, the previous release: run git fetch --unshallow", previousRelease)
+	if err := exec.Command("git", "-C", root, "cat-file", "-e", commit+"^{commit}").Run(); err != nil {
+		t.Skipf("this clone lacks commit %s, the previous release: run git fetch --unshallow", commit)
 	}
-	archive, err := exec.Command("git", "-C", root, "archive", "--format=tar", previousRelease).Output()
+	archive, err := exec.Command("git", "-C", root, "archive", "--format=tar", commit).Output()
 	if err != nil {
 		t.Fatalf("git archive: %v", err)
 	}

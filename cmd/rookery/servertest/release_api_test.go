@@ -10,12 +10,18 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// TestReleasedAPI compares the OpenAPI description with that of the first release. The server must still
-// accept every request of the first release, and return every field.
+// TestReleasedAPI compares the OpenAPI description with that of each release. The server must still
+// accept every request of the release, and return every field.
 func TestReleasedAPI(t *testing.T) {
 	t.Parallel()
 	n := startNode(t, "--database-url", pgtest.URL(t))
-	was, is := decodeJSON(t, readGzip(t, "openapi.json.gz")).(map[string]any), decodeJSON(t, []byte(getOK(t, n.url()+"/api/openapi.json"))).(map[string]any)
+	is := decodeJSON(t, []byte(getOK(t, n.url()+"/api/openapi.json"))).(map[string]any)
+	forEachRelease(t, func(t *testing.T, r release) {
+		compareAPI(t, decodeJSON(t, r.readGzip(t, "openapi.json.gz")).(map[string]any), is)
+	})
+}
+
+func compareAPI(t *testing.T, was, is map[string]any) {
 	d := apiDiff{requestSchemas: map[string]bool{}}
 	schemas := was["components"].(map[string]any)["schemas"].(map[string]any)
 	for _, path := range was["paths"].(map[string]any) {

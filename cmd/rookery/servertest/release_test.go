@@ -24,8 +24,31 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// releaseDir has the data and answers of the first release. TestRecordRelease wrote it.
-const releaseDir = "testdata/release"
+// A release is named by its commit.
+type release string
+
+const (
+	firstRelease    release = "2671042"
+	previousRelease release = "1fa4d355" // from which clusters are upgraded node by node
+)
+
+// releases lists all releases whose data and programs must keep working.
+var releases = []release{firstRelease, previousRelease}
+
+// path returns the path of a file that was recorded with the release.
+func (r release) path(name string) string {
+	return filepath.Join("testdata", "release", string(r), name)
+}
+
+// forEachRelease runs a parallel subtest for each release.
+func forEachRelease(t *testing.T, test func(*testing.T, release)) {
+	for _, r := range releases {
+		t.Run(string(r), func(t *testing.T) {
+			t.Parallel()
+			test(t, r)
+		})
+	}
+}
 
 // recordedAnswer is a GET request to the released server and its answer.
 type recordedAnswer struct {
@@ -79,20 +102,44 @@ func TestRecordRelease(t *testing.T) {
 	recordData(t, dir, url, files)
 }
 
-// recordDescription writes the time, the flags and the description of the API.
+// recordDescription writes the time, the commands and the description of the API.
 func recordDescription(t *testing.T, dir string, n *node) {
 	t.Helper()
 	if err := os.WriteFile(filepath.Join(dir, recordedFile), []byte(time.Now().UTC().Format(time.RFC3339)), 0o644); err != nil {
 		t.Fatal(err)
 	}
 	writeGzip(t, filepath.Join(dir, "openapi.json.gz"), []byte(getOK(t, n.url()+"/api/openapi.json")))
-	help, err := exec.Command(binary, "serve", "--help").Output()
+	if err := os.WriteFile(filepath.Join(dir, "commands.txt"), []byte(describeCommand(t)), 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// These patterns match parts of the help of a command.
+var (
+	helpSubcommands = regexp.MustCompile(`(?m)^COMMANDS:\n((?:.+\n)+)`)
+	helpSetting     = regexp.MustCompile(`(?m)^ +(--[a-z0-9-]+)|\[(\$[A-Z0-9_]+)\]$`)
+)
+
+// describeCommand returns a line with the flags and variables of a command, and one for each of its subcommands.
+func describeCommand(t *testing.T, command ...string) string {
+	t.Helper()
+	help, err := exec.Command(binary, slices.Concat(command, []string{"--help"})...).Output()
 	if err != nil {
-		t.Fatal(err)
+		t.Fatalf("help of %v: %v", command, err)
 	}
-	if err := os.WriteFile(filepath.Join(dir, "flags.txt"), help, 0o644); err != nil {
-		t.Fatal(err)
+	words := append([]string{"rookery"}, command...)
+	for _, match := range helpSetting.FindAllStringSubmatch(string(help), -1) {
+		if name := match[1] + match[2]; name != "--help" && name != "--version" { // package cli adds these two
+			words = append(words, name)
+		}
 	}
+	lines := strings.Join(words, " ") + "\n"
+	if list := helpSubcommands.FindStringSubmatch(string(help)); list != nil {
+		for line := range strings.Lines(list[1]) {
+			lines += describeCommand(t, slices.Concat(command, strings.Fields(line)[:1])...)
+		}
+	}
+	return lines
 }
 
 // recordData writes the database and the uploaded files of a stopped server.
@@ -160,25 +207,29 @@ func newRecordedAnswer(as, path string, a answer) recordedAnswer {
 	return r
 }
 
-// TestReleasedData starts the server with the data of the first release. Every user must be able to log in,
-// and every answer must have all values that it had in the first release.
+// TestReleasedData starts the server with the data of each release. Every user must be able to log in,
+// and every answer must have all values that it had in that release.
 func TestReleasedData(t *testing.T) {
 	t.Parallel()
+	forEachRelease(t, checkReleasedData)
+}
+
+func checkReleasedData(t *testing.T, r release) {
 	db := pgtest.Empty(t)
 	files := t.TempDir()
-	age := releaseAge(t)
-	dump := string(shiftTimes(readGzip(t, "database.sql.gz"), age))
+	age := r.age(t)
+	dump := string(shiftTimes(r.readGzip(t, "database.sql.gz"), age))
 	// The server can't execute commands of psql. The setting would hide the tables from later users of the
 	// connection.
 	dump = regexp.MustCompile(`(?m)^\\.*$|^SELECT pg_catalog.set_config\('search_path'.*$`).ReplaceAllString(dump, "")
 	if _, err := db.Pool().Exec(within(t), dump); err != nil {
 		t.Fatalf("restore the database: %v", err)
 	}
-	untar(t, readGzip(t, "files.tar.gz"), files)
+	untar(t, r.readGzip(t, "files.tar.gz"), files)
 	n := startNode(t, "--database-url", db.Pool().Config().ConnString(), "--files", files)
 
 	var answers []recordedAnswer
-	if err := json.Unmarshal(shiftTimes(readGzip(t, "answers.json.gz"), age), &answers); err != nil {
+	if err := json.Unmarshal(shiftTimes(r.readGzip(t, "answers.json.gz"), age), &answers); err != nil {
 		t.Fatal(err)
 	}
 	tokens := map[string]string{}
@@ -196,43 +247,57 @@ func TestReleasedData(t *testing.T) {
 			continue
 		}
 		before, now := decodeJSON(t, was.Body), decodeJSON(t, is.Body)
-		if was.Path == "/api/read-receipts/unread-counts" { // the first release returned them in no order
-			sortByChannel(before)
-			sortByChannel(now)
+		if was.Path == "/api/read-receipts/unread-counts" { // they have no order
+			sortByConversation(before)
+			sortByConversation(now)
 		}
 		lost := lostValues(before, now, "")
 		if is.Sum != was.Sum {
 			lost = append(lost, " has another content")
 		}
 		for _, l := range lost {
-			if l = was.Path + l; !expectedLosses.MatchString(l) {
+			if l = was.Path + l; !r.expectsLoss(l) {
 				t.Error(l)
 			}
 		}
 	}
 }
 
-func sortByChannel(list any) {
-	channel := func(count any) string { return fmt.Sprint(count.(map[string]any)["channelId"]) }
-	slices.SortStableFunc(list.([]any), func(a, b any) int { return strings.Compare(channel(a), channel(b)) })
+func sortByConversation(list any) {
+	id := func(count any) string {
+		return fmt.Sprint(count.(map[string]any)["channelId"], count.(map[string]any)["directMessageGroupId"])
+	}
+	slices.SortStableFunc(list.([]any), func(a, b any) int { return strings.Compare(id(a), id(b)) })
 }
 
-// expectedLosses matches differences that are no losses: values that depend on the time, the machine and the
-// logins of this test, and two values that were wrong in the first release.
-var expectedLosses = regexp.MustCompile(strings.Join([]string{
+// changingValues matches the differences in values that depend on the time, the machine, the build and the logins of the test.
+var changingValues = regexp.MustCompile(strings.Join([]string{
 	`^/api/auth/sessions is another list`, `/signed-url\.(url|expiresAt) `, `^/api/account/export has another content`,
-	`^/api/storage/instance\.server\.`,
-	`^/api/instance/settings\.vapidSubject is null`, // push services refused the default of the first release
-	`^/api/invite.*\.disabled is true`,              // the users who created them may not invite any more
+	`^/api/storage/instance\.server\.`, `^/api/(start\.(serverTime|version)|instance/console|instance/nodes).*, was `,
 }, "|"))
+
+// correctedValues matches the differences in values that were wrong in a release.
+var correctedValues = map[release][]string{
+	firstRelease: {
+		`^/api/instance/settings\.vapidSubject is null`, // push services refused the default
+		`^/api/invite.*\.disabled is true`,              // the users who created them may not invite any more
+	},
+}
+
+// expectsLoss reports whether a difference from an answer of the release is no loss.
+func (r release) expectsLoss(difference string) bool {
+	return changingValues.MatchString(difference) || slices.ContainsFunc(correctedValues[r], func(pattern string) bool {
+		return regexp.MustCompile(pattern).MatchString(difference)
+	})
+}
 
 // recordedFile contains the time at which a release was recorded.
 const recordedFile = "recorded.txt"
 
-// releaseAge is the time since the release was recorded.
-func releaseAge(t *testing.T) time.Duration {
+// age is the time since the release was recorded.
+func (r release) age(t *testing.T) time.Duration {
 	t.Helper()
-	raw, err := os.ReadFile(filepath.Join(releaseDir, recordedFile))
+	raw, err := os.ReadFile(r.path(recordedFile))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -354,19 +419,19 @@ func writeGzip(t *testing.T, path string, content []byte) {
 	}
 }
 
-// readGzip decompresses a file of releaseDir.
-func readGzip(t *testing.T, name string) []byte {
+// readGzip decompresses a file that was recorded with the release.
+func (r release) readGzip(t *testing.T, name string) []byte {
 	t.Helper()
-	f, err := os.Open(filepath.Join(releaseDir, name))
+	f, err := os.Open(r.path(name))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer f.Close()
-	r, err := gzip.NewReader(f)
+	unzipped, err := gzip.NewReader(f)
 	if err != nil {
 		t.Fatal(err)
 	}
-	content, err := io.ReadAll(r)
+	content, err := io.ReadAll(unzipped)
 	if err != nil {
 		t.Fatal(err)
 	}
