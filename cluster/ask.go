@@ -8,6 +8,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // Ask sends msg to the virtual actor and returns its reply. It waits until the deadline of ctx, or for five seconds if
@@ -33,10 +34,10 @@ func (n *Node) AskAsync(kind, id string, msg any, timeout time.Duration, onAnswe
 	a.onEnd = func(result askResult) {
 		a.markSentOrEnded()
 		if result.encodedReply == nil {
-			onAnswer(result.reply, result.err)
+			n.callOnAnswer(onAnswer, result)
 			return
 		}
-		workers.Go(func() { onAnswer(n.replyOf(result)) }) // a large reply must not delay the connection
+		workers.Go(func() { n.callOnAnswer(onAnswer, result) }) // a large reply must not delay the connection
 	}
 	a.timeout = time.AfterFunc(timeout, a.expire)
 	a.try()
@@ -44,6 +45,12 @@ func (n *Node) AskAsync(kind, id string, msg any, timeout time.Duration, onAnswe
 		return nil
 	}
 	return a.untilSent.Wait
+}
+
+// callOnAnswer keeps a panic of the callback from the goroutine that ended the ask: a timer, or the actor that replied.
+func (n *Node) callOnAnswer(onAnswer func(any, error), result askResult) {
+	defer panics.Log(n.log, "handle the answer of an actor")
+	onAnswer(n.replyOf(result))
 }
 
 // AskNode sends msg to a named actor of one node and returns its reply, like Ask. It returns protocol.ErrUnavailable at

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/rookery-chat/rookery/protocol/panics"
 	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
@@ -119,6 +120,9 @@ func (n *Node) callOnLoss() {
 	n.onLossMu.Lock()
 	defer n.onLossMu.Unlock()
 	for _, f := range n.onLoss {
-		f()
+		func() {
+			defer panics.Log(n.log, "recover from lost messages")
+			f()
+		}()
 	}
 }

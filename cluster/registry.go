@@ -8,6 +8,7 @@ import (
 	"github.com/fxamacker/cbor/v2"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
@@ -27,7 +28,8 @@ func init() {
 func registerType(name string, t reflect.Type) { typesByName[name], namesByType[t] = t, name }
 
 // encode encodes a value for another node. The type name of a pointer begins with "*". For nil the envelope is empty.
-func encode(v any) (*wirepb.Envelope, error) {
+func encode(v any) (_ *wirepb.Envelope, err error) {
+	defer panics.Recover(&err) // types can have their own encoders
 	if v == nil {
 		return &wirepb.Envelope{}, nil
 	}
@@ -47,7 +49,8 @@ func encode(v any) (*wirepb.Envelope, error) {
 }
 
 // decode reverses encode. It returns a pointer if a pointer was encoded, and otherwise a value.
-func decode(e *wirepb.Envelope) (any, error) {
+func decode(e *wirepb.Envelope) (_ any, err error) {
+	defer panics.Recover(&err) // types can have their own decoders
 	if e.GetType() == "" {
 		return nil, nil
 	}

@@ -10,6 +10,8 @@ import (
 
 	"github.com/asynkron/protoactor-go/actor"
 	"github.com/cespare/xxhash/v2"
+
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // Member is a node of the cluster.
@@ -145,7 +147,10 @@ func (n *Node) callOnView() {
 	n.onViewMu.Lock()
 	defer n.onViewMu.Unlock()
 	for _, f := range n.onView {
-		f(n.View())
+		func() {
+			defer panics.Log(n.log, "handle a change of the members")
+			f(n.View())
+		}()
 	}
 }
 

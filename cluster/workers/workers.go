@@ -6,11 +6,14 @@ import (
 	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
+
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 var shared = pool{sweepInterval: time.Second}
 
-// Go runs f concurrently, like the go statement.
+// Go runs f concurrently, like the go statement. A panic in f is only logged, so a function that must reply or clean up
+// has to recover it.
 func Go(f func()) { shared.run(f) }
 
 // Dispatcher makes protoactor-go run the mailboxes of actors on this package's workers.
@@ -53,12 +56,17 @@ func (p *pool) run(f func()) {
 func (p *pool) work(f func()) {
 	next := make(chan func(), 1)
 	for ; f != nil; f = <-next { // a closed channel yields nil
-		f()
+		call(f)
 		p.mu.Lock()
 		p.idle = append(p.idle, next)
 		p.planSweep()
 		p.mu.Unlock()
 	}
+}
+
+func call(f func()) {
+	defer panics.Log(nil /* the default logger */, "run a function on a worker")
+	f()
 }
 
 // planSweep starts the timer for sweep, unless it runs already. The caller holds the mutex.

@@ -42,3 +42,17 @@ func TestWorkersAreReusedAndEnd(t *testing.T) {
 		expectIdle(0)
 	})
 }
+
+func TestWorkerSurvivesPanic(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := &pool{sweepInterval: time.Second}
+		p.run(func() { panic("as the test wants") })
+		synctest.Wait()
+		p.mu.Lock()
+		if len(p.idle) != 1 {
+			t.Errorf("%d workers are idle, want 1", len(p.idle))
+		}
+		p.mu.Unlock()
+		time.Sleep(3 * p.sweepInterval) // the worker ends
+	})
+}
