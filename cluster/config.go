@@ -30,10 +30,11 @@ type Config struct {
 	// Join lists gossip addresses of other members (host:port). Host names are resolved on each attempt. The node also
 	// starts when none of them answers; see HasJoined.
 	Join []string
-	// Secret encrypts and authenticates gossip: 16, 24 or 32 bytes (AES).
+	// Secret encrypts and authenticates gossip, and the key for the mutual TLS of remoting is derived from it. It has 16,
+	// 24 or 32 bytes (AES). Without it anyone can join.
 	Secret []byte
-	// TLS secures remoting in both directions. It needs Certificates and RootCAs. Client certificates are verified against
-	// ClientCAs, or RootCAs if there are none.
+	// TLS, if set, secures remoting instead of the derived key, on all nodes or none. It needs Certificates and RootCAs.
+	// Client certificates are verified against ClientCAs, or RootCAs if there are none.
 	TLS *tls.Config
 
 	Kinds []Kind

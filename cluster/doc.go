@@ -36,6 +36,8 @@
 // Messages from one goroutine to one actor arrive in order, unless the actor stops or moves, or a connection
 // breaks. A message to an actor of the same node is not copied, so the sender must not change it afterwards.
 //
+// A panic in an actor, a callback, an encoder or a decoder is logged, and fails only the work at hand.
+//
 // # Guarantees
 //
 // Send delivers at most once. Ask delivers at least once before its deadline, so the message must be idempotent or
@@ -48,7 +50,9 @@
 //   - There is no quorum: with two nodes, one node could not continue after the other has failed. So both sides of a
 //     network partition continue, and the smaller one rejoins when the partition ends.
 //
-// # Limits
+// # Security
 //
-// Without Config.TLS, remoting is neither encrypted nor authenticated and needs a private network.
+// Config.Secret encrypts gossip. Remoting uses mutual TLS, with a key that is derived from that secret or with the
+// certificates of Config.TLS. plaintext.go describes the only exception, for nodes of the previous release. A node
+// trusts every node that passes these checks.
 package cluster

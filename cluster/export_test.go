@@ -33,3 +33,9 @@ func SkipWithRaceDetector(t testing.TB) {
 		t.Skip("several nodes in one process")
 	}
 }
+
+// DeriveTLS is a function of tls.go.
+var DeriveTLS = deriveTLS
+
+// IsPlaintextPeer reports whether the node makes an exception from TLS for the remoting at this address.
+func (n *Node) IsPlaintextPeer(address string) bool { return n.plaintextPeers.has(address) }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"maps"
 	"net"
 	"os"
 	"slices"
@@ -22,34 +21,40 @@ type gossipMeta struct {
 	Draining bool     `json:"d,omitempty"`
 	Kinds    []string `json:"k"`           // of actors that the node can run
 	Name     string   `json:"n,omitempty"` // Config.Name
+	TLS      bool     `json:"t,omitempty"` // remoting requires TLS; nodes of the previous release never set it
 }
+
+func (m gossipMeta) address() string { return net.JoinHostPort(m.Host, strconv.Itoa(m.Port)) }
 
 // gossipDelegate is the Delegate and EventDelegate of one memberlist instance. memberlist holds locks while it calls these
 // methods, so they only record what happened. membership.requestUpdate then has another goroutine update the view.
 type gossipDelegate struct {
 	membership *membership
 
-	mu    sync.Mutex                 // no other lock is taken while it is held
-	alive map[string]memberlist.Node // by id (Node.Name); copies, because memberlist changes the originals
-	lost  map[string]time.Time       // id -> when gossip lost the node; it stays in alive while confirmDeath runs
+	mu    sync.Mutex           // no other lock is taken while it is held
+	alive []memberlist.Node    // copies, because memberlist changes the originals; Node.Name is the id
+	lost  map[string]time.Time // id -> when gossip lost the node; it stays in alive while confirmDeath runs
 }
 
 func newGossipDelegate(m *membership) *gossipDelegate {
-	return &gossipDelegate{membership: m, alive: map[string]memberlist.Node{}, lost: map[string]time.Time{}}
+	return &gossipDelegate{membership: m, lost: map[string]time.Time{}}
 }
 
-// aliveMembers returns the nodes in gossip, including this one.
+// aliveMembers returns the nodes in gossip, including this one, in the order in which gossip found them.
 func (d *gossipDelegate) aliveMembers() []memberlist.Node {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	return slices.Collect(maps.Values(d.alive))
+	return slices.Clone(d.alive)
 }
 
 func (d *gossipDelegate) isAlive(id string) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	_, ok := d.alive[id]
-	return ok
+	return slices.ContainsFunc(d.alive, hasID(id))
+}
+
+func hasID(id string) func(memberlist.Node) bool {
+	return func(m memberlist.Node) bool { return m.Name == id }
 }
 
 func (d *gossipDelegate) NotifyJoin(m *memberlist.Node) { d.NotifyUpdate(m) }
@@ -57,7 +62,11 @@ func (d *gossipDelegate) NotifyJoin(m *memberlist.Node) { d.NotifyUpdate(m) }
 func (d *gossipDelegate) NotifyUpdate(m *memberlist.Node) {
 	copied := memberlist.Node{Name: m.Name, Addr: slices.Clone(m.Addr), Port: m.Port, Meta: slices.Clone(m.Meta)}
 	d.mu.Lock()
-	d.alive[m.Name] = copied
+	if i := slices.IndexFunc(d.alive, hasID(m.Name)); i >= 0 {
+		d.alive[i] = copied
+	} else {
+		d.alive = append(d.alive, copied)
+	}
 	delete(d.lost, m.Name)
 	d.mu.Unlock()
 	d.membership.requestUpdate()
@@ -74,7 +83,7 @@ func (d *gossipDelegate) NotifyLeave(m *memberlist.Node) {
 		d.removeLost(m.Name, lostAt)
 		return
 	}
-	go d.confirmDeath(m.Name, lostAt, net.JoinHostPort(meta.Host, strconv.Itoa(meta.Port)))
+	go d.confirmDeath(m.Name, lostAt, meta.address())
 }
 
 const (
@@ -117,7 +126,7 @@ func (d *gossipDelegate) removeLost(id string, lostAt time.Time) {
 	d.mu.Lock()
 	if d.lost[id].Equal(lostAt) {
 		delete(d.lost, id)
-		delete(d.alive, id)
+		d.alive = slices.DeleteFunc(d.alive, hasID(id))
 	}
 	d.mu.Unlock()
 	d.membership.requestUpdate()
@@ -128,7 +137,9 @@ func (d *gossipDelegate) NodeMeta(limit int) []byte {
 	d.membership.mu.Lock()
 	self := d.membership.selfMember()
 	d.membership.mu.Unlock()
-	b, err := json.Marshal(gossipMeta{self.Host, self.Port, self.Draining, self.kinds, self.Name})
+	b, err := json.Marshal(gossipMeta{
+		Host: self.Host, Port: self.Port, Draining: self.Draining, Kinds: self.kinds, Name: self.Name, TLS: true,
+	})
 	if err != nil || len(b) > limit {
 		d.membership.node.log.Error("the description of this node is too long for gossip, so other nodes ignore it; "+
 			"use fewer or shorter kind names", "bytes", len(b), "limit", limit)

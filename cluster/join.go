@@ -136,7 +136,7 @@ func (g *membership) admitAfterHello(m Member) {
 		}
 		if try%20 == 2 { // on the third try, then every 20 tries (ten seconds)
 			n.log.Warn("a node takes part in gossip but does not answer over remoting, so it is not admitted; "+
-				"check its address, firewall and certificate", "node", m.ID, "address", m.Address())
+				"check its address and firewall, and that all nodes or none have certificates", "node", m.ID, "address", m.Address())
 		}
 		<-ctx.Done() // try again after helloTimeout
 		cancel()

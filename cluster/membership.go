@@ -217,7 +217,9 @@ func (g *membership) updateView() {
 		g.mu.Unlock()
 		return
 	}
-	view := newView(g.id, append(g.admittedMembers(), g.selfMember()))
+	alive := g.delegate.aliveMembers()
+	g.node.plaintextPeers.set(g.withoutTLS(alive)) // first, because admittedMembers connects to new nodes
+	view := newView(g.id, append(g.admittedMembers(alive), g.selfMember()))
 	if len(view.Members) > 1 {
 		g.joinProgress.joined = true
 	}
@@ -234,12 +236,32 @@ func (g *membership) updateView() {
 	g.node.setView(view)
 }
 
+// withoutTLS returns the ids of the other nodes whose remoting has no TLS, by its address. The caller holds mu.
+func (g *membership) withoutTLS(peers []memberlist.Node) map[string]string {
+	if g.node.cfg.TLS != nil { // the previous release uses the operator's certificates too
+		return nil
+	}
+	ids := map[string]string{}
+	for _, peer := range peers { // after a restart gossip has two nodes at one address for a while; the later one counts
+		var meta gossipMeta
+		switch {
+		case json.Unmarshal(peer.Meta, &meta) != nil:
+		case meta.TLS:
+			delete(ids, meta.address())
+		default:
+			ids[meta.address()] = peer.Name
+		}
+	}
+	delete(ids, g.selfMember().Address()) // this node before its upgrade
+	return ids
+}
+
 // admittedMembers returns the other nodes in gossip that were admitted. For a node that it sees for the first time, it
 // starts admitAfterHello, which tests the remoting connection. The caller holds mu.
-func (g *membership) admittedMembers() []Member {
+func (g *membership) admittedMembers(peers []memberlist.Node) []Member {
 	var members []Member
 	alive := map[string]bool{}
-	for _, peer := range g.delegate.aliveMembers() {
+	for _, peer := range peers {
 		id := peer.Name // memberlist's Name is the node id
 		alive[id] = true
 		var meta gossipMeta // how the peer describes itself

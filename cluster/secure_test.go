@@ -80,7 +80,7 @@ func TestSecretAndCertificates(t *testing.T) {
 		"no secret":           {nil, ca.config(t)},
 		"no certificate":      {secret, &tls.Config{RootCAs: ca.pool}},
 		"foreign certificate": {secret, newAuthority(t).config(t)},
-		"no TLS":              {secret, nil},
+		"derived key":         {secret, nil},
 	}
 	t.Run("outsiders", func(t *testing.T) {
 		for name, o := range outsiders {

@@ -28,7 +28,7 @@ import (
 
 // joinCluster starts the cluster node with all kinds of actors. A single server is a cluster of one node.
 func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
-	secret, err := keys.gossipKey()
+	secret, err := keys.clusterKey()
 	if err != nil {
 		return err
 	}
@@ -101,7 +101,8 @@ func (c *config) displayName() string {
 	return cmp.Or(c.nodeName, host)
 }
 
-// clusterTLS returns the configuration of mutual TLS between nodes; nil if no certificates were given.
+// clusterTLS returns the configuration of mutual TLS with the operator's certificates. Without those it returns nil, and
+// the nodes derive a key from the cluster secret.
 func (c *config) clusterTLS() (*tls.Config, error) {
 	if c.clusterCert == "" {
 		return nil, nil

@@ -19,7 +19,7 @@ import (
 type secrets struct {
 	Access  string `json:"jwtSecret"`        // signs access tokens
 	Refresh string `json:"jwtRefreshSecret"` // signs refresh tokens
-	Cluster string `json:"clusterSecret"`    // encrypts gossip
+	Cluster string `json:"clusterSecret"`    // encrypts and authenticates all traffic between nodes
 	Voice   string `json:"voiceSecret"`      // API secret of the media server that this server starts
 	// Cookies is not secret. It is appended to the names of cookies, so that instances on one host do not share cookies.
 	Cookies string `json:"cookieSuffix"`
@@ -103,11 +103,11 @@ func writePrivate(path string, content []byte) error {
 	return nil
 }
 
-// gossipKey returns the key that encrypts gossip between nodes.
-func (s *secrets) gossipKey() ([]byte, error) {
+// clusterKey returns the key that encrypts gossip. Package cluster derives the key of its mutual TLS from it.
+func (s *secrets) clusterKey() ([]byte, error) {
 	key, err := hkdf.Key(sha256.New, []byte(s.Cluster), nil /* salt */, "rookery gossip", 32 /* bytes */)
 	if err != nil {
-		return nil, fmt.Errorf("derive gossip key: %w", err)
+		return nil, fmt.Errorf("derive cluster key: %w", err)
 	}
 	return key, nil
 }

@@ -3,6 +3,7 @@ package servertest
 import (
 	"bytes"
 	"fmt"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -50,7 +51,8 @@ func previousProgram(t *testing.T) string {
 
 // TestUpgradeNodeByNode starts a node of this version beside one of the previous release, on its database. Clients of both
 // protocols on both nodes must receive the messages that are sent through either one, once and in order. Then the old node
-// leaves, and no send may fail. It can return to the upgraded database.
+// leaves, and no send may fail. From then on the new node accepts no plaintext. Then the operator goes back node by node, and
+// upgrades again, with each node keeping its address.
 func TestUpgradeNodeByNode(t *testing.T) {
 	t.Parallel()
 	count, messages, interval := 10, 20, 50*time.Millisecond
@@ -92,11 +94,46 @@ func TestUpgradeNodeByNode(t *testing.T) {
 	}
 	s.checkDelivery(t, viaOld, viaNew)
 
+	await(t, "the new node refuses plaintext", func() bool { return !answersPlaintext(t, upgraded) })
+
 	old.args = append(old.args, "--join", upgraded.gossip)
-	old.start() // the operator returns to the previous release
-	awaitMembers(t, old, 2)
-	if err := old.api().WithToken(w.owner.Token).Call(within(t), "POST", "/api/messages", load.MessageBody(w.channels[0], "back again"), nil); err != nil {
-		t.Errorf("a send through the old node after its return: %v", err)
+	old.start()
+	w.expectOneCluster(t, "after the return of the old node", nodes)
+	for _, step := range []struct {
+		name    string
+		node    *node
+		program string
+	}{
+		{"after the downgrade of the last node", upgraded, program},
+		{"after the upgrade of the first node", old, binary},
+		{"after the upgrade of the last node", upgraded, binary},
+	} {
+		if err := step.node.stop(); err != nil {
+			t.Errorf("%s: the node had ended with %v", step.name, err)
+		}
+		step.node.args = append(step.node.args, programPrefix+step.program)
+		step.node.start()
+		w.expectOneCluster(t, step.name, nodes)
+	}
+	for _, n := range nodes {
+		await(t, "the upgraded cluster refuses plaintext", func() bool { return !answersPlaintext(t, n) })
 	}
 	expectCleanLogs(t, nodes...)
+}
+
+// expectOneCluster waits until the nodes are members, and sends a message to every channel through each of them. So they
+// must reach each other in both directions.
+func (w *workload) expectOneCluster(t *testing.T, when string, nodes []*node) {
+	t.Helper()
+	for _, n := range nodes {
+		await(t, "the node is ready "+when, func() bool { return getStatus(within(t), t, n.url()+"/readyz") == http.StatusOK })
+		awaitMembers(t, n, len(nodes))
+	}
+	for _, n := range nodes {
+		for _, channel := range w.channels {
+			if err := n.api().WithToken(w.owner.Token).Call(within(t), "POST", "/api/messages", load.MessageBody(channel, when), nil); err != nil {
+				t.Errorf("a send through %s %s: %v", n.addr, when, err)
+			}
+		}
+	}
 }

@@ -7,8 +7,10 @@ import (
 	"crypto/x509"
 	"crypto/x509/pkix"
 	"encoding/pem"
+	"io"
 	"math/big"
 	"net"
+	"net/netip"
 	"os"
 	"path/filepath"
 	"strings"
@@ -18,15 +20,15 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// TestClusterTLS starts two nodes that authenticate each other with certificates and a secret. A third node
-// with a wrong secret can't join them.
+// TestClusterTLS starts two nodes that authenticate each other with the operator's certificates and secret. One
+// is of the previous release. A third node with a wrong secret can't join them.
 func TestClusterTLS(t *testing.T) {
 	t.Parallel()
 	database := pgtest.URL(t)
 	cert, key, ca := certificates(t)
-	start := func(secret string, join ...string) *node {
+	start := func(program, secret string, join ...string) *node {
 		gossip := freeAddr(t)
-		args := []string{"--database-url", database, "--cluster-listen", gossip, "--cluster-secret", secret,
+		args := []string{programPrefix + program, "--database-url", database, "--cluster-listen", gossip, "--cluster-secret", secret,
 			"--cluster-cert", cert, "--cluster-key", key, "--cluster-ca", ca}
 		if len(join) > 0 {
 			args = append(args, "--join", strings.Join(join, ","))
@@ -35,8 +37,8 @@ func TestClusterTLS(t *testing.T) {
 		n.gossip = gossip
 		return n
 	}
-	first := start("the right secret")
-	second := start("the right secret", first.gossip)
+	first := start(binary, "the right secret")
+	second := start(previousProgram(t), "the right secret", first.gossip)
 	awaitMembers(t, first, 2)
 	awaitMembers(t, second, 2)
 	owner, err := first.api().Setup(within(t))
@@ -49,12 +51,31 @@ func TestClusterTLS(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	outsider := start("a wrong secret", first.gossip)
+	if answersPlaintext(t, first) {
+		t.Error("a node with certificates answers in plaintext")
+	}
+	outsider := start(binary, "a wrong secret", first.gossip)
 	if status := getStatus(within(t), t, outsider.url()+"/readyz"); status != 503 {
 		t.Errorf("/readyz of a node that could not join: got %d, want 503", status)
 	}
 	awaitMembers(t, outsider, 1)
 	awaitMembers(t, first, 2)
+}
+
+// answersPlaintext reports whether the node's remoting answers the beginning of HTTP/2 without TLS.
+func answersPlaintext(t *testing.T, n *node) bool {
+	t.Helper()
+	gossip := netip.MustParseAddrPort(n.gossip)
+	conn, err := net.Dial("tcp", netip.AddrPortFrom(gossip.Addr(), gossip.Port()+1).String())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	if _, err := io.WriteString(conn, "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"); err != nil {
+		t.Fatal(err)
+	}
+	answered, _ := conn.Read(make([]byte, 1))
+	return answered > 0
 }
 
 // certificates creates a certificate authority and a certificate for 127.0.0.1, and returns the paths of
