@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// plainSpoiler matches text between two pairs of bars that is certainly one whole spoiler.
-var plainSpoiler = regexp.MustCompile("^[^\\s|`\\\\](?:[^\n|`\\\\]*[^\\s|`\\\\])?$")
+// ambiguous matches text between two pairs of bars that may not be one whole spoiler, because of spaces or other marks.
+var ambiguous = regexp.MustCompile("^$|^\\s|\\s$|[\n|`\\\\*_~]")
 
 // HideSpoilers replaces ||spoilers|| with dots, for places that cannot hide text. Call it before shortening the text,
 // which could cut off the closing bars. If it takes a Markdown parser to tell which bars belong together, as in
@@ -20,7 +20,7 @@ func HideSpoilers(text string) string {
 	last := len(parts) - 1
 	visible := []string{parts[0]}
 	for i := 1; i <= last; i += 2 {
-		if i == last || !plainSpoiler.MatchString(parts[i]) {
+		if i == last || ambiguous.MatchString(parts[i]) {
 			return parts[0] + dots + parts[last]
 		}
 		visible = append(visible, parts[i+1])

@@ -21,6 +21,7 @@ func TestHideSpoilers(t *testing.T) {
 		"so ||one ||two|| three|| end":      "so ••• end",
 		"`a||b`||secret||`c||d`":            "`a•••d`",
 		`so ||one \|| two \|| three|| end`:  "so ••• end",
+		"**||a**||secret||b||":              "**•••",
 		"so |||secret||| and ||more|| else": "so ••• else",
 	} {
 		if got := rules.HideSpoilers(text); got != want {

@@ -17,6 +17,7 @@ test("excerpts hide spoilers, and everything between bars that are ambiguous", (
     ["so ||two\nlines|| end", "so ••• end"],
     ["a || b ||secret|| c || d", "a ••• d"],
     ["so ||this || that|| end", "so ••• end"],
+    ["**||a**||secret||b||", "•••"],
     ["`a||b`||secret||`c||d`", "a•••d"],
   ];
   for (const [text, shown] of rows) assert.equal(excerpt([{ type: "PLAINTEXT", text }]), shown);

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-FDTU7LTH.js";import{b as t}from"/assets/chunk-SULN6VVK.js";import{b as n}from"/assets/chunk-4SYB66VI.js";import{Qb as e}from"/assets/chunk-VFQTGVVC.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

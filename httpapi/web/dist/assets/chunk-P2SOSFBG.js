@@ -1,1 +1,0 @@
-import{Si as a,Ti as t}from"/assets/chunk-VFQTGVVC.js";var{managing:m}=await(t==="de"?import("/assets/managing-CZIEP3MJ.js"):import("/assets/managing-ANYWXPLN.js")),o={...a.manage,...m};export{o as a};

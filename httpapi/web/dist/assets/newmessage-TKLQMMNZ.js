@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-EUMBD53A.js";import"/assets/chunk-DORECDXE.js";import{Ri as c}from"/assets/chunk-VFQTGVVC.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

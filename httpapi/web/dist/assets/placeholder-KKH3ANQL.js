@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-BV4XZPAY.js";import"/assets/chunk-DAE6S6NP.js";import"/assets/chunk-FDTU7LTH.js";import{Ri as b}from"/assets/chunk-VFQTGVVC.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-C6WAPH3K.js";import"/assets/chunk-P65TXBPN.js";import"/assets/chunk-CVY264L5.js";import"/assets/chunk-MS5ZW4RF.js";import"/assets/chunk-4GM3XMSJ.js";import"/assets/chunk-FDTU7LTH.js";import{Ri as c}from"/assets/chunk-VFQTGVVC.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

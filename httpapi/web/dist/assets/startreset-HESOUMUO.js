@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-2MCXNJWL.js";import"/assets/chunk-CVY264L5.js";import"/assets/chunk-MS5ZW4RF.js";import"/assets/chunk-4GM3XMSJ.js";import"/assets/chunk-FDTU7LTH.js";import{Ri as b}from"/assets/chunk-VFQTGVVC.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
