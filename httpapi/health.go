@@ -7,6 +7,9 @@ import (
 	"net/http"
 	"sync"
 	"time"
+
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -57,7 +60,11 @@ func (s *Server) checkHealth(ctx context.Context) report {
 	errs := make([]error, len(s.cfg.Health))
 	var checks sync.WaitGroup
 	for i, part := range s.cfg.Health {
-		checks.Go(func() { errs[i] = part.Check(ctx) })
+		checks.Go(func() {
+			errs[i] = protocol.ErrInternal // remains if the check panics
+			defer panics.Log(s.log, "check health")
+			errs[i] = part.Check(ctx)
+		})
 	}
 	checks.Wait()
 	type statuses = map[string]partStatus

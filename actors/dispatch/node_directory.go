@@ -12,6 +12,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // nodeActor is the name of the actor on each node that answers the requests of a NodeDirectory.
@@ -54,11 +55,18 @@ func (d *NodeDirectory) Serve(local LocalNode) error {
 			load := local.Load()
 			reply(&load, nil)
 		case *protocol.StartDrain:
-			go func() { reply(&protocol.Done{}, local.Drain()) }()
+			go func() {
+				defer panics.Log(d.log, "drain")
+				reply(&protocol.Done{}, local.Drain())
+			}()
 		case *protocol.ReloadData:
-			go func() { reply(&protocol.Done{}, local.Reload()) }()
+			go func() {
+				defer panics.Log(d.log, "reload data")
+				reply(&protocol.Done{}, local.Reload())
+			}()
 		case *protocol.AskUnstored:
 			go func() {
+				defer panics.Log(d.log, "list unstored messages")
 				limited, cancel := context.WithTimeout(context.Background(), unstoredTimeout)
 				defer cancel()
 				places, err := local.UnstoredPlaces(limited, m.User)

@@ -30,6 +30,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -219,9 +220,7 @@ func repeat(interval time.Duration, task func(context.Context)) (stop func()) {
 			case <-ctx.Done():
 				return
 			case <-ticker.C:
-				runCtx, cancelRun := context.WithTimeout(ctx, periodicTimeout)
-				task(runCtx)
-				cancelRun()
+				runPeriodic(ctx, task)
 			}
 		}
 	}()
@@ -229,4 +228,11 @@ func repeat(interval time.Duration, task func(context.Context)) (stop func()) {
 		cancel()
 		<-stopped
 	}
+}
+
+func runPeriodic(ctx context.Context, task func(context.Context)) {
+	defer panics.Log(nil, "periodic task")
+	ctx, cancel := context.WithTimeout(ctx, periodicTimeout)
+	defer cancel()
+	task(ctx)
 }
