@@ -148,3 +148,9 @@ func Installed(ctx context.Context, dir string) (version int, err error) {
 	b, err := findBinaries(ctx, version, binaryDirs())
 	return b.version, err
 }
+
+// ProgramDir returns the directory with the programs of the newest installed Postgres.
+func ProgramDir(ctx context.Context) (string, error) {
+	b, err := findBinaries(ctx, anyVersion, binaryDirs())
+	return b.dir(), err
+}

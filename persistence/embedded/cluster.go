@@ -44,6 +44,9 @@ var defaultSettings = map[string]string{
 	"log_rotation_size":        "0",
 	"log_line_prefix":          "%m [%p] %a ", // time, process ID, application name
 
+	// Every write uses plpgsql. A session that loaded it by itself could get the file of a newer Postgres, and fail.
+	"shared_preload_libraries": "plpgsql",
+
 	// Postgres must not use /dev/shm: that folder is small in containers, and systemd deletes a user's files there at logout
 	// (RemoveIPC). So it reserves 16 MB of shared memory at startup, and maps files in its data directory if it needs more.
 	"dynamic_shared_memory_type": "mmap",

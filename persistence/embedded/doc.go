@@ -4,6 +4,9 @@
 // and starts it again if it crashes. If the installed major version of Postgres is newer than that of the data, Start
 // upgrades the data with pg_upgrade. It keeps the old data until the new server has started.
 //
+// When a package manager replaces the program files, the server restarts with the new ones. It keeps running until they
+// have stopped changing and have passed a trial, and until no backup, import or migration is running.
+//
 // The package uses an installed Postgres and never installs one. Postgres refuses to run as root, so root starts it as an
 // unprivileged user (see type account). On Linux that user needs no access to the parents of the directory.
 //

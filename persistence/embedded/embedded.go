@@ -41,7 +41,7 @@ type Config struct {
 	Settings map[string]string
 }
 
-// Postgres is a running Postgres server. If the server crashes, it is restarted on the same port.
+// Postgres is a running Postgres server. If the server crashes or is updated, it is restarted on the same port.
 type Postgres struct {
 	cluster *cluster // the data directory and settings of the server
 	dir     *os.File // the open Config.Dir
@@ -120,20 +120,21 @@ func (e *Postgres) Kill() {
 	<-e.stopped
 }
 
-// supervise starts the server again whenever it ends by itself, and shuts it down when Stop is called.
+// supervise starts the server again whenever it ends by itself or is updated, and shuts it down when Stop is called.
 func (e *Postgres) supervise() {
 	defer close(e.stopped)
 	defer e.releaseDir()
 	for {
-		select {
-		case <-e.ctx.Done():
-			_ = e.proc.cmd.Process.Signal(syscall.SIGINT) // fast shutdown
-			<-e.proc.exited
-			e.setProcess(nil)
-			return
-		case <-e.proc.exited:
+		isUpdated := e.cluster.awaitUpdate(e.ctx, e.proc)
+		switch {
+		case e.ctx.Err() != nil:
+		case isUpdated:
+			e.cluster.log.Info("Postgres was updated, restarting the embedded Postgres")
+		default:
 			e.cluster.log.Error("embedded Postgres ended unexpectedly, starting it again", "state", e.proc.cmd.ProcessState.String())
 		}
+		_ = e.proc.cmd.Process.Signal(syscall.SIGINT) // fast shutdown; fails only if the process has ended
+		<-e.proc.exited
 		e.setProcess(nil)
 		if !e.restart() {
 			return

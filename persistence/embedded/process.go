@@ -30,6 +30,9 @@ const (
 type process struct {
 	cmd    *exec.Cmd
 	exited chan struct{} // closed after the process has ended
+
+	paths []string     // from binaries.programPaths
+	files programFiles // the state of paths before the process started
 }
 
 // start starts the server and returns when it accepts connections. It makes several attempts, because another process
@@ -65,10 +68,13 @@ func (c *cluster) startOnce(ctx context.Context) (*process, error) {
 	defer func() { _ = output.Close() }()
 	cmd := c.account.command(context.WithoutCancel(ctx), c.binaries.postgres, c.arguments()...) // the server outlives ctx
 	cmd.Stdout, cmd.Stderr = output, output
+	paths := c.binaries.programPaths()
+	files := statProgramFiles(paths)
 	p, err := spawn(cmd)
 	if err != nil {
 		return nil, fmt.Errorf("start embedded Postgres: %w", err)
 	}
+	p.paths, p.files = paths, files
 	if err := c.awaitReady(ctx, p); err != nil {
 		_ = cmd.Process.Signal(syscall.SIGINT) // fails only if the process has ended
 		<-p.exited
