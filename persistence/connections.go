@@ -14,7 +14,8 @@ import (
 const (
 	defaultConns = 20 // limit for all connections of a process if the database URL has no pool_max_conns
 
-	// connsOutsidePool counts the connections besides the pool: those of the job queue and of LockMigrations.
+	// connsOutsidePool counts the connections besides the pool: one of the job queue, and one for LockMigrations
+	// or CheckFencedWrite.
 	connsOutsidePool = 2
 
 	// minConns is the smallest allowed pool_max_conns. The writebehind.Writer keeps one connection of the pool. A second

@@ -10,7 +10,6 @@ import (
 	"log/slog"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -36,9 +35,6 @@ var prepareSession = query(`
 		set_config('tcp_keepalives_interval', '5', false), set_config('tcp_keepalives_count', '4', false),
 		set_config('idle_in_transaction_session_timeout', '60s', false)`)
 
-// selectIsWritable returns false on a standby and on a read-only database, such as a managed one whose disk is full.
-var selectIsWritable = query(`SELECT current_setting('transaction_read_only') = 'off'`)
-
 // Config describes the database to open. Only URL is required.
 type Config struct {
 	URL      string          // a Postgres connection URL or keyword/value string
@@ -52,9 +48,9 @@ type DB struct {
 	pool     *pgxpool.Pool
 	failover failover // leads new connections to the Postgres server that accepts writes
 	log      *slog.Logger
-	pages    pageCache  // recently read pages of messages
-	seen     seenUsers  // users whose last_seen is not stored yet
-	space    spaceCheck // whether the database had free disk space
+	pages    pageCache // recently read pages of messages
+	seen     seenUsers // users whose last_seen is not stored yet
+	health   healthChecks
 
 	// Every client needs these values when it connects. A joinedRead reads a value for many callers with one statement.
 	accounts          joinedRead[accountAt, AccountState]
@@ -167,26 +163,6 @@ func checkCompatible(version int, versionText, encoding string) error {
 // Pool returns the connection pool.
 func (db *DB) Pool() *pgxpool.Pool { return db.pool }
 
-// CheckWritable returns an error if the database does not answer, is read-only, or has no disk space.
-func (db *DB) CheckWritable(ctx context.Context) error {
-	err := db.pool.AcquireFunc(ctx, func(conn *pgxpool.Conn) error {
-		var writable bool
-		err := conn.QueryRow(ctx, selectIsWritable).Scan(&writable)
-		if err == nil && !writable {
-			_ = conn.Conn().Close(ctx) // the next connection may lead to a server that accepts writes
-			return errors.New("it is read-only")
-		}
-		return err
-	})
-	if err != nil {
-		return OneLine(fmt.Errorf("check database: %w", err))
-	}
-	if err := db.CheckSpace(ctx); err != nil {
-		return OneLine(fmt.Errorf("check disk space of the database: %w", err))
-	}
-	return nil
-}
-
 // Close stores the pending last_seen times of users, and closes the pool. Close the writebehind.Writer first.
 func (db *DB) Close() {
 	db.FlushSeen()
@@ -221,36 +197,6 @@ func randomHex(bytes int) string {
 	b := make([]byte, bytes)
 	_, _ = rand.Read(b)
 	return hex.EncodeToString(b)
-}
-
-var (
-	// limitQueryMemory gives the queries of this transaction so little memory that fillTemporaryFile needs a file.
-	limitQueryMemory = query(`SELECT set_config('work_mem', '64kB', true)`)
-	// fillTemporaryFile makes Postgres write some hundred kilobytes to a file, which it deletes afterwards. An insert
-	// would not show that the disk is full: there is often room for a few more rows in the files of the tables.
-	fillTemporaryFile = query(`SELECT count(*) FROM generate_series(1, 20000)`)
-)
-
-// spaceCheck is the last result of CheckSpace.
-type spaceCheck struct {
-	mu  sync.Mutex
-	at  time.Time
-	err error // nil: there was enough space
-}
-
-// CheckSpace returns an error if Postgres has no disk space for new files. It writes to the disk at most once a second.
-func (db *DB) CheckSpace(ctx context.Context) error {
-	c := &db.space
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if time.Since(c.at) >= time.Second {
-		b := &pgx.Batch{} // Postgres runs a batch as one transaction
-		b.Queue(limitQueryMemory)
-		b.Queue(fillTemporaryFile)
-		c.err = db.pool.SendBatch(ctx, b).Close()
-		c.at = time.Now()
-	}
-	return c.err
 }
 
 // IsDiskFull reports whether Postgres refused a statement because its disk is full. The transaction is not stored.

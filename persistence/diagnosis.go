@@ -8,8 +8,9 @@ import (
 // selectDiagnosis has a column for each field of Diagnosis, in the same order. A connection limit of -1 means none.
 var selectDiagnosis = query(`
 	SELECT current_setting('server_version'),
-		coalesce(has_schema_privilege(current_schema(), 'CREATE'), false),
-		(SELECT count(*) FROM pg_tables WHERE schemaname = current_schema() AND NOT pg_has_role(tableowner, 'MEMBER')),
+		to_regclass('actor_lease') IS NOT NULL,
+		(SELECT count(*) FROM pg_tables
+			WHERE schemaname IN (current_schema(), '` + JobSchema + `') AND NOT pg_has_role(tableowner, 'MEMBER')),
 		least(current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int,
 			(SELECT nullif(rolconnlimit, -1) FROM pg_roles WHERE rolname = current_user),
 			(SELECT nullif(datconnlimit, -1) FROM pg_database WHERE datname = current_database())),
@@ -20,7 +21,7 @@ var selectDiagnosis = query(`
 // Diagnosis has facts about the Postgres server that help an operator to find configuration problems.
 type Diagnosis struct {
 	Version        string
-	MayCreate      bool          // migrations can create tables
+	HasTables      bool          // a server has migrated the database
 	TablesOfOthers int           // tables that migrations cannot change, because they belong to another role
 	MaxConnections int           // how many this role could open if nobody else had any
 	Connections    int           // how many are open, not counting the connection of this query
@@ -33,7 +34,7 @@ func (db *DB) Diagnose(ctx context.Context) (Diagnosis, error) {
 	var d Diagnosis
 	var clock time.Time
 	row := db.pool.QueryRow(ctx, selectDiagnosis)
-	err := row.Scan(&d.Version, &d.MayCreate, &d.TablesOfOthers, &d.MaxConnections, &d.Connections, &d.FoldsCase, &clock)
+	err := row.Scan(&d.Version, &d.HasTables, &d.TablesOfOthers, &d.MaxConnections, &d.Connections, &d.FoldsCase, &clock)
 	d.ClockAhead = time.Until(clock)
 	return d, translateError(err, "examine the database")
 }

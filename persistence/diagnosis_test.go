@@ -12,7 +12,7 @@ func TestDiagnose(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
 	d, err := db.Diagnose(t.Context())
-	if err != nil || !d.MayCreate || d.TablesOfOthers != 0 || d.MaxConnections < 50 || d.ClockAhead > 0 || !strings.Contains(d.Version, ".") {
+	if err != nil || !d.HasTables || d.TablesOfOthers != 0 || d.MaxConnections < 50 || d.ClockAhead > 0 || !strings.Contains(d.Version, ".") {
 		t.Errorf("%+v, %v", d, err)
 	}
 	var name string

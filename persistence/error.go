@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"regexp"
 
 	"github.com/jackc/pgx/v5/pgconn"
 
@@ -79,6 +80,33 @@ func IsUnreachable(err error) bool {
 	_, isNetwork := errors.AsType[net.Error](err)
 	return cannotConnect || isNetwork || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
 		errors.Is(err, pgconn.ErrConnClosed) || errors.Is(err, ErrCommitUnknown) // the connection broke during COMMIT
+}
+
+// codePoolerError is the SQLSTATE of all errors of PgBouncer. Only their texts differ.
+const codePoolerError = "08P01"
+
+// poolerRefusal matches the errors with which PgBouncer answers a mistake in the URL.
+var poolerRefusal = regexp.MustCompile(`authentication failed|no such|does not exist|unsupported|required|not allowed|rejected`)
+
+// IsDown reports whether an attempt to connect failed for a reason that time can cure: Postgres is not running, starting,
+// full or a standby, or its host is not there yet. It is false for mistakes such as a wrong password or certificate.
+func IsDown(err error) bool {
+	if pe, ok := errors.AsType[*pgconn.PgError](err); ok {
+		switch pe.Code {
+		case "57P01", "57P02", "57P03", "53300": // shutting down, crashed, starting, too many connections
+			return true
+		case codePoolerError:
+			return !poolerRefusal.MatchString(pe.Message)
+		}
+		return false
+	}
+	if op, ok := errors.AsType[*net.OpError](err); ok {
+		return op.Op != "remote error" // that is an alert of TLS
+	}
+	_, isNetwork := errors.AsType[net.Error](err) // a timeout, or a name that DNS does not know
+	_, isConnecting := errors.AsType[*pgconn.ConnectError](err)
+	return isNetwork && isConnecting || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
+		errors.Is(err, pgconn.ErrStandbyConnection) || errors.Is(err, pgconn.ErrReadOnlyConnection)
 }
 
 // isTransientCode reports whether the same transaction can succeed later. It decides by the SQLSTATE of the error.

@@ -35,9 +35,13 @@ func (s *server) checkReady(ctx context.Context) error {
 	return s.checkDatabase(ctx)
 }
 
-// checkDatabase returns an error if the database is read-only, down or out of disk space, or if the writer keeps failing.
+// checkDatabase returns an error if the database is read-only, down or out of disk space, if it refuses a write like those
+// of actors, or if the writer keeps failing.
 func (s *server) checkDatabase(ctx context.Context) error {
 	if err := s.db.CheckWritable(ctx); err != nil {
+		return err
+	}
+	if err := s.db.CheckFencedWrite(ctx); err != nil {
 		return err
 	}
 	return s.writer.CheckStoring()

@@ -13,7 +13,6 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/garbage"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/embedded"
-	"github.com/rookery-chat/rookery/persistence/jobs"
 )
 
 // Directories below the data directory.
@@ -55,7 +54,11 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	defer stopPostgres()
-	db, err := openDatabase(ctx, persistence.Config{URL: databaseURL, Log: log})
+	db, err := awaitDatabase(ctx, persistence.Config{URL: databaseURL, Log: log}, listener)
+	if err != nil && ctx.Err() != nil {
+		log.Info("stopped before the database was ready")
+		return nil //nolint:nilerr // the operator has asked the server to stop
+	}
 	if err != nil {
 		return err
 	}
@@ -125,24 +128,6 @@ func openPostgres(ctx context.Context, cfg *config, log *slog.Logger) (url strin
 			log.Error("the embedded Postgres did not stop: the next start may have to recover it", "error", err)
 		}
 	}, nil
-}
-
-// openDatabase connects to Postgres and migrates the schema.
-func openDatabase(ctx context.Context, cfg persistence.Config) (*persistence.DB, error) {
-	db, err := persistence.Open(ctx, cfg)
-	if err != nil {
-		return nil, fmt.Errorf("connect to the database: %w", err)
-	}
-	cfg.Log.Info("database opened", "max_connections", db.Connections())
-	if err := db.Migrate(ctx); err != nil {
-		db.Close()
-		return nil, fmt.Errorf("migrate the database: %w", err)
-	}
-	if err := jobs.Migrate(ctx, db); err != nil { // the queue of background jobs has its own tables and migrations
-		db.Close()
-		return nil, err
-	}
-	return db, nil
 }
 
 // postgresURL implements "rookery postgres-url". The embedded Postgres answers at that URL only while the server runs.

@@ -158,12 +158,12 @@ func (w *choreWorker) Work(ctx context.Context, _ *river.Job[choreJob]) error {
 }
 
 // schema is the database schema with river's tables.
-const schema = "river"
+const schema = persistence.JobSchema
 
 // Migrate creates river's tables, or updates them to the version of the library.
 func Migrate(ctx context.Context, db *persistence.DB) error {
 	err := db.LockMigrations(ctx, func() error {
-		if _, err := db.Pool().Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+schema); err != nil {
+		if err := createSchema(ctx, db); err != nil {
 			return err
 		}
 		config := &rivermigrate.Config{Schema: schema, Logger: slog.New(slog.DiscardHandler)}
@@ -178,6 +178,17 @@ func Migrate(ctx context.Context, db *persistence.DB) error {
 		return fmt.Errorf("migrate the job queue: %w", err)
 	}
 	return nil
+}
+
+// createSchema creates the schema unless it exists. CREATE SCHEMA IF NOT EXISTS would need the privilege CREATE on the
+// database even then.
+func createSchema(ctx context.Context, db *persistence.DB) error {
+	var exists bool
+	err := db.Pool().QueryRow(ctx, `SELECT to_regnamespace('`+schema+`') IS NOT NULL`).Scan(&exists)
+	if err == nil && !exists {
+		_, err = db.Pool().Exec(ctx, `CREATE SCHEMA `+schema)
+	}
+	return err
 }
 
 // HasLeader reports whether any node is running jobs on the database. It stays true for up to 15 s after a crash.

@@ -3,6 +3,7 @@ package admin
 import (
 	"context"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/push"
@@ -39,6 +40,7 @@ func (e *examination) checkPostgres(ctx context.Context) {
 		return
 	}
 	e.ok(subject, "version %s answers", d.Version)
+	e.checkWrites(ctx, db, &d)
 	e.checkRights(ctx, db, &d)
 	e.checkConnections(db.Connections(), &d)
 	if difference := d.ClockAhead.Abs(); difference > maxClockDifference {
@@ -64,17 +66,36 @@ func (e *examination) checkStoppedPostgres(ctx context.Context) {
 	e.ok("postgres", "version %d starts with the server; run doctor again then to check the database", version)
 }
 
-// checkRights checks the privileges of the Postgres role in --database-url, and the collation of the database.
-func (e *examination) checkRights(ctx context.Context, db *persistence.DB, d *persistence.Diagnosis) {
-	const subject = "rights"
+// checkWrites checks that the database accepts a write like those of the server.
+func (e *examination) checkWrites(ctx context.Context, db *persistence.DB, d *persistence.Diagnosis) {
+	const subject = "writes"
 	if err := db.CheckWritable(ctx); err != nil {
 		e.problem(subject, "connect to the primary server, and see whether its disk is full", "%s", firstLine(err))
 		return
 	}
-	switch {
-	case !d.MayCreate:
-		e.problem(subject, "GRANT CREATE ON SCHEMA public TO the role of --database-url",
-			"the role may not create tables, so new versions cannot migrate the database")
+	if !d.HasTables {
+		e.ok(subject, "the database accepts them; the server creates its tables at the first start")
+		return
+	}
+	switch err := db.CheckFencedWrite(ctx); {
+	case err == nil:
+		e.ok(subject, "a test write was committed")
+	case persistence.IsPermissionDenied(err):
+		e.problem(subject, "make the role of --database-url the owner of all tables and functions", "%s", firstLine(err))
+	default:
+		e.problem(subject, "restart Postgres if it was updated; otherwise see its log and its standbys", "%s", firstLine(err))
+	}
+}
+
+// checkRights checks the privileges of the Postgres role in --database-url, and the collation of the database.
+func (e *examination) checkRights(ctx context.Context, db *persistence.DB, d *persistence.Diagnosis) {
+	const subject = "rights"
+	switch grants, err := db.MissingGrants(ctx); {
+	case err != nil:
+		e.problem(subject, "see the log of Postgres", "%s", firstLine(err))
+	case len(grants) > 0:
+		e.problem(subject, "run this as the owner of the database: "+strings.Join(grants, "; "),
+			"the role can't create all tables, so the first start or an upgrade fails")
 	case d.TablesOfOthers > 0:
 		e.problem(subject, "REASSIGN OWNED BY their owner TO the role of --database-url",
 			"%d tables belong to another role, so new versions cannot migrate them", d.TablesOfOthers)

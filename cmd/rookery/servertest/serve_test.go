@@ -35,7 +35,6 @@ func TestRefusesToStart(t *testing.T) {
 		{"port in use", "in use", []string{"--listen", taken.Addr().String()}},
 		{"data is a file", "directory", []string{"--data", file}},
 		{"data below a file", "directory", []string{"--data", filepath.Join(file, "x")}},
-		{"no such database", "connect", []string{"--database-url", "postgres://nobody:x@127.0.0.1:1/none"}},
 		{"not a URL", "--database-url", []string{"--database-url", "http://x"}},
 		{"rate limits", "--rate-limits", []string{"--rate-limits", "maybe"}},
 		{"api docs", "--api-docs", []string{"--api-docs", "maybe"}},

@@ -1,0 +1,98 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/jobs"
+)
+
+const (
+	databaseRetry       = time.Second // between two attempts to reach a database that is down
+	databaseLogInterval = time.Minute // between two log lines about it
+)
+
+// openDatabase connects to Postgres and migrates the schema.
+func openDatabase(ctx context.Context, cfg persistence.Config) (*persistence.DB, error) {
+	db, err := persistence.Open(ctx, cfg)
+	if err != nil {
+		return nil, err // it says that connecting failed
+	}
+	cfg.Log.Info("database opened", "max_connections", db.Connections())
+	if err = db.Migrate(ctx); err == nil {
+		err = jobs.Migrate(ctx, db) // the queue of background jobs has its own tables and migrations
+	}
+	if err == nil {
+		return db, nil
+	}
+	defer db.Close()
+	if persistence.IsPermissionDenied(err) {
+		if grants, _ := db.MissingGrants(ctx); len(grants) > 0 { // after an error there is only no advice
+			return nil, fmt.Errorf("%w; run this as the owner of the database: %s", err, strings.Join(grants, "; "))
+		}
+	}
+	return nil, err
+}
+
+// awaitDatabase is like openDatabase, but waits for as long as Postgres is down. Meanwhile the clients of l get status 503.
+func awaitDatabase(ctx context.Context, cfg persistence.Config, l net.Listener) (*persistence.DB, error) {
+	db, err := openDatabase(ctx, cfg)
+	if !persistence.IsDown(err) {
+		return db, err
+	}
+	defer refuseClients(l, cfg.Log)()
+	var loggedAt time.Time
+	for persistence.IsDown(err) && ctx.Err() == nil {
+		if time.Since(loggedAt) >= databaseLogInterval {
+			cfg.Log.Warn("waiting for the database: start Postgres, or correct --database-url", "error", err)
+			loggedAt = time.Now()
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(databaseRetry):
+			db, err = openDatabase(ctx, cfg)
+		}
+	}
+	return db, err
+}
+
+// refuseClients answers all requests on l with status 503, until stop is called. l stays open.
+func refuseClients(l net.Listener, log *slog.Logger) (stop func()) {
+	tcp, ok := l.(*listener)
+	if !ok {
+		return func() {}
+	}
+	server := &http.Server{
+		ReadHeaderTimeout: 10 * time.Second,
+		Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Retry-After", "5")
+			http.Error(w, "the server is waiting for its database", http.StatusServiceUnavailable)
+		}),
+	}
+	server.SetKeepAlivesEnabled(false)
+	stopped := make(chan struct{})
+	go func() {
+		defer close(stopped)
+		if err := server.Serve(borrowedListener{tcp.TCPListener}); !errors.Is(err, http.ErrServerClosed) {
+			log.Warn("clients get no answer until the server has started", "error", err)
+		}
+	}()
+	return func() {
+		_ = withTimeout(requestTimeout, server.Shutdown) // Close ends the requests that are left
+		_ = server.Close()
+		<-stopped
+		_ = tcp.SetDeadline(time.Time{}) // fails only if l is closed
+	}
+}
+
+// borrowedListener is a listener whose Close only interrupts Accept, by a deadline. The port stays open.
+type borrowedListener struct{ *net.TCPListener }
+
+func (l borrowedListener) Close() error { return l.SetDeadline(time.Now()) }
