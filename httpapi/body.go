@@ -18,15 +18,14 @@ import (
 
 // Limits of request bodies.
 const (
-	maxBody       = 100 << 10 // bytes
-	maxJSONDepth  = 100       // no operation needs more than a few levels
+	maxJSONDepth  = 100 // no operation needs more than a few levels
 	maxFormFields = 1000
 	bodyTimeout   = 30 * time.Second
 )
 
 // readBody reads a body that is JSON or a form, and returns it as JSON. It returns nil for bodies of
-// other types, and if there is no body.
-func readBody(w http.ResponseWriter, r *http.Request) (json.RawMessage, error) {
+// other types, and if there is no body. limit is the largest size in bytes.
+func readBody(w http.ResponseWriter, r *http.Request, limit int64) (json.RawMessage, error) {
 	if r.Body == nil || r.Body == http.NoBody || r.ContentLength == 0 {
 		return nil, nil
 	}
@@ -42,7 +41,7 @@ func readBody(w http.ResponseWriter, r *http.Request) (json.RawMessage, error) {
 	if e := r.Header.Get("Content-Encoding"); e != "" && !strings.EqualFold(e, "identity") {
 		return nil, protocol.BadRequest(fmt.Sprintf("unsupported content encoding %q", e))
 	}
-	body, err := readLimited(w, r)
+	body, err := readLimited(w, r, limit)
 	if err != nil {
 		return nil, err
 	}
@@ -61,19 +60,20 @@ func mediaType(r *http.Request) (kind string, params map[string]string) {
 	return kind, params
 }
 
-// readLimited reads a body of at most maxBody bytes within bodyTimeout.
-func readLimited(w http.ResponseWriter, r *http.Request) ([]byte, error) {
-	if r.ContentLength > maxBody {
-		return nil, protocol.ErrTooLarge
+// readLimited reads a body of at most limit bytes within bodyTimeout.
+func readLimited(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, error) {
+	if r.ContentLength > limit {
+		w.Header()["Connection"] = []string{"close"} // otherwise net/http would wait for a short body before it responds
+		return nil, protocol.ErrBodyTooLarge(limit)
 	}
 	// After the body, net/http keeps reading to detect a disconnect. A timeout there would cancel all requests on the
 	// connection. This deadline is safe, because net/http clears it at the end of the body.
 	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(bodyTimeout)) // fails in tests without a connection
-	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxBody))
+	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
 	_, isTooLarge := errors.AsType[*http.MaxBytesError](err)
 	switch {
 	case isTooLarge:
-		return nil, protocol.ErrTooLarge
+		return nil, protocol.ErrBodyTooLarge(limit)
 	case errors.Is(err, io.ErrUnexpectedEOF):
 		return nil, protocol.BadRequest("request aborted")
 	case err != nil:
@@ -96,8 +96,9 @@ func discardBody(x *exchange) {
 		return // net/http does it
 	}
 	rc := http.NewResponseController(x.w)
-	if rc.Flush() == nil && rc.SetReadDeadline(time.Now().Add(bodyTimeout)) == nil {
-		_, _ = io.CopyN(io.Discard, x.r.Body, protocol.MaxUpload)
+	canReachEnd := x.r.ContentLength <= maxUploadForm
+	if rc.Flush() == nil && canReachEnd && rc.SetReadDeadline(time.Now().Add(bodyTimeout)) == nil {
+		_, _ = io.CopyN(io.Discard, x.r.Body, maxUploadForm)
 	}
 }
 
@@ -164,7 +165,7 @@ func exceedsDepth(b []byte, limit int) bool {
 // field occurs several times or its name ends with "[]".
 func formToJSON(body []byte) (json.RawMessage, error) {
 	if bytes.Count(body, []byte("&")) >= maxFormFields {
-		return nil, protocol.ErrTooLarge
+		return nil, &protocol.Error{Code: protocol.CodeTooLarge, Message: fmt.Sprintf("a form can have at most %d fields", maxFormFields)}
 	}
 	form, err := url.ParseQuery(string(body))
 	if err != nil {

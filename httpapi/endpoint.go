@@ -23,7 +23,7 @@ type handler func(x *exchange) error
 func (s *Server) runHandler(x *exchange) (err error) {
 	x.route, x.Input.Path = s.router.find(x.r.Method, x.r.URL.EscapedPath())
 	if x.route == nil || !x.route.rawBody { // rawBody: the handler reads the body itself
-		if x.Input.Body, err = readBody(x.w, x.r); err != nil {
+		if x.Input.Body, err = readBody(x.w, x.r, maxBodyOf(x.route)); err != nil {
 			return err
 		}
 	}
@@ -57,6 +57,14 @@ func (s *Server) runHandler(x *exchange) (err error) {
 	}
 	setUsageHeaders(x.w.Header(), &usage)
 	return x.route.handler(x)
+}
+
+// maxBodyOf returns the size limit for the JSON or form of a request. r is nil for an unknown route.
+func maxBodyOf(r *route) int64 {
+	if r == nil {
+		return protocol.MaxRequestSize
+	}
+	return protocol.MaxBody(r.name)
 }
 
 func unknownRoute(r *http.Request) error {

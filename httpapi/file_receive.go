@@ -20,6 +20,9 @@ const (
 	maxParts     = 16      // parts of a form: the file and the other fields
 	// maxPartHeaders is how many bytes of headers and delimiters may come between the contents of two parts.
 	maxPartHeaders = 32 << 10
+	// maxFormOverhead is how many bytes of a form can be something other than the file.
+	maxFormOverhead = (maxParts + 1) * (maxPartHeaders + maxFieldSize)
+	maxUploadForm   = protocol.MaxUpload + maxFormOverhead
 
 	discardTimeout = 10 * time.Second // for the deletion of content that is not needed
 )
@@ -59,6 +62,9 @@ func (u *upload) receive() (err error) {
 			u.x.w.Header()["Connection"] = []string{"close"}
 		}
 	}()
+	if u.x.r.ContentLength > maxUploadForm {
+		return protocol.ErrFileTooLarge(u.allowance.Limit)
+	}
 	boundary := params["boundary"]
 	if boundary == "" {
 		return errBadMultipart
@@ -144,16 +150,20 @@ func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 // small: a form is read 4 KiB at a time, and a picture block by block, where a block can have only a few bytes.
 const writeSize = 64 << 10
 
-// receiveContent detects the type of the file and stores its content without metadata. A file that is damaged or exceeds
-// u.allowance is still read to its end, because the error for the client depends on its size. But reading always stops at
-// protocol.MaxUpload.
+// receiveContent detects the type of the file and stores its content without metadata. Unless Content-Length already
+// shows that the file is too large, a file that is damaged or exceeds u.allowance is still read to its end, because the
+// error for the client depends on its size. But reading always stops at protocol.MaxUpload.
 func (u *upload) receiveContent(part *multipart.Part) error {
-	u.received.r = part
+	u.received = countingReader{r: part, instanceLimit: u.allowance.Limit}
 	mimeType, content, err := CleanFile(&u.received, part.Header.Get("Content-Type"), u.s.cfg.RefusedTypes)
 	if err != nil {
 		return err
 	}
 	u.mimeType = mimeType
+	_, mayShrink := content.(*picture.Reader)
+	if err := u.checkAnnouncedSize(mayShrink); err != nil {
+		return err
+	}
 	storage := storageWriter{Writer: u} // u is an io.Writer: its method Write, below, stores the bytes
 	buffered := bufio.NewWriterSize(storage, writeSize)
 	if _, err = buffered.ReadFrom(content); err == nil {
@@ -167,16 +177,37 @@ func (u *upload) receiveContent(part *multipart.Part) error {
 	return err
 }
 
+// checkAnnouncedSize refuses a file whose Content-Length exceeds a limit, with the error that check would return after
+// the whole upload. mayShrink means that metadata is removed, so the file may need less of the quota.
+func (u *upload) checkAnnouncedSize(mayShrink bool) error {
+	announced := u.x.r.ContentLength // -1: unknown
+	smallest := announced - maxFormOverhead
+	if smallest <= 0 {
+		return nil
+	}
+	if protocol.CheckFileType(protocol.FileAttachment, u.mimeType, smallest) != nil {
+		return protocol.CheckFileType(protocol.FileAttachment, u.mimeType, announced) // names the likely size
+	}
+	if err := protocol.CheckInstanceLimit(smallest, u.allowance.Limit); err != nil {
+		return err
+	}
+	if smallest > u.allowance.Remaining && !mayShrink {
+		return protocol.ErrQuota(u.allowance.Remaining)
+	}
+	return nil
+}
+
 // countingReader counts the bytes of a file. It fails when they exceed protocol.MaxUpload.
 type countingReader struct {
-	r io.Reader
-	n int64
+	r             io.Reader
+	n             int64
+	instanceLimit int64 // for the text of the error
 }
 
 func (c *countingReader) Read(p []byte) (int, error) {
 	n, err := c.r.Read(p)
 	if c.n += int64(n); c.n > protocol.MaxUpload {
-		return n, protocol.ErrFileTooLarge
+		return n, protocol.ErrFileTooLarge(c.instanceLimit)
 	}
 	return n, err
 }

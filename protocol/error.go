@@ -56,6 +56,7 @@ type Error struct {
 	OmitErrorKey bool          `json:"plain,omitempty"`      // leave "error" out of the HTTP body; existing clients expect that for some 401s
 	Fields       []FieldError  `json:"fields,omitempty"`     // only for CodeInvalid, in the order in which clients expect them
 	RetryAfter   time.Duration `json:"retryAfter,omitempty"` // 0: not known
+	Limit        int64         `json:"limit,omitempty"`      // only for CodeTooLarge: the allowed size in bytes
 }
 
 // FieldError describes a field that breaks a rule.
@@ -132,9 +133,10 @@ func (e *Error) HTTPBody() []byte {
 		Message    any    `json:"message"`
 		Error      string `json:"error,omitempty"`
 		StatusCode int    `json:"statusCode"`
+		Limit      int64  `json:"limit,omitempty"`
 	}
 	status := e.Status()
-	b := response{Message: e.Message, StatusCode: status}
+	b := response{Message: e.Message, StatusCode: status, Limit: e.Limit}
 	omitErrorKey := e.OmitErrorKey || e.Code == CodeTooLarge || status == 429 || status == 500 // as existing clients expect
 	if !omitErrorKey {
 		b.Error = statusNames[status]

@@ -37,7 +37,6 @@ var (
 	ErrForeignFile  = Forbidden("You can only delete your own files")
 	ErrFileInUse    = Conflict("A community or group shows this picture")
 	ErrFileRequired = &Error{Code: CodeUnprocessable, Message: "File is required"}
-	ErrFileTooLarge = &Error{Code: CodeFileTooLarge, Message: "File too large"}
 
 	// ErrFileUnsupported means that this server is not configured for the file's storage type. The server supports all
 	// types above, but the text is part of the API and must not change.

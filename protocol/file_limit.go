@@ -52,6 +52,13 @@ func CheckFileType(resourceType, mimeType string, size int64) error {
 		"expected type is /^(image|video|audio|application|text)/)", mimeType)
 }
 
+// ErrFileTooLarge returns the error for an upload above MaxUpload. It names the size of the largest file that the server
+// accepts: a video, unless the limit in the instance's settings is lower.
+func ErrFileTooLarge(instanceLimit int64) error {
+	limit := min(instanceLimit, sizeLimit("video"))
+	return &Error{Code: CodeFileTooLarge, Message: "File too large. Maximum allowed size is " + formatBytes(limit)}
+}
+
 // CheckInstanceLimit checks the size of an upload against the limit in the instance's settings.
 func CheckInstanceLimit(size, limit int64) error {
 	if size <= limit {

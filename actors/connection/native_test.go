@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
 func TestNativeReady(t *testing.T) {
@@ -21,7 +22,7 @@ func TestNativeReady(t *testing.T) {
 	got = regexp.MustCompile(`"serverTime":"[^"]{24}"`).ReplaceAllString(got, `"serverTime":""`)
 	want := `{"ev":"ready","d":{"session":"s_","user":{"id":"` + u.String() + `","username":"ada","role":"","avatarUrl":null,"bannerUrl":null,` +
 		`"lastSeen":null,"displayName":null,"bio":null,"status":null},"communities":[{"id":"` + u.String() + `","name":"Nest","unread":3,"mentions":0}],` +
-		`"dms":[],"resumeMs":120000,"heartbeatMs":30000,"limits":{"frameBytes":65536,"frames":120,"frameWindowMs":10000},"serverTime":""}}`
+		`"dms":[],"resumeMs":120000,"heartbeatMs":30000,"limits":{"frameBytes":524288,"frames":120,"frameWindowMs":10000},"serverTime":""}}`
 	if got != want {
 		t.Fatalf("got  %s\nwant %s", got, want)
 	}
@@ -181,7 +182,7 @@ func TestNativeCloseCodes(t *testing.T) {
 		}
 	}
 	c, _ = hello(t, node, u)
-	c.send(`{"op":"ping","x":"` + strings.Repeat("x", 64<<10) + `"}`)
+	c.send(`{"op":"ping","x":"` + strings.Repeat("x", rookeryws.MaxFrame) + `"}`)
 	c.expectClose(4009)
 
 	env.update(func() { env.authDown = true })

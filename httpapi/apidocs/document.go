@@ -359,6 +359,7 @@ func (d *document) components() object {
 			},
 			"error":      object{"type": "string", "description": "the name of the status; not in every error"},
 			"statusCode": object{"type": "integer"},
+			"limit":      object{"type": "integer", "description": "If the request body is too large: the allowed size in bytes"},
 		},
 	}
 	for alias, name := range schemaAliases { // existing clients know some schemas by several names

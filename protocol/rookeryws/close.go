@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"github.com/gobwas/ws"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Subprotocol is the name of the protocol in the websocket handshake.
@@ -12,7 +14,9 @@ const Subprotocol = "rookery.v1.json"
 
 // Limits of the protocol.
 const (
-	MaxFrame     = 64 << 10         // largest frame from a client, in bytes; a larger one closes the socket with CloseBadFrame
+	// MaxFrame is the largest frame from a client, in bytes. A larger one closes the socket with CloseBadFrame.
+	MaxFrame = protocol.MaxMessageRequestSize
+
 	HelloTimeout = 10 * time.Second // without a hello in this time, the server closes the socket with CloseNoHello
 	MaxFocus     = 20               // channels in focus
 	MaxResumeAt  = 1000             // stream positions in the field "at" of a hello that resumes

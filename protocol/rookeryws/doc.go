@@ -9,7 +9,7 @@
 // # Connecting
 //
 // Connect to GET /ws with the subprotocol rookery.v1.json, or with none. Every frame is
-// a text frame with one JSON object in UTF-8, and has at most 65536 bytes towards the server.
+// a text frame with one JSON object in UTF-8, and has at most 524288 bytes towards the server.
 //
 // The first frame must be hello, and the server must receive it within 10 seconds. Its
 // token is the accessToken of POST /api/auth/login:
@@ -17,7 +17,7 @@
 //	C {"op":"hello","d":{"token":"..","mode":"all","client":{"name":"x","version":"1"}}}
 //	S {"ev":"ready","d":{"session":"s_..","user":{},"communities":[{"id":"..","name":"..","unread":3,"mentions":1}],
 //	   "dms":[{"id":"..","unread":3,"mentions":1}],"resumeMs":120000,"heartbeatMs":30000,
-//	   "limits":{"frameBytes":65536,"frames":120,"frameWindowMs":10000},"serverTime":".."}}
+//	   "limits":{"frameBytes":524288,"frames":120,"frameWindowMs":10000},"serverTime":".."}}
 //
 // "limits" contains the size of the largest frame, and how many frames the client may send within frameWindowMs.
 //

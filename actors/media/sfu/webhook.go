@@ -36,6 +36,9 @@ func (s *Server) WebhookHandler(onReport func(*http.Request, Report) error) http
 		if s.cfg.Key == "" || s.cfg.Secret == "" {
 			return errNoCredentials
 		}
+		if r.ContentLength > maxReportSize {
+			return protocol.ErrBodyTooLarge(maxReportSize)
+		}
 		body, err := webhook.Receive(r, auth.NewSimpleKeyProvider(s.cfg.Key, s.cfg.Secret)) // checks the signature
 		if err != nil {
 			return errUnverifiedReport

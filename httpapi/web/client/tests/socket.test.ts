@@ -85,3 +85,24 @@ test("an answer to an older request never replaces newer data", async () => {
   assert.deepEqual(shown, ["ann", "ann"]);
   disconnect();
 });
+
+test("the client sends a request up to the frame size that the server announces", async () => {
+  setAccessToken("token");
+  const edit = { id: "m", spans: [{ type: "PLAINTEXT" as const, text: "🕊".repeat(20_000) }] };
+  for (const [frameBytes, outcome] of [
+    [65_536, "too_large"],
+    [524_288, "sent"],
+  ] as const) {
+    connect();
+    const server = FakeSocket.last;
+    await server.open();
+    server.receive({ ev: "ready", d: { session: "s1", limits: { frameBytes } } });
+    const result = command("message.edit", edit).then(
+      () => "sent",
+      (reason: Failure) => reason.code,
+    );
+    for (const { id } of server.requests("message.edit")) server.receive({ id, ok: {} });
+    assert.equal(await result, outcome);
+    disconnect();
+  }
+});

@@ -95,12 +95,15 @@ function send<T>(op: string, payload: unknown, attemptsLeft: number): Promise<T>
   });
 }
 
-/** The server accepts frames of 65536 bytes. The rest is for the id and the name of the operation. */
-const maxPayloadBytes = 65_000;
+/** The largest frame that the server accepts. It announces its own limit in "ready". */
+let maxFrameBytes = 524_288;
+/** Room for the id and the name of the operation. */
+const envelopeBytes = 512;
 
 /** Whether the server would close the connection because of this payload. */
 function isTooLarge(payload: unknown): boolean {
   const json = JSON.stringify(payload);
+  const maxPayloadBytes = maxFrameBytes - envelopeBytes;
   // A character takes at most 3 bytes, so most payloads need no exact count.
   return json.length * 3 > maxPayloadBytes && new Blob([json]).size > maxPayloadBytes;
 }
@@ -177,10 +180,10 @@ function handleFrame(frame: Frame) {
   switch (frame.ev) {
     case "ready": // a new session
       resetEventNumbers();
-      goOnline(frame.d as { session: string });
+      goOnline(frame.d as Greeting);
       return resync();
     case "resumed":
-      return goOnline(frame.d as { session: string });
+      return goOnline(frame.d as Greeting);
     case "reset": // the session can't be resumed; "ready" follows
       return resetEventNumbers();
     case "pong":
@@ -239,9 +242,12 @@ function handleReply(frame: Frame) {
   else request.resolve(frame.ok as never);
 }
 
+type Greeting = { session: string; limits?: { frameBytes: number } };
+
 /** Called when the server has accepted the connection. Sends the requests that are still waiting for a reply. */
-function goOnline(greeting: { session: string }) {
+function goOnline(greeting: Greeting) {
   session = greeting.session;
+  maxFrameBytes = greeting.limits?.frameBytes ?? maxFrameBytes;
   failedAttempts = 0;
   // Subscribers of the state send their own requests at once, and those must not be sent twice.
   const unanswered = [...requests];

@@ -1,0 +1,21 @@
+package protocol
+
+import (
+	"reflect"
+	"testing"
+)
+
+func TestRequestsWithSpansHaveRoomForAMessage(t *testing.T) {
+	t.Parallel()
+	for _, op := range Operations() {
+		want := int64(MaxRequestSize)
+		if op.Request().Kind() == reflect.Struct {
+			if _, hasSpans := op.Request().FieldByName("Spans"); hasSpans {
+				want = MaxMessageRequestSize
+			}
+		}
+		if got := MaxBody(op.Name); got != want {
+			t.Errorf("%s accepts %d bytes, want %d", op.Name, got, want)
+		}
+	}
+}
