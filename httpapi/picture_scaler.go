@@ -3,6 +3,7 @@ package httpapi
 import (
 	"context"
 	"errors"
+	"fmt"
 	"log/slog"
 	"net/http"
 	"strconv"
@@ -60,7 +61,7 @@ func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original
 	if width == 0 || !isScalable {
 		return original
 	}
-	path := persistence.ScaledPath(f.ID, width)
+	path := persistence.PreviewPath(f.ID, width)
 	scaled, isKnown := s.known.Get(path)
 	if !isKnown {
 		var err error
@@ -74,8 +75,8 @@ func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original
 	}
 	chosen := original
 	chosen.path, chosen.size, chosen.mimeType = path, scaled.size, scaled.mimeType
-	// Each version needs its own ETag: for the width 320, "abc" becomes "abc-320", including the quotes.
-	chosen.tag = strings.TrimSuffix(original.tag, `"`) + "-" + strconv.Itoa(width) + `"`
+	// Each version needs its own ETag: for the width 320, "abc" becomes "abc-320-2", including the quotes.
+	chosen.tag = fmt.Sprintf(`%s-%d-%d"`, strings.TrimSuffix(original.tag, `"`), width, protocol.PreviewRevision)
 	return chosen
 }
 
@@ -162,9 +163,10 @@ func (s *pictureScaler) scaleAndStore(ctx context.Context, original storedFile, 
 	}
 	content, err := picture.Scale(in, width) // content and err are both nil if the picture cannot be scaled
 	in.Close()
-	// Scale mistakes a read that timed out for a picture that cannot be scaled. So check ctx too, or a timeout would
-	// store the empty file.
-	if err = errors.Join(err, ctx.Err()); err != nil {
+	if _, hasPanicked := errors.AsType[*panics.Error](err); hasPanicked { // it would panic again
+		return 0, errors.Join(err, s.store(ctx, original.storage, path, nil))
+	}
+	if err != nil {
 		return 0, err
 	}
 	if int64(len(content)) >= original.size {

@@ -115,7 +115,8 @@ func (s *FileSweeper) deleteBytes(ctx context.Context, f deletedFile) error {
 	}
 	if f.IsImage {
 		for _, width := range protocol.ScaledWidths {
-			err = errors.Join(err, s.Blobs.Delete(ctx, f.StorageType, ScaledPath(f.ID, width)))
+			err = errors.Join(err, s.Blobs.Delete(ctx, f.StorageType, PreviewPath(f.ID, width)),
+				s.Blobs.Delete(ctx, f.StorageType, ScaledPath(f.ID, width))) // made by an earlier release
 		}
 	}
 	return err

@@ -66,6 +66,10 @@ type File struct {
 // ScaledWidths are the widths, in pixels, to which the server scales pictures down on request.
 var ScaledWidths = []int{96, 320, 960}
 
+// PreviewRevision increases when the server scales pictures differently, so that stored and cached versions are replaced.
+// The web client has the same number in its URLs.
+const PreviewRevision = 2
+
 // UploadFile contains the form fields of an upload. The file itself is another part of the form.
 type UploadFile struct {
 	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR,nonempty"`

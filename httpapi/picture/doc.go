@@ -35,4 +35,7 @@
 //   - HEIC and AVIF have an index with the offset of every part, so Strip overwrites metadata with zeros too. If
 //     metadata come before the index, Strip has already returned them when it finds the index, and returns ErrFormat.
 //   - Strip returns a truncated picture without an error. So the caller must check its header, for example with Size.
+//   - Scale copies the color profile and leaves the conversion to the browser, so a wide gamut stays visible.
+//   - Scale computes from the file's structure how much memory the decoder will need, because that differs tenfold between
+//     variants of one format, and exhausted memory would end the process.
 package picture

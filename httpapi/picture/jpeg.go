@@ -9,6 +9,7 @@ import (
 const (
 	markerTEM   = 0x01 // no segment follows
 	markerSOF0  = 0xc0 // the first marker whose segment describes the picture
+	markerSOF2  = 0xc2 // the same for a progressive picture
 	markerRST0  = 0xd0 // RST0 to RST7 are part of the coded data, that is, the compressed pixels
 	markerRST7  = 0xd7
 	markerSOI   = 0xd8 // start of image

@@ -10,6 +10,7 @@ const (
 	// A chunk consists of its length and type, the content, and a checksum.
 	pngChunkHeader   = 8
 	pngChunkOverhead = 12 // header and checksum
+	pngHeaderSize    = 13 // the content of the first chunk, IHDR
 )
 
 // pngKeptChunks are the chunks that affect the visible picture (W3C PNG, third edition).

@@ -26,8 +26,9 @@ const (
 
 // header is what the beginning of a picture says about it.
 type header struct {
-	width, height int  // as stored
-	orientation   byte // the EXIF value, from 1 to 8; 0: none
+	format        string // such as "jpeg"
+	width, height int    // as stored
+	orientation   byte   // the EXIF value, from 1 to 8; 0: none
 	isAnimated    bool
 }
 
@@ -61,7 +62,7 @@ func readHeader(in io.Reader) (_ header, err error) {
 	if err == nil && (c.Width <= 0 || c.Height <= 0) { // the decoders of JPEG, GIF and BMP accept a side of 0 pixels
 		return header{}, ErrFormat
 	}
-	h := header{width: c.Width, height: c.Height}
+	h := header{format: format, width: c.Width, height: c.Height}
 	switch format {
 	case "jpeg":
 		_, tiff, _ := bytes.Cut(start, exifHeader) // the EXIF data, which have the format TIFF, follow the text "Exif"

@@ -44,5 +44,8 @@ const scaledWidths = [96, 320, 960];
  */
 export function fileUrl(id: string, width?: number): string {
   const pixels = scaledWidths.find((candidate) => width && candidate >= width * devicePixelRatio);
-  return `/api/file/${id}${pixels ? `?w=${pixels}` : ""}`;
+  return pixels ? previewUrl(id, pixels) : `/api/file/${id}`;
 }
+
+/** Browsers cache a preview for a year. `v` is the server's PreviewRevision, so a new revision replaces it. */
+export const previewUrl = (id: string, pixels: number) => `/api/file/${id}?w=${pixels}&v=2`;

@@ -1,6 +1,6 @@
 import { Download } from "lucide";
 import { useState } from "preact/hooks";
-import { fileUrl } from "../parts/avatar";
+import { fileUrl, previewUrl } from "../parts/avatar";
 import { loadCode } from "../parts/code";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
@@ -35,7 +35,7 @@ export function Attachments({ files }: { files: ShownFile[] }) {
  * A picture with a width of at most 960 pixels, which is enough for dense screens. The server does not scale
  * animations.
  */
-const scaled = ({ id }: ShownFile) => `${fileUrl(id)}?w=960`;
+const scaled = ({ id }: ShownFile) => previewUrl(id, 960);
 
 function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (id: string) => void }) {
   const [only] = files.length === 1 ? files : [];
