@@ -30,7 +30,7 @@ var errManyDownloads = tooManyTransfers("Too many downloads at once, please retr
 // storedFile describes where a file's content is stored, and the response headers to send with it.
 type storedFile struct {
 	storage, path string // the type of the storage, such as protocol.StorageLocal, and the path in it
-	size          int64  // -1: unknown
+	size          int64
 	mimeType      string
 	tag           string // strong entity tag
 	cacheControl  string
@@ -61,17 +61,21 @@ func (s *Server) serveFile(x *exchange) error {
 	return s.sendFile(x, s.pictures.scaledOrOriginal(x, f, original))
 }
 
-// serveThumbnail sends the thumbnail of a video. A video has only one thumbnail, which never changes. So
-// the checksum of the video can identify it in the entity tag.
+// serveThumbnail sends the thumbnail of a video. The entity tag includes its size, because a job can replace it.
 func (s *Server) serveThumbnail(x *exchange) error {
 	grant, err := performAs[protocol.FileGrant](x, &protocol.FileThumbnail.Operation)
 	if err != nil {
 		return err
 	}
-	return s.sendFile(x, storedFile{
-		storage: grant.File.StorageType, path: grant.Thumbnail, size: -1, errMissing: protocol.ErrNoThumbnail,
-		mimeType: "image/jpeg", tag: `"` + grant.File.Checksum + `-thumbnail"`, cacheControl: thumbnailCacheControl,
-	})
+	f := storedFile{
+		storage: grant.File.StorageType, path: grant.Thumbnail, errMissing: protocol.ErrNoThumbnail,
+		mimeType: "image/jpeg", cacheControl: thumbnailCacheControl,
+	}
+	if f.size, err = s.cfg.Blobs.Size(x.r.Context(), f.storage, f.path); err != nil {
+		return f.storageError(err)
+	}
+	f.tag = `"` + grant.File.Checksum + "-thumbnail-" + strconv.FormatInt(f.size, 10) + `"`
+	return s.sendFile(x, f)
 }
 
 // sendFile sends a file or the ranges that the client requests. http.ServeContent does most of the work,
@@ -116,17 +120,10 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 	return nil
 }
 
-// openFile opens the content of a file at the offset start, and sets f.size if the size is unknown.
+// openFile opens the content of a file at the offset start.
 // start is only a hint: if it is wrong, http.ServeContent seeks to the right offset.
 func (s *Server) openFile(x *exchange, f *storedFile, start int64) (*fileContent, error) {
 	ctx := x.r.Context()
-	if f.size < 0 {
-		size, err := s.cfg.Blobs.Size(ctx, f.storage, f.path)
-		if err != nil {
-			return nil, f.storageError(err)
-		}
-		f.size = size
-	}
 	if start >= f.size { // a bucket cannot open the file there; http.ServeContent will refuse the range with 416
 		start = 0
 	}

@@ -13,7 +13,7 @@ var (
 		SELECT ` + grantColumns + ` FROM file f
 		WHERE f.id = $1 AND f.deleted_at IS NULL AND f.file_type = 'VIDEO'`)
 
-	setThumbnail = query(`UPDATE file SET thumbnail_path = $2 WHERE id = $1 AND deleted_at IS NULL`)
+	setThumbnail = query(`UPDATE file SET thumbnail_path = $2, thumbnail_revision = 2 WHERE id = $1 AND deleted_at IS NULL`)
 
 	// selectMessagesWithFile lists the messages after $2. For the first page $2 is NULL, which becomes the smallest UUID.
 	selectMessagesWithFile = query(`
@@ -27,6 +27,13 @@ var (
 	selectMissingThumbnails = query(`
 		SELECT id FROM file
 		WHERE file_type = 'VIDEO' AND thumbnail_path IS NULL AND deleted_at IS NULL AND thumbnail_tries < 5
+		ORDER BY id LIMIT $1`)
+
+	// selectOutdatedThumbnails has the condition of the index file_thumbnail_outdated_idx.
+	selectOutdatedThumbnails = query(`
+		SELECT id FROM file
+		WHERE file_type = 'VIDEO' AND thumbnail_path IS NOT NULL AND thumbnail_revision < 2 AND deleted_at IS NULL
+			AND thumbnail_tries < 5
 		ORDER BY id LIMIT $1`)
 
 	countThumbnailTry = query(`UPDATE file SET thumbnail_tries = thumbnail_tries + 1 WHERE id = $1 AND thumbnail_tries < 5`)
@@ -52,6 +59,12 @@ func (db *DB) MessagesWithFile(ctx context.Context, id protocol.FileID, after pr
 // MissingThumbnails lists at most limit videos that have no thumbnail and have been tried fewer than five times.
 func (db *DB) MissingThumbnails(ctx context.Context, limit int) ([]protocol.FileID, error) {
 	return listRows(ctx, db, "list videos without thumbnail", pgx.RowTo[protocol.FileID], selectMissingThumbnails, limit)
+}
+
+// OutdatedThumbnails lists at most limit videos whose thumbnail may have wrong colors, because an earlier release or
+// another server made it.
+func (db *DB) OutdatedThumbnails(ctx context.Context, limit int) ([]protocol.FileID, error) {
+	return listRows(ctx, db, "list outdated thumbnails", pgx.RowTo[protocol.FileID], selectOutdatedThumbnails, limit)
 }
 
 // CountThumbnailTry counts a try to make a thumbnail. allowed is false if there were five tries already. Call it before

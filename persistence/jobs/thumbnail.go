@@ -28,6 +28,10 @@ const (
 	thumbnailAttempts = 3                // of one job; all jobs for one video together get five attempts
 	thumbnailsPerStep = 200              // jobs that one step of thumbnailSweep inserts
 
+	// Outdated thumbnails are replaced slowly and after new ones, because each may need a download from a bucket.
+	replacementsPerStep = 10
+	replacementPriority = 4 // river's lowest
+
 	// maxReadyMessages limits the calls of OnReady per video. Other messages show the thumbnail when they are reloaded.
 	maxReadyMessages = 100
 
@@ -55,7 +59,8 @@ func FindFFmpeg() string {
 }
 
 type thumbnailJob struct {
-	File protocol.FileID `json:"file"`
+	File    protocol.FileID `json:"file"`
+	Replace bool            `json:"replace,omitempty"` // the video has an outdated thumbnail
 }
 
 func (thumbnailJob) Kind() string { return "file.thumbnail" }
@@ -76,16 +81,26 @@ func (r *Runner) EnqueueThumbnail(ctx context.Context, file protocol.FileID) err
 	return nil
 }
 
-// thumbnailSweep returns a chore that queues the videos without a thumbnail every minute. The queue ignores duplicates.
+// thumbnailSweep returns a chore that queues the videos with a missing or outdated thumbnail every minute. The queue
+// ignores duplicates.
 func thumbnailSweep(db *persistence.DB) Chore {
 	return Chore{"file.thumbnails", "* * * * *", func(ctx context.Context, _ protocol.Instant) (more bool, err error) {
-		files, err := db.MissingThumbnails(ctx, thumbnailsPerStep)
-		if err != nil || len(files) == 0 {
+		missing, err := db.MissingThumbnails(ctx, thumbnailsPerStep)
+		if err != nil {
 			return false, err
 		}
-		params := make([]river.InsertManyParams, len(files))
-		for i, f := range files {
-			params[i].Args = thumbnailJob{File: f}
+		outdated, err := db.OutdatedThumbnails(ctx, replacementsPerStep)
+		if err != nil || len(missing)+len(outdated) == 0 {
+			return false, err
+		}
+		var params []river.InsertManyParams
+		for _, f := range missing {
+			params = append(params, river.InsertManyParams{Args: thumbnailJob{File: f}})
+		}
+		for _, f := range outdated {
+			params = append(params, river.InsertManyParams{
+				Args: thumbnailJob{File: f, Replace: true}, InsertOpts: &river.InsertOpts{Priority: replacementPriority},
+			})
 		}
 		if _, err := river.ClientFromContext[pgx.Tx](ctx).InsertMany(ctx, params); err != nil {
 			return false, fmt.Errorf("queue thumbnails: %w", err)
@@ -111,7 +126,7 @@ func (w *thumbnailWorker) Work(ctx context.Context, job *river.Job[thumbnailJob]
 		return nil
 	case err != nil:
 		return err
-	case video.Thumbnail != "": // already done
+	case video.Thumbnail != "" && !job.Args.Replace: // already done
 		return nil
 	}
 	if withinLimit, err := w.db.CountThumbnailTry(ctx, video.File.ID); err != nil || !withinLimit {
@@ -160,8 +175,17 @@ func (w *thumbnailWorker) localPath(ctx context.Context, video *protocol.FileGra
 
 // extractFrame returns a JPEG of a typical frame from the first two seconds or so.
 func (w *thumbnailWorker) extractFrame(ctx context.Context, video, dir string) ([]byte, error) {
+	description, err := w.runFFmpeg(ctx, dir, inputArgs(video, "info")) // always fails, because it has no output
+	if errors.Is(err, context.DeadlineExceeded) {
+		return nil, err
+	}
 	path := filepath.Join(dir, "frame.jpg")
-	if err := w.runFFmpeg(ctx, dir, ffmpegArgs(video, path)); err != nil {
+	for _, filter := range frameFilters(description) {
+		if _, err = w.runFFmpeg(ctx, dir, frameArgs(video, filter, path)); err == nil {
+			break
+		}
+	}
+	if err != nil {
 		return nil, err
 	}
 	thumbnail, err := os.ReadFile(path) //nolint:gosec // ffmpeg has just written it, and runLimited limits its size
@@ -171,21 +195,28 @@ func (w *thumbnailWorker) extractFrame(ctx context.Context, video, dir string) (
 	return thumbnail, err
 }
 
-// ffmpegArgs returns the arguments to extract one frame. ffmpeg may open only local files, and only of the listed
-// formats: a playlist could otherwise make it read any file or address.
-func ffmpegArgs(video, thumbnail string) []string {
+// inputArgs returns the arguments to open a video. ffmpeg may open only local files, and only of the listed formats: a
+// playlist could otherwise make it read any file or address.
+func inputArgs(video, logLevel string) []string {
 	return []string{
-		"-nostdin", "-hide_banner", "-loglevel", "error", "-threads", "1",
+		"-nostdin", "-hide_banner", "-loglevel", logLevel, "-threads", "1",
 		"-protocol_whitelist", "file", "-format_whitelist", "mov,mp4,m4a,3gp,3g2,mj2,matroska,webm,ogg,avi",
-		"-max_pixels", "67108864", "-i", "file:" + video, // input: frames of at most 8192 * 8192 pixels
-		"-map", "0:v:0", "-frames:v", "1", "-an", "-sn", "-dn", // one frame of the first video stream, and nothing else
-		"-vf", "scale=480:-1,thumbnail=50", // 480 pixels wide; the most typical of the first 50 frames
-		"-q:v", "5", "-threads", "1", "-f", "mjpeg", "-y", "file:" + thumbnail, // output: a JPEG of good quality
+		"-max_pixels", "67108864", "-i", "file:" + video, // frames of at most 8192 * 8192 pixels
 	}
 }
 
-// runFFmpeg runs ffmpeg with the limits of runLimited. After ffmpegTimeout it kills ffmpeg and its child processes.
-func (w *thumbnailWorker) runFFmpeg(ctx context.Context, dir string, args []string) error {
+// frameArgs returns the arguments to extract one frame. filter is one of frameFilters.
+func frameArgs(video, filter, thumbnail string) []string {
+	return append(inputArgs(video, "error"),
+		"-map", "0:v:0", "-frames:v", "1", "-an", "-sn", "-dn", // one frame of the first video stream, and nothing else
+		"-filter_threads", "1", "-vf", filter+","+typicalFrame,
+		"-q:v", "5", "-threads", "1", "-f", "mjpeg", "-y", "file:"+thumbnail, // a JPEG of good quality
+	)
+}
+
+// runFFmpeg runs ffmpeg with the limits of runLimited, and returns what it prints. After ffmpegTimeout it kills ffmpeg
+// and its child processes.
+func (w *thumbnailWorker) runFFmpeg(ctx context.Context, dir string, args []string) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, ffmpegTimeout)
 	defer cancel()
 	args = append([]string{"-c", runLimited, w.FFmpeg}, args...)
@@ -197,11 +228,11 @@ func (w *thumbnailWorker) runFFmpeg(ctx context.Context, dir string, args []stri
 	out, err := cmd.CombinedOutput()
 	switch {
 	case ctx.Err() != nil:
-		return fmt.Errorf("ffmpeg: %w", ctx.Err())
+		return out, fmt.Errorf("ffmpeg: %w", ctx.Err())
 	case err != nil:
-		return fmt.Errorf("ffmpeg: %w: %.300s", err, out)
+		return out, fmt.Errorf("ffmpeg: %w: %.300s", err, out)
 	}
-	return nil
+	return out, nil
 }
 
 // storeAndAnnounce stores the thumbnail, and then calls OnReady for the messages that show the video.
@@ -224,7 +255,7 @@ func (w *thumbnailWorker) storeAndAnnounce(ctx context.Context, video *protocol.
 	if errors.Is(err, protocol.ErrFileNotFound) { // the video was deleted in the meantime
 		return w.Blobs.Delete(ctx, storageType, path)
 	}
-	if err != nil || w.OnReady == nil {
+	if isReplacement := video.Thumbnail != ""; err != nil || w.OnReady == nil || isReplacement {
 		return err
 	}
 	messages, err := w.db.MessagesWithFile(ctx, video.File.ID, protocol.MessageID{} /* from the start */, maxReadyMessages)

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-LXY5GNEN.js";import{b as t}from"/assets/chunk-2ER5NBKG.js";import{b as n}from"/assets/chunk-KWMNCREO.js";import{Qb as e}from"/assets/chunk-OZDROBKS.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

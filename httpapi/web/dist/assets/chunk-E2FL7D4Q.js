@@ -1,1 +1,0 @@
-import{Si as a,Ti as t}from"/assets/chunk-OZDROBKS.js";var{managing:m}=await(t==="de"?import("/assets/managing-5BZIDQEP.js"):import("/assets/managing-474FT3BD.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-WKQY7ETL.js";import"/assets/chunk-HJ6IRL6Z.js";import{Ri as c}from"/assets/chunk-OZDROBKS.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

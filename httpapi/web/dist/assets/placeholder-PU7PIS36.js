@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-OTWSNVNP.js";import"/assets/chunk-MKRVAGP5.js";import"/assets/chunk-LXY5GNEN.js";import{Ri as b}from"/assets/chunk-OZDROBKS.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-SGREKZ7R.js";import"/assets/chunk-RCFJOAWK.js";import"/assets/chunk-ZPGAAM5D.js";import"/assets/chunk-O5EWOA3F.js";import"/assets/chunk-WCSJJ4W7.js";import"/assets/chunk-LXY5GNEN.js";import{Ri as c}from"/assets/chunk-OZDROBKS.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-ZI77DTYT.js";import"/assets/chunk-RCFJOAWK.js";import"/assets/chunk-ZPGAAM5D.js";import"/assets/chunk-O5EWOA3F.js";import"/assets/chunk-WCSJJ4W7.js";import{Ri as c}from"/assets/chunk-OZDROBKS.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};
