@@ -17,6 +17,11 @@ var (
 		FROM import_row r JOIN import_run run ON run.id = r.run_id
 		WHERE run.origin = $1 AND r.kind IN ('app_user', 'community', 'channel') AND r.foreign_id IS NOT NULL`)
 
+	selectEarlierCommunities = query(`
+		SELECT r.foreign_id, community.foreign_id FROM import_row r JOIN import_run run ON run.id = r.run_id
+		JOIN channel c ON c.id = r.id JOIN import_row community ON community.kind = 'community' AND community.id = c.community_id
+		WHERE run.origin = $1 AND r.kind = 'channel' AND r.foreign_id IS NOT NULL AND community.foreign_id IS NOT NULL`)
+
 	// selectWereImported includes the messages that an interrupted import has read, because it stores them when it continues.
 	selectWereImported = query(`
 		SELECT EXISTS (SELECT FROM import_row r WHERE r.kind IN ('message', 'message_reaction') AND r.id = u.id)
@@ -26,13 +31,24 @@ var (
 
 // EarlierImports is what the imports from one server have stored.
 type EarlierImports struct {
-	Until                        protocol.Instant // when the last one ended; 0: there was none
-	Users, Communities, Channels []string         // their IDs on that server
+	Until                        protocol.Instant  // when the last one ended; 0: there was none
+	Users, Communities, Channels []string          // their IDs on that server
+	CommunityOf                  map[string]string // by channel, for those that still exist
 }
 
 // EarlierImports returns what the imports from the server origin have stored.
 func (db *DB) EarlierImports(ctx context.Context, origin string) (e EarlierImports, err error) {
 	err = db.pool.QueryRow(ctx, selectEarlierImports, origin).Scan(&e.Until, &e.Users, &e.Communities, &e.Channels)
+	if err != nil {
+		return e, translateError(err, "read earlier imports")
+	}
+	e.CommunityOf = map[string]string{}
+	var channel, community string
+	rows, _ := db.pool.Query(ctx, selectEarlierCommunities, origin) // ForEachRow returns the error
+	_, err = pgx.ForEachRow(rows, []any{&channel, &community}, func() error {
+		e.CommunityOf[channel] = community
+		return nil
+	})
 	return e, translateError(err, "read earlier imports")
 }
 

@@ -8,8 +8,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// NamedSource is a Source whose keys are made of names, because its exports have no ids. If a user or channel was renamed
-// on the origin, it must pass on the key of the first import, or everything would be imported a second time.
+// NamedSource is a Source with keys that are made of names, because its exports lack ids. If a record was renamed on the
+// origin, the source must pass on its key of the first import, or everything would be imported a second time.
 type NamedSource interface {
 	Source
 	// FindRenamed is called before any part is read, if the origin was imported before.
@@ -22,6 +22,9 @@ type Earlier struct {
 
 	// The keys of the records. Those of deleted accounts are missing.
 	Users, Communities, Channels []Key
+
+	// CommunityOf returns the community into which a channel was imported, or "" if the channel does not exist here.
+	CommunityOf func(channel Key) Key
 
 	// WereImported reports for each trace whether an earlier import has stored it.
 	WereImported func(ctx context.Context, traces []Trace) ([]bool, error)
@@ -46,6 +49,7 @@ func MatchEarlier(ctx context.Context, db *persistence.DB, source Source) error 
 	return named.FindRenamed(ctx, Earlier{
 		Until: stored.Until.Time(),
 		Users: toKeys(stored.Users), Communities: toKeys(stored.Communities), Channels: toKeys(stored.Channels),
+		CommunityOf: func(channel Key) Key { return Key(stored.CommunityOf[string(channel)]) },
 		WereImported: func(ctx context.Context, traces []Trace) ([]bool, error) {
 			return db.WereImported(ctx, traceIDs(source, traces))
 		},

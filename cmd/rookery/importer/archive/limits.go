@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 )
@@ -17,6 +18,11 @@ var (
 	ErrTooDeep         = fmt.Errorf("it is nested more than %d levels deep", MaxDepth)
 	ErrTooManyElements = fmt.Errorf("its lists have more than %d elements", MaxElements)
 )
+
+// IsOverLimit reports whether Decode has refused a record because it exceeds a limit.
+func IsOverLimit(err error) bool {
+	return errors.Is(err, ErrTooDeep) || errors.Is(err, ErrTooManyElements)
+}
 
 // checkLimits returns an error if a JSON text exceeds MaxDepth or MaxElements. It allocates nothing, and leaves the
 // validation of the text to the decoder.

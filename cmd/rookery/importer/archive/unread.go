@@ -20,23 +20,30 @@ const maxFieldNames = 200
 // UnreadFields reports the fields of a record that have content, but no place in the struct into which a source decodes
 // the record. So a field that a newer version of the other server adds is not lost silently.
 type UnreadFields struct {
-	ignored map[string]bool
-	raw     map[string]any
-	structs map[reflect.Type]map[string]reflect.Type // the types of the fields, by their names in JSON
-	named   map[string]bool                          // the paths that the report has named
+	ignored         map[string]bool
+	ignoredPrefixes []string
+	raw             map[string]any
+	structs         map[reflect.Type]map[string]reflect.Type // the types of the fields, by their names in JSON
+	named           map[string]bool                          // the paths that the report has named
 }
 
 // NewUnreadFields returns the reporter for one export.
 //
 // ignored lists, separated by white space, the names of fields that are not worth a report at any level: internal ids,
-// counters, and copies of what is imported. raw is for lists that a struct keeps as json.RawMessage: it maps the name of
-// the field to a value of the type of its elements. The content of other raw fields counts as read.
+// counters, and copies of what is imported. A "*" at the end of a name stands for any text.
+//
+// raw is for lists that a struct keeps as json.RawMessage: it maps the name of the field to a value of the type of its
+// elements. The content of other raw fields counts as read.
 func NewUnreadFields(ignored string, raw map[string]any) *UnreadFields {
 	u := &UnreadFields{
 		ignored: map[string]bool{}, raw: raw, structs: map[reflect.Type]map[string]reflect.Type{}, named: map[string]bool{},
 	}
 	for name := range strings.FieldsSeq(ignored) {
-		u.ignored[name] = true
+		if prefix, isPrefix := strings.CutSuffix(name, "*"); isPrefix {
+			u.ignoredPrefixes = append(u.ignoredPrefixes, prefix)
+		} else {
+			u.ignored[name] = true
+		}
 	}
 	return u
 }
@@ -70,13 +77,17 @@ func (u *UnreadFields) find(value gjson.Result, t reflect.Type, parents []string
 			u.find(inner, t, parents, found)
 		case isRead && inner.Type == gjson.JSON:
 			u.find(inner, fieldType, append(parents, key.Str), found)
-		case !isRead && !u.ignored[key.Str] && hasContent(inner):
+		case !isRead && !u.ignores(key.Str) && hasContent(inner):
 			if path := u.pathOf(append(parents, key.Str)); !slices.Contains(*found, path) {
 				*found = append(*found, path)
 			}
 		}
 		return true
 	})
+}
+
+func (u *UnreadFields) ignores(name string) bool {
+	return u.ignored[name] || slices.ContainsFunc(u.ignoredPrefixes, func(p string) bool { return strings.HasPrefix(name, p) })
 }
 
 func (u *UnreadFields) fieldsOf(t reflect.Type) map[string]reflect.Type {

@@ -31,11 +31,11 @@ func (u *Usage) Use(name string) bool {
 	return true
 }
 
-// ReportUnused reports each file that was not marked.
-func (u *Usage) ReportUnused(out importer.Output) {
+// ReportUnused calls leaveOut for each file that was not marked.
+func (u *Usage) ReportUnused(leaveOut func(location string, kind importer.Kind, reason string)) {
 	for i, f := range u.archive.files {
 		if !u.isUsed[i] {
-			out.LeaveOut(strings.TrimPrefix(f.Name, u.archive.Top), KindExport, "nothing that is imported uses it")
+			leaveOut(strings.TrimPrefix(f.Name, u.archive.Top), KindExport, "nothing that is imported uses it")
 		}
 	}
 }
@@ -48,7 +48,7 @@ func (u *Usage) LastPart() importer.Part {
 		total += f.Size
 	}
 	return importer.Part{Name: importer.SizedName("other files", total), Read: func(_ context.Context, out importer.Output) error {
-		u.ReportUnused(out)
+		u.ReportUnused(out.LeaveOut)
 		return nil
 	}}
 }

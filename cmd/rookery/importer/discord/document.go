@@ -7,12 +7,21 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 )
 
 // The types of the JSON document, with the fields that the import uses. Any field except the ids may be missing, because
 // older exporters and other programs write fewer fields. Lists stay raw JSON, and eachOf decodes them one element at a time.
 // Decoded all at once, a list of many tiny elements would need far more memory than its JSON.
 type (
+	// header has the fields of a document that readHeader reads.
+	header struct {
+		Guild      guild   `json:"guild"`
+		Channel    channel `json:"channel"`
+		ExportedAt string  `json:"exportedAt"`
+	}
+
 	guild struct {
 		ID      string `json:"id"`
 		Name    string `json:"name"`
@@ -112,6 +121,7 @@ type (
 		Author      embedAuthor     `json:"author"`
 		Thumbnail   *embedPicture   `json:"thumbnail"`
 		Image       *embedPicture   `json:"image"`
+		Images      json.RawMessage `json:"images"` // the first one repeats Image
 		Footer      embedFooter     `json:"footer"`
 		Fields      json.RawMessage `json:"fields"`
 	}
@@ -136,6 +146,18 @@ type (
 		IsInline bool   `json:"isInline"`
 	}
 )
+
+// ignoredFields are the fields that the report does not mention: the exporter's bookkeeping, and copies of what is imported.
+const ignoredFields = `
+	id guildId dateRange messageCount callEndedTimestamp fileSizeBytes width height color position code isAnimated imageUrl
+	inlineEmojis iconCanonicalUrl`
+
+func newUnreadFields() *archive.UnreadFields {
+	return archive.NewUnreadFields(ignoredFields, map[string]any{
+		"attachments": attachment{}, "embeds": embed{}, "fields": embedField{}, "stickers": sticker{}, "reactions": reaction{},
+		"users": user{}, "mentions": user{}, "images": embedPicture{},
+	})
+}
 
 // eachOf decodes at most limit elements of a JSON array, and calls f for each. If a field of an element has the wrong
 // type, eachOf calls onInvalid, and f still gets the other fields. eachOf also calls onInvalid if list has more than

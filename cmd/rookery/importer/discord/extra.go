@@ -27,6 +27,7 @@ func (c *content) addFiles(list json.RawMessage) {
 func (c *content) addEmbeds(list json.RawMessage, text string) {
 	eachOf(list, protocol.MaxEmbeds, c.reader.invalidElementReporter(c.id, "an embed"), func(exported embed) {
 		if exported.URL != "" && strings.Contains(text, exported.URL) {
+			c.reader.reportRepair(c.id, "this server has no link previews: only the link is imported")
 			return
 		}
 		// c.plain converts Markdown to plain text.
@@ -37,6 +38,9 @@ func (c *content) addEmbeds(list json.RawMessage, text string) {
 			Image:     c.addEmbedPicture(importer.EmbedImage, exported.Image),
 			Thumbnail: c.addEmbedPicture(importer.EmbedThumbnail, exported.Thumbnail),
 		}
+		const imagesPerEmbed = 1
+		onMoreImages := func() { c.reader.reportRepair(c.id, "an embed has several images: only the first is imported") }
+		eachOf(exported.Images, imagesPerEmbed, onMoreImages, func(embedPicture) {})
 		onInvalid := c.reader.invalidElementReporter(c.id, "a field of an embed")
 		eachOf(exported.Fields, protocol.MaxEmbedFields, onInvalid, func(f embedField) {
 			field := protocol.EmbedField{Name: c.plain(f.Name), Value: c.plain(f.Value), Inline: f.IsInline}

@@ -48,10 +48,6 @@ var mediaFolder = regexp.MustCompile(`(?i)^.*?_files/`)
 // findFiles fills e.files with all exports.
 func (e *Export) findFiles(ctx context.Context) error {
 	for _, refused := range e.archive.Skipped { // the files that package archive has refused
-		isLinkOrDevice := refused.Reason == archive.NotRegular
-		if isLinkOrDevice && !strings.EqualFold(path.Ext(refused.Name), ".json") {
-			continue // not named like an export, so not worth reporting
-		}
 		e.skip(refused.Name, refused.Reason)
 	}
 	guilds := map[guild]*guild{}                  // lets all exports of a guild share one copy of it
@@ -67,8 +63,10 @@ func (e *Export) findFiles(ctx context.Context) error {
 		case extension != ".json":
 			others[extension]++
 		case len(e.files) == maxFiles:
+			e.usage.Use(entry.Name)
 			e.skip(entry.Name, "there are too many exports: import them in several parts")
 		default:
+			e.usage.Use(entry.Name) // it is either read or skipped with a better reason
 			f, err := e.readHeader(entry)
 			if err != nil {
 				e.skip(entry.Name, err.Error())

@@ -40,9 +40,12 @@ func TestPathsStayInFolder(t *testing.T) {
 	}
 	r := read(t, folder, Options{})
 	r.wantReports(t,
+		"link.txt | exported files | it is a link or no ordinary file",
+		"linked | exported files | it is a link or no ordinary file",
 		"linked.json | exported files | it is a link or no ordinary file",
 		"general.json: message 1200000000000001000 | files | its path leads out of the folder",
-		"general.json: message 1200000000000002000 | files | its path leads out of the folder")
+		"general.json: message 1200000000000002000 | files | its path leads out of the folder",
+		".env | exported files | nothing that is imported uses it")
 	if len(r.messages) != 9 {
 		t.Errorf("%d messages", len(r.messages))
 	}

@@ -33,7 +33,7 @@ func (e *Export) newText(users []mentioned) *text {
 
 // addMarkdown appends the content of a message.
 func (t *text) addMarkdown(content string) {
-	content = convertLines(content)
+	content = convertLines(shorten(content, markup.MaxText))
 	for content != "" {
 		next := strings.IndexAny(content, "`\\<@#")
 		if next < 0 {

@@ -33,10 +33,12 @@ func (e *Export) findMedia(base, reference string) (found string, leavesFolder b
 		direct := path.Join(base, reference)
 		leavesFolder = direct == ".." || strings.HasPrefix(direct, "../")
 		if !leavesFolder && e.hasFile(direct) {
+			e.usage.Use(direct)
 			return direct, false
 		}
 	}
 	if moved := e.findMovedMedia(base, reference); moved != "" {
+		e.usage.Use(moved)
 		return moved, false
 	}
 	return "", leavesFolder

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
+	"github.com/rookery-chat/rookery/cmd/rookery/importer/markup"
 )
 
 // Limits of the lists of a message. Those of Discord are lower.
@@ -39,6 +39,7 @@ var noticeTexts = map[string]string{
 func (r *placeReader) addMessage(m *message) error {
 	location := r.locationOf(m.ID)
 	if m.Type == threadStarter {
+		r.out.LeaveOut(location, importer.KindMessage, "it only refers to the first message of its thread")
 		return nil
 	}
 	author, err := r.addUser(location, &m.Author, true /* can read the place */)
@@ -62,7 +63,11 @@ func (r *placeReader) addMessage(m *message) error {
 	}
 	r.recentMessages.add(m.ID, m.Author.shownName(), body.summary) // so that later replies can quote m
 	if m.IsPinned {
-		r.pins.addMessage(m.ID, location)
+		if len(r.pins.pinned) < maxPins {
+			r.pins.pinned[m.ID] = location
+		} else {
+			r.out.LeaveOut(location, importer.KindPin, "its channel has too many")
+		}
 	}
 	switch m.Type {
 	case "ChannelPinnedMessage":
@@ -90,7 +95,7 @@ func (r *placeReader) convertMessage(m *message, author importer.Key, c *content
 		c.extra.Name, converted.Avatar = m.Author.shownName(), r.messageAvatar(&m.Author)
 	}
 	c.extra.Bot = m.Author.IsBot
-	hasExtra := rules.FitExtra(c.extra) != nil // FitExtra shortens a copy to the limits, and returns nil if nothing remains
+	hasExtra := markup.FitExtra(c.extra, r.locationOf(m.ID), r.out) != nil // it shortens only a copy
 	if hasExtra || len(c.pictures) > 0 {
 		converted.Extra = &c.extra // at full length: the core adds the pictures first and shortens the extra afterwards
 	}
@@ -161,6 +166,9 @@ func (r *placeReader) addReactingUsers(location string, m *message) (list []impo
 		if isCustomEmoji := exported.Emoji.ID != ""; isCustomEmoji {
 			emoji = ":" + emoji + ":"
 		}
+		if !markup.AcceptsReaction(emoji, location, r.out) {
+			return
+		}
 		usersFound := 0
 		eachOf(exported.Users, maxReactionUsers, onInvalid, func(u user) {
 			if err != nil {
@@ -215,12 +223,6 @@ const maxPins = 10_000
 type pins struct {
 	pinned  map[string]string       // where each pinned message is in the export, by message id
 	notices map[string]importer.Pin // the latest notice about each message, by message id
-}
-
-func (p *pins) addMessage(id, location string) {
-	if len(p.pinned) < maxPins {
-		p.pinned[id] = location
-	}
 }
 
 // addNotice remembers the last notice for each message, because users may unpin a message and pin it again.

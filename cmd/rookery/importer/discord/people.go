@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
+	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 )
 
 const (
@@ -14,7 +15,9 @@ const (
 	maxRoles      = 500 // of a user
 )
 
-func (u *user) shownName() string { return cmp.Or(strings.TrimSpace(u.Nickname), u.Name, "unknown") }
+func (u *user) shownName() string {
+	return archive.CutName(cmp.Or(strings.TrimSpace(u.Nickname), u.Name, "unknown"))
+}
 
 // isWebhook returns whether the author is a webhook: a bot that chooses a name and a picture for each message. Only
 // webhooks have the discriminator 0000, the number in a name such as mia#1234.
@@ -56,7 +59,9 @@ func (r *placeReader) addUserOnce(location string, key importer.Key, u *user) er
 		clear(r.addedUsers)
 	}
 	r.addedUsers[string(key)] = true
-	r.rememberRoles(u.Roles)
+	if hasRoles := r.rememberRoles(u.Roles); hasRoles {
+		r.reportRolesOnce(location, key)
+	}
 	if err := r.out.Add(location, importer.User{
 		Key: key, Username: u.Name, DisplayName: u.shownName(), Avatar: r.picture(folderOf(r.file), u.AvatarURL),
 	}); err != nil {
@@ -88,14 +93,26 @@ func (r *placeReader) addParticipant(location string, key importer.Key) error {
 }
 
 // rememberRoles decodes the JSON array of a user's roles. It stores their names, for the text of mentions.
-func (r *placeReader) rememberRoles(list json.RawMessage) {
+func (r *placeReader) rememberRoles(list json.RawMessage) (hasRoles bool) {
 	ignoreInvalid := func() {} // a mention of a role without a known name becomes "@role"
 	const maxNameBytes = 200
 	eachOf(list, maxRoles, ignoreInvalid, func(found role) {
+		hasRoles = true
 		if isID(found.ID) && len(r.roles) < maxRemembered {
-			r.roles[found.ID] = shorten(found.Name, maxNameBytes)
+			r.roles[found.ID] = strings.Clone(shorten(found.Name, maxNameBytes))
 		}
 	})
+	return hasRoles
+}
+
+// reportRolesOnce reports the roles of a user in the first place that has them, however often the places are read.
+func (r *placeReader) reportRolesOnce(location string, key importer.Key) {
+	if r.rolesFoundIn[key] == nil && len(r.rolesFoundIn) < maxRemembered {
+		r.rolesFoundIn[key] = r.place
+	}
+	if first := r.rolesFoundIn[key]; first == nil || first == r.place {
+		r.out.Repaired(location, importer.KindUser, "it has roles: here it is an ordinary member")
+	}
 }
 
 // maxDirectMembers is how many people a direct conversation can have. Discord allows fewer.
@@ -110,6 +127,8 @@ func (r *placeReader) addConversation() error {
 	for id := range r.participants {
 		if len(c.Members) < maxDirectMembers {
 			c.Members = append(c.Members, importer.Key(id))
+		} else {
+			r.out.LeaveOut(location, importer.KindMember, "its direct conversation has too many")
 		}
 	}
 	if r.place.channel.Type == "DirectGroupTextChat" {
@@ -123,7 +142,8 @@ func (r *placeReader) addConversation() error {
 		c.Members = append(c.Members, otherUser.Key)
 	}
 	if len(c.Members) == 0 {
-		return nil // without members, nobody would be able to read the conversation
+		r.out.LeaveOut(location, importer.KindConversation, "the export names none of its members")
+		return nil
 	}
 	return r.out.Add(location, c)
 }

@@ -2,6 +2,7 @@ package discord
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"io"
 	"path"
@@ -98,8 +99,7 @@ func (r *placeReader) readFile(ctx context.Context) error {
 		fatalErr = errors.Join(ctx.Err(), r.addMessage(m))
 		return fatalErr
 	}
-	skipTopLevelField := func(string, []byte) (keepReading bool) { return true }
-	fileErr := newSplitter(counted).document(skipTopLevelField, onMessage)
+	fileErr := newSplitter(counted).document(r.reportUnreadHeader, onMessage)
 	if fatalErr != nil {
 		return fatalErr
 	}
@@ -107,6 +107,25 @@ func (r *placeReader) readFile(ctx context.Context) error {
 		r.out.LeaveOut(shortPath(r.file.path), archive.KindExport, incompleteReasons[fileErr])
 	}
 	return nil
+}
+
+// reportUnreadHeader reports what readHeader does not read of a top-level field.
+func (r *placeReader) reportUnreadHeader(name string, value []byte) (keepReading bool) {
+	location := shortPath(r.file.path)
+	if name == "messages" && value == nil {
+		return true
+	}
+	var known header
+	field, err := json.Marshal(map[string]json.RawMessage{name: value})
+	if err == nil {
+		_, err = archive.Decode(field, &known)
+	}
+	if value == nil || err != nil {
+		r.out.LeaveOut(location, archive.KindField, "it is too large or not valid JSON")
+		return true
+	}
+	r.unread.Report(r.out, location, archive.KindExport, field, &known)
+	return true
 }
 
 // incompleteReasons maps each error of splitter.document to the report about the partly imported file.
@@ -148,6 +167,7 @@ func (r *placeReader) decode(raw []byte) (*message, error) {
 	if !isID(m.ID) {
 		return nil, errNoID
 	}
+	r.unread.Report(r.out, r.locationOf(m.ID), importer.KindMessage, raw, m)
 	return m, nil
 }
 

@@ -17,6 +17,8 @@ type Options struct {
 type Export struct {
 	options      Options
 	archive      *archive.Archive
+	usage        *archive.Usage
+	unread       *archive.UnreadFields
 	files        []*file           // the exports
 	skipped      []archive.Skipped // files that are left out, with the reason
 	mediaFolders []string          // folders that contain files which the exporter has downloaded
@@ -30,7 +32,8 @@ type Export struct {
 
 	// roles holds the names of roles by id, for mentions of roles. An export lists roles only with the users who have
 	// them. The core reads all parts once before it imports them, so the map is complete when the import begins.
-	roles map[string]string
+	roles        map[string]string
+	rolesFoundIn map[importer.Key]*place // by user: the place that reports that the user's roles are not imported
 }
 
 // Open finds the exports in a folder or zip file. The caller must call Close.
@@ -41,9 +44,9 @@ func Open(ctx context.Context, path string, options Options) (*Export, error) {
 	}
 	a.StripEnclosingFolder() // in a zip file, removes the enclosing folder from all paths
 	e := &Export{
-		options: options, archive: a,
+		options: options, archive: a, usage: archive.NewUsage(a), unread: newUnreadFields(),
 		byHash: map[string]string{}, places: map[string]*place{}, channelNames: map[string]string{},
-		roles: map[string]string{},
+		roles: map[string]string{}, rolesFoundIn: map[importer.Key]*place{},
 	}
 	if err := e.findFiles(ctx); err != nil {
 		_ = a.Close()
@@ -56,11 +59,14 @@ func Open(ctx context.Context, path string, options Options) (*Export, error) {
 // Close implements io.Closer.
 func (e *Export) Close() error { return e.archive.Close() }
 
+// Damage implements importer.Damageable.
+func (e *Export) Damage() error { return e.archive.Damage() }
+
 // Origin implements importer.Source.
 func (e *Export) Origin() string { return "discord" }
 
 // Parts implements importer.Source. A part is what the core reads in one go. The first part is the list of channels.
-// Then each place is a part, and channels come before their threads.
+// Then each place is a part, and channels come before their threads. The last part reports unused files.
 func (e *Export) Parts(context.Context) ([]importer.Part, error) {
 	parts := []importer.Part{{Read: e.readPlaces}}
 	total := int64(0)
@@ -76,5 +82,5 @@ func (e *Export) Parts(context.Context) ([]importer.Part, error) {
 	// A resumed import skips the parts that it has completed, and recognises them by name. Any new export may change the
 	// list of channels, which must then be read again. So the name of the list contains the total size of the exports.
 	parts[0].Name = importer.SizedName("list of channels", total)
-	return parts, nil
+	return append(parts, e.usage.LastPart()), nil
 }

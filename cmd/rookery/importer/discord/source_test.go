@@ -83,7 +83,9 @@ func TestThreads(t *testing.T) {
 		"e.json": document(t, thread(private, "GuildPrivateThread", generals, "general", "Surprise"), exported, written("1200000000000008500", a, "Cake")),
 		"f.json": document(t, thread("1200000000000009000", "GuildPublicThread", "1200000000000009000", "circle", "circle"), exported, written("1200000000000009500", a, "Round")),
 	}), Options{Public: true})
-	r.wantReports(t)
+	r.wantReports(t,
+		"z.json: message 1200000000000004000 | messages | it only announces a thread, which is imported",
+		"a.json: message 1200000000000001500 | messages | it only refers to the first message of its thread")
 	for _, want := range []struct{ id, channel, thread, text string }{
 		{onMessage, generals, "", "Seeds?"},
 		{"1200000000000002000", generals, onMessage, "Peas"},
@@ -132,7 +134,8 @@ func TestPartitionsAndOverlap(t *testing.T) {
 		"x.json_Files/log.json":             document(t, directChannel, exported, written("1200000000000009000", a, "An attachment")),
 		"media/notes-0052d0ec55c7ea0a.json": document(t, directChannel, exported, written("1200000000000009000", a, "An attachment")),
 	}), Options{})
-	r.wantReports(t)
+	const unused = " | exported files | nothing that is imported uses it"
+	r.wantReports(t, "media/notes-0052d0ec55c7ea0a.json"+unused, "x.json_Files/log.json"+unused)
 	if len(r.messages) != 3 || r.text("1200000000000001000") != "First" || r.text("1200000000000002000") != "Second" || r.text("1200000000000003000") != "Third" {
 		t.Errorf("messages: %v", r.messages)
 	}
@@ -190,7 +193,12 @@ func TestContent(t *testing.T) {
 		r := read(t, writeFolder(t, map[string]string{
 			"general.json": document(t, generalChannel, exported, want.message), "media/graph-0A2D0.png": "png", "media/wave-0A2D1.png": "png", "media/builds-0052D.png": "png",
 		}), Options{})
-		r.wantReports(t)
+		r.reports = slices.DeleteFunc(r.reports, func(report string) bool { return strings.HasPrefix(report, "media/") }) // of other cases
+		if strings.Contains(name, "preview") {
+			r.wantReports(t, "general.json: message 1200000000000001000 | repaired messages | this server has no link previews: only the link is imported")
+		} else {
+			r.wantReports(t)
+		}
 		m := r.messages["1200000000000001000"]
 		want.extra.Name, want.extra.Bot = "builds", true
 		if r.text(m.Key) != want.text || len(m.Files)+len(m.Pictures) != want.files || !reflect.DeepEqual(m.Extra, &want.extra) {

@@ -9,20 +9,19 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 )
 
 const (
-	// maxMessage is the size of the largest message, in bytes. A message grows by about 500 bytes for each user who reacted.
-	maxMessage = 32 << 20
-	maxField   = 1 << 20   // bytes of each other field of a document
-	pieceSize  = 128 << 10 // bytes that are read at once
+	maxField  = 1 << 20   // bytes of each field of a document, except the messages
+	pieceSize = 128 << 10 // bytes that are read at once
 )
 
 // Why a message or field cannot be read.
 var (
 	errTruncated = errors.New("the file ends in the middle of it")
 	errDamaged   = errors.New("it is not valid JSON")
-	errTooLarge  = errors.New("it is too large")
 
 	errUnreadable = errors.New("the file cannot be read to its end")
 )
@@ -130,7 +129,7 @@ func (s *splitter) document(onField func(name string, value []byte) (keepReading
 		}
 		value, err := s.readValue(maxField)
 		switch {
-		case errors.Is(err, errTooLarge):
+		case errors.Is(err, archive.ErrTooLong):
 			value = nil
 		case err != nil:
 			return err
@@ -160,7 +159,7 @@ func (s *splitter) messages(onMessage func(raw []byte, problem error) error) err
 				s.messagePrefix = bytes.Clone(s.rest[:start+1])
 			}
 			s.skip(start)
-			raw, err := s.readValue(maxMessage)
+			raw, err := s.readValue(archive.MaxValue)
 			if err := onMessage(raw, err); err != nil {
 				return err
 			}
@@ -244,7 +243,7 @@ func (s *splitter) readValue(limit int) ([]byte, error) {
 		s.skip(n)
 		switch {
 		case ended && tooLarge:
-			return s.value, errTooLarge
+			return s.value, archive.ErrTooLong
 		case ended:
 			return s.value, nil
 		}

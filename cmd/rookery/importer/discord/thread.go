@@ -52,6 +52,7 @@ func (r *placeReader) holdThreadNotice(location string, announced *reference, m 
 func (r *placeReader) addThreadStarts() error {
 	for _, id := range slices.Sorted(maps.Keys(r.threads)) {
 		if r.places[id].hasFirstMessage { // an export has the real first message, so no substitute is needed
+			r.out.LeaveOut(r.threads[id].location, importer.KindMessage, "it only announces a thread, which is imported")
 			continue
 		}
 		r.places[id].hasNotice = true

@@ -29,7 +29,7 @@ type Card struct {
 	ThumbURL   archive.Text      `json:"thumb_url"`
 	Footer     archive.Text      `json:"footer"`
 	At         archive.Text      `json:"ts"`     // seconds since 1970, with or without a fraction
-	Blocks     []json.RawMessage `json:"blocks"` // package slack makes Text from them if Text is empty
+	Blocks     []json.RawMessage `json:"blocks"` // package slack adds them to Text
 }
 
 // CardField is a labelled value in a Card. It fills a whole row, unless Short is set.
@@ -39,21 +39,24 @@ type CardField struct {
 	Short bool         `json:"short"`
 }
 
-// Embed converts a card to an embed, which is this server's form of such a box.
-// The callback plain must remove the markup from a text.
-func (c Card) Embed(plain func(text string) string) protocol.Embed {
+// MaxCards is how many cards of a message are worth converting. FitExtra keeps fewer, and reports that.
+const MaxCards = 100
+
+// Embed converts a card to an embed, which is this server's form of such a box. The callback plain must remove the markup
+// from a text, and markdown must convert it to Markdown.
+func (c Card) Embed(plain, markdown func(text string) string) protocol.Embed {
 	description := strings.Trim(string(c.Pretext+"\n\n"+c.Text), "\n") // no blank line if one of them is empty
 	e := protocol.Embed{
 		Author: plain(string(cmp.Or(c.AuthorName, c.Service))), AuthorURL: string(c.AuthorLink),
 		Title: plain(string(c.Title)), URL: string(cmp.Or(c.TitleLink, c.Link)),
-		Description: plain(description), Color: Color(string(c.Color)), Footer: plain(string(c.Footer)),
+		Description: markdown(description), Color: Color(string(c.Color)), Footer: plain(string(c.Footer)),
 	}
 	for _, f := range c.Fields {
 		e.Fields = append(e.Fields,
-			protocol.EmbedField{Name: plain(string(f.Title)), Value: plain(string(f.Value)), Inline: f.Short})
+			protocol.EmbedField{Name: plain(string(f.Title)), Value: markdown(string(f.Value)), Inline: f.Short})
 	}
-	if e.Title == "" && e.Description == "" && len(e.Fields) == 0 {
-		e.Description = plain(string(c.Fallback))
+	if e.Title == "" && e.Description == "" && len(e.Fields) == 0 && len(c.Blocks) == 0 {
+		e.Description = markdown(string(c.Fallback))
 	}
 	if c.ImageURL != "" {
 		e.Image = &protocol.EmbedPicture{URL: string(c.ImageURL)}

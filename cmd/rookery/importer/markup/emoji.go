@@ -5,6 +5,9 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"unicode/utf8"
+
+	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 )
 
 //go:embed emoji.txt
@@ -71,6 +74,19 @@ func Reaction(name string) string {
 		return character
 	}
 	return ":" + name + ":"
+}
+
+// maxReaction is the longest emoji that the core accepts in a reaction, in characters.
+const maxReaction = 64
+
+// AcceptsReaction reports whether an emoji is short enough, and otherwise reports its reactions as left out. Call it
+// before copying the emoji into the reaction of each user.
+func AcceptsReaction(emoji, location string, out importer.Output) bool {
+	if utf8.RuneCountInString(emoji) > maxReaction {
+		out.LeaveOut(location, importer.KindReaction, "its emoji is not valid")
+		return false
+	}
+	return true
 }
 
 // emojiInText matches :wave:, :wave::skin-tone-3: and :handshake::skin-tone-2-3:. Group 1 omits the outer colons.

@@ -7,14 +7,21 @@ import (
 )
 
 // SpanWriter collects the text of a message as spans. A span is either plain text or one mention. The writer
-// merges adjacent plain texts into one span.
+// merges adjacent plain texts into one span. It ignores what is added after MaxText bytes, because mentions
+// can be much longer than their tags.
 type SpanWriter struct {
 	spans []importer.Span
 	text  strings.Builder // plain text after the last span, which is not a span yet
+	size  int             // bytes that were added
 }
 
 // AddText adds text without mentions.
-func (w *SpanWriter) AddText(text string) { w.text.WriteString(text) }
+func (w *SpanWriter) AddText(text string) {
+	if w.size < MaxText {
+		w.size += len(text)
+		w.text.WriteString(text)
+	}
+}
 
 // Add adds a mention, or a span with only a text.
 func (w *SpanWriter) Add(span importer.Span) {
@@ -23,8 +30,11 @@ func (w *SpanWriter) Add(span importer.Span) {
 		w.AddText(span.Text)
 		return
 	}
-	w.flushText()
-	w.spans = append(w.spans, span)
+	if w.size < MaxText {
+		w.size += len(span.Text)
+		w.flushText()
+		w.spans = append(w.spans, span)
+	}
 }
 
 // Spans returns everything that was added.

@@ -8,14 +8,15 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/markup"
 )
 
-// line is a line of the JSONL file. At most one of the pointers is set. None is set for a type of line that the import
-// ignores, such as a role.
+// line is a line of the JSONL file. At most one of the pointers is set. None is set for a type of line that is not
+// imported, such as a role.
 type line struct {
 	Type          archive.Text   `json:"type"`
 	Team          *team          `json:"team"`
@@ -25,20 +26,19 @@ type line struct {
 	Post          *post          `json:"post"`
 	DirectChannel *directChannel `json:"direct_channel"`
 	DirectPost    *post          `json:"direct_post"`
-	Emoji         *struct{}      `json:"emoji"` // a custom emoji; it is not imported, so its fields are not needed
 }
 
 type team struct {
-	Name        archive.Text `json:"name"`
+	Name        archive.Name `json:"name"`
 	DisplayName archive.Text `json:"display_name"`
 	Description archive.Text `json:"description"`
 }
 
-func (t *team) title() string { return string(cmp.Or(t.DisplayName, t.Name)) }
+func (t *team) title() string { return string(cmp.Or(t.DisplayName, archive.Text(t.Name))) }
 
 type channel struct {
-	Team        archive.Text   `json:"team"`
-	Name        archive.Text   `json:"name"`
+	Team        archive.Name   `json:"team"`
+	Name        archive.Name   `json:"name"`
 	DisplayName archive.Text   `json:"display_name"`
 	Type        archive.Text   `json:"type"` // O: open, P: private
 	Header      archive.Text   `json:"header"`
@@ -46,10 +46,12 @@ type channel struct {
 	DeletedAt   archive.Number `json:"deleted_at"`
 }
 
+func (c *channel) title() string { return string(cmp.Or(c.DisplayName, archive.Text(c.Name))) }
+
 func (c *channel) isPrivate() bool { return c.Type != "O" }
 
 type user struct {
-	Username  archive.Text   `json:"username"`
+	Username  archive.Name   `json:"username"`
 	Nickname  archive.Text   `json:"nickname"`
 	FirstName archive.Text   `json:"first_name"`
 	LastName  archive.Text   `json:"last_name"`
@@ -57,30 +59,34 @@ type user struct {
 	Roles     archive.Text   `json:"roles"`     // separated by spaces, here and in Teams
 	DeletedAt archive.Number `json:"delete_at"` // Mattermost spells it deleted_at for channels, but not here
 	Picture   archive.Text   `json:"profile_image"`
-	Teams     []struct {
-		Name     archive.Text `json:"name"`
-		Roles    archive.Text `json:"roles"`
-		Channels []struct {
-			Name archive.Text `json:"name"`
-		} `json:"channels"`
-	} `json:"teams"`
+	Teams     []teamMember   `json:"teams"`
+}
+
+type teamMember struct {
+	Name     archive.Name `json:"name"`
+	Roles    archive.Text `json:"roles"`
+	Channels []struct {
+		Name archive.Name `json:"name"`
+	} `json:"channels"`
 }
 
 type bot struct {
-	Username    archive.Text `json:"username"`
+	Username    archive.Name `json:"username"`
 	DisplayName archive.Text `json:"display_name"`
 	Description archive.Text `json:"description"`
 	Picture     archive.Text `json:"profile_image"`
 }
 
+func (b *bot) displayName() string { return string(cmp.Or(b.DisplayName, archive.Text(b.Username))) }
+
 type directChannel struct {
-	Members      []archive.Text `json:"members"`
+	Members      []archive.Name `json:"members"`
 	Participants []struct {     // since version 9, in place of members
-		Username archive.Text `json:"username"`
+		Username archive.Name `json:"username"`
 	} `json:"participants"`
 }
 
-func (c *directChannel) members() []archive.Text {
+func (c *directChannel) members() []archive.Name {
 	members := c.Members
 	if len(members) == 0 {
 		for _, p := range c.Participants {
@@ -92,26 +98,31 @@ func (c *directChannel) members() []archive.Text {
 
 // post is a message. A reply has no Team, Channel, Members and Replies.
 type post struct {
-	Team      archive.Text   `json:"team"`
-	Channel   archive.Text   `json:"channel"`
-	Members   []archive.Text `json:"channel_members"` // of a direct conversation
-	User      archive.Text   `json:"user"`
-	Type      archive.Text   `json:"type"` // usually empty; begins with "system_" if the post is a notice
-	Message   archive.Text   `json:"message"`
-	Props     props          `json:"props"`
-	CreatedAt archive.Number `json:"create_at"` // Unix milliseconds, like all times in the export
-	EditedAt  archive.Number `json:"edit_at"`
-	Pinned    bool           `json:"is_pinned"`
-	Reactions []struct {
-		User      archive.Text   `json:"user"`
-		Emoji     archive.Text   `json:"emoji_name"`
-		CreatedAt archive.Number `json:"create_at"`
-	} `json:"reactions"`
+	Team        archive.Name    `json:"team"`
+	Channel     archive.Name    `json:"channel"`
+	Members     []archive.Name  `json:"channel_members"` // of a direct conversation
+	User        archive.Name    `json:"user"`
+	Type        archive.Text    `json:"type"` // usually empty; begins with "system_" if the post is a notice
+	Message     archive.Text    `json:"message"`
+	Props       json.RawMessage `json:"props"`     // post.props decodes them
+	CreatedAt   archive.Number  `json:"create_at"` // Unix milliseconds, like all times in the export
+	EditedAt    archive.Number  `json:"edit_at"`
+	Pinned      bool            `json:"is_pinned"`
+	Reactions   []reaction      `json:"reactions"`
 	Attachments []struct {
 		Path archive.Text `json:"path"`
 	} `json:"attachments"`
 	Replies []post `json:"replies"`
 }
+
+type reaction struct {
+	User      archive.Name   `json:"user"`
+	Emoji     archive.Name   `json:"emoji_name"`
+	CreatedAt archive.Number `json:"create_at"`
+}
+
+func (p *post) isDirect() bool { return len(p.Members) > 0 }
+func (p *post) isNotice() bool { return strings.HasPrefix(string(p.Type), "system_") }
 
 // props are the properties that webhooks and bots add to a post.
 type props struct {
@@ -119,27 +130,52 @@ type props struct {
 	FromWebhook archive.Text  `json:"from_webhook"` // "true"
 	FromBot     archive.Text  `json:"from_bot"`
 	Name        archive.Text  `json:"override_username"`
+	Username    archive.Name  `json:"username"` // of a notice: the name that its user had at the time
 }
 
-// UnmarshalJSON implements json.Unmarshaler. It ignores values of unexpected types, because programs can put anything
-// into props.
-func (p *props) UnmarshalJSON(data []byte) error {
-	type plain props // has no UnmarshalJSON, which avoids endless recursion
+// props decodes the properties of a post. It ignores values of unexpected types, because programs can put anything there,
+// and fails only at the limits of a record.
+func (p *post) props() (decoded props, err error) {
+	data := []byte(p.Props)
+	if len(data) <= len("{}") {
+		return decoded, nil
+	}
 	var text string
-	if json.Unmarshal(data, &text) == nil { // the object may be encoded inside of a JSON string
+	if data[0] == '"' && json.Unmarshal(data, &text) == nil { // the object may be encoded inside of a JSON string
 		data = []byte(text)
 	}
-	_ = json.Unmarshal(data, (*plain)(p))
-	return nil
+	if _, err := archive.Decode(data, &decoded); archive.IsOverLimit(err) {
+		return decoded, err
+	}
+	return decoded, nil
+}
+
+// ignoredFields are the fields that the report does not mention: Mattermost's own bookkeeping, and copies of what is imported.
+const ignoredFields = `
+	type version info auth_service scheme_user scheme_admin scheme_guest msg_count msg_count_root mention_count
+	mention_count_root urgend_mention_count urgent_mention_count last_update_at tutorial_step use_markdown_preview
+	id userId user_id addedUserId addedUsername removedUserId removedUsername old_header new_header old_purpose new_purpose
+	old_displayname new_displayname channel_mentions disable_group_highlight mentionHighlightDisabled
+	webhook_display_name use_user_icon author_icon footer_icon`
+
+// notImported has the reasons for the types of lines that are known, but not imported. For an unknown type, the report
+// names the field that holds its content.
+var notImported = map[archive.Text]struct {
+	kind   importer.Kind
+	reason string
+}{
+	"emoji":  {"custom emoji", "this server has no emoji of its own"},
+	"role":   {"roles", "every user becomes an ordinary member"},
+	"scheme": {"permission schemes", "every user becomes an ordinary member"},
 }
 
 // kindLine is what reports call a line that has a problem, in place of a kind of record such as "users".
 const kindLine importer.Kind = "lines of the export"
 
-// eachLine decodes the lines of the JSONL file and calls onLine for each, until onLine returns false or an error. It
-// reports damaged lines and its progress to out.
+// eachLine decodes the lines of the JSONL file and calls onLine for each, until onLine returns an error. It reports
+// what it does not import, and its progress, to out.
 func (s *Source) eachLine(ctx context.Context, out importer.Output,
-	onLine func(location string, lineNumber int, l *line) (keepReading bool, err error)) error {
+	onLine func(location string, lineNumber int, l *line) error) error {
 	file, err := s.openJSONL()
 	if err != nil {
 		return fmt.Errorf("%s: %w", s.jsonlPath, err)
@@ -166,13 +202,22 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 		l := &line{}
 		wrongField, err := archive.Decode(data, l)
 		if err != nil {
-			out.LeaveOut(location, kindLine, err.Error())
+			kind := kindLine
+			if archive.IsOverLimit(err) { // only threads get that large
+				kind = importer.KindMessage
+			}
+			out.LeaveOut(location, kind, err.Error())
 			continue
 		}
+		if known, found := notImported[l.Type]; found {
+			out.LeaveOut(location, known.kind, known.reason)
+			continue
+		}
+		s.unread.Report(out, location, kindLine, data, l)
 		if wrongField != "" { // this field has a value of an unexpected type, so Decode has left it empty
 			out.Repaired(location+", "+wrongField, kindLine, archive.WrongType) // reports it; the line is still used
 		}
-		if keepReading, err := onLine(location, lines.Count(), l); err != nil || !keepReading {
+		if err := onLine(location, lines.Count(), l); err != nil {
 			return err
 		}
 		out.Progress(lines.Offset())

@@ -1,15 +1,9 @@
 package mattermost
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
-	"slices"
-	"strconv"
-	"strings"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/markup"
@@ -20,114 +14,111 @@ import (
 // same time. The post in line 3 has the Order 3*ordersPerLine, its first reply 3*ordersPerLine + 1, and so on.
 const ordersPerLine = 1 << 20
 
+// postReader passes on the posts during one reading of the file.
+type postReader struct {
+	*Source
+	out   importer.Output
+	twins *twinCounter
+}
+
 // addThread passes on a post and its replies.
-func (s *Source) addThread(location string, lineNumber int, p *post, out importer.Output) error {
-	root := s.convertPost(p)
-	if isDirectMessage := len(p.Members) > 0; isDirectMessage {
-		root.Conversation = conversationKey(p.Members)
-		root.Key = messageKey(root.Conversation, p)
-	} else {
-		root.Channel = channelKey(p.Team, p.Channel)
-		root.Key = messageKey(root.Channel, p)
-	}
-	root.Order = int64(lineNumber) * ordersPerLine
-	isNotice := strings.HasPrefix(string(p.Type), "system_")
-	if isNotice && len(p.Replies) == 0 { // a notice with replies is kept, because the replies need their parent
-		out.LeaveOut(location, importer.KindMessage, "it is only a notice, such as that somebody has joined")
+func (r *postReader) addThread(location string, lineNumber int, p *post) error {
+	if p.isNotice() && len(p.Replies) == 0 { // a notice with replies is kept, because the replies need their parent
+		r.out.LeaveOut(location, importer.KindMessage, "it is only a notice, such as that somebody has joined")
 		return nil
 	}
-	if err := s.addMessage(location, p, root, out); err != nil {
+	threadKey, exportedKey := r.keys.thread(p), keys{}.thread(p)
+	root := importer.Message{Key: threadKey, Order: int64(lineNumber) * ordersPerLine}
+	if p.isDirect() {
+		root.Conversation = r.keys.conversation(p.Members).Key
+	} else {
+		root.Channel = r.keys.channel(p.Team, p.Channel)
+	}
+	if err := r.addMessage(location, p, exportedKey, &root); err != nil {
 		return err
 	}
 	for i := range p.Replies {
-		reply := &p.Replies[i]
+		reply, location := &p.Replies[i], fmt.Sprintf("%s, reply %d", location, i+1)
 		reply.Team = p.Team // the export names it only once, but mentions of channels need it
-		m := s.convertPost(reply)
-		m.Channel, m.Conversation = root.Channel, root.Conversation
-		m.Thread = root.Key
-		m.Order = root.Order + int64(i) + 1
-		m.Key = messageKey(root.Key, reply)
-		if err := s.addMessage(fmt.Sprintf("%s, reply %d", location, i+1), reply, m, out); err != nil {
+		m := importer.Message{
+			Key: r.keys.message(threadKey, reply), Channel: root.Channel, Conversation: root.Conversation, Thread: root.Key,
+			Order: root.Order + int64(i) + 1,
+		}
+		if err := r.addMessage(location, reply, keys{}.message(exportedKey, reply), &m); err != nil {
 			return err
+		}
+		for range reply.Replies {
+			r.out.LeaveOut(location, importer.KindMessage, "it is nested in a reply, which Mattermost does not allow")
 		}
 	}
 	return nil
 }
 
-// addMessage passes on m, which is the converted post p. If the post is pinned, it also passes on the pin.
-func (s *Source) addMessage(location string, p *post, m importer.Message, out importer.Output) error {
-	switch {
+// addMessage completes m, which has the key and the place of p, and passes it on with its pin. exportedKey is the key
+// that p has without renames.
+func (r *postReader) addMessage(location string, p *post, exportedKey importer.Key, m *importer.Message) error {
+	whyLeftOut := ""
+	switch err := r.convertPost(location, p, m); {
+	case err != nil:
+		whyLeftOut = err.Error()
 	case p.CreatedAt == 0:
-		out.LeaveOut(location, importer.KindMessage, "it has no time, which is a part of its id")
-		return nil
+		whyLeftOut = "it has no time, which is a part of its id"
 	case !m.HasContent() && len(p.Replies) == 0: // an empty message with replies is kept as their parent
-		out.LeaveOut(location, importer.KindMessage, "it is empty")
+		whyLeftOut = "it is empty"
+	default:
+		suffix, isCopy := r.twins.suffix(exportedKey, p)
+		if m.Key += suffix; isCopy {
+			whyLeftOut = "it is a copy of an earlier post: same place, author, time and content"
+		}
+	}
+	if whyLeftOut != "" {
+		r.out.LeaveOut(location, importer.KindMessage, whyLeftOut)
 		return nil
 	}
-	if err := out.Add(location, m); err != nil {
+	if err := r.out.Add(location, *m); err != nil {
 		return err
 	}
 	if p.Pinned {
-		return out.Add(location, importer.Pin{Message: m.Key})
+		return r.out.Add(location, importer.Pin{Message: m.Key})
 	}
 	return nil
 }
 
-// convertPost converts the author, the times and the content of a post. addThread sets the other fields of the message.
-func (s *Source) convertPost(p *post) importer.Message {
-	m := importer.Message{Author: importer.Key(p.User), SentAt: millis(p.CreatedAt),
-		Text: s.spans(string(p.Message), p.Team)}
+// convertPost sets the author, the times and the content of m. It fails if the props of p exceed the limits of a record.
+func (r *postReader) convertPost(location string, p *post, m *importer.Message) error {
+	props, err := p.props()
+	if err != nil {
+		return err
+	}
+	m.Author, m.SentAt, m.Text = r.keys.user(p.User), millis(p.CreatedAt), r.spans(string(p.Message), p.Team)
 	if p.EditedAt > 0 {
 		m.EditedAt = millis(p.EditedAt)
 	}
-	for _, r := range p.Reactions {
-		reaction := importer.Reaction{Emoji: markup.Reaction(string(r.Emoji)), User: importer.Key(r.User)}
-		if r.CreatedAt > 0 {
-			reaction.At = millis(r.CreatedAt)
+	for _, exported := range p.Reactions {
+		reaction := importer.Reaction{Emoji: markup.Reaction(string(exported.Emoji)), User: r.keys.user(exported.User)}
+		if exported.CreatedAt > 0 {
+			reaction.At = millis(exported.CreatedAt)
 		}
 		m.Reactions = append(m.Reactions, reaction)
 	}
 	for _, a := range p.Attachments {
-		if a.Path != "" {
-			m.Files = append(m.Files, importer.File{Name: baseName(a.Path), Path: string(a.Path)})
+		if file := r.file(a.Path); file != nil {
+			m.Files = append(m.Files, *file)
 		}
 	}
 	extra := protocol.MessageExtra{}
-	isFromProgram := p.Props.FromWebhook == "true" || p.Props.FromBot == "true" || s.known.bots[string(p.User)]
+	isFromProgram := props.FromWebhook == "true" || props.FromBot == "true" || r.known.bots[string(p.User)]
 	if isFromProgram {
 		extra.Bot = true
-		extra.Name = string(p.Props.Name) // shown in place of the author's name
+		extra.Name = string(props.Name) // shown in place of the author's name
 	}
 	keepText := func(text string) string { return text } // the texts of cards are Markdown already
-	for _, card := range p.Props.Cards {
-		extra.Embeds = append(extra.Embeds, card.Embed(keepText))
+	for _, card := range props.Cards[:min(len(props.Cards), markup.MaxCards)] {
+		card.Blocks = nil // Mattermost shows the fallback instead
+		extra.Embeds = append(extra.Embeds, card.Embed(keepText, keepText))
 	}
-	m.Extra = rules.FitExtra(extra) // shortened to the limits of this server; nil if it is empty
-	return m
-}
-
-// messageKey identifies a message by its parent, its author and its time, as Mattermost does when it imports an export.
-// parent is the key of the channel or conversation or, for a reply, the key of the first message of the thread.
-func messageKey(parent importer.Key, p *post) importer.Key {
-	return parent + importer.Key("/"+string(p.User)+"/"+strconv.FormatInt(int64(p.CreatedAt), 10))
-}
-
-// conversation returns the direct conversation between users.
-func conversation(members []archive.Text) importer.Conversation {
-	c := importer.Conversation{Key: conversationKey(members)}
-	for _, member := range members {
-		c.Members = append(c.Members, importer.Key(member))
-	}
-	return c
-}
-
-// conversationKey identifies a direct conversation by its members. It sorts them, because their order varies within an
-// export. It removes duplicates, because a conversation with oneself may list the user twice.
-func conversationKey(members []archive.Text) importer.Key {
-	sorted := slices.Clone(members)
-	slices.Sort(sorted)
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q", slices.Compact(sorted)))
-	return importer.Key("direct/" + hex.EncodeToString(sum[:16]))
+	m.Extra = markup.FitExtra(extra, location, r.out)
+	return nil
 }
 
 // maxMillis caps Unix times so that they cannot overflow. It is after the year 9999, so the core still recognises a

@@ -24,16 +24,19 @@ type Config struct {
 	Server string
 }
 
-// Source is an open export. It implements importer.Source.
+// Source is an open export. It implements importer.NamedSource.
 type Source struct {
 	cfg       Config
 	files     files
-	skipped   []archive.Skipped // files that cannot be read
-	jsonlDir  string            // folder of the JSONL file, such as "export/"; empty: the root of the export
-	jsonlPath string            // within the export
-	jsonlSize int64             // in bytes
+	archive   *archive.Archive // the same as files; nil if the export is only the JSONL file
+	usage     *archive.Usage   // of archive; nil if that is
+	unread    *archive.UnreadFields
+	jsonlDir  string // folder of the JSONL file, such as "export/"; empty: the root of the export
+	jsonlPath string // within the export
+	jsonlSize int64  // in bytes
 	openJSONL func() (io.ReadCloser, error)
 	known     survey // the users and channels of the export
+	keys      keys
 }
 
 // files opens files by their paths.
@@ -50,7 +53,7 @@ var attachmentFolders = []string{"data", "bulk-export-attachments"}
 
 // Open opens an export, and reads its users and channels.
 func Open(ctx context.Context, cfg Config) (*Source, error) {
-	s := &Source{cfg: cfg}
+	s := &Source{cfg: cfg, unread: archive.NewUnreadFields(ignoredFields, map[string]any{"props": props{}})}
 	if err := s.openFiles(); err != nil {
 		return nil, err
 	}
@@ -67,7 +70,7 @@ func (s *Source) openFiles() error {
 	if err != nil {
 		return err
 	}
-	if info.Mode().IsRegular() && strings.EqualFold(filepath.Ext(s.cfg.Path), extension) {
+	if info.Mode().IsRegular() && (strings.EqualFold(filepath.Ext(s.cfg.Path), extension) || archive.IsJSON(s.cfg.Path)) {
 		return s.openBareJSONL(info.Size())
 	}
 	return s.openZipOrFolder()
@@ -90,28 +93,43 @@ func (s *Source) openZipOrFolder() error {
 	if err != nil {
 		return err
 	}
-	for f := range a.WithPrefix("") { // all files
-		// Take the least deeply nested JSONL file, because deeper ones may be attachments.
-		isNearerToRoot := s.jsonlPath == "" || strings.Count(f.Name, "/") < strings.Count(s.jsonlPath, "/")
-		if isNearerToRoot && strings.EqualFold(path.Ext(f.Name), extension) {
-			s.jsonlPath, s.jsonlSize = f.Name, f.Size
-		}
-	}
+	found := cmp.Or(topmostFile(a, extension), topmostFile(a, ".json"))
+	s.jsonlPath, s.jsonlSize = found.Name, found.Size
 	if s.jsonlPath == "" {
 		_ = a.Close()
 		// If the zip file is truncated, IncompleteOr reports that instead: the JSONL file may be in the missing part.
 		return fmt.Errorf("%s: %w", s.cfg.Path, a.IncompleteOr(errNoJSONL))
 	}
 	s.jsonlDir, _ = path.Split(s.jsonlPath)
-	s.files, s.skipped = a, a.Skipped
+	s.files, s.archive, s.usage = a, a, archive.NewUsage(a)
+	s.usage.Use(s.jsonlPath)
 	s.openJSONL = func() (io.ReadCloser, error) { return a.Open(s.jsonlPath) }
 	return nil
+}
+
+// topmostFile returns the least deeply nested file with an extension, because deeper ones may be attachments.
+func topmostFile(a *archive.Archive, extension string) (topmost archive.File) {
+	for f := range a.WithPrefix("") { // all files
+		isNearerToRoot := topmost.Name == "" || strings.Count(f.Name, "/") < strings.Count(topmost.Name, "/")
+		if isNearerToRoot && strings.EqualFold(path.Ext(f.Name), extension) {
+			topmost = f
+		}
+	}
+	return topmost
 }
 
 var errNoJSONL = errors.New("it is no bulk export of Mattermost: it has no file that ends with " + extension)
 
 // Close closes the export.
 func (s *Source) Close() error { return s.files.Close() }
+
+// Damage implements importer.Damageable.
+func (s *Source) Damage() error {
+	if s.archive == nil {
+		return nil
+	}
+	return s.archive.Damage()
+}
 
 // Origin implements importer.Source. It identifies the server from which the export comes.
 func (s *Source) Origin() string {
@@ -123,7 +141,11 @@ func (s *Source) Origin() string {
 // Parts implements importer.Source. The whole JSONL file is one part. A resumed import skips completed parts by their
 // names, so the name includes the size: if the export has grown, it is read again.
 func (s *Source) Parts(context.Context) ([]importer.Part, error) {
-	return []importer.Part{{Name: importer.SizedName(s.jsonlPath, s.jsonlSize), Size: s.jsonlSize, Read: s.read}}, nil
+	parts := []importer.Part{{Name: importer.SizedName(s.jsonlPath, s.jsonlSize), Size: s.jsonlSize, Read: s.read}}
+	if s.usage != nil {
+		parts = append(parts, s.usage.LastPart())
+	}
+	return parts, nil
 }
 
 // OpenFile implements importer.Source. It looks for an attachment first in the folder "data", and then in the folder of
@@ -136,36 +158,37 @@ func (s *Source) OpenFile(_ context.Context, name string) (io.ReadCloser, error)
 	return file, err
 }
 
-// read passes on all records of the export. It is the importer.Part.Read of the only part.
+// read passes on all records of the export. It is the importer.Part.Read of the JSONL file.
 func (s *Source) read(ctx context.Context, out importer.Output) error {
-	for _, f := range s.skipped {
-		out.LeaveOut(f.Name, importer.KindFile, f.Reason)
+	if s.archive != nil {
+		for _, f := range s.archive.Skipped {
+			out.LeaveOut(f.Name, importer.KindFile, f.Reason)
+		}
 	}
-	return s.eachLine(ctx, out, func(location string, lineNumber int, l *line) (keepReading bool, err error) {
+	posts := &postReader{Source: s, out: out, twins: s.known.twins.newCounter()}
+	return s.eachLine(ctx, out, func(location string, lineNumber int, l *line) error {
 		switch {
 		case l.Team != nil:
-			err = out.Add(location,
-				importer.Community{Key: importer.Key(l.Team.Name), Name: l.Team.title(), Description: string(l.Team.Description)})
+			return s.addTeam(location, l.Team, out)
 		case l.Channel != nil:
-			err = s.addChannel(location, l.Channel, out)
+			return s.addChannel(location, l.Channel, out)
 		case l.User != nil:
-			err = s.addUser(location, l.User, out)
+			return s.addUser(location, l.User, out)
 		case l.Bot != nil:
-			err = s.addBot(location, l.Bot, out)
+			return s.addBot(location, l.Bot, out)
 		case l.Post != nil:
-			err = s.addThread(location, lineNumber, l.Post, out) // the post and its replies
+			return posts.addThread(location, lineNumber, l.Post)
 		case l.DirectChannel != nil:
-			err = out.Add(location, conversation(l.DirectChannel.members()))
+			return out.Add(location, s.keys.conversation(l.DirectChannel.members()))
 		case l.DirectPost != nil:
 			// Pass on the direct conversation first, because some exports have no DirectChannel line for it.
-			if err = out.Add(location, conversation(l.DirectPost.Members)); err == nil {
-				err = s.addThread(location, lineNumber, l.DirectPost, out)
+			if err := out.Add(location, s.keys.conversation(l.DirectPost.Members)); err != nil {
+				return err
 			}
-		case l.Emoji != nil:
-			out.LeaveOut(location, kindEmoji, "this server has no emoji of its own")
+			return posts.addThread(location, lineNumber, l.DirectPost)
+		case l.Type != "version":
+			out.LeaveOut(location, kindLine, "its type is unknown, or it lacks the content of its type")
 		}
-		return true, err
+		return nil
 	})
 }
-
-const kindEmoji importer.Kind = "custom emoji"

@@ -88,8 +88,24 @@ func TestRecords(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
-	if len(out.LeftOut) != 3 || !out.HasLeftOut("line 15", "only a notice") || !out.HasLeftOut("as a guest") || !out.HasLeftOut("custom emoji") {
+	reasons := []string{"only a notice", "as a guest", "custom emoji", "line 2: roles", "archived", `"user.email"`, `"user.teams.channels.roles"`, `"bot.owner"`, "an administrator"}
+	if len(out.LeftOut) != len(reasons) || slices.ContainsFunc(reasons, func(reason string) bool { return !out.HasLeftOut(reason) }) {
 		t.Errorf("%q", out.LeftOut)
+	}
+}
+
+func TestNothingIsDroppedSilently(t *testing.T) {
+	t.Parallel()
+	_, out := read(t, export.With(archivetest.Files{"data/stray.png": "x", "second.jsonl": lines, "import.jsonl": lines + `{"type":"playbook","playbook":{"title":"Harvest"}}
+{"type":"post","post":{"team":"club","channel":"plants","user":"ann","message":"x","create_at":1,"props":{"card":"More"},"replies":[{"message":"y","create_at":2,"flagged_by":["ann"],"replies":[{}]}]}}`,
+	}).Zip(t, "x.zip"))
+	for _, want := range [][]string{
+		{"line 21", "its type is unknown"}, {"line 21", `"playbook"`}, {`"post.props.card"`}, {`"post.replies.flagged_by"`}, {"nested in a reply"},
+		{"data/stray.png", "uses it"}, {"second.jsonl", "uses it"},
+	} {
+		if !out.HasLeftOut(want...) {
+			t.Errorf("%q is missing in %q", want, out.LeftOut)
+		}
 	}
 }
 
@@ -125,17 +141,20 @@ func TestMessageDetails(t *testing.T) {
 func TestVariants(t *testing.T) {
 	t.Parallel()
 	_, want := read(t, export.Zip(t, "x.zip"))
+	isUnusedFile := func(report string) bool { return strings.HasSuffix(report, "uses it") }
 	folder := export.With(archivetest.Files{"private.txt": "secret"}).Folder(t, "x")
 	for name, path := range map[string]string{
-		"folder":          folder,
-		"only the file":   filepath.Join(folder, "import.jsonl"),
-		"top folder":      archivetest.Files{"top/import.JSONL": lines, "top/data/20231114/leaf.png": "x", "__MACOSX/top/._import.jsonl": "x"}.Zip(t, "x.ZIP"),
-		"byte order mark": archivetest.Files{"import.jsonl": "\ufeff" + strings.ReplaceAll(lines, "\n", "\r\n")}.Zip(t, "x.zip"),
-		"indented":        archivetest.Files{"import.jsonl": strings.ReplaceAll(lines, "\n", "\n"+strings.Repeat(" ", 120))}.Zip(t, "x.zip"),
-		"converted":       archivetest.Files{"mattermost_import.jsonl": strings.TrimSpace(lines), "bulk-export-attachments/20231114/leaf.png": "x"}.Zip(t, "x.zip"),
+		"folder":               folder,
+		"only the file":        filepath.Join(folder, "import.jsonl"),
+		"JSON ending":          filepath.Join(archivetest.Files{"x.json": lines}.Folder(t, "x"), "x.json"),
+		"JSON ending in a zip": archivetest.Files{"x.json": lines}.Zip(t, "x.zip"),
+		"top folder":           archivetest.Files{"top/import.JSONL": lines, "top/data/20231114/leaf.png": "x", "__MACOSX/top/._import.jsonl": "x"}.Zip(t, "x.ZIP"),
+		"byte order mark":      archivetest.Files{"import.jsonl": "\ufeff" + strings.ReplaceAll(lines, "\n", "\r\n")}.Zip(t, "x.zip"),
+		"indented":             archivetest.Files{"import.jsonl": strings.ReplaceAll(lines, "\n", "\n"+strings.Repeat(" ", 120))}.Zip(t, "x.zip"),
+		"converted":            archivetest.Files{"mattermost_import.jsonl": strings.TrimSpace(lines), "bulk-export-attachments/20231114/leaf.png": "x"}.Zip(t, "x.zip"),
 	} {
 		s, got := read(t, path)
-		if !reflect.DeepEqual(got.Records, want.Records) || len(got.LeftOut) != len(want.LeftOut) {
+		if !reflect.DeepEqual(got.Records, want.Records) || len(slices.DeleteFunc(got.LeftOut, isUnusedFile)) != len(want.LeftOut) {
 			t.Errorf("%s: got\n%+v\nwant\n%+v", name, got, want)
 		}
 		for _, secret := range []string{"../private.txt", "../x/private.txt", "/etc/passwd"} {

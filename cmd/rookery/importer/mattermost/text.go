@@ -14,7 +14,7 @@ import (
 var possibleMention = regexp.MustCompile(`(?:^|[^\w@~/.=-])([@~][\w.-]{1,100})`)
 
 // spans converts a text, which is Markdown already. Only mentions become spans of their own.
-func (s *Source) spans(text string, team archive.Text) []importer.Span {
+func (s *Source) spans(text string, team archive.Name) []importer.Span {
 	w := &markup.SpanWriter{}
 	text = text[:min(len(text), markup.MaxText)] // MaxText is more than fits into a message anyway
 	for piece, isCode := range markup.Pieces(text) {
@@ -43,7 +43,7 @@ func (s *Source) spans(text string, team archive.Text) []importer.Span {
 //
 // A name can end with ".", "_" or "-", but these can also be punctuation. So for "@mia." parseMention tries "mia."
 // first, and then "mia".
-func (s *Source) parseMention(word string, team archive.Text) (importer.Span, int) {
+func (s *Source) parseMention(word string, team archive.Name) (importer.Span, int) {
 	sign, fullName := word[:1], word[1:] // sign is "@" or "~"
 	for _, name := range []string{fullName, strings.TrimRight(fullName, "._-")} {
 		if name == "" {
@@ -57,18 +57,17 @@ func (s *Source) parseMention(word string, team archive.Text) (importer.Span, in
 }
 
 // findMentioned returns the span for sign+name if that names a channel of the team, a user, or a group such as @here.
-func (s *Source) findMentioned(sign, name string, team archive.Text) (span importer.Span, found bool) {
+func (s *Source) findMentioned(sign, name string, team archive.Name) (span importer.Span, found bool) {
 	lower := strings.ToLower(name)
 	if sign == "~" {
-		key := channelKey(team, archive.Text(lower))
-		channel := s.known.channels[key]
+		channel := s.known.channels[channelName(team, archive.Name(lower))]
 		if channel == nil {
 			return importer.Span{}, false
 		}
-		return importer.Span{Channel: key, Text: "#" + channel.title}, true
+		return importer.Span{Channel: s.keys.channel(team, channel.name), Text: "#" + channel.title}, true
 	}
 	if displayName, known := s.known.users[lower]; known {
-		return importer.Span{User: importer.Key(lower), Text: "@" + displayName}, true
+		return importer.Span{User: s.keys.user(archive.Name(lower)), Text: "@" + displayName}, true
 	}
 	switch lower {
 	case "here": // everybody who is online

@@ -31,8 +31,8 @@ var conversationLists = []conversationList{
 
 // listEntry is a conversation as the file of a conversationList describes it.
 type listEntry struct {
-	ID       archive.Text   `json:"id"`
-	Name     archive.Text   `json:"name"`
+	ID       archive.Name   `json:"id"`
+	Name     archive.Name   `json:"name"`
 	Created  archive.Number `json:"created"` // Unix time in seconds
 	Archived bool           `json:"is_archived"`
 	General  bool           `json:"is_general"`
@@ -67,6 +67,7 @@ func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 	seen := map[string]bool{}
 	for _, list := range conversationLists {
 		file := w.folder + list.file
+		s.usage.Use(file)
 		noReport := archive.Discard{}
 		err := archive.ReadList(ctx, s.files, file, importer.KindChannel, noReport, func(_ string, e *listEntry) error {
 			// The workspace counts as created when its oldest conversation was.
@@ -190,6 +191,9 @@ func (s *Source) addChannel(location string, w *workspace, list conversationList
 	if err != nil {
 		return err
 	}
+	if e.Archived {
+		out.Repaired(location, importer.KindChannel, "it is archived: here it is an ordinary channel")
+	}
 	_, hasUsers := s.files.Find(w.folder + "users.json")
 	for _, member := range keys(e.Members) {
 		if list.isPrivate {
@@ -207,7 +211,8 @@ func (s *Source) addChannel(location string, w *workspace, list conversationList
 	}
 	for _, pin := range e.Pins {
 		if pin.ID == "" {
-			continue // a pinned file
+			out.LeaveOut(location, importer.KindPin, "it pins a file, and this server pins only messages")
+			continue
 		}
 		if err := out.Add(location, importer.Pin{Message: messageKey(string(e.ID), pin.ID), User: importer.Key(pin.User),
 			At: unixTime(pin.Created)}); err != nil {
@@ -226,7 +231,11 @@ func (s *Source) reportUnlisted(w *workspace, out importer.Output) {
 	}
 	for f := range s.files.WithPrefix(w.folder) {
 		folder := path.Dir(f.Name)
-		if w.isDayFile(f) && !skip[folder] {
+		if !w.isDayFile(f) {
+			continue
+		}
+		s.usage.Use(f.Name) // it is read later, or its folder is reported
+		if !skip[folder] {
 			skip[folder] = true
 			location := strings.TrimPrefix(folder, s.top) // relative to the top folder of the export
 			out.LeaveOut(location, importer.KindChannel,

@@ -7,7 +7,8 @@
 //
 //   - source.go finds the lists and the folders, and decides in which order they are read.
 //   - people.go and conversations.go read the lists.
-//   - messages.go reads the day files, text.go and blocks.go convert texts, and files.go finds uploaded files.
+//   - messages.go reads the day files, and files.go finds uploaded files.
+//   - markdown.go converts Slack's markup and blocks.go its blocks. text.go resolves mentions and links.
 //
 // Slack does not put uploaded files into exports, only their URLs. The package neither opens nor shows these
 // URLs, because they contain a token with which anybody can read the files.

@@ -32,7 +32,7 @@ func (s *Source) addFiles(location string, c *conversation, files []file, record
 		case f.Mode == "hidden_by_limit":
 			out.LeaveOut(location, importer.KindFile, "Slack has hidden it, because the workspace has no paid plan")
 		case f.External:
-			addLine(record, linkTo(string(f.URL), string(cmp.Or(f.Title, f.Name))))
+			addLine(record, unescape.Replace(linkTo(string(f.URL), literal(string(cmp.Or(f.Title, f.Name))))))
 		default:
 			record.Files = append(record.Files,
 				importer.File{Key: importer.Key(f.ID), Name: name, MediaType: string(f.Type), Path: s.findUpload(c, string(f.ID))})
@@ -54,43 +54,34 @@ var plainID = regexp.MustCompile(`^\w{1,100}$`)
 func (s *Source) firstFile(folder, id, separator string) string {
 	if plainID.MatchString(id) {
 		for f := range s.files.WithPrefix(folder + id + separator) {
+			s.usage.Use(f.Name)
 			return f.Name // the first match is enough
 		}
 	}
 	return ""
 }
 
-// linkTo returns a Markdown link. It returns only the text if the address is not an HTTP(S) URL, or could contain a
-// token of Slack, with which anybody could read the file.
-func linkTo(address, text string) string {
+// linkTo returns a link in tagged Markdown, or only the text if isPublicURL refuses the address.
+func linkTo(address, tagged string) string {
+	if !isPublicURL(address) {
+		return tagged
+	}
+	return markdownLink(escape.Replace(address), tagged)
+}
+
+// isPublicURL reports whether an address is an HTTP(S) URL that cannot contain a token of Slack, with which anybody could
+// read the files.
+func isPublicURL(address string) bool {
 	const tokenPrefix = "xoxe-" // of the tokens in exports
 	u, err := url.Parse(address)
 	isHTTP := err == nil && (u.Scheme == "http" || u.Scheme == "https")
-	if !isHTTP || isSlackHost(u.Hostname()) || strings.Contains(address, tokenPrefix) {
-		return text
-	}
-	return markdownLink(address, text)
+	return isHTTP && !isSlackHost(u.Hostname()) && !strings.Contains(address, tokenPrefix)
 }
 
 func isSlackHost(host string) bool {
 	host = "." + strings.ToLower(host)
 	return strings.HasSuffix(host, ".slack.com") || strings.HasSuffix(host, ".slack-files.com") ||
 		strings.HasSuffix(host, ".slack-edge.com")
-}
-
-// markdownLink returns "[text](address)". It returns the bare address if the text adds nothing to it. It returns
-// "text (address)" if the text is too long, or if the text or the address would break the syntax of a link.
-func markdownLink(address, text string) string {
-	const maxTextBytes = 300
-	textIsHost := !strings.Contains(text, "/") && strings.HasSuffix(address, "://"+text) // such as example.com
-	breaksSyntax := strings.ContainsAny(text, "[]\n") || strings.ContainsAny(address, " ()<>")
-	switch {
-	case text == "" || text == address || textIsHost:
-		return address
-	case breaksSyntax || len(text) > maxTextBytes:
-		return text + " (" + address + ")"
-	}
-	return "[" + text + "](" + address + ")"
 }
 
 // addLine adds a text to a message, in a line of its own.

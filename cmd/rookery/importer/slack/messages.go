@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/markup"
@@ -18,6 +17,7 @@ import (
 
 // message is an element of a day file.
 type message struct {
+	Type     archive.Text `json:"type"`
 	Subtype  archive.Text `json:"subtype"`
 	User     archive.Text `json:"user"`
 	Bot      archive.Text `json:"bot_id"`
@@ -29,8 +29,9 @@ type message struct {
 		TS archive.Text `json:"ts"`
 	} `json:"edited"`
 	Reactions []struct {
-		Name  archive.Text   `json:"name"`
+		Name  archive.Name   `json:"name"`
 		Users []archive.Text `json:"users"`
+		Count archive.Number `json:"count"`
 	} `json:"reactions"`
 	Replies     archive.Number    `json:"reply_count"`
 	PinnedTo    []archive.Text    `json:"pinned_to"` // ids of conversations
@@ -83,6 +84,9 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	case !ok:
 		out.LeaveOut(location, importer.KindMessage, "its ts, which is its id and time, is missing or not valid")
 		return nil
+	case isChange(m.Type) || isChange(m.Subtype):
+		out.LeaveOut(location, importer.KindMessage, "it only records a change of another message")
+		return nil
 	case isNotice(string(m.Subtype)) && m.Replies == 0 && m.Thread == "": // a notice in a thread is kept
 		out.LeaveOut(location, importer.KindMessage, "it is only a notice, such as that somebody has joined")
 		return nil
@@ -107,9 +111,16 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	}
 	record.Author = author.Key
 	for _, r := range m.Reactions {
-		for _, user := range keys(r.Users) { // the non-empty ids, as importer.Keys
+		emoji, users := markup.Reaction(string(r.Name)), keys(r.Users)
+		if !markup.AcceptsReaction(emoji, location, out) {
+			continue
+		}
+		if int(r.Count) > len(users) {
+			out.LeaveOut(location, importer.KindReaction, "the export does not say from whom they are")
+		}
+		for _, user := range users {
 			// The export has no times of reactions. The server sorts reactions by time, so each gets 1 ms more.
-			reaction := importer.Reaction{Emoji: markup.Reaction(string(r.Name)), User: user}
+			reaction := importer.Reaction{Emoji: emoji, User: user}
 			reaction.At = at.Add(time.Duration(len(record.Reactions)) * time.Millisecond)
 			record.Reactions = append(record.Reactions, reaction)
 		}
@@ -137,7 +148,7 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 // bot wrote the message.
 func (s *Source) addContent(location string, c *conversation, m *message, record *importer.Message,
 	out importer.Output) {
-	text := cmp.Or(string(m.Text), string(m.Comment.Text), textOfBlocks(m.Blocks))
+	text := cmp.Or(string(m.Text), string(m.Comment.Text))
 	switch m.Subtype {
 	case "tombstone": // a deleted message with replies
 		text = cmp.Or(text, "This message was deleted.")
@@ -146,27 +157,39 @@ func (s *Source) addContent(location string, c *conversation, m *message, record
 	case "file_comment": // prefer the bare comment, because m.Text also has the name of the file
 		text = cmp.Or(string(m.Comment.Text), text)
 	case "me_message": // sent with the command /me
-		if !strings.ContainsAny(text, "_\n") { // these would end the italics
+		if text != "" && !strings.ContainsAny(text, "_\n") { // these would end the italics
 			text = "_" + text + "_" // in italics, as Slack shows it
 		}
 	}
-	record.Text = s.spans(text)
+	extra := protocol.MessageExtra{Bot: m.Bot != "" || m.Subtype == "bot_message" || s.people.isBot[string(record.Author)]}
+	blocks := &blockConverter{}
+	record.Text = s.spans(blocks.body(text, m.Blocks, extra.Bot))
 	files := m.Files
 	if len(files) == 0 && m.File != nil && m.Subtype != "file_comment" { // a comment does not repeat the file
 		files = []file{*m.File}
 	}
 	s.addFiles(location, c, files, record, out)
-	extra := protocol.MessageExtra{Bot: m.Bot != "" || m.Subtype == "bot_message" || s.people.isBot[string(record.Author)]}
 	if extra.Bot {
 		extra.Name = s.oneTimeBotName(m, record.Author)
 	}
-	for _, card := range m.Cards {
-		if card.Text == "" {
-			card.Text = archive.Text(textOfBlocks(card.Blocks))
-		}
-		extra.Embeds = append(extra.Embeds, card.Embed(s.plainText))
+	for _, card := range m.Cards[:min(len(m.Cards), markup.MaxCards)] {
+		extra.Embeds = append(extra.Embeds, s.convertCard(card, blocks))
 	}
-	record.Extra = rules.FitExtra(extra) // shortened to the limits of this server; nil if it is empty
+	record.Extra = markup.FitExtra(extra, location, out)
+	for _, loss := range blocks.losses {
+		out.Repaired(location, importer.KindMessage, loss)
+	}
+}
+
+func (s *Source) convertCard(card markup.Card, blocks *blockConverter) protocol.Embed {
+	withNames := func(tagged string) string { return markup.Plain(s.spans(tagged)) }
+	embed := card.Embed(s.plainText, func(text string) string { return withNames(toMarkdown(text)) })
+	fromBlocks := withNames(blocks.body("", card.Blocks, true /* from an app */))
+	if len(card.Blocks) > 0 && embed.Description == "" && fromBlocks == "" {
+		fromBlocks = withNames(toMarkdown(string(card.Fallback)))
+	}
+	embed.Description = strings.TrimSpace(embed.Description + "\n" + fromBlocks)
+	return embed
 }
 
 // author returns the author of a message, or an empty user if it has none. For a user from the lists, only Key is set.
@@ -209,11 +232,17 @@ func (s *Source) oneTimeBotName(m *message, author importer.Key) string {
 	return string(m.Username)
 }
 
+// isChange reports whether records of a type or subtype describe what happened to another message. That message is in the
+// export with its last text, so these records are no messages, even if they have a text and a thread_ts.
+func isChange(kind archive.Text) bool {
+	return kind == "message_changed" || kind == "message_deleted" || kind == "message_replied"
+}
+
 // isNotice reports whether messages of a subtype are notices.
 func isNotice(subtype string) bool {
 	switch subtype {
 	case "pinned_item", "unpinned_item", "reminder_add", "sh_room_created", "sh_room_shared", "app_conversation_join",
-		"message_changed", "message_deleted", "message_replied", "ekm_access_denied":
+		"ekm_access_denied":
 		return true
 	case "bot_message": // an ordinary message of a bot, despite its prefix
 		return false

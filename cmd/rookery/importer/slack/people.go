@@ -39,7 +39,7 @@ type profile struct {
 }
 
 func (u *user) displayName() string {
-	return string(cmp.Or(u.Profile.DisplayName, u.Profile.RealName, u.RealName, u.Name, u.ID))
+	return archive.CutName(string(cmp.Or(u.Profile.DisplayName, u.Profile.RealName, u.RealName, u.Name, u.ID)))
 }
 
 // people is what the conversion of messages needs to know about users.
@@ -77,6 +77,7 @@ func (s *Source) listPeople(ctx context.Context) error {
 	origins := map[string]origin{} // by id of the user
 	var noReports archive.Discard
 	for _, name := range s.userLists() {
+		s.usage.Use(name)
 		err := archive.ReadList(ctx, s.files, name, importer.KindUser, noReports, func(_ string, u *user) error {
 			id := string(u.ID)
 			if id == "" {

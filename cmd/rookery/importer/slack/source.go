@@ -1,6 +1,7 @@
 package slack
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -23,9 +24,10 @@ type Config struct {
 	Name string
 }
 
-// Source is an open export. It implements importer.Source.
+// Source is an open export. It implements importer.NamedSource.
 type Source struct {
 	files      *archive.Archive
+	usage      *archive.Usage
 	top        string // folder with the lists, with a slash at its end; empty: the root of the archive
 	workspaces []*workspace
 	people     people
@@ -49,7 +51,8 @@ func Open(ctx context.Context, cfg Config) (*Source, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Source{files: files, channels: map[string]string{}}
+	files.Unread = archive.NewUnreadFields(ignoredFields, nil)
+	s := &Source{files: files, usage: archive.NewUsage(files), channels: map[string]string{}}
 	s.findWorkspaces(cfg)
 	if len(s.workspaces) == 0 {
 		// If the zip file is truncated, IncompleteOr reports that instead: the lists may be in the missing part.
@@ -144,6 +147,9 @@ func (cfg Config) communityName(top string) string {
 	return base
 }
 
+// Damage implements importer.Damageable.
+func (s *Source) Damage() error { return s.files.Damage() }
+
 // Origin implements importer.Source. It identifies the Slack workspace or organisation from which the export comes.
 func (s *Source) Origin() string {
 	id := s.people.team // Slack's id of the organisation or workspace
@@ -159,13 +165,26 @@ func (s *Source) Origin() string {
 	return "slack/" + id[:min(len(id), 100)] // stays well below the limit for an origin, which is 200 bytes
 }
 
+// FindRenamed implements importer.NamedSource. The key of a workspace is the name of its folder, which changes with the name
+// of the workspace. So a workspace with a new key gets the key of the community that has its general channel, which
+// can neither move nor be shared.
+func (s *Source) FindRenamed(_ context.Context, earlier importer.Earlier) error {
+	for _, w := range s.workspaces {
+		general := slices.IndexFunc(w.conversations, func(c *conversation) bool { return c.isGeneral })
+		if general >= 0 && !slices.Contains(earlier.Communities, w.key) {
+			w.key = cmp.Or(earlier.CommunityOf(importer.Key(w.conversations[general].id)), w.key)
+		}
+	}
+	return nil
+}
+
 // OpenFile implements importer.Source.
 func (s *Source) OpenFile(_ context.Context, name string) (io.ReadCloser, error) {
 	return s.files.Open(name)
 }
 
 // Parts implements importer.Source. It lists the pieces of the export in the order in which the core reads them: the
-// users, the conversations of each workspace, and the messages of each conversation.
+// users, the conversations of each workspace, the messages of each conversation, and the files that are left.
 func (s *Source) Parts(context.Context) ([]importer.Part, error) {
 	var parts []importer.Part
 	add := func(name string, size int64, read func(context.Context, importer.Output) error) {
@@ -187,7 +206,7 @@ func (s *Source) Parts(context.Context) ([]importer.Part, error) {
 			}
 		}
 	}
-	return parts, nil
+	return append(parts, s.usage.LastPart()), nil
 }
 
 // sizeOf returns the total size of the files with these paths. A missing file counts as empty.

@@ -102,19 +102,19 @@ func TestRecords(t *testing.T) {
 		`C1 U1 thread "": Hello [user U2 @Ben Example], see [channel C2 #plants]`, `C1 U2 thread "": same second`,
 		`C1 U2 thread "C1/1700000001.000200": a reply`, `C1 U7 thread "C1/1700000001.000200": for all`, `user U7 cleo (Cleo Example)`,
 		`pin C1/1700000001.000200 by `, `C2 U1 thread "": [Plan](https://docs.example.org/plan)`,
-		`C2 U6 thread "": [bot ][embed Rain (https://weather.example.org/1) *Soon* & long]`, `user bot/B9 Deploy (Deploy)`, `C2 bot/B9 thread "": [bot Deploy]done`,
+		`C2 U6 thread "": [bot ][embed Rain (https://weather.example.org/1) **Soon** & long]`, `user bot/B9 Deploy (Deploy)`, `C2 bot/B9 thread "": [bot Deploy]done`,
 		`G1 U2 thread "": private`, `D1 U1 thread "": direct`, `pin D1/1700000006.000100 by `, `G2 U3 thread "": three of us`,
 	} {
 		if _, found := slices.BinarySearch(got, message); !found {
 			t.Errorf("%q is missing in\n%s", message, strings.Join(got, "\n"))
 		}
 	}
-	for _, reason := range []string{"only a notice", "as a guest", "another workspace", "deleted in Slack"} {
+	for _, reason := range []string{"only a notice", "as a guest", "another workspace", "deleted in Slack", "profile.email", "archived", "canvas_in", "integration_logs"} {
 		if !out.HasLeftOut(reason) {
 			t.Errorf("%q is missing in %q", reason, out.LeftOut)
 		}
 	}
-	if len(out.LeftOut) != 4 {
+	if len(out.LeftOut) != 8 {
 		t.Errorf("%q", out.LeftOut)
 	}
 }

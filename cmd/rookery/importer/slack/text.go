@@ -2,73 +2,59 @@ package slack
 
 import (
 	"cmp"
-	"slices"
+	"regexp"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/markup"
 )
 
-// unescape restores the only three characters that Slack escapes.
-var unescape = strings.NewReplacer("&lt;", "<", "&gt;", ">", "&amp;", "&")
+// A text is converted in two steps. toMarkdown and blocks.go write tagged Markdown: Markdown in which, as in Slack's
+// markup, mentions are tags such as <@U123>, and &, < and > are escaped. Source.spans then resolves the mentions.
 
-// spans converts a text from Slack's markup to the Markdown that clients show, such as *bold* to **bold**. Each mention
-// becomes a span of its own.
-func (s *Source) spans(text string) []importer.Span { return s.convert(text, doubleMarks) }
+// Slack escapes only these three characters.
+var (
+	escape   = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;")
+	unescape = strings.NewReplacer("&lt;", "<", "&gt;", ">", "&amp;", "&")
+)
 
-// plainText converts a text for a card: mentions become names, and marks such as *bold* are not converted.
-func (s *Source) plainText(text string) string {
-	return markup.Plain(s.convert(text, func(text string) string { return text }))
+// tagPattern matches a mention or a link. Its form is <target> or <target|label>, as in <@U123>, <#C123|general>, <!here>
+// and <https://example.com|a link>.
+const tagPattern = `<[^<>]*>`
+
+var tag = regexp.MustCompile(tagPattern)
+
+func parseTag(text string) (target, label string) {
+	target, label, _ = strings.Cut(text[1:len(text)-1], "|")
+	return target, label
 }
 
-// convert converts a text to spans. Slack writes mentions and links as tags in angle brackets, such as <@U123>.
-// convertMarks converts marks such as *bold*. It gets each piece of the text that is not code in backticks.
-func (s *Source) convert(text string, convertMarks func(text string) string) []importer.Span {
+// cut cuts only a text that is too long for a message anyway.
+func cut(text string) string { return text[:min(len(text), markup.MaxText)] }
+
+// spans converts tagged Markdown. Each mention becomes a span of its own.
+func (s *Source) spans(tagged string) []importer.Span {
 	w := &markup.SpanWriter{}
-	text = text[:min(len(text), markup.MaxText)] // cuts only a text that is too long for a message anyway
-	for piece, isCode := range markup.Pieces(text) {
-		if !isCode {
-			piece = convertMarks(piece)
-		}
-		for piece != "" {
-			before, rest, found := strings.Cut(piece, "<")
-			addText(w, before, isCode)
-			if !found {
-				break
-			}
-			tag, after, closed := strings.Cut(rest, ">")
-			if !closed {
-				addText(w, "<"+rest, isCode)
-				break
-			}
-			w.Add(s.convertTag(tag, isCode))
-			piece = after
-		}
+	written := 0
+	for _, at := range tag.FindAllStringIndex(tagged, -1) {
+		w.AddText(unescape.Replace(tagged[written:at[0]]))
+		w.Add(s.convertTag(tagged[at[0]:at[1]]))
+		written = at[1]
 	}
+	w.AddText(unescape.Replace(tagged[written:]))
 	return w.Spans()
 }
 
-// addText adds text between mentions and links.
-func addText(w *markup.SpanWriter, text string, isCode bool) {
-	text = unescape.Replace(text)
-	if !isCode {
-		text = markup.ReplaceEmoji(text)
-	}
-	w.AddText(text)
+// plainText converts Slack's markup for a place that shows neither Markdown nor mentions, such as the title of a card.
+func (s *Source) plainText(text string) string {
+	return markup.ReplaceEmoji(markup.Plain(s.spans(cut(text))))
 }
 
-// convertTag converts the text between < and >, which is a mention or a link. Its form is "target" or "target|label",
-// as in <@U123>, <#C123|general>, <!here> and <https://example.com|a link>.
-func (s *Source) convertTag(tag string, isCode bool) importer.Span {
-	target, label, _ := strings.Cut(tag, "|")
+func (s *Source) convertTag(text string) importer.Span {
+	target, label := parseTag(text)
 	target, label = unescape.Replace(target), unescape.Replace(label)
 	if target == "" {
 		return importer.Span{Text: "<" + label + ">"}
-	}
-	if isCode { // a mention would split the code into several spans
-		return importer.Span{Text: cmp.Or(label, target)}
 	}
 	sign, id := target[0], target[1:] // for example '@' and "U123"
 	switch sign {
@@ -81,10 +67,7 @@ func (s *Source) convertTag(tag string, isCode bool) importer.Span {
 	case '!':
 		return convertCommand(id, label)
 	}
-	if address, isMail := strings.CutPrefix(target, "mailto:"); isMail && (label == "" || label == address) {
-		return importer.Span{Text: address}
-	}
-	return importer.Span{Text: markdownLink(target, label)}
+	return importer.Span{Text: plainLink(target, label)}
 }
 
 // convertCommand converts a tag that begins with an exclamation mark, such as <!here>. name is the target without the
@@ -102,51 +85,42 @@ func convertCommand(name, label string) importer.Span {
 	return importer.Span{Text: cmp.Or(label, "@"+name)}
 }
 
-// doubleMarks converts *bold* to **bold** and ~struck~ to ~~struck~~. Everything else means the same to clients.
-func doubleMarks(text string) string {
-	if !strings.ContainsAny(text, "*~") {
-		return text
+// plainLink returns "text (address)", or only one of them if the other adds nothing.
+func plainLink(address, text string) string {
+	scheme, rest, _ := strings.Cut(address, ":")
+	switch {
+	case scheme == "mailto" && (text == "" || text == rest):
+		return rest
+	case scheme == "tel" && (text == "" || digitsOf(text) == digitsOf(rest)): // Slack makes links of what looks like a number
+		return cmp.Or(text, rest)
+	case text == "" || text == address || (!strings.Contains(text, "/") && rest == "//"+text):
+		return address
 	}
-	openedAt := map[byte]int{} // for * and ~: the index of the opening mark that is not closed yet
-	var doubled []int          // indexes of the marks to double
-	for i := 0; i < len(text); i++ {
-		switch c := text[i]; c {
-		case '<': // skip the tag, because a URL may contain * and ~
-			end := strings.IndexByte(text[i:], '>')
-			if end < 0 { // the markup is not valid
-				return text
-			}
-			i += end
-		case '\n':
-			clear(openedAt)
-		case '*', '~':
-			before, _ := utf8.DecodeLastRuneInString(text[:i])
-			after, _ := utf8.DecodeRuneInString(text[i+1:])
-			opening, isOpen := openedAt[c]
-			enclosesText := isOpen && i > opening+1
-			canClose := enclosesText && !isSpace(before) && !isLetterOrDigit(after)
-			canOpen := !isLetterOrDigit(before) && !isSpace(after) && after != rune(c) // in **, only the second * can open
-			switch {
-			case canClose:
-				doubled = append(doubled, opening, i)
-				delete(openedAt, c)
-			case canOpen:
-				openedAt[c] = i
-			}
-		}
-	}
-	slices.Sort(doubled) // pairs can be nested, as in *a ~b~ c*
-	var b strings.Builder
-	written := 0
-	for _, at := range doubled {
-		mark := text[at : at+1]
-		b.WriteString(text[written:at] + mark + mark)
-		written = at + 1
-	}
-	return b.String() + text[written:]
+	return text + " (" + address + ")"
 }
 
-// isSpace also accepts utf8.RuneError, which doubleMarks gets at the beginning and at the end of a text.
-func isSpace(r rune) bool { return r == utf8.RuneError || unicode.IsSpace(r) }
+func digitsOf(text string) string {
+	return strings.Map(func(r rune) rune {
+		if r < '0' || r > '9' {
+			return -1
+		}
+		return r
+	}, text)
+}
 
-func isLetterOrDigit(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+// markdownLink returns "[text](address)" if clients can show that, and otherwise the result of plainLink. Both arguments
+// and the result are tagged Markdown.
+func markdownLink(address, text string) string {
+	const maxTextBytes = 300
+	scheme, _, _ := strings.Cut(address, ":")
+	isClickable := scheme == "http" || scheme == "https" || scheme == "mailto"
+	breaksSyntax := strings.ContainsAny(text, "[]\n") || strings.ContainsAny(unescape.Replace(address), " ()<>")
+	if withoutEscapes := strings.ReplaceAll(text, `\`, ""); plainLink(address, withoutEscapes) == address {
+		return address
+	}
+	plain := plainLink(address, text)
+	if !isClickable || breaksSyntax || len(text) > maxTextBytes || plain != text+" ("+address+")" {
+		return plain
+	}
+	return "[" + text + "](" + address + ")"
+}

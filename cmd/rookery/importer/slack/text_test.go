@@ -1,7 +1,6 @@
 package slack
 
 import (
-	"encoding/json"
 	"strings"
 	"testing"
 	"time"
@@ -22,50 +21,45 @@ var texts = &Source{
 func TestSpans(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		"a &lt;b&gt; &amp;amp; c":                    "a <b> &amp; c",
-		"*bold* _thin_ ~old~ `*code*`":               "**bold** _thin_ ~~old~~ `*code*`",
-		"2 * 3 * 4, a*b*c, * x*, *x *":               "2 * 3 * 4, a*b*c, * x*, *x *",
-		"*a\nb* ~*both*~ (*x*)":                      "*a\nb* ~~**both**~~ (**x**)",
-		"<https://example.org/~a/*b*>":               "https://example.org/~a/*b*",
-		"<https://example.org|*the* page>":           "[*the* page](https://example.org)",
-		"<http://example.org|example.org>":           "http://example.org",
-		"<https://example.org/a b|[x]>":              "[x] (https://example.org/a b)",
-		"<mailto:ann@example.org|ann@example.org>":   "ann@example.org",
-		"<@U1> <@U2|ben> <@U3>":                      "[user U1 @Ann] [user U2 @ben] [user U3 @U3]",
-		"<#C1> <#C2|plants> <#C3|>":                  "[channel C1 #general] [channel C2 #plants] [channel C3 #private-channel]",
-		"<!here> <!channel> <!everyone|@everyone>":   "[here] [everyone] [everyone]",
-		"<!subteam^S1|@gardeners> <!subteam^S1>":     "@gardeners @subteam",
-		"<!date^1700000000^{date}|14 November 2023>": "14 November 2023",
-		"```<https://example.org> <@U1> :tada:```":   "```https://example.org @U1 :tada:```",
-		"&gt; quoted :tada:":                         "> quoted 🎉",
-		"never < closed *x*":                         "never < closed *x*",
-		"<> <|x>":                                    "<> <x>",
-		"*<@U1>*":                                    "**[user U1 @Ann]**",
+		"a &lt;b&gt; &amp;amp; c":                      "a <b> &amp; c",
+		"*bold* _thin_ ~old~ `*code*`":                 "**bold** _thin_ ~~old~~ `*code*`",
+		"2 * 3 * 4, a*b*c, * x*, *x *":                 `2 * 3 * 4, a\*b\*c, * x\*, \*x *`,
+		"*a\nb* ~*both*~ (*x*)":                        "\\*a\nb\\* ~~**both**~~ (**x**)",
+		"__init__.py and 2*3*4":                        `\_\_init\_\_.py and 2\*3\*4`,
+		"snake_case_name, 5* and ~3 | 4":               "snake_case_name, 5* and ~3 | 4",
+		`a || b ~~ c \* [d](e) C:\tmp`:                 `a \|\| b \~\~ c \\* [d]\(e) C:\tmp`,
+		`¯\_(ツ)_/¯ www.example.org/_a_/b`:              `¯\_(ツ)_/¯ www.example.org/_a_/b`,
+		"*bold `code` too*":                            "**bold `code` too**",
+		"`a\nb`":                                       "\\`a\nb\\`",
+		"# text\n&gt; ## more\n#tag\n+ 1\n---\n- item": "\\# text\n> \\## more\n#tag\n\\+ 1\n\\---\n- item",
+		"a|b\n-|-":                          "a|b\n\\-|-",
+		"```line1\nline2```":                "```\nline1\nline2\n```",
+		"see ```go\n# a &lt; b``` then":     "see \n```\ngo\n# a < b\n```\n then",
+		"```\na\n```\nb":                    "```\na\n```\nb",
+		"&gt; ```a\nb```":                   "> ```\n> a\n> b\n> ```",
+		"intro\n&gt;&gt;&gt; long\n```a```": "intro\n> long\n> ```\n> a\n> ```",
+		"<tel:1|1> <tel:+4930123|+49 30 123> <tel:7|call> <tel:8>": "1 +49 30 123 call (tel:7) 8",
+		"<slack://open|app> <mailto:a@example.org|Ann>":            "app (slack://open) [Ann](mailto:a@example.org)",
+		"<mailto:a_@example.org|a_@example.org>":                   "a_@example.org",
+		"<https://example.org/~a/*b*>":                             "https://example.org/~a/*b*",
+		"<https://example.org|*the* page>":                         "[**the** page](https://example.org)",
+		"<http://example.org|example.org>":                         "http://example.org",
+		"<https://example.org/a b|[x]>":                            "[x] (https://example.org/a b)",
+		"<mailto:ann@example.org|ann@example.org>":                 "ann@example.org",
+		"<@U1> <@U2|ben> <@U3>":                                    "[user U1 @Ann] [user U2 @ben] [user U3 @U3]",
+		"<#C1> <#C2|plants> <#C3|>":                                "[channel C1 #general] [channel C2 #plants] [channel C3 #private-channel]",
+		"<!here> <!channel> <!everyone|@everyone>":                 "[here] [everyone] [everyone]",
+		"<!subteam^S1|@gardeners> <!subteam^S1>":                   "@gardeners @subteam",
+		"<!date^1700000000^{date}|14 November 2023>":               "14 November 2023",
+		"```<https://example.org> <@U1> :tada:```":                 "```\nhttps://example.org @U1 :tada:\n```",
+		"&gt; quoted :tada:":                                       "> quoted 🎉",
+		"never < closed *x*":                                       "never < closed **x**",
+		"<> <|x>":                                                  "<> <x>",
+		"*<@U1>*":                                                  "**[user U1 @Ann]**",
 	} {
-		if got := archivetest.TextOf(importer.Message{Text: texts.spans(text)}); got != want {
+		if got := archivetest.TextOf(importer.Message{Text: texts.spans(toMarkdown(text))}); got != want {
 			t.Errorf("%q:\ngot  %q\nwant %q", text, got, want)
 		}
-	}
-}
-
-func TestTextOfBlocks(t *testing.T) {
-	t.Parallel()
-	var blocks []json.RawMessage
-	err := json.Unmarshal([]byte(`[
-		{"type":"header","text":{"type":"plain_text","text":"Report <1>"}},
-		{"type":"section","text":{"type":"mrkdwn","text":"*All* good"},"fields":[{"type":"mrkdwn","text":"a"},{"type":"mrkdwn","text":"b"}]},
-		{"type":"actions","elements":[{"type":"button","text":{"type":"plain_text","text":"Press"}}]},
-		{"type":"rich_text","elements":[
-			{"type":"rich_text_section","elements":[{"type":"text","text":"Hi "},{"type":"user","user_id":"U1"},{"type":"emoji","name":"tada"},{"type":"link","url":"https://example.org","text":"page"}]},
-			{"type":"rich_text_list","elements":[{"type":"rich_text_section","elements":[{"type":"text","text":"one"}]},{"type":"rich_text_section","elements":[{"type":"text","text":"two"}]}]},
-			{"type":"rich_text_preformatted","elements":[{"type":"text","text":"x < y"}]}]},
-		5, {"type":7}]`), &blocks)
-	if err != nil {
-		t.Fatal(err)
-	}
-	want := "Report <1>\n**All** good\na\nb\nHi [user U1 @Ann]🎉[page](https://example.org)- one\n- two\n```\nx < y\n```"
-	if got := archivetest.TextOf(importer.Message{Text: texts.spans(textOfBlocks(blocks))}); got != want {
-		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 }
 
@@ -83,7 +77,7 @@ func TestNoLetterIsLost(t *testing.T) {
 	part := rapid.SampledFrom([]string{"*", "~", "_", "`", "```", " ", "\n", "q", "é", "7", "(", "<@U1>", "<https://x.example>", "&", ":"}) // ":a:" would be an emoji
 	rapid.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOf(part).Draw(t, "text"), "")
-		got, want := texts.plainText(text), strings.ReplaceAll(text, "<@U1>", "Ann")
+		got, want := markup.Plain(texts.spans(toMarkdown(text))), strings.ReplaceAll(text, "<@U1>", "Ann")
 		if strings.Contains(text, "`") { // mentions in code keep their ids
 			got, want = strings.ReplaceAll(got, "Ann", "U1"), strings.ReplaceAll(want, "Ann", "U1")
 		}
@@ -96,9 +90,9 @@ func TestNoLetterIsLost(t *testing.T) {
 // TestHostileTextsAreFast: texts that were made to be slow take about as long as others.
 func TestHostileTextsAreFast(t *testing.T) {
 	t.Parallel()
-	for _, part := range []string{"<", "<a>", "<@U1>", "*a* ", "*a", "~*", "<|", "&lt;"} {
+	for _, part := range []string{"<", "<a>", "<@U1>", "*a* ", "*a", "~*", "<|", "&lt;", "```a```", "&gt; ", "www."} {
 		began := time.Now()
-		texts.spans(strings.Repeat(part, markup.MaxText/len(part)))
+		texts.spans(toMarkdown(strings.Repeat(part, markup.MaxText/len(part))))
 		if took := time.Since(began); took > 20*time.Second { // milliseconds alone; quadratic work takes minutes
 			t.Errorf("%q takes %v", part, took)
 		}
@@ -108,7 +102,7 @@ func TestHostileTextsAreFast(t *testing.T) {
 func FuzzSpans(f *testing.F) {
 	f.Add("*a* <@U1|x> `b` :tada: <!date^1^x|y>")
 	f.Fuzz(func(t *testing.T, text string) {
-		for _, span := range texts.spans(text) {
+		for _, span := range texts.spans(toMarkdown(text)) {
 			if span == (importer.Span{}) {
 				t.Errorf("%q has an empty span", text)
 			}
