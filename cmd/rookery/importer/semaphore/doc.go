@@ -9,6 +9,8 @@
 //
 // An import is a list of steps, and most steps copy one table. tables.go lists the tables with their columns and
 // checks, and rows.go reads them. messages.go, files.go, logins.go, links.go and settings.go have the special steps.
+// unknown.go reports what no step reads, such as the tables and columns of a newer Semaphore.
+//
 // Each step gets an importer.Store, named "to", which writes to this instance and collects the report: to.Do runs a
 // transaction, and to.LeaveOut reports a row that is not imported. In SQL, t is always the row that is being read.
 //

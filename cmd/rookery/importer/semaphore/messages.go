@@ -3,13 +3,16 @@ package semaphore
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 	"slices"
-	"strconv"
+	"strings"
+	"unicode/utf8"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
+	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -35,20 +38,30 @@ var messageColumns = []string{
 // parent (p). So a reply with an earlier time is sorted by its parent's time, and among equal times replies come last.
 // OFFSET 0 makes Postgres sort the messages before it reads their spans.
 func (s *source) selectMessages() string {
-	selectSpans := `
-		SELECT json_agg(json_build_array(
-			span.id, span.type, left(span.text, ` + strconv.Itoa(maxSpanText) + `),
-			span."userId", span."specialKind", span."communityId", span."aliasId"))
+	// It reads one span and one character more than the limits allow, so that source.spans can report the cut.
+	selectSpans := fmt.Sprintf(`
+		SELECT CASE WHEN sum(octet_length(element::text)) > %[1]d THEN '%[2]s' ELSE json_agg(element)::text END
 		FROM (
-			SELECT * FROM "MessageSpan" span WHERE span."messageId" = t.id
-			ORDER BY span.position, span.id LIMIT ` + strconv.Itoa(maxSpans) + `
-		) AS span`
+			SELECT json_build_array(%[3]s) AS element FROM "MessageSpan" span WHERE span."messageId" = t.id
+			ORDER BY span.position, span.id LIMIT %[4]d
+		) AS span`, archive.MaxValue, tooLarge, spanColumns(), maxSpans+1)
 	return `SELECT ` + s.columnList("Message", messageColumns...) + `,
 		(` + selectSpans + `)::text
 		FROM (
 			SELECT m.* FROM "Message" m LEFT JOIN "Message" p ON p.id = m."parentMessageId"
 			ORDER BY m."channelId", m."directMessageGroupId", greatest(m."sentAt", p."sentAt"), p.id IS NOT NULL, m.id OFFSET 0
 		) AS t`
+}
+
+// tooLarge stands in the result of selectMessages for spans that exceed archive.MaxValue.
+const tooLarge = "too large"
+
+func spanColumns() string {
+	list := []string{"id", "type", "text", "userId", "specialKind", "communityId", "aliasId"}
+	for i, name := range list {
+		list[i] = fmt.Sprintf("left(span.%s::text, %d)", quote(name), maxSpanText+1)
+	}
+	return strings.Join(list, ", ")
 }
 
 // copyMessages is the step that copies messages with their spans.
@@ -61,6 +74,10 @@ func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
 			location := locationOf("Message", id) // names the row in the report
 			if id == nil {
 				to.LeaveOut(location, importer.KindMessage, "it has no id")
+				continue
+			}
+			if spans := values[len(messageColumns)]; spans != nil && *spans == tooLarge {
+				to.LeaveOut(location, importer.KindMessage, archive.ErrTooLong.Error())
 				continue
 			}
 			batch = append(batch, s.message(location, values))
@@ -155,19 +172,37 @@ func (s *source) spans(m *importer.MessageRow, list *string) []protocol.Span {
 		m.Changes = append(m.Changes, "its text cannot be read: left empty")
 		return spans
 	}
+	change := func(text string) {
+		if !slices.Contains(m.Changes, text) {
+			m.Changes = append(m.Changes, text)
+		}
+	}
+	const shortened = "its text is too long: shortened"
+	if len(rows) > maxSpans {
+		rows = rows[:maxSpans]
+		change(shortened)
+	}
 	for i, row := range rows {
 		id, spanType, text, user, special, community, alias := row[0], row[1], row[2], row[3], row[4], row[5], row[6]
+		if text != nil && utf8.RuneCountInString(*text) > maxSpanText {
+			text = new(firstRunes(*text, maxSpanText))
+			change(shortened)
+		}
 		span := protocol.Span{MessageID: m.ID, Position: i, Type: protocol.SpanPlaintext, Text: text}
 		if id != nil {
 			span.ID = s.idOf(*id)
 		}
 		if spanType != nil && slices.Contains(protocol.SpanTypes, *spanType) {
 			span.Type = *spanType
+		} else if spanType != nil {
+			change("a part of it has a type that this server does not know: only the text of that part is imported")
 		}
 		span.UserID = idOrNil[protocol.UserID](s, user)
 		span.CommunityID, span.AliasID = idOrNil[protocol.AnyID](s, community), idOrNil[protocol.AnyID](s, alias)
 		if special != nil && (*special == protocol.SpecialHere || *special == protocol.SpecialChannel) {
 			span.SpecialKind = special
+		} else if special != nil {
+			change("it has a mention that this server does not know: only its text is imported")
 		}
 		spans = append(spans, span)
 	}

@@ -15,8 +15,13 @@ import (
 // maxForeignID limits Row.ForeignID, in characters. That field keeps the original id of a row whose id is not a UUID.
 const maxForeignID = 500
 
-// batchRows is how many rows are stored in one transaction.
-const batchRows = 2000
+const (
+	batchRows  = 2000    // that are stored in one transaction
+	batchBytes = 8 << 20 // a batch of large rows ends earlier
+
+	// maxColumn is how many characters of a value are read. Every check has a lower limit, and so reports a value that was cut.
+	maxColumn = 100_000
+)
 
 // table says how the rows of a table are copied.
 type table struct {
@@ -44,9 +49,9 @@ func (s *source) columnList(table string, columns ...string) string {
 	for i, from := range columns {
 		switch {
 		case strings.HasPrefix(from, "("):
-			list[i] = from + "::text"
+			list[i] = fmt.Sprintf("left(%s::text, %d)", from, maxColumn)
 		case s.columns[table][from]: // the source table has this column
-			list[i] = "t." + quote(from) + "::text"
+			list[i] = fmt.Sprintf("left(t.%s::text, %d)", quote(from), maxColumn)
 		default:
 			list[i] = "NULL::text"
 		}
@@ -136,7 +141,7 @@ func locationOf(table string, id *string) string {
 }
 
 // readBatches runs a query whose columns are all texts. To save memory, it passes the result to onRows in batches of at
-// most size rows.
+// most size rows and about batchBytes.
 func (s *source) readBatches(ctx context.Context, sql string, size int, onRows func(rows [][]*string) error) error {
 	// Without a cursor, the connection would stall in the middle of the result while onRows works, and firewalls close
 	// idle connections.
@@ -144,32 +149,44 @@ func (s *source) readBatches(ctx context.Context, sql string, size int, onRows f
 		return fmt.Errorf("read the source: %w", err)
 	}
 	for {
-		fetch := fmt.Sprintf(`FETCH %d FROM import`, size)
-		// The simple protocol keeps pgx from caching the statement, whose columns differ from one cursor to the next.
-		rows, _ := s.tx.Query(ctx, fetch, pgx.QueryExecModeSimpleProtocol) // CollectRows returns the error
-		list, err := pgx.CollectRows(rows, scanTexts)
+		count, err := s.fetch(ctx, size, onRows)
 		if err != nil {
-			return fmt.Errorf("read the source: %w", err)
-		}
-		if len(list) == 0 {
-			break
-		}
-		if err := onRows(list); err != nil {
 			return err
+		}
+		if count == 0 {
+			break
 		}
 	}
 	_, err := s.tx.Exec(ctx, `CLOSE import`)
 	return err
 }
 
-// scanTexts copies the columns of a row, which are texts.
-func scanTexts(row pgx.CollectableRow) ([]*string, error) {
-	raw := row.RawValues()
-	values := make([]*string, len(raw))
-	for i, v := range raw {
-		if v != nil {
-			values[i] = new(string(v))
+// fetch passes on the next size rows of the cursor, and returns how many there were.
+func (s *source) fetch(ctx context.Context, size int, onRows func(rows [][]*string) error) (count int, err error) {
+	// The simple protocol keeps pgx from caching the statement, whose columns differ from one cursor to the next.
+	rows, _ := s.tx.Query(ctx, fmt.Sprintf(`FETCH %d FROM import`, size), pgx.QueryExecModeSimpleProtocol) // rows.Err has the error
+	defer rows.Close()
+	var batch [][]*string
+	bytes := 0
+	for ; rows.Next(); count++ {
+		values := make([]*string, len(rows.RawValues()))
+		for i, v := range rows.RawValues() {
+			if v != nil {
+				values[i], bytes = new(string(v)), bytes+len(v)
+			}
+		}
+		if batch = append(batch, values); bytes >= batchBytes {
+			if err := onRows(batch); err != nil {
+				return count, err
+			}
+			batch, bytes = nil, 0
 		}
 	}
-	return values, nil
+	if err := rows.Err(); err != nil {
+		return count, fmt.Errorf("read the source: %w", err)
+	}
+	if len(batch) == 0 {
+		return count, nil
+	}
+	return count, onRows(batch)
 }

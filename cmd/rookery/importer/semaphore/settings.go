@@ -10,27 +10,27 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
+// settingsTable has checks that repair a bad value. The arguments of intInRange are the minimum, the maximum and the default.
+var settingsTable = table{name: "InstanceSettings", kind: kindSettings, columns: []column{
+	{"name", nameOrDefault(maxName, "Semaphore Chat")},
+	{"description", textUpTo(maxText)},
+	{"registrationMode", oneOfOrFirst("INVITE_ONLY", "OPEN", "CLOSED")}, // any other word becomes INVITE_ONLY
+	{"createdAt", pastTime},                                             // an impossible time becomes that of the import
+	{"updatedAt", pastTime},
+	{"defaultStorageQuotaBytes", intInRange(0, maxBytes, defaultQuota)},
+	{"maxFileSizeBytes", intInRange(0, maxBytes, defaultFileSize)},
+	{"vapidPublicKey", textUpTo(maxName)},
+	{"vapidPrivateKey", textUpTo(maxName)},
+	{"vapidSubject", textUpTo(maxName)},
+}}
+
 // copySettings is the step that copies the settings of the old server. It changes nothing if this instance already has
 // users.
 func (s *source) copySettings(ctx context.Context, to *importer.Store) error {
-	// Each check repairs a bad value. The arguments of intInRange are the minimum, the maximum and the default.
-	columns := []column{
-		{"name", nameOrDefault(maxName, "Semaphore Chat")},
-		{"description", textUpTo(maxText)},
-		{"registrationMode", oneOfOrFirst("INVITE_ONLY", "OPEN", "CLOSED")}, // any other word becomes INVITE_ONLY
-		{"createdAt", pastTime},                                             // an impossible time becomes that of the import
-		{"updatedAt", pastTime},
-		{"defaultStorageQuotaBytes", intInRange(0, maxBytes, defaultQuota)},
-		{"maxFileSizeBytes", intInRange(0, maxBytes, defaultFileSize)},
-		{"vapidPublicKey", textUpTo(maxName)},
-		{"vapidPrivateKey", textUpTo(maxName)},
-		{"vapidSubject", textUpTo(maxName)},
-	}
-	t := table{name: "InstanceSettings", kind: kindSettings, columns: columns}
 	isFirst := true // if the table has several valid rows, only the oldest is used
-	return s.readBatches(ctx, s.selectTable(t)+` ORDER BY t."createdAt", t.id`, batchRows, func(rows [][]*string) error {
+	return s.readBatches(ctx, s.selectTable(settingsTable)+` ORDER BY t."createdAt", t.id`, batchRows, func(rows [][]*string) error {
 		for _, values := range rows {
-			r := s.checkRow(t, to, values)
+			r := s.checkRow(settingsTable, to, values)
 			if r == nil { // a check has refused the row, and checkRow has reported that
 				continue
 			}
@@ -47,7 +47,7 @@ func (s *source) copySettings(ctx context.Context, to *importer.Store) error {
 	})
 }
 
-// replaceInstance stores the settings in r. r.Values has the id, followed by the columns that copySettings lists.
+// replaceInstance stores the settings in r. r.Values has the id, followed by the columns of settingsTable.
 func (s *source) replaceInstance(ctx context.Context, to *importer.Store, r *importer.Row) error {
 	v := r.Values
 	id, name, description, registrationMode, createdAt, updatedAt := v[0], v[1], v[2], v[3], v[4], v[5]

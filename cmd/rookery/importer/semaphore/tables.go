@@ -88,6 +88,8 @@ func (s *source) steps() []step {
 		step{"logins", "RefreshToken", kindLogin, s.copyLogins, repeats},
 		step{"push subscriptions", "PushSubscription", kindPush, s.copyTable(pushSubscriptions), repeats},
 		step{"recordings", "EgressSession", kindRecording, s.leaveOutRecordings, repeats},
+		step{"unknown tables and columns", "User", "", s.reportUnknown, repeats},
+		step{"other files", "File", "", s.reportUnusedFiles, repeats},
 		step{"search index", "Message", "", importer.UpdateSearch, repeats})
 }
 
