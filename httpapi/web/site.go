@@ -65,11 +65,17 @@ func Folder(dir string) (*Site, error) {
 // IsBuiltIn reports whether this is the client that is part of the server.
 func (s *Site) IsBuiltIn() bool { return s.isBuiltIn }
 
-// HasFile reports whether a path names a file other than the page.
+// HasFile reports whether a path names a file that may be served, other than the page.
 func (s *Site) HasFile(urlPath string) bool {
 	name := fileName(urlPath)
 	info, err := fs.Stat(s.files, name)
-	return name != page && err == nil && info.Mode().IsRegular()
+	return name != page && !isHidden(name) && err == nil && info.Mode().IsRegular()
+}
+
+// isHidden reports whether a file or one of its directories begins with a dot. Files such as .env and .git/config hold
+// secrets. Only the directory .well-known is meant to be public.
+func isHidden(name string) bool {
+	return strings.Contains("/"+strings.TrimPrefix(name, ".well-known/"), "/.")
 }
 
 // IsPage reports whether a path names the page. Besides "/" this is "/index.html", which service workers request.
@@ -83,7 +89,7 @@ func fileName(urlPath string) string {
 	return page
 }
 
-// ServeFile sends the file at the path of a request.
+// ServeFile sends the file at the path of a request, for which HasFile must be true.
 func (s *Site) ServeFile(w http.ResponseWriter, r *http.Request) {
 	name := fileName(r.URL.Path)
 	if !s.isBuiltIn {
