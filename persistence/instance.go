@@ -51,8 +51,8 @@ const (
 	RegistrationClosed     = "CLOSED"
 )
 
-// setupTokenName is the name of the set-up token in the table instance_secret. While the instance has no users, the
-// server gives the token to any client that asks. The client must send it back to create the first instance owner.
+// setupTokenName is the name of the set-up token in the table instance_secret. A client must send the token to create
+// the first instance owner.
 const setupTokenName = "onboarding/setup-token"
 
 var (
@@ -141,9 +141,9 @@ type NewInstance struct {
 	PasswordHash string
 	AdminRole    string // name of the instance role that the user gets
 
-	Community *NewCommunity   // nil: none
-	Welcome   string          // first message in the first channel of Community
-	Invite    protocol.Invite // to the instance, and also to Community unless that is nil
+	Community *NewCommunity    // nil: none
+	Welcome   string           // first message in the first channel of Community
+	Invite    *protocol.Invite // to the instance, and also to Community unless that is nil; nil: none
 }
 
 // SetUpInstance creates the first owner of the instance, the first community and an invite, in one transaction. It also
@@ -180,7 +180,9 @@ func (db *DB) SetUpInstance(ctx context.Context, owner Owner, n NewInstance) err
 			searchText := strings.ToLower(n.Welcome)
 			b.Queue(insertWelcome, id, n.Community.Channels[0].ID, n.Admin, n.At, searchText, spans)
 		}
-		queueInvite(b, n.Invite)
+		if n.Invite != nil {
+			queueInvite(b, *n.Invite)
+		}
 		return tx.SendBatch(ctx, b).Close()
 	})
 }

@@ -11,23 +11,26 @@ type OnboardingStatus struct {
 	NeedsSetup bool   `json:"needsSetup"`
 	HasUsers   bool   `json:"hasUsers"`
 	SetupToken string `json:"setupToken,omitempty"` // see SetupInstance; absent when the instance is set up
+
+	// SetupTokenRequired means that this caller gets no SetupToken, and needs the one in the link that the server prints.
+	SetupTokenRequired bool `json:"setupTokenRequired,omitempty"`
 }
 
-// SetupInstance creates the first instance owner and, by default, a first community. Anybody may call it until the
-// instance is set up.
+// SetupInstance creates the first instance owner and, by default, a first community. It works once.
 //
-// The caller must first get the SetupToken with GetOnboarding. This prevents cross-site request forgery: a page of another
-// site can make a browser send both requests, but it cannot read the token from the first reply.
+// The SetupToken comes from the setup link that the server prints, or from GetOnboarding, which gives it to callers in a
+// private network. A page of another site can make their browser send both requests, but it cannot read the first reply.
 //
 // In the tags, "nfc" normalises the encoding of accented letters, and "name" removes invisible characters and extra spaces.
 type SetupInstance struct {
-	AdminUsername          string  `json:"adminUsername" rule:"trim,max=32,min=3,string,nonempty"`
+	AdminUsername          string  `json:"adminUsername" rule:"trim,printable,max=32,min=3,string,nonempty"`
 	AdminPassword          string  `json:"adminPassword" rule:"nfc,min=8,string,nonempty"`
 	AdminEmail             *string `json:"adminEmail" rule:"trim,optional,email"`
 	InstanceName           string  `json:"instanceName" rule:"name,max=100,string,nonempty"`
 	InstanceDescription    *string `json:"instanceDescription" rule:"optional,max=500,string"`
 	DefaultCommunityName   *string `json:"defaultCommunityName" rule:"optional,name,max=100,string"`
 	CreateDefaultCommunity *bool   `json:"createDefaultCommunity" rule:"optional,bool"`
+	CreateInvite           *bool   `json:"createInvite" rule:"optional,bool"` // a permanent one; absent: true
 	SetupToken             string  `json:"setupToken" rule:"trim,string,nonempty"`
 
 	Hash string `json:"-" cbor:"hash"` // argon2id hash of AdminPassword; the edge sets it and empties AdminPassword

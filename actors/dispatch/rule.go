@@ -136,6 +136,9 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 		return rule{name: "isString", message: field + " must be a string", passes: hasType(gjson.String)}
 	case "nonempty":
 		return rule{name: "isNotEmpty", message: field + " should not be empty", passes: func(v value) bool { return !isBlank(v) }}
+	case "printable":
+		return rule{name: "isPrintable", message: field + " must not contain control characters or invisible characters",
+			passes: func(v value) bool { return names.Printable(v.Str) }}
 	case "bool":
 		return rule{name: "isBoolean", message: field + " must be a boolean value", passes: value.IsBool}
 	case "int":

@@ -53,6 +53,14 @@ func TestValidationTexts(t *testing.T) {
 			`{"adminUsername":"ab","adminPassword":"short","adminEmail":"nope","instanceName":"","setupToken":"t","createDefaultCommunity":"yes"}`, []string{
 				"adminUsername must be longer than or equal to 3 characters", "adminPassword must be longer than or equal to 8 characters",
 				"adminEmail must be an email", "instanceName should not be empty", "createDefaultCommunity must be a boolean value"}},
+		{"setup, control characters", &protocol.OnboardingSetup.Operation,
+			`{"adminUsername":"ada\u001b[2J","adminPassword":"longenough","instanceName":"n","setupToken":"t"}`, []string{
+				"adminUsername must not contain control characters or invisible characters"}},
+		{"setup, reversed text", &protocol.OnboardingSetup.Operation,
+			`{"adminUsername":"ada\u202e","adminPassword":"longenough","instanceName":"n","setupToken":"t"}`, []string{
+				"adminUsername must not contain control characters or invisible characters"}},
+		{"setup, name with a space and accents", &protocol.OnboardingSetup.Operation,
+			`{"adminUsername":"Zoë O'Neil","adminPassword":"longenough","instanceName":"n","setupToken":"t"}`, nil},
 		{"setup, optional null", &protocol.OnboardingSetup.Operation,
 			`{"adminUsername":"abc","adminPassword":"longenough","adminEmail":null,"instanceName":"n","setupToken":"t","createDefaultCommunity":null}`, nil},
 		{"community, nothing", &protocol.CommunityCreate.Operation, `{}`, []string{

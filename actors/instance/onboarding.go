@@ -14,8 +14,8 @@ import (
 
 const setupTokenLifetime = 15 * time.Minute
 
-// onboardingStatus reports whether the instance needs its set-up. If so, the reply contains the set-up token, with
-// which anybody can perform the set-up. onboardingStatus creates the token if there is no valid one.
+// onboardingStatus reports whether the instance needs its set-up. If so, the reply contains the setup token, which
+// the edge withholds from most callers. onboardingStatus creates the token if there is no valid one.
 func (s *State) onboardingStatus(t turn.Turn, _ protocol.GetOnboarding) (turn.Outcome, error) {
 	if !s.needsSetup() || s.setupToken(t.Now) != "" { // no token is needed, or there is a valid one
 		return s.statusReply(t), nil
@@ -36,7 +36,7 @@ func (s *State) statusReply(t turn.Turn) turn.Outcome {
 	}}
 }
 
-// setUp creates the first instance owner, the first invite and, unless the request says otherwise, a community. It also
+// setUp creates the first instance owner and, unless the request says otherwise, a community and an invite. It also
 // sets the name and the description of the instance.
 func (s *State) setUp(t turn.Turn, req protocol.SetupInstance) (turn.Outcome, error) {
 	token := s.setupToken(t.Now) // "" if there is no valid token
@@ -48,7 +48,7 @@ func (s *State) setUp(t turn.Turn, req protocol.SetupInstance) (turn.Outcome, er
 		return s.db.SetUpInstance(ctx, t.Owner, setup)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.rows.Name, s.rows.Description, s.rows.UpdatedAt = setup.Name, setup.Description, setup.At
-		s.rows.HasUsers, s.rows.HasInvites = true, true
+		s.rows.HasUsers, s.rows.HasInvites = true, setup.Invite != nil
 		s.rows.SetupToken, s.rows.SetupTokenExpires = "", 0
 		reply := &protocol.SetupDone{Success: true, Message: "Instance setup completed successfully", AdminUserID: setup.Admin}
 		if setup.Community != nil {
@@ -60,21 +60,31 @@ func (s *State) setUp(t turn.Turn, req protocol.SetupInstance) (turn.Outcome, er
 
 func newInstance(t turn.Turn, req protocol.SetupInstance) persistence.NewInstance {
 	admin := protocol.UserID(protocol.NewID[struct{}]())
-	welcomeCode := "welcome-" + protocol.NewRandomID[struct{}]().String()[:8] // 32 random bits
 	instance := persistence.NewInstance{
 		SetupToken: req.SetupToken, At: t.Now, Name: req.InstanceName, Description: req.InstanceDescription,
 		Admin: admin, Username: strings.ToLower(req.AdminUsername), Email: nilIfEmpty(req.AdminEmail), PasswordHash: req.Hash,
 		AdminRole: rules.RoleInstanceAdmin,
-		Invite:    protocol.Invite{ID: protocol.InviteID(protocol.NewID[struct{}]()), Code: welcomeCode, CreatedByID: &admin, CreatedAt: t.Now},
 	}
-	if req.CreateDefaultCommunity != nil && !*req.CreateDefaultCommunity { // nil: create one
-		return instance
+	if protocol.ValueOr(req.CreateDefaultCommunity, true) {
+		instance.Community = firstCommunity(t, admin, req)
+		instance.Welcome = welcomeText(req.InstanceName)
 	}
-	instance.Community = firstCommunity(t, admin, req)
-	instance.Welcome = welcomeText(req.InstanceName)
-	communityID := instance.Community.Community.ID // invited users join this community
-	instance.Invite.DefaultCommunities = []protocol.InviteCommunity{rules.InviteInto(instance.Invite.ID, communityID)}
+	if protocol.ValueOr(req.CreateInvite, true) {
+		instance.Invite = welcomeInvite(t, admin, instance.Community)
+	}
 	return instance
+}
+
+// welcomeInvite returns the permanent invite that Semaphore clients expect after a setup. community may be nil.
+func welcomeInvite(t turn.Turn, creator protocol.UserID, community *persistence.NewCommunity) *protocol.Invite {
+	invite := &protocol.Invite{
+		ID: protocol.InviteID(protocol.NewID[struct{}]()), CreatedByID: &creator, CreatedAt: t.Now,
+		Code: "welcome-" + protocol.NewRandomID[struct{}]().String()[:8], // 32 random bits
+	}
+	if community != nil {
+		invite.DefaultCommunities = []protocol.InviteCommunity{rules.InviteInto(invite.ID, community.Community.ID)}
+	}
+	return invite
 }
 
 func firstCommunity(t turn.Turn, founder protocol.UserID, req protocol.SetupInstance) *persistence.NewCommunity {

@@ -46,6 +46,22 @@ func TestOnboardingStatus(t *testing.T) {
 	}
 }
 
+// TestSetUpWithoutInvite: the web client asks for no invite, and the instance still counts as set up.
+func TestSetUpWithoutInvite(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	if r := w.setUp(protocol.SetupInstance{AdminUsername: "ada", InstanceName: "Aviary", CreateInvite: new(false)}); r.err != nil {
+		t.Fatal(r.err)
+	}
+	if n := w.count(`SELECT count(*) FROM instance_invite`); n != 0 || w.s.rows.HasInvites {
+		t.Errorf("%d invites, want none", n)
+	}
+	w.activate()
+	if s := w.status(); s != (protocol.OnboardingStatus{HasUsers: true}) {
+		t.Errorf("status = %+v", s)
+	}
+}
+
 // errorOf returns the error of a call with two results.
 func errorOf[A any](_ A, err error) error { return err }
 

@@ -3,6 +3,7 @@ package names
 import (
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -54,6 +55,12 @@ func Visible(text string) bool {
 	return strings.ContainsFunc(text, func(r rune) bool {
 		return !isSpace(r) && !unicode.IsControl(r) && !unicode.IsMark(r) && !isInvisible(r)
 	})
+}
+
+// Printable reports whether a text is one line in which a reader can see every character, or its effect.
+func Printable(text string) bool {
+	return !strings.ContainsFunc(text, func(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Zl, unicode.Zp) }) &&
+		utf8.RuneCountInString(removeInvisible(text)) == utf8.RuneCountInString(text)
 }
 
 // isSpace reports whether a character looks like a space.
