@@ -38,13 +38,19 @@ type Config struct {
 	VideoStored func(ctx context.Context, id protocol.FileID) error
 
 	PublicURL     string     // scheme and host at which browsers reach this server; empty: taken from each request
-	CORSOrigins   []string   // origins whose pages may read responses
+	CORSOrigins   []string   // origins whose pages may read responses and use cookies
 	TrustProxy    TrustProxy // determines which proxies are trusted to report the client's address
 	SecureCookies bool       // makes browsers send cookies only over HTTPS
 	// CookieSuffix keeps instances on the same host name from overwriting each other's logins. With the suffix "x", the
 	// server sets and accepts both access_token and access_token_x. Another instance overwrites only the first, which
 	// exists for programs that know no suffix. All nodes of an instance need the same suffix; empty: no second cookie.
 	CookieSuffix string
+
+	// DevelopmentOrigin counts as one of CORSOrigins, but only for a browser on this machine that uses no proxy.
+	DevelopmentOrigin string
+
+	SetupAccess    SetupAccess // who gets the setup token; empty: SetupLocal
+	SetupLinkToken string      // works in place of the setup token; empty: there is no setup link
 
 	SocketsPerAddress int // limit per client network on this node; default 2,000; none if negative or without rate limits
 

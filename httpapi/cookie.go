@@ -26,16 +26,23 @@ func (s *Server) cookieNames(plain string) []string {
 
 // setCookies sets a cookie under each of its names. It does not use http.SetCookie, because existing clients expect the
 // attributes in a different order.
-func (s *Server) setCookies(h http.Header, plain, value string, age time.Duration, sameSite string) {
+func (s *Server) setCookies(x *exchange, plain, value string, age time.Duration, sameSite string) {
 	expires := s.now().Add(age).UTC().Format(http.TimeFormat)
 	secure := ""
-	if s.cfg.SecureCookies {
+	if s.cfg.SecureCookies && !isFromPlainPage(x.r) {
 		secure = "; Secure"
 	}
 	for _, name := range s.cookieNames(plain) {
-		h.Add("Set-Cookie", fmt.Sprintf("%s=%s; Max-Age=%d; Path=/; Expires=%s; HttpOnly%s; SameSite=%s",
+		x.w.Header().Add("Set-Cookie", fmt.Sprintf("%s=%s; Max-Age=%d; Path=/; Expires=%s; HttpOnly%s; SameSite=%s",
 			name, value, int(age.Seconds()), expires, secure, sameSite))
 	}
+}
+
+// isFromPlainPage reports whether a request comes from a page that a browser loaded from this server over plain HTTP. The
+// browser would discard a Secure cookie. Browsers send Sec-Fetch-Site with every request to an HTTPS address.
+func isFromPlainPage(r *http.Request) bool {
+	return r.TLS == nil && r.Header.Get("Sec-Fetch-Site") == "" && r.Header.Get("X-Forwarded-Proto") != "https" &&
+		r.Header.Get("Origin") == "http://"+r.Host
 }
 
 // clearCookies makes the browser delete a cookie under each of its names.

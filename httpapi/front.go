@@ -71,8 +71,8 @@ func (s *Server) renderFront(x *exchange, templateName string) ([]byte, error) {
 	}
 	var page bytes.Buffer
 	err := frontTemplate.ExecuteTemplate(&page, templateName, map[string]any{
-		"Name": info.Name, "NeedsSetup": info.NeedsSetup, "Version": s.cfg.Version,
-		"Origin": s.origin(x.r), "CSS": template.CSS(frontCSS), // #nosec G203 -- embedded, not input
+		"Name": info.Name, "NeedsSetup": info.NeedsSetup, "GivesSetupToken": s.givesSetupToken(x.r),
+		"Version": s.cfg.Version, "Origin": s.origin(x.r), "CSS": template.CSS(frontCSS), // #nosec G203 -- embedded, not input
 	})
 	return page.Bytes(), err
 }

@@ -44,13 +44,13 @@ func splitList(list string) []string {
 	return items
 }
 
-// setCommonHeaders sets the security headers, and allows an origin of Config.CORSOrigins to read the response.
+// setCommonHeaders sets the security headers, and allows a trusted origin to read the response.
 func (s *Server) setCommonHeaders(h http.Header, r *http.Request) {
 	for k, v := range securityHeaders {
 		h[k] = v
 	}
-	if origin := r.Header.Get("Origin"); origin != "" && s.origins[origin] {
-		h["Access-Control-Allow-Origin"] = []string{origin}
+	if s.trustsOrigin(r) {
+		h["Access-Control-Allow-Origin"] = []string{r.Header.Get("Origin")}
 	}
 }
 

@@ -36,6 +36,8 @@ type Server struct {
 	cachedInfo cached[InstanceInfo] // result of Config.Instance
 	docs       func() *apiDocs      // returns the API documentation; nil: it is not served
 
+	crossOrigin http.CrossOriginProtection // recognizes requests of other origins; checkCrossOrigin has the exceptions
+
 	// Each transferSlots limits how many transfers run at the same time, on the node and per user.
 	exports   *transferSlots
 	uploads   *transferSlots
@@ -146,10 +148,12 @@ func (s *Server) addRoutes() {
 }
 
 // specialHandler returns the handler of an operation that sends or receives something other than JSON,
-// or that depends on the address of the server. It returns nil for all other operations.
+// or that depends on the address of the server or the client. It returns nil for all other operations.
 func (s *Server) specialHandler(op *protocol.Operation) handler {
 	return map[string]handler{
 		protocol.AccountResetLink.Name: s.makeResetLink,
+		protocol.OnboardingGet.Name:    s.serveSetupStatus,
+		protocol.OnboardingSetup.Name:  s.setUp,
 		protocol.AccountExport.Name:    s.exportAccount,
 		protocol.FileUpload.Name:       s.uploadHandler(op, s.receiveFile),
 		protocol.ImportPart.Name:       s.uploadHandler(op, s.receiveImportPart),
@@ -187,7 +191,11 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // serveRoute serves a request that is not for a socket, and writes the error if it fails.
 func (s *Server) serveRoute(x *exchange) {
-	if err := s.runHandler(x); err != nil {
+	err := s.checkCrossOrigin(x.r)
+	if err == nil {
+		err = s.runHandler(x)
+	}
+	if err != nil {
 		x.fail(err)
 		discardBody(x) // otherwise many clients would not see the error
 	}

@@ -27,7 +27,7 @@ func (s *Server) loginHandler(op *protocol.Operation, run operation.Login) handl
 			// new tokens in it to reconnect. With defer, they are closed even if writing the response fails.
 			defer reply.EndOldSession()
 		}
-		s.setTokenCookies(x.w.Header(), reply)
+		s.setTokenCookies(x, reply)
 		if err := writeReply(x.w, x.r, op.SuccessStatus(), reply.Body); err != nil {
 			return err
 		}
@@ -42,16 +42,16 @@ func (s *Server) loginHandler(op *protocol.Operation, run operation.Login) handl
 //
 // The access token has SameSite=Lax, so that links from other sites work, for example to a file. The refresh token has
 // SameSite=Strict: browsers never send it with a request that comes from another site.
-func (s *Server) setTokenCookies(h http.Header, reply *operation.LoginReply) {
+func (s *Server) setTokenCookies(x *exchange, reply *operation.LoginReply) {
 	if reply.AccessToken != "" {
-		s.setCookies(h, accessCookie, reply.AccessToken, protocol.AccessTokenLifetime, "Lax")
-		s.setCookies(h, refreshCookie, reply.RefreshToken, protocol.RefreshLifetime, "Strict")
+		s.setCookies(x, accessCookie, reply.AccessToken, protocol.AccessTokenLifetime, "Lax")
+		s.setCookies(x, refreshCookie, reply.RefreshToken, protocol.RefreshLifetime, "Strict")
 	}
 	if reply.ClearRefresh {
-		s.clearCookies(h, refreshCookie)
+		s.clearCookies(x.w.Header(), refreshCookie)
 	}
 	if reply.ClearAccess {
-		s.clearCookies(h, accessCookie)
+		s.clearCookies(x.w.Header(), accessCookie)
 	}
 }
 

@@ -118,10 +118,10 @@ func (s *Server) serveNativeWS(x *exchange) {
 	}
 }
 
-// isOriginAllowed accepts pages of this server, the origins of Config.CORSOrigins, and programs, which send no origin.
+// isOriginAllowed accepts pages of this server, trusted origins, and programs, which send no origin.
 func (s *Server) isOriginAllowed(r *http.Request) bool {
 	origin := r.Header.Get("Origin")
-	if origin == "" || s.origins[origin] {
+	if origin == "" || s.trustsOrigin(r) {
 		return true
 	}
 	u, err := url.Parse(origin)

@@ -1,0 +1,43 @@
+package httpapi
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+var errCrossOrigin = protocol.Forbidden("Origin is not allowed. If it is this server's own address, " +
+	"the operator must set --public-url; for a client at another address, --cors-origin")
+
+// opaqueOrigin is the Origin of sandboxed frames and of pages that hide their address, so any site can send it.
+const opaqueOrigin = "null"
+
+// trustsOrigin reports whether the page that sent a request is a client that the operator serves elsewhere.
+func (s *Server) trustsOrigin(r *http.Request) bool {
+	origin := r.Header.Get("Origin")
+	return origin != "" && (s.origins[origin] || origin == s.cfg.DevelopmentOrigin && reachOf(r) == reachLoopback)
+}
+
+// checkCrossOrigin refuses a request with which a foreign page would change something by the user's cookies, or set new
+// ones (cross-site request forgery). SameSite is not enough: it lets other ports and subdomains send cookies, and lets
+// any site log the browser in.
+func (s *Server) checkCrossOrigin(r *http.Request) error {
+	if s.crossOrigin.Check(r) == nil || bearerToken(r) != "" { // browsers add that header to no request by themselves
+		return nil
+	}
+	route, _ := s.router.find(r.Method, r.URL.EscapedPath())
+	if usesCookies := route != nil && (route.isLogin || !route.public); !usesCookies {
+		return nil
+	}
+	origin := r.Header.Get("Origin")
+	switch {
+	case origin != opaqueOrigin && s.trustsOrigin(r):
+		return nil
+	case r.Header.Get("Sec-Fetch-Site") == "" && origin == s.origin(r): // plain HTTP, and a proxy has replaced the Host
+		return nil
+	case isDesktopClient(r.UserAgent()) && !strings.HasPrefix(origin, "http"): // its page is a file
+		return nil
+	}
+	return errCrossOrigin
+}
