@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/url"
 
@@ -17,6 +18,22 @@ func OpenRedis(ctx context.Context, address string) (redis.UniversalClient, erro
 		return nil, fmt.Errorf("read Redis URL: %w", err)
 	}
 	return client, nil
+}
+
+// CheckRedisURL returns an error if OpenRedis cannot read a URL. It does not connect.
+func CheckRedisURL(address string) error {
+	u, err := url.Parse(address)
+	switch {
+	case err != nil:
+		return errors.New("it is not a URL") // err could reveal the password
+	case u.Query().Has("master_name"):
+		_, err = redis.ParseFailoverURL(address)
+	case u.Query().Has("addr"):
+		_, err = redis.ParseClusterURL(address)
+	default:
+		_, err = redis.ParseURL(address)
+	}
+	return err
 }
 
 func openRedis(ctx context.Context, address string) (redis.UniversalClient, error) {

@@ -32,9 +32,13 @@ func completeAdminCommand(command cli.Command, action admin.Action) *cli.Command
 		startTemporaryServer := func(ctx context.Context, socketDir string) (stop func(), err error) {
 			return startForCommand(ctx, *c, socketDir)
 		}
+		parsed.Root().Writer = admin.EscapingWriter{Writer: parsed.Root().Writer} // these commands print users' text
 		return action(ctx, &admin.Host{Settings: c.adminSettings(), Start: startTemporaryServer}, parsed)
 	}
 	const onlyFlagInHelp = "data" // the other settings work too, but the help does not list them
+	if command.Name == "doctor" { // it asks the running server itself, and must find mistakes in the configuration file
+		return withNextConfig(command, run, onlyFlagInHelp)
+	}
 	return withConfig(command, run, onlyFlagInHelp)
 }
 
@@ -57,6 +61,7 @@ func (s *server) serveAdmin(ctx context.Context, dir string, addr net.Addr) (sto
 // act as an instance owner. The token is empty if the instance has no owner yet.
 func (s *server) adminState(ctx context.Context, addr net.Addr) (admin.State, error) {
 	state := admin.State{URL: cmp.Or(s.cfg.publicURL, clientURL(addr)), OpenFileLimit: admin.OpenFileLimit()}
+	state.SetupLink = s.setupLink(addr)
 	state.Settings = s.cfg.adminSettings()
 	state.Settings.DatabaseURL = s.db.Pool().Config().ConnString() // cfg has no URL for the embedded Postgres
 
@@ -134,22 +139,17 @@ func refuseSecondServer(ctx context.Context, cfg *config, db *persistence.DB) er
 
 // adminSettings returns the settings that the commands of package admin need.
 func (c *config) adminSettings() admin.Settings {
-	absolute := func(path string) string { // the command and the server can have different working directories
-		if full, err := filepath.Abs(path); err == nil && path != "" {
-			return full
-		}
-		return path
-	}
-	data := absolute(c.data)
+	data := absolutePath(c.data)
 	s := admin.Settings{
 		Data: data, Postgres: filepath.Join(data, postgresDir), Secrets: filepath.Join(data, secretsFile),
-		DatabaseURL: c.databaseURL, Files: absolute(c.filesDir), Blobs: c.blobConfig(), PublicURL: c.publicURL,
+		DatabaseURL: c.databaseURL, Files: absolutePath(c.filesDir), Blobs: c.blobConfig(), PublicURL: c.publicURL,
+		RefusedTypes: c.refusedTypes, BucketVariables: c.bucketVariables(),
 		Join:     c.seeds(), // the addresses of --join
 		HasVoice: c.livekitURL != "" || (c.voice == "on" && sfu.Embedded),
 		// The keys for web push notifications.
 		Push: persistence.VAPID{PublicKey: c.vapidPublic, PrivateKey: c.vapidPrivate, Subject: c.vapidSubject},
 	}
-	s.Blobs.Dir = absolute(s.Blobs.Dir)
+	s.Blobs.Dir = absolutePath(s.Blobs.Dir)
 	ports := []admin.Port{
 		{Setting: "--listen", Network: "tcp", Address: c.listen},
 		{Setting: "--metrics-listen", Network: "tcp", Address: c.monitoring.listen},

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"context"
-	"errors"
 	"fmt"
 	"io"
 	"log/slog"
@@ -11,8 +9,6 @@ import (
 	"os"
 	"strings"
 	"time"
-
-	"github.com/urfave/cli/v3"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/httpapi"
@@ -46,6 +42,7 @@ type config struct {
 
 	rateLimits    string // on or off
 	corsOrigin    string // comma-separated
+	setupAccess   string // a httpapi.SetupAccess
 	trustProxy    string
 	secureCookies bool
 	apiDocs       string // on or off
@@ -100,12 +97,15 @@ func (c *config) define(s *settings.Set) {
 	s.Secret(&c.redisURL, "redis-url", "REDIS_URL", "`URL` of a Redis, or of a node of a Redis cluster, that nodes "+
 		"share for rate limits; empty: each node counts for itself")
 	c.defineCluster(s)
-	s.Text(&c.rateLimits, "rate-limits", "ROOKERY_RATE_LIMITS", "on", "`on or off`")
-	s.Text(&c.corsOrigin, "cors-origin", "CORS_ORIGIN", "http://localhost:5173",
-		"comma-separated `origins` that browsers may call from")
+	s.OnOff(&c.rateLimits, "rate-limits", "ROOKERY_RATE_LIMITS", "on", "`on or off`")
+	s.Text(&c.corsOrigin, "cors-origin", "CORS_ORIGIN", "",
+		"comma-separated `origins` that browsers may call from; if not set: http://localhost:5173, but only on this machine")
+	s.Text(&c.setupAccess, "setup-access", "ROOKERY_SETUP_ACCESS", string(httpapi.SetupLocal),
+		"`who` can create the first owner without the link that the server prints: local (visitors in a private network), "+
+			"anyone, or link (nobody)")
 	s.Text(&c.trustProxy, "trust-proxy", "TRUST_PROXY", "",
 		"how X-Forwarded-For is trusted: number of `hops`, true, false or networks")
-	s.Text(&c.apiDocs, "api-docs", "ROOKERY_API_DOCS", defaultDocs(),
+	s.OnOff(&c.apiDocs, "api-docs", "ROOKERY_API_DOCS", defaultDocs(),
 		"`on or off`: describe the API at /api-docs and /api/openapi.json; $ENABLE_SWAGGER works too")
 	s.Text(&c.web, "web", "ROOKERY_WEB", "",
 		"`directory` of another web client that was built, or off; empty: the client that is built in")
@@ -165,150 +165,41 @@ func (c *config) defineCluster(s *settings.Set) {
 func defaultDocs() string {
 	enabled := os.Getenv("NODE_ENV") != "production"
 	if value, isSet := os.LookupEnv("ENABLE_SWAGGER"); isSet {
-		enabled = value == "true"
+		enabled, _ = settings.ParseSwitch(value) // any other value means off, as in Semaphore Chat
 	}
-	if enabled {
-		return "on"
-	}
-	return "off"
+	return settings.FormatOnOff(enabled)
 }
 
-// withConfig adds the settings of the server to a command. The returned command validates the settings and then calls run.
-// Its help lists only the settings named in flagsInHelp, or all settings if flagsInHelp is empty.
-func withConfig(command cli.Command, run func(ctx context.Context, c *config, command *cli.Command) error,
-	flagsInHelp ...string) *cli.Command {
-	c := &config{settings: settings.New()}
-	c.define(c.settings)
-	if len(flagsInHelp) > 0 {
-		c.settings.ShowOnly(flagsInHelp...)
+// normalize replaces other spellings of a value by the one that the rest of the program expects.
+func (c *config) normalize() {
+	c.logLevel, c.logFormat = strings.ToLower(c.logLevel), strings.ToLower(c.logFormat)
+	if c.logLevel == "warning" {
+		c.logLevel = "warn"
 	}
-	command.Flags = append(command.Flags, c.settings.Flags()...)
-	command.Action = func(ctx context.Context, command *cli.Command) error {
-		takesArguments := command.ArgsUsage != ""
-		if !takesArguments && command.Args().Present() {
-			return fmt.Errorf("unexpected argument %q, %w", command.Args().First(), errUsage)
+	// These settings are switches that have further values.
+	for _, s := range []struct {
+		value   *string
+		on, off string
+	}{{&c.web, "", "off"}, {&c.monitoring.accessLog, "all", "off"}, {&c.trustProxy, "true", "false"}} {
+		switch strings.ToLower(*s.value) {
+		case "on", "true":
+			*s.value = s.on
+		case "off", "false":
+			*s.value = s.off
 		}
-		if err := c.settings.Check(); err != nil { // finds mistakes in the configuration file and the environment
-			return fmt.Errorf("%w, %w", err, errUsage)
-		}
-		// The public URL determines --cors-origin and --secure-cookies, unless the operator has set them.
-		if err := c.applyPublicURL(command.IsSet); err != nil {
-			return err
-		}
-		if err := c.check(); err != nil {
-			return err
-		}
-		return run(ctx, c, command)
 	}
-	return &command
 }
 
-// printConfig implements "rookery config".
-func printConfig(_ context.Context, c *config, command *cli.Command) error {
-	return c.settings.Print(command.Root().Writer, command)
-}
-
-// check finds invalid values and contradictions before anything is opened.
-func (c *config) check() error {
-	for _, checkPart := range []func() error{
-		c.checkAddresses, c.checkHTTPS, c.checkClients, c.checkCluster, c.checkReplay, c.checkVoice, c.monitoring.check,
-	} {
-		if err := checkPart(); err != nil {
-			return err
-		}
+// developmentOrigin returns the origin of the development server of Semaphore Chat's web client, or "" if other machines
+// can reach this server or the operator has set --cors-origin. Any program on a user's computer can serve pages there.
+func (c *config) developmentOrigin() string {
+	host, _, _ := net.SplitHostPort(c.listen)
+	isLoopback := host == "localhost" || net.ParseIP(host).IsLoopback()
+	hasProxy := c.trustProxy != "" && c.trustProxy != "false"
+	if !isLoopback || hasProxy || c.publicURL != "" || c.settings.IsSet("cors-origin") {
+		return ""
 	}
-	for name, value := range map[string]string{
-		"--rate-limits": c.rateLimits, "--api-docs": c.apiDocs, "--voice": c.voice,
-		"--log-addresses": c.monitoring.logAddresses,
-	} {
-		if value != "on" && value != "off" {
-			return fmt.Errorf("%s is %q, must be on or off", name, value)
-		}
-	}
-	if c.writeQueue < 1 {
-		return errors.New("--write-queue must be at least 1")
-	}
-	// With only one of the two keys, the server would ignore it and use a generated pair. Browsers that subscribed to web
-	// push with the operator's public key would then receive nothing.
-	if (c.vapidPublic == "") != (c.vapidPrivate == "") {
-		return errors.New("$VAPID_PUBLIC_KEY and $VAPID_PRIVATE_KEY belong together: with other keys no browser gets what " +
-			"it subscribed to")
-	}
-	return nil
-}
-
-func (c *config) checkAddresses() error {
-	addresses := map[string]string{
-		"--listen": c.listen, "--cluster-listen": c.clusterListen, "--profile-listen": c.profileListen,
-		"--metrics-listen": c.monitoring.listen,
-	}
-	if c.https.enabled() {
-		addresses["--https-listen"], addresses["--http-listen"] = c.https.httpsListen, c.https.httpListen
-	}
-	for name, addr := range addresses {
-		isRequired := name == "--listen" || name == "--https-listen"
-		if addr == "" && !isRequired { // an empty address turns the listener off
-			continue
-		}
-		if _, _, err := net.SplitHostPort(addr); err != nil {
-			return fmt.Errorf("%s %q is not host:port", name, addr)
-		}
-	}
-	if c.databaseURL != "" {
-		u, err := url.Parse(c.databaseURL)
-		if err != nil || (u.Scheme != "postgres" && u.Scheme != "postgresql") {
-			return errors.New("--database-url must look like postgres://user:password@host:port/database")
-		}
-	}
-	return nil
-}
-
-// checkClients checks the flags that decide what clients may do.
-func (c *config) checkClients() error {
-	if _, err := httpapi.ParseTrustProxy(c.trustProxy); err != nil {
-		return fmt.Errorf("--trust-proxy: %w", err)
-	}
-	if _, err := c.webClient(); err != nil {
-		return fmt.Errorf("--web: %w", err)
-	}
-	for _, origin := range httpapi.ParseOrigins(c.corsOrigin) {
-		scheme, host, ok := strings.Cut(origin, "://")
-		isWellFormed := ok && scheme != "" && !strings.Contains(host, "/")
-		if !isWellFormed && origin != "null" { // desktop clients send the origin "null" or "file://"
-			return fmt.Errorf("--cors-origin %q is not like https://chat.example.com", origin)
-		}
-	}
-	if err := httpapi.CheckTypes(httpapi.ParseTypes(c.refusedTypes)); err != nil {
-		return fmt.Errorf("--refuse-files: %w", err)
-	}
-	if c.resumeWindow < 0 || c.resumeWindow > time.Hour {
-		return errors.New("--resume-window must be from 0 to 1h")
-	}
-	return nil
-}
-
-// maxNodeName is the maximum length of --node-name in bytes. The name travels in gossip messages, which are small.
-const maxNodeName = 64
-
-func (c *config) checkCluster() error {
-	if len(c.nodeName) > maxNodeName {
-		return fmt.Errorf("--node-name has %d bytes, at most %d are possible", len(c.nodeName), maxNodeName)
-	}
-	if c.join != "" && c.clusterListen == "" {
-		return errors.New("--join needs --cluster-listen")
-	}
-	if c.clusterAdvertise != "" && c.clusterListen == "" {
-		return errors.New("--cluster-advertise needs --cluster-listen")
-	}
-	if c.join != "" && c.databaseURL == "" {
-		return errors.New("nodes of a cluster share one database: give all of them the same --database-url")
-	}
-	hasAllTLSFiles := c.clusterCert != "" && c.clusterKey != "" && c.clusterCA != ""
-	hasAnyTLSFile := c.clusterCert != "" || c.clusterKey != "" || c.clusterCA != ""
-	if hasAnyTLSFile && !hasAllTLSFiles {
-		return errors.New("--cluster-cert, --cluster-key and --cluster-ca belong together")
-	}
-	return nil
+	return "http://localhost:5173"
 }
 
 // webClient returns the web client to serve; nil if --web is off.

@@ -17,7 +17,7 @@ import (
 // parseConfig returns the settings of the server for a command line; nil if that asks only for help.
 func parseConfig(args []string, out io.Writer) (*config, error) {
 	var parsed *config
-	serve := withConfig(cli.Command{Name: "serve", Writer: out}, func(_ context.Context, c *config, _ *cli.Command) error {
+	serve := withOwnConfig(cli.Command{Name: "serve", Writer: out}, func(_ context.Context, c *config, _ *cli.Command) error {
 		parsed = c
 		return nil
 	})
@@ -26,7 +26,7 @@ func parseConfig(args []string, out io.Writer) (*config, error) {
 
 // serveFlags returns the flags of the server.
 func serveFlags() []cli.Flag {
-	return withConfig(cli.Command{}, nil).Flags
+	return withOwnConfig(cli.Command{}, nil).Flags
 }
 
 // TestVariables: a flag wins over its variable, and variables with invalid values are errors.
@@ -36,7 +36,7 @@ func TestVariables(t *testing.T) {
 	if c, err := parseConfig([]string{"--media-tcp-port", "7882"}, io.Discard); err != nil || !c.secureCookies || c.mediaTCP != 7882 {
 		t.Errorf("%+v, %v", c, err)
 	}
-	t.Setenv("ROOKERY_SECURE_COOKIES", "yes")
+	t.Setenv("ROOKERY_SECURE_COOKIES", "maybe")
 	if _, err := parseConfig(nil, io.Discard); err == nil || !strings.Contains(err.Error(), "$ROOKERY_SECURE_COOKIES") {
 		t.Error(err)
 	}

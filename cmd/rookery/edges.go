@@ -104,6 +104,8 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 		SocketIO:     s.sockets.ServeSocketIO, NativeWS: s.sockets.ServeNative, Signal: s.media.Signalling(),
 		Routes:    append(s.metricsRoutes(), mediaWebhook),
 		PublicURL: s.cfg.publicURL, CORSOrigins: httpapi.ParseOrigins(s.cfg.corsOrigin), TrustProxy: proxy,
+		DevelopmentOrigin: s.cfg.developmentOrigin(),
+		SetupAccess:       httpapi.SetupAccess(s.cfg.setupAccess), SetupLinkToken: keys.setupLinkToken(),
 		SecureCookies: s.cfg.secureCookies, CookieSuffix: cookieSuffix,
 		Recorders: s.recorder, Log: s.log,
 		Health: s.healthParts(), Ready: s.checkReady, Instance: s.instanceInfo, Version: version,

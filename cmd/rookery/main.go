@@ -31,7 +31,7 @@ func main() {
 	if err == nil {
 		return
 	}
-	fmt.Fprintf(os.Stderr, "rookery: %v\n", err)
+	fmt.Fprintf(os.Stderr, "rookery: %s\n", admin.Escape(err.Error()))
 	if errors.Is(err, errUsage) {
 		os.Exit(2)
 	}
@@ -56,20 +56,20 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 		// Without this handler, package cli prints errors and ends the process.
 		ExitErrHandler: func(context.Context, *cli.Command, error) {},
 	}
-	return root.Run(ctx, args) //nolint:wrapcheck // the commands have already wrapped their errors
+	return root.Run(ctx, newConfig().settings.JoinSwitches(args)) //nolint:wrapcheck // the commands have already wrapped their errors
 }
 
 // commands returns all subcommands. withConfig(command, action, flagsInHelp...) returns a command that accepts all settings
 // of the server. If flagsInHelp are given, its help lists only those.
 func commands() []*cli.Command {
 	list := []*cli.Command{
-		withConfig(cli.Command{Name: "serve", Usage: "start the server"}, serve),
-		withConfig(cli.Command{
+		withOwnConfig(cli.Command{Name: "serve", Usage: "start the server"}, serve),
+		withNextConfig(cli.Command{
 			Name: "config", Usage: "print the settings that serve would use, as a configuration file",
 		}, printConfig),
-		withConfig(cli.Command{
+		withSettings(cli.Command{
 			Name: "postgres-url", Usage: "print the URL of the Postgres that lives in a data directory",
-		}, postgresURL),
+		}, (*config).useNextSettings, postgresURL),
 		withConfig(cli.Command{
 			Name: "backup", Usage: "write the database and all files into an archive, also beside a running server",
 			ArgsUsage: "FILE | - | verify FILE",
@@ -85,8 +85,19 @@ func commands() []*cli.Command {
 	list = append(list, adminCommands()...)
 	for _, command := range list {
 		command.HideHelpCommand = true
+		acceptYes(command)
 	}
 	return list
+}
+
+// acceptYes lets a script pass --yes to a command and its subcommands, even to those that ask no question.
+func acceptYes(command *cli.Command) {
+	for _, subcommand := range command.Commands {
+		acceptYes(subcommand)
+	}
+	if len(command.Commands) == 0 && !hasFlagNamed(command.Flags, "yes") {
+		command.Flags = append(command.Flags, &cli.BoolFlag{Name: "yes", Hidden: true})
+	}
 }
 
 // noCommand runs if the command line names no known command. It prints the help, or returns an error for a wrong name.

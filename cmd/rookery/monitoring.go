@@ -37,7 +37,7 @@ func (m *monitoringConfig) define(s *settings.Set) {
 		"`token` with which Prometheus may read /metrics at the address for clients; empty: nobody may")
 	s.Text(&m.accessLog, "access-log", "ROOKERY_ACCESS_LOG", "failures",
 		"`requests` to log: failures (and slow ones), all or off")
-	s.Text(&m.logAddresses, "log-addresses", "ROOKERY_LOG_ADDRESSES", "on", "`on or off`: log the addresses of clients")
+	s.OnOff(&m.logAddresses, "log-addresses", "ROOKERY_LOG_ADDRESSES", "on", "`on or off`: log the addresses of clients")
 }
 
 // minMetricsToken is the minimum length of --metrics-token, so that nobody can guess it.

@@ -43,7 +43,7 @@ func TestPublicURLSetsDefaults(t *testing.T) {
 		origins string
 		secure  bool
 	}{
-		{name: "nothing given", origins: "http://localhost:5173"},
+		{name: "nothing given"},
 		{name: "https", args: []string{"--public-url", public}, origins: public, secure: true},
 		{name: "http", args: []string{"--public-url", "http://localhost:8080"}, origins: "http://localhost:8080"},
 		{name: "variable", env: map[string]string{"ROOKERY_PUBLIC_URL": public}, origins: public, secure: true},

@@ -25,7 +25,7 @@ const (
 // defineVoice defines the settings for calls. Each has a flag, an environment variable, a default (unless it is a secret)
 // and a help text. The help shows the words in backquotes as the flag's argument, as in "--livekit-url URL".
 func (c *config) defineVoice(s *settings.Set) {
-	s.Text(&c.voice, "voice", "ROOKERY_VOICE", "on",
+	s.OnOff(&c.voice, "voice", "ROOKERY_VOICE", "on",
 		"`on or off`: run a media server for voice, unless --livekit-url names one")
 	s.Text(&c.livekitURL, "livekit-url", "LIVEKIT_URL", "",
 		"`URL` of a LiveKit server, 1.7 or newer, as browsers reach it; empty: start one")

@@ -2,6 +2,7 @@ package admin
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -48,7 +49,8 @@ func connect(ctx context.Context, dir string) (*client, error) {
 func connectAsOwner(ctx context.Context, dir string) (*client, error) {
 	c, err := connect(ctx, dir)
 	if err == nil && c.Token == "" {
-		err = fmt.Errorf("this instance has no owner yet: start the server, open %s and create the first", c.URL)
+		err = fmt.Errorf("this instance has no owner yet: start the server, open %s and create the first",
+			cmp.Or(c.SetupLink, c.URL))
 	}
 	return c, err
 }

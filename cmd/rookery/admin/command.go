@@ -32,6 +32,9 @@ type Settings struct {
 	HasVoice    bool
 	Push        persistence.VAPID // keys for web push; if they are empty, the server generates its own
 	PublicURL   string
+
+	RefusedTypes    string            // the value of --refuse-files
+	BucketVariables map[string]string // environment variables with the address and the credentials of the bucket
 }
 
 // Port is an address at which the server listens.

@@ -30,6 +30,8 @@ type State struct {
 	Token string `json:"token"`
 	// URL is where browsers reach the server. Links begin with it.
 	URL string `json:"url"`
+	// SetupLink is where the operator creates the first owner; empty: the server is of a release without that link.
+	SetupLink string `json:"setupLink"`
 	// OpenFileLimit is how many files and connections the process may have open.
 	OpenFileLimit uint64 `json:"openFiles"`
 	// Settings are those of the server, which may differ from those of the command. DatabaseURL is always set.

@@ -29,7 +29,7 @@ func confirm(command *cli.Command, question string) error {
 	if !term.IsTerminal(int(os.Stdin.Fd())) {
 		return fmt.Errorf("nobody can confirm this without a terminal: add --yes, %w", ErrUsage) // ErrUsage reads "see --help"
 	}
-	fmt.Fprintf(os.Stderr, "%s [y/N] ", question)
+	fmt.Fprintf(os.Stderr, "%s [y/N] ", escapeLine(question))
 	answer, err := bufio.NewReader(os.Stdin).ReadString('\n')
 	if err != nil && !errors.Is(err, io.EOF) {
 		return fmt.Errorf("read the answer: %w", err)
@@ -49,7 +49,7 @@ func askPassword(username string) (string, error) {
 	}
 	var typed [2]string
 	for i, question := range []string{"New password of " + username, "The same again"} {
-		fmt.Fprintf(os.Stderr, "%s: ", question)
+		fmt.Fprintf(os.Stderr, "%s: ", escapeLine(question))
 		password, err := term.ReadPassword(int(os.Stdin.Fd()))
 		fmt.Fprintln(os.Stderr)
 		if err != nil {
@@ -81,7 +81,7 @@ func writeTable(out io.Writer, rows []string) {
 	const minWidth, tabWidth, padding, flags = 0, 0, 2, 0
 	columns := tabwriter.NewWriter(out, minWidth, tabWidth, padding, ' ', flags)
 	for _, row := range rows {
-		fmt.Fprintln(columns, row)
+		fmt.Fprintln(columns, escapeLine(row))
 	}
 	_ = columns.Flush() // it fails only if the output is closed, and then nobody reads the table
 }

@@ -15,6 +15,8 @@ const (
 	prefix = "ROOKERY_"
 	// testPrefix begins the variables that configure tests. A server that a test starts inherits them, so Check allows them.
 	testPrefix = prefix + "TEST_"
+	// ImportVariable belongs to a flag of the command import. Check allows it for all commands, which share a shell.
+	ImportVariable = prefix + "IMPORT_FROM"
 )
 
 // kubernetesVariable matches the variables that Kubernetes sets in each container for a service whose name begins with
@@ -22,7 +24,7 @@ const (
 var kubernetesVariable = regexp.MustCompile(`^ROOKERY_([A-Z0-9_]+_)?(SERVICE_(HOST|PORT)|PORT(_[0-9]+_(TCP|UDP|SCTP)|$))`)
 
 // Check returns the first problem that it finds: a configuration file or a file with a secret that cannot be read, an
-// unknown key in the configuration file, or a wrong environment variable.
+// unknown key in the configuration file, a masked secret, or a wrong environment variable.
 func (s *Set) Check() error {
 	if errs := s.configFile().errs; len(errs) > 0 {
 		return errs[0]
@@ -36,6 +38,12 @@ func (s *Set) Check() error {
 			return fmt.Errorf("%s: there is no setting %q%s", s.configPath, key, didYouMean(key, knownKeys))
 		}
 	}
+	for _, item := range s.all {
+		if secret, _ := item.flag.Get().(string); item.isSecret && IsMasked(secret) {
+			return fmt.Errorf("%s has %s, which rookery config prints instead of a secret: enter the real value or remove "+
+				"the setting", item.name, masked)
+		}
+	}
 	return s.checkVariables()
 }
 
@@ -45,7 +53,7 @@ func (s *Set) checkVariables() error {
 	for _, item := range s.all {
 		known = append(known, item.variable)
 	}
-	known = append(known, configVariable) // the variable of --config
+	known = append(known, configVariable, ImportVariable)
 	for _, item := range s.all {
 		if item.isSecret {
 			known = append(known, item.variable+fileSuffix)
@@ -60,9 +68,22 @@ func (s *Set) checkVariables() error {
 		if !isForServer || slices.Contains(known, name) || kubernetesVariable.MatchString(name) {
 			continue
 		}
-		return fmt.Errorf("there is no variable %s%s", name, didYouMean(name, known))
+		return fmt.Errorf("there is no variable %s%s", name, s.variableHint(name, known))
 	}
 	return nil
+}
+
+// variableHint is didYouMean for a variable. Variables that Semaphore Chat had first have no prefix, so an operator who
+// derives one from its flag, such as ROOKERY_FILES for FILE_UPLOAD_DEST, gets a name that is not similar to the right one.
+func (s *Set) variableHint(wrong string, known []string) string {
+	unprefixed := strings.TrimPrefix(wrong, prefix)
+	if slices.Contains(known, unprefixed) {
+		return ", did you mean " + unprefixed + "?"
+	}
+	if item := s.find(strings.ReplaceAll(strings.ToLower(unprefixed), "_", "-")); item != nil {
+		return ", did you mean " + item.variable + "?"
+	}
+	return didYouMean(wrong, known)
 }
 
 // didYouMean returns ", did you mean X?", where X is the known name most similar to the wrong name. It returns "" if no

@@ -4,6 +4,7 @@
 //  2. the environment variable, such as ROOKERY_LISTEN
 //  3. for secrets only, a file whose path is in the variable with the suffix _FILE, such as JWT_SECRET_FILE
 //  4. the TOML configuration file of --config, with lines like listen = "0.0.0.0:3000"
+//  5. what the command supplies with FallBack, such as the settings of a running server
 //
 // A command defines each setting once, with its flag, variable, default and meaning:
 //

@@ -17,11 +17,15 @@ type Set struct {
 
 // setting describes one setting. Its value is stored through the pointer that was passed to Text, Int and so on.
 type setting struct {
-	name        string // of the flag and of the key in the configuration file
-	variable    string // name of the environment variable
-	isSecret    bool
-	allowsEmpty bool   // an empty environment variable sets the value to ""; if false, it counts as not set
-	origin      string // where the value came from, such as "$ROOKERY_LISTEN"; empty: the command line or the default
+	name             string // of the flag and of the key in the configuration file
+	variable         string // name of the environment variable
+	isSecret         bool
+	allowsEmpty      bool   // an empty environment variable sets the value to ""; if false, it counts as not set
+	hasOptionalValue bool   // the flag alone means true
+	origin           string // where the value came from, such as "$ROOKERY_LISTEN"; empty: the command line or the default
+
+	flag   cli.Flag
+	hidden *bool // the flag's field Hidden
 }
 
 // configVariable is the environment variable with the path of the configuration file.
@@ -48,59 +52,65 @@ func (s *Set) Text(value *string, name, variable, defaultValue, usage string, al
 	s.text(&setting{name: name, variable: variable, allowsEmpty: true}, value, defaultValue, usage, aliases)
 }
 
-// Secret defines a string setting, such as a key or a URL with a password. Print, which lists all settings, masks its value.
+// Secret defines a string setting, such as a key or a URL with a password. Print, which lists all settings, hides its value.
 // The value can also come from a file: for the variable JWT_SECRET, the path of that file is in JWT_SECRET_FILE.
 func (s *Set) Secret(value *string, name, variable, usage string) {
 	s.text(&setting{name: name, variable: variable, isSecret: true}, value, "" /* default */, usage, nil /* aliases */)
 }
 
 func (s *Set) text(item *setting, value *string, defaultValue, usage string, aliases []string) {
-	s.add(item, &cli.StringFlag{Name: item.name, Aliases: aliases, Destination: value, Value: defaultValue, Usage: usage,
+	add(s, item, &cli.StringFlag{Name: item.name, Aliases: aliases, Destination: value, Value: defaultValue, Usage: usage,
 		Sources: s.sources(item)})
 }
 
 // Int defines a setting that is a whole number.
 func (s *Set) Int(value *int, name, variable string, defaultValue int, usage string) {
 	item := &setting{name: name, variable: variable}
-	s.add(item, &cli.IntFlag{Name: name, Destination: value, Value: defaultValue, Usage: usage, Sources: s.sources(item)})
+	add(s, item, &cli.IntFlag{Name: name, Destination: value, Value: defaultValue, Usage: usage, Sources: s.sources(item)})
 }
 
 // Duration defines a setting like 90s or 2m.
 func (s *Set) Duration(value *time.Duration, name, variable string, defaultValue time.Duration, usage string,
 	aliases ...string) {
 	item := &setting{name: name, variable: variable}
-	s.add(item, &cli.DurationFlag{Name: name, Aliases: aliases, Destination: value, Value: defaultValue, Usage: usage,
+	add(s, item, &cli.DurationFlag{Name: name, Aliases: aliases, Destination: value, Value: defaultValue, Usage: usage,
 		Sources: s.sources(item)})
 }
 
-// Bool defines a setting that is true or false.
+// Bool defines a switch whose flag means true if it has no value. ParseSwitch reads the value.
 func (s *Set) Bool(value *bool, name, variable string, defaultValue bool, usage string) {
-	item := &setting{name: name, variable: variable}
-	s.add(item, &cli.BoolFlag{Name: name, Destination: value, Value: defaultValue, Usage: usage, Sources: s.sources(item)})
+	item := &setting{name: name, variable: variable, hasOptionalValue: true}
+	add(s, item, &cli.FlagBase[bool, cli.NoConfig, boolValue]{
+		Name: name, Destination: value, Value: defaultValue, Usage: usage, Sources: s.sources(item),
+	})
 }
 
-func (s *Set) add(item *setting, flag cli.Flag) {
+// OnOff defines a switch whose flag needs a value. ParseSwitch reads it, and it is stored as "on" or "off".
+func (s *Set) OnOff(value *string, name, variable, defaultValue, usage string) {
+	item := &setting{name: name, variable: variable}
+	add(s, item, &cli.FlagBase[string, cli.NoConfig, onOffValue]{
+		Name: name, Destination: value, Value: defaultValue, Usage: usage, Sources: s.sources(item),
+	})
+}
+
+func add[T, C any, V cli.ValueCreator[T, C]](s *Set, item *setting, flag *cli.FlagBase[T, C, V]) {
+	item.flag, item.hidden = flag, &flag.Hidden
 	s.all = append(s.all, item)
 	s.flags = append(s.flags, flag)
+}
+
+// find returns the setting with a name, or nil.
+func (s *Set) find(name string) *setting {
+	if i := slices.IndexFunc(s.all, func(item *setting) bool { return item.name == name }); i >= 0 {
+		return s.all[i]
+	}
+	return nil
 }
 
 // ShowOnly hides all flags from the help, except --config and the named ones. Hidden flags still work. It is for commands
 // that read all settings of the server, but for which only a few matter.
 func (s *Set) ShowOnly(names ...string) {
-	for _, flag := range s.flags {
-		name := flag.Names()[0]
-		if name == "config" || slices.Contains(names, name) {
-			continue
-		}
-		switch f := flag.(type) {
-		case *cli.StringFlag:
-			f.Hidden = true
-		case *cli.IntFlag:
-			f.Hidden = true
-		case *cli.DurationFlag:
-			f.Hidden = true
-		case *cli.BoolFlag:
-			f.Hidden = true
-		}
+	for _, item := range s.all {
+		*item.hidden = !slices.Contains(names, item.name)
 	}
 }

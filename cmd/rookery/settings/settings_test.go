@@ -32,11 +32,11 @@ func parse(t *testing.T, args ...string) (v values, printed string, err error) {
 	s.Duration(&v.window, "resume-window", "ROOKERY_RESUME_WINDOW", time.Minute, "time", "window")
 	s.Bool(&v.secure, "secure-cookies", "ROOKERY_SECURE_COOKIES", false, "cookies")
 	var out bytes.Buffer
-	command := &cli.Command{Name: "serve", Flags: s.Flags(), Action: func(_ context.Context, command *cli.Command) error {
+	command := &cli.Command{Name: "serve", Flags: s.Flags(), Action: func(context.Context, *cli.Command) error {
 		if err := s.Check(); err != nil {
 			return err
 		}
-		return s.Print(&out, command)
+		return s.Print(&out)
 	}}
 	command.OnUsageError = func(_ context.Context, _ *cli.Command, err error, _ bool) error { return err }
 	err = command.Run(t.Context(), append([]string{"serve"}, args...))
@@ -119,10 +119,31 @@ func TestSecrets(t *testing.T) {
 	}
 }
 
+// TestPrintedSecretsAreComments: a server that starts with the printed file has no secret instead of a known one.
+func TestPrintedSecretsAreComments(t *testing.T) {
+	for _, secret := range []string{"hunter2", "//hunter2+base64", "https://hunter2.example"} {
+		t.Setenv(configVariable, "")
+		_, printed, err := parse(t, "--jwt-secret", secret, "--database-url", "postgres:///rookery?password=hunter2")
+		if err != nil || strings.Contains(printed, "hunter2") || !strings.Contains(printed, `# jwt-secret = "********"`) {
+			t.Errorf("%s: %v\n%s", secret, err, printed)
+		}
+		t.Setenv(configVariable, write(t, "printed.toml", printed))
+		if again, _, err := parse(t); err != nil || again.secret != "" || again.database != "" {
+			t.Errorf("%s: the printed file gives %+v, %v", secret, again, err)
+		}
+	}
+}
+
 // TestMistakes: a setting that the server would ignore is an error of one line.
 func TestMistakes(t *testing.T) {
 	for _, c := range []struct{ name, value, want string }{
 		{"ROOKERY_LSTEN", ":3000", "there is no variable ROOKERY_LSTEN, did you mean ROOKERY_LISTEN?"},
+		{"ROOKERY_DATABASE_URL", "postgres://db", "did you mean DATABASE_URL?"},
+		{"ROOKERY_JWT_SECRET_FILE", "/run/jwt", "did you mean JWT_SECRET_FILE?"},
+		{"JWT_SECRET", "********", "jwt-secret has ********"},
+		{"DATABASE_URL", "postgres://rookery:********@db/rookery", "database-url has ********"},
+		{"DATABASE_URL", "postgres://db/rookery?********", "database-url has ********"},
+		{"ROOKERY_IMPORT_FROM", "postgres://old", ""},
 		{"ROOKERY_WRITE_QUEUE", "many", `could not parse "many"`},
 		{"ROOKERY_CONFIG", "/nowhere.toml", "--config: open /nowhere.toml"},
 		{"ROOKERY_CONFIG", write(t, "key.toml", `listne = ":3000"`), `there is no setting "listne", did you mean listen?`},

@@ -1,0 +1,189 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/rookery-chat/rookery/cmd/rookery/admin"
+	"github.com/rookery-chat/rookery/persistence/embedded"
+)
+
+// installation is where a server has its configuration file and its data directory.
+type installation struct{ configFile, data string }
+
+// packaged is the installation that the Debian package makes. Only its systemd unit knows these paths.
+var packaged = installation{configFile: "/etc/rookery/rookery.toml", data: "/var/lib/rookery"}
+
+// useServerSettings completes the settings of a command that works on a server's data. Without this step, such a command
+// would use the default database and files, which the server may have abandoned long ago. A flag, a variable or --config
+// still wins.
+func (c *config) useServerSettings(ctx context.Context) error {
+	if err := c.findDataDir(); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	// A server that does not answer counts as stopped. A command that needs its answer reports that later.
+	if server, err := admin.FindServer(ctx, c.data); err == nil && server != nil {
+		return c.useRunningServer(server.Settings())
+	}
+	if err := c.usePackagedFile(); err != nil {
+		return err
+	}
+	return c.useLastStart()
+}
+
+// useNextSettings completes the settings of a command that describes the server's next start.
+func (c *config) useNextSettings(context.Context) error {
+	if err := c.findDataDir(); err != nil {
+		return err
+	}
+	return c.usePackagedFile()
+}
+
+// findDataDir makes the package's data directory the default, unless a server has run in the working directory.
+func (c *config) findDataDir() error {
+	const read = 4 // the permission bit r--
+	if c.hasServerRun() || syscall.Access(packaged.configFile, read) != nil {
+		return nil
+	}
+	if _, err := os.Stat(packaged.data); err != nil {
+		return nil //nolint:nilerr // the file is not the package's
+	}
+	return c.settings.FallBack("data", packaged.data, "the Debian package")
+}
+
+func (c *config) hasServerRun() bool {
+	_, err := os.Stat(filepath.Join(c.data, secretsFile))
+	return err == nil
+}
+
+// usePackagedFile reads the package's configuration file, but only for the package's data directory.
+func (c *config) usePackagedFile() error {
+	_, err := os.Stat(packaged.configFile)
+	if c.settings.HasFile() || errors.Is(err, fs.ErrNotExist) || !isSameDir(c.data, packaged.data) {
+		return nil
+	}
+	return c.settings.FallBackToFile(packaged.configFile)
+}
+
+func isSameDir(a, b string) bool {
+	infoA, errA := os.Stat(a)
+	infoB, errB := os.Stat(b)
+	if errA != nil || errB != nil {
+		return absolutePath(a) == absolutePath(b)
+	}
+	return os.SameFile(infoA, infoB)
+}
+
+func (c *config) useRunningServer(server admin.Settings) error {
+	values := map[string]string{"database-url": server.DatabaseURL, "refuse-files": server.RefusedTypes}
+	if url, err := embedded.URL(server.Postgres); err == nil && url == server.DatabaseURL {
+		values["database-url"] = ""
+	}
+	if !c.namesFileStorage() {
+		values["files"], values["blob-url"] = server.Files, server.Blobs.URL
+		for name, value := range server.BucketVariables {
+			if err := os.Setenv(name, value); err != nil { // the libraries for buckets read only the environment
+				return fmt.Errorf("set $%s: %w", name, err)
+			}
+		}
+	}
+	for name, value := range values {
+		if err := c.settings.FallBack(name, value, "the running server"); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// namesFileStorage reports whether the operator has said where the files are. Half of that must not come from elsewhere.
+func (c *config) namesFileStorage() bool {
+	return c.settings.IsSet("files") || c.settings.IsSet("blob-url")
+}
+
+// bucketVariables returns the environment variables with the address and the credentials of this server's bucket.
+func (c *config) bucketVariables() map[string]string {
+	variables := map[string]string{}
+	for _, entry := range os.Environ() {
+		name, value, _ := strings.Cut(entry, "=")
+		vendor, _, _ := strings.Cut(name, "_")
+		if c.blobURL != "" && slices.Contains([]string{"AWS", "AZURE", "GOOGLE"}, vendor) {
+			variables[name] = value
+		}
+	}
+	return variables
+}
+
+// lastStartFile is the name of the file in the data directory that holds a lastStart.
+const lastStartFile = "last-start.json"
+
+// lastStart is where the server had its data when it last started. The URL of the database is not in it, because the
+// operator may keep its password off the disk.
+type lastStart struct {
+	HasExternalDatabase bool   `json:"externalDatabase"`
+	Files               string `json:"files,omitempty"` // the directory of --files
+}
+
+// recordStart writes the lastStartFile.
+func (c *config) recordStart() error {
+	content, err := json.Marshal(lastStart{HasExternalDatabase: c.databaseURL != "", Files: absolutePath(c.filesDir)})
+	if err != nil {
+		return fmt.Errorf("encode %s: %w", lastStartFile, err)
+	}
+	return writePrivate(filepath.Join(c.data, lastStartFile), content)
+}
+
+// useLastStart covers a stopped server whose settings this command cannot see, such as flags or a file of another name.
+func (c *config) useLastStart() error {
+	content, err := os.ReadFile(filepath.Join(c.data, lastStartFile))
+	if err != nil {
+		return nil //nolint:nilerr // no server has started here, or the command reports later that this is the wrong user
+	}
+	var last lastStart
+	if err := json.Unmarshal(content, &last); err != nil {
+		return fmt.Errorf("read %s: %w", filepath.Join(c.data, lastStartFile), err)
+	}
+	if last.HasExternalDatabase && !c.settings.IsSet("database-url") {
+		return fmt.Errorf("the server of %s last ran with --database-url and does not answer now: add its --config or its "+
+			`--database-url, or --database-url "" if you mean the embedded Postgres`, c.data)
+	}
+	if c.namesFileStorage() {
+		return nil
+	}
+	return c.settings.FallBack("files", last.Files, "the last start")
+}
+
+// requireDataDir refuses to create the default data directory, because the operator has more likely forgotten --data.
+func (c *config) requireDataDir() error {
+	if !c.settings.IsSet("data") && !hasDatabase(&config{data: c.data}) && !c.hasServerRun() {
+		return fmt.Errorf("no server has run with the data directory %[1]s: name the right one with --data, or "+
+			"start a new one with --data %[1]s", c.data)
+	}
+	return nil
+}
+
+// removeStrayDataDir removes the default data directory if it is empty. Opening the file storage creates it.
+func (c *config) removeStrayDataDir() {
+	if !c.settings.IsSet("data") && !c.hasServerRun() {
+		_ = os.Remove(filepath.Join(c.data, uploadsDir)) // both calls fail if the directory is missing or has content
+		_ = os.Remove(c.data)
+	}
+}
+
+// absolutePath is for paths that pass between a command and the server, whose working directories can differ.
+func absolutePath(path string) string {
+	if full, err := filepath.Abs(path); err == nil && path != "" {
+		return full
+	}
+	return path
+}
