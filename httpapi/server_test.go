@@ -221,7 +221,7 @@ func TestConventions(t *testing.T) {
 		{"body is a list", "POST", "/api/community", `[]`, []string{withToken}, 201, createdBody},
 		{"body of another type", "POST", "/api/community", `<x/>`, []string{withToken, "Content-Type: text/xml"}, 201, createdBody},
 		{"body is spaces", "POST", "/api/community", `  `, []string{withToken}, 201, createdBody},
-		{"body too large", "POST", "/api/community", big, nil, 413, `{"message":"request entity too large","statusCode":413}`},
+		{"body too large", "POST", "/api/community", big, nil, 413, `{"message":"request entity too large","statusCode":413,"limit":102400}`},
 		{"body too deep", "POST", "/api/community", strings.Repeat("[", 50000) + strings.Repeat("]", 50000), nil, 400, `{"message":"JSON is nested too deep","error":"Bad Request","statusCode":400}`},
 		{"foreign charset", "POST", "/api/community", `{}`, []string{withToken, "Content-Type: application/json; charset=utf-16"}, 400, `{"message":"unsupported charset \"utf-16\"","error":"Bad Request","statusCode":400}`},
 		{"body on GET", "GET", "/api/community/" + someID, `{"a":1}`, []string{withToken}, 404, `{"message":"Community not found","error":"Not Found","statusCode":404}`},

@@ -77,7 +77,8 @@ type config struct {
 	vapidPublic, vapidPrivate   string // identify this instance to push services
 	vapidSubject                string
 
-	settings *settings.Set
+	settings        *settings.Set
+	isServerRunning bool // a command has found a server that uses the data directory
 }
 
 // define adds all settings of the server to s. The calls have these forms:
@@ -152,9 +153,9 @@ func (c *config) defineCluster(s *settings.Set) {
 		"`host[:port]` at which other nodes reach --cluster-listen through NAT or published ports; remoting is at the next "+
 			"port; empty: the same address")
 	s.Secret(&c.clusterSecret, "cluster-secret", "ROOKERY_CLUSTER_SECRET",
-		"`secret` that all nodes share; empty: taken from the database they share")
+		"`secret` from which all nodes derive the keys for their traffic; empty: taken from the database they share")
 	s.Text(&c.clusterCert, "cluster-cert", "ROOKERY_CLUSTER_CERT", "",
-		"PEM `file` of this node's certificate: nodes use mutual TLS")
+		"PEM `file` of this node's certificate for mutual TLS between nodes; empty: a key derived from the cluster secret")
 	s.Text(&c.clusterKey, "cluster-key", "ROOKERY_CLUSTER_KEY", "", "PEM `file` of its key")
 	s.Text(&c.clusterCA, "cluster-ca", "ROOKERY_CLUSTER_CA", "",
 		"PEM `file` of the authority that signed the nodes' certificates")

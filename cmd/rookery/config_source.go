@@ -34,6 +34,7 @@ func (c *config) useServerSettings(ctx context.Context) error {
 	defer cancel()
 	// A server that does not answer counts as stopped. A command that needs its answer reports that later.
 	if server, err := admin.FindServer(ctx, c.data); err == nil && server != nil {
+		c.isServerRunning = true
 		return c.useRunningServer(server.Settings())
 	}
 	if err := c.usePackagedFile(); err != nil {

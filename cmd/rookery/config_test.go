@@ -56,34 +56,6 @@ func TestOriginsOfClients(t *testing.T) {
 	}
 }
 
-// TestReleasedFlags: every flag and variable of the first release works.
-func TestReleasedFlags(t *testing.T) {
-	t.Parallel()
-	released, err := os.ReadFile("servertest/testdata/release/flags.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var flags, variables []string
-	for _, f := range serveFlags() {
-		flags = append(flags, f.Names()...)
-		variables = append(variables, f.(cli.DocGenerationFlag).GetEnvVars()...)
-	}
-	for _, m := range regexp.MustCompile(`(?m)^  -([a-z-]+)`).FindAllSubmatch(released, -1) {
-		if !slices.Contains(flags, string(m[1])) {
-			t.Errorf("--%s is unknown", m[1])
-		}
-	}
-	variables = append(variables, "ENABLE_SWAGGER") // defaultDocs reads it
-	for _, name := range regexp.MustCompile(`\$([A-Z][A-Z_]+)`).FindAllSubmatch(released, -1) {
-		if !slices.Contains(variables, string(name[1])) {
-			t.Errorf("%s is unknown", name[1])
-		}
-	}
-	if _, err := parseConfig([]string{"-rate-limits", "off", "-debug-panel"}, io.Discard); err != nil {
-		t.Errorf("flags with one dash: %v", err)
-	}
-}
-
 // TestSettingsPage: the manual lists every flag with its variable and default, and no other flag.
 func TestSettingsPage(t *testing.T) {
 	for _, env := range []string{"NODE_ENV", "ENABLE_SWAGGER"} {

@@ -70,13 +70,8 @@ func commands() []*cli.Command {
 		withSettings(cli.Command{
 			Name: "postgres-url", Usage: "print the URL of the Postgres that lives in a data directory",
 		}, (*config).useNextSettings, postgresURL),
-		withConfig(cli.Command{
-			Name: "backup", Usage: "write the database and all files into an archive, also beside a running server",
-			ArgsUsage: "FILE | - | verify FILE",
-		}, backUp, storageFlags...),
-		withConfig(cli.Command{
-			Name: "restore", Usage: "fill an empty data directory or database from an archive", ArgsUsage: "FILE",
-		}, restore, storageFlags...),
+		backupCommand(),
+		restoreCommand(),
 		importCommand(),
 		loadTestCommand(),
 		{Name: "sfu", Usage: "run the media server that serve starts as a child process", Action: serveMedia},

@@ -1858,6 +1858,7 @@ export interface OnboardingStatus {
   needsSetup: boolean;
   hasUsers: boolean;
   setupToken?: string;
+  setupTokenRequired?: boolean;
 }
 
 export interface PeerRead {
@@ -2360,6 +2361,7 @@ export interface SetupInstance {
   instanceDescription?: string | null;
   defaultCommunityName?: string | null;
   createDefaultCommunity?: boolean | null;
+  createInvite?: boolean | null;
   setupToken: string;
 }
 
