@@ -31,7 +31,8 @@ var (
 	deleteAlias      = query(`DELETE FROM alias_group WHERE id = $1`)
 
 	// removeAliasMentions removes the mentions of the alias group $1 from at most $2 messages.
-	removeAliasMentions = removeMentions("alias_id" /* column of message_mention */, "aliasId" /* JSON field of a span */)
+	removeAliasMentions = removeMentions("alias_id",
+		`spans = replace(m.spans::text, '"aliasId":"' || $1::uuid || '"', '"aliasId":null')::json`)
 
 	// insertAliasMembers returns only the users who were not members before.
 	insertAliasMembers = query(`

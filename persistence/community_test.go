@@ -120,7 +120,7 @@ func TestStructuralWritesAreFenced(t *testing.T) {
 		"update roles":         db.UpdateRoles(ctx, stale, n.Community.ID, nil, nil),
 		"delete role":          db.DeleteRole(ctx, stale, protocol.RoleID{}),
 		"assign role":          db.AssignRole(ctx, stale, n.Community.ID, ada, protocol.RoleID{}),
-		"unassign role":        db.UnassignRole(ctx, stale, n.Community.ID, ada, protocol.RoleID{}),
+		"unassign role":        db.UnassignRole(ctx, stale, n.Community.ID, ada, protocol.RoleID{}, nil),
 		"new instance role":    db.CreateInstanceRole(ctx, stale, protocol.Role{}),
 		"delete instance role": db.DeleteInstanceRole(ctx, stale, protocol.RoleID{}, nil),
 		"create invite":        last(db.CreateInvite(ctx, stale, protocol.Invite{}, true)),

@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -41,7 +42,12 @@ var (
 		UPDATE file f SET deleted_at = coalesce(f.deleted_at, $2), user_id = NULL
 		WHERE f.user_id = $1 OR (f.uploaded_by = $1 AND ` + fileNotShown + `)`)
 
+	// deleteUser fires a trigger that reserves the username in deleted_account.
 	deleteUser = query(`DELETE FROM app_user WHERE id = $1`)
+
+	selectUsernameReserved = query(`
+		SELECT EXISTS (SELECT FROM deleted_account WHERE expires_at > $2 AND username_hash = username_hash(id, $1))`)
+	sweepDeletedAccounts = query(`DELETE FROM deleted_account WHERE expires_at < $1`)
 
 	// The table gone_user lists deleted users until the deletion is published to their communities and groups. A repeated
 	// deletion must not replace the row, because it would find no memberships any more and store empty lists.
@@ -66,7 +72,7 @@ var detachStatements = []string{
 	setNull("message", "author_id"),
 	setNull("message", "pinned_by"),
 	setNull("message", "deleted_by"),
-	removeMentions("user_id", "userId"), // deletes rows of message_mention by user_id, and sets userId to null in spans
+	removeUserMentions,
 	deleteRows("message_reaction", "user_id"),
 	deleteRows("thread_subscriber", "user_id"),
 	deleteRows("read_receipt", "user_id"),
@@ -120,7 +126,8 @@ var (
 )
 
 // BeginAccountDeletion begins the deletion of an account without its messages. It ends all logins and refuses new ones.
-// It returns Forbidden for the last instance owner, or if somebody else wants to delete an instance owner.
+// It returns Forbidden for the last instance owner, or if somebody else wants to delete an instance owner. It returns
+// Conflict for the last admin of a community.
 func (db *DB) BeginAccountDeletion(ctx context.Context, owner Owner, d AccountDeletion) error {
 	return db.beginDeletion(ctx, owner, d, markLeaving, errBeingErased)
 }
@@ -162,7 +169,8 @@ func checkDeletable(ctx context.Context, tx pgx.Tx, d AccountDeletion) error {
 	if role == protocol.RoleOwner && len(otherOwners) == 0 {
 		return protocol.Forbidden("Cannot delete the last owner. Promote another user first.")
 	}
-	return nil
+	mayKnowCommunities := d.By == d.User || slices.Contains(otherOwners, d.By)
+	return refuseDeletingLastAdmin(ctx, tx, d.User, mayKnowCommunities)
 }
 
 // LeavingAccounts lists the accounts whose deletion has begun, the oldest first.

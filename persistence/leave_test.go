@@ -23,7 +23,7 @@ func busyUser(t *testing.T, m *messages) protocol.UserID {
 	run(t, m.db, `INSERT INTO message (id, channel_id, seq, author_id, pinned_by, deleted_by)
 		SELECT gen_random_uuid(), $1, n, CASE WHEN n % 2 = 0 THEN $2::uuid ELSE $3::uuid END, $2, $2 FROM generate_series(1, 2 * $4::int) n`,
 		m.channel, mia, m.user, manyRows)
-	// The text of each mention looks like the JSON of a mention. Only the real field userId may change.
+	// The text of each mention looks like the JSON of a mention, which must not confuse the replacement.
 	run(t, m.db, `UPDATE message SET spans = ('[{"id":"' || id || '","messageId":"' || id || '","position":0,"type":"USER_MENTION","text":"\"userId\":\"'
 		|| $1::uuid || '\"","userId":"' || $1::uuid || '","specialKind":null,"communityId":null,"aliasId":null}]')::json WHERE seq % 2 = 1`, mia)
 	for _, sql := range []string{
@@ -105,14 +105,14 @@ func TestDetachDeletedUser(t *testing.T) {
 		t.Fatal(err)
 	}
 	for sql, want := range map[string]int64{
-		`SELECT count(*) FROM app_user WHERE username = 'mia'`:                               0,
-		`SELECT count(*) FROM message`:                                                       2 * manyRows,
-		`SELECT count(*) FROM message WHERE author_id IS NOT NULL`:                           manyRows,
-		`SELECT count(*) FROM message WHERE spans::text LIKE '%,"userId":null,%'`:            manyRows,
-		`SELECT count(*) FROM message WHERE spans::text LIKE '%"text":"\\"userId\\":\\"%-%'`: manyRows,
-		`SELECT count(*) FROM file WHERE deleted_at IS NOT NULL`:                             manyRows / 2,
-		`SELECT count(*) FROM community_ban`:                                                 manyRows + 1,
-		`SELECT sum(users) FROM notification_event`:                                          manyRows + 1, // the users whom mia had mentioned
+		`SELECT count(*) FROM app_user WHERE username = 'mia'`:                       0,
+		`SELECT count(*) FROM message`:                                               2 * manyRows,
+		`SELECT count(*) FROM message WHERE author_id IS NOT NULL`:                   manyRows,
+		`SELECT count(*) FROM message WHERE spans::text LIKE '%,"userId":null,%'`:    manyRows,
+		`SELECT count(*) FROM message WHERE spans -> 0 ->> 'text' = '@Deleted user'`: manyRows,
+		`SELECT count(*) FROM file WHERE deleted_at IS NOT NULL`:                     manyRows / 2,
+		`SELECT count(*) FROM community_ban`:                                         manyRows + 1,
+		`SELECT sum(users) FROM notification_event`:                                  manyRows + 1, // the users whom mia had mentioned
 	} {
 		if n := m.count(sql); n != want {
 			t.Errorf("%s = %d, want %d", sql, n, want)

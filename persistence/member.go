@@ -177,6 +177,20 @@ func (db *DB) RemoveMember(ctx context.Context, owner Owner, community protocol.
 	return lost, err
 }
 
+// LeaveCommunity is RemoveMember for a user's own decision. It returns errIfLastAdmin for the last Community Admin.
+func (db *DB) LeaveCommunity(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, errIfLastAdmin error) (LostAccess, error) {
+	var lost LostAccess
+	b := &pgx.Batch{}
+	queueRemoval(b, community, user, &lost)
+	err := db.fencedTx(ctx, owner, "leave community", func(tx pgx.Tx) error {
+		if err := refuseLastAdmin(ctx, tx, errIfLastAdmin, user, community); err != nil {
+			return err
+		}
+		return tx.SendBatch(ctx, b).Close()
+	})
+	return lost, err
+}
+
 // MemberRows is everything that the actor of a community keeps about one member.
 type MemberRows struct {
 	Membership      *protocol.Membership // nil: not a member

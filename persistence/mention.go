@@ -49,18 +49,20 @@ func insertMentions(arrayParams, storedMessages string) string {
 	WHERE num_nonnulls(u.id, a.id, nullif(n.kind, '')) = 1`
 }
 
-// removeMentions returns a statement that removes the mentions of the user or alias group $1 from up to $2 messages,
-// and returns the IDs of these messages. For example, with the column "user_id" and the field "userId", it deletes the rows
-// of message_mention with user_id = $1, and changes "userId":"<$1>" to "userId":null in the JSON of the spans.
-// It skips messages that other transactions have locked, because waiting for them could cause a deadlock.
-func removeMentions(column, field string) string {
+// removeUserMentions removes the ID and the name of a user from mentions. A trigger then has the search index rebuilt.
+var removeUserMentions = removeMentions("user_id", `spans = message_spans_without_user(m.spans, $1),
+	search_text = message_search_text(message_spans_without_user(m.spans, $1), m.search_text)`)
+
+// removeMentions returns a statement that removes the mentions of the user or alias group $1 from up to $2 messages, and
+// returns the IDs of these messages. It deletes the rows of message_mention that have $1 in column, and applies assignments
+// to their messages m. It skips messages that other transactions have locked, because waiting for them could cause a deadlock.
+func removeMentions(column, assignments string) string {
 	return query(`
 		WITH locked AS (
 			SELECT id FROM message WHERE id = ANY (ARRAY (SELECT message_id FROM message_mention WHERE ` + column + ` = $1 LIMIT $2))
 			FOR NO KEY UPDATE SKIP LOCKED),
 		cleared AS (
-			UPDATE message m SET spans = replace(m.spans::text, '"` + field + `":"' || $1::uuid || '"', '"` + field + `":null')::json
-			FROM locked WHERE m.id = locked.id RETURNING m.id),
+			UPDATE message m SET ` + assignments + ` FROM locked WHERE m.id = locked.id RETURNING m.id),
 		deleted AS (
 			DELETE FROM message_mention x USING cleared WHERE x.message_id = cleared.id AND x.` + column + ` = $1)
 		SELECT id FROM cleared`)

@@ -1,7 +1,10 @@
 package persistence_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -74,6 +77,90 @@ func TestMentions(t *testing.T) {
 		t.Errorf("%d mentions of messages that mention nobody", n)
 	}
 	m.exec(`DELETE FROM community`) // must not fail, although this also deletes the groups, channels and messages
+}
+
+// A deleted user's name leaves the mentions and the search text, and an edit by an outdated client does not bring it back.
+func TestMentionsLoseDeletedName(t *testing.T) {
+	t.Parallel()
+	m := newMessages(t)
+	detached, skipped, stays := addUser(t, m.db, "detached"), addUser(t, m.db, "skipped"), m.user
+	tricky := `"type":"USER_MENTION","text":"x","userId":"` + detached.String() + `" \`
+	mention := func(seq int64) *protocol.Message {
+		msg := m.message(seq, tricky, `@Bob "the" \`, "@Eve", "@Una")
+		for i, user := range []*protocol.UserID{&detached, &skipped, &stays} {
+			msg.Spans[i+1].Type, msg.Spans[i+1].UserID = protocol.SpanUser, user
+		}
+		msg.SearchText = new("@bob @eve @una")
+		return msg
+	}
+	check := func(when string, msg *protocol.Message) {
+		t.Helper()
+		want := slices.Clone(msg.Spans)
+		for i := 1; i <= 2; i++ {
+			want[i].Text, want[i].UserID = new(protocol.DeletedUserMention), nil
+		}
+		got, err := m.db.Message(t.Context(), msg.ID)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if string(protocol.AppendSpans(nil, got.Spans)) != string(protocol.AppendSpans(nil, want)) ||
+			*got.SearchText != strings.ToLower(tricky)+" @deleted user @deleted user @una" {
+			t.Errorf("%s: spans %s, search text %q", when, protocol.AppendSpans(nil, got.Spans), *got.SearchText)
+		}
+	}
+	first, late := mention(1), mention(2)
+	m.mustStore(&persistence.MessageRow{Message: first})
+	if _, err := m.db.DetachDeletedUser(t.Context(), detached, time.Minute); err != nil {
+		t.Fatal(err)
+	}
+	m.exec(`DELETE FROM app_user WHERE id IN ($1, $2)`, detached, skipped) // a trigger finds the mentions that were locked
+	check("after the deletion", first)
+	if n := m.count(`SELECT count(*) FROM search_changed WHERE context_id = $1 AND seq = 1`, m.channel); n != 1 {
+		t.Error("the message will not be indexed again")
+	}
+	m.mustStore(&persistence.MessageRow{Message: late}, &persistence.EditRow{ID: first.ID, EditedAt: 1, Spans: first.Spans, SearchText: first.SearchText})
+	check("stored after the deletion", late)
+	check("edited after the deletion", first)
+}
+
+// Migration 78 removes the names that earlier releases have left in mentions. It keeps those of people whom an import has
+// never known, as long as they cannot be confused with deleted users.
+func TestMigrationRemovesDeletedNames(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ importedUsers, wantImported string }{
+		"a placeholder was merged":     {`('app_user', $1), ('claimed placeholder', $1)`, "@Bob"},
+		"an imported user was deleted": {`('app_user', $1)`, protocol.DeletedUserMention},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			m := &messages{t: t, db: pgtest.Empty(t)}
+			if _, err := newMigrator(t, m.db).UpTo(t.Context(), 70); err != nil {
+				t.Fatal(err)
+			}
+			written, imported := protocol.MessageID{1}, protocol.MessageID{2}
+			m.exec(`INSERT INTO community (id, name) VALUES ($1, 'c')`, protocol.CommunityID{1})
+			m.exec(`INSERT INTO channel (id, name, community_id) VALUES ($1, 'c', $1)`, protocol.ChannelID{1})
+			for i, id := range []protocol.MessageID{written, imported} {
+				spans := newSpans(id, "Hi", "@Bob")
+				spans[1].Type = protocol.SpanUser
+				m.exec(`INSERT INTO message (id, channel_id, seq, spans, search_text) VALUES ($1, $2, $3, $4, 'hi @bob')`,
+					id, protocol.ChannelID{1}, i+1, protocol.AppendSpans(nil, spans))
+			}
+			m.exec(`INSERT INTO import_row (kind, id, run_id) SELECT *, 1 FROM (VALUES ('message', $2::uuid), `+c.importedUsers+`) AS r`, protocol.UserID{3}, imported)
+			if err := m.db.Migrate(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+			for id, want := range map[protocol.MessageID]string{written: protocol.DeletedUserMention, imported: c.wantImported} {
+				got, err := m.db.Message(t.Context(), id)
+				if err != nil {
+					t.Fatal(err)
+				}
+				if *got.Spans[1].Text != want || *got.SearchText != "hi "+strings.ToLower(want) {
+					t.Errorf("message %s has %q and the search text %q, want %q", id, *got.Spans[1].Text, *got.SearchText, want)
+				}
+			}
+		})
+	}
 }
 
 // Migration 8 moves the spans from a table of their own into their message.

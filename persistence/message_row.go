@@ -9,7 +9,7 @@ type MessageRow struct {
 
 // selectNewMessages is shared by the inserts below, which define n, the new messages. A deleted author becomes NULL.
 const selectNewMessages = `SELECT n.id, n.channel_id, n.group_id, n.seq, (SELECT u.id FROM app_user u WHERE u.id = n.author_id),
-			n.sent_at, n.deleted_at, nullif(n.nonce, ''), n.pending, n.search_text`
+			n.sent_at, n.deleted_at, nullif(n.nonce, ''), n.pending`
 
 // insertMessages stores messages that mention nobody and have no Extra (embeds and stickers). That is the common case,
 // and this statement is faster than insertRichMessages.
@@ -18,7 +18,7 @@ var insertMessages = newStatement(Statement{
 	Stage: 1, // before replies, reactions and attachments, which refer to messages
 	SQL: `
 	INSERT INTO message (id, channel_id, direct_message_group_id, seq, author_id, sent_at, deleted_at, nonce, pending_attachments, search_text, spans)
-	` + selectNewMessages + `, n.spans
+	` + selectNewMessages + `, n.search_text, n.spans
 	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::bigint[], $5::uuid[], $6::timestamptz[], $7::timestamptz[], $8::text[], $9::int[], $10::text[], $11::json[])
 		AS n (id, channel_id, group_id, seq, author_id, sent_at, deleted_at, nonce, pending, search_text, spans)
 	ON CONFLICT (id) DO NOTHING`,
@@ -36,14 +36,16 @@ var (
 
 // insertAnyMessages stores messages of all kinds, and adds replies to the reply count of their thread (WITH query "counted").
 // A second run skips the messages that exist, so it neither counts a reply twice nor restores a mention that an edit has
-// removed. The database function message_spans_known removes the IDs of deleted users and alias groups.
+// removed. The database function message_spans_known removes the IDs of deleted users and alias groups, and the names of
+// deleted users.
 var insertAnyMessages = `
 	WITH added AS (
 		INSERT INTO message (id, channel_id, direct_message_group_id, seq, author_id, sent_at, deleted_at, nonce, pending_attachments, search_text,
 			parent_message_id, spans, extra)
-		` + selectNewMessages + `, n.parent_id, coalesce(message_spans_known(n.spans), '[]'), n.extra
+		` + selectNewMessages + `, message_search_text(known.spans, n.search_text), n.parent_id, coalesce(known.spans, '[]'), n.extra
 		FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::bigint[], $5::uuid[], $6::timestamptz[], $7::timestamptz[], $8::text[], $9::int[], $10::text[], $11::json[],
 			$12::uuid[], $13::json[]) AS n (id, channel_id, group_id, seq, author_id, sent_at, deleted_at, nonce, pending, search_text, spans, parent_id, extra)
+		CROSS JOIN LATERAL message_spans_known(n.spans) AS known (spans)
 		ON CONFLICT (id) DO NOTHING
 		RETURNING id, parent_message_id, seq, sent_at
 	), counted AS (
@@ -120,8 +122,10 @@ var updateMessages = newStatement(Statement{
 	Name: "edit messages",
 	SQL: `
 	WITH edited AS (
-		UPDATE message m SET edited_at = e.edited_at, search_text = e.search_text, spans = coalesce(message_spans_known(e.spans), '[]')
+		UPDATE message m SET edited_at = e.edited_at, search_text = message_search_text(known.spans, e.search_text),
+			spans = coalesce(known.spans, '[]')
 		FROM unnest($1::uuid[], $2::timestamptz[], $3::text[], $4::json[]) AS e (id, edited_at, search_text, spans)
+		CROSS JOIN LATERAL message_spans_known(e.spans) AS known (spans)
 		WHERE m.id = e.id
 		RETURNING m.id
 	), old_mentions AS (

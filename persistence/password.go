@@ -21,10 +21,11 @@ var (
 
 	// storeReset stores a link for the account $2, unless it is a placeholder. It replaces the account's older link.
 	storeReset = query(`
-		INSERT INTO password_reset (token_hash, user_id, created_by, by_owner, created_at, expires_at)
-		SELECT $1, id, $3, $4, $5, $6 FROM app_user WHERE id = $2 AND NOT placeholder
+		INSERT INTO password_reset (token_hash, user_id, created_by, by_owner, created_at, expires_at, from_command_line)
+		SELECT $1, id, $3, $4, $5, $6, $7 FROM app_user WHERE id = $2 AND NOT placeholder
 		ON CONFLICT (user_id) DO UPDATE SET token_hash = excluded.token_hash, created_by = excluded.created_by,
-			by_owner = excluded.by_owner, created_at = excluded.created_at, expires_at = excluded.expires_at, used_at = NULL`)
+			by_owner = excluded.by_owner, created_at = excluded.created_at, expires_at = excluded.expires_at, used_at = NULL,
+			from_command_line = excluded.from_command_line`)
 
 	selectReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL`)
 
@@ -38,7 +39,8 @@ var (
 		WHERE link.token_hash = $1 AND link.user_id = $2 AND link.used_at IS NULL AND link.expires_at > $3
 			AND u.id = link.user_id AND maker.id = link.created_by AND NOT maker.banned
 			AND ((link.by_owner AND maker.role = 'OWNER') OR (u.role <> 'OWNER'
-				AND ` + instanceActions("maker.id") + ` @> ('UPDATE_USER'::text || ` + instanceActions("u.id") + `)))`)
+				AND ` + instanceActions("maker.id") + ` @> ('UPDATE_USER'::text || ` + instanceActions("u.id") + `)))
+		RETURNING link.created_by, link.from_command_line`)
 )
 
 var errBadReset = protocol.BadRequest("Invalid or expired reset link")
@@ -100,11 +102,27 @@ type NewReset struct {
 	TokenHash [32]byte        // SHA-256 of the token
 	At        protocol.Instant
 	Expires   protocol.Instant
+
+	FromCommandLine bool // the link was made on the server's machine, with the account By
 }
 
-// StoreReset stores a reset link in place of the account's older one. It refuses placeholders (imported users without login).
+// StoreReset stores a reset link in place of the account's older one. It refuses placeholders (imported users without
+// login), and links that would open something that is hidden from r.By.
 func (db *DB) StoreReset(ctx context.Context, r NewReset) error {
-	err := execOr(ctx, db.pool, errPlaceholder, storeReset, r.TokenHash[:], r.User, r.By, r.ByOwner, r.At, r.Expires)
+	event := linkEvent{Type: protocol.ResetLinkCreated, User: r.User, Creator: r.By, FromCommandLine: r.FromCommandLine, At: r.At}
+	err := db.InTx(ctx, func(tx pgx.Tx) error {
+		err := execOr(ctx, tx, errPlaceholder, storeReset, r.TokenHash[:], r.User, r.By, r.ByOwner, r.At, r.Expires, r.FromCommandLine)
+		if err != nil {
+			return err
+		}
+		if err := refuseIfOpensHidden(ctx, tx, errOpensHidden, r.By, r.User); err != nil {
+			return err
+		}
+		return event.store(ctx, tx)
+	})
+	if err == nil {
+		db.logLinkEvent(&event)
+	}
 	return translateError(err, "store reset link")
 }
 
@@ -118,6 +136,7 @@ func (db *DB) ResetPending(ctx context.Context, hash [32]byte) (bool, error) {
 // ResetPassword uses a reset link: it sets the password of the link's account, and ends all sessions of this account.
 // It returns the user, or errBadReset if the link is invalid. Leave c.User, c.OldHash and c.KeptSession zero.
 func (db *DB) ResetPassword(ctx context.Context, owner Owner, tokenHash [32]byte, c PasswordChange) (user protocol.UserID, err error) {
+	event := linkEvent{Type: protocol.ResetLinkUsed, Network: c.Network, At: c.At}
 	err = db.fencedTx(ctx, owner, "reset password", func(tx pgx.Tx) error {
 		if err := tx.QueryRow(ctx, selectReset, tokenHash[:]).Scan(&c.User); err != nil {
 			return ifNoRows(err, errBadReset)
@@ -125,7 +144,14 @@ func (db *DB) ResetPassword(ctx context.Context, owner Owner, tokenHash [32]byte
 		if err := tx.QueryRow(ctx, lockAccount, c.User).Scan(nil); err != nil { // only locks the user's row
 			return ifNoRows(err, errBadReset)
 		}
-		if err := execOr(ctx, tx, errBadReset, useReset, tokenHash[:], c.User, c.At); err != nil {
+		event.User = c.User
+		if err := tx.QueryRow(ctx, useReset, tokenHash[:], c.User, c.At).Scan(&event.Creator, &event.FromCommandLine); err != nil {
+			return ifNoRows(err, errBadReset)
+		}
+		if err := refuseIfOpensHidden(ctx, tx, errBadReset, event.Creator, c.User); err != nil {
+			return err
+		}
+		if err := event.store(ctx, tx); err != nil {
 			return err
 		}
 		if _, err := tx.Exec(ctx, setPassword, c.User, c.NewHash); err != nil {
@@ -137,5 +163,8 @@ func (db *DB) ResetPassword(ctx context.Context, owner Owner, tokenHash [32]byte
 		}
 		return err
 	})
+	if err == nil {
+		db.logLinkEvent(&event)
+	}
 	return c.User, err
 }

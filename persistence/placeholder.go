@@ -3,6 +3,7 @@ package persistence
 import (
 	"context"
 	"crypto/sha256"
+	"errors"
 
 	"github.com/jackc/pgx/v5"
 
@@ -45,7 +46,7 @@ var (
 	//   - For a link with a community, u must be an instance owner or have UPDATE_COMMUNITY in that community. Also, the
 	//     placeholder must not be knownElsewhere.
 	selectClaim = query(`
-		SELECT c.user_id, c.created_by, c.community_id, p.merging_into, ` + mayInviteToInstance("c.created_by") + `
+		SELECT c.user_id, c.created_by, u.role = 'OWNER', p.merging_into, ` + mayInviteToInstance("c.created_by") + `
 		FROM placeholder_claim c JOIN app_user p ON p.id = c.user_id JOIN app_user u ON u.id = c.created_by AND NOT u.banned
 		WHERE c.token_hash = $1 AND c.expires_at > $2 AND ` + isPlaceholder + ` AND (u.role = 'OWNER'
 			OR c.community_id IS NULL AND 'UPDATE_USER' = ANY (` + instanceActions("u.id") + `)
@@ -74,14 +75,7 @@ var (
 		DELETE FROM role_assignment a USING role r
 		WHERE r.id = a.role_id AND a.user_id = $1 AND (a.community_id IS NULL OR r.name <> $2)`)
 
-	// dropChannelsHiddenFromCreator removes the placeholder $1 from private channels that the link's creator $2 cannot enter.
-	dropChannelsHiddenFromCreator = query(`
-		DELETE FROM channel_membership cm USING channel c
-		WHERE c.id = cm.channel_id AND cm.user_id = $1 AND c.is_private
-			AND NOT EXISTS (SELECT FROM channel_membership own WHERE own.user_id = $2 AND own.channel_id = c.id)
-			AND NOT EXISTS (SELECT FROM app_user o WHERE o.id = $2 AND o.role = 'OWNER')`)
-
-	// recordCommunityClaim records that $1 was claimed with a link from a community's administrator. run_id 0: no import.
+	// recordCommunityClaim records that $1 was claimed with a link whose creator is no instance owner. run_id 0: no import.
 	recordCommunityClaim = query(`
 		INSERT INTO import_row (kind, id, run_id) VALUES ('placeholder claimed in community', $1, 0) ON CONFLICT DO NOTHING`)
 	selectCommunityClaims = query(`SELECT id FROM import_row WHERE kind = 'placeholder claimed in community'`)
@@ -100,7 +94,7 @@ var (
 	errPlaceholder    = protocol.Conflict("This person has no account here yet")
 	errBadClaim       = protocol.BadRequest("Invalid, used or expired link")
 	errNoPlaceholder  = protocol.Conflict("This user is no placeholder, or somebody has claimed it already")
-	errKnownElsewhere = protocol.Forbidden("This person is known in other communities too. Ask an administrator of the server for the link")
+	errKnownElsewhere = protocol.Forbidden("This person is known in other communities too. Ask an owner of the server for the link")
 )
 
 // NewClaim is a link with which one person can claim a placeholder.
@@ -109,11 +103,14 @@ type NewClaim struct {
 	By        protocol.UserID      // who has created the link
 	Community protocol.CommunityID // whose administrator has created the link; zero: an administrator of the instance
 	Token     string
+	At        protocol.Instant
 	Expires   protocol.Instant
 }
 
-// StoreClaim stores a link. It replaces the older link of the placeholder.
+// StoreClaim stores a link. It replaces the older link of the placeholder. It refuses a link that would open something that
+// is hidden from n.By.
 func (db *DB) StoreClaim(ctx context.Context, n NewClaim) error {
+	event := linkEvent{Type: protocol.ClaimLinkCreated, User: n.User, Creator: n.By, At: n.At}
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
 		var claimable, isMember, elsewhere bool
 		err := tx.QueryRow(ctx, selectClaimable, n.User, n.Community).Scan(&claimable, &isMember, &elsewhere)
@@ -127,9 +124,17 @@ func (db *DB) StoreClaim(ctx context.Context, n NewClaim) error {
 		case elsewhere:
 			return errKnownElsewhere
 		}
-		_, err = tx.Exec(ctx, storeClaim, hashToken(n.Token), n.User, n.By, n.Community, n.Expires)
-		return err
+		if err := refuseIfOpensHidden(ctx, tx, errOpensHidden, n.By, n.User); err != nil {
+			return err
+		}
+		if _, err := tx.Exec(ctx, storeClaim, hashToken(n.Token), n.User, n.By, n.Community, n.Expires); err != nil {
+			return err
+		}
+		return event.store(ctx, tx)
 	})
+	if err == nil {
+		db.logLinkEvent(&event)
+	}
 	return translateError(err, "store claim link")
 }
 
@@ -141,10 +146,10 @@ func hashToken(token string) []byte {
 // claim is a valid link, as selectClaim returns it.
 type claim struct {
 	Placeholder protocol.UserID
-	By          protocol.UserID      // who has created the link
-	Community   protocol.CommunityID // whose administrator has created the link; zero: an administrator of the instance
-	MergingInto protocol.UserID      // the account that has claimed the placeholder; zero: none
-	MayInvite   bool                 // the creator of the link may invite people to the instance
+	By          protocol.UserID // who has created the link
+	ByOwner     bool            // that user is an instance owner
+	MergingInto protocol.UserID // the account that has claimed the placeholder; zero: none
+	MayInvite   bool            // the creator of the link may invite people to the instance
 }
 
 // allowsRegistration reports whether a person without an account can use the link, as if it were an invite.
@@ -154,7 +159,19 @@ func (c *claim) allowsRegistration(mode string) bool {
 
 // findClaim returns the claim link with a token, or nil if the link is not valid.
 func findClaim(ctx context.Context, q querier, token string, now protocol.Instant) (*claim, error) {
-	return firstOf(ctx, q, scanStruct[claim], selectClaim, hashToken(token), now)
+	c, err := firstOf(ctx, q, scanStruct[claim], selectClaim, hashToken(token), now)
+	if err != nil || c == nil {
+		return nil, err
+	}
+	if err = refuseIfOpensHidden(ctx, q, errBadClaim, c.By, c.Placeholder); errors.Is(err, errBadClaim) {
+		return nil, nil
+	}
+	return c, err
+}
+
+// usedBy returns the event that an account has used the link.
+func (c *claim) usedBy(account protocol.UserID, at protocol.Instant) *linkEvent {
+	return &linkEvent{Type: protocol.ClaimLinkUsed, User: account, Creator: c.By, Placeholder: c.Placeholder, At: at}
 }
 
 // Claim describes a link to its holder. It returns an error if nobody can use the link.
@@ -177,32 +194,31 @@ func (db *DB) Claim(ctx context.Context, token string, now protocol.Instant) (sh
 	return shown, translateError(err, "describe claim link")
 }
 
-// prepareClaim queues statements that remove the placeholder's roles, except memberRole. For a link from a community's
-// administrator, they also remove the placeholder from private channels hidden from that person, and record the claim.
+// prepareClaim queues statements that remove the placeholder's roles, except memberRole. Unless the link is from an
+// instance owner, they also record the claim for CommunityClaims.
 func prepareClaim(b *pgx.Batch, c *claim, memberRole string) {
 	b.Queue(dropPlaceholderRoles, c.Placeholder, memberRole)
-	if !c.Community.IsZero() {
-		b.Queue(dropChannelsHiddenFromCreator, c.Placeholder, c.By)
+	if !c.ByOwner {
 		b.Queue(recordCommunityClaim, c.Placeholder)
 	}
 }
 
-// CommunityClaims returns the placeholders whose claim link came from an administrator of a community. A later import
-// must not give these people access to anything else: the administrator may have sent the link to the wrong person.
+// CommunityClaims returns the placeholders whose claim link did not come from an instance owner. A later import must not
+// give these people access to anything else: the link's creator may have used it, and may not read what the import adds.
 func (i *Import) CommunityClaims(ctx context.Context) (map[protocol.AnyID]bool, error) {
 	ids, err := collect(ctx, i.conn, pgx.RowTo[protocol.AnyID], selectCommunityClaims)
 	return setOf(ids), translateError(err, "load claimed placeholders")
 }
 
-// registerByClaim turns a placeholder into the new user's account and fills *r. It returns false if n.InviteCode is not the
+// registerByClaim turns a placeholder into the new user's account and fills *r. It returns nil if n.InviteCode is not the
 // token of a usable link. mode is the registration mode of the instance, and quota is a new user's storage quota in bytes.
-func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int64, r *Registered) (claimed bool, err error) {
+func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int64, r *Registered) (*linkEvent, error) {
 	c, err := findClaim(ctx, tx, n.InviteCode, n.At)
 	if err != nil || c == nil || !c.allowsRegistration(mode) {
-		return false, err
+		return nil, err
 	}
 	if err := execOr(ctx, tx, errBadClaim, useClaim, hashToken(n.InviteCode), hashToken(n.ID.String())); err != nil {
-		return false, err
+		return nil, err
 	}
 	b := &pgx.Batch{}
 	prepareClaim(b, c, n.MemberRole.Name)
@@ -213,7 +229,11 @@ func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quo
 	})
 	queueList(b, &r.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, c.Placeholder)
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
-		return false, err
+		return nil, err
 	}
-	return true, storeFoldedNamesOf(ctx, tx, c.Placeholder)
+	used := c.usedBy(c.Placeholder, n.At)
+	if err := used.store(ctx, tx); err != nil {
+		return nil, err
+	}
+	return used, storeFoldedNamesOf(ctx, tx, c.Placeholder)
 }

@@ -157,6 +157,7 @@ type BegunMerge struct {
 func (db *DB) BeginMerge(
 	ctx context.Context, owner Owner, token string, account protocol.UserID, memberRole string, now protocol.Instant,
 ) (begun BegunMerge, err error) {
+	var used *linkEvent // nil for a retry
 	err = db.fencedTx(ctx, owner, "claim placeholder", func(tx pgx.Tx) error {
 		claim, err := findClaim(ctx, tx, token, now) // nil if the link is not valid
 		if err != nil {
@@ -173,8 +174,14 @@ func (db *DB) BeginMerge(
 		if err := execOr(ctx, tx, errNoUser, lockFutureMembers, []protocol.UserID{account}); err != nil {
 			return err
 		}
+		if claim.MergingInto.IsZero() {
+			used = claim.usedBy(account, now)
+			if err := used.store(ctx, tx); err != nil {
+				return err
+			}
+		}
 		b := &pgx.Batch{}
-		prepareClaim(b, claim, memberRole) // removes the roles and private channels that the link must not pass on
+		prepareClaim(b, claim, memberRole) // removes the roles that the link must not pass on
 		queueList(b, &begun.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, claim.Placeholder)
 		queueList(b, &begun.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, claim.Placeholder)
 		b.Queue(moveMemberships, claim.Placeholder, account, now, memberRole)
@@ -182,6 +189,7 @@ func (db *DB) BeginMerge(
 		b.Queue(moveAliasMemberships, claim.Placeholder, account)
 		b.Queue(moveGroupMemberships, claim.Placeholder, account, now)
 		b.Queue(movePairs, claim.Placeholder, account)
+		b.Queue(moveLinkEvents, claim.Placeholder, account)
 		b.Queue(markMerging, claim.Placeholder, account)
 		b.Queue(recordClaim, claim.Placeholder, account)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
@@ -190,6 +198,9 @@ func (db *DB) BeginMerge(
 		_, err = tx.Exec(ctx, insertUnacknowledgedGroups, begun.Groups) // each group's actor must announce its new member
 		return err
 	})
+	if err == nil && used != nil {
+		db.logLinkEvent(used)
+	}
 	return begun, err
 }
 

@@ -14,14 +14,13 @@ import (
 
 const day = 24 * time.Hour
 
-// claimScene is a community of the admin ada with the placeholder ghost, who is a member of a private channel without ada.
+// claimScene is a community of the admin ada with the placeholder ghost, and a private channel without members.
 type claimScene struct {
 	t          *testing.T
 	db         *persistence.DB
 	instance   persistence.Owner
 	ada, ghost protocol.UserID
 	community  persistence.NewCommunity
-	private    protocol.ChannelID
 	now        protocol.Instant
 }
 
@@ -35,11 +34,9 @@ func newClaimScene(t *testing.T) *claimScene {
 	run(t, db, `INSERT INTO app_user (id, username, password_hash, placeholder) VALUES ($1, 'ghost', '', true)`, s.ghost)
 	s.community = newCommunity("Nest", s.ada, s.now)
 	s.create(s.community)
-	run(t, db, `UPDATE role SET actions = '{UPDATE_COMMUNITY}' WHERE community_id = $1 AND name <> 'Member'`, s.community.Community.ID)
+	run(t, db, `UPDATE role SET actions = '{UPDATE_COMMUNITY,READ_MESSAGE}' WHERE community_id = $1 AND name <> 'Member'`, s.community.Community.ID)
 	run(t, db, `INSERT INTO role (id, name, community_id) VALUES (gen_random_uuid(), 'Member', $1)`, s.community.Community.ID)
-	s.private = protocol.ChannelID(protocol.NewID[tag]())
-	run(t, db, `INSERT INTO channel (id, name, community_id, is_private) VALUES ($1, 'private', $2, true)`, s.private, s.community.Community.ID)
-	run(t, db, `INSERT INTO channel_membership (id, user_id, channel_id) VALUES (gen_random_uuid(), $1, $2)`, s.ghost, s.private)
+	run(t, db, `INSERT INTO channel (id, name, community_id, is_private) VALUES (gen_random_uuid(), 'private', $1, true)`, s.community.Community.ID)
 	s.join(s.ghost, s.community)
 	return s
 }
@@ -59,7 +56,7 @@ func (s *claimScene) join(user protocol.UserID, c persistence.NewCommunity) {
 // link creates a link with the token "token".
 func (s *claimScene) link(community protocol.CommunityID) error {
 	return s.db.StoreClaim(s.t.Context(), persistence.NewClaim{
-		User: s.ghost, By: s.ada, Community: community, Token: "token", Expires: s.now + protocol.Instant(day.Milliseconds()),
+		User: s.ghost, By: s.ada, Community: community, Token: "token", At: s.now, Expires: s.now + protocol.Instant(day.Milliseconds()),
 	})
 }
 
@@ -121,6 +118,7 @@ func TestClaimLinkOfCommunity(t *testing.T) {
 	expectStatus(t, "link by another community", s.link(other.Community.ID), http.StatusNotFound)
 	s.join(s.ghost, other)
 	expectStatus(t, "link for a member of two communities", s.link(s.community.Community.ID), http.StatusForbidden)
+	run(t, s.db, `UPDATE role SET actions = '{READ_MESSAGE}' WHERE community_id = $1`, other.Community.ID)
 	if err := s.link(protocol.CommunityID{}); err != nil {
 		t.Errorf("link by an administrator of the instance: %v", err)
 	}
@@ -151,8 +149,8 @@ func TestRegisterByClaim(t *testing.T) {
 	if n := s.count(`SELECT count(*) FROM role_assignment a JOIN role r ON r.id = a.role_id WHERE a.user_id = $1 AND r.name <> 'Member'`, s.ghost); n != 0 {
 		t.Errorf("the account has %d roles of the placeholder", n)
 	}
-	if n := s.count(`SELECT count(*) FROM channel_membership WHERE user_id = $1 AND channel_id = $2`, s.ghost, s.private); n != 0 {
-		t.Error("the account is in a private channel that the creator of the link may not enter")
+	if n := s.count(`SELECT count(*) FROM link_event WHERE user_id = $1 AND type = 'CLAIM_USED' AND creator_id = $2`, s.ghost, s.ada); n != 1 {
+		t.Errorf("%d events of the link's use, want 1", n)
 	}
 	person.ID, person.Username, person.PasswordHash = protocol.UserID{8}, "thief", "other"
 	_, err = s.db.RegisterUser(t.Context(), s.instance, person)

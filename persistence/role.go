@@ -83,8 +83,16 @@ func (db *DB) AssignRole(ctx context.Context, owner Owner, community protocol.Co
 }
 
 // UnassignRole takes a role of the community from a member.
-func (db *DB) UnassignRole(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, role protocol.RoleID) error {
-	return db.fencedExec(ctx, owner, "unassign role", deleteAssignment, user, community, role)
+// If errIfLastAdmin is not nil, it returns that error for the last Community Admin.
+func (db *DB) UnassignRole(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, role protocol.RoleID,
+	errIfLastAdmin error) error {
+	return db.fencedTx(ctx, owner, "unassign role", func(tx pgx.Tx) error {
+		if err := refuseLastAdmin(ctx, tx, errIfLastAdmin, user, community); err != nil {
+			return err
+		}
+		_, err := tx.Exec(ctx, deleteAssignment, user, community, role)
+		return err
+	})
 }
 
 // RoleExists reports whether a role exists, in any community or of the instance.

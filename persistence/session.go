@@ -254,11 +254,12 @@ func (db *DB) SessionByToken(ctx context.Context, user protocol.UserID, token pr
 		token, user, tokenHashes(token, hash))
 }
 
-// SweepSessions deletes expired refresh tokens, revocations, replaced sessions, reset links, known networks and tickets for
-// calls. Consumed refresh tokens and known networks have IP addresses, so they are kept at most as long as logs.
+// SweepSessions deletes expired refresh tokens, revocations, replaced sessions, reset links, known networks, link events and
+// tickets for calls. Consumed refresh tokens, known networks and link events have IP addresses, so they are kept at most
+// as long as logs.
 func (db *DB) SweepSessions(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
-	for _, sweep := range []string{sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks} {
+	for _, sweep := range []string{sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks, sweepLinkEvents} {
 		b.Queue(sweep, now)
 	}
 	return translateError(db.pool.SendBatch(ctx, b).Close(), "sweep sessions")

@@ -67,6 +67,7 @@ func (db *DB) FirstScreen(
 	queueList(b, &groups, scanDirectGroup, selectDirectGroups, user, protocol.MaxStartGroups)
 	queueList(b, &groupUnreads, scanStruct[protocol.Unread], selectUnreadGroups, countArgs...)
 	queueList(b, &s.Calls, scanPrefix[protocol.StartCall], selectStartCalls, user, userIsOwner, protocol.MaxStartCalls)
+	b.Queue(selectLastLinkEvent, user).QueryRow(func(row pgx.Row) error { return row.Scan(&s.LastLinkEventAt) })
 	queueRow(b, &s.Notifications.Unread, countUnreadNotifications, user)
 	queueRow(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[anyRow](), user, now)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {

@@ -134,6 +134,7 @@ type Registered struct {
 //
 // It checks the invite first, so only people who may register learn which names and e-mail addresses are taken.
 func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Registered, err error) {
+	var claimed *linkEvent
 	err = db.fencedTx(ctx, owner, "register user", func(tx pgx.Tx) error {
 		var mode string
 		var quota int64
@@ -152,11 +153,19 @@ func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Regis
 		case mode == RegistrationClosed:
 			return protocol.Forbidden("Registration is closed")
 		}
-		if claimed, err := registerByClaim(ctx, tx, n, mode, quota, &r); claimed || err != nil {
+		if claimed, err = registerByClaim(ctx, tx, n, mode, quota, &r); claimed == nil && err == nil {
+			err = register(ctx, tx, n, mode, quota, &r)
+		}
+		if err != nil {
 			return err
 		}
-		return register(ctx, tx, n, mode, quota, &r)
+		// This comes last, because storing the user has waited for a deletion of the name's previous account. The error
+		// does not reveal that there was such an account.
+		return refuseIf(ctx, tx, violations["app_user_username_key"], selectUsernameReserved, n.Username, n.At)
 	})
+	if err == nil && claimed != nil {
+		db.logLinkEvent(claimed)
+	}
 	return r, err
 }
 

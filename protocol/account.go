@@ -24,7 +24,8 @@ type DeleteAccount struct {
 // EraseAccount deletes the caller's account together with its messages.
 type EraseAccount DeleteAccount
 
-// MakeResetLink creates a link that can be used once to set the password of an account.
+// MakeResetLink creates a link that can be used once to set the password of an account. Unless the caller is an instance
+// owner, the account must have no channel, direct message or permission that the caller lacks.
 type MakeResetLink struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"`
 }

@@ -42,6 +42,7 @@ func EventPayloads() map[string]reflect.Type {
 		"friendshipUpdated":  FriendshipUpdated{},
 		"blockUpdated":       BlockUpdated{},
 		"dmGroupUpdated":     GroupMembers{},
+		"linkEventAdded":     LinkEventAdded{},
 		"userOnline":         UserPresence{},
 		"userOffline":        UserPresence{},
 		"userProfileUpdated": ProfileUpdated{},

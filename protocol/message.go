@@ -50,6 +50,9 @@ type Span struct {
 	AliasID     *AnyID    `json:"aliasId"`     // id of an alias group
 }
 
+// DeletedUserMention is the text of a mention whose user was deleted. Functions in the database write it too.
+const DeletedUserMention = "@Deleted user"
+
 // Reaction is an emoji on a message, with the users who added it.
 type Reaction struct {
 	Emoji   string   `json:"emoji"`

@@ -5,7 +5,8 @@ package protocol
 //   - The person registers, with the link's token as the invite code. The placeholder becomes the new account.
 //   - The person has an account and sends ClaimPlaceholder. The messages and memberships move to that account.
 
-// MakeClaimLink creates a link with which a person can claim a placeholder once. It replaces an older link.
+// MakeClaimLink creates a link with which a person can claim a placeholder once. It replaces an older link. Unless
+// the caller is an instance owner, the placeholder must have no channel or direct message that the caller cannot read.
 type MakeClaimLink struct {
 	ID UserID `path:"id" json:"id" rule:"pathUUID"` // the placeholder
 }

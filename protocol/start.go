@@ -26,6 +26,8 @@ type Start struct {
 	Calls          []StartCall        `json:"calls"` // running calls that the user can join
 	ServerTime     Instant            `json:"serverTime"`
 	Version        string             `json:"version"` // of the server
+
+	LastLinkEventAt *Instant `json:"lastLinkEventAt"` // of the newest entry of account.linkEvents; null: there is none
 }
 
 // StartCommunity is a community of the user. Unread and Mentions are the sums of the values of its channels.

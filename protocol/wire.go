@@ -66,6 +66,7 @@ var wireTypes = typesOf(map[string]any{
 	"keepUnread":          MoveReadPositionBack{},
 	"lastRead":            AuthorHasRead{},
 	"leaveCalls":          LeaveCalls{},
+	"linkEventAdded":      LinkEventAdded{},
 	"madeClip":            MadeClip{},
 	"makeClip":            MakeClip{},
 	"mediaAt":             MediaServerAddress{},

@@ -2,7 +2,6 @@ package community
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/rules"
@@ -222,31 +221,30 @@ func (s *State) removeMember(t turn.Turn, req protocol.RemoveMember) (turn.Outco
 	}
 	payload := protocol.UserKicked{CommunityID: s.id, UserID: req.UserID, ModeratorID: t.Caller.UserID}
 	e := s.eventForMembersAnd(req.UserID, "userKicked", payload)
-	return s.endMembership(t, req.UserID, errKickRank /* instance owners cannot be removed */, e)
+	return s.endMembership(req.UserID, e, func(ctx context.Context) (persistence.LostAccess, error) {
+		return s.db.RemoveMember(ctx, t.Owner, s.id, req.UserID, errKickRank /* instance owners cannot be removed */)
+	})
 }
 
 // leaveCommunity removes the caller. The last admin cannot leave, because nobody could manage the community any more.
 func (s *State) leaveCommunity(t turn.Turn, _ protocol.LeaveCommunity) (turn.Outcome, error) {
 	user := t.Caller.UserID
-	switch {
-	case !s.roster.has(user):
+	if !s.roster.has(user) {
 		return turn.Outcome{}, errNoMembership
-	case s.isLastAdmin(user):
-		return turn.Outcome{}, errLastAdminLeaves
 	}
 	// Only the caller's own devices get this event. It makes them load their list of communities again.
 	payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}
 	e := turn.NewEvent("userKicked", payload, protocol.UserTopic(user))
-	return s.endMembership(t, user, nil /* instance owners may leave, too */, e)
+	return s.endMembership(user, e, func(ctx context.Context) (persistence.LostAccess, error) {
+		return s.db.LeaveCommunity(ctx, t.Owner, s.id, user, errLastAdminLeaves)
+	})
 }
 
-// endMembership deletes a membership and publishes the event. It fails with errIfOwner (if set) for an instance owner.
+// endMembership deletes a membership with remove, and publishes the event.
 func (s *State) endMembership(
-	t turn.Turn, user protocol.UserID, errIfOwner error, e protocol.Event,
+	user protocol.UserID, e protocol.Event, remove func(context.Context) (persistence.LostAccess, error),
 ) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.RemoveMember(ctx, t.Owner, s.id, user, errIfOwner)
-	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
+	return turn.QueryThen(remove, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
 		return s.memberRemoved(t, user, lost.Aliases, nil /* reply */, e)
 	})
 }
@@ -255,11 +253,6 @@ func (s *State) endMembership(
 // whether the member is an instance owner: package persistence does that.
 func (s *State) outranks(caller protocol.Caller, member protocol.UserID) bool {
 	return caller.Owner || s.roster.rank(caller.UserID) > s.roster.rank(member)
-}
-
-func (s *State) isLastAdmin(user protocol.UserID) bool {
-	admin, _ := s.roleNamed(rules.RoleCommunityAdmin) // zero if there is none; then nobody has it
-	return slices.Contains(s.roster.rolesOf(user), admin.ID) && s.roster.membersWithRole(admin.ID) == 1
 }
 
 // eventForMembersAnd returns an event for all members and for a user who may have left the community.

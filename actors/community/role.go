@@ -298,11 +298,12 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outco
 	if err := s.checkCallerHasActions(t, role.Actions); err != nil {
 		return turn.Outcome{}, err
 	}
-	if !t.Caller.Owner && isAdminRole(role) && s.roster.membersWithRole(role.ID) == 1 {
-		return turn.Outcome{}, errLastAdmin
+	var errIfLastAdmin error
+	if !t.Caller.Owner && isAdminRole(role) {
+		errIfLastAdmin = errLastAdmin
 	}
 	return turn.CommitThen(func(ctx context.Context) error {
-		return s.db.UnassignRole(ctx, t.Owner, s.id, req.UserID, role.ID)
+		return s.db.UnassignRole(ctx, t.Owner, s.id, req.UserID, role.ID, errIfLastAdmin)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		payload := protocol.RoleUnassigned{CommunityID: s.id, UserID: req.UserID, RoleID: role.ID}
 		remaining := slices.DeleteFunc(slices.Clone(roles), func(id protocol.RoleID) bool { return id == role.ID })

@@ -3,6 +3,7 @@ package conversation
 import (
 	"slices"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -11,7 +12,8 @@ import (
 // group is deleted, Postgres removes the references from its rows. The functions in this file do the same in memory.
 
 // RemoveDeletedAuthor removes a deleted account from the messages in memory. Clients need no event: they show unknown authors
-// as deleted. But if deletion.MergedInto is set, it replaces the account, and clients get each changed message.
+// as deleted. They get only the messages that mention the account, because its name is removed from them. If
+// deletion.MergedInto is set, it replaces the account, and clients get each changed message.
 func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDeleted) (out turn.Outcome, err error) {
 	isDeletedUser := func(id *protocol.UserID) bool { return id != nil && *id == deletion.User }
 	replaced := func(id *protocol.UserID) *protocol.UserID {
@@ -30,12 +32,19 @@ func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDelete
 		msg.AuthorID, msg.PinnedBy = replaced(msg.AuthorID), replaced(msg.PinnedBy)
 		msg.Spans = slices.Clone(msg.Spans)
 		for i := range msg.Spans {
-			msg.Spans[i].UserID = replaced(msg.Spans[i].UserID)
+			span := &msg.Spans[i]
+			if isDeletedUser(span.UserID) && span.Type == protocol.SpanUser && deletion.MergedInto == nil {
+				span.Text = new(protocol.DeletedUserMention)
+			}
+			span.UserID = replaced(span.UserID)
+		}
+		if isMentioned {
+			msg.SearchText = rules.SearchText(msg.Spans)
 		}
 		reactions := replaceReactor(e.reactions, deletion.User, deletion.MergedInto)
 		msg.Reactions = protocol.GroupReactions(reactions)
 		s.replaceMessage(e, &msg, reactions)
-		if deletion.MergedInto != nil {
+		if isMentioned || deletion.MergedInto != nil {
 			out.Events = append(out.Events, s.updateEvents(t, e)...)
 		}
 	}

@@ -25,6 +25,8 @@ func (d *Dispatcher) addEdgeOperations() {
 	addEdgeOperation(d, protocol.ChannelMemberOf, d.channelMembershipsOf)
 
 	addEdgeOperation(d, protocol.AccountResetLink, d.createResetLink)
+	addCallerOperation(d, protocol.AccountLinkEvents, db.LinkEvents)
+	addEdgeOperation(d, protocol.AccountLinkEventsOf, d.linkEventsOf)
 	addEdgeOperation(d, protocol.PlaceholderLink, func(c command[protocol.MakeClaimLink]) (protocol.ClaimLink, error) {
 		return d.createClaimLink(c, c.Caller.UserID, c.Req.ID, protocol.CommunityID{} /* for the whole instance */)
 	})

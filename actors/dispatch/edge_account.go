@@ -13,6 +13,7 @@ import (
 const (
 	resetLinkLifetime = 24 * time.Hour
 	claimLinkLifetime = 7 * 24 * time.Hour
+	linkEventTimeout  = 2 * time.Second // shorter than the operation's deadline, so that the caller still gets the link
 )
 
 // createResetLink creates a link for resetting another user's password, and stores a hash of its token. Anybody with
@@ -31,10 +32,30 @@ func (d *Dispatcher) createResetLink(c command[protocol.MakeResetLink]) (link pr
 	}
 	link = protocol.ResetLink{Token: newLinkToken(), ExpiresAt: at + protocol.Instant(resetLinkLifetime.Milliseconds())}
 	link.URL = "/reset?token=" + link.Token // package httpapi prepends the server's address
-	return link, d.cfg.DB.StoreReset(c, persistence.NewReset{
+	err = d.cfg.DB.StoreReset(c, persistence.NewReset{
 		User: user, By: c.Caller.UserID, ByOwner: c.Caller.Owner, TokenHash: sha256.Sum256([]byte(link.Token)),
-		At: at, Expires: link.ExpiresAt,
+		At: at, Expires: link.ExpiresAt, FromCommandLine: c.Caller.Operator,
 	})
+	if err == nil {
+		d.publishLinkEvent(c, user, at)
+	}
+	return link, err
+}
+
+// publishLinkEvent tells the user's devices about a new link. If that fails, they learn of it when they start the next time.
+func (d *Dispatcher) publishLinkEvent(ctx context.Context, user protocol.UserID, at protocol.Instant) {
+	ctx, cancel := context.WithTimeout(ctx, linkEventTimeout)
+	defer cancel()
+	if _, err := d.cfg.Cluster.Ask(ctx, string(protocol.KindUser), user.String(), &protocol.LinkEventAdded{CreatedAt: at}); err != nil {
+		d.cfg.Log.Warn("devices of a user show a new reset link only when they connect again", "user", user, "error", err)
+	}
+}
+
+func (d *Dispatcher) linkEventsOf(c command[protocol.ListLinkEvents]) ([]protocol.LinkEvent, error) {
+	if _, err := d.cfg.DB.PublicUser(c, c.Req.ID); err != nil { // for example, there is no such user
+		return nil, err
+	}
+	return d.cfg.DB.LinkEvents(c, c.Req.ID)
 }
 
 // newLinkToken returns a text with 256 random bits.
@@ -46,7 +67,7 @@ func (d *Dispatcher) createClaimLink(ctx context.Context, requester, placeholder
 	link := protocol.ClaimLink{Token: newLinkToken(), ExpiresAt: now() + protocol.Instant(claimLinkLifetime.Milliseconds())}
 	link.URL = "/claim?token=" + link.Token // the web client prepends the server's address
 	return link, d.cfg.DB.StoreClaim(ctx, persistence.NewClaim{
-		User: placeholder, By: requester, Community: community, Token: link.Token, Expires: link.ExpiresAt,
+		User: placeholder, By: requester, Community: community, Token: link.Token, At: now(), Expires: link.ExpiresAt,
 	})
 }
 

@@ -35,6 +35,8 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 		afterAnswers := turn.Outcome{Reply: &protocol.Success{Success: true}}
 		out := turn.AskThen(asks, afterAnswers) // the timer and the messages below do not wait for the answers
 		out.Timers = []turn.Timer{{After: 0, Msg: &continueMerge{begun.Merge}}}
+		used := protocol.LinkEventAdded{CreatedAt: t.Now}
+		out.Events = []protocol.Event{turn.NewEvent("linkEventAdded", used, protocol.UserTopic(begun.Into))}
 		merged := &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into} // makes a group reload members
 		for _, g := range begun.Groups {
 			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindDM, ID: g.String(), Msg: merged})

@@ -90,3 +90,8 @@ func (s *State) updateAppearance(t turn.Turn, req protocol.UpdateAppearance) (tu
 		return s.db.ChangeAppearance(ctx, s.id, req, t.Now)
 	})
 }
+
+// publishLinkEvent tells the user's devices that somebody has created a reset link for the account.
+func (s *State) publishLinkEvent(_ turn.Turn, m *protocol.LinkEventAdded) (turn.Outcome, error) {
+	return turn.Outcome{Events: []protocol.Event{s.event("linkEventAdded", *m)}}, nil
+}

@@ -82,6 +82,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.On(k, protocol.NotificationDelete, (*State).deleteNotification)
 	turn.On(k, protocol.NotificationSettingsUpdate, (*State).updateNotificationSettings, turn.Structural)
 	turn.OnMessage(k, (*State).publishNotificationLevel, turn.Structural)
+	turn.OnMessage(k, (*State).publishLinkEvent)
 	turn.On(k, protocol.NotificationTest, (*State).testNotification)
 	turn.On(k, protocol.NotificationClear, (*State).clearNotifications)
 

@@ -69,7 +69,7 @@ function SanctionDetails({ of: sanction }: { of: Ban | Timeout }) {
   const until = sanction.expiresAt ? manage.until(moment(sanction.expiresAt)) : manage.forEver;
   return (
     <>
-      {[until, manage.by(nameOf(sanction.moderator ?? undefined) || text.common.somebody), sanction.reason]
+      {[until, manage.by(nameOf(sanction.moderator ?? undefined) || text.chat.deletedUser), sanction.reason]
         .filter(Boolean)
         .join(" · ")}
     </>

@@ -77,7 +77,8 @@ export function Log({ communityId }: { communityId: string }) {
 function Entry({ entry }: { entry: ModerationEntry }) {
   const { authorId, durationSeconds } = (entry.metadata ?? {}) as { authorId?: string; durationSeconds?: number };
   const target = entry.targetUserId ?? authorId;
-  const nameOfUser = (id: string | null | undefined) => (id && nameOf(userOf(id))) || text.common.somebody;
+  const nameOfUser = (id: string | null | undefined) =>
+    id ? nameOf(userOf(id)) || text.common.somebody : text.chat.deletedUser;
   const timeoutLength = durationSeconds ? formatDuration(durationSeconds) : "";
   return (
     <Row

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copyfield";
-import { toastFailure } from "../parts/toast";
+import { toastLinkFailure } from "../settings/linkevents";
 import { may } from "../state/permission";
 import { nameOf, type User } from "../state/user";
 import { moment } from "../text/format";
@@ -24,7 +24,7 @@ export function Placeholder({ user, community }: Props) {
     (byServer || community === undefined
       ? command("placeholder.link", { id: user.id })
       : command("placeholder.memberLink", { communityId: community, userId: user.id })
-    ).then(setLink, toastFailure);
+    ).then(setLink, toastLinkFailure);
   return (
     <div class={css.placeholder}>
       <p>{texts.account.placeholderAbout(nameOf(user))}</p>

@@ -11,7 +11,7 @@ import { texts } from "../text/settings";
 import { renewAccessToken } from "../wire/access";
 import type { Failure } from "../wire/failure";
 import { deleteAccount } from "./credentials";
-import { EraseMessages } from "./erase";
+import { EraseMessages, explainLastAdmin } from "./erase";
 import { explainPassword } from "./security";
 
 /** The page on which the user downloads or deletes all his data. */
@@ -66,6 +66,8 @@ function DeleteDialog({ onClose }: { onClose: () => void }) {
 }
 
 function explainDelete(reason: Failure): Values {
+  const lastAdmin = explainLastAdmin(reason);
+  if (lastAdmin.form) return lastAdmin;
   if (/last owner/i.test(reason.message)) return { form: texts.account.lastOwner };
   const { currentPassword } = explainPassword(reason);
   return currentPassword ? { password: currentPassword } : {};

@@ -8,7 +8,7 @@ import { text } from "../text";
 import { texts } from "../text/settings";
 import { command } from "../wire/socket";
 import type { AdminUser } from "../wire/types";
-import { EraseMessages } from "./erase";
+import { EraseMessages, explainLastAdmin } from "./erase";
 
 interface Props {
   user: AdminUser;
@@ -32,7 +32,7 @@ export function DeleteUser({ user, onDelete, onClose }: Props) {
   return (
     <Dialog title={texts.instance.deleteUser(nameOf(user))} onClose={onClose}>
       <p>{texts.instance.deleteUserNote}</p>
-      <Form submit={submit}>
+      <Form submit={submit} explainFields={explainLastAdmin}>
         {({ busy }) => (
           <>
             {me.value?.role === "OWNER" ? (

@@ -14,6 +14,7 @@ import { rest } from "../wire/rest";
 import type { Session } from "../wire/types";
 import { changePassword } from "./credentials";
 import { Heading } from "./heading";
+import { OwnLinkEvents } from "./linkevents";
 import * as css from "./security.module.css";
 
 /** The page on which the user changes his password and ends logins on other devices. */
@@ -21,6 +22,7 @@ export function Security() {
   const [passwordVersion, setPasswordVersion] = useState(0);
   return (
     <>
+      <OwnLinkEvents />
       <PasswordForm onChanged={() => setPasswordVersion(passwordVersion + 1)} />
       <Devices key={passwordVersion} />
     </>

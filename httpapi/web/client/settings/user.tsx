@@ -16,6 +16,7 @@ import { texts } from "../text/settings";
 import { command } from "../wire/socket";
 import type { AdminUser, ResetLink } from "../wire/types";
 import { DeleteUser } from "./deleteuser";
+import { LinkEventsOf, toastLinkFailure } from "./linkevents";
 import * as css from "./user.module.css";
 import { UserRoles } from "./userroles";
 
@@ -92,6 +93,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
           </Row>
         )}
       </Rows>
+      {me.value?.role === "OWNER" && <LinkEventsOf user={id} />}
     </Dialog>
   );
 
@@ -105,7 +107,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
 /** Creates a link with which a user who has forgotten his password can set a new one. */
 function Reset({ user }: { user: string }) {
   const [link, setLink] = useState<ResetLink>();
-  const make = () => command("account.resetLink", { id: user }).then(setLink, toastFailure);
+  const make = () => command("account.resetLink", { id: user }).then(setLink, toastLinkFailure);
   if (link)
     return (
       <div class={css.link}>

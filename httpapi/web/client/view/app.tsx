@@ -8,6 +8,7 @@ import { IconButton } from "../parts/button";
 import { lazily } from "../parts/lazily";
 import { Toasts } from "../parts/toast";
 import { ProfileCard } from "../people/card";
+import { hasLinkNews, lastLinkEventAt } from "../state/linkevent";
 import { phase } from "../state/me";
 import { unreadNotifications } from "../state/notification";
 import { drawer, narrow } from "../state/panel";
@@ -24,6 +25,7 @@ import { useTitle } from "./title";
 import { ConnectionBar, Starting, Unreachable } from "./trouble";
 
 const Drawer = lazily(() => import("./drawer").then((part) => part.Drawer));
+const LinkNewsBar = lazily(() => import("../settings/linkevents").then((part) => part.LinkNewsBar));
 
 const loadStart = () => import("./start").then(({ Start }) => ({ default: Start }));
 // A new visitor will see these pages, so they load while the client asks the server who is logged in.
@@ -75,6 +77,7 @@ function LoggedIn() {
       <main class={css.main}>
         {narrow.value && <MenuButton />}
         <ConnectionBar />
+        {hasLinkNews.value && <LinkNewsBar key={lastLinkEventAt.value} />}
         <CallStrip />
         <FoundBar />
         <CommunityNotice />

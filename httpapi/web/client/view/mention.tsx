@@ -4,6 +4,7 @@ import { me } from "../state/me";
 import { showProfile } from "../state/profile";
 import { pathOf, route } from "../state/route";
 import { nameOf, userOf } from "../state/user";
+import { textOfSpan } from "../text/mention";
 import type { Span, SpanInput } from "../wire/types";
 import * as css from "./mention.module.css";
 
@@ -19,7 +20,7 @@ export function Mention({ span }: { span: Span | SpanInput }) {
       </a>
     );
   }
-  const written = (text ?? "").replace(/^@/, "");
+  const written = textOfSpan(span).replace(/^@/, "");
   if (!userId) return <span class={specialKind ? css.forMe : css.mention}>@{specialKind ?? written}</span>;
   return (
     <button

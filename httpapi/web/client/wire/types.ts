@@ -4,6 +4,8 @@
 export interface Operations {
   "account.delete": { in: DeleteAccount; out: Success };
   "account.erase": { in: EraseAccount; out: Success };
+  "account.linkEvents": { in: Record<string, never>; out: LinkEvent[] };
+  "account.linkEventsOf": { in: ListLinkEvents; out: LinkEvent[] };
   "account.password": { in: ChangePassword; out: Tokens };
   "account.reset": { in: ResetPassword; out: Success };
   "account.resetLink": { in: MakeResetLink; out: ResetLink };
@@ -259,6 +261,7 @@ export interface Events {
   dmVoiceUserLeft: CallLeft;
   egressSegmentsReady: ReplayReady;
   friendshipUpdated: FriendshipUpdated;
+  linkEventAdded: LinkEventAdded;
   memberAddedToCommunity: MemberAdded;
   messagePinned: MessagePinned;
   messageUnpinned: MessageUnpinned;
@@ -1441,6 +1444,20 @@ export interface LeaveVoice {
   channelId: string;
 }
 
+export interface LinkEvent {
+  id: string;
+  type: "RESET_CREATED" | "RESET_USED" | "CLAIM_CREATED" | "CLAIM_USED";
+  creatorId: string | null;
+  creatorUsername: string | null;
+  fromCommandLine: boolean;
+  network: string | null;
+  createdAt: string;
+}
+
+export interface LinkEventAdded {
+  createdAt: string;
+}
+
 export interface ListAccounts {
   limit?: number | null;
   continuationToken?: string;
@@ -1499,6 +1516,10 @@ export interface ListGroupVoice {
 export interface ListInstanceRoleUsers {
   roleId: string;
   continuationToken?: string;
+}
+
+export interface ListLinkEvents {
+  id: string;
 }
 
 export interface ListMembers {
@@ -2424,6 +2445,7 @@ export interface Start {
   calls: StartCall[];
   serverTime: string;
   version: string;
+  lastLinkEventAt: string | null;
 }
 
 export interface StartCall {

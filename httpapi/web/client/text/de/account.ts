@@ -54,6 +54,24 @@ export const account: typeof english = {
   logOut: "Abmelden",
   logOutOthers: "Alle anderen abmelden",
 
+  // Password reset links and claim links
+  linkEvents: "Links zum Zurücksetzen und Übernehmen",
+  linkEventsNote:
+    "Wer einen solchen Link hat, kommt in dein Konto. Wenn du keinen erwartet hast, sag es einem Eigentümer des Servers.",
+  linkEvent: {
+    RESET_CREATED: (creator) => `${creator} hat einen Link erstellt, der das Passwort dieses Kontos zurücksetzt.`,
+    RESET_USED: (creator) => `Das Passwort dieses Kontos wurde mit einem Link von ${creator} zurückgesetzt.`,
+    CLAIM_CREATED: (creator) => `${creator} hat einen Link zum Übernehmen importierter Nachrichten erstellt.`,
+    CLAIM_USED: (creator) => `Dieses Konto hat mit einem Link von ${creator} importierte Nachrichten übernommen.`,
+  },
+  operator: "Serverbetreiber",
+  linkNews: "Für dieses Konto wurde ein Link zum Zurücksetzen oder Übernehmen erstellt oder benutzt.",
+  moreLinkEvents: (n) => (n === 1 ? "Es gibt 1 weiteres Ereignis." : `Es gibt ${n} weitere Ereignisse.`),
+  reviewLinks: "Prüfen",
+  dismissLinkNews: "Hinweis schließen",
+  linkNeedsOwner:
+    "Diesen Link kann nur ein Eigentümer erstellen. Diese Person hat Unterhaltungen oder Rechte, die du nicht hast.",
+
   exportTitle: "Deine Daten mitnehmen",
   exportHint: "Deine Nachrichten, Dateien und Einstellungen als ZIP.",
   export: "Herunterladen",
@@ -68,6 +86,8 @@ export const account: typeof english = {
   keepHint: "Geschriebenes bleibt, ohne Namen. Es lässt sich später nicht mehr finden und löschen.",
   deleteForever: "Endgültig löschen",
   lastOwner: "Du bist der letzte Eigentümer dieses Servers. Mach zuerst jemand anderen zum Eigentümer.",
+  lastAdmin: (communities) =>
+    `Dieses Konto ist der letzte Admin ${communities ? `von ${communities}` : "einer Community"}. Mach zuerst ein anderes Mitglied zum Admin, oder lösche die Community.`,
 
   // Authors of imported messages who have no account yet
   placeholderAbout: (name) =>

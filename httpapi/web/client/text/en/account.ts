@@ -53,6 +53,22 @@ export const account = {
   logOut: "Log out",
   logOutOthers: "Log out all others",
 
+  // Password reset links and claim links
+  linkEvents: "Reset and claim links",
+  linkEventsNote: "Anyone with such a link can get into your account. If you didn't expect one, tell a server owner.",
+  linkEvent: {
+    RESET_CREATED: (creator: string) => `${creator} created a password reset link for this account.`,
+    RESET_USED: (creator: string) => `This account's password was reset with a link from ${creator}.`,
+    CLAIM_CREATED: (creator: string) => `${creator} created a claim link for imported messages.`,
+    CLAIM_USED: (creator: string) => `This account claimed imported messages with a link from ${creator}.`,
+  },
+  operator: "Server operator",
+  linkNews: "A reset or claim link for this account was created or used.",
+  moreLinkEvents: (n: number) => (n === 1 ? "There's 1 more event." : `There are ${n} more events.`),
+  reviewLinks: "Review",
+  dismissLinkNews: "Dismiss notice",
+  linkNeedsOwner: "Only an owner can create this link. This user has access to conversations or permissions you don't.",
+
   exportTitle: "Take your data along",
   exportHint: "Your messages, files and settings as a ZIP.",
   export: "Download",
@@ -67,6 +83,8 @@ export const account = {
   keepHint: "What was written stays, without a name. It can't be found and deleted later.",
   deleteForever: "Delete for good",
   lastOwner: "You are the last owner of this server. Make somebody else an owner first.",
+  lastAdmin: (communities: string) =>
+    `This account is the last admin of ${communities || "a community"}. Make another member a Community Admin, or delete the community first.`,
 
   // Authors of imported messages who have no account yet
   placeholderAbout: (name: string) => `The messages of ${name} were imported. Nobody can log in as ${name} yet.`,
