@@ -1,22 +1,26 @@
 package persistence_test
 
 import (
+	"bytes"
+	"io"
 	"maps"
+	"path"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Every table that refers to a user is part of the export of an account, unless this test has a reason to leave it out.
 func TestExportIsComplete(t *testing.T) {
 	t.Parallel()
 	notExported := map[string]string{
-		"channel_membership":    "the channel's own list of people",
 		"alias_group_member":    "the community's own list of people",
 		"community_ban":         "moderation_log has it",
 		"community_timeout":     "moderation_log has it",
@@ -51,5 +55,76 @@ func TestExportIsComplete(t *testing.T) {
 	}
 	for _, table := range slices.Sorted(maps.Keys(notExported)) {
 		t.Errorf("table %s does not refer to users", table)
+	}
+}
+
+// addFileMessage stores a message of ada with a file and her reaction, which all have the given name.
+func (s *claimScene) addFileMessage(name string, channel protocol.ChannelID, group protocol.GroupID) (id protocol.MessageID) {
+	s.t.Helper()
+	id = protocol.MessageID(protocol.NewID[tag]())
+	run(s.t, s.db, `INSERT INTO message (id, channel_id, direct_message_group_id, seq, author_id, spans)
+		SELECT $1, $2, $3, count(*) + 1, $4, $5 FROM message`, id, channel, group, s.ada, protocol.AppendSpans(nil, newSpans(id, name)))
+	run(s.t, s.db, `INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_path)
+		VALUES ($1, $2, 'text/plain', 'OTHER', 1, 'c', $3, 'MESSAGE_ATTACHMENT', 'p')`, id, name, s.ada)
+	run(s.t, s.db, `INSERT INTO message_attachment (id, message_id, file_id) VALUES ($1, $1, $1)`, id)
+	run(s.t, s.db, `INSERT INTO message_reaction (id, message_id, emoji, user_id) VALUES ($1, $1, left($2, 30), $3)`, id, name, s.ada)
+	return id
+}
+
+// An export has no message, file or name from a place that its user cannot read now.
+func TestExportHasOnlyWhatIsReadable(t *testing.T) {
+	t.Parallel()
+	s := newClaimScene(t)
+	former := newCommunity("hidden community", s.ada, s.now)
+	s.create(former)
+	run(t, s.db, `DELETE FROM membership WHERE community_id = $1`, former.Community.ID)
+	general, private, noChannel := s.community.Channels[0].ID, protocol.ChannelID{1}, protocol.ChannelID{}
+	ownGroup, formerGroup, noGroup := protocol.GroupID{1}, protocol.GroupID{2}, protocol.GroupID{}
+	run(t, s.db, `INSERT INTO channel (id, name, community_id, is_private) VALUES ($1, 'hidden channel', $2, true)`, private, s.community.Community.ID)
+	run(t, s.db, `INSERT INTO channel_notification_override (id, user_id, channel_id, level) VALUES ($2, $1, $2, 'all')`, s.ada, private)
+	run(t, s.db, `INSERT INTO direct_message_group (id, name, is_group) VALUES ($1, 'Rowers', true), ($2, 'hidden group', true)`, ownGroup, formerGroup)
+	run(t, s.db, `INSERT INTO direct_message_group_member (id, group_id, user_id) VALUES ($1, $1, $2)`, ownGroup, s.ada)
+	inChannel := s.addFileMessage("in-channel.txt", general, noGroup)
+	s.addFileMessage("../in:group.", noChannel, ownGroup)
+	s.addFileMessage(strings.Repeat("я", 200)+".txt", general, noGroup)
+	s.addFileMessage("hidden in a private channel", private, noGroup)
+	s.addFileMessage("hidden in a former community", former.Channels[0].ID, noGroup)
+	s.addFileMessage("hidden in a former group", noChannel, formerGroup)
+	removed, reply := s.addFileMessage("hidden by a moderator", general, noGroup), s.addFileMessage("hidden with its thread", general, noGroup)
+	run(t, s.db, `UPDATE message SET deleted_at = now() WHERE id = $1`, removed)
+	run(t, s.db, `UPDATE message SET parent_message_id = $1 WHERE id = $2`, removed, reply)
+
+	parts := map[string]*bytes.Buffer{}
+	if err := s.db.ExportAccount(t.Context(), s.ada, func(file string) (io.Writer, error) {
+		parts[file] = &bytes.Buffer{}
+		return parts[file], nil
+	}); err != nil {
+		t.Fatal(err)
+	}
+	for name, part := range parts {
+		if strings.Contains(part.String(), "hidden") {
+			t.Errorf("%s has something hidden: %s", name, part)
+		}
+	}
+	for name, wanted := range map[string][]string{
+		"messages.jsonl":      {"in-channel.txt", "in:group", `"channelName" : "general"`, `"communityName" : "Nest"`, `"fileIds" : ["` + inChannel.String()},
+		"files.jsonl":         {`"path" : "files/` + inChannel.String() + `/in-channel.txt"`, `"messageId" : "` + inChannel.String(), `"channelName" : "general"`},
+		"reactions.jsonl":     {"in-channel.txt"},
+		"conversations.jsonl": {"Rowers", `"ada"`},
+	} {
+		for _, want := range wanted {
+			if !strings.Contains(parts[name].String(), want) {
+				t.Errorf("%s lacks %s: %s", name, want, parts[name])
+			}
+		}
+	}
+	files, err := s.db.ExportedFiles(t.Context(), s.ada)
+	var names []string
+	for _, f := range files {
+		names = append(names, path.Base(f.Path))
+	}
+	slices.Sort(names)
+	if want := []string{".._in_group_", "in-channel.txt", strings.Repeat("я", 45) + "_" + strings.Repeat("я", 11) + ".txt"}; err != nil || !slices.Equal(names, want) {
+		t.Errorf("files %q, %v, want %q", names, err, want)
 	}
 }

@@ -31,6 +31,29 @@ func iso(column string) string {
 	return `to_char(` + column + ` AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')`
 }
 
+// An export has only what its user may read now. Otherwise it would be a way around a ban or a private channel, for the
+// user and for whoever gets the account with a link.
+
+// withReadable begins a query. It defines "readable": the channels that the user $1 may read, with their communities.
+// Instance owners may read all.
+var withReadable = `
+	WITH readable AS MATERIALIZED (
+		SELECT ch.id, ch.name, o.id AS community_id, o.name AS community_name FROM channel ch JOIN community o ON o.id = ch.community_id
+		WHERE ch.id IN (` + readableChannels("false") + `
+			UNION ALL SELECT id FROM channel WHERE deleted_at IS NULL AND ` + isInstanceOwner + `) AND o.deleted_at IS NULL)`
+
+const (
+	// ownGroups is a query: the direct message groups of the user $1.
+	ownGroups = `SELECT group_id FROM direct_message_group_member WHERE user_id = $1`
+
+	// messageReadable is an SQL condition for queries that begin with withReadable: the user $1 may read the message m.
+	messageReadable = `m.deleted_at IS NULL AND ` + threadVisible + `
+		AND (m.channel_id IN (SELECT id FROM readable) OR m.direct_message_group_id IN (` + ownGroups + `))`
+
+	// channelNames are arguments for json_build_object in a query that joins "readable".
+	channelNames = `'channelName', readable.name, 'communityId', readable.community_id, 'communityName', readable.community_name`
+)
+
 // exportParts contain no secrets, and of other users only the ID and name. As in the API, avatarUrl is the ID of a file.
 var exportParts = []exportPart{
 	{"profile.jsonl", query(`
@@ -51,7 +74,8 @@ var exportParts = []exportPart{
 		SELECT json_build_object('communityId', c.id, 'name', c.name, 'joinedAt', ` + iso("m.joined_at") + `,
 			'roles', ARRAY (SELECT r.name FROM role_assignment a JOIN role r ON r.id = a.role_id
 				WHERE a.user_id = m.user_id AND a.community_id = c.id ORDER BY r.name COLLATE "C"))
-		FROM membership m JOIN community c ON c.id = m.community_id WHERE m.user_id = $1 ORDER BY m.joined_at, m.id`)},
+		FROM membership m JOIN community c ON c.id = m.community_id WHERE m.user_id = $1 AND c.deleted_at IS NULL
+		ORDER BY m.joined_at, m.id`)},
 	// In a friendship, user_a_id is the user who sent the request.
 	{"friends.jsonl", query(`
 		SELECT json_build_object('userId', u.id, 'username', u.username, 'status', f.status, 'asked', f.user_a_id = $1,
@@ -70,50 +94,67 @@ var exportParts = []exportPart{
 		SELECT json_build_object('network', network, 'usedAt', ` + iso("used_at") + `)
 		FROM login_place WHERE user_id = $1 ORDER BY used_at, network`)},
 	// The user's uploads (uploaded_by), avatar and banner (user_id).
-	{"files.jsonl", query(`
-		SELECT json_build_object('id', id, 'filename', filename, 'mimeType', mime_type, 'size', size, 'checksum', checksum,
-			'resourceType', resource_type, 'uploadedAt', ` + iso("uploaded_at") + `)
-		FROM file WHERE (uploaded_by = $1 OR user_id = $1) AND deleted_at IS NULL ORDER BY uploaded_at, id`)},
-	{"clips.jsonl", query(`
+	{"files.jsonl", query(withReadable + `
+		SELECT json_build_object('id', f.id, 'filename', f.filename, 'mimeType', f.mime_type, 'size', f.size, 'checksum', f.checksum,
+			'resourceType', f.resource_type, 'uploadedAt', ` + iso("f.uploaded_at") + `, 'path', ` + exportPath + `,
+			'messageId', shown.id, 'channelId', shown.channel_id, 'directMessageGroupId', shown.direct_message_group_id,
+			` + channelNames + `)` + exportedFiles)},
+	{"clips.jsonl", query(withReadable + `
 		SELECT json_build_object('id', r.id, 'fileId', r.file_id, 'channelId', r.channel_id,
-			'durationSeconds', r.duration_seconds, 'isPublic', r.is_public, 'capturedAt', ` + iso("r.captured_at") + `)
-		FROM replay_clip r JOIN file f ON f.id = r.file_id
+			'durationSeconds', r.duration_seconds, 'isPublic', r.is_public, 'capturedAt', ` + iso("r.captured_at") + `,
+			` + channelNames + `)
+		FROM replay_clip r JOIN file f ON f.id = r.file_id LEFT JOIN readable ON readable.id = r.channel_id
 		WHERE r.user_id = $1 AND f.deleted_at IS NULL ORDER BY r.captured_at, r.id`)},
 	{"conversations.jsonl", query(`
-		SELECT json_build_object('directMessageGroupId', group_id, 'joinedAt', ` + iso("joined_at") + `)
-		FROM direct_message_group_member WHERE user_id = $1 ORDER BY joined_at, id`)},
-	{"channelNotifications.jsonl", query(`
-		SELECT json_build_object('channelId', channel_id, 'level', level, 'updatedAt', ` + iso("updated_at") + `)
-		FROM channel_notification_override WHERE user_id = $1 ORDER BY updated_at, id`)},
-	{"readReceipts.jsonl", query(`
-		SELECT json_build_object('channelId', channel_id, 'directMessageGroupId', direct_message_group_id,
-			'lastReadMessageId', last_read_message_id, 'lastReadAt', ` + iso("last_read_at") + `)
-		FROM read_receipt WHERE user_id = $1 ORDER BY last_read_at, id`)},
+		SELECT json_build_object('directMessageGroupId', g.id, 'joinedAt', ` + iso("own.joined_at") + `, 'name', g.name,
+			'members', (SELECT jsonb_agg(jsonb_build_object('userId', u.id, 'username', u.username) ORDER BY u.id)
+				FROM direct_message_group_member s JOIN app_user u ON u.id = s.user_id WHERE s.group_id = g.id))
+		FROM direct_message_group_member own JOIN direct_message_group g ON g.id = own.group_id
+		WHERE own.user_id = $1 ORDER BY own.joined_at, own.id`)},
+	{"channelNotifications.jsonl", query(withReadable + `
+		SELECT json_build_object('channelId', n.channel_id, 'level', n.level, 'updatedAt', ` + iso("n.updated_at") + `,
+			` + channelNames + `)
+		FROM channel_notification_override n LEFT JOIN readable ON readable.id = n.channel_id
+		WHERE n.user_id = $1 ORDER BY n.updated_at, n.id`)},
+	{"readReceipts.jsonl", query(withReadable + `
+		SELECT json_build_object('channelId', r.channel_id, 'directMessageGroupId', r.direct_message_group_id,
+			'lastReadMessageId', r.last_read_message_id, 'lastReadAt', ` + iso("r.last_read_at") + `, ` + channelNames + `)
+		FROM read_receipt r LEFT JOIN readable ON readable.id = r.channel_id
+		WHERE r.user_id = $1 AND (readable.id IS NOT NULL OR r.direct_message_group_id IN (` + ownGroups + `))
+		ORDER BY r.last_read_at, r.id`)},
 	{"receivedNotifications.jsonl", query(`
 		SELECT json_build_object('type', type, 'messageId', message_id, 'channelId', channel_id,
 			'directMessageGroupId', direct_message_group_id, 'authorId', author_id, 'read', read,
 			'dismissed', dismissed, 'createdAt', ` + iso("created_at") + `)
 		FROM notification WHERE user_id = $1 ORDER BY created_at, id`)},
+	{"linkEvents.jsonl", query(`
+		SELECT json_build_object('type', e.type, 'creatorId', e.creator_id, 'creatorUsername', u.username,
+			'fromCommandLine', e.from_command_line, 'network', e.network, 'createdAt', ` + iso("e.created_at") + `)
+		FROM link_event e LEFT JOIN app_user u ON u.id = e.creator_id WHERE e.user_id = $1 ORDER BY e.created_at, e.id`)},
 	{"pushDevices.jsonl", query(`
 		SELECT json_build_object('userAgent', user_agent, 'createdAt', ` + iso("created_at") + `)
 		FROM push_subscription WHERE user_id = $1 ORDER BY created_at, id`)},
 	{"moderation.jsonl", query(`
 		SELECT json_build_object('communityId', community_id, 'action', action, 'reason', reason,
 			'asModerator', moderator_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("created_at") + `)
-		FROM moderation_log WHERE target_user_id = $1 OR moderator_id = $1 ORDER BY created_at, id`)},
+		FROM moderation_log WHERE target_user_id = $1
+			OR moderator_id = $1 AND (` + isInstanceOwner + ` OR (community_id, 'VIEW_MODERATION_LOGS') IN (` + communityActions("$1") + `))
+		ORDER BY created_at, id`)},
 	{"invites.jsonl", query(`
 		SELECT json_build_object('code', code, 'uses', uses, 'maxUses', max_uses,
 			'validUntil', ` + iso("valid_until") + `, 'createdAt', ` + iso("created_at") + `)
 		FROM instance_invite WHERE created_by = $1 ORDER BY created_at, id`)},
-	{"reactions.jsonl", query(`
-		SELECT json_build_object('messageId', message_id, 'emoji', emoji, 'createdAt', ` + iso("created_at") + `)
-		FROM message_reaction WHERE user_id = $1`)},
+	{"reactions.jsonl", query(withReadable + `
+		SELECT json_build_object('messageId', r.message_id, 'emoji', r.emoji, 'createdAt', ` + iso("r.created_at") + `)
+		FROM message_reaction r JOIN message m ON m.id = r.message_id WHERE r.user_id = $1 AND ` + messageReadable)},
 	// The messages are not sorted, because Postgres would have to read all of them before it returns the first one.
-	{"messages.jsonl", query(`
-		SELECT json_build_object('id', id, 'channelId', channel_id, 'directMessageGroupId', direct_message_group_id,
-			'parentMessageId', parent_message_id, 'sentAt', ` + iso("sent_at") + `, 'editedAt', ` + iso("edited_at") + `,
-			'deletedAt', ` + iso("deleted_at") + `, 'spans', spans, 'extra', extra)
-		FROM message WHERE author_id = $1`)},
+	{"messages.jsonl", query(withReadable + `
+		SELECT json_build_object('id', m.id, 'channelId', m.channel_id, 'directMessageGroupId', m.direct_message_group_id,
+			'parentMessageId', m.parent_message_id, 'sentAt', ` + iso("m.sent_at") + `, 'editedAt', ` + iso("m.edited_at") + `,
+			'deletedAt', ` + iso("m.deleted_at") + `, 'spans', m.spans, 'extra', m.extra, ` + channelNames + `,
+			'fileIds', ARRAY (SELECT a.file_id FROM message_attachment a JOIN file f ON f.id = a.file_id
+				WHERE a.message_id = m.id AND f.deleted_at IS NULL ORDER BY a.position))
+		FROM message m LEFT JOIN readable ON readable.id = m.channel_id WHERE m.author_id = $1 AND ` + messageReadable)},
 }
 
 // ClaimExport prevents other exports of an account while the caller writes one. export is a random ID for that export.

@@ -3,14 +3,17 @@ package servertest
 import (
 	"archive/zip"
 	"bytes"
+	"fmt"
 	"io"
 	"net/http"
 	"net/url"
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestAccount changes and resets the password of an account, exports its data and deletes it.
@@ -32,7 +35,7 @@ func TestAccount(t *testing.T) {
 	token = testPasswordChange(t, n, token)
 	token = testPasswordReset(t, n, owner, id, token)
 	testExport(t, n, owner, token)
-	testAccountDeletion(t, n, owner, token)
+	testAccountDeletion(t, n, owner, id, token)
 }
 
 // expectError checks that the text of an error contains want.
@@ -105,6 +108,10 @@ func testPasswordReset(t *testing.T, n *node, owner *load.Owner, id, oldToken st
 	expectError(t, "reset with a used link", "Invalid or expired reset link", n.api().Call(ctx, "POST", "/api/account/password-reset",
 		map[string]any{"token": link.Token, "newPassword": "longenough"}, nil))
 	expectError(t, "profile with a login from before the reset", "401", n.api().WithToken(oldToken).Call(ctx, "GET", "/api/users/profile", nil, nil))
+	for _, event := range []string{"created", "used"} {
+		line := `link was ` + event + `","user":"` + id + `","creator":"` + owner.UserID
+		await(t, "the log has "+line, func() bool { return strings.Contains(n.tail(), line) })
+	}
 	token, err = n.api().Login(ctx, "mia")
 	if err != nil {
 		t.Fatal(err)
@@ -115,24 +122,46 @@ func testPasswordReset(t *testing.T, n *node, owner *load.Owner, id, oldToken st
 // testExport checks the files of mia's export.
 func testExport(t *testing.T, n *node, owner *load.Owner, token string) {
 	t.Helper()
+	upload := func(name, content string) protocol.File {
+		return uploader{t, n, token}.mustUpload(name, "text/plain", []byte(content), map[string]any{"resourceType": "MESSAGE_ATTACHMENT"})
+	}
+	lost := upload("lost.txt", "gone")
+	if err := os.Remove(n.storedFiles()[0]); err != nil {
+		t.Fatal(err)
+	}
+	content := strings.Repeat("high tide at noon\n", 20_000)
+	tides := upload("tides.txt", content)
+	body := load.MessageBody(owner.General, "the table")
+	body["attachments"] = []any{tides.ID}
+	var message struct{ ID string }
+	if err := n.api().WithToken(token).Call(within(t), "POST", "/api/messages", body, &message); err != nil {
+		t.Fatal(err)
+	}
 	files := downloadExport(t, n, token)
+	if path := "files/" + tides.ID.String() + "/tides.txt"; files[path] != content || !strings.Contains(files["files.jsonl"], path) {
+		t.Errorf("the export has %d bytes of %s, want %d and the path in %s", len(files[path]), path, len(content), files["files.jsonl"])
+	}
 	for file, want := range map[string]string{
 		"profile.jsonl": `"username" : "mia"`, "messages.jsonl": "it was me", "memberships.jsonl": owner.Community, "sessions.jsonl": "127.0.0.1",
+		"files.jsonl": message.ID, "missingFiles.jsonl": lost.ID.String(), "linkEvents.jsonl": "RESET_USED",
 	} {
 		if !strings.Contains(files[file], want) {
 			t.Errorf("%s of the export is %q, want it to contain %q", file, files[file], want)
 		}
 	}
-	if len(files) != 19 || strings.Contains(files["profile.jsonl"], "argon2") {
-		t.Errorf("export has %d files, want 19 without a password hash: %v", len(files), files)
+	if len(files) != 22 || strings.Contains(files["profile.jsonl"], "argon2") {
+		t.Errorf("export has %d files, want 22 without a password hash: %s", len(files), files["profile.jsonl"])
 	}
 }
 
 // testAccountDeletion deletes mia's account, which needs the password. The messages stay without their
 // author. The last owner of the instance can't be deleted.
-func testAccountDeletion(t *testing.T, n *node, owner *load.Owner, token string) {
+func testAccountDeletion(t *testing.T, n *node, owner *load.Owner, id, token string) {
 	t.Helper()
 	ctx := within(t)
+	mention := map[string]any{"channelId": owner.General, "attachments": []any{}, "spans": []any{map[string]any{"type": "USER_MENTION", "text": "@mia", "userId": id}}}
+	ownerSocket := newSocketClient(t, "owner", owner.UserID, owner.Token, n)
+	ownerSocket.call("POST", "/api/messages", mention, nil)
 	deleteAccount := func(token, password string) error {
 		return n.api().WithToken(token).Call(ctx, "DELETE", "/api/account", map[string]any{"currentPassword": password}, nil)
 	}
@@ -143,11 +172,21 @@ func testAccountDeletion(t *testing.T, n *node, owner *load.Owner, token string)
 	}
 	socket.closeCode()
 	expectError(t, "profile of a deleted account", "401", n.api().WithToken(token).Call(ctx, "GET", "/api/users/profile", nil, nil))
+	ownerSocket.awaitEvent("updateMessage", protocol.DeletedUserMention)
 	var messages struct{ Messages []map[string]any }
 	if err := n.api().WithToken(owner.Token).Call(ctx, "GET", "/api/messages/channel/"+owner.General, nil, &messages); err != nil {
 		t.Fatal(err)
 	}
-	if author := messages.Messages[0]["authorId"]; author != nil {
+	if newest := fmt.Sprint(messages.Messages[0]); strings.Contains(newest, "mia") || !strings.Contains(newest, protocol.DeletedUserMention) {
+		t.Errorf("the message that mentions the deleted account is %s", newest)
+	}
+	var found []any
+	if ownerSocket.call("GET", "/api/messages/search/channel/"+owner.General+"?q=mia", nil, &found); len(found) > 0 {
+		t.Errorf("a search for the deleted name finds %v", found)
+	}
+	_, _, err := n.api().Register(ctx, "Mia", owner.Invite)
+	expectError(t, "registration of the deleted username", "409", err)
+	if author := messages.Messages[1]["authorId"]; author != nil {
 		t.Errorf("message of the deleted account has author %v, want none", author)
 	}
 	expectError(t, "deletion of the last owner", "Cannot delete the last owner", deleteAccount(owner.Token, load.Password))

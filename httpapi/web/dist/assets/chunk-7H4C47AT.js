@@ -1,1 +1,0 @@
-import{Si as a,Ti as t}from"/assets/chunk-KYIZLH4L.js";var{managing:m}=await(t==="de"?import("/assets/managing-4B3FRXXP.js"):import("/assets/managing-O7JYTXGB.js")),o={...a.manage,...m};export{o as a};

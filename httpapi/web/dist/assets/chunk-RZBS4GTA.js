@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-2AHWLPBX.js";import{b as t}from"/assets/chunk-MZKC3TEU.js";import{b as n}from"/assets/chunk-RGIBY3IP.js";import{Qb as e}from"/assets/chunk-KYIZLH4L.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

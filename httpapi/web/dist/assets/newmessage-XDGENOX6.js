@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-5JCRHVHS.js";import"/assets/chunk-3YD5IBEN.js";import{Ri as c}from"/assets/chunk-KYIZLH4L.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

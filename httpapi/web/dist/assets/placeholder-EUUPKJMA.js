@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-S3W7R34O.js";import"/assets/chunk-AW5MGXK7.js";import"/assets/chunk-2AHWLPBX.js";import{Ri as b}from"/assets/chunk-KYIZLH4L.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-JZ6MVWNP.js";import"/assets/chunk-IKXIB4GO.js";import"/assets/chunk-HZCXAHRM.js";import"/assets/chunk-GGV2DZYR.js";import"/assets/chunk-AOXDWZIY.js";import"/assets/chunk-2AHWLPBX.js";import{Ri as c}from"/assets/chunk-KYIZLH4L.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-FRWHJ2KA.js";import"/assets/chunk-HZCXAHRM.js";import"/assets/chunk-GGV2DZYR.js";import"/assets/chunk-AOXDWZIY.js";import"/assets/chunk-2AHWLPBX.js";import{Ri as b}from"/assets/chunk-KYIZLH4L.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
