@@ -2,8 +2,10 @@ package persistence
 
 import (
 	"context"
+	"errors"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -39,6 +41,9 @@ type EarlierImports struct {
 // EarlierImports returns what the imports from the server origin have stored.
 func (db *DB) EarlierImports(ctx context.Context, origin string) (e EarlierImports, err error) {
 	err = db.pool.QueryRow(ctx, selectEarlierImports, origin).Scan(&e.Until, &e.Users, &e.Communities, &e.Channels)
+	if pgErr, isPgErr := errors.AsType[*pgconn.PgError](err); isPgErr && pgErr.Code == "42P01" {
+		return e, nil // the tables do not exist yet: a dry run does not migrate the database
+	}
 	if err != nil {
 		return e, translateError(err, "read earlier imports")
 	}

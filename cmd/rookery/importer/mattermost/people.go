@@ -44,6 +44,9 @@ func (s *Source) addTeam(location string, t *team, out importer.Output) error {
 func (s *Source) addUser(location string, u *user, out importer.Output) error {
 	key := s.keys.user(u.Username)
 	reportRename(location, importer.KindUser, string(u.Username), key, out)
+	if u.Nickname != "" && u.FirstName+u.LastName != "" {
+		out.Repaired(location, importer.KindUser, "it has a nickname and a full name: only the nickname is imported")
+	}
 	err := out.Add(location, importer.User{
 		Key: key, Username: string(u.Username), DisplayName: u.displayName(), Avatar: s.file(u.Picture),
 		About: string(u.Position), // the job title
@@ -52,7 +55,8 @@ func (s *Source) addUser(location string, u *user, out importer.Output) error {
 		return err
 	}
 	isSystemGuest := hasRole(u.Roles, "system_guest")
-	if hasRole(u.Roles, "system_admin") || slices.ContainsFunc(u.Teams, func(t teamMember) bool { return hasRole(t.Roles, "team_admin") }) {
+	isTeamAdmin := slices.ContainsFunc(u.Teams, func(t teamMember) bool { return hasRole(t.Roles, "team_admin") })
+	if isTeamAdmin || hasRole(u.Roles, "system_admin") {
 		out.Repaired(location, importer.KindUser, "it is an administrator: here it is an ordinary member")
 	}
 	for _, t := range u.Teams {

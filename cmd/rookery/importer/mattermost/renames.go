@@ -25,15 +25,27 @@ var errTooManyRenames = errors.New("too many of its users and channels differ fr
 
 // matching finds the keys for one kind of names.
 type matching struct {
-	keys    map[string]string // by name, of those that were recognized; it is one of the maps of Source.keys
-	taken   map[string]bool   // the values of keys
-	earlier []importer.Key
-	samples map[string][]sample
-	hints   map[string][]string // more keys to try for a name
+	keys     map[string]string      // by name, of those that were recognized; it is one of the maps of Source.keys
+	taken    map[string]bool        // the values of keys
+	earlier  []importer.Key         // sorted
+	isListed func(name string) bool // by the export
+	samples  map[string][]sample
+	hints    map[string][]string // more keys to try for a name
 }
 
-func newMatching(earlier []importer.Key, samples map[string][]sample, hints map[string][]string) *matching {
-	return &matching{keys: map[string]string{}, taken: map[string]bool{}, earlier: earlier, samples: samples, hints: hints}
+func newMatching[V any](earlier []importer.Key, listed map[string]V, samples map[string][]sample) *matching {
+	return &matching{
+		keys: map[string]string{}, taken: map[string]bool{}, earlier: slices.Sorted(slices.Values(earlier)), samples: samples,
+		isListed: func(name string) bool {
+			_, found := listed[name]
+			return found
+		},
+	}
+}
+
+func (m *matching) wasImported(name string) bool {
+	_, found := slices.BinarySearch(m.earlier, importer.Key(name))
+	return found
 }
 
 func (m *matching) assign(name, key string) { m.keys[name], m.taken[key] = key, true }
@@ -43,13 +55,16 @@ func (m *matching) unrecognized() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(m.samples)), func(name string) bool { return m.keys[name] != "" })
 }
 
-// otherKeys returns the keys that a renamed name can have.
+// otherKeys returns the keys that a renamed name can have. A name that was imported before has rarely changed hands, so it
+// does not try the keys of the many users who never wrote anything.
 func (m *matching) otherKeys(name string) []string {
-	list := slices.Clone(m.hints[name])
+	list, isNew := slices.Clone(m.hints[name]), !m.wasImported(name)
 	for _, key := range m.earlier {
-		list = append(list, string(key))
+		if key := string(key); isNew || !m.isListed(key) || m.samples[key] != nil {
+			list = append(list, key)
+		}
 	}
-	return slices.DeleteFunc(list, func(key string) bool { return m.taken[key] })
+	return slices.DeleteFunc(list, func(key string) bool { return m.taken[key] || key == name })
 }
 
 // assignRest gives a name that was not recognized its usual key. If that key belongs to a renamed record, someone has
@@ -68,8 +83,8 @@ func (m *matching) assignRest(name, usual string) {
 // renameFinder compares samples with earlier imports.
 type renameFinder struct {
 	*Source
-	earlier importer.Earlier
-	lookups int
+	earlier          importer.Earlier
+	lookups, renames int // so far
 }
 
 // FindRenamed implements importer.NamedSource.
@@ -78,17 +93,20 @@ func (s *Source) FindRenamed(ctx context.Context, earlier importer.Earlier) erro
 	if err != nil {
 		return err
 	}
-	users := newMatching(earlier.Users, found.users, found.formerNames)
-	channels := newMatching(earlier.Channels, found.channels, nil)
-	teams := newMatching(earlier.Communities, nil, nil)
+	users := newMatching(earlier.Users, s.known.users, found.users)
+	users.hints = found.formerNames
+	channels := newMatching(earlier.Channels, s.known.channels, found.channels)
+	teams := newMatching(earlier.Communities, s.known.teams, nil)
 	s.keys = keys{users: users.keys, teams: teams.keys, channels: channels.keys}
 	f := &renameFinder{Source: s, earlier: earlier}
 	for range maxRounds {
-		before := len(users.keys) + len(channels.keys)
-		if err := f.round(ctx, channels, users); err != nil {
-			return err
+		before := f.renames
+		for _, m := range []*matching{channels, users} {
+			if err := f.match(ctx, m); err != nil {
+				return err
+			}
 		}
-		if len(users.keys)+len(channels.keys) == before {
+		if f.renames == before {
 			break
 		}
 	}
@@ -103,18 +121,20 @@ func (s *Source) FindRenamed(ctx context.Context, earlier importer.Earlier) erro
 	return nil
 }
 
-// round first recognizes the names that have not changed, which leaves few keys to try for the others.
-func (f *renameFinder) round(ctx context.Context, kinds ...*matching) error {
-	ownName := func(_ *matching, name string) []string { return []string{name} }
-	for _, candidates := range []func(*matching, string) []string{ownName, (*matching).otherKeys} {
-		for _, m := range kinds {
-			for _, name := range m.unrecognized() {
-				if err := f.try(ctx, m, name, candidates(m, name)); err != nil {
-					return err
-				}
-			}
+// match first recognizes the names that have not changed, which leaves few keys to try for the others.
+func (f *renameFinder) match(ctx context.Context, m *matching) error {
+	for _, name := range m.unrecognized() {
+		if err := f.try(ctx, m, name, []string{name}); err != nil {
+			return err
 		}
 	}
+	unchanged := len(m.keys)
+	for _, name := range m.unrecognized() {
+		if err := f.try(ctx, m, name, m.otherKeys(name)); err != nil {
+			return err
+		}
+	}
+	f.renames += len(m.keys) - unchanged
 	return nil
 }
 
@@ -151,7 +171,7 @@ func (s *Source) matchTeams(teams, channels *matching) {
 			c := s.known.channels[name]
 			team := string(c.team)
 			key, _, _ := strings.Cut(channels.keys[name], "/")
-			isReplaced := !slices.Contains(teams.earlier, importer.Key(team)) && !s.known.teams[key]
+			isReplaced := !teams.wasImported(team) && !teams.isListed(key)
 			showsTeam := c.name == defaultChannel || (acceptsAnyChannel && isReplaced)
 			if showsTeam && teams.keys[team] == "" && !teams.taken[key] {
 				teams.assign(team, key)

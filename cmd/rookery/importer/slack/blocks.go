@@ -41,11 +41,12 @@ func (c *blockConverter) lose(what string) {
 // An app chooses text and blocks freely, so its text is kept unless the blocks repeat it.
 func (c *blockConverter) body(text string, blocks []json.RawMessage, isFromApp bool) string {
 	var lines []string
-	size, hasOnlyRichText := 0, true
+	size, hasOnlyRichText, textStandsForBlocks := 0, true, false
 	for _, data := range blocks {
 		b := gjson.ParseBytes(data)
 		isRichText := b.Get("type").Str == "rich_text"
 		if isRichText && text != "" && !isFromApp {
+			textStandsForBlocks = true
 			continue
 		}
 		hasOnlyRichText = hasOnlyRichText && isRichText
@@ -57,7 +58,7 @@ func (c *blockConverter) body(text string, blocks []json.RawMessage, isFromApp b
 	switch {
 	case fromBlocks == "" || (hasOnlyRichText && fromText != "" && hasAllWords(fromText, fromBlocks)):
 		return fromText
-	case fromText == "" || (isFromApp && hasAllWords(fromBlocks, fromText)):
+	case fromText == "" || (!textStandsForBlocks && hasAllWords(fromBlocks, fromText)):
 		return fromBlocks
 	}
 	return fromText + "\n" + fromBlocks

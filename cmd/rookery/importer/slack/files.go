@@ -32,6 +32,9 @@ func (s *Source) addFiles(location string, c *conversation, files []file, record
 		case f.Mode == "hidden_by_limit":
 			out.LeaveOut(location, importer.KindFile, "Slack has hidden it, because the workspace has no paid plan")
 		case f.External:
+			if !isPublicURL(string(f.URL)) {
+				out.LeaveOut(location, importer.KindFile, "it is only a link, which is not valid or could reveal a token of Slack")
+			}
 			addLine(record, unescape.Replace(linkTo(string(f.URL), literal(string(cmp.Or(f.Title, f.Name))))))
 		default:
 			record.Files = append(record.Files,

@@ -20,6 +20,7 @@ type user struct {
 	Name       archive.Text `json:"name"`
 	RealName   archive.Text `json:"real_name"`
 	Deleted    bool         `json:"deleted"`
+	IsAdmin    bool         `json:"is_admin"` // also true for owners
 	IsBot      bool         `json:"is_bot"`
 	IsGuest    bool         `json:"is_restricted"` // also true for guests of a single channel
 	IsStranger bool         `json:"is_stranger"`   // of another workspace, with which a channel is shared
@@ -151,6 +152,7 @@ func (s *Source) readPeople(ctx context.Context, out importer.Output) error {
 			if err := out.Add(location, s.convertUser(u)); err != nil {
 				return err
 			}
+			u.reportLosses(location, out)
 			if u.ID == "" { // a membership needs the id of its user
 				return nil
 			}
@@ -166,6 +168,15 @@ func (s *Source) readPeople(ctx context.Context, out importer.Output) error {
 		}
 	}
 	return nil
+}
+
+func (u *user) reportLosses(location string, out importer.Output) {
+	if realName := cmp.Or(u.Profile.RealName, u.RealName); realName != "" && string(realName) != u.displayName() {
+		out.Repaired(location, importer.KindUser, "it has a display name and a full name: only the display name is imported")
+	}
+	if u.IsAdmin {
+		out.Repaired(location, importer.KindUser, "it is an administrator: here it is an ordinary member")
+	}
 }
 
 func (s *Source) convertUser(u *user) importer.User {
