@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"sync/atomic"
 	"time"
 
 	"gocloud.dev/blob"
@@ -45,6 +46,7 @@ type Blobs struct {
 	typeOfNewFiles string                  // a storage type
 	buckets        map[string]*blob.Bucket // by storage type; the directory is opened as a Bucket, too
 	dir            string                  // path of the directory
+	unshared       atomic.Bool             // see SetUnshared
 }
 
 // storageTypes has the storage type for each scheme of a bucket URL.
@@ -161,6 +163,9 @@ func ScaledPath(id protocol.FileID, width int) string {
 // Close; a bucket may keep the uploaded parts until its own clean-up deletes them.
 // Create, Size and Open return protocol.ErrFileUnsupported if this server has no storage of the given type.
 func (b *Blobs) Create(ctx context.Context, storageType, path string) (io.WriteCloser, error) {
+	if b.unshared.Load() {
+		return nil, ErrStorageNotShared
+	}
 	bucket := b.buckets[storageType]
 	if bucket == nil {
 		return nil, protocol.ErrFileUnsupported
@@ -205,6 +210,9 @@ func SyncPath(path string) error {
 
 // Delete deletes a blob. It returns nil if there is none.
 func (b *Blobs) Delete(ctx context.Context, storageType, path string) error {
+	if b.unshared.Load() {
+		return ErrStorageNotShared
+	}
 	bucket := b.buckets[storageType]
 	if bucket == nil {
 		return fmt.Errorf("delete blob: this server has no storage of type %s", storageType)
@@ -239,6 +247,11 @@ func (b *Blobs) LocalPath(storageType, path string) (fullPath string, exists boo
 
 // Size returns the number of bytes of a blob. It returns ErrNoBlob if there is none.
 func (b *Blobs) Size(ctx context.Context, storageType, path string) (int64, error) {
+	size, err := b.size(ctx, storageType, path)
+	return size, b.explainMissing(err)
+}
+
+func (b *Blobs) size(ctx context.Context, storageType, path string) (int64, error) {
 	bucket := b.buckets[storageType]
 	if bucket == nil {
 		return 0, protocol.ErrFileUnsupported
@@ -262,14 +275,14 @@ const (
 func (b *Blobs) Open(ctx context.Context, storageType, path string, offset, size int64) (*BlobReader, error) {
 	bucket := b.buckets[storageType]
 	if bucket == nil {
-		return nil, protocol.ErrFileUnsupported
+		return nil, b.explainMissing(protocol.ErrFileUnsupported)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	r := &BlobReader{ctx: ctx, cancel: cancel, bucket: bucket, path: path, size: size, offset: offset}
 	r.timeout = time.AfterFunc(blobReadTimeout, cancel) // limits openStream; each Read starts the timer again
 	if err := r.openStream(); err != nil {
 		r.Close()
-		return nil, err
+		return nil, b.explainMissing(err)
 	}
 	r.timeout.Stop()
 	return r, nil

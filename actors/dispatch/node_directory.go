@@ -116,20 +116,27 @@ func (d *NodeDirectory) unstoredPlaces(ctx context.Context, user protocol.UserID
 	return places
 }
 
+// Loads asks all nodes, including this one, for their *protocol.NodeLoad.
+func (d *NodeDirectory) Loads(ctx context.Context) []cluster.NodeAnswer {
+	return d.askAll(ctx, &protocol.AskNodeLoad{})
+}
+
 // list returns all nodes with their version and load. A node that does not answer has the state NodeUnknown.
 func (d *NodeDirectory) list(ctx context.Context) []protocol.ClusterNode {
 	ctx, cancel := context.WithTimeout(ctx, nodeLoadTimeout)
 	defer cancel()
 	list := []protocol.ClusterNode{}
-	for _, r := range d.askAll(ctx, &protocol.AskNodeLoad{}) {
+	for _, r := range d.Loads(ctx) {
 		n := protocol.ClusterNode{
-			ID: r.Node.ID, Self: r.Node.ID == d.node.ID(), State: protocol.NodeUnknown, Actors: map[string]int64{},
+			ID: r.Node.ID, Name: r.Node.Name, Self: r.Node.ID == d.node.ID(), State: protocol.NodeUnknown,
+			Actors: map[string]int64{},
 		}
 		if r.Node.Host != "" { // empty if the server runs as a single node
 			n.Address = r.Node.Address()
 		}
 		if load, ok := r.Reply.(*protocol.NodeLoad); ok {
 			n.State, n.Version, n.Sockets, n.Actors = protocol.NodeActive, load.Version, load.Sockets, load.Actors
+			n.RunsDatabase, n.StorageProblem = load.RunsDatabase, load.StorageProblem
 			if r.Node.Draining {
 				n.State = protocol.NodeDraining
 			}

@@ -108,7 +108,8 @@ func (s *setup) startCluster(ctx context.Context, nodes *[]*server) {
 	for i := 1; i < failoverNodes; i++ {
 		ownDataDir := filepath.Join(s.dataDir, "node"+strconv.Itoa(i)) // s.startServer would use that of the first node
 		node := startServer(ctx, s.binary, ownDataDir,
-			"--database-url", url, "--cluster-listen", must(freeport.Addr()), "--join", firstClusterAddr)
+			"--database-url", url, "--cluster-listen", must(freeport.Addr()), "--join", firstClusterAddr,
+			"--files", filepath.Join(first.dataDir, "uploads"))
 		*nodes = append(*nodes, node)
 	}
 	for first.stats(ctx).Nodes < failoverNodes {

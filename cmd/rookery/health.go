@@ -32,6 +32,9 @@ func (s *server) checkReady(ctx context.Context) error {
 	case !s.node.HasJoined():
 		return errors.New("no node at the addresses of --join has answered yet")
 	}
+	if err := s.compareStorage(ctx, 2*storageCheckInterval); err != nil { // usually has the result of checkStorage
+		return err
+	}
 	return s.checkDatabase(ctx)
 }
 

@@ -80,7 +80,8 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		s.stop()
 		return err
 	}
-	defer https.stop() // ends the redirects to HTTPS and the renewal of the certificate
+	defer https.stop()   // ends the redirects to HTTPS and the renewal of the certificate
+	s.reportStorage(ctx) // before the first upload, and so that a wrong --files is in the first lines of the log
 	listenerErrors := s.start(append(httpsListeners, listener)...)
 	stopAdmin := s.serveAdmin(ctx, cfg.data, listener.Addr())
 	// Close the admin socket only after s.stop below. Otherwise an admin command would find no socket, and would start a
@@ -91,6 +92,9 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	select {
 	case <-ctx.Done():
 		log.Info("stopping")
+		if cfg.databaseURL == "" && len(s.node.View().Members) > 1 {
+			log.Warn("the embedded Postgres stops with this node, so the other nodes can't work until it starts again")
+		}
 	case err = <-listenerErrors:
 		log.Error("stopping, because the HTTP server failed", "error", err)
 	}

@@ -52,6 +52,7 @@ type server struct {
 	socketPoller  *socket.Poller          // reads from all connections of clients
 	redis         redis.UniversalClient   // nil: rate limits are per node
 	blobs         *persistence.Blobs      // files of users
+	storage       storageCheck            // whether all nodes have the same files
 	media         *media.Servers          // voice and video
 	recorder      *recorder.Recorder      // records screen shares
 	node          *cluster.Node           // runs actors
@@ -93,6 +94,8 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if err := s.openBlobs(ctx); err != nil {
 		return nil, err
 	}
+	s.storage.survey.Store(&protocol.StorageSurvey{})
+	s.surveyStorage(ctx) // before other nodes can ask for the result
 	s.media = media.New(media.Config{DB: db, Log: log, PublicURL: cfg.publicURL})
 	s.recorder = s.newRecorder()
 	if err := s.joinCluster(ctx, keys); err != nil { // also makes the authenticator and the relay
@@ -146,6 +149,7 @@ func (s *server) startPeriodic() {
 		// Load the actors that have stored a change, such as revoked access, that some node has not acknowledged. An actor
 		// publishes such changes again when it is loaded.
 		repeat(republishInterval, actorWork.LoadUnacknowledged),
+		repeat(storageCheckInterval, s.checkStorage),
 	}
 }
 

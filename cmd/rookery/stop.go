@@ -115,7 +115,10 @@ var errSlowDrain = protocol.Unavailable("Some clients or actors did not move in 
 func (s *server) localNode() dispatch.LocalNode {
 	return dispatch.LocalNode{
 		Load: func() protocol.NodeLoad {
-			return protocol.NodeLoad{Version: version, Sockets: s.socketPoller.Stats().Open, Actors: s.node.Stats().Activations}
+			return protocol.NodeLoad{
+				Version: version, Sockets: s.socketPoller.Stats().Open, Actors: s.node.Stats().Activations,
+				RunsDatabase: s.cfg.databaseURL == "", Storage: s.storage.survey.Load(), StorageProblem: s.storageProblem(),
+			}
 		},
 		Drain:  sync.OnceValue(s.drain), // runs once, because a node stays drained; later requests get the same result
 		Reload: s.reload,
@@ -144,6 +147,10 @@ func (s *server) drain() error {
 		s.log.Warn("not everything has moved to other nodes", "error", err)
 		return errSlowDrain
 	}
-	s.log.Info("drained: this node can be stopped")
+	if s.cfg.databaseURL == "" {
+		s.log.Info("drained: keep this node running, because the other nodes use its embedded Postgres")
+	} else {
+		s.log.Info("drained: this node can be stopped")
+	}
 	return nil
 }

@@ -19,7 +19,7 @@ func clusterCommand() cli.Command {
 	return cli.Command{
 		Name: "cluster", Usage: "list the nodes with what they run, or drain one", ArgsUsage: "[drain [NODE]]",
 		Description: "cluster drain moves the clients and actors of a node to the others, before you stop it.\n" +
-			"NODE is the beginning of its id; without one it is the node of this data directory.",
+			"NODE is its name or the beginning of its id. The default is --node-name, or the node of this data directory.",
 		Flags: []cli.Flag{yesFlag(), jsonFlag()},
 	}
 }
@@ -60,61 +60,93 @@ func writeNodes(out io.Writer, nodes []protocol.ClusterNode) {
 		}
 	}
 	columns := slices.Sorted(maps.Keys(kinds))
-	rows := []string{"NODE\tADDRESS\tSTATE\tVERSION\tSOCKETS\t" + strings.ToUpper(strings.Join(columns, "\t"))}
+	rows := []string{"NODE\tNAME\tADDRESS\tSTATE\tVERSION\tSOCKETS\t" + strings.ToUpper(strings.Join(columns, "\t"))}
 	for i := range nodes {
 		n := &nodes[i]
 		id, state := n.ID, strings.ToLower(n.State)
 		if n.Self {
 			id += " *"
 		}
-		row := fmt.Sprintf("%s\t%s\t%s\t%s\t%d", id, cmp.Or(n.Address, "-"), state, cmp.Or(n.Version, "-"), n.Sockets)
+		row := fmt.Sprintf("%s\t%s\t%s\t%s\t%s\t%d",
+			id, cmp.Or(n.Name, "-"), cmp.Or(n.Address, "-"), state, cmp.Or(n.Version, "-"), n.Sockets)
 		for _, kind := range columns {
 			row += fmt.Sprintf("\t%d", n.Actors[kind])
 		}
 		rows = append(rows, row)
 	}
 	writeTable(out, rows)
+	for i := range nodes {
+		n := &nodes[i]
+		if n.RunsDatabase && len(nodes) > 1 {
+			fmt.Fprintf(out, "\nNode %s runs the database. No node works while it is stopped.\n", nodeLabel(nodes, n))
+		}
+		if n.StorageProblem != "" {
+			fmt.Fprintf(out, "\nNode %s can't serve all files: %s.\n", nodeLabel(nodes, n), n.StorageProblem)
+		}
+	}
+}
+
+// nodeLabel returns the name of n, or its id if the name does not identify it among the nodes.
+func nodeLabel(nodes []protocol.ClusterNode, n *protocol.ClusterNode) string {
+	isNamesake := func(other protocol.ClusterNode) bool { return other.Name == n.Name && other.ID != n.ID }
+	if n.Name == "" || slices.ContainsFunc(nodes, isNamesake) {
+		return n.ID
+	}
+	return n.Name
 }
 
 // drain implements "rookery cluster drain [NODE]".
 func drain(ctx context.Context, c *client, nodes []protocol.ClusterNode, command *cli.Command) error {
-	idPrefix := command.Args().Get(1) // the argument NODE; empty if it is missing
-	n, err := findNode(nodes, idPrefix)
+	n, err := findNode(nodes, command.Args().Get(1), command.String("node-name"))
 	if err != nil {
 		return err
 	}
-	if err := confirm(command, "Move all clients and actors of node "+n.ID+" to other nodes? It takes none again until "+
-		"it is restarted."); err != nil {
+	label := nodeLabel(nodes, n)
+	question := "Move all clients and actors of node " + label + " to other nodes? It takes none again until it is restarted."
+	next := ": you can stop it. Calls on its media server last until then."
+	if n.RunsDatabase {
+		question += " It runs the database, so no node works during that restart."
+		next = ". Keep it running: it runs the database, and no node works while it is stopped."
+	}
+	if err := confirm(command, question); err != nil {
 		return err
 	}
 	if _, err := call(ctx, c, protocol.NodeDrain, protocol.DrainNode{ID: n.ID}); err != nil {
 		return err
 	}
 	return printResult(command, protocol.Success{Success: true}, func(out io.Writer) {
-		fmt.Fprintf(out,
-			"Node %s has no clients and actors any more: you can stop it. Calls on its media server last until then.\n", n.ID)
+		fmt.Fprintf(out, "Node %s has no clients and actors anymore%s\n", label, next)
 	})
 }
 
-// findNode returns the only node whose id begins with idPrefix. If idPrefix is empty, it returns the node that this
-// command is connected to.
-func findNode(nodes []protocol.ClusterNode, idPrefix string) (found *protocol.ClusterNode, err error) {
-	for i := range nodes {
-		n := &nodes[i]
-		matches := n.Self
-		if idPrefix != "" {
-			matches = strings.HasPrefix(n.ID, idPrefix)
-		}
-		if !matches {
-			continue
-		}
-		if found != nil {
-			return nil, fmt.Errorf("several nodes have an id that begins with %s: add more of it", idPrefix)
-		}
-		found = n
+// findNode returns the node that argument names, by its name or the beginning of its id. Without an argument it returns
+// the node with the name nodeName, and without that the node that this command is connected to.
+func findNode(nodes []protocol.ClusterNode, argument, nodeName string) (*protocol.ClusterNode, error) {
+	filter := func(matches func(n protocol.ClusterNode) bool) []protocol.ClusterNode {
+		return slices.DeleteFunc(slices.Clone(nodes), func(n protocol.ClusterNode) bool { return !matches(n) })
 	}
-	if found == nil {
-		return nil, fmt.Errorf("no node has the id %s: rookery cluster lists all", idPrefix)
+	wanted := cmp.Or(argument, nodeName)
+	var found []protocol.ClusterNode
+	if argument == "" { // nodeName may come from the settings of this node, and other nodes may have the same
+		found = filter(func(n protocol.ClusterNode) bool { return n.Self && (nodeName == "" || n.Name == nodeName) })
 	}
-	return found, nil
+	if len(found) == 0 {
+		found = filter(func(n protocol.ClusterNode) bool { return n.Name == wanted })
+	}
+	if len(found) == 0 && argument != "" {
+		found = filter(func(n protocol.ClusterNode) bool { return strings.HasPrefix(n.ID, argument) })
+	}
+	switch {
+	case len(found) == 1:
+		return &found[0], nil
+	case len(found) == 0 && argument == "":
+		return nil, fmt.Errorf("no node has the name %s of --node-name: rookery cluster lists all", wanted)
+	case len(found) == 0:
+		return nil, fmt.Errorf("no node has the id or name %s: rookery cluster lists all", wanted)
+	}
+	ids := make([]string, len(found))
+	for i := range found {
+		ids[i] = found[i].ID
+	}
+	return nil, fmt.Errorf("several nodes match %s: name one by its id (%s)", wanted, strings.Join(ids, ", "))
 }

@@ -71,7 +71,7 @@ func doctor(ctx context.Context, h *Host, command *cli.Command) error {
 	e.ok("settings", "they are valid; rookery config prints them") // otherwise this command would not have started
 	e.checkServer(ctx)
 	for _, check := range []func(context.Context){
-		e.checkPostgres, e.checkFiles, e.checkDisks, e.checkOpenFiles, e.checkPorts, e.checkCluster, e.checkVoice,
+		e.checkPostgres, e.checkFiles, e.checkStorage, e.checkDisks, e.checkOpenFiles, e.checkPorts, e.checkCluster, e.checkVoice,
 	} {
 		check(ctx)
 	}

@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"net/url"
 	"os"
-	"os/exec"
 	"slices"
 	"strings"
 	"syscall"
@@ -49,11 +48,7 @@ func TestPostgresUpdate(t *testing.T) {
 	w.awaitProgress(20)
 	w.stopClients()
 	n.awaitReadiness(t, http.StatusOK)
-	database, err := exec.Command(binary, "postgres-url", "--data", n.data).Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	w.verify(n, strings.TrimSpace(string(database)))
+	w.verify(n, databaseURL(t, n))
 	expectCleanLogs(t, n)
 }
 
@@ -120,7 +115,7 @@ func TestWaitsForDatabase(t *testing.T) {
 		})
 		return n, func() {
 			_ = cmd.Process.Signal(os.Interrupt)
-			if err := cmd.Wait(); err != nil || strings.Count(log.String(), "waiting for the database") == 0 {
+			if err := cmd.Wait(); err != nil || !strings.Contains(log.String(), "waiting for the database") {
 				t.Errorf("the server ended with %v:\n%s", err, &log)
 			}
 		}

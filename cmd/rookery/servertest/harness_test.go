@@ -2,6 +2,7 @@ package servertest
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -322,7 +323,18 @@ func startCluster(t testing.TB, databaseURL string, n int, args ...string) []*no
 	return nodes
 }
 
-// joinCluster starts a node that joins the others.
+// filesDir returns the node's directory for uploads.
+func (n *node) filesDir() string {
+	dir := ""
+	for i, arg := range n.args {
+		if arg == "--files" { // the last one counts
+			dir = n.args[i+1]
+		}
+	}
+	return cmp.Or(dir, filepath.Join(n.data, uploadsDir))
+}
+
+// joinCluster starts a node that joins the others, and shares their files.
 func joinCluster(t testing.TB, databaseURL string, others []*node, args ...string) *node {
 	t.Helper()
 	gossip := freeAddr(t)
@@ -332,7 +344,7 @@ func joinCluster(t testing.TB, databaseURL string, others []*node, args ...strin
 		seeds = append(seeds, other.gossip)
 	}
 	if len(seeds) > 0 {
-		nodeArgs = append(nodeArgs, "--join", strings.Join(seeds, ","))
+		nodeArgs = append(nodeArgs, "--join", strings.Join(seeds, ","), "--files", others[0].filesDir())
 	}
 	node := startNode(t, append(nodeArgs, args...)...)
 	node.gossip = gossip

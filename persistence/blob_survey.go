@@ -1,0 +1,118 @@
+package persistence
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"gocloud.dev/gcerrors"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const (
+	// storageIDPath is the blob with the ID of a storage. The database does not know the ID, so a restore or a move of the
+	// files cannot make it wrong: a storage without one simply gets a new one.
+	storageIDPath = "storage-id"
+	maxStorageID  = 64 // bytes
+
+	surveyedFiles = 20
+)
+
+// ErrStorageNotShared is what a node answers, instead of storing or missing a file, while Blobs.SetUnshared is in effect.
+var ErrStorageNotShared = protocol.Unavailable("This node can't reach the server's files. Try again later")
+
+// selectNewestFiles skips files with 0 bytes, because an import creates those for files that its export lacks.
+var selectNewestFiles = query(`
+	SELECT id, storage_type, storage_path FROM file WHERE deleted_at IS NULL AND size > 0 ORDER BY uploaded_at DESC LIMIT $1`)
+
+// BlobRef says where the bytes of a file are.
+type BlobRef struct {
+	File              protocol.FileID
+	StorageType, Path string
+}
+
+// NewestFiles returns the files that Blobs.Survey looks for.
+func (db *DB) NewestFiles(ctx context.Context) ([]BlobRef, error) {
+	return listByIndex(ctx, db, "list the newest files", scanStruct[BlobRef], selectNewestFiles, surveyedFiles)
+}
+
+// Survey reads the IDs of the storages, and looks for files in them. It asks a bucket only for the files that the previous
+// survey has not found, because requests to a bucket cost money.
+func (b *Blobs) Survey(ctx context.Context, files []BlobRef, previous *protocol.StorageSurvey) (*protocol.StorageSurvey, error) {
+	s := &protocol.StorageSurvey{}
+	for _, storageType := range b.StorageTypes() {
+		id, err := b.storageID(ctx, storageType)
+		if err != nil {
+			return nil, err
+		}
+		if storageType == b.typeOfNewFiles {
+			s.Writes = id
+		}
+		if id != "" {
+			s.Reads = append(s.Reads, id)
+		}
+	}
+	for _, f := range files {
+		var err error
+		if f.StorageType == protocol.StorageLocal || s.Writes != previous.Writes || !slices.Contains(previous.Found, f.File) {
+			_, err = b.size(ctx, f.StorageType, f.Path)
+		}
+		switch {
+		case err == nil:
+			s.Found = append(s.Found, f.File)
+		case errors.Is(err, ErrNoBlob), errors.Is(err, protocol.ErrFileUnsupported):
+			s.Missing = append(s.Missing, f.File)
+		default:
+			return nil, err
+		}
+	}
+	return s, nil
+}
+
+// storageID returns the ID of a storage, or "" if it has none.
+func (b *Blobs) storageID(ctx context.Context, storageType string) (string, error) {
+	r, err := b.buckets[storageType].NewRangeReader(ctx, storageIDPath, 0, -1, nil) // -1: to the end
+	if gcerrors.Code(err) == gcerrors.NotFound {
+		return "", nil
+	}
+	var id []byte
+	if err == nil {
+		defer r.Close()
+		id, err = io.ReadAll(io.LimitReader(r, maxStorageID))
+	}
+	if err != nil {
+		return "", OneLine(fmt.Errorf("read %s: %w", storageIDPath, err))
+	}
+	return strings.TrimSpace(string(id)), nil
+}
+
+// CreateStorageID gives the storage for new files an ID, unless it has one. Later IDs sort after earlier ones.
+func (b *Blobs) CreateStorageID(ctx context.Context, db *DB) error {
+	return db.LockMigrations(ctx, func() error { // nodes that start together must not overwrite each other's ID
+		if id, err := b.storageID(ctx, b.typeOfNewFiles); err != nil || id != "" {
+			return err
+		}
+		id := protocol.NewID[anyRow]().String() + "\n"
+		if err := b.buckets[b.typeOfNewFiles].WriteAll(ctx, storageIDPath, []byte(id), nil); err != nil {
+			return OneLine(fmt.Errorf("write %s: %w", storageIDPath, err))
+		}
+		return nil
+	})
+}
+
+// SetUnshared says whether the other nodes use another storage. While they do, Create and Delete fail with
+// ErrStorageNotShared, and that error replaces ErrNoBlob. So no file lands where the other nodes cannot read it, and no
+// client or job concludes that a file is lost.
+func (b *Blobs) SetUnshared(unshared bool) { b.unshared.Store(unshared) }
+
+// explainMissing returns err, or ErrStorageNotShared if another node may have the blob that err reports as missing.
+func (b *Blobs) explainMissing(err error) error {
+	if b.unshared.Load() && (errors.Is(err, ErrNoBlob) || errors.Is(err, protocol.ErrFileUnsupported)) {
+		return ErrStorageNotShared
+	}
+	return err
+}
