@@ -84,7 +84,7 @@ func (s *server) greet(ctx context.Context, out io.Writer, addr net.Addr) {
 	url := cmp.Or(s.cfg.publicURL, clientURL(addr))
 	fmt.Fprintf(out, "\n  Rookery is running at %s\n", url)
 	if s.instanceInfo(ctx).NeedsSetup {
-		fmt.Fprintf(out, "  Make the first owner: open %s, or point a client at it\n", url)
+		fmt.Fprintf(out, "  Create the first owner: open %s\n", s.setupLink(addr))
 	}
 	fmt.Fprintf(out, "  Stop it with Ctrl-C\n\n")
 }

@@ -67,6 +67,9 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	if err != nil {
 		return err
 	}
+	if err := cfg.recordStart(); err != nil {
+		return err
+	}
 	s, err := newServer(ctx, cfg, secrets, db, listener.Addr(), log)
 	if err != nil {
 		return err

@@ -28,4 +28,5 @@
 //   - Every minute a chore finds videos without a thumbnail, because the job of an upload may be lost, or the node of
 //     the upload may have no ffmpeg. The attempts are counted in the row of the file before they begin, and there are
 //     five at most. So a video that crashes ffmpeg or the node is not tried for ever.
+//   - The same chore replaces thumbnails that an earlier release or an import stored, because their colors may be wrong.
 package jobs

@@ -122,7 +122,7 @@ func (e *examination) checkServer(ctx context.Context) {
 		e.ok(subject, "it runs at %s", c.URL)
 	}
 	if c.Token == "" { // connect gets the token of an owner, if there is one
-		e.note(subject, "open "+c.URL, "the instance has no owner yet")
+		e.note(subject, "open "+cmp.Or(c.SetupLink, c.URL), "the instance has no owner yet")
 		return
 	}
 	if e.nodes, err = call(ctx, c, protocol.NodeList, protocol.None{}); err != nil {
