@@ -1,7 +1,6 @@
 package web_test
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
@@ -11,15 +10,9 @@ import (
 // files. Calls, voice messages and push notifications must say that they need HTTPS.
 func TestPlainHTTP(t *testing.T) {
 	t.Parallel()
-	server := webtest.StartInsecure(t)
+	server := webtest.StartInsecure(t, "--secure-cookies") // as if it also had an HTTPS address
 	bea := server.NewVisitor(t, webtest.Desktop)
-	bea.Open("/")
-	bea.Until(`!isSecureContext`)
-	bea.Fill("Name", "bea")
-	bea.Fill("Password", webtest.Password)
-	bea.Fill("Name of the community", "Heron & Hull")
-	bea.Click("Open Heron & Hull")
-	bea.See("Welcome to Heron & Hull")
+	setUpWithLink(t, server, bea)
 
 	recordCopies(bea)
 	bea.Click("Invite people")
@@ -47,7 +40,7 @@ func TestPlainHTTP(t *testing.T) {
 	recordCopies(bea)
 	webtest.Eval[any](bea, `document.querySelector("main li img[alt='plan.png']").closest("li[tabindex]").focus()`)
 	bea.Press("c")
-	bea.Until(fmt.Sprintf(`globalThis.copied === %q && document.activeElement.matches("main li")`, "The plan"))
+	bea.Until(`globalThis.copied === "The plan" && document.activeElement.matches("main li")`)
 
 	bea.Click("voice-chat")
 	bea.See("Calls need HTTPS")
@@ -63,6 +56,33 @@ func TestPlainHTTP(t *testing.T) {
 	oskar.Go("/settings/notifications")
 	oskar.See("Needs HTTPS")
 	oskar.Screenshot("insecure-push")
+}
+
+// setUpWithLink sets up a server that withholds the setup token, because its host name is public.
+func setUpWithLink(t *testing.T, server *webtest.Server, bea *webtest.Person) {
+	t.Helper()
+	submit := func() {
+		bea.Fill("Name", "bea")
+		bea.Fill("Password", webtest.Password)
+		bea.Fill("Name of the community", "Heron & Hull")
+		bea.Click("Open Heron & Hull")
+	}
+	bea.Open("/")
+	bea.Until(`!isSecureContext`)
+	bea.See("The server prints this link")
+	bea.Screenshot("setup-link")
+	bea.Fill("Setup link", "a guess")
+	submit()
+	bea.See("This setup link isn't valid")
+
+	bea.Open("/healthz") // otherwise the browser would only change the fragment
+	bea.Open(server.SetupPath(t))
+	bea.Until(`find("field", "Password") && !find("field", "Setup link") && location.hash === ""`)
+	submit()
+	bea.See("Welcome to Heron & Hull")
+	if invites := webtest.Ask[[]any](bea, "GET", "/api/invite", nil); len(invites) > 0 {
+		t.Errorf("the setup left the invites %v, want none", invites)
+	}
 }
 
 // recordCopies makes the page keep the text that was copied last in the variable "copied". The clipboard itself is

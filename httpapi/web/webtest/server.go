@@ -33,6 +33,8 @@ type Server struct {
 	args     []string
 	cmd      *exec.Cmd
 	browser  func() context.Context // returns the shared browser in which each Person gets a window
+
+	setupTokens chan string // receives the token of the setup link that the process prints
 }
 
 // buildDir is the directory into which the server under test is built. Run removes it.
@@ -69,10 +71,10 @@ func Start(t testing.TB, args ...string) *Server {
 // is no secure context to the browser.
 const insecureHost = "chat.test"
 
-// StartInsecure starts a server with a media server. Browsers reach it over plain HTTP under a host name, as a phone would.
-func StartInsecure(t testing.TB) *Server {
+// StartInsecure is like Start, but browsers reach the server over plain HTTP under a host name, as a phone would.
+func StartInsecure(t testing.TB, args ...string) *Server {
 	t.Helper()
-	s := Start(t, "--voice", "on", "--media-address", "127.0.0.1")
+	s := Start(t, args...)
 	s.URL = strings.Replace(s.URL, "127.0.0.1", insecureHost, 1)
 	return s
 }
@@ -128,14 +130,19 @@ func (s *Server) Launch(t testing.TB) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	s.cmd.Stdout = s.cmd.Stderr
 	if err := s.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	listening := make(chan bool, 1)
+	listening, setupTokens := make(chan bool, 1), make(chan string, 1)
+	s.setupTokens = setupTokens
 	go func() { // reads to the end, because the server would block when the pipe is full
 		for lines := bufio.NewScanner(logs); lines.Scan(); {
 			if strings.Contains(lines.Text(), "msg=listening") {
 				listening <- true
+			}
+			if _, token, found := strings.Cut(lines.Text(), "/#setup-token="); found && len(setupTokens) == 0 {
+				setupTokens <- token
 			}
 		}
 		_, _ = io.Copy(io.Discard, logs) // the scanner stops at a very long line
@@ -145,6 +152,18 @@ func (s *Server) Launch(t testing.TB) {
 	defer timeout.Stop()
 	if !<-listening {
 		t.Fatalf("the server ended, or did not listen in time: %v", s.cmd.Wait())
+	}
+}
+
+// SetupPath waits until the server has printed its setup link, and returns the path of that link. Call it only once.
+func (s *Server) SetupPath(t testing.TB) string {
+	t.Helper()
+	select {
+	case token := <-s.setupTokens:
+		return "/#setup-token=" + token
+	case <-time.After(waitTimeout):
+		t.Fatal("the server printed no setup link")
+		return ""
 	}
 }
 

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
+import { setupTokenIn } from "../state/setuptoken";
 import { register } from "../view/startentry";
 import type { Failure } from "../wire/failure";
 
@@ -20,4 +21,10 @@ test("a repeated registration logs in to the account that the first one has crea
 test("registering a name that belongs to somebody else fails", async () => {
   setStatuses({ "/api/users": 409, "/api/auth/login": 401 });
   await assert.rejects(register("mia", "larch-tern-oakum", "CODE"), ({ status }: Failure) => status === 409);
+});
+
+test("the setup takes the token, the whole link, or the line of the log", () => {
+  const link = "http://localhost:3000/#setup-token=0a1b";
+  for (const entered of ["0a1b", " 0a1b ", link, `Create the first owner: open ${link} `])
+    assert.equal(setupTokenIn(entered), "0a1b");
 });

@@ -24,6 +24,7 @@ export function Setup() {
       instanceName: community,
       defaultCommunityName: community,
       createDefaultCommunity: true,
+      createInvite: false,
       setupToken: setupToken.value || setupTokenIn(link),
     });
     setupToken.value = "";

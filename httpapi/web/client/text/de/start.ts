@@ -8,7 +8,7 @@ export const start: Texts["start"] = {
   setupLinkHint:
     "Der Server gibt diesen Link beim Start aus. Du findest ihn im Terminal oder im Log, etwa mit „journalctl -u rookery“ oder „docker logs“.",
   setupLinkInvalid:
-    "Dieser Einrichtungslink ist falsch oder abgelaufen. Nimm den neuesten Link aus dem Log des Servers.",
+    "Dieser Einrichtungslink gilt nicht. Kopiere den ganzen Link aus dem Terminal oder Log des Servers.",
   you: "Du",
   username: "Name",
   usernameHint: "Damit meldest du dich an. Buchstaben ohne Umlaute, Ziffern, - und _.",

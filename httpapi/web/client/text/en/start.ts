@@ -5,7 +5,7 @@ export const start = {
   setupLink: "Setup link or token",
   setupLinkHint:
     "The server prints this link when it starts. Look in its terminal or log, for example with “journalctl -u rookery” or “docker logs”.",
-  setupLinkInvalid: "This setup link is wrong or has expired. Use the newest link in the server's log.",
+  setupLinkInvalid: "This setup link isn't valid. Copy the whole link from the server's terminal or log.",
   you: "You",
   username: "Name",
   usernameHint: "You log in with it. Letters, digits, - and _.",
