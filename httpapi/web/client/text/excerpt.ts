@@ -1,5 +1,6 @@
 import { nameOf, userOf } from "../state/user";
 import type { Span, SpanInput } from "../wire/types";
+import { textOfSpan } from "./mention";
 import { hideSpoilers } from "./spoiler";
 
 /** The text of a message in one line, without Markdown. Spoilers are replaced by dots. */
@@ -13,8 +14,9 @@ export const plainLine = (source: string) =>
     .trim();
 
 /** The text of a span. Mentions show the current name of the person. */
-function wordsOf({ type, text, userId, specialKind }: Span | SpanInput): string {
+function wordsOf(span: Span | SpanInput): string {
+  const { type, text, userId, specialKind } = span;
   if (type === "USER_MENTION" && userId) return `@${nameOf(userOf(userId)) || (text ?? "").replace(/^@/, "")}`;
   if (type === "SPECIAL_MENTION") return `@${specialKind ?? ""}`;
-  return text ?? "";
+  return textOfSpan(span);
 }
