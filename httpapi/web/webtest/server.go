@@ -95,7 +95,8 @@ func StartCluster(t testing.TB, firstName, secondName string) (first, second *Se
 		t.Fatal(err)
 	}
 	first = Start(t, "--node-name", firstName, "--cluster-listen", firstAddr)
-	flags := []string{"--node-name", secondName, "--cluster-listen", "127.0.0.1:0", "--join", firstAddr}
+	flags := []string{"--node-name", secondName, "--cluster-listen", "127.0.0.1:0", "--join", firstAddr,
+		"--files", filepath.Join(first.Data, "uploads")}
 	second = start(t, first.database, flags)
 	return first, second
 }

@@ -1,1 +1,0 @@
-import{Vi as a,Wi as t}from"/assets/chunk-3QDFG2K3.js";var{managing:m}=await(t==="de"?import("/assets/managing-27S3KZ5C.js"):import("/assets/managing-DPXUUTJQ.js")),o={...a.manage,...m};export{o as a};

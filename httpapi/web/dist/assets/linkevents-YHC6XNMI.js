@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-N62UV62R.js";import"/assets/chunk-7Q4NVXZ4.js";import"/assets/chunk-URFJPBFL.js";import"/assets/chunk-UFTFG55T.js";import"/assets/chunk-BLS6X7C4.js";import{Ui as e}from"/assets/chunk-3QDFG2K3.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-P43EZYXW.js";import"/assets/chunk-ATI3OXKP.js";import{Ui as c}from"/assets/chunk-3QDFG2K3.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-4KSVZM4Q.js";import"/assets/chunk-AQH7HT75.js";import"/assets/chunk-N62UV62R.js";import"/assets/chunk-7Q4NVXZ4.js";import"/assets/chunk-URFJPBFL.js";import"/assets/chunk-UFTFG55T.js";import"/assets/chunk-BLS6X7C4.js";import{Ui as b}from"/assets/chunk-3QDFG2K3.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-QZHUXLYB.js";import"/assets/chunk-YL6BIGFR.js";import"/assets/chunk-UYQ53JW4.js";import"/assets/chunk-7H7VHICH.js";import"/assets/chunk-6O6DTCBQ.js";import"/assets/chunk-UFTFG55T.js";import{Ui as c}from"/assets/chunk-3QDFG2K3.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-5XE5UHGZ.js";import"/assets/chunk-YL6BIGFR.js";import"/assets/chunk-UYQ53JW4.js";import"/assets/chunk-7H7VHICH.js";import"/assets/chunk-6O6DTCBQ.js";import{Ui as c}from"/assets/chunk-3QDFG2K3.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-PKNDWJC2.js";import"/assets/chunk-UYQ53JW4.js";import"/assets/chunk-7H7VHICH.js";import"/assets/chunk-6O6DTCBQ.js";import"/assets/chunk-UFTFG55T.js";import{Ui as b}from"/assets/chunk-3QDFG2K3.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
