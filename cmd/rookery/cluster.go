@@ -55,6 +55,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 			instance.New().Cluster(env),
 			voiceroom.New(voiceroom.Config{
 				Media: s.media, ReconcileInterval: s.cfg.voiceReconcile, Log: s.log, Calls: &s.monitor.calls,
+				OnCallStarted: s.ringByPush,
 			}).Cluster(env),
 			replaysession.New(replaysession.Config{
 				Recorders: s.recorder, MaxPerCommunity: s.cfg.recordingsPerCommunity, Log: s.log,
