@@ -53,6 +53,6 @@
 // # Security
 //
 // Config.Secret encrypts gossip. Remoting uses mutual TLS, with a key that is derived from that secret or with the
-// certificates of Config.TLS. plaintext.go describes the only exception, for nodes of the previous release. A node
+// certificates of Config.TLS. plaintext.go describes the only exception, for releases that lack this. A node
 // trusts every node that passes these checks.
 package cluster

@@ -21,7 +21,7 @@ type gossipMeta struct {
 	Draining bool     `json:"d,omitempty"`
 	Kinds    []string `json:"k"`           // of actors that the node can run
 	Name     string   `json:"n,omitempty"` // Config.Name
-	TLS      bool     `json:"t,omitempty"` // remoting requires TLS; nodes of the previous release never set it
+	TLS      bool     `json:"t,omitempty"` // remoting requires TLS; see plaintext.go for nodes without it
 }
 
 func (m gossipMeta) address() string { return net.JoinHostPort(m.Host, strconv.Itoa(m.Port)) }

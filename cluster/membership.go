@@ -238,7 +238,7 @@ func (g *membership) updateView() {
 
 // withoutTLS returns the ids of the other nodes whose remoting has no TLS, by its address. The caller holds mu.
 func (g *membership) withoutTLS(peers []memberlist.Node) map[string]string {
-	if g.node.cfg.TLS != nil { // the previous release uses the operator's certificates too
+	if g.node.cfg.TLS != nil { // all releases use the operator's certificates
 		return nil
 	}
 	ids := map[string]string{}

@@ -14,8 +14,8 @@ import (
 	grpcstatus "google.golang.org/grpc/status"
 )
 
-// Without Config.TLS, nodes of the previous release know only plaintext remoting. So that a cluster can be upgraded and
-// downgraded node by node, this node makes an exception for them:
+// Without Config.TLS, releases up to 1fa4d355 know only plaintext remoting. So that a cluster can be upgraded and
+// downgraded node by node, this node makes an exception for their nodes:
 //
 //   - Only gossip, which Config.Secret authenticates, can open the exception: a node that describes itself without
 //     gossipMeta.TLS is a plaintext peer for as long as gossip has it.
