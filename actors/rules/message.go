@@ -115,21 +115,8 @@ func spansError(rule, text string) *protocol.Error { return invalid("spans", rul
 // Storable reports whether Postgres can store a text: it refuses the NUL character and invalid UTF-8.
 func Storable(text string) bool { return utf8.ValidString(text) && strings.IndexByte(text, 0) < 0 }
 
-// SearchText returns the text by which a search finds a message: the texts of its spans in lower case, joined
-// by single spaces. It returns nil when there is none.
-func SearchText(spans []protocol.Span) *string {
-	texts := make([]string, 0, len(spans))
-	for _, s := range spans {
-		if s.Text != nil && *s.Text != "" {
-			texts = append(texts, *s.Text)
-		}
-	}
-	joined := strings.ToLower(strings.TrimSpace(strings.Join(texts, " ")))
-	if joined == "" {
-		return nil
-	}
-	return &joined
-}
+// SearchText is protocol.SearchText.
+func SearchText(spans []protocol.Span) *string { return protocol.SearchText(spans) }
 
 // CheckEmoji returns an error if a text cannot be a reaction. It accepts any visible text, because the custom emoji of
 // imports are names such as :party:. The validation of protocol.AddReaction limits the length.
