@@ -12,6 +12,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -151,13 +152,15 @@ type fileContent struct {
 	err  error                   // of the last failed read
 }
 
-func (c *fileContent) Read(p []byte) (int, error) {
+func (c *fileContent) Read(p []byte) (n int, err error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.blob == nil {
 		return 0, io.ErrClosedPipe
 	}
-	n, err := c.blob.Read(p)
+	if panicked := panics.Catch(func() { n, err = c.blob.Read(p) }); panicked != nil {
+		err = panicked
+	}
 	if err != nil && !errors.Is(err, io.EOF) {
 		c.err = err
 	}
