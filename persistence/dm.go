@@ -71,7 +71,8 @@ var groupsAsShown = `
 		last.id, last.author_id, last.spans, last.sent_at
 	FROM direct_message_group g LEFT JOIN LATERAL (
 		SELECT m.id, m.author_id, m.spans, m.sent_at FROM message m
-		WHERE m.direct_message_group_id = g.id AND m.deleted_at IS NULL AND ` + threadVisible + ` ORDER BY m.seq DESC LIMIT 1
+		WHERE m.direct_message_group_id = g.id AND m.deleted_at IS NULL AND ` + threadVisible + `
+			AND m.position_at IS NULL /* not backdated */ ORDER BY m.seq DESC LIMIT 1
 	) AS last ON true`
 
 var (

@@ -33,14 +33,16 @@ var (
 var ErrImportRuns = errors.New("another import is running: wait for its end, or stop it")
 
 // Import copies rows of another chat server into the database. It keeps timestamps and, if possible, IDs, and notifies
-// nobody. It leaves the rows of earlier imports alone, even if they were changed or deleted here. There are two exceptions:
-// it replaces the texts of messages that were edited on the other server, and it adds missing pictures and file contents.
+// nobody. It leaves the rows of earlier imports alone, even if they were changed or deleted here. The exceptions: it replaces
+// the texts of messages that were edited on the other server, corrects their times, and adds missing pictures and file contents.
 //
 // An Import has its own connection, which holds a lock against a second import. It is not safe for concurrent use.
 type Import struct {
 	db   *DB
 	conn *pgx.Conn
 	run  int32 // ID of the row in import_run
+
+	latest map[protocol.AnyID]protocol.Instant // cache of LatestTimes
 
 	Started   protocol.Instant // when the run began, maybe before an interruption
 	Continued bool             // an earlier call of StartImport has begun this run

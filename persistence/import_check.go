@@ -12,7 +12,7 @@ import (
 
 var (
 	// selectImportReferences returns an importReference for each of the IDs $1 that exists. It locks the rows, so that nobody
-	// deletes them before the messages are stored. The export may be forged, so only imported groups count as a 'group',
+	// deletes them before the messages are stored. The export may be forged, so only imported groups count,
 	// and only imported users as an 'author'. An imported user is returned twice: as a 'user' and as an 'author'.
 	selectImportReferences = query(`
 		WITH users AS (SELECT id FROM app_user WHERE id = ANY ($1) ORDER BY id FOR KEY SHARE),
@@ -24,13 +24,13 @@ var (
 		UNION ALL SELECT 'author', id FROM users WHERE ` + isImported("app_user", "users.id") + `
 		UNION ALL SELECT 'alias', id FROM aliases
 		UNION ALL SELECT 'channel', id FROM channels
-		UNION ALL SELECT 'group', id FROM dm_groups`)
+		UNION ALL SELECT 'direct_message_group', id FROM dm_groups`)
 
 	selectImportParents = query(`SELECT id, coalesce(channel_id, direct_message_group_id), parent_message_id FROM message WHERE id = ANY ($1)`)
 )
 
 type importReference struct {
-	Kind string // user, author (a user in whose name an import may write), alias, channel or group
+	Kind string // user, author (a user in whose name an import may write), alias, channel or direct_message_group
 	ID   protocol.AnyID
 }
 
@@ -102,17 +102,25 @@ func appendIfSet[T any](list []protocol.AnyID, ids ...*protocol.ID[T]) []protoco
 	return list
 }
 
+// RequiredPlace returns the channel or group that a message needs. refusal is not empty if it names both or neither.
+func (m *ImportMessage) RequiredPlace() (place ImportRequirement, refusal string) {
+	switch {
+	case (m.ChannelID == nil) == (m.DirectMessageGroupID == nil):
+		return place, "it is not in exactly one channel or direct conversation"
+	case m.ChannelID != nil:
+		return ImportRequirement{"channel", m.ChannelID.String(), "its channel does not exist"}, ""
+	}
+	return ImportRequirement{"direct_message_group", m.DirectMessageGroupID.String(), "its direct conversation does not exist"}, ""
+}
+
 // check sets the outcome of a message: ImportAdded or ImportRefused. It clears references to rows that do not exist.
 func (b *messageBatch) check(m *ImportMessage) {
-	switch {
-	case (m.ChannelID == nil) == (m.DirectMessageGroupID == nil): // both or neither
-		m.refuse("it is not in exactly one channel or direct conversation")
-		return
-	case m.ChannelID != nil && !b.existing[importReference{"channel", protocol.AnyID(*m.ChannelID)}]:
-		m.refuse("its channel does not exist")
-		return
-	case m.DirectMessageGroupID != nil && !b.existing[importReference{"group", protocol.AnyID(*m.DirectMessageGroupID)}]:
-		m.refuse("its direct conversation does not exist")
+	place, refusal := m.RequiredPlace()
+	if refusal == "" && !b.existing[importReference{place.Table, m.Place().ID()}] {
+		refusal = place.Reason
+	}
+	if refusal != "" {
+		m.refuse(refusal)
 		return
 	}
 	m.Outcome = ImportAdded
@@ -124,7 +132,7 @@ func (b *messageBatch) check(m *ImportMessage) {
 		clearUnknown(b, m, "alias", &m.Spans[s].AliasID, "it mentions a group that does not exist: only the text stays")
 	}
 	b.setParent(m)
-	accepted := possibleParent{ID: m.ID, Place: m.place().ID()} // later messages of the batch may reply to m
+	accepted := possibleParent{ID: m.ID, Place: m.Place().ID()} // later messages of the batch may reply to m
 	if m.ParentMessageID != nil {
 		accepted.Parent = *m.ParentMessageID
 	}
@@ -139,7 +147,7 @@ func (b *messageBatch) setParent(m *ImportMessage) {
 	}
 	parent, found := b.parents[*m.ParentMessageID]
 	switch {
-	case !found || parent.Place != m.place().ID() || parent.ID == m.ID:
+	case !found || parent.Place != m.Place().ID() || parent.ID == m.ID:
 		m.ParentMessageID = nil
 		m.recordChange("the message to which it replies does not exist there: it is outside of the thread now")
 	case !parent.Parent.IsZero():

@@ -17,13 +17,11 @@ const importOwner = "import" // the name of the import in actor_lease, for peopl
 type ImportMessage struct {
 	protocol.Message
 	ImportRowResult // InsertMessages sets it
+
+	positionAt *protocol.Instant // nil unless the message is backdated
 }
 
 var (
-	selectNewestMessage = forChannelsAndGroups(func(column string) string {
-		return query(`SELECT seq, sent_at FROM message WHERE ` + column + ` = $1 ORDER BY seq DESC LIMIT 1`)
-	})
-
 	// selectImportState returns the number of an ImportOutcome for each message ID in $2:
 	//   - 2, ImportCounted, if this run ($1) has stored the message
 	//   - 3, ImportKnown, if another run has stored it or it exists for another reason; otherwise 0, ImportPending
@@ -92,7 +90,11 @@ func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Impo
 			fresh = append(fresh, m)
 		}
 	}
+	stored := slices.DeleteFunc(slices.Clone(messages), func(m *ImportMessage) bool { return m.Outcome != ImportKnown })
 	if err := i.updateEdited(ctx, tx, messages, leases); err != nil {
+		return err
+	}
+	if err := restoreOriginalTimes(ctx, tx, stored); err != nil {
 		return err
 	}
 	references, err := readReferences(ctx, tx, fresh)
@@ -109,37 +111,10 @@ func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Impo
 	if err := i.takeLeases(ctx, tx, added, leases); err != nil {
 		return err
 	}
-	if err := setSeqs(ctx, tx, added); err != nil {
+	if err := i.setPositions(ctx, tx, added); err != nil {
 		return err
 	}
 	return i.copyMessages(ctx, tx, added)
-}
-
-// setSeqs sets the seqs of messages: they follow the newest message of their place. A message that is older than its
-// predecessor gets the predecessor's time, so that sorting by time and by seq gives the same order.
-func setSeqs(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) error {
-	type position struct {
-		seq    int64
-		sentAt protocol.Instant
-	}
-	newest := map[protocol.Place]position{}
-	for _, m := range messages {
-		in := m.place()
-		last, known := newest[in]
-		if !known {
-			err := tx.QueryRow(ctx, selectNewestMessage.of(in), in.ID()).Scan(&last.seq, &last.sentAt)
-			if err = ifNoRows(err, nil); err != nil {
-				return fmt.Errorf("read newest message of %s: %w", in, err)
-			}
-		}
-		if m.SentAt < last.sentAt {
-			m.SentAt = last.sentAt
-			m.recordChange("its time is before that of an earlier message: moved")
-		}
-		m.Seq = last.seq + 1
-		newest[in] = position{m.Seq, m.SentAt}
-	}
-	return nil
 }
 
 // takeLeases takes the leases of the messages' places, unless they are in leases already, and locks them until tx ends.
@@ -147,7 +122,7 @@ func setSeqs(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) error {
 // imported messages. takeLeases returns ErrFenced if an actor has taken a lease back before it was locked.
 func (i *Import) takeLeases(ctx context.Context, tx pgx.Tx, messages []*ImportMessage, leases map[protocol.Place]Owner) error {
 	for _, m := range messages {
-		in := m.place()
+		in := m.Place()
 		if _, taken := leases[in]; taken {
 			continue
 		}
@@ -168,8 +143,8 @@ func (i *Import) takeLeases(ctx context.Context, tx pgx.Tx, messages []*ImportMe
 	return nil
 }
 
-// place returns the channel or group of a message that has exactly one of them.
-func (m *ImportMessage) place() protocol.Place {
+// Place returns the channel or group of a message that has exactly one of them.
+func (m *ImportMessage) Place() protocol.Place {
 	if m.ChannelID != nil {
 		return protocol.Place{Channel: *m.ChannelID}
 	}
@@ -194,12 +169,13 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Import
 		{"message", []string{
 			"id", "channel_id", "direct_message_group_id", "seq", "author_id", "sent_at", "edited_at", "deleted_at", "pending_attachments",
 			"search_text", "pinned", "pinned_at", "pinned_by", "deleted_by", "deleted_by_reason", "parent_message_id", "spans", "extra",
+			"position_at",
 		}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
 			m, extra := messages[n], rows[n].(*MessageRow).extra()
 			return []any{
 				m.ID, m.ChannelID, m.DirectMessageGroupID, m.Seq, m.AuthorID, m.SentAt, m.EditedAt, m.DeletedAt, 0, // 0: no pending attachments
 				m.SearchText, m.Pinned, m.PinnedAt, m.PinnedBy, m.DeletedBy, m.DeletedByReason, m.ParentMessageID,
-				protocol.AppendSpans(nil, m.Spans), extra,
+				protocol.AppendSpans(nil, m.Spans), extra, m.positionAt,
 			}, nil
 		})},
 		// No foreign_id (the ID at the origin): those of Mattermost contain usernames, which must not outlive an account.

@@ -191,7 +191,11 @@ func (i *Import) Insert(ctx context.Context, tx pgx.Tx, t *ImportTable, rows []*
 	if err := i.insertAll(ctx, tx, t, rows); err != nil {
 		return err
 	}
+	isMembership := t == ImportMembers || t == ImportChannelMembers || t == ImportRoleAssignments
 	for _, r := range rows {
+		if isMembership && r.Reason == reasonConflict { // the user has it already, under another ID
+			r.Outcome, r.Reason = ImportKnown, ""
+		}
 		if err := i.insertVariants(ctx, tx, t, r); err != nil {
 			return err
 		}
@@ -318,15 +322,23 @@ func (t *ImportTable) setOutcome(r *ImportRow, outcome ImportOutcome, missing []
 	for _, c := range t.columns {
 		switch {
 		case !slices.Contains(missing, c.name): // there is nothing to explain
-		case outcome == ImportRefused && c.reference == mustBeUnused:
-			r.Reason = "its " + describeColumn(c.name) + " was not imported, or uses this server already"
-		case outcome == ImportRefused && (c.reference == mustBeImported || c.reference == mustBeNew):
-			r.Reason = "its " + describeColumn(c.name) + " does not come from an import"
 		case outcome == ImportRefused && c.reference != mayBeMissing:
-			r.Reason = "its " + describeColumn(c.name) + " does not exist"
+			r.Reason = c.reasonIfMissing()
 		case outcome == ImportAdded:
 			r.recordChange("its " + describeColumn(c.name) + " does not exist: left empty")
 		}
+	}
+}
+
+// reasonIfMissing says why a row is refused if the target of this column is missing.
+func (c importColumn) reasonIfMissing() string {
+	switch c.reference {
+	case mustBeUnused:
+		return "its " + describeColumn(c.name) + " was not imported, or uses this server already"
+	case mustBeImported, mustBeNew:
+		return "its " + describeColumn(c.name) + " does not come from an import"
+	default:
+		return "its " + describeColumn(c.name) + " does not exist"
 	}
 }
 

@@ -57,7 +57,7 @@ func TestImportBesideActor(t *testing.T) {
 	}
 	takeLease()
 	m, err := insert(1)
-	if err != nil || m.Seq != 3 || m.SentAt != protocol.InstantOf(time.Date(2024, 6, 2, 0, 0, 0, 0, time.UTC)) || len(m.Changes) != 1 {
+	if err != nil || m.Seq != 3 || m.SentAt != protocol.InstantOf(time.Date(2024, 6, 1, 0, 0, 0, 0, time.UTC)) || !slices.Equal(m.Changes, []string{persistence.ImportMisplaced}) {
 		t.Errorf("a message from before the newest one: %+v, %v", m, err)
 	}
 }

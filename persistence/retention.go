@@ -3,6 +3,8 @@ package persistence
 import (
 	"context"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -20,21 +22,32 @@ type ExpiringPlace struct {
 }
 
 // tooOldBefore returns an SQL expression for ExpiringPlace.Before: the current time $2 minus the retention period, or
-// null if even the first message is newer than that. days is an SQL expression for the period (null: unlimited). The
+// null if no message is older than that. days is an SQL expression for the period (null: unlimited). The
 // conversation must have the table alias c. column is the column of the table message that refers to c.id.
 func tooOldBefore(days, column string) string {
 	return `(SELECT kept_since FROM (SELECT $2::timestamptz - make_interval(days => ` + days + `) AS kept_since) AS period
-		WHERE kept_since IS NOT NULL AND (SELECT m.sent_at FROM message m WHERE m.` + column + ` = c.id ORDER BY m.seq LIMIT 1) < kept_since)`
+		WHERE kept_since IS NOT NULL AND least(
+			(SELECT m.sent_at FROM message m WHERE m.` + column + ` = c.id ORDER BY m.seq LIMIT 1),
+			(SELECT min(m.sent_at) FROM message m WHERE ` + isBackdatedIn("c.id") + `)) < kept_since)`
 }
+
+// outlivesRetention is an SQL condition: the message m is pinned or has replies. With a plain EXISTS in place of rowExists,
+// Postgres would read the replies of all conversations.
+var outlivesRetention = `(m.pinned OR ` + rowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `)`
 
 var (
 	// selectRetentionCandidates returns the next $4 messages of the conversation $1 after the seq $2, old or not, as checkedMessage.
-	// $3 is the cutoff time. With a plain EXISTS in place of rowExists, Postgres would read the replies of all conversations.
+	// $3 is the cutoff time.
 	selectRetentionCandidates = forChannelsAndGroups(func(column string) string {
 		return query(`
-			SELECT m.id, m.seq, m.sent_at < $3, m.pinned OR ` + rowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `
+			SELECT m.id, m.seq, m.sent_at < $3, ` + outlivesRetention + `
 			FROM message m WHERE m.` + column + ` = $1 AND m.seq > $2 ORDER BY m.seq LIMIT $4`)
 	})
+
+	// selectExpiredBackdated returns up to $4 backdated messages after the seq $2 that must be deleted. $1 and $3 are as above.
+	selectExpiredBackdated = query(`
+		SELECT m.id FROM message m WHERE ` + isBackdatedIn("$1") + ` AND m.seq > $2 AND m.sent_at < $3 AND NOT ` + outlivesRetention + `
+		ORDER BY m.sent_at LIMIT $4`)
 
 	// These two queries return the next $3 ExpiringPlaces after $1, at the time $2. In a deleted conversation nothing expires.
 	selectExpiringChannels = query(`
@@ -73,20 +86,23 @@ func (db *DB) ExpiringPlaces(ctx context.Context, now protocol.Instant, after pr
 // ExpiredBatch is the result of ExpiredMessages.
 type ExpiredBatch struct {
 	Messages []protocol.MessageID // to delete
-	Through  int64                // seq of the last message that was too old, whether it stays or not
+	Through  int64                // all messages up to this seq are too old, whether they stay or not
 	More     bool                 // the next message may be too old, too
 }
 
 // ExpiredMessages checks the next limit messages whose seq is greater than after. It returns those that were sent before the
-// cutoff, except messages that are pinned or have replies.
+// cutoff, except messages that are pinned or have replies. When it reaches a newer message, it goes on with the backdated ones.
 func (db *DB) ExpiredMessages(ctx context.Context, in protocol.Place, after int64, cutoff protocol.Instant, limit int) (ExpiredBatch, error) {
 	list, err := listByIndex(ctx, db, "look for old messages in "+in.String(), scanStruct[checkedMessage], selectRetentionCandidates.of(in),
 		in.ID(), after, cutoff, limit)
 	b := ExpiredBatch{Through: after, More: len(list) == limit}
 	for _, m := range list {
-		if !m.IsOld { // the messages after it are newer
-			b.More = false
-			break
+		if !m.IsOld { // only backdated messages after it can be older
+			backdated, err := listByIndex(ctx, db, "look for old messages in "+in.String(), pgx.RowTo[protocol.MessageID], selectExpiredBackdated,
+				in.ID(), b.Through, cutoff, limit-len(b.Messages))
+			b.Messages = append(b.Messages, backdated...)
+			b.More = len(b.Messages) == limit
+			return b, err
 		}
 		b.Through = m.Seq
 		if !m.Stays {

@@ -169,10 +169,11 @@ func (s *search) searchUnindexed(ctx context.Context) error {
 func (s *search) addHits(rows pgx.Rows, takenFrom map[messageKey]*candidates) error {
 	var h hit
 	var text string
-	_, err := pgx.ForEachRow(rows, []any{&h.conversation, &h.seq, &h.id, &h.sentAt, &text}, func() error {
+	var positionAt protocol.Instant // see positionTime
+	_, err := pgx.ForEachRow(rows, []any{&h.conversation, &h.seq, &h.id, &h.sentAt, &positionAt, &text}, func() error {
 		if set := takenFrom[h.messageKey]; set != nil {
-			// Candidates are read newest first, so those that remain in the set are no newer than this one.
-			set.newest = min(set.newest, h.sentAt)
+			// Candidates are read from the end, so those that remain in the set come before this one.
+			set.newest = min(set.newest, positionAt)
 		}
 		if _, known := s.isHit[h.messageKey]; known { // a changed message may also be a candidate
 			return nil

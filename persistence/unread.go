@@ -117,9 +117,8 @@ func unreadArgs(user any, userIsOwner bool, unstored []UnstoredReceipt, maxCount
 //	marked     whether the user has an unread mark. A newer unstored receipt ends the mark. With a mark,
 //	           the unread count is at least 1, even if none of the marked messages counts
 //	last_read  the unread mark, or else the newer of the stored and the unstored receipt; messages after its seq are unread
-//	earlier    the newest message from before the user could read the place (place.since); only later messages count.
-//	           If the user has read anything since then, earlier is null in two cases: the user has an unread mark, which
-//	           may include such old messages, or the first unread message is not that old
+//	counting   the time since which the user can read the place; older messages do not count. It is null if the user
+//	           has read something since then and has an unread mark, which may include such old messages
 //	messages   the number of unread messages, without replies, own messages and messages of blocked users
 //	mentions   the number of unread notifications of mentions and of direct messages, which count as mentions, too
 //
@@ -142,21 +141,17 @@ func countUnreadIn(column, places string) string {
 			CASE WHEN marked.unread THEN NULL WHEN unstored.seq > coalesce(r.last_read_seq, 0) THEN unstored.message_id ELSE r.last_read_message_id END AS message_id,
 			CASE WHEN unstored.seq > coalesce(r.last_read_seq, 0) THEN unstored.at ELSE r.last_read_at END AS at
 	) AS last_read
-	LEFT JOIN LATERAL (
-		SELECT seq FROM (
-			SELECT seq, sent_at FROM message m WHERE m.` + column + ` = place.id AND m.seq > last_read.seq ORDER BY m.seq DESC LIMIT $7
-		) AS newest
-		WHERE sent_at < place.since AND (place.since > coalesce(last_read.at, '-infinity') OR marked.unread IS NOT TRUE AND place.since > (
-			SELECT sent_at FROM message m WHERE m.` + column + ` = place.id AND m.seq > last_read.seq ORDER BY m.seq LIMIT 1))
-		ORDER BY seq DESC LIMIT 1
-	) AS earlier ON true
+	CROSS JOIN LATERAL (
+		SELECT CASE WHEN marked.unread IS NOT TRUE OR place.since > last_read.at THEN place.since END AS since
+	) AS counting
 	CROSS JOIN LATERAL (
 		SELECT count(*)::int AS unread FROM (
 			SELECT FROM (
-				SELECT author_id, parent_message_id, deleted_at FROM message m
-				WHERE m.` + column + ` = place.id AND m.seq > greatest(last_read.seq, earlier.seq) ORDER BY m.seq DESC LIMIT $7
+				SELECT author_id, parent_message_id, deleted_at, sent_at FROM message m
+				WHERE m.` + column + ` = place.id AND m.seq > last_read.seq ORDER BY m.seq DESC LIMIT $7
 			) AS newest
 			WHERE parent_message_id IS NULL AND deleted_at IS NULL AND author_id IS DISTINCT FROM $1
+				AND sent_at >= coalesce(counting.since, '-infinity')
 				AND (author_id IS NULL OR author_id <> ALL (ARRAY (SELECT blocked_id FROM user_block WHERE blocker_id = $1))) LIMIT $8
 		) AS counted
 	) AS messages

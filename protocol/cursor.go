@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"hash/fnv"
 	"strconv"
+	"time"
 )
 
 // Cursor is a position in a conversation. A page of newer messages begins after the message with this seq, and a page
@@ -51,8 +52,8 @@ type TokenKind uint8
 const (
 	TokenNone    TokenKind = iota // the token is empty: begin with the first page
 	TokenCursor                   // a position in this conversation
-	TokenMessage                  // a message id, which existing clients may send instead
-	TokenInvalid                  // invalid, or a position in another conversation: the page is empty
+	TokenMessage                  // any other UUID: the page is empty unless it is the id of a message in this conversation
+	TokenInvalid                  // the page is empty
 )
 
 // ReadToken parses a continuation token for a conversation. Native clients may also send the seq of the last message
@@ -68,12 +69,19 @@ func ReadToken(place Place, token string) (TokenKind, Cursor, MessageID) {
 	if err != nil || id.IsZero() {
 		return TokenInvalid, Cursor{}, MessageID{}
 	}
-	if uuidVersion := id[6] >> 4; uuidVersion != 8 { // only a cursor's token has version 8
+	c := Cursor{In: place, Seq: int64(binary.BigEndian.Uint64(id[8:]) & maxCursorSeq)}
+	if c.bytes() != id { // the version alone says nothing: the ids of imported messages have version 8 too
 		return TokenMessage, Cursor{}, id
 	}
-	c := Cursor{In: place, Seq: int64(binary.BigEndian.Uint64(id[8:]) & maxCursorSeq)}
-	if c.bytes() != id { // the checksum does not match
-		return TokenInvalid, Cursor{}, MessageID{}
-	}
 	return TokenCursor, c, MessageID{}
+}
+
+// ReadTimeToken parses a continuation token that is a time in the format of RFC 3339. Such a token asks for the page that
+// begins with the earliest message since then.
+func ReadTimeToken(token string) (since Instant, isTime bool) {
+	if len(token) < len("2006-01-02T") || token[10] != 'T' { // spares the usual tokens the allocation of an error
+		return 0, false
+	}
+	t, err := time.Parse(time.RFC3339, token)
+	return InstantOf(t), err == nil
 }

@@ -12,7 +12,7 @@ func TestCursorToken(t *testing.T) {
 		if kind, c, _ := ReadToken(channel, token); kind != TokenCursor || c.Seq != seq || c.In != channel {
 			t.Errorf("seq %d came back as %v %+v", seq, kind, c)
 		}
-		if kind, _, _ := ReadToken(other, token); kind != TokenInvalid {
+		if kind, _, _ := ReadToken(other, token); kind == TokenCursor {
 			t.Errorf("seq %d is taken by another channel as %v", seq, kind)
 		}
 	}
@@ -29,7 +29,7 @@ func TestReadTokenKinds(t *testing.T) {
 		"99999999999999999999":                 TokenInvalid,
 		"00000000-0000-0000-0000-000000000000": TokenInvalid,
 		"00000000-0000-4000-8000-000000000000": TokenMessage,
-		"00000000-0000-8000-8000-000000000001": TokenInvalid,
+		"00000000-0000-8000-8000-000000000001": TokenMessage, // as the id of an imported message
 		id.String():                            TokenMessage,
 	} {
 		kind, _, got := ReadToken(InChannel(ChannelID{1}), token)

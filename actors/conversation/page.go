@@ -23,6 +23,9 @@ func (s *State) listMessages(t turn.Turn, req protocol.ListMessages) (turn.Outco
 func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outcome, error) {
 	// The grant first describes the wanted page. grant.Page then gets its JSON, or stays nil if the caller's node reads it.
 	grant := protocol.PageGrant{Limit: max(1, min(limit, protocol.MaxPage)), Newer: direction == "newer"}
+	if since, isTime := protocol.ReadTimeToken(token); isTime && grant.Newer {
+		return s.pageSince(t, since, grant.Limit), nil
+	}
 	kind, cursor, messageID := protocol.ReadToken(s.place, token)
 	switch kind {
 	case protocol.TokenNone: // most requests are for the first page, which s.firstPage keeps until a recent message changes
@@ -30,7 +33,7 @@ func (s *State) List(t turn.Turn, limit int, token, direction string) (turn.Outc
 			return turn.Outcome{Reply: p}, nil
 		}
 	case protocol.TokenInvalid:
-		grant.Page = []byte(`{"messages":[]}`) // the token belongs to another conversation or is malformed
+		grant.Page = []byte(`{"messages":[]}`) // the token is malformed
 		return turn.Outcome{Reply: &grant}, nil
 	case protocol.TokenCursor: // the token contains a seq
 		grant.Cursor = cursor.Seq
@@ -60,6 +63,13 @@ func (s *State) storedPage(t turn.Turn, grant protocol.PageGrant) turn.Outcome {
 		return s.storage.db.MessagePage(ctx, s.place, grant)
 	}
 	return s.readPage(t, pageRequest{query: query, cacheAs: &grant})
+}
+
+// pageSince replies with the page that begins with the earliest message that was sent at a time or later.
+func (s *State) pageSince(t turn.Turn, since protocol.Instant, limit int) turn.Outcome {
+	return s.readPage(t, pageRequest{query: func(ctx context.Context) (*persistence.StoredPage, error) {
+		return s.storage.db.MessagePageSince(ctx, s.place, since, limit)
+	}})
 }
 
 type pageRequest struct {

@@ -5,7 +5,7 @@ import type { Page, Source } from "./window";
 
 const perPage = 50;
 
-/** Loads a page of messages. The page begins next to the message whose id or number is the token. */
+/** Loads a page of messages. The token is the id of the message next to the page, or a time. */
 const list = ({ kind, id }: Conversation, direction: string, continuationToken?: string, limit = perPage) =>
   kind === "channel"
     ? read("message.list", { channelId: id, limit, direction, continuationToken })
@@ -40,30 +40,8 @@ export const historyOf = (where: Conversation): Source => ({
   },
 });
 
-/**
- * Finds the first message that was sent at this time or later; undefined if there is none. Messages are numbered in the
- * order in which they were sent, and a page may begin after any number, so this is a binary search by number.
- */
+/** Finds the earliest message that was sent at this time or later; undefined if there is none. */
 export async function firstSince(where: Conversation, time: number): Promise<string | undefined> {
-  const messageAfter = async (number: number) => {
-    const { messages } = await list(where, "newer", number ? String(number) : "", 1);
-    return messages[0];
-  };
-  const isLater = (message: { sentAt: string } | undefined) => !message || Date.parse(message.sentAt) >= time;
-  // The message after `low` was sent too early, the one after `high` is late enough or does not exist.
-  let low = 0;
-  let found = await messageAfter(low);
-  if (isLater(found)) return found?.id;
-  let high = 1024;
-  for (found = await messageAfter(high); !isLater(found); found = await messageAfter(high)) {
-    low = high;
-    high *= 8;
-  }
-  while (high - low > 1) {
-    const middle = Math.floor((low + high) / 2);
-    const message = await messageAfter(middle);
-    if (isLater(message)) [high, found] = [middle, message];
-    else low = middle;
-  }
-  return found?.id;
+  const { messages } = await list(where, "newer", new Date(time).toISOString(), 1);
+  return messages[0]?.id;
 }

@@ -64,7 +64,7 @@ type Said = Pick<Message, "authorId" | "sentAt" | "extra">;
 export const followsOn = (message: Said, before: Said | undefined) =>
   before !== undefined &&
   authorKey(message) === authorKey(before) &&
-  Date.parse(message.sentAt) - Date.parse(before.sentAt) < together;
+  Math.abs(Date.parse(message.sentAt) - Date.parse(before.sentAt)) < together; // an import can append older messages
 
 interface Props {
   message: Message;
