@@ -41,6 +41,9 @@ const importPartBudget = protocol.ImportPartSize + 1
 // discardImportPart reads and discards the body of a request, because a client might not notice a reply before it has
 // sent everything.
 func (s *Server) discardImportPart(x *exchange) error {
+	if x.r.ContentLength > protocol.ImportPartSize {
+		return protocol.ErrBodyTooLarge(protocol.ImportPartSize)
+	}
 	body, resetDeadlines := s.receiveBody(x, importPartBudget)
 	defer resetDeadlines()
 	_, err := io.Copy(io.Discard, body)
@@ -85,7 +88,7 @@ func partError(err error) error {
 	case err == nil:
 		return nil
 	case errors.Is(err, errBudget):
-		return protocol.ErrTooLarge
+		return protocol.ErrBodyTooLarge(protocol.ImportPartSize)
 	}
 	err = receiveError(err) // unwraps an error of the storage, and turns a failed connection into errUploadAborted
 	if errors.Is(err, syscall.ENOSPC) {
