@@ -18,6 +18,8 @@ var (
 		FROM unnest($2::uuid[], $3::uuid[], $4::timestamptz[], $5::bigint[], $6::json[]) AS u (id, place_id, sent_at, position, data)
 		ON CONFLICT (id) DO NOTHING`)
 
+	selectSpooledData = query(`SELECT id, data FROM import_message WHERE id = ANY ($1)`)
+
 	selectSpooled = query(`
 		SELECT id, place_id, sent_at, position, data FROM import_message
 		WHERE run_id = $1 AND (place_id, sent_at, position, id) > ($2, coalesce($3::timestamptz, 'epoch'), $4, $5)
@@ -35,10 +37,15 @@ type SpooledMessage struct {
 	Data     []byte           // the message as JSON, in a format that the caller chooses
 }
 
-// Spool stores messages in the table import_message. If a message is there already, it stays as it is.
-func (i *Import) Spool(ctx context.Context, tx pgx.Tx, list []SpooledMessage) error {
-	_, err := tx.Exec(ctx, insertSpooled, append([]any{i.run}, Columns(list)...)...)
-	return translateError(err, "keep messages until the export is read")
+// Spool stores messages in the table import_message. If a message is there already, it stays as it is, and kept has the
+// Data that the table now has for each message of the list. Otherwise kept is empty.
+func (i *Import) Spool(ctx context.Context, tx pgx.Tx, list []SpooledMessage) (kept map[protocol.MessageID][]byte, err error) {
+	columns := Columns(list)
+	tag, err := tx.Exec(ctx, insertSpooled, append([]any{i.run}, columns...)...)
+	if err == nil && tag.RowsAffected() < int64(len(list)) {
+		kept, err = readMap[protocol.MessageID, []byte](ctx, tx, selectSpooledData, columns[0] /* IDs */)
+	}
+	return kept, translateError(err, "keep messages until the export is read")
 }
 
 // Spooled returns a page of at most limit messages from import_message, sorted by channel or group and then by time.

@@ -30,7 +30,7 @@ const (
 )
 
 // importColumns are the fields of protocol.Import.
-const importColumns = `id, source, name, is_public, file_name, file_size, file_modified_at, stored_parts, state, found, progress, result, error, created_at`
+const importColumns = `id, source, name, is_public, file_name, file_size, file_modified_at, stored_parts, state, found, preview, progress, result, error, created_at`
 
 var (
 	selectImports = query(`SELECT ` + importColumns + ` FROM import_task WHERE state <> 'DELETED' ORDER BY created_at DESC, id LIMIT $1`)
@@ -211,7 +211,7 @@ var (
 
 	// finishImportTask keeps the URL and the secret only for a READY import, which still needs them.
 	finishImportTask = query(`
-		UPDATE import_task SET state = $3, found = coalesce($4, found), result = $5, error = $6, progress = NULL, worker_id = NULL, claimed_until = NULL,
+		UPDATE import_task SET state = $3, found = coalesce($4, found), preview = coalesce($7, preview), result = $5, error = $6, progress = NULL, worker_id = NULL, claimed_until = NULL,
 			attempts = 0, changed_at = now(), database_url = CASE WHEN $3 = 'READY' THEN database_url END,
 			refresh_secret = CASE WHEN $3 = 'READY' THEN refresh_secret END
 		WHERE id = $1 AND worker_id = $2 AND state IN ('CHECKING', 'IMPORTING')`)
@@ -251,13 +251,14 @@ func (db *DB) ReleaseImport(ctx context.Context, id, worker protocol.AnyID, dela
 
 // ImportTaskOutcome is how the work on an import has ended.
 type ImportTaskOutcome struct {
-	State  string                 // protocol.ImportReady, ImportDone or ImportFailed
-	Found  []protocol.ImportCount // how many records of each kind the export has; nil keeps the stored counts
-	Result *protocol.ImportResult
-	Error  *string
+	State   string                  // protocol.ImportReady, ImportDone or ImportFailed
+	Found   []protocol.ImportCount  // how many records of each kind the export has; nil keeps the stored counts
+	Preview *protocol.ImportPreview // nil keeps the stored one
+	Result  *protocol.ImportResult
+	Error   *string
 }
 
 // FinishImportTask stores how the work of a worker has ended.
 func (db *DB) FinishImportTask(ctx context.Context, id, worker protocol.AnyID, o ImportTaskOutcome) error {
-	return db.exec(ctx, "finish import", finishImportTask, id, worker, o.State, o.Found, o.Result, o.Error)
+	return db.exec(ctx, "finish import", finishImportTask, id, worker, o.State, o.Found, o.Result, o.Error, o.Preview)
 }

@@ -37,6 +37,7 @@ type Import struct {
 	ReceivedParts  int             `json:"receivedParts"` // also the number of the next part, because parts count from 0
 	State          string          `json:"state" enum:"UPLOADING,CHECKING,READY,IMPORTING,DONE,FAILED"`
 	Found          []ImportCount   `json:"found"`    // what the export has; null until the server has checked it
+	Preview        *ImportPreview  `json:"preview"`  // null until the server has checked the export
 	Progress       *ImportProgress `json:"progress"` // only in the states CHECKING and IMPORTING; null until a node works on it
 	Result         *ImportResult   `json:"result"`   // only in the state DONE
 	Error          *string         `json:"error"`    // only in the state FAILED
@@ -47,6 +48,15 @@ type Import struct {
 type ImportCount struct {
 	Kind  string `json:"kind"` // in the plural, such as messages
 	Count int64  `json:"count"`
+}
+
+// ImportPreview is what the check of an export predicts.
+type ImportPreview struct {
+	Damage string `json:"damage"` // in English: how the archive is damaged; empty: it is intact
+	// Misplaced counts the messages that will appear below newer ones, because those are already here.
+	Misplaced   int64          `json:"misplaced"`
+	MisplacedIn []string       `json:"misplacedIn"` // names of the channels that get the most of them
+	Reasons     []ImportReason `json:"reasons"`     // why records will be repaired or left out
 }
 
 // ImportProgress says how far a running import has got. Share starts at 0 in each phase. In the phase COPYING, the

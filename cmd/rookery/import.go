@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"slices"
 	"strings"
@@ -14,11 +15,18 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/semaphore"
+	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// openJob opens the source that the command line names. It returns the job that imports the data of that source.
-type openJob func(ctx context.Context, command *cli.Command) (job importer.Job, closeSource func(), err error)
+// importSource is an open source of an import.
+type importSource struct {
+	newJob func(importer.Options) (importer.Job, error) // returns the job that imports its data
+	close  func()
+}
+
+// openSource opens the source that the command line names.
+type openSource func(ctx context.Context, command *cli.Command) (importSource, error)
 
 // importCommand returns the command import, with a subcommand for each source.
 func importCommand() *cli.Command {
@@ -31,7 +39,7 @@ func importCommand() *cli.Command {
 				&cli.StringFlag{Name: "files", Usage: "`folder` or .zip file with the uploaded files of the old server"},
 				&cli.StringFlag{Name: "refresh-secret-file",
 					Usage: "`file` with the JWT_REFRESH_SECRET of the old server: users stay logged in"}),
-			newFileImport("discord", "copy the JSON exports of DiscordChatExporter", "FILE.zip | FOLDER",
+			newFileImport("discord", "copy the JSON exports of DiscordChatExporter", "FILE.zip | FOLDER | FILE.json",
 				&cli.BoolFlag{Name: "public",
 					Usage: "let every member read the channels; otherwise only users who wrote or reacted there can"}),
 			newFileImport("slack", "copy an export of a Slack workspace", "FILE.zip | FOLDER",
@@ -45,9 +53,9 @@ func importCommand() *cli.Command {
 
 // newImport returns the subcommand that imports from one source. The subcommand has the given flags and the settings of
 // this server. If a flag and a setting have the same name, the setting gets a prefix: --files becomes --server-files.
-func newImport(name, usage string, open openJob, flags ...cli.Flag) *cli.Command {
+func newImport(name, usage string, open openSource, flags ...cli.Flag) *cli.Command {
 	importFlags := slices.Concat(flags, []cli.Flag{
-		&cli.BoolFlag{Name: "dry-run", Usage: "only show what would be imported"},
+		&cli.BoolFlag{Name: "dry-run", Usage: "only show what would be imported, left out or out of order"},
 		&cli.StringFlag{Name: "report", Usage: "append a line for each record that is repaired or left out to this `file`"},
 	})
 	run := func(ctx context.Context, cfg *config, command *cli.Command) error {
@@ -69,45 +77,42 @@ func hasFlagNamed(flags []cli.Flag, name string) bool {
 	return slices.ContainsFunc(flags, func(flag cli.Flag) bool { return flag.Names()[0] == name })
 }
 
-// openSemaphore is the openJob for a Semaphore Chat server.
-func openSemaphore(ctx context.Context, command *cli.Command) (job importer.Job, closeSource func(), err error) {
+// openSemaphore is the openSource for a Semaphore Chat server.
+func openSemaphore(ctx context.Context, command *cli.Command) (source importSource, err error) {
 	cfg := semaphore.Config{Files: command.String("files")}
 	if command.String("from") == "" {
-		return job, nil, fmt.Errorf("--from is missing: the URL of the Postgres of the old server, %w", errUsage)
+		return source, fmt.Errorf("--from is missing: the URL of the Postgres of the old server, %w", errUsage)
 	}
 	if cfg.Database, err = pgx.ParseConfig(command.String("from")); err != nil {
-		return job, nil, fmt.Errorf("--from: %w", persistence.OneLine(err))
+		return source, fmt.Errorf("--from: %w", persistence.OneLine(err))
 	}
 	if file := command.String("refresh-secret-file"); file != "" {
 		secret, err := os.ReadFile(file)
 		if err != nil {
-			return job, nil, fmt.Errorf("--refresh-secret-file: %w", err)
+			return source, fmt.Errorf("--refresh-secret-file: %w", err)
 		}
 		if cfg.RefreshKey = strings.TrimRight(string(secret), "\r\n"); cfg.RefreshKey == "" {
-			return job, nil, fmt.Errorf("--refresh-secret-file: %s is empty", file)
+			return source, fmt.Errorf("--refresh-secret-file: %s is empty", file)
 		}
 	}
-	job, closeSource, err = semaphore.Open(ctx, cfg)
+	job, closeSource, err := semaphore.Open(ctx, cfg)
 	if _, isAboutFiles := errors.AsType[*semaphore.FilesError](err); isAboutFiles {
-		return job, nil, fmt.Errorf("--files: %w", err)
+		return source, fmt.Errorf("--files: %w", err)
 	}
 	if err != nil {
-		return job, nil, fmt.Errorf("--from: %w", err)
+		return source, fmt.Errorf("--from: %w", err)
 	}
-	return job, closeSource, nil
+	return importSource{func(importer.Options) (importer.Job, error) { return job, nil }, closeSource}, nil
 }
 
 // runImport carries out an import. It works whether or not the server is running.
-func runImport(ctx context.Context, cfg *config, command *cli.Command, open openJob) error {
-	job, closeSource, err := open(ctx, command)
+func runImport(ctx context.Context, cfg *config, command *cli.Command, open openSource) error {
+	source, err := open(ctx, command)
 	if err != nil {
 		return err
 	}
-	defer closeSource()
+	defer source.close()
 	options := importer.Options{Out: command.Root().Writer, Status: os.Stderr, DryRun: command.Bool("dry-run")}
-	if options.DryRun {
-		return importer.Run(ctx, importer.Target{} /* nothing is written */, job, options)
-	}
 	if name := command.String("report"); name != "" {
 		file, err := os.OpenFile(name, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 		if err != nil {
@@ -116,12 +121,48 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 		defer func() { _ = file.Close() }()
 		options.Details = file
 	}
-	target, closeTarget, err := openTarget(ctx, cfg)
-	if err != nil {
+	var target importer.Target
+	var closeTarget func()
+	if options.DryRun {
+		target, closeTarget = inspectTarget(ctx, cfg, options.Out)
+	} else if target, closeTarget, err = openTarget(ctx, cfg); err != nil {
 		return err
 	}
 	defer closeTarget()
+	target.RefusedTypes, options.DB = httpapi.ParseTypes(cfg.refusedTypes), target.DB
+	job, err := source.newJob(options)
+	if err != nil {
+		return err
+	}
 	return importer.Run(ctx, target, job, options)
+}
+
+// inspectTarget opens the database for a dry run, without creating or migrating it. An export can be checked on any
+// machine, so without a database the dry run goes on, after a note to out.
+func inspectTarget(ctx context.Context, cfg *config, out io.Writer) (target importer.Target, closeTarget func()) {
+	db, err := openExistingDatabase(ctx, cfg)
+	if err != nil {
+		fmt.Fprintf(out, "Warning: the export isn't compared with what the server already has: %v\n\n", err)
+		return target, func() {}
+	}
+	if hasTables, err := db.HasImportTables(ctx); hasTables || err != nil { // the dry run reports a lasting error itself
+		target.DB = db.DB
+	}
+	return target, db.close
+}
+
+// openExistingDatabase connects to the database of the running server, or else to the one that cfg names.
+func openExistingDatabase(ctx context.Context, cfg *config) (*storedDatabase, error) {
+	server, err := admin.FindServer(ctx, cfg.data)
+	switch {
+	case err != nil:
+		return nil, err
+	case server != nil:
+		return connectDatabase(ctx, server.Settings().DatabaseURL, func() {}, commandLogger())
+	case !hasDatabase(cfg):
+		return nil, fmt.Errorf("%s has no database yet", cfg.data)
+	}
+	return openOrCreateDatabase(ctx, cfg)
 }
 
 // importConns is how many connections to Postgres an import opens. It is small, to leave enough for a running server.

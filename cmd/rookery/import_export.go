@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"os"
 	"path/filepath"
 	"time"
 
@@ -16,6 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/semaphore"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/slack"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/worker"
+	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -29,10 +29,10 @@ func newFileImport(platform, usage, argsUsage string, flag cli.Flag) *cli.Comman
 	return command
 }
 
-// openArgument opens the export whose path is the command's argument, and returns the job that imports it.
-func openArgument(ctx context.Context, command *cli.Command) (job importer.Job, closeSource func(), err error) {
+// openArgument opens the export whose path is the command's argument.
+func openArgument(ctx context.Context, command *cli.Command) (importSource, error) {
 	if command.Args().Len() != 1 {
-		return job, nil, fmt.Errorf("name one export: %s, %w", command.ArgsUsage, errUsage)
+		return importSource{}, fmt.Errorf("name one export: %s, %w", command.ArgsUsage, errUsage)
 	}
 	// A subcommand has only one of the flags --name, --server and --public; the other two read as zero values.
 	// ClaimedImport is the database record of an import from the web client. Here it only carries the flags to openExport.
@@ -42,17 +42,18 @@ func openArgument(ctx context.Context, command *cli.Command) (job importer.Job, 
 	}
 	source, err := openExport(ctx, command.Name, options, command.Args().First())
 	if err != nil {
-		return job, nil, err
+		return importSource{}, err
 	}
-	if job, err = importer.NewJob(ctx, source, importer.Options{Status: os.Stderr}); err != nil {
-		_ = source.Close()
-		return job, nil, err
+	newJob := func(jobOptions importer.Options) (importer.Job, error) {
+		jobOptions.OpenChannels = options.Public
+		job, err := importer.NewJob(ctx, source, jobOptions)
+		if command.Name == "discord" && !options.Public {
+			job.Notes = append(job.Notes, "The export does not say who could read a channel. "+
+				"So only users who wrote or reacted there can read it, and owners. With --public every member can.")
+		}
+		return job, err
 	}
-	if command.Name == "discord" && !options.Public {
-		job.Notes = append(job.Notes, "The export does not say who could read a channel. "+
-			"So only users who wrote or reacted there can read it, and owners. With --public every member can.")
-	}
-	return job, func() { _ = source.Close() }, nil
+	return importSource{newJob, func() { _ = source.Close() }}, nil
 }
 
 // openExport opens the export of a platform at a path. It reads two fields of options:
@@ -76,8 +77,10 @@ func openExport(ctx context.Context, platform string, options *persistence.Claim
 func (s *server) startImports() {
 	s.imports = worker.Start(worker.Config{
 		// An import writes directly to Postgres, which the actors do not notice. So Reload makes all nodes load their data again.
-		Target: importer.Target{DB: s.db, Blobs: s.blobs, Reload: s.nodeDirectory.Reload},
-		Dir:    filepath.Join(s.cfg.data, importsDir), Open: openExport, FreeSpace: freeSpace, Log: s.log,
+		Target: importer.Target{
+			DB: s.db, Blobs: s.blobs, RefusedTypes: httpapi.ParseTypes(s.cfg.refusedTypes), Reload: s.nodeDirectory.Reload,
+		},
+		Dir: filepath.Join(s.cfg.data, importsDir), Open: openExport, FreeSpace: freeSpace, Log: s.log,
 	})
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 
+	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/semaphore/semaphoretest"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
@@ -96,6 +97,15 @@ func TestImport(t *testing.T) {
 		bea.SeeNot("Complete")
 	}
 
+	bea.Click("Discord")
+	bea.Attach("Choose the file", "quay.json", []byte(`{"guild": {"id": "1100000000000000000", "name": "Boat House"},
+		"channel": {"id": "1100000000000000001", "type": "GuildTextChat", "name": "quay"}, "messages": [
+		{"id": "1190000000000000000", "type": "Default", "timestamp": "2024-01-01T00:00:00+00:00", "content": "High tide",
+			"author": {"id": "1100000000000000002", "name": "eve"}}, {"id": "11`))
+	bea.See("appear below the newer messages in: #quay")
+	bea.See("Will be left out")
+	showThemes(bea, "import-warning")
+
 	noor := server.Join(t, webtest.Desktop, "noor", bea.Invite())
 	noor.Go("/instance/import")
 	noor.See("You may not do this.")
@@ -127,7 +137,7 @@ func TestImportSemaphore(t *testing.T) {
 	anna.Fill(field, database)
 	const secret = "moss and driftwood"
 	anna.Fill("Refresh secret", secret)
-	anna.Attach("Choose the file", "uploads.zip", zipOf(t, map[string]string{"uploads/avatar": "picture"}))
+	anna.Attach("Choose the file", "uploads.zip", zipOf(t, map[string]string{"uploads/avatar": archivetest.Image}))
 	anna.See("Ready")
 	showThemes(anna, "import-semaphore-ready")
 	anna.Click("Import")

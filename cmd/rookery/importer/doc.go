@@ -59,8 +59,12 @@
 // Each transaction also stores the report of its step. So an interrupted import continues with the right numbers, and a
 // record that is stored already is recognised by its id: see persistence.Import.
 //
+// A message keeps its time even if newer ones are already in its channel, but is appended after them: see
+// persistence/import_order.go. Files pass the checks of uploads: see Store.StoreContent. Nothing may be dropped or changed
+// without a line in the report. A dry run runs the same steps with a Store that only predicts: see dryrun.go.
+//
 // # Concurrency
 //
 // The core calls the methods of a Source on one goroutine. A Source must call those of Output on one goroutine too.
-// The core calls each Part.Read twice: first to count the records, then to import them.
+// The core calls each Part.Read twice: first to count the records, then for the import or the dry run.
 package importer

@@ -38,10 +38,12 @@ func cleanName(name string, limit int, fallback string, changes *[]string) *stri
 }
 
 // optionalText shortens a text to limit characters. It returns nil, which is stored as NULL, if the text is empty.
-func optionalText(text string, limit int) *string {
+// If it shortens the text, it appends a note about the field with this name to changes.
+func optionalText(field, text string, limit int, changes *[]string) *string {
 	text = storableText(text)
 	if runes := []rune(text); len(runes) > limit {
 		text = string(runes[:limit])
+		addChange(changes, "its "+field+" is too long: shortened")
 	}
 	if text == "" {
 		return nil
@@ -96,16 +98,17 @@ func (w *recordWriter) addUser(location string, u User) error {
 	maxLength, fallback := maxUsername-len(placeholderSuffix), id.String()[:8]
 	username := cleanWord(strings.ToLower(u.Username), maxLength, fallback) + placeholderSuffix
 	display := cleanName(cmp.Or(u.DisplayName, u.Username), maxDisplayName, username, &changes)
+	about, createdAt := optionalText("description", u.About, maxAbout, &changes), w.creationTime(u.CreatedAt, &changes)
 	added := w.addRow(persistence.ImportUsers, location, KindUser, u.Key, id, changes,
 		&username,
 		nil,                    // email
 		new("false"),           // verified
 		new(""),                // password
 		new(protocol.RoleUser), // role
-		w.timeOrImportStart(u.CreatedAt),
+		createdAt,
 		nil, // last seen
 		display,
-		optionalText(u.About, maxAbout),
+		about,
 		nil, // status
 		nil, // time of the status
 		new(strconv.FormatInt(w.defaults.Quota, 10)),
@@ -131,14 +134,13 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 	id := w.idOf("community", c.Key)
 	var changes []string
 	name := cleanName(c.Name, maxName, "Community", &changes)
-	if !w.addRow(persistence.ImportCommunities, location, KindCommunity, c.Key, id, changes,
-		name, w.timeOrImportStart(c.CreatedAt), optionalText(c.Description, maxAbout)) {
+	description, createdAt := optionalText("description", c.Description, maxAbout, &changes), w.creationTime(c.CreatedAt, &changes)
+	if !w.addRow(persistence.ImportCommunities, location, KindCommunity, c.Key, id, changes, name, createdAt, description) {
 		return nil
 	}
 	for _, role := range rules.DefaultCommunityRoles(0 /* creation time, not used here */) {
 		w.addRowWithoutKey(persistence.ImportRoles, location, kindRole, w.roleOf(c.Key, role.Name),
-			&role.Name, new(id.String()), new("true") /* default role */, new("{"+strings.Join(role.Actions, ",")+"}"),
-			w.timeOrImportStart(c.CreatedAt))
+			&role.Name, new(id.String()), new("true") /* default role */, new("{"+strings.Join(role.Actions, ",")+"}"), createdAt)
 	}
 	for _, owner := range w.defaults.Owners { // owners of this instance: somebody must be able to manage the community
 		w.addMembership(location, c.Key, protocol.AnyID(owner), rules.RoleCommunityAdmin, time.Time{} /* joins now */)
@@ -204,9 +206,9 @@ func (w *recordWriter) addChannel(location string, c Channel) {
 	if c.Topic != "" {
 		changes = append(changes, "this server has no topics: left out")
 	}
-	position := min(max(c.Position, 0), math.MaxInt32)
+	position, createdAt := min(max(c.Position, 0), math.MaxInt32), w.creationTime(c.CreatedAt, &changes)
 	w.addRow(persistence.ImportChannels, location, KindChannel, c.Key, w.idOf("channel", c.Key), changes,
-		name, w.optionalID("community", c.Community), w.timeOrImportStart(c.CreatedAt), &channelType,
+		name, w.optionalID("community", c.Community), createdAt, &channelType,
 		new(strconv.Itoa(position)), new("0") /* slow mode */, new(strconv.FormatBool(c.Private)))
 	if !c.Private {
 		return
@@ -228,7 +230,11 @@ func (w *recordWriter) addChannelMember(location string, channel Key, user proto
 func (w *recordWriter) addAliasGroup(location string, g AliasGroup) {
 	id := w.idOf("alias_group", g.Key)
 	name := cleanWord(g.Name, maxAlias, "group-"+id.String()[:8])
-	if !w.addRow(persistence.ImportAliasGroups, location, KindAliasGroup, g.Key, id, nil, /* no changes */
+	var changes []string
+	if name != g.Name {
+		changes = append(changes, "its name is not valid here: changed")
+	}
+	if !w.addRow(persistence.ImportAliasGroups, location, KindAliasGroup, g.Key, id, changes,
 		&name, w.optionalID("community", g.Community), w.timeOrImportStart(time.Time{} /* unknown */)) {
 		return
 	}
@@ -261,13 +267,15 @@ func (w *recordWriter) addConversation(location string, c Conversation) {
 			low, high = high, low
 		}
 	}
-	if !w.addRow(persistence.ImportGroups, location, KindConversation, c.Key, id, nil, /* no changes */
-		optionalText(c.Name, maxName), w.timeOrImportStart(c.CreatedAt), new(strconv.FormatBool(isGroup)), low, high) {
+	var changes []string
+	name, createdAt := optionalText("name", c.Name, maxName, &changes), w.creationTime(c.CreatedAt, &changes)
+	if !w.addRow(persistence.ImportGroups, location, KindConversation, c.Key, id, changes,
+		name, createdAt, new(strconv.FormatBool(isGroup)), low, high) {
 		return
 	}
 	for _, member := range members {
 		w.addRowWithoutKey(persistence.ImportGroupMembers, location, kindConversationMember,
 			w.idOf("direct_message_group_member", c.Key, member),
-			new(id.String()), w.optionalID("app_user", member), w.timeOrImportStart(c.CreatedAt))
+			new(id.String()), w.optionalID("app_user", member), createdAt)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -27,7 +28,9 @@ func Quote(author, text string) string {
 			break
 		}
 	}
-	line = spoiler.ReplaceAllString(line, "…") // shortening could cut off the closing bars, and reveal the text
+	// Shortening could cut off the closing bars of a spoiler, and reveal its text.
+	line = strings.ReplaceAll(rules.HideSpoilers(line), "•••", "…")
+	line = spoiler.ReplaceAllString(line, "…") // one that ends in a later line
 	if utf8.RuneCountInString(line) > maxQuote {
 		line = string([]rune(line)[:maxQuote]) + "…"
 	}
@@ -46,7 +49,7 @@ func Bold(name string) string {
 // of the message's channel or direct conversation.
 func (w *recordWriter) addQuote(entry *spooled, channel protocol.AnyID) error {
 	quotedKey := entry.Message.ReplyTo
-	if quotedKey == "" {
+	if quotedKey == "" || w.IsDryRun() {
 		return nil
 	}
 	quotedID := protocol.MessageID(w.idOf("message", quotedKey)) // turns the key into an id of this server

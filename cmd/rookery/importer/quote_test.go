@@ -12,7 +12,8 @@ func TestQuote(t *testing.T) {
 	for _, c := range []struct{ author, text, want string }{
 		{"Ada", "Hello", "> **Ada**: Hello\n"},
 		{"A*\n*a", "\n> quoted before\nThe answer\nmore", "> **A a**: The answer\n"},
-		{"Ada", "It is ||the gardener|| and ||" + strings.Repeat("he ", 100) + "||", "> **Ada**: It is … and …\n"},
+		{"Ada", "It is ||the gardener|| and ||" + strings.Repeat("he ", 100) + "alone||", "> **Ada**: It is … and …\n"},
+		{"Ada", "a || b ||secret||", "> **Ada**: a …\n"},
 		{"Ada", strings.Repeat("ä", 101), "> **Ada**: " + strings.Repeat("ä", 100) + "…\n"},
 		{"Ada", "", "> **Ada**:\n"},
 	} {

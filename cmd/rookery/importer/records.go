@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -37,6 +38,8 @@ type recordWriter struct {
 	source Source
 	now    protocol.Instant // when the step began; a later time in a record is treated as impossible
 
+	importStarted protocol.Instant // maybe before an interruption
+
 	defaults persistence.ImportDefaults        // what new users and communities get, such as the storage quota
 	claimed  map[protocol.AnyID]protocol.AnyID // accounts that have claimed placeholders, by the ids of the placeholders
 
@@ -61,22 +64,25 @@ type recordWriter struct {
 	toRecords func(done int64) int64
 }
 
-func newRecordWriter(ctx context.Context, s *Store, source Source) (*recordWriter, error) {
-	defaults, err := s.Import.Defaults(ctx)
-	if err != nil {
-		return nil, err
-	}
-	claimed, err := s.Import.Claimed(ctx)
-	if err != nil {
-		return nil, err
-	}
-	communityClaims, err := s.Import.CommunityClaims(ctx)
-	return &recordWriter{
-		Store: s, ctx: ctx, source: source, now: protocol.InstantOf(time.Now()),
-		defaults: defaults, claimed: claimed, communityClaims: communityClaims,
+func newRecordWriter(ctx context.Context, s *Store, source Source) (w *recordWriter, err error) {
+	now := protocol.InstantOf(time.Now())
+	w = &recordWriter{
+		Store: s, ctx: ctx, source: source, now: now, importStarted: now,
 		rows: map[*persistence.ImportTable][]*Row{}, seen: map[protocol.AnyID]bool{},
 		avatarHasContent: map[protocol.AnyID]bool{},
-	}, err
+	}
+	if s.Import == nil {
+		return w, nil
+	}
+	w.importStarted = s.Import.Started
+	if w.defaults, err = s.Import.Defaults(ctx); err != nil {
+		return nil, err
+	}
+	if w.claimed, err = s.Import.Claimed(ctx); err != nil {
+		return nil, err
+	}
+	w.communityClaims, err = s.Import.CommunityClaims(ctx)
+	return w, err
 }
 
 // idOf returns the id of a record: a hash of the origin, the table and the keys. The id is the same in each import, so
@@ -224,11 +230,14 @@ func (w *recordWriter) flush() error {
 		if err := w.Import.LinkCommunities(w.ctx, tx, w.communityLinks); err != nil {
 			return err
 		}
-		return w.Import.Spool(w.ctx, tx, w.messages)
+		return w.storeInSpool(tx)
 	}
 	// Do runs storeAll in a transaction, and then counts the rows in lists for the report. Messages are counted later,
 	// when they leave the spool.
 	err := w.Do(w.ctx, storeAll, lists...)
+	if err == nil && w.IsDryRun() {
+		err = w.bypassSpool()
+	}
 	clear(w.rows)
 	w.messages, w.userLinks, w.communityLinks, w.pendingCount, w.pendingBytes = nil, nil, nil, 0, 0
 	if len(w.seen) > maxCachedIDs {
@@ -246,7 +255,28 @@ var earliest = protocol.InstantOf(time.Date(1980, 1, 1, 0, 0, 0, 0, time.UTC))
 // timeOrImportStart returns a time as text. If it is unknown or impossible, the result is the time when the import began.
 func (w *recordWriter) timeOrImportStart(t time.Time) *string {
 	t = timeOrZeroIfImpossible(t, w.now) // the zero time if t is before 1980 or in the future
-	return new(cmp.Or(instantOrZero(t), w.Import.Started).String())
+	return new(cmp.Or(instantOrZero(t), w.importStarted).String())
+}
+
+// creationTime is like timeOrImportStart, but appends a note for the report to changes if the time is impossible.
+func (w *recordWriter) creationTime(t time.Time, changes *[]string) *string {
+	return w.timeOrImportStart(w.possibleTime(t, "the time of its creation is impossible: replaced", changes))
+}
+
+// possibleTime returns t, or the zero time if t is impossible. It then appends note to changes.
+func (w *recordWriter) possibleTime(t time.Time, note string, changes *[]string) time.Time {
+	possible := timeOrZeroIfImpossible(t, protocol.InstantOf(time.Now()))
+	if !possible.Equal(t) {
+		addChange(changes, note)
+	}
+	return possible
+}
+
+// addChange appends a note for the report to changes, unless it is there already.
+func addChange(changes *[]string, note string) {
+	if !slices.Contains(*changes, note) {
+		*changes = append(*changes, note)
+	}
 }
 
 // storableText removes what Postgres cannot store from a text.

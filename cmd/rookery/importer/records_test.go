@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -55,7 +56,7 @@ func at(day int) time.Time { return time.Date(2024, 1, day, 0, 0, 0, 0, time.UTC
 func newExport() *export {
 	text := func(s string) []importer.Span { return []importer.Span{{Text: s}} }
 	return &export{
-		files: map[string]string{"a": "hello", "me": "\x89PNG\r\n\x1a\n"},
+		files: map[string]string{"a": "hello", "me": pngImage},
 		records: []importer.Record{
 			importer.User{Key: "u1", Username: "Mia M.", DisplayName: "Mia", Avatar: &importer.File{Name: "me.png", Path: "me"}},
 			importer.User{Key: "u1", Username: "again"},
@@ -100,7 +101,7 @@ func newExport() *export {
 func run(t *testing.T, to importer.Target, from importer.Source) string {
 	t.Helper()
 	var out bytes.Buffer
-	o := importer.Options{Out: &out, Status: os.Stderr}
+	o := importer.Options{DB: to.DB, Out: &out, Status: os.Stderr}
 	job, err := importer.NewJob(t.Context(), from, o)
 	if err == nil {
 		err = importer.Run(t.Context(), to, job, o)
@@ -135,17 +136,7 @@ func list(t *testing.T, db *persistence.DB, sql string) []string {
 // TestRecords imports the records of a source, and imports them again.
 func TestRecords(t *testing.T) {
 	t.Parallel()
-	to := newTarget(t)
-	job, err := importer.NewJob(t.Context(), newExport(), importer.Options{Status: os.Stderr})
-	if err == nil {
-		err = importer.Run(t.Context(), to, job, importer.Options{Out: io.Discard, Status: os.Stderr})
-	}
-	if err == nil || !strings.Contains(err.Error(), "has no owner yet") {
-		t.Errorf("an import without an owner: %v", err)
-	}
-	if _, err := to.DB.Pool().Exec(t.Context(), `INSERT INTO app_user (id, username, password_hash, role) VALUES (gen_random_uuid(), 'owner', '', 'OWNER')`); err != nil {
-		t.Fatal(err)
-	}
+	to := newTargetWithOwner(t)
 	first := run(t, to, newExport())
 	for sql, want := range map[string][]string{
 		`SELECT username FROM app_user WHERE placeholder ORDER BY username`:                                                       {"mia_m-imported", "mia_m-imported_2"},
@@ -165,7 +156,7 @@ func TestRecords(t *testing.T) {
 		`SELECT p.search_text || ' ' || p.reply_count FROM message p WHERE reply_count > 0`:                                                {"@mia  first 2"},
 		`SELECT search_text FROM message WHERE pinned AND pinned_at = '2024-01-09Z' AND edited_at = '2024-01-04Z'`:                         {"@mia  first"},
 		`SELECT search_text FROM message WHERE direct_message_group_id = (SELECT id FROM direct_message_group WHERE pair_low IS NOT NULL)`: {"direct"},
-		`SELECT filename || ' ' || size || ' ' || mime_type FROM file WHERE filename !~ 'log|thumbnail|wave|builds' ORDER BY filename`:     {"a.txt 5 text/plain", "b.txt 0 text/plain", "me.png 8 image/png"},
+		`SELECT filename || ' ' || size || ' ' || mime_type FROM file WHERE filename !~ 'log|thumbnail|wave|builds' ORDER BY filename`:     {"a.txt 5 text/plain", "b.txt 0 text/plain", "me.png " + strconv.Itoa(len(pngImage)) + " image/png"},
 		`SELECT u.username FROM app_user u JOIN file f ON f.id = u.avatar_file_id`:                                                         {"mia_m-imported"},
 		`SELECT emoji FROM message_reaction`: {"👍"},
 		`SELECT u.username || ' ' || r.name FROM role_assignment a JOIN role r ON r.id = a.role_id JOIN app_user u ON u.id = a.user_id ORDER BY 1`: {"mia_m-imported Member", "owner Community Admin"},

@@ -109,11 +109,11 @@ func TestLatePictures(t *testing.T) {
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	picture := func(path string) *importer.File { return &importer.File{Name: path + ".png", Path: path} }
-	e := &export{files: map[string]string{"removed": "png"}, records: []importer.Record{
+	e := &export{files: map[string]string{"removed": pngImage}, records: []importer.Record{
 		importer.User{Key: "u1", Username: "late", Avatar: picture("late")}, importer.User{Key: "u2", Username: "own", Avatar: picture("own")},
 		importer.User{Key: "u3", Username: "removed", Avatar: picture("removed")}, importer.Community{Key: "c", Name: "Team", Avatar: picture("team")},
 	}}
-	if out := run(t, to, e); !strings.Contains(out, "does not have the content of this picture: 3") {
+	if out := run(t, to, e); !strings.Contains(out, "avatar or icon: its content is missing in the export: 3") {
 		t.Errorf("the report does not name the missing pictures:\n%s", out)
 	}
 	for _, statement := range []string{
@@ -125,7 +125,7 @@ func TestLatePictures(t *testing.T) {
 		}
 	}
 	for _, path := range []string{"late", "own", "team"} {
-		e.files[path] = "png"
+		e.files[path] = pngImage
 	}
 	for range 2 {
 		run(t, to, e)

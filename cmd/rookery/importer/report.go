@@ -49,14 +49,13 @@ func addReason(to *map[string]reason, text string, count int64, locations ...str
 	if *to == nil {
 		*to = map[string]reason{}
 	}
-	r := (*to)[text]
+	(*to)[text] = (*to)[text].plus(count, locations...)
+}
+
+func (r reason) plus(count int64, locations ...string) reason {
 	r.Count += count
-	for _, location := range locations {
-		if len(r.Locations) < maxLocations {
-			r.Locations = append(r.Locations, location)
-		}
-	}
-	(*to)[text] = r
+	r.Locations = append(r.Locations, locations[:min(len(locations), maxLocations-len(r.Locations))]...)
+	return r
 }
 
 func addReasons(to *map[string]reason, from map[string]reason) {
@@ -117,9 +116,15 @@ func (r report) write(out io.Writer) error {
 	if err := table.Flush(); err != nil {
 		return err
 	}
-	writeReasons(out, "Left out:", kinds, func(k Kind) map[string]reason { return r[k].LeftOut })
-	writeReasons(out, "Repaired:", kinds, func(k Kind) map[string]reason { return r[k].allChanges() })
+	r.writeAllReasons(out, "Left out:", "Repaired:")
 	return nil
+}
+
+// writeAllReasons prints why records were left out and why they were repaired, below these titles.
+func (r report) writeAllReasons(out io.Writer, leftOut, repaired string) {
+	kinds := slices.Sorted(maps.Keys(r))
+	writeReasons(out, leftOut, kinds, func(k Kind) map[string]reason { return r[k].LeftOut })
+	writeReasons(out, repaired, kinds, func(k Kind) map[string]reason { return r[k].allChanges() })
 }
 
 // allChanges returns why records were repaired, by the core or by the source.
@@ -145,7 +150,7 @@ func writeReasons(out io.Writer, title string, kinds []Kind, reasons func(Kind) 
 			if why.Count > int64(len(why.Locations)) {
 				more = ", ..."
 			}
-			fmt.Fprintf(out, "  %s: %s: %d (%s%s)\n", kind, text, why.Count, strings.Join(why.Locations, ", "), more)
+			fmt.Fprintf(out, "  %s: %s: %d (%s%s)\n", kind, printable(text), why.Count, strings.Join(why.Locations, ", "), more)
 		}
 	}
 }

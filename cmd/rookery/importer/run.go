@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"text/tabwriter"
 	"time"
 
@@ -20,6 +21,8 @@ import (
 type Target struct {
 	DB    *persistence.DB
 	Blobs *persistence.Blobs
+	// RefusedTypes are the media types that users may not upload.
+	RefusedTypes []string
 	// Reload makes the running nodes load what was imported.
 	Reload func(ctx context.Context) error
 }
@@ -30,8 +33,21 @@ type Job struct {
 	Found  []Found  // what the source has
 	Notes  []string // what people should know before the import
 	Steps  []Step
-	// NeedsOwner is true if the instance must have an owner before the import, because no imported user can become one.
-	NeedsOwner bool
+	// Damage is optional. It does what Damageable.Damage does.
+	Damage func() error
+}
+
+var errNothingFound = errors.New("there is nothing to import")
+
+func (j Job) isEmpty() bool {
+	return !slices.ContainsFunc(j.Found, func(f Found) bool { return f.Count > 0 })
+}
+
+func (j Job) damage() error {
+	if j.Damage == nil {
+		return nil
+	}
+	return j.Damage()
 }
 
 // Found is how many records of a kind the source has.
@@ -60,10 +76,16 @@ func (s Step) isDone(earlier map[string]persistence.ImportStep) bool {
 	return earlier[s.Name].Done && !s.Repeats
 }
 
-// Options say what an import prints and reports.
+// Options say how an import runs, and what it prints and reports.
 type Options struct {
+	// DB is the database of the target, for NewJob, which only reads it. It is nil in a dry run without one.
+	DB *persistence.DB
+	// OpenChannels is for NewJob, too. It makes the public channels of the export public here, even if an earlier
+	// import has made them private.
+	OpenChannels bool
+
 	Out     io.Writer // for the plan and the result
-	DryRun  bool      // print only the plan
+	DryRun  bool      // store nothing, and print what an import would do
 	Details io.Writer // gets a line for each record that was repaired or left out; nil: none
 	Status  *os.File  // for the progress; nil: none
 	// OnProgress is called several times a second, unless it is nil. share is the completed fraction of the work, from
@@ -78,7 +100,10 @@ func (e *interruptedError) Unwrap() error { return e.error }
 
 // Run carries out a job for somebody at a terminal, or continues it after an interruption.
 func Run(ctx context.Context, target Target, job Job, options Options) error {
-	if err := writePlan(options.Out, job); err != nil || options.DryRun {
+	if options.DryRun {
+		return writePreview(ctx, target, job, options)
+	}
+	if err := writePlan(options.Out, job); err != nil {
 		return err
 	}
 	fullReport, err := copyRecords(ctx, target, job, options)
@@ -92,8 +117,10 @@ func Run(ctx context.Context, target Target, job Job, options Options) error {
 		return err
 	}
 	fmt.Fprintln(options.Out)
+	err = fullReport.write(options.Out)
+	writeDamage(options.Out, job.damage())
 	// If Reload fails, the import is complete nevertheless: everything is stored, and nodes load it when they restart.
-	return errors.Join(fullReport.write(options.Out), target.Reload(ctx))
+	return errors.Join(err, target.Reload(ctx))
 }
 
 // Copy is like Run, but returns the result instead of printing it. The caller must call Target.Reload afterwards.
@@ -105,16 +132,14 @@ func Copy(ctx context.Context, target Target, job Job, options Options) (protoco
 
 // copyRecords carries out a job, or continues it, and stores that it is complete. It returns the report of all steps.
 func copyRecords(ctx context.Context, target Target, job Job, options Options) (report, error) {
+	if job.isEmpty() {
+		return nil, errNothingFound
+	}
 	run, err := target.DB.StartImport(ctx, job.Origin)
 	if err != nil {
 		return nil, err
 	}
 	defer run.Close()
-	if job.NeedsOwner {
-		if err := requireOwner(ctx, run); err != nil {
-			return nil, err
-		}
-	}
 	if run.Continued {
 		fmt.Fprintln(options.Out, "\nContinuing the import that was interrupted.")
 	}
@@ -131,7 +156,7 @@ func writePlan(out io.Writer, job Job) error {
 	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', tabwriter.AlignRight)
 	for _, f := range job.Found {
 		if f.Count > 0 {
-			fmt.Fprintf(table, "%d\t %s\n", f.Count, f.Kind)
+			fmt.Fprintf(table, "%d\t %s\n", f.Count, printable(string(f.Kind)))
 		}
 	}
 	if err := table.Flush(); err != nil {
@@ -141,6 +166,12 @@ func writePlan(out io.Writer, job Job) error {
 		fmt.Fprintln(out, "\n"+note)
 	}
 	return nil
+}
+
+func writeDamage(out io.Writer, damage error) {
+	if damage != nil {
+		fmt.Fprintf(out, "\nWarning: %s. Only a part of the export can be read; importing the intact file adds the rest.\n", damage)
+	}
 }
 
 // runSteps runs the steps that are not done yet, and those that repeat. It returns the report of all steps.
@@ -167,7 +198,7 @@ func runSteps(ctx context.Context, target Target, run *persistence.Import, job J
 		}
 		if !step.isDone(earlier) {
 			if err := store.runStep(ctx, step); err != nil {
-				return nil, fmt.Errorf("%s: %w", step.Name, err)
+				return nil, fmt.Errorf("%s: %w", printable(step.Name), err)
 			}
 			status.completeStep(step)
 		}
@@ -196,6 +227,9 @@ func (s *Store) runStep(ctx context.Context, step Step) error {
 // UpdateSearch adds the imported messages to the search index, so that searches find them at once. Jobs run it as an
 // additional step, after all messages are stored.
 func UpdateSearch(ctx context.Context, s *Store) error {
+	if s.IsDryRun() {
+		return nil
+	}
 	for {
 		hasMore, err := s.DB.IndexMessages(ctx, protocol.InstantOf(time.Now()))
 		if err != nil || !hasMore {

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"fmt"
 	"slices"
 	"time"
 	"unicode/utf8"
@@ -48,12 +47,13 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 		changes = append(changes, "its time is impossible: changed to the nearest possible one")
 	}
 	m.SentAt = at.Time()
-	m.EditedAt = timeOrZeroIfImpossible(m.EditedAt, w.now)
+	m.EditedAt = w.possibleTime(m.EditedAt, "the time of its last edit is impossible: left out", &changes)
+	m.Reactions = slices.Clone(m.Reactions) // the source may pass them on again
 	for i := range m.Reactions {
-		m.Reactions[i].At = timeOrZeroIfImpossible(m.Reactions[i].At, w.now)
+		m.Reactions[i].At = w.possibleTime(m.Reactions[i].At, "the time of a reaction is impossible: replaced", &changes)
 	}
 	if m.Extra != nil {
-		m.Extra = withoutOutOfRangeTimes(*m.Extra)
+		m.Extra = withoutOutOfRangeTimes(*m.Extra, &changes)
 		if m.Extra.AvatarID, err = w.addMessageAvatar(location, m.Avatar); err != nil {
 			return err
 		}
@@ -87,10 +87,11 @@ func timeOrZeroIfImpossible(t time.Time, now protocol.Instant) time.Time {
 }
 
 // withoutOutOfRangeTimes returns a copy of e that keeps only times in the years 1980 to 9999. encoding/json refuses
-// later ones.
-func withoutOutOfRangeTimes(e protocol.MessageExtra) *protocol.MessageExtra {
+// later ones. If it removes a time, it appends a note for the report to changes.
+func withoutOutOfRangeTimes(e protocol.MessageExtra, changes *[]string) *protocol.MessageExtra {
 	keepIfInRange := func(at *protocol.Instant) *protocol.Instant {
-		if at == nil || *at < earliest || at.Time().Year() > 9999 {
+		if at != nil && (*at < earliest || at.Time().Year() > 9999) {
+			addChange(changes, "a time in an embed or a forwarded message is impossible: left out")
 			return nil
 		}
 		return at
@@ -122,6 +123,9 @@ func (w *recordWriter) spool(entry spooled, m persistence.SpooledMessage) {
 // storeMessages returns the function Step.Run that stores the messages of the spool in the order of their times.
 func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 	return func(ctx context.Context, s *Store) error {
+		if s.IsDryRun() { // it has no spool
+			return nil
+		}
 		w, err := newRecordWriter(ctx, s, source)
 		if err != nil {
 			return err
@@ -130,6 +134,10 @@ func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 		for {
 			list, err := s.Import.Spooled(ctx, last, batchMessages)
 			if err != nil || len(list) == 0 {
+				return err
+			}
+			// People may have claimed placeholders since the last batch. Their messages must then belong to their accounts.
+			if w.claimed, err = s.Import.Claimed(ctx); err != nil {
 				return err
 			}
 			if err := w.storeBatch(list); err != nil {
@@ -143,20 +151,16 @@ func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 }
 
 // storeBatch stores messages with everything that belongs to them, and deletes them from the spool, in one transaction.
-func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error) {
-	// People may have claimed placeholders since the last batch. Their messages must then belong to their accounts.
-	if w.claimed, err = w.Import.Claimed(w.ctx); err != nil {
-		return err
-	}
+func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) error {
 	var messages []*MessageRow
 	var pins []persistence.ImportedPin
 	pinRows := Rows{} // only for the report, so it has no Table
 	files, attachments := Rows{Table: persistence.ImportFiles}, Rows{Table: persistence.ImportAttachments}
 	reactions := Rows{Table: persistence.ImportReactions}
 	for _, spoolRow := range list {
-		var entry spooled
-		if err := json.Unmarshal(spoolRow.Data, &entry); err != nil {
-			return fmt.Errorf("read a message of the spool: %w", err)
+		entry, err := decodeSpooled(spoolRow.Data)
+		if err != nil {
+			return err
 		}
 		if p := entry.Pin; p != nil {
 			pin := persistence.ImportedPin{Message: protocol.MessageID(w.idOf("message", p.Message)), At: instantOrZero(p.At)}
@@ -170,7 +174,7 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 		if err := w.addQuote(&entry, spoolRow.Place); err != nil { // if the message answers another one, it begins with a quote
 			return err
 		}
-		if err := w.addFiles(entry, spoolRow, &files, &attachments); err != nil {
+		if err := w.addFiles(&entry, spoolRow, &files, &attachments); err != nil {
 			return err
 		}
 		messages = append(messages, w.convertMessage(entry, spoolRow))
@@ -189,9 +193,14 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) (err error)
 		setPinOutcomes(pinRows.Rows, pins, pinned)
 		return w.Import.Unspool(w.ctx, tx, list)
 	}
+	if w.IsDryRun() {
+		w.predictPins(pinRows.Rows, pins)
+	}
 	rowsForReport := []Rows{files, attachments, reactions, pinRows}
 	return w.InsertMessages(w.ctx, messages, afterMessages, rowsForReport...)
 }
+
+const reasonOldPin = "this import has not added its message"
 
 // setPinOutcomes sets the outcome of each pin for the report. rows[i] belongs to pins[i], and pinned lists the messages
 // that were really pinned. An import pins only messages that it has added itself, because users may have unpinned a
@@ -200,7 +209,7 @@ func setPinOutcomes(rows []*Row, pins []persistence.ImportedPin, pinned []protoc
 	for i, r := range rows {
 		r.Outcome, r.Reason = persistence.ImportAdded, ""
 		if !slices.Contains(pinned, pins[i].Message) {
-			r.Outcome, r.Reason = persistence.ImportRefused, "this import has not added its message"
+			r.Outcome, r.Reason = persistence.ImportRefused, reasonOldPin
 		}
 	}
 }
@@ -231,7 +240,7 @@ func (w *recordWriter) convertMessage(entry spooled, spoolRow persistence.Spoole
 	m.EditedAt = instantOrZero(exported.EditedAt).Ptr()
 	m.Spans = w.convertText(m, exported.Text)
 	if exported.Extra != nil {
-		m.Extra = rules.FitExtra(*exported.Extra) // shortens it to the limits; nil if nothing remains
+		m.Extra = rules.FitExtra(*exported.Extra) // nil if nothing remains; sources report the loss with markup.FitExtra
 	}
 	if m.Extra != nil {
 		m.Spans = rules.AddFallback(m.ID, m.Spans, m.Extra) // appends a description of Extra for older clients
@@ -248,6 +257,9 @@ func (w *recordWriter) convertText(m *MessageRow, list []Span) []protocol.Span {
 	isShortened := false
 	for _, exported := range list {
 		text := storableText(exported.Text)
+		if text != exported.Text {
+			addChange(&m.Changes, "its text has characters that cannot be stored: removed")
+		}
 		if n := utf8.RuneCountInString(text); n > remaining {
 			text, isShortened = string([]rune(text)[:remaining]), true
 		}
@@ -255,6 +267,8 @@ func (w *recordWriter) convertText(m *MessageRow, list []Span) []protocol.Span {
 		s := protocol.Span{Type: protocol.SpanPlaintext, Text: &text}
 		if hasRoomForMention := len(spans) < protocol.MaxSpans-1; hasRoomForMention {
 			w.setMention(&s, exported)
+		} else if isMention := exported != (Span{Text: exported.Text}); isMention {
+			addChange(&m.Changes, "it has too many mentions: the last ones are plain text")
 		}
 		last := len(spans) - 1
 		followsPlainText := last >= 0 && spans[last].Type == protocol.SpanPlaintext

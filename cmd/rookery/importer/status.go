@@ -64,7 +64,7 @@ func (s *status) show(step Step, doneInStep int64) {
 		s.onProgress(float64(done)/float64(max(s.total, 1)), remaining)
 	}
 	if s.out != nil {
-		s.write(fmt.Sprintf("%s: %d%% of the import", step.Name, 100*done/max(s.total, 1)), remaining)
+		s.write(fmt.Sprintf("%s: %d%% of the import", printable(step.Name), 100*done/max(s.total, 1)), remaining)
 	}
 }
 

@@ -20,8 +20,10 @@ const maxStoreAttempts = 20
 // Store is where a step stores what it reads. It counts everything for the report, and is not safe for concurrent use.
 type Store struct {
 	Target // the instance into which the import copies
+	// Import is nil in a dry run without a database. In any dry run, only its methods that read may be called.
 	Import *persistence.Import
 
+	dryRun   *dryRun          // nil: the import is real
 	step     string           // name
 	report   report           // of the step
 	details  io.Writer        // gets a line for each record that was repaired or left out; may be nil
@@ -47,9 +49,16 @@ type MessageRow struct {
 	Location string
 }
 
+// IsDryRun reports whether the store only predicts what would happen. It then calls none of the functions that get a
+// transaction.
+func (s *Store) IsDryRun() bool { return s.dryRun != nil }
+
 // Do runs f in a transaction. Then it counts the given rows, which f must have inserted, for the report. The same
 // transaction stores the report.
 func (s *Store) Do(ctx context.Context, f func(tx pgx.Tx) error, rows ...Rows) error {
+	if s.IsDryRun() {
+		return s.predictRows(ctx, rows)
+	}
 	updateReport := func() persistence.ImportStep {
 		for _, list := range rows {
 			for _, r := range list.Rows {
@@ -80,6 +89,12 @@ func (s *Store) InsertIn(ctx context.Context, tx pgx.Tx, rows Rows) error {
 // must insert.
 func (s *Store) InsertMessages(ctx context.Context, messages []*MessageRow, storeMore func(tx pgx.Tx) error,
 	rows ...Rows) error {
+	if s.IsDryRun() {
+		if err := s.predictMessages(ctx, messages); err != nil {
+			return err
+		}
+		return s.predictRows(ctx, rows)
+	}
 	list := make([]*persistence.ImportMessage, len(messages))
 	for i, m := range messages {
 		list[i] = &m.ImportMessage
@@ -147,7 +162,7 @@ func (s *Store) Repaired(location string, kind Kind, change string) {
 // detail writes a line about one record to s.details.
 func (s *Store) detail(what string, kind Kind, location, why string) {
 	if s.details != nil {
-		fmt.Fprintf(s.details, "%s\t%s\t%s\t%s\n", what, kind, printable(location), why)
+		fmt.Fprintf(s.details, "%s\t%s\t%s\t%s\n", what, kind, printable(location), printable(why))
 	}
 }
 

@@ -2,26 +2,31 @@ package importer
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"hash/maphash"
 	"maps"
 	"slices"
-
-	"github.com/rookery-chat/rookery/persistence"
+	"strings"
 )
 
-// NewJob reads an export once to find out what it has, and returns the job that imports it.
+// NewJob reads an export once to find out what it has, and returns the job that imports it. It fails if the export has
+// nothing that could be imported.
 func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
-	job := Job{Origin: source.Origin(), NeedsOwner: true, Notes: []string{
+	job := Job{Origin: source.Origin(), Notes: []string{
 		"Users become placeholders: nobody can log in as them until their owners claim them with a link, which you create " +
 			"in their profiles. Nobody is notified.",
 	}}
+	if archive, ok := source.(Damageable); ok {
+		job.Damage = archive.Damage
+	}
+	if err := MatchEarlier(ctx, options.DB, source); err != nil {
+		return job, err
+	}
 	parts, err := source.Parts(ctx)
 	if err != nil {
 		return job, err
 	}
-	tally := survey{counts: map[Kind]int64{}, seen: map[uint64]bool{}, seed: maphash.MakeSeed()}
+	tally := survey{counts: map[Kind]int64{}, usable: map[Kind]int64{}, problems: report{}, seen: map[uint64]bool{}, seed: maphash.MakeSeed()}
 	steps := make([]Step, len(parts))
 	for i, p := range parts {
 		steps[i] = Step{Name: "checking " + p.Name, Size: p.Size}
@@ -32,10 +37,16 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 		recordsBefore := tally.records
 		tally.progress = func(done int64) { status.show(steps[i], done) }
 		if err := p.Read(ctx, &tally); err != nil {
-			return job, fmt.Errorf("%s: %w", p.Name, err)
+			return job, fmt.Errorf("%s: %w", printable(p.Name), err)
 		}
 		status.completeStep(steps[i])
 		job.Steps = append(job.Steps, readingStep(source, p, tally.records-recordsBefore))
+	}
+	if err := tally.checkUsable(job.damage()); err != nil {
+		return job, err
+	}
+	if options.OpenChannels {
+		job.Steps = append(job.Steps, Step{Name: "public channels", Run: openChannels(source, tally.publicChannels), Repeats: true})
 	}
 	for _, kind := range slices.Sorted(maps.Keys(tally.counts)) {
 		job.Found = append(job.Found, Found{kind, tally.counts[kind]})
@@ -78,6 +89,11 @@ func readingStep(source Source, p Part, records int64) Step {
 // survey counts the records of an export, for Job.Found. It implements Output.
 type survey struct {
 	counts   map[Kind]int64
+	usable   map[Kind]int64 // calls of Add with a record that has no obvious fault
+	problems report         // what is left out
+
+	publicChannels []Key
+
 	records  int64           // calls of Add and LeaveOut, including duplicates; it measures the work of reading
 	seen     map[uint64]bool // hashes of the keys of records, because sources may add the same record repeatedly
 	seed     maphash.Seed    // of these hashes
@@ -88,8 +104,13 @@ type survey struct {
 const maxSeen = 5_000_000
 
 // Add implements Output.
-func (s *survey) Add(_ string, r Record) error {
+func (s *survey) Add(location string, r Record) error {
+	if why := refusalReason(r); why != "" {
+		s.LeaveOut(location, r.kind(), why)
+		return nil
+	}
 	s.records++
+	s.usable[r.kind()]++
 	if m, isMessage := r.(Message); isMessage { // not checked for duplicates: messages are too many, and rarely repeat
 		s.counts[KindReaction] += int64(len(m.Reactions))
 		s.counts[KindFile] += int64(len(m.Files))
@@ -101,11 +122,15 @@ func (s *survey) Add(_ string, r Record) error {
 		s.seen[hash] = true
 	}
 	s.counts[r.kind()]++
+	if c, isChannel := r.(Channel); isChannel && !c.Private {
+		s.publicChannels = append(s.publicChannels, c.Key)
+	}
 	return nil
 }
 
-// LeaveOut implements Output. It only counts: the import reports the reason.
-func (s *survey) LeaveOut(_ string, kind Kind, _ string) {
+// LeaveOut implements Output.
+func (s *survey) LeaveOut(location string, kind Kind, why string) {
+	addReason(&s.problems.of(kind).LeftOut, why, 1 /* count */, printable(location))
 	s.records++
 	s.counts[kind]++
 }
@@ -116,12 +141,22 @@ func (*survey) Repaired(string, Kind, string) {}
 // Progress implements Output.
 func (s *survey) Progress(done int64) { s.progress(done) }
 
-// requireOwner returns an error if nobody could manage the instance, because imported users cannot log in yet.
-func requireOwner(ctx context.Context, run *persistence.Import) error {
-	defaults, err := run.Defaults(ctx)
-	if err == nil && len(defaults.Owners) == 0 {
-		err = errors.New("this instance has no owner yet: start the server, create the first user in the browser, and " +
-			"import then")
+// checkUsable returns an error if the export has no record, or if it has no message because files cannot be read. An
+// intact export may have only users and channels.
+func (s *survey) checkUsable(damage error) error {
+	hasUnreadFiles := damage != nil || s.counts[KindExport] > 0
+	if len(s.usable) > 0 && (s.usable[KindMessage] > 0 || !hasUnreadFiles) {
+		return nil
 	}
-	return err
+	if damage != nil {
+		return fmt.Errorf("no message can be read: %w", damage)
+	}
+	var problems []string
+	for _, r := range s.problems.result().Reasons {
+		problems = append(problems, r.Places[0]+": "+printable(r.Text))
+	}
+	if len(problems) == 0 {
+		return errNothingFound
+	}
+	return fmt.Errorf("no message can be read (%s)", strings.Join(problems[:min(len(problems), maxLocations)], "; "))
 }

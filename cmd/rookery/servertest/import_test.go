@@ -17,6 +17,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/semaphore/semaphoretest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -44,7 +45,7 @@ func newOldServer(t *testing.T) *oldServer {
 	s.db = connectDatabase(t, s.url)
 	outside := filepath.Join(filepath.Dir(s.files), "outside")
 	for _, err := range []error{
-		os.Mkdir(s.files, 0o700), os.WriteFile(filepath.Join(s.files, "avatar"), []byte("picture"), 0o600), os.WriteFile(outside, []byte("private"), 0o600),
+		os.Mkdir(s.files, 0o700), os.WriteFile(filepath.Join(s.files, "avatar"), []byte(archivetest.Image), 0o600), os.WriteFile(outside, []byte("private"), 0o600),
 		os.Symlink(outside, filepath.Join(s.files, "link")), os.WriteFile(s.secret, []byte(oldSecret+"\n"), 0o600),
 	} {
 		if err != nil {
@@ -93,6 +94,11 @@ func TestImportSemaphore(t *testing.T) {
 	settings := []string{"--data", t.TempDir(), "--database-url", url}
 	db := connectDatabase(t, url)
 
+	dryRun := exec.CommandContext(within(t), binary, "import", "semaphore", "--dry-run", "--data", settings[1])
+	dryRun.Env = append(os.Environ(), "ROOKERY_IMPORT_FROM="+old.url)
+	if out, err := dryRun.CombinedOutput(); err != nil || !strings.Contains(string(out), "logins: it has expired: 1") {
+		t.Errorf("a dry run with the URL in a variable: %v\n%s", err, out)
+	}
 	killImport(t, db, old, settings)
 	// Somebody registers at the old server before the import continues.
 	if _, err := old.db.Exec(within(t), `INSERT INTO "User" (id, username, "hashedPassword", role, "createdAt") VALUES (gen_random_uuid()::text, 'late', '', 'USER', now())`); err != nil {
@@ -232,7 +238,7 @@ func expectImported(t *testing.T, n *node) load.API {
 	if err != nil || len(found) != 1 || found[0].ID != history[2].ID {
 		t.Errorf("search: %v %v", found, err)
 	}
-	if res := fetch(t, "GET", n.url()+"/api/file/"+oldAvatar, token); res.body != "picture" {
+	if res := fetch(t, "GET", n.url()+"/api/file/"+oldAvatar, token); res.body != archivetest.Image {
 		t.Errorf("avatar: %d %q", res.StatusCode, res.body)
 	}
 	for i := 2; i <= 3; i++ { // their paths lead out of --files
@@ -241,7 +247,7 @@ func expectImported(t *testing.T, n *node) load.API {
 		}
 	}
 	var usage struct{ UsedBytes int }
-	if err := anna.Call(within(t), "GET", "/api/storage/my-usage", nil, &usage); err != nil || usage.UsedBytes != len("picture") {
+	if err := anna.Call(within(t), "GET", "/api/storage/my-usage", nil, &usage); err != nil || usage.UsedBytes != len(archivetest.Image) {
 		t.Errorf("used storage: %+v %v", usage, err)
 	}
 	return anna

@@ -15,6 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -45,8 +46,11 @@ var fileTable = table{name: "File", kind: importer.KindFile, into: persistence.I
 // Indexes into importer.Row.Values for a row of fileTable. The id comes first, and fileTable.columns follow.
 const (
 	fileID        = 0
+	fileMediaType = 2
+	fileType      = 3
 	fileSize      = 4
 	fileChecksum  = 5
+	fileResource  = 8  // resourceType
 	fileStorage   = 9  // storageType
 	filePath      = 10 // storagePath
 	fileThumbnail = 11 // thumbnailPath
@@ -117,7 +121,7 @@ func (s *source) copyContents(ctx context.Context, to *importer.Store, rows []*i
 	for i, r := range rows {
 		ids[i] = *r.Values[fileID]
 	}
-	complete, err := to.Import.FilesNeedingNoContent(ctx, ids) // files that have their content already, or were deleted here
+	complete, err := to.FilesNeedingNoContent(ctx, ids) // files that have their content already, or were deleted here
 	if err != nil {
 		return err
 	}
@@ -128,53 +132,56 @@ func (s *source) copyContents(ctx context.Context, to *importer.Store, rows []*i
 		slots <- struct{}{}
 		copies.Go(func() {
 			defer func() { <-slots }()
-			errs[i] = s.copyContent(ctx, to.Blobs, r, complete[*r.Values[fileID]])
+			defer panics.Recover(&errs[i])
+			errs[i] = s.copyContent(ctx, to, r, complete[*r.Values[fileID]])
 		})
 	}
 	copies.Wait()
 	return errors.Join(errs...)
 }
 
-// copyContent copies the content and the thumbnail of a file, and replaces the storage type, the paths, the size and
-// the checksum in r. If the content cannot be read, the file is imported with its name but without content.
+// copyContent copies the content and the thumbnail of a file, and replaces the storage type, the paths, the types, the
+// size and the checksum in r. If the content cannot be read or fails a check, the file is imported with its name but without content.
 // If isComplete is true, an earlier import has handled the file, and nothing is copied.
-func (s *source) copyContent(ctx context.Context, blobs *persistence.Blobs, r *importer.Row, isComplete bool) error {
+func (s *source) copyContent(ctx context.Context, to *importer.Store, r *importer.Row, isComplete bool) error {
 	oldPath, oldThumbnail, oldChecksum := r.Values[filePath], r.Values[fileThumbnail], r.Values[fileChecksum]
 	// First describe an empty file without a thumbnail. The real values follow when the copy has succeeded.
 	newPath := persistence.NewBlobPath()
-	r.Values[fileStorage], r.Values[filePath], r.Values[fileThumbnail] = new(blobs.NewFileStorageType()), &newPath, nil
+	r.Values[fileStorage], r.Values[filePath], r.Values[fileThumbnail] = new(to.StorageType()), &newPath, nil
 	r.Values[fileSize], r.Values[fileChecksum] = new("0"), new("")
 	if isComplete {
 		return nil // the row is stored already, so its values are not used
 	}
-	content, err := s.copyBlob(ctx, blobs, oldPath, newPath)
-	if unreadable, ok := errors.AsType[*unreadableError](err); ok {
-		r.Changes = append(r.Changes, unreadable.reason+": only its name is imported")
+	content, err := s.copyBlob(ctx, to, oldPath, *r.Values[fileMediaType], *r.Values[fileResource], newPath)
+	if missing, ok := errors.AsType[*importer.NoContentError](err); ok {
+		r.Changes = append(r.Changes, missing.Reason+": only its name is imported")
 		return nil
 	}
 	if err != nil {
 		return err
 	}
 	r.Values[fileSize], r.Values[fileChecksum] = new(strconv.FormatInt(content.Size, 10)), &content.Checksum
+	r.Values[fileMediaType], r.Values[fileType] = &content.MediaType, new(protocol.FileTypeOf(content.MediaType))
+	r.Changes = append(r.Changes, content.Changes...)
 	isComparable := oldChecksum != nil && len(*oldChecksum) == len(content.Checksum) // another length: not SHA-256
-	if isComparable && !strings.EqualFold(*oldChecksum, content.Checksum) {
+	if isComparable && !strings.EqualFold(*oldChecksum, content.OriginalChecksum) {
 		r.Changes = append(r.Changes, "its content is not what was uploaded: imported as it is")
 	}
 	if oldThumbnail == nil {
 		return nil
 	}
-	return s.copyThumbnail(ctx, blobs, r, oldThumbnail)
+	return s.copyThumbnail(ctx, to, r, oldThumbnail)
 }
 
-// copyThumbnail copies the thumbnail of a file and sets its new path in r. It skips a thumbnail that cannot be read.
-func (s *source) copyThumbnail(ctx context.Context, blobs *persistence.Blobs, r *importer.Row, oldPath *string) error {
+// copyThumbnail copies the thumbnail of a file and sets its new path in r. It skips a thumbnail that is no valid image.
+func (s *source) copyThumbnail(ctx context.Context, to *importer.Store, r *importer.Row, oldPath *string) error {
 	id, err := protocol.ParseID[struct{}](*r.Values[fileID]) // an untyped id, converted to a FileID below
 	if err != nil {
 		return err
 	}
 	thumbnailPath := persistence.ThumbnailPath(protocol.FileID(id))
-	_, err = s.copyBlob(ctx, blobs, oldPath, thumbnailPath)
-	if _, isUnreadable := errors.AsType[*unreadableError](err); isUnreadable {
+	_, err = s.copyBlob(ctx, to, oldPath, "" /* any type */, protocol.FileUserAvatar /* whose checks apply */, thumbnailPath)
+	if _, isMissing := errors.AsType[*importer.NoContentError](err); isMissing {
 		return nil // this server will make a new thumbnail
 	}
 	if err != nil {
@@ -184,29 +191,24 @@ func (s *source) copyThumbnail(ctx context.Context, blobs *persistence.Blobs, r 
 	return nil
 }
 
-// unreadableError means that the old server does not have the bytes of a file, or has something else at its path.
-type unreadableError struct{ reason string }
-
-func (e *unreadableError) Error() string { return e.reason }
-
 // copyBlob copies the bytes at a path of the old server into the storage.
-func (s *source) copyBlob(ctx context.Context, blobs *persistence.Blobs, oldPath *string,
-	newPath string) (importer.Content, error) {
+func (s *source) copyBlob(ctx context.Context, to *importer.Store, oldPath *string,
+	declaredType, resource, newPath string) (importer.Content, error) {
 	file, err := s.open(oldPath)
 	if err != nil {
 		return importer.Content{}, err
 	}
 	defer func() { _ = file.Close() }()
-	return importer.StoreContent(ctx, blobs, file, newPath)
+	return to.StoreContent(ctx, file, declaredType, resource, newPath)
 }
 
 // open opens a file by its path on the old server. It opens nothing outside of s.files, the old server's uploads.
 func (s *source) open(oldPath *string) (io.ReadCloser, error) {
 	if s.files == nil {
-		return nil, &unreadableError{"the files of the old server were not given"}
+		return nil, &importer.NoContentError{Reason: "the files of the old server were not given"}
 	}
 	if oldPath == nil || *oldPath == "" || len(*oldPath) > maxPath || strings.ContainsRune(*oldPath, 0) {
-		return nil, &unreadableError{"its path is not valid"}
+		return nil, &importer.NoContentError{Reason: "its path is not valid"}
 	}
 	for name := range relativeNames(*oldPath) {
 		file, err := s.files.Open(name)
@@ -214,10 +216,10 @@ func (s *source) open(oldPath *string) (io.ReadCloser, error) {
 		case err == nil:
 			return file, nil
 		case !errors.Is(err, fs.ErrNotExist):
-			return nil, &unreadableError{"it cannot be read"}
+			return nil, &importer.NoContentError{Reason: "it cannot be read"}
 		}
 	}
-	return nil, &unreadableError{"its content is missing in the files of the old server"}
+	return nil, &importer.NoContentError{Reason: "its content is missing in the files of the old server"}
 }
 
 // relativeNames yields the paths under which a file of the old server could be in the uploads, the most specific one

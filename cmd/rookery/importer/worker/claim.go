@@ -6,6 +6,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
@@ -24,6 +25,8 @@ func (t *task) extendClaim(ctx context.Context) (claimCtx context.Context, stop 
 	stopRequested := make(chan struct{}) // unlike cancel, closing it lets a running storeProgress finish
 	go func() {
 		defer close(goroutineEnded)
+		defer cancel() // without extensions, the task must stop
+		defer panics.Log(t.log, "extend the claim of an import")
 		ticker := time.NewTicker(extendInterval)
 		defer ticker.Stop()
 		lastExtended := time.Now()

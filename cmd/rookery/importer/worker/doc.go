@@ -4,7 +4,7 @@
 //	                             └──────────► FAILED ◄──────────┘
 //
 // An owner uploads an export in parts, which the server keeps in its file storage. A worker has two tasks for each
-// import. First it checks the export, which counts its records. Later, when the owner starts the import, it imports
+// import. First it checks the export, which is a dry run. Later, when the owner starts the import, it imports
 // them. For Semaphore, another chat program, the worker reads the database of the old server instead of an export, and
 // the owner can upload a zip file with the files of that server.
 //
@@ -13,7 +13,8 @@
 //
 // Each node has one worker. The worker claims an import in the table import_task, and keeps extending the claim while it
 // works. It joins the parts in a temporary file, because sources read local files. If its node fails, the claim expires
-// and the worker of another node continues. Package importer recognises the records that are stored already.
+// and the worker of another node continues. Package importer recognises the records that are stored already. An export may
+// be what crashed the node, so maxAttempts limits this.
 //
 // The type failure is an error that a retry would not fix. It gives the import the state FAILED and an explanation for
 // the owner. After any other error, such as an unreachable database or file storage, a worker retries later.

@@ -156,7 +156,7 @@ func (m *move) expectURL(want bool) {
 func TestSemaphore(t *testing.T) {
 	t.Parallel()
 	m := newMove(t)
-	m.create(m.url, archivetest.Files{"uploads/avatar": "picture"}.Zip(t, "uploads.zip"))
+	m.create(m.url, archivetest.Files{"uploads/avatar": archivetest.Image}.Zip(t, "uploads.zip"))
 	w := m.startWorker()
 	if i := m.await(protocol.ImportReady); !slices.Contains(i.Found, protocol.ImportCount{Kind: "messages", Count: 7}) {
 		t.Errorf("the server has found %+v, want 7 messages", i.Found)
@@ -199,7 +199,7 @@ func TestSemaphore(t *testing.T) {
 	if err := m.db.Pool().QueryRow(t.Context(), `
 		SELECT (SELECT string_agg(username, ' ') FROM app_user WHERE role = 'OWNER'),
 			(SELECT string_agg(username, ' ' ORDER BY username) FROM app_user WHERE username LIKE 'anna%'),
-			(SELECT count(*) FROM app_user JOIN file f ON f.id = avatar_file_id AND f.size = length('picture'))`).Scan(&owners, &names, &pictures); err != nil {
+			(SELECT count(*) FROM app_user JOIN file f ON f.id = avatar_file_id AND f.size = $1)`, len(archivetest.Image)).Scan(&owners, &names, &pictures); err != nil {
 		t.Fatal(err)
 	}
 	if owners != "anna" || names != "anna anna_2 anna_3" || pictures != 1 {

@@ -16,6 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // Phases of protocol.ImportProgress.
@@ -44,7 +45,14 @@ func (t *task) showPhase(phase string) func(share float64, remaining time.Durati
 	}
 }
 
-// checkOrImport opens the export and counts its records. In the state IMPORTING it then imports them.
+// showCheck is like showPhase for one of the two passes of a check: pass 0 counts the records, and pass 1 is the dry run.
+func (t *task) showCheck(pass float64) func(share float64, remaining time.Duration) {
+	show := t.showPhase(phaseChecking)
+	show(pass/2, 0)
+	return func(share float64, remaining time.Duration) { show((pass+share)/2, time.Duration(pass)*remaining) }
+}
+
+// checkOrImport opens the export and counts its records. Then it makes a dry run or, in the state IMPORTING, imports them.
 func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTaskOutcome, err error) {
 	file := "" // path of the temporary copy of the export
 	defer t.deleteTemporaryCopy()
@@ -69,7 +77,9 @@ func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTas
 		}
 	}
 	if t.State == protocol.ImportChecking {
-		return outcome, nil
+		preview, err := importer.Preview(ctx, t.Target, job, importer.Options{OnProgress: t.showCheck(1)})
+		outcome.Preview = &preview
+		return outcome, t.explain(err)
 	}
 	result, err := t.importRecords(ctx, job)
 	outcome.State, outcome.Result = protocol.ImportDone, &result
@@ -79,13 +89,20 @@ func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTas
 // openExport opens an uploaded export, and counts what it has.
 func (t *task) openExport(ctx context.Context, file string) (job importer.Job, closeSource func(), err error) {
 	onProgress := t.showPhase(phaseChecking)
+	if t.State == protocol.ImportChecking {
+		onProgress = t.showCheck(0)
+	}
 	source, err := t.Open(ctx, t.Source, t.ClaimedImport, file)
 	if err != nil {
 		return job, nil, t.explainSource(ctx, file, err)
 	}
 	closeSource = func() { _ = source.Close() }
-	if job, err = importer.NewJob(ctx, source, importer.Options{OnProgress: onProgress}); err != nil {
+	options := importer.Options{DB: t.Target.DB, OpenChannels: t.Public && t.Source == "discord", OnProgress: onProgress}
+	if job, err = importer.NewJob(ctx, source, options); err != nil {
 		closeSource()
+		if _, isAboutFile := errors.AsType[*fs.PathError](err); !isAboutFile && persistence.IsUnreachable(err) {
+			return job, nil, err // temporary
+		}
 		return job, nil, &failure{fmt.Sprintf("The server cannot read %s: %s.", t.FileName, t.errorText(file, err)), err}
 	}
 	return job, closeSource, nil
@@ -117,8 +134,9 @@ func (t *task) importRecords(ctx context.Context, job importer.Job) (result prot
 func (t *task) explain(err error) error {
 	_, isExplained := errors.AsType[*failure](err)
 	_, isAboutFile := errors.AsType[*fs.PathError](err)
+	_, hasPanicked := errors.AsType[*panics.Error](err)
 	switch {
-	case err == nil, isExplained:
+	case err == nil, isExplained, hasPanicked:
 		return err
 	case errors.Is(err, syscall.ENOSPC), persistence.IsDiskFull(err):
 		return &failure{"The server has no disk space left. Free some, and start the import again: it continues.", err}
@@ -150,7 +168,7 @@ func isBusyBucket(err error) bool {
 var sourceTexts = map[string]struct{ name, whatToUpload string }{
 	"slack":      {"Slack", "the ZIP file that an owner of the workspace downloads from Slack"},
 	"mattermost": {"Mattermost", "the ZIP file that mmctl export create makes, or the JSONL file in it"},
-	"discord":    {"Discord", "a ZIP file with the JSON files that DiscordChatExporter makes"},
+	"discord":    {"Discord", "a ZIP file with the JSON files that DiscordChatExporter makes, or one of these files"},
 }
 
 // explainSource returns the failure for a file that the chosen source cannot read. It tries the other sources. If one

@@ -6,8 +6,10 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"log/slog"
 	"net"
 	"net/http"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -20,15 +22,44 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// emptySource is an export without records.
-type emptySource struct{}
+// smallSource is an export with one user.
+type smallSource struct{}
 
-func (emptySource) Origin() string                                 { return "test/1" }
-func (emptySource) Parts(context.Context) ([]importer.Part, error) { return nil, nil }
-func (emptySource) OpenFile(context.Context, string) (io.ReadCloser, error) {
+func (smallSource) Origin() string { return "test/1" }
+func (smallSource) Parts(context.Context) ([]importer.Part, error) {
+	return []importer.Part{{Name: "users", Read: func(_ context.Context, out importer.Output) error {
+		out.LeaveOut("line 2", importer.KindUser, "it is damaged")
+		return out.Add("line 1", importer.User{Key: "u", Username: "mia"})
+	}}}, nil
+}
+func (smallSource) OpenFile(context.Context, string) (io.ReadCloser, error) {
 	return nil, fs.ErrNotExist
 }
-func (emptySource) Close() error { return nil }
+func (smallSource) Close() error { return nil }
+
+// TestCrashes: a panic fails the import, and a task that may have crashed its node is not begun again and again.
+func TestCrashes(t *testing.T) {
+	t.Parallel()
+	const notBegun, panicked = "stopped unexpectedly", "makes the import fail"
+	for _, c := range []struct {
+		state    string
+		attempts int
+		want     string
+	}{
+		{protocol.ImportChecking, 1, panicked}, {protocol.ImportChecking, 2, notBegun},
+		{protocol.ImportRunning, 2, panicked}, {protocol.ImportRunning, 3, notBegun},
+	} {
+		open := func(context.Context, string, *persistence.ClaimedImport, string) (Source, error) { panic("defect") }
+		crashing := &task{
+			Worker: &Worker{Config: Config{Dir: t.TempDir(), Open: open}}, log: slog.New(slog.DiscardHandler),
+			ClaimedImport: &persistence.ClaimedImport{State: c.state, Attempts: c.attempts},
+		}
+		_, err := crashing.try(t.Context())
+		if f, isFailure := errors.AsType[*failure](err); !isFailure || !strings.Contains(f.text, c.want) {
+			t.Errorf("attempt %d of %s: %v, want %q", c.attempts, c.state, err, c.want)
+		}
+	}
+}
 
 // TestStopAfterImport: an import that is complete stays complete, with its result, if the node stops before it has stored that.
 func TestStopAfterImport(t *testing.T) {
@@ -62,7 +93,7 @@ func TestStopAfterImport(t *testing.T) {
 	reloading, stopping := make(chan struct{}), make(chan struct{})
 	w := Start(Config{
 		Dir: t.TempDir(), Open: func(context.Context, string, *persistence.ClaimedImport, string) (Source, error) {
-			return emptySource{}, nil
+			return smallSource{}, nil
 		},
 		Target: importer.Target{DB: db, Blobs: blobs, Reload: func(ctx context.Context) error {
 			close(reloading)
@@ -76,6 +107,9 @@ func TestStopAfterImport(t *testing.T) {
 		}
 		return i.State == protocol.ImportReady
 	})
+	if i.Preview == nil || len(i.Preview.Reasons) != 1 || i.Preview.Reasons[0].Text != "it is damaged" {
+		t.Errorf("the check predicts %+v, want the damaged user", i.Preview)
+	}
 	if _, err := db.StartImportTask(ctx, protocol.StartImport{ID: i.ID}); err != nil {
 		t.Fatal(err)
 	}

@@ -3,25 +3,26 @@ package worker
 import (
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"os"
-	"runtime/debug"
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 const (
 	pollInterval = 2 * time.Second
-	// maxAttempts limits how often workers begin a task without storing an outcome. Without a limit, a task that crashes
-	// its node would crash one node after the other.
-	maxAttempts  = 5
 	retryDelay   = 20 * time.Second // after the database or the storage did not answer
 	storeTimeout = 5 * time.Second  // for storing the progress or the outcome of a task
 )
+
+// maxAttempts limits, by the state of an import, how often workers begin a task and end without an outcome or a release.
+// Then their node has crashed, and the task may be the cause, for example by using up the memory. A check is the first
+// to read an export, so it is never repeated. An import reads an export that has passed, so it gets a second attempt.
+var maxAttempts = map[string]int{protocol.ImportChecking: 1, protocol.ImportRunning: 2}
 
 // Source is an open export.
 type Source interface {
@@ -85,13 +86,19 @@ func (w *Worker) run(ctx context.Context) {
 			return
 		case <-ticker.C:
 		}
-		claim, err := w.Target.DB.ClaimImport(ctx, w.workerID)
-		switch {
-		case err != nil && ctx.Err() == nil && !persistence.IsUnreachable(err): // neither a shutdown nor a database outage
-			w.Log.Error("no import can be started", "error", err)
-		case err == nil && claim != nil: // claim is nil if no import is waiting
-			w.carryOut(ctx, claim)
-		}
+		w.poll(ctx)
+	}
+}
+
+// poll carries out the next task, if there is one.
+func (w *Worker) poll(ctx context.Context) {
+	defer panics.Log(w.Log, "import")
+	claim, err := w.Target.DB.ClaimImport(ctx, w.workerID)
+	switch {
+	case err != nil && ctx.Err() == nil && !persistence.IsUnreachable(err): // neither a shutdown nor a database outage
+		w.Log.Error("no import can be started", "error", err)
+	case err == nil && claim != nil: // claim is nil if no import is waiting
+		w.carryOut(ctx, claim)
 	}
 }
 
@@ -115,7 +122,7 @@ func (w *Worker) carryOut(ctx context.Context, claim *persistence.ClaimedImport)
 		storeErr = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, 0 /* no delay */)
 	case shutdownOrClaimLost: // no shutdown, so this worker has lost the claim
 		log.Info("an import was deleted, or another node continues it")
-		return
+		storeErr = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, 0 /* no delay */) // this was no crash
 	case errors.As(taskErr, &failed):
 		log.Info("an import has failed; the owner sees the reason", "error", taskErr)
 		outcome = persistence.ImportTaskOutcome{State: protocol.ImportFailed, Error: &failed.text}
@@ -147,17 +154,17 @@ func (f *failure) Unwrap() error { return f.err }
 
 // try carries out a task. It returns a failure if the task panics, or was interrupted too often.
 func (t *task) try(ctx context.Context) (outcome persistence.ImportTaskOutcome, err error) {
-	if t.Attempts > maxAttempts {
-		return outcome, &failure{text: fmt.Sprintf("This import was interrupted %d times. "+
-			"Read the log of the server for the reason, and start the import again.", maxAttempts)}
+	if t.Attempts > maxAttempts[t.State] {
+		t.log.Error("a node stopped unexpectedly during an import, which now waits until an owner starts it again")
+		return outcome, &failure{text: "The server stopped unexpectedly during this import, so it doesn't continue " +
+			"automatically. The export may need too much memory. Read the server's log before you try again."}
 	}
-	defer func() {
-		if p := recover(); p != nil {
-			t.log.Error("an import has panicked; the owner sees that it has failed",
-				"error", fmt.Errorf("%v\n%s", p, debug.Stack()))
-			err = &failure{
-				text: "This export makes the import fail. The log of the server has the details: report them, please."}
-		}
-	}()
-	return t.checkOrImport(ctx)
+	if panicErr := panics.Catch(func() { outcome, err = t.checkOrImport(ctx) }); panicErr != nil {
+		err = panicErr
+	}
+	if _, hasPanicked := errors.AsType[*panics.Error](err); hasPanicked {
+		t.log.Error("an import has panicked; the owner sees that it has failed", "error", err)
+		err = &failure{text: "This export makes the import fail. The log of the server has the details: report them, please."}
+	}
+	return outcome, err
 }

@@ -15,7 +15,7 @@ export const titleOf = ({ fileName, name }: Import) => fileName || name;
 
 /** The commands that export the data of a chat server. */
 export const commands: Partial<Record<Platform, string>> = {
-  mattermost: "mmctl export create --attachments",
+  mattermost: "mmctl export create --include-archived-channels --include-profile-pictures",
   discord:
     "DiscordChatExporter.Cli exportguild --guild ID --token TOKEN --format Json --media --reuse-media --markdown false --include-threads all --utc --output export/",
 };

@@ -10,6 +10,7 @@ import * as css from "./entry.module.css";
 import { kindName } from "./kind";
 import { noServer, type OldServer, OldServerFields } from "./oldserverfields";
 import { titleOf } from "./platform";
+import { PredictedReasons, Warnings } from "./preview";
 import { roughly } from "./time";
 
 /** What the server does with an export, and how long it still takes. */
@@ -29,11 +30,12 @@ export function Running({ entry }: { entry: Import }) {
 }
 
 /** What the export has, and the button that imports it. */
-export function Ready({ entry: { id, found } }: { entry: Import }) {
+export function Ready({ entry: { id, found, preview } }: { entry: Import }) {
   const present = found.filter(({ count }) => count > 0);
   if (present.length === 0) return <p>{texts.imports.empty}</p>;
   return (
     <>
+      {preview && <Warnings preview={preview} />}
       <dl class={css.found}>
         {present.map(({ kind, count }) => (
           <div key={kind}>
@@ -42,6 +44,7 @@ export function Ready({ entry: { id, found } }: { entry: Import }) {
           </div>
         ))}
       </dl>
+      {preview && <PredictedReasons preview={preview} />}
       <Start id={id} note={texts.imports.backUp}>
         {texts.imports.start}
       </Start>

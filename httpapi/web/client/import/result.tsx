@@ -57,7 +57,7 @@ export function Result({ result: { kinds, reasons }, source, isOpen }: Props) {
 }
 
 /** Why records were left out or repaired, with the first places in the export. The server writes the reasons in English. */
-const Reasons = ({ title, reasons }: { title: string; reasons: ImportReason[] }) =>
+export const Reasons = ({ title, reasons }: { title: string; reasons: ImportReason[] }) =>
   reasons.length > 0 && (
     <section>
       <h4>{title}</h4>

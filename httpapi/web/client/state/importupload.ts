@@ -43,10 +43,11 @@ export const isExportOf = ({ fileName, fileSize, fileModifiedAt }: Import, file:
 /** Whether a file begins like an export, which is a zip file. Mattermost also has exports in lines of JSON. */
 export async function looksLikeExport(file: File, source: Import["source"]): Promise<boolean> {
   const start = await file
-    .slice(0, 2)
+    .slice(0, 1024)
     .text()
     .catch(() => ""); // it is a folder, for example
-  return start === "PK" || (source === "mattermost" && start.startsWith("{"));
+  const mayBeJSON = source === "mattermost" || source === "discord";
+  return start.startsWith("PK") || (mayBeJSON && start.trimStart().startsWith("{"));
 }
 
 /** The import of this file whose upload was interrupted, if there is one. */

@@ -33,6 +33,7 @@ const entry = (id: string, more: Partial<Import> = {}): Import => ({
   receivedParts: 0,
   state: "UPLOADING",
   found: [],
+  preview: null,
   progress: null,
   result: null,
   error: null,
@@ -161,6 +162,7 @@ test("an upload ends when the server refuses a part or the file can't be read", 
 test("a file that is no export is noticed before the upload", async () => {
   assert.ok(await looksLikeExport(file, "discord"));
   assert.ok(await looksLikeExport(new File(['{"type":"version"}'], "export.jsonl"), "mattermost"));
+  assert.ok(await looksLikeExport(new File(['\ufeff\n{"guild":{}}'], "general.json"), "discord"));
   assert.ok(!(await looksLikeExport(new File(["{}"], "users.json"), "slack")));
   assert.ok(!(await looksLikeExport(new File([], "empty.zip"), "slack")));
 });

@@ -1283,6 +1283,7 @@ export interface Import {
   receivedParts: number;
   state: "UPLOADING" | "CHECKING" | "READY" | "IMPORTING" | "DONE" | "FAILED";
   found: ImportCount[];
+  preview: ImportPreview | null;
   progress: ImportProgress | null;
   result: ImportResult | null;
   error: string | null;
@@ -1292,6 +1293,13 @@ export interface Import {
 export interface ImportCount {
   kind: string;
   count: number;
+}
+
+export interface ImportPreview {
+  damage: string;
+  misplaced: number;
+  misplacedIn: string[];
+  reasons: ImportReason[];
 }
 
 export interface ImportProgress {

@@ -16,6 +16,9 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 )
 
+// Image is a GIF of one pixel without metadata, which an import stores unchanged.
+const Image = "GIF89a\x01\x00\x01\x00\x80\x00\x00\x00\x00\x00\xff\xff\xff,\x00\x00\x00\x00\x01\x00\x01\x00\x00\x02\x02D\x01\x00;"
+
 // Files is an export. It maps the path of each file to its content.
 type Files map[string]string
 

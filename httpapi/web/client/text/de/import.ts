@@ -75,6 +75,12 @@ export const imports: typeof english = {
     IMPORTING: "Der Server kopiert die Nachrichten",
   },
   queued: "Der Server beginnt bald, nach anderen Importen.",
+  misplaced: (count: string) =>
+    `Einige Nachrichten (${count}) sind älter als Nachrichten, die schon hier sind. Sie behalten ihre ursprüngliche Zeit, stehen aber unter den neueren Nachrichten in:`,
+  damaged:
+    "Die ZIP-Datei ist beschädigt, daher lässt sich nur ein Teil importieren. Importiere später die unbeschädigte Datei, um den Rest hinzuzufügen.",
+  willBeLeftOut: "Wird ausgelassen",
+  willBeRepaired: "Wird repariert",
   backUp: "Wird dieser Server schon benutzt, dann sichere ihn vorher.",
   start: "Importieren",
   mustWait: "Ein anderer Import läuft. Starte diesen danach.",
@@ -137,5 +143,11 @@ export const imports: typeof english = {
     logins: "Anmeldungen",
     "push subscriptions": "Push-Abonnements",
     recordings: "Aufnahmen",
+    fields: "Felder",
+    tables: "Tabellen",
+    "rows of unknown tables": "Zeilen unbekannter Tabellen",
+    "values of unknown columns": "Werte unbekannter Spalten",
+    "permissions of channels": "Berechtigungen von Kanälen",
+    "permission schemes": "Berechtigungsschemata",
   },
 };

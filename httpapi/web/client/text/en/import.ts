@@ -73,6 +73,11 @@ export const imports = {
     IMPORTING: "The server copies the messages",
   },
   queued: "The server begins soon, after other imports.",
+  misplaced: (count: string) =>
+    `Some messages (${count}) are older than messages that are already here. They will keep their original times, but appear below the newer messages in:`,
+  damaged: "The ZIP file is damaged, so only a part can be imported. Import the intact file later to add the rest.",
+  willBeLeftOut: "Will be left out",
+  willBeRepaired: "Will be repaired",
   backUp: "If this server is in use already, back it up first.",
   start: "Import",
   mustWait: "Another import is running. Start this one afterwards.",

@@ -1,0 +1,86 @@
+package importer
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"hash/fnv"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/persistence"
+)
+
+// A source may add a message several times, for instance if exports overlap, and the first copy is stored. A later copy
+// with other content is a loss, which the report must show.
+
+const reasonSameID = "a different message in the export has the same id: only the first is imported"
+
+func decodeSpooled(data []byte) (entry spooled, err error) {
+	if err := json.Unmarshal(data, &entry); err != nil {
+		return entry, fmt.Errorf("read a message of the spool: %w", err)
+	}
+	return entry, nil
+}
+
+// fingerprint is equal for copies of one message, and for all pins.
+func (e spooled) fingerprint() uint32 {
+	hash := fnv.New32a()
+	if m := e.Message; m != nil {
+		fmt.Fprintf(hash, "%q %q %q", m.Channel, m.Conversation, m.Author)
+		for _, s := range m.Text {
+			fmt.Fprint(hash, s.Text)
+		}
+		for _, f := range m.Files {
+			fmt.Fprintf(hash, " %q", f.Name)
+		}
+	}
+	return hash.Sum32()
+}
+
+// storeInSpool stores the pending messages in the spool, and reports those whose id belongs to another message.
+func (w *recordWriter) storeInSpool(tx pgx.Tx) error {
+	kept, err := w.Import.Spool(w.ctx, tx, w.messages)
+	if err != nil {
+		return err
+	}
+	for _, m := range w.messages {
+		if data, isKept := kept[m.ID]; !isKept || bytes.Equal(data, m.Data) {
+			continue
+		}
+		first, err := decodeSpooled(kept[m.ID])
+		if err != nil {
+			return err
+		}
+		later, err := decodeSpooled(m.Data)
+		if err != nil {
+			return err
+		}
+		if first.fingerprint() != later.fingerprint() {
+			w.LeaveOut(later.Location, KindMessage, reasonSameID)
+		}
+	}
+	return nil
+}
+
+// bypassSpool is what a dry run does with the pending messages: it checks them at once, in any order.
+func (w *recordWriter) bypassSpool() error {
+	var firstCopies []persistence.SpooledMessage
+	for _, m := range w.messages {
+		entry, err := decodeSpooled(m.Data)
+		if err != nil {
+			return err
+		}
+		key := w.dryRun.keyOf("import_message", m.ID.String())
+		switch first, isCopy := w.dryRun.fingerprints[key]; {
+		case !isCopy:
+			firstCopies = append(firstCopies, m)
+			if len(w.dryRun.fingerprints) < maxPredicted {
+				w.dryRun.fingerprints[key] = entry.fingerprint()
+			}
+		case first != entry.fingerprint():
+			w.LeaveOut(entry.Location, KindMessage, reasonSameID)
+		}
+	}
+	return w.storeBatch(firstCopies)
+}

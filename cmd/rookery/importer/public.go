@@ -1,0 +1,37 @@
+package importer
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// openChannels returns the Step.Run for Options.OpenChannels. public lists the public channels of the export.
+func openChannels(source Source, public []Key) func(context.Context, *Store) error {
+	return func(ctx context.Context, s *Store) error {
+		if s.Import == nil {
+			return nil
+		}
+		w := &recordWriter{source: source}
+		ids := make([]protocol.ChannelID, len(public))
+		for i, key := range public {
+			ids[i] = protocol.ChannelID(w.idOf("channel", key))
+		}
+		private, err := s.Import.PrivateChannels(ctx, ids)
+		if err != nil {
+			return err
+		}
+		var toOpen []protocol.ChannelID
+		for _, c := range private {
+			if c.AsImported {
+				toOpen = append(toOpen, c.ID)
+				s.Repaired("#"+c.Name, KindChannel, "an earlier import made it private: every member can read it now")
+			} else {
+				s.Repaired("#"+c.Name, KindChannel, "someone made it private on this server: it stays private")
+			}
+		}
+		return s.Do(ctx, func(tx pgx.Tx) error { return s.Import.OpenChannels(ctx, tx, toOpen) })
+	}
+}

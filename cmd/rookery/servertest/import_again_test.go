@@ -1,0 +1,82 @@
+package servertest
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive/archivetest"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
+)
+
+// discordChannel returns the export of a channel with one message on each of these days of January 2024.
+func discordChannel(days ...int) archivetest.Files {
+	var messages []string
+	for _, day := range days {
+		messages = append(messages, fmt.Sprintf(`{"id": "12000000000000000%02d", "type": "Default", "content": "day %[1]d",
+			"timestamp": "2024-01-%02[1]dT00:00:00+00:00", "author": {"id": "1100000000000000002", "name": "eve"}}`, day))
+	}
+	return archivetest.Files{"quay.json": `{"guild": {"id": "1100000000000000000", "name": "Boat House"},
+		"channel": {"id": "1100000000000000001", "type": "GuildTextChat", "name": "quay"}, "messages": [` + strings.Join(messages, ",") + `]}`}
+}
+
+// TestImportBeforeFirstStartAndAgain moves as people do: a trial before the first start, and later the complete export.
+func TestImportBeforeFirstStartAndAgain(t *testing.T) {
+	t.Parallel()
+	settings := []string{"--data", filepath.Join(t.TempDir(), "data"), "--database-url", pgtest.FewConnections(pgtest.URL(t))}
+	command := func(path string, flags ...string) []string {
+		return append(append([]string{"import", "discord", path}, settings...), flags...)
+	}
+	trial := filepath.Join(discordChannel(10, 11).Folder(t, "trial"), "quay.json")
+	runCommand(t, command(trial, "--dry-run")...)
+	if _, err := os.Stat(settings[1]); err == nil {
+		t.Error("the dry run has created the data directory")
+	}
+	runCommand(t, command(trial)...)
+	n := startNode(t, settings...)
+	n.data = settings[1]
+	owner, err := n.api().Setup(within(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	api := n.api().WithToken(owner.Token)
+	var own []struct{ Name string }
+	if err := api.Call(within(t), "GET", "/api/community/mine", nil, &own); err != nil || !strings.Contains(fmt.Sprint(own), "Boat House") {
+		t.Fatalf("the communities of the first owner: %v, %v", own, err)
+	}
+	channel := findChannel(t, api, "Boat House", "quay")
+
+	complete := discordChannel(1, 10, 11, 12).Zip(t, "complete.zip")
+	truncated, content := filepath.Join(t.TempDir(), "truncated.zip"), readFile(t, complete)
+	if err := os.WriteFile(truncated, content[:len(content)-30], 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := exec.CommandContext(within(t), binary, command(truncated, "--dry-run")...).CombinedOutput(); err == nil || !strings.Contains(string(out), "the export is damaged") {
+		t.Errorf("the dry run of a truncated file: %v\n%s", err, out)
+	}
+	if out := runCommand(t, command(complete, "--dry-run")...); !strings.HasPrefix(out, "Warning: messages that would be out of order: 1 (in #quay)") {
+		t.Errorf("the dry run does not begin with a warning:\n%s", out)
+	}
+	if out := runCommand(t, command(complete, "--public")...); strings.Contains(out, "Left out:") {
+		t.Errorf("the second import leaves something out:\n%s", out)
+	}
+	var stored struct{ IsPrivate bool }
+	if err := api.Call(within(t), "GET", "/api/channels/"+channel, nil, &stored); err != nil || stored.IsPrivate {
+		t.Errorf("after --public: %+v, %v", stored, err)
+	}
+
+	// The web client jumps to a date by a time, and pages by the ids of messages.
+	token := "2024-01-05T00:00:00.000Z"
+	for _, want := range []string{"2024-01-10", "2024-01-11", "2024-01-01", "2024-01-12"} {
+		var page struct{ Messages []struct{ ID, SentAt string } }
+		err := api.Call(within(t), "GET", "/api/messages/channel/"+channel+"?limit=1&direction=newer&continuationToken="+token, nil, &page)
+		if err != nil || len(page.Messages) != 1 || !strings.HasPrefix(page.Messages[0].SentAt, want) {
+			t.Fatalf("the page after %s: %+v, %v, want a message of %s", token, page, err, want)
+		}
+		token = page.Messages[0].ID
+	}
+	expectCleanLogs(t, n)
+}

@@ -1,1 +1,0 @@
-import{Vi as a,Wi as t}from"/assets/chunk-5LP4FX44.js";var{managing:m}=await(t==="de"?import("/assets/managing-Y3UTH3V5.js"):import("/assets/managing-KTV5NMYV.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-S2C26D5G.js";import"/assets/chunk-DIDLXZAV.js";import"/assets/chunk-RXBOUCC3.js";import"/assets/chunk-UODHMOFH.js";import"/assets/chunk-XIJBFRXC.js";import{Ui as e}from"/assets/chunk-5LP4FX44.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-7QVRPYCW.js";import"/assets/chunk-XWPXIHQA.js";import{Ui as c}from"/assets/chunk-5LP4FX44.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

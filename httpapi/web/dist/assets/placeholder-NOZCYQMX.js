@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-6XQRPU5G.js";import"/assets/chunk-R75LIBUE.js";import"/assets/chunk-S2C26D5G.js";import"/assets/chunk-DIDLXZAV.js";import"/assets/chunk-RXBOUCC3.js";import"/assets/chunk-UODHMOFH.js";import"/assets/chunk-XIJBFRXC.js";import{Ui as b}from"/assets/chunk-5LP4FX44.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-5H2S2KJO.js";import"/assets/chunk-OMAIYRH6.js";import"/assets/chunk-JYT5NXMQ.js";import"/assets/chunk-IJUYEJSU.js";import"/assets/chunk-4FR3LZGL.js";import"/assets/chunk-UODHMOFH.js";import{Ui as c}from"/assets/chunk-5LP4FX44.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-VIXOTCI3.js";import"/assets/chunk-OMAIYRH6.js";import"/assets/chunk-JYT5NXMQ.js";import"/assets/chunk-IJUYEJSU.js";import"/assets/chunk-4FR3LZGL.js";import{Ui as c}from"/assets/chunk-5LP4FX44.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-O6KFFM6W.js";import"/assets/chunk-JYT5NXMQ.js";import"/assets/chunk-IJUYEJSU.js";import"/assets/chunk-4FR3LZGL.js";import"/assets/chunk-UODHMOFH.js";import{Ui as b}from"/assets/chunk-5LP4FX44.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
