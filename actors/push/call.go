@@ -19,7 +19,7 @@ const (
 	maxSendsPerCall = 8                // at the same time
 )
 
-// Ring tells the members of a direct message group that a call has started. It returns immediately and sends in the
+// Ring notifies the members of a direct message group that a call has started. It returns immediately and sends in the
 // background. It stores nothing and does not retry, because a call rings only briefly.
 func (s *Sender) Ring(call protocol.CallStarted) {
 	started := s.ringing.TryGo(func() error {

@@ -12,7 +12,7 @@
 //
 // # Concurrency
 //
-// Any goroutine may call the methods of Sender. Deliver and Test block for at most 5 s per message.
+// Any goroutine may call the methods of Sender. Deliver and Test block for at most 5 s per message. Ring never blocks.
 //
 // # What it does not do
 //

@@ -49,8 +49,9 @@ on("readReceiptUpdated", (receipt) => {
 });
 onResync(() => {
   recountNotifications(0);
+  // If this fails, the settings show whether push notifications are still on, and the next connection tries again.
   if (desktopNotifications?.permission === "granted")
-    void import("../notice/device").then((module) => module.renewPush()).catch(() => undefined); // the next connection tries again
+    void import("../notice/device").then((module) => module.renewPush()).catch(() => undefined);
 });
 
 // While nobody is logged in, the browser must not show push notifications.

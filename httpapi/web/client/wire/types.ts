@@ -633,12 +633,15 @@ export interface ClipShared {
 
 export interface ClusterNode {
   id: string;
+  name: string;
   address: string;
   self: boolean;
   state: "ACTIVE" | "DRAINING" | "UNKNOWN";
   version: string;
   sockets: number;
   actors: Record<string, number>;
+  runsDatabase: boolean;
+  storageProblem: string;
 }
 
 export interface Community {
