@@ -162,6 +162,9 @@ func (s *source) job(ctx context.Context) (importer.Job, error) {
 		job.Steps = append(job.Steps, importer.Step{Name: step.name, Size: count, Run: step.run, Repeats: step.repeats})
 	}
 	job.Notes = s.notes()
+	if s.files != nil {
+		job.Damage = s.files.Damage
+	}
 	return job, nil
 }
 
