@@ -26,13 +26,9 @@ func backupCommand() *cli.Command {
 		ArgsUsage: "FILE | - | verify FILE",
 		Flags: []cli.Flag{
 			&cli.Uint32Flag{Name: allowMissingFlag, Usage: "`number` of uploaded files that are known to be lost", HideDefault: true},
-			unaskedYesFlag(),
 		},
 	}, backUp, storageFlags...)
 }
-
-// unaskedYesFlag returns --yes for a command that asks no questions, so that scripts can pass it to every command.
-func unaskedYesFlag() cli.Flag { return &cli.BoolFlag{Name: "yes", Hidden: true} }
 
 // backUp implements "rookery backup". The argument is a file, "-" for standard output, or "verify" and a file.
 func backUp(ctx context.Context, cfg *config, command *cli.Command) error {

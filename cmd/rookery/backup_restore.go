@@ -17,7 +17,6 @@ import (
 func restoreCommand() *cli.Command {
 	return withConfig(cli.Command{
 		Name: "restore", Usage: "fill a data directory or database that has no users from an archive", ArgsUsage: "FILE",
-		Flags: []cli.Flag{unaskedYesFlag()},
 	}, restore, storageFlags...)
 }
 
@@ -54,7 +53,7 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	if err := backup.RequireUnused(ctx, db.DB); err != nil { // first, so that no one stops a server in vain
 		return err
 	}
-	if err := requireStoppedServer(ctx, db.DB); err != nil {
+	if err := requireStoppedServer(ctx, cfg, db.DB); err != nil {
 		return err
 	}
 	blobs, err := persistence.OpenBlobs(ctx, cfg.blobConfig())
@@ -69,18 +68,24 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	progress.clear()
-	return printSummary(command.Root().Writer, "restored "+file, &archive.Summary)
+	target := absolutePath(cfg.data)
+	if cfg.databaseURL != "" {
+		database := db.Pool().Config().ConnConfig
+		target = "database " + database.Database + " at " + database.Host
+	}
+	return printSummary(command.Root().Writer, "restored "+file+" into "+target, &archive.Summary)
 }
 
 // requireStoppedServer returns an error if a server runs with the database. That server would keep its old keys, and would
 // still offer its setup to the first visitor.
-func requireStoppedServer(ctx context.Context, db *persistence.DB) error {
-	const undefinedTable = "42P01" // SQLSTATE
-	running, err := jobs.HasLeader(ctx, db)
+func requireStoppedServer(ctx context.Context, cfg *config, db *persistence.DB) error {
+	const undefinedTable = "42P01"                                                            // SQLSTATE
+	hasLeader, err := jobs.HasLeader(ctx, db)                                                 // also finds servers with another data directory
 	if pgErr, ok := errors.AsType[*pgconn.PgError](err); ok && pgErr.Code == undefinedTable { // no server has ever started
 		return nil
 	}
-	if running {
+	// With --database-url, the server of the data directory may be using another database.
+	if hasLeader || cfg.isServerRunning && cfg.databaseURL == "" {
 		return errors.New("a server is running with this database: stop it first (systemctl stop rookery), " +
 			"or wait 15 seconds if it has crashed")
 	}

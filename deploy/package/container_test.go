@@ -54,6 +54,8 @@ func TestInContainer(t *testing.T) {
 		t.Errorf("errors in the log, perhaps because the unit forbids something:\n%s", problems)
 	}
 
+	file, settings := backUpByManual(t, api, owner)
+
 	run(t, "apt-get", "remove", "-y", "rookery")
 	if state := run(t, "sh", "-c", "systemctl is-active rookery || true"); state != "inactive" {
 		t.Errorf("after the removal the service is %s", state)
@@ -61,12 +63,20 @@ func TestInContainer(t *testing.T) {
 	expectFiles(t, true, dataDir, settingsFile)
 	run(t, "apt-get", "purge", "-y", "rookery")
 	expectFiles(t, false, dataDir, filepath.Dir(settingsFile))
+
+	install(t, "1.1.0") // as on a new machine
+	restoreByManual(t, api, owner, file, settings)
 }
 
 // install installs a version of the package and waits until its server is ready.
 func install(t *testing.T, version string) {
 	t.Helper()
 	run(t, "sh", "-c", "apt-get install -y --no-install-recommends "+shared+"/rookery_"+version+"_*.deb")
+	awaitReady(t)
+}
+
+func awaitReady(t *testing.T) {
+	t.Helper()
 	pgtest.Eventually(t, "the server is ready", func() bool {
 		return load.API{Base: "http://127.0.0.1:3000"}.Call(t.Context(), "GET", "/readyz", nil, nil) == nil
 	})
@@ -82,6 +92,9 @@ func checkFiles(t *testing.T) {
 	t.Helper()
 	run(t, "systemd-analyze", "verify", "rookery.service")
 	run(t, "systemd-analyze", "security", "--threshold=20", "rookery.service") // 0 is the safest, 100 the worst
+	if depends := run(t, "dpkg-query", "--show", "--showformat=${Depends}", "rookery"); !strings.Contains(depends, "ca-certificates") {
+		t.Errorf("the server cannot verify push services and buckets with only %s", depends)
+	}
 	if got := run(t, "stat", "--format=%U:%G %a", settingsFile, dataDir); got != "root:rookery 640\nrookery:rookery 750" {
 		t.Errorf("owners and modes: %s", got)
 	}

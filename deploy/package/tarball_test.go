@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// TestTarballManual: the tarball has every page of the manual, and every file that a page links to.
+// TestTarballManual: the tarball has every page of the manual, and every file that a page links to, except sources.
 func TestTarballManual(t *testing.T) {
 	t.Parallel()
 	if runtime.GOOS != "linux" {
@@ -26,8 +26,8 @@ func TestTarballManual(t *testing.T) {
 		}
 		for _, match := range link.FindAllStringSubmatch(string(text), -1) {
 			target := filepath.Join(filepath.Dir(page), match[1])
-			if source, err := os.Stat(filepath.Join("../..", target)); err == nil && source.IsDir() { // a folder of sources
-				continue
+			if source, err := os.Stat(filepath.Join("../..", target)); err == nil && (source.IsDir() || filepath.Ext(target) == ".go") {
+				continue // the tarball has no sources
 			}
 			if _, err := os.Stat(filepath.Join(folder, target)); err != nil {
 				t.Errorf("%s links to %s, which is not in the tarball", page, target)

@@ -104,7 +104,8 @@ const releasedArchive = "../../../persistence/backup/testdata/1fa4d355.tar.zst"
 // it backs that database up with the wrong storage. All commands go through a PgBouncer that knows no other database.
 func TestBackupOnNewMachine(t *testing.T) {
 	t.Parallel()
-	direct := pgtest.Empty(t).Pool().Config()
+	empty := pgtest.Empty(t)
+	direct := empty.Pool().Config()
 	database := bouncertest.NewForDatabase(t, direct.ConnString(), direct.ConnConfig.Database).URL()
 	n := startNode(t, "--database-url", database)
 	with := func(args ...string) []string {
@@ -120,6 +121,9 @@ func TestBackupOnNewMachine(t *testing.T) {
 		t.Fatal(err)
 	}
 	expectCommandError(t, "this server has no users", with("backup", archive)...)
+	await(t, "the server leads the job queue", func() (leads bool) {
+		return empty.Pool().QueryRow(within(t), `SELECT count(*) > 0 FROM river.river_leader`).Scan(&leads) == nil && leads
+	})
 	expectCommandError(t, "stop it first", with("restore", archive)...)
 	if err := n.stop(); err != nil {
 		t.Fatal(err)
