@@ -47,9 +47,6 @@ func importMattermost(t *testing.T, to importer.Target, lines string) string {
 		t.Fatal(err)
 	}
 	defer s.Close()
-	if err := importer.MatchEarlier(t.Context(), to.DB, s); err != nil {
-		t.Fatal(err)
-	}
 	return run(t, to, s)
 }
 
@@ -142,9 +139,6 @@ func TestRenamedSlackWorkspace(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer s.Close()
-		if err := importer.MatchEarlier(t.Context(), to.DB, s); err != nil {
-			t.Fatal(err)
-		}
 		run(t, to, s)
 		want := []string{"3 users 1 communities 1 channels 0 DMs 0 reactions", "north mia-imported hello"}
 		if got := list(t, to.DB, contents); !slices.Equal(got, want) {
