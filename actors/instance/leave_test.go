@@ -81,6 +81,7 @@ func TestDeleteUser(t *testing.T) {
 	bob := w.newUser("bob", code)
 	w.exec(`UPDATE app_user SET role = 'OWNER' WHERE id = $1`, bob.ID)
 	wantError(t, w.run(w.s.deleteUser(w.turn(owner), bob.ID)).err, protocol.Forbidden("Cannot delete an instance owner"))
+	w.exec(`UPDATE role_assignment SET user_id = $1 WHERE user_id = $2 AND community_id IS NOT NULL`, bob.ID, owner.UserID) // a new admin
 	if r := w.run(w.s.deleteUser(w.turn(owner), owner.UserID)); r.err != nil {
 		t.Errorf("one owner of two: %v", r.err)
 	}
