@@ -12,6 +12,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 )
 
 // secrets sign tokens and protect the cluster. Nodes that share a database have the same secrets. If the operator has
@@ -65,7 +67,7 @@ func loadSecrets(ctx context.Context, cfg *config, vault secretVault) (*secrets,
 			continue
 		}
 		offer := *secret.field
-		if offer == "" {
+		if offer == "" || settings.IsMasked(offer) { // earlier releases accepted the mask as a setting, and kept it
 			offer = newSecret()
 		}
 		// If the database already has this secret, its value replaces ours.
