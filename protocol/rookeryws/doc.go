@@ -186,6 +186,7 @@
 //	notificationSettingsUpdated   id, userId, desktopEnabled, playSound, soundType, doNotDisturb, dndStartTime,
 //	                           dndEndTime, defaultChannelLevel, dmNotifications, timeZone?, createdAt, updatedAt:
 //	                           to the user's own devices
+//	linkEventAdded             createdAt: to the user's own devices; account.linkEvents has a new entry
 //	friendshipUpdated          userId, friendshipId, status, direction: to both users, each with the other's id;
 //	                           without a status the friendship or request has ended
 //	blockUpdated               userId, blocked: to the devices of the user who blocks
