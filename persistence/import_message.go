@@ -75,6 +75,9 @@ func (i *Import) InsertMessages(ctx context.Context, tx pgx.Tx, messages []*Impo
 
 // insertMessages stores the new messages that can be stored, and sets the outcomes of all messages.
 func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*ImportMessage, leases map[protocol.Place]Owner) error {
+	if err := removeDeletedNames(ctx, tx, messages); err != nil {
+		return fmt.Errorf("look for deleted users: %w", err)
+	}
 	ids := make([]protocol.MessageID, len(messages))
 	for n, m := range messages {
 		ids[n] = m.ID
