@@ -15,6 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/semaphore"
+	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/persistence"
 )
@@ -35,7 +36,7 @@ func importCommand() *cli.Command {
 		Commands: []*cli.Command{
 			newImport("semaphore", "copy everything from the database and the files of a Semaphore server", openSemaphore,
 				&cli.StringFlag{Name: "from", Usage: "`URL` of the Postgres of the old server, which is only read",
-					Sources: cli.EnvVars("ROOKERY_IMPORT_FROM")},
+					Sources: cli.EnvVars(settings.ImportVariable)},
 				&cli.StringFlag{Name: "files", Usage: "`folder` or .zip file with the uploaded files of the old server"},
 				&cli.StringFlag{Name: "refresh-secret-file",
 					Usage: "`file` with the JWT_REFRESH_SECRET of the old server: users stay logged in"}),
@@ -112,7 +113,11 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 		return err
 	}
 	defer source.close()
-	options := importer.Options{Out: command.Root().Writer, Status: os.Stderr, DryRun: command.Bool("dry-run")}
+	out := admin.EscapingWriter{Writer: command.Root().Writer}
+	options := importer.Options{Out: out, Status: os.Stderr, DryRun: command.Bool("dry-run")}
+	if err := cfg.requireDataDir(); err != nil && !options.DryRun {
+		return err
+	}
 	if name := command.String("report"); name != "" {
 		file, err := os.OpenFile(name, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 		if err != nil {
@@ -124,7 +129,7 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 	var target importer.Target
 	var closeTarget func()
 	if options.DryRun {
-		target, closeTarget = inspectTarget(ctx, cfg, options.Out)
+		target, closeTarget = inspectTarget(ctx, cfg, out)
 	} else if target, closeTarget, err = openTarget(ctx, cfg); err != nil {
 		return err
 	}
@@ -224,9 +229,9 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 // checkImportUser returns an error if the import runs as another system user than the server. The server could then not
 // read the imported files.
 func checkImportUser(cfg *config) error {
-	settings := cfg.adminSettings()
+	adminSettings := cfg.adminSettings()
 	if _, err := os.Stat(cfg.data); err == nil { // without a data directory there is no user to compare with
-		if err := settings.CheckUser(); err != nil {
+		if err := adminSettings.CheckUser(); err != nil {
 			return err
 		}
 	}

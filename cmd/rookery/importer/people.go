@@ -170,11 +170,11 @@ func (w *recordWriter) addMember(location string, m Member) {
 
 // mayJoin reports whether the import may give a user a new membership. If not, it reports the membership as left out.
 //
-// w.communityClaims has the placeholders that were claimed with a link from a community's administrator, not from an owner.
-// The administrator may have given the link to the wrong person. So later imports give these users no new memberships.
+// w.communityClaims has the placeholders that were claimed with a link from someone other than an instance owner.
+// Its creator may have given the link to the wrong person. So later imports give these users no new memberships.
 func (w *recordWriter) mayJoin(location string, kind Kind, user protocol.AnyID) bool {
 	if w.communityClaims[user] {
-		w.LeaveOut(location, kind, "an administrator of a community has made the link for this person: nothing new is added")
+		w.LeaveOut(location, kind, "this user's claim link was not created by an owner: nothing new is added")
 		return false
 	}
 	return true

@@ -43,7 +43,7 @@ type recordWriter struct {
 	defaults persistence.ImportDefaults        // what new users and communities get, such as the storage quota
 	claimed  map[protocol.AnyID]protocol.AnyID // accounts that have claimed placeholders, by the ids of the placeholders
 
-	// communityClaims has those of the claimed placeholders whose claim link came from a community's administrator. Such
+	// communityClaims has those of the claimed placeholders whose claim link did not come from an instance owner. Such
 	// a link may have gone to the wrong person, so the import adds no memberships for these placeholders.
 	communityClaims map[protocol.AnyID]bool
 
