@@ -47,6 +47,10 @@ var opaque = regexp.MustCompile(tagPattern + `|\b(?:https?://|www\.)[^\s<>]*[^\s
 // addText adds text that is no code.
 func (d *draft) addText(text string) {
 	addPlain := func(plain string) { d.text.WriteString(markup.ReplaceEmoji(escapeBrackets.Replace(plain))) }
+	if !strings.ContainsAny(text, "</") && !strings.Contains(text, "www.") { // most texts; the search is slow
+		addPlain(text)
+		return
+	}
 	written := 0
 	for _, at := range opaque.FindAllStringIndex(text, -1) {
 		addPlain(text[written:at[0]])
@@ -147,7 +151,12 @@ func literal(text string) string {
 // quote. Lists with "-", "*" and numbers look nearly the same in both, so they stay.
 var lineStart = regexp.MustCompile(`(?m)^((?: *&gt;)* *)(#{1,3} |\+ |-{3,}$|[|:-][ |:-]*\|[ |:-]*$|\| *:?-[ :-]*$)`)
 
-func escapeLineStarts(text string) string { return lineStart.ReplaceAllString(text, `$1\$2`) }
+func escapeLineStarts(text string) string {
+	if !strings.ContainsAny(text, "#+-|") {
+		return text
+	}
+	return lineStart.ReplaceAllString(text, `$1\$2`)
+}
 
 // convertInline escapes what Markdown would take for marks. If hasMarks is true, it converts Slack's own marks instead:
 // *bold* to **bold** and ~struck~ to ~~struck~~, while _italic_ stays.
