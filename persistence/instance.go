@@ -164,6 +164,9 @@ func (db *DB) SetUpInstance(ctx context.Context, owner Owner, n NewInstance) err
 		if _, err := tx.Exec(ctx, insertUser, n.Admin, n.Username, n.Email, n.PasswordHash, quota, n.At); err != nil {
 			return err
 		}
+		if err := adoptImports(ctx, tx, n.Admin, n.At); err != nil {
+			return err
+		}
 		if n.Community != nil {
 			if err := insertWholeCommunity(ctx, tx, *n.Community); err != nil {
 				return err
