@@ -29,7 +29,7 @@ var layers = []struct {
 	{"actors/channel", []string{"actors/conversation", "actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},
 	{"actors/dm", []string{"actors/conversation", "actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},
 	{"actors/media", []string{"actors/media/sfu", "actors/voiceroom", "cluster", "persistence", "protocol"}},
-	{"actors/media/replay", []string{"actors/media/replay"}},
+	{"actors/media/replay", []string{"actors/media/replay", "protocol/panics"}},
 	{"actors/media/sfu", []string{"protocol"}},
 	{"actors/media/recorder", []string{"actors/media/replay", "actors/media/sfu", "cluster", "persistence", "protocol"}},
 	{"actors/replaysession", []string{"actors/turn", "actors/rules", "actors/socket", "cluster", "persistence", "protocol"}},
