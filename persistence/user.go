@@ -183,6 +183,11 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 	if err != nil {
 		return err
 	}
+	if isFirst := r.User.Role == protocol.RoleOwner; isFirst {
+		if err := adoptImports(ctx, tx, n.ID, n.At); err != nil {
+			return err
+		}
+	}
 	if err := storeFoldedNamesOf(ctx, tx, n.ID); err != nil || invite.IsZero() { // without an invite, nothing else is stored
 		return err
 	}

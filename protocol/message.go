@@ -129,8 +129,8 @@ type Sent struct {
 type ListMessages struct {
 	ChannelID         ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 	Limit             int       `query:"limit" json:"limit" rule:"queryInt=50"`
-	ContinuationToken string    `query:"continuationToken" json:"continuationToken"`
-	Direction         string    `query:"direction" json:"direction"` // "newer"; any other value means older
+	ContinuationToken string    `query:"continuationToken" json:"continuationToken"` // from the previous page, a message id, a seq, or with "newer" a time (RFC 3339)
+	Direction         string    `query:"direction" json:"direction"`                 // "newer"; any other value means older
 }
 
 // MessagePage contains messages, the newest first, whichever direction was requested.
