@@ -29,8 +29,8 @@ func TestMigrateTwice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// 35 tables have the data of users, 31 are internal, and one has the versions of the migrations.
-	if want := 35 + 31 + 1; tables != want {
+	// 36 tables have the data of users, 32 are internal, and one has the versions of the migrations.
+	if want := 36 + 32 + 1; tables != want {
 		t.Errorf("%d tables, want %d", tables, want)
 	}
 }
