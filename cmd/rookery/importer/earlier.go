@@ -2,6 +2,8 @@ package importer
 
 import (
 	"context"
+	"crypto/sha256"
+	"io"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -28,6 +30,26 @@ type Earlier struct {
 
 	// WereImported reports for each trace whether an earlier import has stored it.
 	WereImported func(ctx context.Context, traces []Trace) ([]bool, error)
+
+	// Messages returns what is stored under each key.
+	Messages func(ctx context.Context, keys []Key) ([]StoredMessage, error)
+
+	// HashText returns the StoredMessage.Text that a message would have.
+	HashText func(m Message) TextHash
+
+	// CommunityName returns the name that a community has here, or "" if it does not exist.
+	CommunityName func(ctx context.Context, community Key) (string, error)
+}
+
+// TextHash is equal for messages with equal texts.
+type TextHash [sha256.Size]byte
+
+// StoredMessage is what has become of a message of an earlier import.
+type StoredMessage struct {
+	WasImported bool
+	Exists      bool // false if it was deleted here, or is still in the spool
+	IsEdited    bool // here or on the origin
+	Text        TextHash
 }
 
 // Trace is a message or, if Reaction is not empty, a reaction to that message.
@@ -46,18 +68,55 @@ func MatchEarlier(ctx context.Context, db *persistence.DB, source Source) error 
 	if err != nil || stored.Until == 0 {
 		return err
 	}
+	w := &recordWriter{source: source}
 	return named.FindRenamed(ctx, Earlier{
 		Until: stored.Until.Time(),
 		Users: toKeys(stored.Users), Communities: toKeys(stored.Communities), Channels: toKeys(stored.Channels),
 		CommunityOf: func(channel Key) Key { return Key(stored.CommunityOf[string(channel)]) },
 		WereImported: func(ctx context.Context, traces []Trace) ([]bool, error) {
-			return db.WereImported(ctx, traceIDs(source, traces))
+			return db.WereImported(ctx, w.traceIDs(traces))
+		},
+		Messages: func(ctx context.Context, keys []Key) ([]StoredMessage, error) { return w.storedMessages(ctx, db, keys) },
+		HashText: w.hashText,
+		CommunityName: func(ctx context.Context, community Key) (string, error) {
+			return db.ImportedCommunityName(ctx, w.idOf("community", community))
 		},
 	})
 }
 
-func traceIDs(source Source, traces []Trace) []protocol.AnyID {
-	w := &recordWriter{source: source}
+func (w *recordWriter) hashText(m Message) TextHash {
+	sum := sha256.New()
+	for _, s := range w.convertMessage(spooled{Message: &m}, persistence.SpooledMessage{}).Spans {
+		_, _ = io.WriteString(sum, *s.Text)
+	}
+	return TextHash(sum.Sum(nil))
+}
+
+func (w *recordWriter) storedMessages(ctx context.Context, db *persistence.DB, keys []Key) ([]StoredMessage, error) {
+	ids := make([]protocol.AnyID, len(keys))
+	for i, key := range keys {
+		ids[i] = w.idOf("message", key)
+	}
+	wereImported, err := db.WereImported(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+	texts, err := db.ImportedTexts(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+	list := make([]StoredMessage, len(keys))
+	for i, t := range texts {
+		sum := sha256.New()
+		for _, s := range t.Spans {
+			_, _ = io.WriteString(sum, s.Text)
+		}
+		list[i] = StoredMessage{WasImported: wereImported[i], Exists: t.Exists, IsEdited: t.IsEdited, Text: TextHash(sum.Sum(nil))}
+	}
+	return list, nil
+}
+
+func (w *recordWriter) traceIDs(traces []Trace) []protocol.AnyID {
 	ids := make([]protocol.AnyID, len(traces))
 	for i, t := range traces {
 		if t.Reaction == (Reaction{}) {

@@ -66,10 +66,7 @@ func (r *postReader) addMessage(location string, p *post, exportedKey importer.K
 	case !m.HasContent() && len(p.Replies) == 0: // an empty message with replies is kept as their parent
 		whyLeftOut = "it is empty"
 	default:
-		suffix, isCopy := r.twins.suffix(exportedKey, p)
-		if m.Key += suffix; isCopy {
-			whyLeftOut = "it is a copy of an earlier post: same place, author, time and content"
-		}
+		whyLeftOut = r.twins.completeKey(exportedKey, p, m)
 	}
 	if whyLeftOut != "" {
 		r.out.LeaveOut(location, importer.KindMessage, whyLeftOut)

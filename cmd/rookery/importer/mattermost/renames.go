@@ -118,7 +118,7 @@ func (s *Source) FindRenamed(ctx context.Context, earlier importer.Earlier) erro
 		c := s.known.channels[name]
 		channels.assignRest(name, string(s.keys.channel(c.team, c.name)))
 	}
-	return nil
+	return s.matchTwins(ctx, earlier)
 }
 
 // match first recognizes the names that have not changed, which leaves few keys to try for the others.

@@ -165,7 +165,11 @@ func (s *Source) read(ctx context.Context, out importer.Output) error {
 			out.LeaveOut(f.Name, importer.KindFile, f.Reason)
 		}
 	}
-	posts := &postReader{Source: s, out: out, twins: s.known.twins.newCounter()}
+	return s.readLines(ctx, out, s.known.twins.newCounter())
+}
+
+func (s *Source) readLines(ctx context.Context, out importer.Output, counter *twinCounter) error {
+	posts := &postReader{Source: s, out: out, twins: counter}
 	return s.eachLine(ctx, out, func(location string, lineNumber int, l *line) error {
 		switch {
 		case l.Team != nil:

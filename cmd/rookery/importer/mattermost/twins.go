@@ -14,6 +14,7 @@ import (
 type twins struct {
 	seed   maphash.Seed
 	hashes []uint64
+	groups map[uint64]*twinGroup // by hash of the key; only in a repeated import (twins_earlier.go)
 }
 
 // add adds the key of a post, before any renames.
@@ -31,23 +32,39 @@ func (t *twins) keepRepeated() {
 	t.hashes = slices.Compact(repeated)
 }
 
+// twinSuffix returns what the key of a twin ends with: nothing for the index 0, "#2" for the next, and so on.
+func twinSuffix(index int) importer.Key {
+	if index == 0 {
+		return ""
+	}
+	return importer.Key("#" + strconv.Itoa(index+1))
+}
+
 // twinCounter numbers twins during one reading of the file.
 type twinCounter struct {
 	*twins
-	counts  map[uint64]int    // by hash of the key
-	numbers map[[2]uint64]int // by hashes of the key and the content
+	counts    map[uint64]int    // by hash of the key
+	positions map[[2]uint64]int // by hashes of the key and the content
+
+	onTwin func(hash uint64, p *post, m *importer.Message) // optional; it gets no copies
 }
 
 func (t *twins) newCounter() *twinCounter {
-	return &twinCounter{t, map[uint64]int{}, map[[2]uint64]int{}}
+	return &twinCounter{twins: t, counts: map[uint64]int{}, positions: map[[2]uint64]int{}}
 }
 
-// suffix returns what to append to the key of a post: nothing for the first of its twins, "#2" for the second, and so on.
-// isCopy means that an earlier twin has the same content. Mattermost takes such lines for one post, too.
-func (c *twinCounter) suffix(key importer.Key, p *post) (suffix importer.Key, isCopy bool) {
-	hash := maphash.Comparable(c.seed, key)
+const (
+	reasonCopy          = "it is a copy of an earlier post: same place, author, time and content"
+	reasonAmbiguousEdit = "it was edited, and it is unclear which post with the same place, author and time it was: " +
+		"the texts here stay"
+)
+
+// completeKey appends the suffix to the key of m, which was converted from p. exportedKey is the key without renames.
+// It returns why m must be left out, if so. Mattermost, too, takes lines with the same content for one post.
+func (c *twinCounter) completeKey(exportedKey importer.Key, p *post, m *importer.Message) (whyLeftOut string) {
+	hash := maphash.Comparable(c.seed, exportedKey)
 	if _, hasTwins := slices.BinarySearch(c.hashes, hash); !hasTwins {
-		return "", false
+		return ""
 	}
 	var content maphash.Hash
 	content.SetSeed(c.seed)
@@ -55,13 +72,26 @@ func (c *twinCounter) suffix(key importer.Key, p *post) (suffix importer.Key, is
 	for _, a := range p.Attachments {
 		maphash.WriteComparable(&content, a)
 	}
-	twin := [2]uint64{hash, content.Sum64()}
-	if _, isCopy = c.numbers[twin]; !isCopy {
+	both := [2]uint64{hash, content.Sum64()}
+	position, isCopy := c.positions[both]
+	if !isCopy {
+		position = c.counts[hash]
+		c.positions[both] = position
 		c.counts[hash]++
-		c.numbers[twin] = c.counts[hash]
+		if c.onTwin != nil {
+			c.onTwin(hash, p, m)
+		}
 	}
-	if c.numbers[twin] == 1 {
-		return "", isCopy
+	found := twin{index: position}
+	if g := c.groups[hash]; g != nil && position < len(g.posts) {
+		found = g.posts[position]
 	}
-	return importer.Key("#" + strconv.Itoa(c.numbers[twin])), isCopy
+	m.Key += twinSuffix(found.index)
+	switch {
+	case isCopy:
+		return reasonCopy
+	case found.isAmbiguous:
+		return reasonAmbiguousEdit
+	}
+	return ""
 }

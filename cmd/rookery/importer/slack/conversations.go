@@ -9,6 +9,8 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/rookery-chat/rookery/cmd/rookery/importer"
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive"
 )
@@ -104,7 +106,36 @@ func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 		c.position = i
 		s.findFolder(w, c, takenFolders)
 	}
+	s.findEquivalentFolders(w, takenFolders)
 	return nil
+}
+
+// findEquivalentFolders gives a conversation without a folder the one whose name differs only in the form of its
+// characters, such as half-width katakana. It never guesses: a private channel's messages could become public.
+func (s *Source) findEquivalentFolders(w *workspace, taken map[string]bool) {
+	normalize := func(name string) string { return strings.ToLower(norm.NFKC.String(name)) }
+	sizes := map[string]map[string]int64{} // by normalized name and folder
+	for f := range s.files.WithPrefix(w.folder) {
+		if folder := path.Dir(f.Name); w.isDayFile(f) && !taken[folder] {
+			name := normalize(path.Base(folder))
+			if sizes[name] == nil {
+				sizes[name] = map[string]int64{}
+			}
+			sizes[name][folder] += f.Size
+		}
+	}
+	candidates := map[string][]*conversation{}
+	for _, c := range w.conversations {
+		name := normalize(c.name)
+		candidates[name] = append(candidates[name], c)
+	}
+	for name, folders := range sizes {
+		if list := candidates[name]; len(list) == 1 && len(folders) == 1 && list[0].folder == "" {
+			for folder, size := range folders {
+				list[0].folder, list[0].size = folder, size
+			}
+		}
+	}
 }
 
 // toInt returns a number for sorting: false comes first.

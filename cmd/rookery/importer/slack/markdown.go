@@ -72,7 +72,8 @@ var escapeBrackets = strings.NewReplacer("<", "&lt;", ">", "&gt;")
 // addCode adds code with its backticks. rest is the text after it.
 func (d *draft) addCode(code, rest string) {
 	code = escapeBrackets.Replace(tag.ReplaceAllStringFunc(code, func(found string) string {
-		target, label := parseTag(found) // a mention would split the code into several spans
+		// A mention would split the code into several spans, and a name in plain text would outlast its account.
+		target, label := parseTag(found)
 		return cmp.Or(label, target)
 	}))
 	if !strings.HasPrefix(code, "```") {

@@ -142,6 +142,9 @@ func (s *Source) readPeople(ctx context.Context, out importer.Output) error {
 		if err := out.Add(location, importer.Community{Key: w.key, Name: w.name, CreatedAt: w.createdAt}); err != nil {
 			return err
 		}
+		if why := s.whyNameIsIgnored(w); why != "" {
+			out.Repaired(location, importer.KindCommunity, why)
+		}
 	}
 	// No list contains Slackbot, so its location is "Slack" instead of a file name.
 	if err := out.Add("Slack", importer.User{Key: slackbot, Username: "slackbot", DisplayName: "Slackbot"}); err != nil {

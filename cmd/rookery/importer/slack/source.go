@@ -32,6 +32,7 @@ type Source struct {
 	workspaces []*workspace
 	people     people
 	channels   map[string]string // names of all channels by id
+	givenName  string            // Config.Name
 }
 
 // workspace is a workspace of an organisation, or the only one.
@@ -39,6 +40,7 @@ type workspace struct {
 	folder        string // with the lists of the workspace, in the same form as Source.top
 	key           importer.Key
 	name          string
+	nameHere      string    // of the community that an earlier import has created; empty: there is none
 	createdAt     time.Time // of its oldest channel
 	conversations []*conversation
 }
@@ -52,7 +54,7 @@ func Open(ctx context.Context, cfg Config) (*Source, error) {
 		return nil, err
 	}
 	files.Unread = archive.NewUnreadFields(ignoredFields, nil)
-	s := &Source{files: files, usage: archive.NewUsage(files), channels: map[string]string{}}
+	s := &Source{files: files, usage: archive.NewUsage(files), channels: map[string]string{}, givenName: cfg.Name}
 	s.findWorkspaces(cfg)
 	if len(s.workspaces) == 0 {
 		// If the zip file is truncated, IncompleteOr reports that instead: the lists may be in the missing part.
@@ -168,14 +170,29 @@ func (s *Source) Origin() string {
 // FindRenamed implements importer.NamedSource. The key of a workspace is the name of its folder, which changes with the name
 // of the workspace. So a workspace with a new key gets the key of the community that has its general channel, which
 // can neither move nor be shared.
-func (s *Source) FindRenamed(_ context.Context, earlier importer.Earlier) error {
+func (s *Source) FindRenamed(ctx context.Context, earlier importer.Earlier) error {
 	for _, w := range s.workspaces {
 		general := slices.IndexFunc(w.conversations, func(c *conversation) bool { return c.isGeneral })
 		if general >= 0 && !slices.Contains(earlier.Communities, w.key) {
 			w.key = cmp.Or(earlier.CommunityOf(importer.Key(w.conversations[general].id)), w.key)
 		}
+		var err error
+		if w.nameHere, err = earlier.CommunityName(ctx, w.key); err != nil {
+			return err
+		}
 	}
 	return nil
+}
+
+// whyNameIsIgnored returns the line of the report for a workspace that does not get Config.Name, or "".
+func (s *Source) whyNameIsIgnored(w *workspace) string {
+	switch {
+	case s.givenName == "" || s.givenName == cmp.Or(w.nameHere, w.name):
+		return ""
+	case w.nameHere != "":
+		return `--name has no effect: the workspace is already here as "` + w.nameHere + `"`
+	}
+	return "--name has no effect: the workspaces of an organization keep their own names"
 }
 
 // OpenFile implements importer.Source.
