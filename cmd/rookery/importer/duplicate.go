@@ -11,10 +11,23 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
-// A source may add a message several times, for instance if exports overlap, and the first copy is stored. A later copy
-// with other content is a loss, which the report must show.
+// A source may add a message several times, for instance if exports overlap, and the first copy is stored. The report shows
+// the later copies, and tells those with other content apart, because they are a loss.
 
-const reasonSameID = "a different message in the export has the same id: only the first is imported"
+const (
+	reasonSameID = "a different message in the export has the same id: only the first is imported"
+	reasonCopy   = "it is a copy of another message in the export, which is imported"
+)
+
+// reportCopy reports an entry whose id an earlier one with this fingerprint has.
+func (w *recordWriter) reportCopy(later spooled, firstFingerprint uint32) {
+	switch {
+	case later.fingerprint() != firstFingerprint:
+		w.LeaveOut(later.Location, KindMessage, reasonSameID)
+	case later.Message != nil:
+		w.LeaveOut(later.Location, KindMessage, reasonCopy)
+	}
+}
 
 func decodeSpooled(data []byte) (entry spooled, err error) {
 	if err := json.Unmarshal(data, &entry); err != nil {
@@ -44,8 +57,13 @@ func (w *recordWriter) storeInSpool(tx pgx.Tx) error {
 	if err != nil {
 		return err
 	}
+	if len(w.spooledIDs) > maxCachedIDs {
+		clear(w.spooledIDs)
+	}
 	for _, m := range w.messages {
-		if data, isKept := kept[m.ID]; !isKept || bytes.Equal(data, m.Data) {
+		isRepeated := w.spooledIDs[m.ID] // equal data alone may be from before an interruption
+		w.spooledIDs[m.ID] = true
+		if data, isKept := kept[m.ID]; !isKept || (!isRepeated && bytes.Equal(data, m.Data)) {
 			continue
 		}
 		first, err := decodeSpooled(kept[m.ID])
@@ -56,9 +74,7 @@ func (w *recordWriter) storeInSpool(tx pgx.Tx) error {
 		if err != nil {
 			return err
 		}
-		if first.fingerprint() != later.fingerprint() {
-			w.LeaveOut(later.Location, KindMessage, reasonSameID)
-		}
+		w.reportCopy(later, first.fingerprint())
 	}
 	return nil
 }
@@ -78,8 +94,8 @@ func (w *recordWriter) bypassSpool() error {
 			if len(w.dryRun.fingerprints) < maxPredicted {
 				w.dryRun.fingerprints[key] = entry.fingerprint()
 			}
-		case first != entry.fingerprint():
-			w.LeaveOut(entry.Location, KindMessage, reasonSameID)
+		default:
+			w.reportCopy(entry, first)
 		}
 	}
 	return w.storeBatch(firstCopies)

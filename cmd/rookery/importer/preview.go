@@ -43,7 +43,7 @@ func writePreview(ctx context.Context, target Target, job Job, options Options) 
 		return err
 	}
 	s.report.writeAllReasons(options.Out, "Would be left out:", "Would be repaired:")
-	if damage := job.damage(); damage != nil {
+	if damage := cmp.Or(job.damage(), s.report.truncation()); damage != nil {
 		return errors.New("the export is damaged, so an import would be incomplete: " + damage.Error())
 	}
 	return nil

@@ -46,6 +46,7 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 		"pins: this import has not added its message":       importer.Pin{Message: "none"},
 		"messages: its channel does not exist":              message(2, func(m *importer.Message) { m.Channel = "lost" }),
 		"messages: a different message in the export has":   message(1, func(m *importer.Message) { m.Text[0].Text = "other" }),
+		"messages: it is a copy of another message":         onDay(1, 0),
 		"messages: the time of its last edit is impossible": message(3, func(m *importer.Message) { m.EditedAt = time.Unix(1, 0) }),
 		"messages: its text has characters that cannot":     message(4, func(m *importer.Message) { m.Text[0].Text = "a\x00" }),
 		"messages: it has too many mentions": message(5, func(m *importer.Message) {
@@ -61,7 +62,7 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 			m.Files, m.Pictures = slices.Repeat([]importer.File{{Path: "me"}}, protocol.MaxAttachments), []importer.Picture{sticker}
 		}),
 	}
-	e := exportOf(onDay(1, 0), onDay(1, 0)) // an equal copy is no loss
+	e := exportOf(onDay(1, 0))
 	e.files = map[string]string{"me": pngImage}
 	for _, want := range slices.Sorted(maps.Keys(cases)) {
 		e.records = append(e.records, cases[want])

@@ -45,23 +45,35 @@ func Bold(name string) string {
 	return "**" + oneLine + "**"
 }
 
+const changeNoQuote = "the message that it answers is unknown: it is an ordinary message"
+
+// quotedBy returns the message to which an entry of the spool replies, or the zero ID.
+func (w *recordWriter) quotedBy(entry spooled) (id protocol.MessageID) {
+	if entry.Message == nil || entry.Message.ReplyTo == "" {
+		return id
+	}
+	return protocol.MessageID(w.idOf("message", entry.Message.ReplyTo))
+}
+
 // addQuote puts a quote in front of the text of a message from the spool, if that message is a reply. channel is the id
-// of the message's channel or direct conversation.
-func (w *recordWriter) addQuote(entry *spooled, channel protocol.AnyID) error {
-	quotedKey := entry.Message.ReplyTo
-	if quotedKey == "" || w.IsDryRun() {
-		return nil
+// of the message's channel or direct conversation. If the quoted message is not stored there, addQuote returns its ID.
+func (w *recordWriter) addQuote(entry *spooled, channel protocol.AnyID) (unquoted *protocol.MessageID, err error) {
+	if entry.Message.ReplyTo == "" {
+		return nil, nil
 	}
-	quotedID := protocol.MessageID(w.idOf("message", quotedKey)) // turns the key into an id of this server
-	author, text, err := w.Import.TextToQuote(w.ctx, quotedID, channel)
-	if err != nil {
-		return err
+	quotedID := w.quotedBy(*entry)
+	var author, text string
+	if w.Import != nil {
+		if author, text, err = w.Import.TextToQuote(w.ctx, quotedID, channel); err != nil {
+			return nil, err
+		}
 	}
-	if author == "" && text == "" { // the quoted message was not found in this channel
-		// Changes lists the repairs of this message for the report.
-		entry.Changes = append(entry.Changes, "the message that it answers is unknown: it is an ordinary message")
-		return nil
+	if author == "" && text == "" {
+		if !w.IsDryRun() { // in a dry run, the message may still come
+			entry.Changes = append(entry.Changes, changeNoQuote)
+		}
+		return &quotedID, nil
 	}
 	entry.Message.Text = append([]Span{{Text: Quote(author, text)}}, entry.Message.Text...)
-	return nil
+	return nil, nil
 }

@@ -123,8 +123,8 @@ type Message struct {
 	// ReplyTo is the message to which this one replies outside of a thread; empty: none. The core puts a quote of that
 	// message in front of Text.
 	//
-	// The core stores messages in batches, so it may be unable to quote one of the last few hundred. For a reply to
-	// such a recent message, the source leaves ReplyTo empty and begins Text with the result of Quote.
+	// That can cost a transaction. So a source that remembers the message leaves ReplyTo empty, and begins Text with the
+	// result of Quote.
 	ReplyTo   Key
 	Reactions []Reaction
 	Files     []File

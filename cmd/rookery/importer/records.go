@@ -56,7 +56,8 @@ type recordWriter struct {
 	pendingBytes   int                          // size of these messages
 
 	// Caches.
-	seen map[protocol.AnyID]bool // ids of rows that need not be stored again
+	seen       map[protocol.AnyID]bool     // ids of rows that need not be stored again
+	spooledIDs map[protocol.MessageID]bool // of the messages that w has recently put into the spool
 	// A message can show an avatar other than its author's. By the file id of such an avatar: whether the export has it.
 	avatarHasContent map[protocol.AnyID]bool
 
@@ -69,7 +70,7 @@ func newRecordWriter(ctx context.Context, s *Store, source Source) (w *recordWri
 	w = &recordWriter{
 		Store: s, ctx: ctx, source: source, now: now, importStarted: now,
 		rows: map[*persistence.ImportTable][]*Row{}, seen: map[protocol.AnyID]bool{},
-		avatarHasContent: map[protocol.AnyID]bool{},
+		avatarHasContent: map[protocol.AnyID]bool{}, spooledIDs: map[protocol.MessageID]bool{},
 	}
 	if s.Import == nil {
 		return w, nil

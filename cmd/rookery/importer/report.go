@@ -87,6 +87,20 @@ func (r report) restarted() report {
 	return kept
 }
 
+// EndsTooEarly is a part of each reason with which a source leaves out the end of a truncated file of KindExport. A dry
+// run at a terminal then fails.
+const EndsTooEarly = "it ends too early"
+
+// truncation returns an error if a file of the export is truncated.
+func (r report) truncation() error {
+	for _, why := range r.result().Reasons {
+		if why.Kind == string(KindExport) && strings.Contains(why.Text, EndsTooEarly) {
+			return fmt.Errorf("%s: %s", why.Places[0], EndsTooEarly)
+		}
+	}
+	return nil
+}
+
 // sum returns the number of records with any of the reasons.
 func sum(reasons map[string]reason) (n int64) {
 	for _, why := range reasons {

@@ -98,8 +98,14 @@ type interruptedError struct{ error }
 
 func (e *interruptedError) Unwrap() error { return e.error }
 
-// Run carries out a job for somebody at a terminal, or continues it after an interruption.
-func Run(ctx context.Context, target Target, job Job, options Options) error {
+// Run carries out a job for somebody at a terminal, or continues it after an interruption. It fails if the archive is
+// damaged or Options.Details cannot be written, but only after it has imported what it can.
+func Run(ctx context.Context, target Target, job Job, options Options) (err error) {
+	if options.Details != nil {
+		details := &detailsWriter{to: options.Details}
+		options.Details = details
+		defer func() { err = errors.Join(err, details.err) }()
+	}
 	if options.DryRun {
 		return writePreview(ctx, target, job, options)
 	}
@@ -118,7 +124,9 @@ func Run(ctx context.Context, target Target, job Job, options Options) error {
 	}
 	fmt.Fprintln(options.Out)
 	err = fullReport.write(options.Out)
-	writeDamage(options.Out, job.damage())
+	if damage := job.damage(); damage != nil {
+		err = errors.Join(err, fmt.Errorf("only a part of the export was imported, and importing the intact file adds the rest: %w", damage))
+	}
 	// If Reload fails, the import is complete nevertheless: everything is stored, and nodes load it when they restart.
 	return errors.Join(err, target.Reload(ctx))
 }
@@ -168,10 +176,18 @@ func writePlan(out io.Writer, job Job) error {
 	return nil
 }
 
-func writeDamage(out io.Writer, damage error) {
-	if damage != nil {
-		fmt.Fprintf(out, "\nWarning: %s. Only a part of the export can be read; importing the intact file adds the rest.\n", damage)
+// detailsWriter remembers that a line of Options.Details was lost.
+type detailsWriter struct {
+	to  io.Writer
+	err error
+}
+
+func (w *detailsWriter) Write(p []byte) (int, error) {
+	n, err := w.to.Write(p)
+	if err != nil {
+		w.err = fmt.Errorf("the report file is incomplete: %w", err)
 	}
+	return n, err
 }
 
 // runSteps runs the steps that are not done yet, and those that repeat. It returns the report of all steps.

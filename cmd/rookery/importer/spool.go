@@ -157,11 +157,18 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) error {
 	pinRows := Rows{} // only for the report, so it has no Table
 	files, attachments := Rows{Table: persistence.ImportFiles}, Rows{Table: persistence.ImportAttachments}
 	reactions := Rows{Table: persistence.ImportReactions}
-	for _, spoolRow := range list {
+	inBatch := map[protocol.MessageID]bool{}
+	var rest []persistence.SpooledMessage
+	for i, spoolRow := range list {
 		entry, err := decodeSpooled(spoolRow.Data)
 		if err != nil {
 			return err
 		}
+		if !w.IsDryRun() && inBatch[w.quotedBy(entry)] { // only a stored message can be quoted
+			list, rest = list[:i], list[i:]
+			break
+		}
+		inBatch[spoolRow.ID] = true
 		if p := entry.Pin; p != nil {
 			pin := persistence.ImportedPin{Message: protocol.MessageID(w.idOf("message", p.Message)), At: instantOrZero(p.At)}
 			if p.User != "" {
@@ -171,13 +178,16 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) error {
 			pinRows.Rows = append(pinRows.Rows, &Row{Location: entry.Location, Kind: KindPin})
 			continue
 		}
-		if err := w.addQuote(&entry, spoolRow.Place); err != nil { // if the message answers another one, it begins with a quote
+		unquoted, err := w.addQuote(&entry, spoolRow.Place)
+		if err != nil {
 			return err
 		}
 		if err := w.addFiles(&entry, spoolRow, &files, &attachments); err != nil {
 			return err
 		}
-		messages = append(messages, w.convertMessage(entry, spoolRow))
+		m := w.convertMessage(entry, spoolRow)
+		m.unquoted = unquoted
+		messages = append(messages, m)
 		reactions.Rows = append(reactions.Rows, w.reactionRows(entry, spoolRow)...)
 	}
 	afterMessages := func(tx pgx.Tx) error {
@@ -197,7 +207,10 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) error {
 		w.predictPins(pinRows.Rows, pins)
 	}
 	rowsForReport := []Rows{files, attachments, reactions, pinRows}
-	return w.InsertMessages(w.ctx, messages, afterMessages, rowsForReport...)
+	if err := w.InsertMessages(w.ctx, messages, afterMessages, rowsForReport...); err != nil || len(rest) == 0 {
+		return err
+	}
+	return w.storeBatch(rest)
 }
 
 const reasonOldPin = "this import has not added its message"

@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // maxStoreAttempts limits the attempts to store a batch of messages. An attempt fails with persistence.ErrFenced if
@@ -47,6 +48,8 @@ type Rows struct {
 type MessageRow struct {
 	persistence.ImportMessage
 	Location string
+
+	unquoted *protocol.MessageID // the message that it answers, if that is not stored; for a dry run
 }
 
 // IsDryRun reports whether the store only predicts what would happen. It then calls none of the functions that get a

@@ -70,7 +70,7 @@ func ReasonOf(err error) string {
 		err = path.Err
 	}
 	if errors.Is(err, io.ErrUnexpectedEOF) {
-		return "it ends too early"
+		return importer.EndsTooEarly
 	}
 	return err.Error()
 }

@@ -120,8 +120,8 @@ func (c *content) addPicture(kind importer.PictureOf, index int, name, reference
 	}
 }
 
-// A reply begins with a quote of the message to which it replies. The core can quote only messages that it has already
-// stored in the database. So this package remembers the most recent messages, and quotes those itself.
+// A reply begins with a quote of the message to which it replies. The core must store and read a message to quote it,
+// which is slow. So this package remembers the most recent messages, and quotes those itself.
 
 const (
 	maxRecent   = 5000 // messages that can be quoted

@@ -130,7 +130,7 @@ func (r *placeReader) reportUnreadHeader(name string, value []byte) (keepReading
 
 // incompleteReasons maps each error of splitter.document to the report about the partly imported file.
 var incompleteReasons = map[error]string{
-	errTruncated:  "only its beginning could be imported: it ends too early, as after an interrupted export",
+	errTruncated:  "only its beginning could be imported: " + importer.EndsTooEarly + ", as after an interrupted export",
 	errDamaged:    "a part of it could not be imported: it is not valid JSON",
 	errUnreadable: "only its beginning could be imported: it cannot be read to its end",
 	errTooDamaged: "only its beginning could be imported: it has too many damaged messages",

@@ -201,6 +201,10 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 		}
 		l := &line{}
 		wrongField, err := archive.Decode(data, l)
+		if err != nil && !archive.IsOverLimit(err) && !bytes.HasSuffix(data, []byte("\n")) {
+			out.LeaveOut(location, archive.KindExport, "the file cannot be read from there on: "+importer.EndsTooEarly)
+			continue
+		}
 		if err != nil {
 			kind := kindLine
 			if archive.IsOverLimit(err) { // only threads get that large
