@@ -35,7 +35,7 @@ func TestImportAfterClaimInCommunity(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := protocol.InstantOf(time.Now())
-	link := persistence.NewClaim{User: mia, By: owner, Community: team, Token: "token", Expires: now + 1_000_000}
+	link := persistence.NewClaim{User: mia, By: owner, Community: team, Token: "token", At: now, Expires: now + 1_000_000}
 	if err := to.DB.StoreClaim(t.Context(), link); err != nil {
 		t.Fatal(err)
 	}

@@ -132,7 +132,7 @@ func TestClaimByCommunityGivesNoMessages(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := protocol.InstantOf(time.Now())
-	link := persistence.NewClaim{User: mia, By: owner, Community: community, Token: "token", Expires: now + 60_000}
+	link := persistence.NewClaim{User: mia, By: owner, Community: community, Token: "token", At: now, Expires: now + 60_000}
 	if err := to.DB.StoreClaim(t.Context(), link); err != nil {
 		t.Fatal(err)
 	}
