@@ -35,6 +35,7 @@ func TestImportAfterClaimInCommunity(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := protocol.InstantOf(time.Now())
+	execute(t, to, `UPDATE app_user SET role = 'USER' WHERE username = 'owner'`) // only a Community Admin until the link is used
 	link := persistence.NewClaim{User: mia, By: owner, Community: team, Token: "token", At: now, Expires: now + 1_000_000}
 	if err := to.DB.StoreClaim(t.Context(), link); err != nil {
 		t.Fatal(err)
@@ -43,6 +44,7 @@ func TestImportAfterClaimInCommunity(t *testing.T) {
 	if _, err := to.DB.RegisterUser(t.Context(), pgtest.TakeLease(t, to.DB, "instance", "instance"), person); err != nil {
 		t.Fatal(err)
 	}
+	execute(t, to, `UPDATE app_user SET role = 'OWNER' WHERE username = 'owner'`)
 
 	run(t, to, &export{records: append(records,
 		importer.Channel{Key: "secret", Community: "c", Name: "secret", Private: true},

@@ -132,6 +132,7 @@ func TestClaimByCommunityGivesNoMessages(t *testing.T) {
 		t.Fatal(err)
 	}
 	now := protocol.InstantOf(time.Now())
+	execute(t, to, `UPDATE app_user SET role = 'USER' WHERE username = 'owner'`) // only a Community Admin until the link is used
 	link := persistence.NewClaim{User: mia, By: owner, Community: community, Token: "token", At: now, Expires: now + 60_000}
 	if err := to.DB.StoreClaim(t.Context(), link); err != nil {
 		t.Fatal(err)
@@ -139,6 +140,7 @@ func TestClaimByCommunityGivesNoMessages(t *testing.T) {
 	if _, err := to.DB.BeginMerge(t.Context(), pgtest.TakeLease(t, to.DB, "instance", "instance"), "token", owner, "Member", now); err != nil {
 		t.Fatal(err)
 	}
+	execute(t, to, `UPDATE app_user SET role = 'OWNER' WHERE username = 'owner'`)
 	e.records = append(e.records, importer.Conversation{Key: "d", Members: []importer.Key{"mia", "leo"}},
 		importer.Message{Key: "m", Conversation: "d", Author: "leo", SentAt: at(2), Text: []importer.Span{{Text: "secret"}}})
 	run(t, to, e)
