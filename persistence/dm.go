@@ -63,6 +63,7 @@ var (
 // groupsAsShown begins a query for groups g as clients see them: with the members as JSON, and with the newest message.
 var groupsAsShown = `
 	SELECT g.id, g.name, g.avatar_file_id, g.is_group, g.created_at,
+		g.pair_low IS NOT NULL AND (SELECT count(*) FROM app_user u WHERE u.id IN (g.pair_low, g.pair_high)) < 2,
 		(SELECT coalesce(json_agg(json_build_object('id', m.id, 'groupId', m.group_id, 'userId', m.user_id,
 			'joinedAt', ` + iso("m.joined_at") + `, 'user', json_build_object(
 				'id', u.id, 'username', u.username, 'displayName', u.display_name, 'avatarUrl', u.avatar_file_id))
@@ -263,7 +264,7 @@ func scanDirectGroup(row pgx.CollectableRow) (protocol.DirectGroup, error) {
 	var g protocol.DirectGroup
 	var last protocol.LastDirectMessage
 	var sentAt *protocol.Instant
-	err := row.Scan(&g.ID, &g.Name, &g.Avatar, &g.IsGroup, &g.CreatedAt, &g.Members,
+	err := row.Scan(&g.ID, &g.Name, &g.Avatar, &g.IsGroup, &g.CreatedAt, &g.OtherUserDeleted, &g.Members,
 		&last.ID, &last.AuthorID, &last.Spans, &sentAt)
 	if sentAt != nil {
 		last.SentAt = *sentAt

@@ -82,6 +82,11 @@ type AccountDeleted struct {
 	Reason string `json:"r"` // shown to the clients whose sockets are closed
 }
 
+// UserDeleted is the payload of the event userDeleted.
+type UserDeleted struct {
+	UserID UserID `json:"userId"`
+}
+
 // AuthorDeleted notifies a conversation that an account was deleted. The conversation removes the user from the
 // messages in its memory: as author, and from mentions, pins and reactions. If this notification gets lost, the
 // conversation shows the old state until it is loaded again.

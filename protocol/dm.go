@@ -66,6 +66,8 @@ type DirectGroup struct {
 	CreatedAt   Instant            `json:"createdAt"`
 	Members     []DirectMember     `json:"members"`
 	LastMessage *LastDirectMessage `json:"lastMessage"`
+	// OtherUserDeleted is set in a one-to-one conversation if the account of the other user was deleted.
+	OtherUserDeleted bool `json:"otherUserDeleted,omitempty"`
 }
 
 // DirectMember is a member of a group.

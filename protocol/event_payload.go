@@ -43,6 +43,7 @@ func EventPayloads() map[string]reflect.Type {
 		"blockUpdated":       BlockUpdated{},
 		"dmGroupUpdated":     GroupMembers{},
 		"linkEventAdded":     LinkEventAdded{},
+		"userDeleted":        UserDeleted{},
 		"userOnline":         UserPresence{},
 		"userOffline":        UserPresence{},
 		"userProfileUpdated": ProfileUpdated{},

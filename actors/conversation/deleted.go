@@ -11,8 +11,8 @@ import (
 // Messages refer to users, and to alias groups: lists of users that can be mentioned together. When a user or such a
 // group is deleted, Postgres removes the references from its rows. The functions in this file do the same in memory.
 
-// RemoveDeletedAuthor removes a deleted account from the messages in memory. Clients need no event: they show unknown authors
-// as deleted. They get only the messages that mention the account, because its name is removed from them. If
+// RemoveDeletedAuthor removes a deleted account from the messages in memory. Clients learn of the deletion from the event
+// userDeleted. They get only the messages that mention the account, because its name is removed from them. If
 // deletion.MergedInto is set, it replaces the account, and clients get each changed message.
 func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDeleted) (out turn.Outcome, err error) {
 	isDeletedUser := func(id *protocol.UserID) bool { return id != nil && *id == deletion.User }

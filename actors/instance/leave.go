@@ -20,7 +20,7 @@ import (
 //	deleteClosedAccount  closes Ada's sockets and calls removeTraces
 //	removeTraces         removes her name from messages for 5 s; then the administrator gets the reply
 //	continueDeletion     repeats the previous two steps until removeTraces finds no more and deletes the account
-//	notifyOfDeletion     notifies Ada's communities and groups, and all conversations in memory
+//	notifyOfDeletion     notifies Ada's communities and groups, their members, and all conversations in memory
 //	finishDeletion       stores that all communities and groups were notified
 //
 // If the node dies during the deletion, findDeletions finds the unfinished deletion. It runs when the actor starts, and
@@ -169,16 +169,20 @@ func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.Form
 		final.Messages = append(final.Messages, turn.Message{Kind: c.Message.Place.Kind(), ID: c.Message.Place.ID().String(), Msg: deleted})
 	}
 	var asks []turn.Ask
+	var topics []protocol.Topic
 	for _, c := range memberOf.Communities {
 		reload := &protocol.ReloadMember{User: user, AccountDeleted: true}
 		asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: reload})
+		topics = append(topics, protocol.CommunityTopic(c))
 	}
 	for _, g := range memberOf.Groups {
 		asks = append(asks, turn.Ask{Kind: protocol.KindDM, ID: g.String(), Msg: &protocol.AuthorDeleted{User: user}})
+		topics = append(topics, protocol.GroupTopic(g))
 	}
 	if len(asks) == 0 {
 		return s.finishDeletion(user, final)
 	}
+	final.Events = []protocol.Event{turn.NewEvent("userDeleted", protocol.UserDeleted{UserID: user}, topics...)}
 	return turn.Outcome{Asks: asks, OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 		if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
 			return final, nil // the deletion stays unfinished

@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"fmt"
+	"path"
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
@@ -66,14 +67,96 @@ func TestRetentionSettings(t *testing.T) {
 	bea.Until(`find("field", "Keep messages and their files").value === "90" && find("field", "Keep files").value === "30"`)
 }
 
-// TestEraseAccount has a member delete his account with his messages. They disappear from the screen of another member,
-// whom the server notifies.
-func TestEraseAccount(t *testing.T) {
+// TestDeleteAccount has two members delete their accounts, one without and one with his messages. The open windows of
+// another member show the result at once.
+func TestDeleteAccount(t *testing.T) {
 	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
 	oskar := server.Join(t, webtest.Desktop, "oskar", bea.Invite())
+	victor := server.Join(t, webtest.Desktop, "victor", bea.Invite())
+	deleteKeepingMessages(t, victor, bea, oskar)
+	deleteWithMessages(oskar, bea)
+}
+
+func deleteKeepingMessages(t *testing.T, victor, bea, oskar *webtest.Person) {
+	type object = map[string]any
+	type withID struct{ ID string }
+	idOf := func(name string) string { return webtest.Ask[withID](bea, "GET", "/api/users/username/"+name, nil).ID }
+	createDM := func(p *webtest.Person, with string, isGroup bool) string {
+		return webtest.Ask[withID](p, "POST", "/api/direct-messages", object{"userIds": []string{idOf(with)}, "isGroup": isGroup}).ID
+	}
+	dm := "/dm/" + createDM(victor, "bea", false)
+	alone := []string{createDM(victor, "bea", true), createDM(bea, "bea", false), createDM(oskar, "bea", false)}
+	webtest.Eval[bool](oskar, fmt.Sprintf(`ask("DELETE", "/api/direct-messages/%s/members/me").then(() => true)`, alone[2]))
+
+	victor.Say("The kettle is on")
+	menu(victor, "The kettle is on")
+	victor.Click("Reply in thread")
+	victor.Fill("Message in this thread", "It boils")
+	victor.Press("Enter")
+	menu(bea, "The kettle is on")
+	bea.Click("Pin")
+	bea.Click("1 reply")
+	bea.See("It boils")
+	victor.Go(dm)
+	victor.See("Friends")
+	victor.Say("Tea at five?")
+	webtest.Ask[any](oskar, "POST", "/api/messages", object{
+		"channelId": path.Base(oskar.PathOf("general")), "attachments": []string{}, "spans": []object{
+			{"type": "USER_MENTION", "userId": idOf("bea"), "text": "@bea"},
+			{"type": "PLAINTEXT", "text": " the kettle belongs to "},
+			{"type": "USER_MENTION", "userId": idOf("victor"), "text": "@victor"},
+		},
+	})
+
+	openTab := func(page string) *webtest.Person {
+		tab := bea.SecondTab(webtest.Desktop)
+		tab.Open(page)
+		return tab
+	}
+	pins := openTab(bea.PathOf("general"))
+	pins.Click("Pinned messages")
+	pins.See("Go there")
+	search := openTab(bea.PathOf("general"))
+	search.See("The kettle is on")
+	search.Press("Ctrl+Shift+F")
+	search.Fill("Search messages", "kettle")
+	search.See("2 messages")
+	direct := openTab(dm)
+	direct.See("Tea at five?")
+	direct.Until(`find("control", "Call")`)
+	inbox := openTab("/inbox")
+	inbox.See("victor wrote to you")
+	inbox.See("@victor")
+
+	webtest.Ask[any](victor, "DELETE", "/api/account", object{"currentPassword": webtest.Password})
+	tabs := map[string]*webtest.Person{"thread": bea, "pins": pins, "search": search, "dm": direct, "inbox": inbox}
+	for name, tab := range tabs {
+		tab.SeeNot("victor")
+		tab.See("Deleted user")
+		tab.Screenshot("deleted-" + name)
+	}
+
+	const hint = "No one else will read new messages."
+	isWithDeletedUser := `sees("` + hint + `") && document.title.includes("Deleted user") && !find("control", "Call")`
+	direct.Until(isWithDeletedUser)
+	direct.Resize(webtest.Phone)
+	direct.Open(dm)
+	direct.See("Tea at five?")
+	direct.Until(isWithDeletedUser)
+	direct.Screenshot("deleted-dm-phone")
+	for i, id := range alone { // a group without victor, a conversation with herself, and one that oskar has left
+		direct.Open("/dm/" + id)
+		direct.Until(`document.title.includes("Only you")`)
+		if direct.Sees(hint) {
+			t.Errorf("conversation %d has the hint about a deleted account", i)
+		}
+	}
+}
+
+func deleteWithMessages(oskar, bea *webtest.Person) {
 	oskar.Post(oskar.PathOf("general"), "It was the tide")
 	// The text also stays in a line for screen readers, which says what was new.
 	isListed := `[...document.querySelectorAll("[data-message]")].some((row) => row.innerText.includes("It was the tide"))`

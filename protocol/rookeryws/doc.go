@@ -194,6 +194,7 @@
 //	                           group have changed; a receiver who is not in userIds has left
 //	userOnline, userOffline    userId, username, displayName, avatarUrl
 //	userProfileUpdated         userId, displayName, avatarUrl, bannerUrl, bio, status
+//	userDeleted                userId: an account was deleted; to the members of its communities and groups
 //	communityUpdated           communityId, name, description, avatar, banner, messageRetentionDays,
 //	                           fileRetentionDays, logRetentionDays
 //	communityDeleted           communityId

@@ -1,6 +1,7 @@
 import { Phone, PhoneCall, Video } from "lucide";
 import { Button, IconButton } from "../parts/button";
 import { call } from "../state/call";
+import { groupOf } from "../state/group";
 import { go } from "../state/route";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
@@ -12,6 +13,7 @@ export function CallButton({ groupId }: { groupId: string }) {
   const peopleCount = peopleInCall(where).length;
   if (call.value?.where.id === groupId)
     return <IconButton icon={PhoneCall} label={text.call.open} pressed onClick={() => go("/call")} />;
+  if (groupOf(groupId)?.otherUserDeleted) return null;
   if (peopleCount > 0)
     return (
       <Button kind="primary" size="small" icon={PhoneCall} onClick={() => joinAndOpen(groupId)}>

@@ -2,8 +2,7 @@ import { Paperclip } from "lucide";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { Icon } from "../parts/icon";
-import { nameOf, userOf } from "../state/user";
-import { text } from "../text";
+import { authorOf, nameOf } from "../state/user";
 import { excerpt } from "../text/excerpt";
 import { moment } from "../text/format";
 import { when } from "../text/when";
@@ -17,7 +16,7 @@ const leadingCharacters = 60;
 
 /** A search result. A click shows the message in its conversation. */
 export function ResultRow({ result, words }: { result: SearchResult; words: string[] }) {
-  const author = result.authorId ? userOf(result.authorId) : undefined;
+  const author = authorOf(result);
   const [file, ...others] = result.attachments;
   const open = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
@@ -34,7 +33,7 @@ export function ResultRow({ result, words }: { result: SearchResult; words: stri
       >
         <Avatar user={author ?? { id: result.authorId ?? "", avatarUrl: null }} size="tiny" />
         <span class={css.head}>
-          <b data-hue={hueOf(result.authorId ?? "")}>{result.authorId ? nameOf(author) : text.chat.deletedUser}</b>
+          <b data-hue={hueOf(author?.id ?? "")}>{nameOf(author)}</b>
           <small>{result.channelName}</small>
           <time dateTime={result.sentAt} title={moment(result.sentAt)}>
             {when(result.sentAt)}

@@ -85,6 +85,14 @@ function addNotification({ notificationId, communityId, ...rest }: NewNotificati
   notifications.value = [notice as unknown as ShownNotification, ...before];
 }
 
+/** The server deletes the notifications that a deleted account has caused. */
+function removeCausedBy({ userId }: { userId: string }) {
+  const before = notifications.peek();
+  notifications.value = before?.filter(({ authorId }) => authorId !== userId);
+  if (before?.some(({ authorId, read }) => authorId === userId && !read)) recount();
+}
+
 on("newNotification", addNotification);
+on("userDeleted", removeCausedBy);
 on("notificationRead", ({ notificationId }) => markAsRead((id) => id === notificationId));
 onResync(() => void (notifications.peek() && loadNewest()));

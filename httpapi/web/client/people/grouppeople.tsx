@@ -71,9 +71,11 @@ function MemberList({ group }: { group: DirectGroup }) {
             {manage.editGroup}
           </Button>
         )}
-        <Button icon={UserPlus} wide onClick={() => setOpen("add")}>
-          {text.people.addPeople}
-        </Button>
+        {!group.otherUserDeleted && (
+          <Button icon={UserPlus} wide onClick={() => setOpen("add")}>
+            {text.people.addPeople}
+          </Button>
+        )}
         <Button kind="quiet" icon={LogOut} wide onClick={() => setOpen("leave")}>
           {manage.leaveGroup}
         </Button>

@@ -81,3 +81,4 @@ const refreshIfLoaded = () => relations.peek() && refresh();
 onResync(refreshIfLoaded);
 // A request in progress may return the relations from before this change, so another one follows it.
 on("friendshipUpdated", () => void (loading ? loading.then(refreshIfLoaded, refreshIfLoaded) : refreshIfLoaded()));
+on("userDeleted", ({ userId }) => relations.peek()?.has(userId) && refresh());

@@ -28,6 +28,7 @@ export function nameOfGroup(id: string): string {
   const group = groupOf(id);
   if (!group) return "";
   if (group.name) return group.name;
+  if (group.otherUserDeleted) return text.chat.deletedUser;
   const others = othersIn(group);
   if (others.length === 0) return text.people.nobodyElse;
   const knownUsers = new Map(group.members.map(({ userId, user }) => [userId, user]));

@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import { on } from "../wire/socket";
 import { route } from "./route";
 
 /**
@@ -17,3 +18,4 @@ export const closeProfile = () => {
 
 // On another page the anchor no longer exists.
 route.subscribe(closeProfile);
+on("userDeleted", ({ userId }) => openCard.peek()?.user === userId && closeProfile());

@@ -1,3 +1,5 @@
+import { signal } from "@preact/signals";
+import { text } from "../text";
 import { on, read } from "../wire/socket";
 import type { PublicUser } from "../wire/types";
 import { Lookup } from "./lookup";
@@ -10,8 +12,23 @@ const users = new Lookup<User>({
   perRequest: 100,
 });
 
+/**
+ * The accounts that were deleted since the page was loaded. Loaded messages, search results and late replies still have
+ * their ids and names.
+ */
+const deleted = signal<ReadonlySet<string>>(new Set());
+
+/** Whether the id belongs to a deleted account. The server sends null in place of such an id. */
+export const isDeleted = (id: string | null | undefined) => !id || deleted.value.has(id);
+
+/** What stands in place of a deleted account. It has no id, because the id determines the default avatar. */
+export const deletedUser = (): User => ({ id: "", username: "", displayName: text.chat.deletedUser, avatarUrl: null });
+
 /** A user by his id; undefined until he is loaded. Components that have read it are then rendered again. */
-export const userOf = (id: string): User | undefined => users.get(id);
+export const userOf = (id: string): User | undefined => (deleted.value.has(id) ? deletedUser() : users.get(id));
+
+/** The author of a message; undefined until he is loaded. */
+export const authorOf = ({ authorId }: { authorId: string | null }) => (authorId ? userOf(authorId) : deletedUser());
 
 export const nameOf = (user: Pick<User, "displayName" | "username"> | undefined) =>
   user?.displayName || user?.username || "";
@@ -27,3 +44,6 @@ export async function loadUser(id: string) {
 }
 
 on("userProfileUpdated", ({ userId, ...change }) => users.change(userId, (user) => ({ ...user, ...change })));
+on("userDeleted", ({ userId }) => {
+  deleted.value = new Set(deleted.peek()).add(userId);
+});

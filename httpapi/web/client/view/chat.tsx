@@ -11,7 +11,7 @@ import { Members } from "../people/members";
 import { GroupPicture } from "../people/picture";
 import { channelOf } from "../state/channel";
 import type { Conversation } from "../state/conversation";
-import { nameOfGroup } from "../state/group";
+import { groupOf, nameOfGroup } from "../state/group";
 import { phase } from "../state/me";
 import { panel, togglePanel } from "../state/panel";
 import { route } from "../state/route";
@@ -99,6 +99,11 @@ export function Chat({ where, communityId, messageId }: Props) {
         <div class={css.talk} onKeyDown={handleEscape}>
           <MessageList key={where.id} messages={messages} communityId={communityId} />
           <div class={css.dock}>
+            {groupOf(where.id)?.otherUserDeleted && (
+              <p class={css.hint} role="status">
+                {text.people.otherUserDeleted}
+              </p>
+            )}
             {communityId && timeoutIn(communityId) ? (
               <TimeoutNotice communityId={communityId} />
             ) : (

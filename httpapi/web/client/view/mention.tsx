@@ -3,7 +3,7 @@ import { communityOf } from "../state/community";
 import { me } from "../state/me";
 import { showProfile } from "../state/profile";
 import { pathOf, route } from "../state/route";
-import { nameOf, userOf } from "../state/user";
+import { isDeleted, nameOf, userOf } from "../state/user";
 import { textOfSpan } from "../text/mention";
 import type { Span, SpanInput } from "../wire/types";
 import * as css from "./mention.module.css";
@@ -21,7 +21,9 @@ export function Mention({ span }: { span: Span | SpanInput }) {
     );
   }
   const written = textOfSpan(span).replace(/^@/, "");
-  if (!userId) return <span class={specialKind ? css.forMe : css.mention}>@{specialKind ?? written}</span>;
+  const name = nameOf(userOf(userId ?? "")) || written;
+  if (!userId || isDeleted(userId))
+    return <span class={specialKind ? css.forMe : css.mention}>@{specialKind ?? name}</span>;
   return (
     <button
       type="button"
@@ -35,7 +37,7 @@ export function Mention({ span }: { span: Span | SpanInput }) {
         );
       }}
     >
-      @{nameOf(userOf(userId)) || written}
+      @{name}
     </button>
   );
 }

@@ -9,7 +9,7 @@ import { editing } from "../state/editing";
 import { authorKey, faceOf, ownSpans } from "../state/extra";
 import { me } from "../state/me";
 import { showProfile } from "../state/profile";
-import { nameOf, userOf } from "../state/user";
+import { authorOf, isDeleted, nameOf } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { clock, day, moment } from "../text/format";
@@ -122,10 +122,10 @@ const openCard = (event: MouseEvent) => {
 };
 
 function Face({ message }: { message: Message }) {
-  const user = message.authorId ?? "";
+  const user = isDeleted(message.authorId) ? "" : message.authorId;
   return (
     <button type="button" class={css.face} data-user={user} tabIndex={-1} aria-hidden="true" onClick={openCard}>
-      <Avatar user={faceOf(message, userOf(user))} />
+      <Avatar user={faceOf(message, authorOf(message))} />
     </button>
   );
 }
@@ -134,9 +134,9 @@ function Head({ message }: { message: Message }) {
   const { authorId, extra } = message;
   return (
     <header class={css.head}>
-      {authorId ? (
+      {authorId && !isDeleted(authorId) ? (
         <button type="button" class={css.name} data-hue={hueOf(authorId)} data-user={authorId} onClick={openCard}>
-          {extra?.name || nameOf(userOf(authorId)) || "\u00a0"}
+          {extra?.name || nameOf(authorOf(message)) || "\u00a0"}
         </button>
       ) : (
         <span class={css.nobody}>{extra?.name || text.chat.deletedUser}</span>

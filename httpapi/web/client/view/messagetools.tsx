@@ -8,6 +8,7 @@ import { toastFailure } from "../parts/toast";
 import { editing } from "../state/editing";
 import { quickEmoji, toggleReaction } from "../state/reaction";
 import { shownMessage } from "../state/thread";
+import { isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import type { Message } from "../wire/types";
@@ -152,7 +153,7 @@ function MessageMenu({ target, anchor }: { target: MessageInList; anchor: Elemen
           {key && <kbd class={css.key} data-key={key === "Delete" ? text.chat.deleteKey : key} />}
         </MenuItem>
       ))}
-      {target.communityId && message.authorId && (
+      {target.communityId && message.authorId && !isDeleted(message.authorId) && (
         <ModerationItems communityId={target.communityId} userId={message.authorId} messageId={message.id} />
       )}
     </Menu>

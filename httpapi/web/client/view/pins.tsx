@@ -7,7 +7,7 @@ import { panel } from "../state/panel";
 import { may } from "../state/permission";
 import { pins, unpin, watchPins } from "../state/pin";
 import { go, pathOf } from "../state/route";
-import { nameOf } from "../state/user";
+import { deletedUser, isDeleted, nameOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import type { PinnedMessage } from "../wire/types";
@@ -38,7 +38,8 @@ export function Pins({ channelId, communityId }: { channelId: string; communityI
 }
 
 function PinnedRow({ message, communityId }: { message: PinnedMessage; communityId: string }) {
-  const { author, channelId } = message;
+  const { channelId } = message;
+  const author = message.author && !isDeleted(message.authorId) ? message.author : deletedUser();
   const show = () => {
     if (innerWidth <= 720) close();
     go(pathOf.channel(communityId, channelId ?? "", message.id));
@@ -46,8 +47,8 @@ function PinnedRow({ message, communityId }: { message: PinnedMessage; community
   return (
     <li class={css.pin}>
       <header>
-        {author && <Avatar user={author} size="tiny" />}
-        <b>{author ? nameOf(author) : text.chat.deletedUser}</b>
+        <Avatar user={author} size="tiny" />
+        <b>{nameOf(author)}</b>
         <time dateTime={message.sentAt}>{moment(message.sentAt)}</time>
       </header>
       <div class={css.text}>

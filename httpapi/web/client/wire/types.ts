@@ -288,6 +288,7 @@ export interface Events {
   updateMessage: NewMessage;
   updateThreadReply: ThreadReplied;
   userBanned: UserBanned;
+  userDeleted: UserDeleted;
   userKicked: UserKicked;
   userOffline: UserPresence;
   userOnline: UserPresence;
@@ -929,6 +930,7 @@ export interface DirectGroup {
   createdAt: string;
   members: DirectMember[];
   lastMessage: LastDirectMessage | null;
+  otherUserDeleted?: boolean;
 }
 
 export interface DirectMember {
@@ -2505,6 +2507,7 @@ export interface StartGroup {
   createdAt: string;
   members: DirectMember[];
   lastMessage: LastDirectMessage | null;
+  otherUserDeleted?: boolean;
   unread: number;
   mentions: number;
   lastReadMessageId: string | null;
@@ -2795,6 +2798,10 @@ export interface UserBanned {
   moderatorId: string;
   reason?: string;
   expiresAt?: string;
+}
+
+export interface UserDeleted {
+  userId: string;
 }
 
 export interface UserKicked {

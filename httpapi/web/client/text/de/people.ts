@@ -10,6 +10,7 @@ export const people: Texts["people"] = {
   waiting: "Wartet auf dich",
   earlier: "Früher",
   nobodyElse: "Nur du",
+  otherUserDeleted: "Dieses Konto wurde gelöscht. Neue Nachrichten liest niemand außer dir.",
   andMore: (names, n) => `${names} und ${n} mehr`,
   you: (message) => `Du: ${message}`,
   from: (name, message) => `${name}: ${message}`,

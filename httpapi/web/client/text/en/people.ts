@@ -8,6 +8,7 @@ export const people = {
   waiting: "Waiting for you",
   earlier: "Earlier",
   nobodyElse: "Only you",
+  otherUserDeleted: "This account was deleted. No one else will read new messages.",
   andMore: (names: string, n: number) => `${names} and ${n} more`,
   you: (message: string) => `You: ${message}`,
   from: (name: string, message: string) => `${name}: ${message}`,

@@ -1,1 +1,0 @@
-import{Vi as a,Wi as t}from"/assets/chunk-KIN335Y7.js";var{managing:m}=await(t==="de"?import("/assets/managing-AZCYYZCF.js"):import("/assets/managing-DZCX5X2H.js")),o={...a.manage,...m};export{o as a};

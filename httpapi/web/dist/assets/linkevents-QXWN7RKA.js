@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-774LKFQM.js";import"/assets/chunk-55REIHZQ.js";import"/assets/chunk-Z52S7ZQ3.js";import"/assets/chunk-3QVDK6BN.js";import"/assets/chunk-REUTYNVJ.js";import{Ui as e}from"/assets/chunk-KIN335Y7.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-KZF77HEH.js";import"/assets/chunk-FR7RRD5Q.js";import{Ui as c}from"/assets/chunk-KIN335Y7.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

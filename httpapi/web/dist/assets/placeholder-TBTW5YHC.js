@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-G66HAOES.js";import"/assets/chunk-GFWXZY3Y.js";import"/assets/chunk-774LKFQM.js";import"/assets/chunk-55REIHZQ.js";import"/assets/chunk-Z52S7ZQ3.js";import"/assets/chunk-3QVDK6BN.js";import"/assets/chunk-REUTYNVJ.js";import{Ui as b}from"/assets/chunk-KIN335Y7.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

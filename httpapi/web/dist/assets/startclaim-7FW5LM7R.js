@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-M6OQTOVJ.js";import"/assets/chunk-HYXY4A2O.js";import"/assets/chunk-4SATAVGB.js";import"/assets/chunk-KT2VDRZC.js";import"/assets/chunk-CQIU6WBH.js";import"/assets/chunk-3QVDK6BN.js";import{Ui as c}from"/assets/chunk-KIN335Y7.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

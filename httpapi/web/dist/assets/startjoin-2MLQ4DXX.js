@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-NNJVLHJO.js";import"/assets/chunk-HYXY4A2O.js";import"/assets/chunk-4SATAVGB.js";import"/assets/chunk-KT2VDRZC.js";import"/assets/chunk-CQIU6WBH.js";import{Ui as c}from"/assets/chunk-KIN335Y7.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

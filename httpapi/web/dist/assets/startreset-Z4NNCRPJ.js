@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-3UGLPOES.js";import"/assets/chunk-4SATAVGB.js";import"/assets/chunk-KT2VDRZC.js";import"/assets/chunk-CQIU6WBH.js";import"/assets/chunk-3QVDK6BN.js";import{Ui as b}from"/assets/chunk-KIN335Y7.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
