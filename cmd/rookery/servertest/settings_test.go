@@ -55,6 +55,9 @@ func TestCommandsFollowTheServer(t *testing.T) {
 		t.Errorf("with the server stopped: %s", out)
 	}
 
+	if _, err := os.Stat("/etc/rookery/rookery.toml"); err == nil {
+		t.Skip("the package is installed on this machine, so commands without --data would change its server")
+	}
 	for _, args := range [][]string{
 		{"backup", "--database-url", database, archive}, {"backup", archive}, {"user", "list"}, {"invite"},
 		{"import", "discord", mustAbs(t, "testdata/discord")},
