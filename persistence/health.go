@@ -130,7 +130,7 @@ func (db *DB) writeInNewSession(ctx context.Context) error {
 	defer cancel()
 	conn, err := pgx.ConnectConfig(ctx, db.pool.Config().ConnConfig)
 	if err != nil {
-		return nil //nolint:nilerr // the connections of the pool work
+		return nil // the connections of the pool work
 	}
 	defer func() { _ = conn.Close(ctx) }()
 	err = conn.SendBatch(ctx, trialWrite()).Close()

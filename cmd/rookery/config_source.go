@@ -54,11 +54,10 @@ func (c *config) useNextSettings(context.Context) error {
 // findDataDir makes the package's data directory the default, unless a server has run in the working directory.
 func (c *config) findDataDir() error {
 	const read = 4 // the permission bit r--
-	if c.hasServerRun() || syscall.Access(packaged.configFile, read) != nil {
+	_, err := os.Stat(packaged.data)
+	hasPackage := err == nil && syscall.Access(packaged.configFile, read) == nil
+	if !hasPackage || c.hasServerRun() {
 		return nil
-	}
-	if _, err := os.Stat(packaged.data); err != nil {
-		return nil //nolint:nilerr // the file is not the package's
 	}
 	return c.settings.FallBack("data", packaged.data, "the Debian package")
 }

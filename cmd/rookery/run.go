@@ -57,7 +57,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	db, err := awaitDatabase(ctx, persistence.Config{URL: databaseURL, Log: log}, listener)
 	if err != nil && ctx.Err() != nil {
 		log.Info("stopped before the database was ready")
-		return nil //nolint:nilerr // the operator has asked the server to stop
+		return nil // the operator has asked the server to stop
 	}
 	if err != nil {
 		return err

@@ -33,7 +33,7 @@ func Scale(in io.ReadSeeker, width int) (_ []byte, err error) {
 	head, err := readHeader(bytes.NewReader(file))
 	shownWidth, shownHeight := head.shownSize() // the size after the picture is turned upright
 	if err != nil || head.isAnimated || max(head.width, head.height) > maxSide || shownWidth <= width {
-		return nil, nil //nolint:nilerr // the original is sent
+		return nil, nil // the original is sent
 	}
 	size := image.Pt(width, max(1, shownHeight*width/shownWidth)) // keeps the proportions
 	if head.isSideways() {
@@ -45,7 +45,7 @@ func Scale(in io.ReadSeeker, width int) (_ []byte, err error) {
 	}
 	full, _, err := image.Decode(bytes.NewReader(file))
 	if err != nil {
-		return nil, nil //nolint:nilerr // the original is sent
+		return nil, nil // the original is sent
 	}
 	if from.hasVideoRange {
 		expandVideoRange(full)

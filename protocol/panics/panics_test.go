@@ -9,14 +9,14 @@ import (
 	"testing"
 )
 
-func divide(a, b int) int { return a / b }
+func divide(a *int, b int) { *a /= b }
 
 func TestCatch(t *testing.T) {
 	t.Parallel()
-	if err := Catch(func() { divide(1, 1) }); err != nil {
+	if err := Catch(func() { divide(new(1), 1) }); err != nil {
 		t.Errorf("without a panic: %v", err)
 	}
-	err := Catch(func() { divide(1, 0) })
+	err := Catch(func() { divide(new(1), 0) })
 	if _, ok := errors.AsType[*Error](err); !ok || !strings.Contains(err.Error(), "divide by zero") ||
 		!strings.Contains(err.Error(), "panics.divide") {
 		t.Errorf("the error must name the cause and the place: %v", err)
@@ -39,7 +39,7 @@ func TestLog(t *testing.T) {
 	var out bytes.Buffer
 	func() {
 		defer Log(slog.New(slog.NewJSONHandler(&out, nil)), "share a cake")
-		divide(1, 0)
+		divide(new(1), 0)
 	}()
 	for _, want := range []string{`"level":"ERROR"`, "share a cake", "divide by zero", "panics.divide"} {
 		if !strings.Contains(out.String(), want) {

@@ -52,13 +52,14 @@ func TestDamage(t *testing.T) {
 	t.Parallel()
 	const text = `["some text"]`
 	intact := uncompressedZip(t, text)
+	truncated, _, _ := bytes.Cut(intact, []byte("text"))
 	for name, c := range map[string]struct {
 		data []byte
 		want error
 	}{
 		"intact":           {intact, nil},
 		"one changed byte": {bytes.Replace(intact, []byte("some"), []byte("same"), 1), zip.ErrChecksum},
-		"truncated":        {intact[:bytes.Index(intact, []byte("text"))], io.ErrUnexpectedEOF},
+		"truncated":        {truncated, io.ErrUnexpectedEOF},
 	} {
 		a := openBytes(t, c.data)
 		file, err := a.Open("a.json")

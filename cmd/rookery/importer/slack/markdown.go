@@ -56,7 +56,7 @@ func (d *draft) addText(text string) {
 		addPlain(text[written:at[0]])
 		piece := text[at[0]:at[1]]
 		if piece[0] == '<' {
-			if target, label := parseTag(piece); target != "" && !strings.Contains("@#!", target[:1]) {
+			if target, label := parseTag(piece); target != "" && !strings.ContainsAny(target[:1], "@#!") {
 				piece = markdownLink(target, convertInline(markup.ReplaceEmoji(label), true))
 			}
 		}
