@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 
@@ -39,5 +40,16 @@ func (s *Server) checkCrossOrigin(r *http.Request) error {
 	case isDesktopClient(r.UserAgent()) && !strings.HasPrefix(origin, "http"): // its page is a file
 		return nil
 	}
+	s.warnOfOrigin(r)
 	return errCrossOrigin
+}
+
+// warnOfOrigin explains refused origins to the operator, at most once a minute. A browser tells the page nothing about a
+// refused websocket, so users only see that the server doesn't answer.
+func (s *Server) warnOfOrigin(r *http.Request) {
+	s.originWarnings.Do(func() {
+		s.log.Warn("a page of another origin was refused; if it is this server's own, set --public-url or make the proxy "+
+			"pass on the Host header; for a client at another address, set --cors-origin",
+			"origin", fmt.Sprintf("%.200s", r.Header.Get("Origin")), "host", fmt.Sprintf("%.200s", r.Host))
+	})
 }

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"cmp"
 	"context"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -155,5 +156,20 @@ func TestHiddenFilesOfAnotherClient(t *testing.T) {
 				t.Errorf("%s: %s", path, body)
 			}
 		}
+	}
+}
+
+// TestSocketBehindProxy: the default port in the Host header is no other origin, and the log explains a refusal.
+func TestSocketBehindProxy(t *testing.T) {
+	var log strings.Builder
+	s := New(Config{NativeWS: func(http.ResponseWriter, *http.Request) {}, Log: slog.New(slog.NewTextHandler(&log, nil))})
+	upgrade := []string{"Connection: upgrade", "Upgrade: websocket", "Origin: https://chat.test"}
+	for host, status := range map[string]int{"chat.test:443": 200, "chat.test:80": 403, "127.0.0.1:3000": 403} {
+		if w := (visit{host: host, header: upgrade}).send(s, "GET", "/ws", ""); w.Code != status {
+			t.Errorf("%s: status %d, want %d", host, w.Code, status)
+		}
+	}
+	if strings.Count(log.String(), "set --public-url") != 1 || !strings.Contains(log.String(), "origin=https://chat.test") {
+		t.Errorf("the log has %s", &log)
 	}
 }

@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/time/rate"
+
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -36,7 +38,8 @@ type Server struct {
 	cachedInfo cached[InstanceInfo] // result of Config.Instance
 	docs       func() *apiDocs      // returns the API documentation; nil: it is not served
 
-	crossOrigin http.CrossOriginProtection // recognizes requests of other origins; checkCrossOrigin has the exceptions
+	crossOrigin    http.CrossOriginProtection // recognizes requests of other origins; checkCrossOrigin has the exceptions
+	originWarnings rate.Sometimes
 
 	// Each transferSlots limits how many transfers run at the same time, on the node and per user.
 	exports   *transferSlots
@@ -76,6 +79,7 @@ func New(cfg Config) *Server {
 	if cfg.Service == nil {
 		s.cfg.Service = operation.New(operation.Config{})
 	}
+	s.originWarnings.Interval = time.Minute
 	s.sockets = newSocketCounts(s.cfg)
 	if cfg.APIDocs {
 		s.docs = sync.OnceValue(func() *apiDocs { return newAPIDocs(s.cfg) })

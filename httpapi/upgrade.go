@@ -112,6 +112,7 @@ func (s *Server) serveNativeWS(x *exchange) {
 	case !isUpgrade(x.r):
 		x.fail(protocol.BadRequest("A websocket upgrade is expected"))
 	case !s.isOriginAllowed(x.r):
+		s.warnOfOrigin(x.r)
 		x.fail(protocol.Forbidden("Origin is not allowed"))
 	default:
 		s.upgrade(x, s.cfg.NativeWS)
@@ -131,7 +132,8 @@ func (s *Server) isOriginAllowed(r *http.Request) bool {
 	// Some proxies replace the Host header, so also accept the host at which the client has reached this server.
 	serverOrigin := s.origin(r) // such as "https://chat.example.com"
 	_, publicHost, _ := strings.Cut(serverOrigin, "://")
-	return strings.EqualFold(u.Host, r.Host) || strings.EqualFold(u.Host, publicHost)
+	host := strings.TrimSuffix(r.Host, map[string]string{"http": ":80", "https": ":443"}[u.Scheme]) // browsers omit these
+	return strings.EqualFold(u.Host, host) || strings.EqualFold(u.Host, publicHost)
 }
 
 func isUpgrade(r *http.Request) bool {

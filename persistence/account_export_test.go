@@ -85,6 +85,7 @@ func TestExportHasOnlyWhatIsReadable(t *testing.T) {
 	run(t, s.db, `INSERT INTO direct_message_group (id, name, is_group) VALUES ($1, 'Rowers', true), ($2, 'hidden group', true)`, ownGroup, formerGroup)
 	run(t, s.db, `INSERT INTO direct_message_group_member (id, group_id, user_id) VALUES ($1, $1, $2)`, ownGroup, s.ada)
 	inChannel := s.addFileMessage("in-channel.txt", general, noGroup)
+	s.addFileMessage("Con.txt", general, noGroup)
 	s.addFileMessage("../in:group.", noChannel, ownGroup)
 	s.addFileMessage(strings.Repeat("я", 200)+".txt", general, noGroup)
 	s.addFileMessage("hidden in a private channel", private, noGroup)
@@ -124,7 +125,7 @@ func TestExportHasOnlyWhatIsReadable(t *testing.T) {
 		names = append(names, path.Base(f.Path))
 	}
 	slices.Sort(names)
-	if want := []string{".._in_group_", "in-channel.txt", strings.Repeat("я", 45) + "_" + strings.Repeat("я", 11) + ".txt"}; err != nil || !slices.Equal(names, want) {
+	if want := []string{".._in_group_", "_Con.txt", "in-channel.txt", strings.Repeat("я", 45) + "_" + strings.Repeat("я", 11) + ".txt"}; err != nil || !slices.Equal(names, want) {
 		t.Errorf("files %q, %v, want %q", names, err, want)
 	}
 }

@@ -23,6 +23,15 @@ const (
 	minConns = connsOutsidePool + 3
 )
 
+// CheckDatabaseURL returns an error if a server cannot use a URL. It does not connect.
+func CheckDatabaseURL(url string) error {
+	pool, err := pgxpool.ParseConfig(url)
+	if err != nil {
+		return OneLine(err)
+	}
+	return limitConnections(pool, Config{URL: url})
+}
+
 // limitConnections sets the size of the pool. The size is cfg.MaxConns, if that is set. Otherwise it follows from the
 // URL: pool_max_conns=20 limits the whole process to 20 connections, which leaves 18 for the pool.
 func limitConnections(pool *pgxpool.Config, cfg Config) error {

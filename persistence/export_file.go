@@ -7,8 +7,9 @@ import (
 )
 
 // exportPath is an SQL expression: the path of the file f in an export. The name has no directories and no characters
-// that Windows refuses, does not end with a dot or a space, and has at most 255 bytes.
-const exportPath = `'files/' || f.id || '/' || regexp_replace(
+// that Windows refuses, does not end with a dot or a space, is no device such as CON, and has at most 255 bytes.
+const exportPath = `'files/' || f.id || '/' ||
+	CASE WHEN f.filename COLLATE "C" ~* '^(con|prn|aux|nul|com[0-9]|lpt[0-9]) *(\.|$)' THEN '_' ELSE '' END || regexp_replace(
 	CASE WHEN octet_length(f.filename) > 240 THEN left(f.filename, 45) || '_' || right(f.filename, 15) ELSE f.filename END,
 	'[\\/:*?"<>|\x01-\x1f\x7f]|[. ]$|^$', '_', 'g')`
 

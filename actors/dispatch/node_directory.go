@@ -155,7 +155,25 @@ func (d *NodeDirectory) drain(ctx context.Context, id string) error {
 	if !slices.ContainsFunc(members, func(m cluster.Member) bool { return m.ID != id && !m.Draining }) {
 		return protocol.Conflict("No other node can take over its actors and clients: start one first, or stop this server")
 	}
+	if d.isOnlyNodeWithFiles(ctx, id) {
+		return protocol.Conflict("No other node can serve all files: give them the same --files and --blob-url first")
+	}
 	d.log.Info("an owner of the instance drains a node", "node", id)
 	_, err := d.node.AskNode(ctx, id, nodeActor, &protocol.StartDrain{})
 	return err
+}
+
+// isOnlyNodeWithFiles reports whether every active node but this one has a problem with its storage of files.
+func (d *NodeDirectory) isOnlyNodeWithFiles(ctx context.Context, id string) bool {
+	hasFiles := false
+	for _, answer := range d.Loads(ctx) {
+		load, ok := answer.Reply.(*protocol.NodeLoad)
+		switch {
+		case answer.Node.ID == id:
+			hasFiles = ok && load.StorageProblem == ""
+		case !answer.Node.Draining && (!ok || load.StorageProblem == ""): // a slow node may have them
+			return false
+		}
+	}
+	return hasFiles
 }

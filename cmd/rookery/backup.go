@@ -128,8 +128,11 @@ func archivePath(name string) (string, error) {
 	switch {
 	case err == nil && info.IsDir(), strings.HasSuffix(name, "/"):
 		return "", fmt.Errorf("%s is a directory: name a file, such as %s, %w", name, filepath.Join(name, "rookery.tar.zst"), errUsage)
-	case err != nil:
-		return name, nil //nolint:nilerr // a new file; creating it reports other problems
+	case err != nil: // a new file
+		if _, err := os.Stat(filepath.Dir(name)); err != nil {
+			return "", fmt.Errorf("find the directory of the archive: %w", err)
+		}
+		return name, nil
 	case !info.Mode().IsRegular():
 		return "", fmt.Errorf("%s is not a regular file: name a file, or - for standard output, %w", name, errUsage)
 	}

@@ -25,6 +25,9 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	if command.Args().Len() != 1 {
 		return fmt.Errorf("restore needs one file, %w", errUsage)
 	}
+	if err := cfg.requireLastBucket(); err != nil {
+		return err
+	}
 	progress := newProgressLine(os.Stderr)
 	defer progress.clear()
 	file := command.Args().First()

@@ -8,11 +8,11 @@ import (
 	"log/slog"
 	"net"
 	"net/url"
+	"os"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
-
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/rookery-chat/rookery/actors/push"
 	"github.com/rookery-chat/rookery/httpapi"
@@ -50,13 +50,18 @@ func (c *config) checkStorage() error {
 	if c.data == "" {
 		return errors.New("--data must name a directory")
 	}
+	for name, dir := range map[string]string{"--data": c.data, "--files": c.filesDir} {
+		if info, err := os.Stat(dir); errors.Is(err, syscall.ENOTDIR) || err == nil && !info.IsDir() {
+			return fmt.Errorf("%s %s is not a directory", name, dir)
+		}
+	}
 	if c.databaseURL != "" {
 		u, err := url.Parse(c.databaseURL)
 		if err != nil || (u.Scheme != "postgres" && u.Scheme != "postgresql") {
 			return errors.New("--database-url must look like postgres://user:password@host:port/database")
 		}
-		if _, err := pgxpool.ParseConfig(c.databaseURL); err != nil {
-			return fmt.Errorf("--database-url: %w", persistence.OneLine(err))
+		if err := persistence.CheckDatabaseURL(c.databaseURL); err != nil {
+			return fmt.Errorf("--database-url: %w", err)
 		}
 	}
 	if c.redisURL != "" {

@@ -21,6 +21,8 @@ func TestCommandsAgreeOnInvalidSettings(t *testing.T) {
 		{"--redis-url 127.0.0.1:6379", "--redis-url"},
 		{"--redis-url redis://127.0.0.1/first", "--redis-url"},
 		{"--database-url postgres://127.0.0.1/rookery?sslmode=always", "--database-url"},
+		{"--database-url postgres://127.0.0.1/rookery?pool_max_conns=2", "pool_max_conns is 2"},
+		{"--files /dev/null/x", "not a directory"},
 		{"--metrics-listen 127.0.0.1:99999", "--metrics-listen"},
 		{"--cluster-listen 127.0.0.1:0 --cluster-advertise 127.0.0.1:99999", "--cluster-advertise"},
 		{"--vapid-public-key AAAA --vapid-private-key AAAA", "VAPID key"},

@@ -21,7 +21,7 @@ func newConfig() *config {
 
 // withOwnConfig adds the settings of the server to a command. They come only from its flags, variables and --config.
 func withOwnConfig(command cli.Command, run configuredAction) *cli.Command {
-	return withSettings(command, func(*config, context.Context) error { return nil }, run)
+	return withSettings(command, (*config).requireLastDatabase, run)
 }
 
 // withNextConfig is withOwnConfig for a command that says whether and how the server would start.

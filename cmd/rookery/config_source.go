@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -27,32 +26,43 @@ var packaged = installation{configFile: "/etc/rookery/rookery.toml", data: "/var
 // would use the default database and files, which the server may have abandoned long ago. A flag, a variable or --config
 // still wins.
 func (c *config) useServerSettings(ctx context.Context) error {
-	if err := c.findDataDir(); err != nil {
+	if err := c.findDataDir(ctx); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
-	defer cancel()
-	// A server that does not answer counts as stopped. A command that needs its answer reports that later.
-	if server, err := admin.FindServer(ctx, c.data); err == nil && server != nil {
-		c.isServerRunning = true
+	if server := c.findServer(ctx); server != nil {
 		return c.useRunningServer(server.Settings())
 	}
 	if err := c.usePackagedFile(); err != nil {
 		return err
 	}
-	return c.useLastStart()
+	return c.useLastStart(ctx)
 }
 
 // useNextSettings completes the settings of a command that describes the server's next start.
-func (c *config) useNextSettings(context.Context) error {
-	if err := c.findDataDir(); err != nil {
+func (c *config) useNextSettings(ctx context.Context) error {
+	if err := c.findDataDir(ctx); err != nil {
 		return err
 	}
-	return c.usePackagedFile()
+	if err := c.usePackagedFile(); err != nil || c.findServer(ctx) != nil {
+		return err
+	}
+	return c.requireLastDatabase(ctx)
+}
+
+// findServer returns the server that is running with the data directory, or nil. A server that does not answer counts as
+// stopped: a command that needs its answer reports that later.
+func (c *config) findServer(ctx context.Context) *admin.Server {
+	ctx, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	server, err := admin.FindServer(ctx, c.data)
+	if c.isServerRunning = err == nil && server != nil; !c.isServerRunning {
+		return nil
+	}
+	return server
 }
 
 // findDataDir makes the package's data directory the default, unless a server has run in the working directory.
-func (c *config) findDataDir() error {
+func (c *config) findDataDir(context.Context) error {
 	const read = 4 // the permission bit r--
 	_, err := os.Stat(packaged.data)
 	hasPackage := err == nil && syscall.Access(packaged.configFile, read) == nil
@@ -122,45 +132,6 @@ func (c *config) bucketVariables() map[string]string {
 		}
 	}
 	return variables
-}
-
-// lastStartFile is the name of the file in the data directory that holds a lastStart.
-const lastStartFile = "last-start.json"
-
-// lastStart is where the server had its data when it last started. The URL of the database is not in it, because the
-// operator may keep its password off the disk.
-type lastStart struct {
-	HasExternalDatabase bool   `json:"externalDatabase"`
-	Files               string `json:"files,omitempty"` // the directory of --files
-}
-
-// recordStart writes the lastStartFile.
-func (c *config) recordStart() error {
-	content, err := json.Marshal(lastStart{HasExternalDatabase: c.databaseURL != "", Files: absolutePath(c.filesDir)})
-	if err != nil {
-		return fmt.Errorf("encode %s: %w", lastStartFile, err)
-	}
-	return writePrivate(filepath.Join(c.data, lastStartFile), content)
-}
-
-// useLastStart covers a stopped server whose settings this command cannot see, such as flags or a file of another name.
-func (c *config) useLastStart() error {
-	content, err := os.ReadFile(filepath.Join(c.data, lastStartFile))
-	if err != nil {
-		return nil //nolint:nilerr // no server has started here, or the command reports later that this is the wrong user
-	}
-	var last lastStart
-	if err := json.Unmarshal(content, &last); err != nil {
-		return fmt.Errorf("read %s: %w", filepath.Join(c.data, lastStartFile), err)
-	}
-	if last.HasExternalDatabase && !c.settings.IsSet("database-url") {
-		return fmt.Errorf("the server of %s last ran with --database-url and does not answer now: add its --config or its "+
-			`--database-url, or --database-url "" if you mean the embedded Postgres`, c.data)
-	}
-	if c.namesFileStorage() {
-		return nil
-	}
-	return c.settings.FallBack("files", last.Files, "the last start")
 }
 
 // requireDataDir refuses to create the default data directory, because the operator has more likely forgotten --data.

@@ -112,9 +112,25 @@ func TestCommandsUseTheLastStart(t *testing.T) {
 	if _, err := commandConfig(t, "--data", data); err == nil || !strings.Contains(err.Error(), "last ran with --database-url") {
 		t.Errorf("the command uses the abandoned embedded database: %v", err)
 	}
+	for _, name := range []string{"serve", "config", "doctor"} {
+		err := run(t.Context(), []string{"rookery", name, "--data", data, "--listen", "127.0.0.1:0"}, io.Discard)
+		if err == nil || !strings.Contains(err.Error(), "last ran with --database-url") {
+			t.Errorf("%s uses the abandoned embedded database: %v", name, err)
+		}
+	}
 	expectStorage(t, []string{"--data", data, "--database-url", server.databaseURL}, server.databaseURL, "/srv/files", "")
 	expectStorage(t, []string{"--data", data, "--database-url", ""}, "", "/srv/files", "")
 	if content, err := os.ReadFile(filepath.Join(data, lastStartFile)); err != nil || strings.Contains(string(content), "hunter2") {
 		t.Errorf("%s, %v", content, err)
+	}
+
+	if err := (&config{data: data, blobURL: "s3://bucket"}).recordStart(); err != nil {
+		t.Fatal(err)
+	}
+	for _, command := range [][]string{{"restore", "x.tar.zst"}, {"import", "discord", "servertest/testdata/discord"}} {
+		err := run(t.Context(), append(append([]string{"rookery"}, command...), "--data", data), io.Discard)
+		if err == nil || !strings.Contains(err.Error(), "last ran with --blob-url") {
+			t.Errorf("%v stores files outside of the bucket: %v", command, err)
+		}
 	}
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -115,7 +116,7 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 	defer source.close()
 	out := admin.EscapingWriter{Writer: command.Root().Writer}
 	options := importer.Options{Out: out, Status: os.Stderr, DryRun: command.Bool("dry-run")}
-	if err := cfg.requireDataDir(); err != nil && !options.DryRun {
+	if err := cmp.Or(cfg.requireDataDir(), cfg.requireLastBucket()); err != nil && !options.DryRun {
 		return err
 	}
 	if name := command.String("report"); name != "" {

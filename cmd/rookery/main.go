@@ -69,7 +69,7 @@ func commands() []*cli.Command {
 		}, printConfig),
 		withSettings(cli.Command{
 			Name: "postgres-url", Usage: "print the URL of the Postgres that lives in a data directory",
-		}, (*config).useNextSettings, postgresURL),
+		}, (*config).findDataDir, postgresURL),
 		backupCommand(),
 		restoreCommand(),
 		importCommand(),

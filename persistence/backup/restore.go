@@ -60,7 +60,8 @@ func (a *Archive) checkRelease() error {
 		return fmt.Errorf("read migrations: %w", err)
 	}
 	if a.Format > formatVersion || a.Schema > newestSchema {
-		return fmt.Errorf("the archive was written by a newer release: restore it with rookery %s or newer", a.Release)
+		return fmt.Errorf("the archive is of a newer release: rookery %s wrote it with schema %d, and this one knows %d; "+
+			"use the newest release that has run with that database", a.Release, a.Schema, newestSchema)
 	}
 	return nil
 }

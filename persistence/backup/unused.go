@@ -41,8 +41,8 @@ func requireUnused(ctx context.Context, tx pgx.Tx) error {
 			return err
 		}
 		if used {
-			return fmt.Errorf("the database is in use, and restore does not overwrite data: "+
-				"choose another --data or an empty database (table %s has rows)", t.Name)
+			return fmt.Errorf("the database has data, and restore does not overwrite data: "+
+				"choose another --data or an empty database, or move DATA/postgres aside (table %s has rows)", t.Name)
 		}
 	}
 	return nil

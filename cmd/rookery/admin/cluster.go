@@ -36,7 +36,8 @@ func runCluster(ctx context.Context, h *Host, command *cli.Command) error {
 	// Do not start a temporary server as other commands do: it would list only itself.
 	c, err := connectAsOwner(ctx, h.Settings.Data)
 	if errors.Is(err, errNoServer) {
-		return fmt.Errorf("no server runs with the data directory %s: start it, or name another with --data", h.Settings.Data)
+		return fmt.Errorf("no server runs with the data directory %s, or it is still waiting for its database: start it, or "+
+			"name another with --data", h.Settings.Data)
 	} else if err != nil {
 		return err
 	}

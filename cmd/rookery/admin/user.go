@@ -172,6 +172,9 @@ func ban(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Comm
 }
 
 func unban(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
+	if !u.Banned { // the server would refuse this for the owner as whom commands act
+		return printResult(command, u, func(out io.Writer) { fmt.Fprintln(out, u.Username+" is not banned.") })
+	}
 	return setBan(ctx, c, command, protocol.SetUserBan{ID: u.ID, Banned: false}, u.Username+" is not banned any more.")
 }
 

@@ -85,6 +85,7 @@ func TestNodeWithoutSharedFiles(t *testing.T) {
 	a.expectRefusing(second, f)
 	a.expectServing(f, first)
 	first.expectDoctorProblem(t, "doesn't share the directory or bucket for files with node Holm")
+	first.refuse(1, "No other node can serve all files", "cluster", "drain", "--yes")
 
 	stopNodes(t, second, first)
 	moved := filepath.Join(t.TempDir(), "moved")

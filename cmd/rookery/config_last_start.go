@@ -1,0 +1,66 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+)
+
+// lastStartFile is the name of the file in the data directory that holds a lastStart.
+const lastStartFile = "last-start.json"
+
+// lastStart is where the server had its data when it last started. It has no URLs, because the operator may keep their
+// passwords off the disk.
+type lastStart struct {
+	HasExternalDatabase bool   `json:"externalDatabase"`
+	HasBucket           bool   `json:"bucket"`
+	Files               string `json:"files,omitempty"` // the directory of --files
+}
+
+// recordStart writes the lastStartFile.
+func (c *config) recordStart() error {
+	content, err := json.Marshal(lastStart{
+		HasExternalDatabase: c.databaseURL != "", HasBucket: c.blobURL != "", Files: absolutePath(c.filesDir),
+	})
+	if err != nil {
+		return fmt.Errorf("encode %s: %w", lastStartFile, err)
+	}
+	return writePrivate(filepath.Join(c.data, lastStartFile), content)
+}
+
+// lastStart returns the zero value if no server has recorded a start, or if this user may not read the record.
+func (c *config) lastStart() (last lastStart) {
+	if content, err := os.ReadFile(filepath.Join(c.data, lastStartFile)); err == nil {
+		_ = json.Unmarshal(content, &last) // a damaged record must not keep the server from starting
+	}
+	return last
+}
+
+// requireLastDatabase refuses to fall back to the embedded Postgres, which has old data or none, when --database-url is
+// missing by mistake.
+func (c *config) requireLastDatabase(context.Context) error {
+	if c.lastStart().HasExternalDatabase && !c.settings.IsSet("database-url") {
+		return fmt.Errorf("the server of %s last ran with --database-url, which is not set now: set it again, or pass "+
+			`--database-url "" if you mean the embedded Postgres`, c.data)
+	}
+	return nil
+}
+
+// requireLastBucket is requireLastDatabase for a command that stores files.
+func (c *config) requireLastBucket() error {
+	if c.lastStart().HasBucket && !c.settings.IsSet("blob-url") {
+		return fmt.Errorf("the server of %s last ran with --blob-url, which is not set now: set it again, or pass "+
+			`--blob-url "" to store the files in a directory`, c.data)
+	}
+	return nil
+}
+
+// useLastStart covers a stopped server whose settings this command cannot see, such as flags or a file of another name.
+func (c *config) useLastStart(ctx context.Context) error {
+	if err := c.requireLastDatabase(ctx); err != nil || c.namesFileStorage() {
+		return err
+	}
+	return c.settings.FallBack("files", c.lastStart().Files, "the last start")
+}
