@@ -7,6 +7,8 @@ import { onInitialData } from "./initialdata";
 let hasInitialData = false;
 
 const lists = new Map<string, Signal<readonly Channel[] | undefined>>();
+/** How many lists there were when the last one was loaded. The map itself notifies no one when it grows. */
+const listCount = signal(0);
 
 /** The channels of a community that the user may see, in order; undefined until they are known. */
 export function channelsOf(communityId: string): readonly Channel[] | undefined {
@@ -25,13 +27,20 @@ export function channelOf(id: string): Channel | undefined {
     const found = list.value?.find((channel) => channel.id === id);
     if (found) return found;
   }
+  listCount.value; // subscribes the caller: the channel may be in a list that does not exist yet
   return undefined;
 }
 
 async function load(communityId: string) {
   const channels = await read("channel.list", { communityId }).catch(() => []); // no longer a member
-  const list = lists.get(communityId);
-  if (list) list.value = byPosition(channels);
+  setChannels(communityId, channels);
+}
+
+function setChannels(communityId: string, channels: readonly Channel[]) {
+  const list = lists.get(communityId) ?? signal(undefined);
+  lists.set(communityId, list);
+  list.value = byPosition(channels);
+  listCount.value = lists.size;
 }
 
 const byPosition = (channels: readonly Channel[]) => [...channels].sort((a, b) => a.position - b.position);
@@ -66,12 +75,7 @@ export async function moveChannel(channel: Channel, toIndex: number) {
 
 onInitialData(({ communities }) => {
   hasInitialData = true;
-  for (const { id, channels } of communities) {
-    if (!channels) continue;
-    const list = lists.get(id) ?? signal(undefined);
-    list.value = byPosition(channels);
-    lists.set(id, list);
-  }
+  for (const { id, channels } of communities) if (channels) setChannels(id, channels);
   for (const id of lists.keys()) if (!communities.some((c) => c.id === id && c.channels)) void load(id);
 });
 const addOrReplace = ({ communityId, channel }: { communityId: string; channel: Channel }) =>
