@@ -41,6 +41,12 @@ func TestMessageWithMentionAndFiles(t *testing.T) {
 		row.querySelector("button")?.innerText === "@oskar" && row.querySelector("img[alt='plan.png']")?.naturalWidth === 30)`)
 	bea.SeeNot("ready")
 
+	bea.Fill("Message #general", "x")
+	bea.Until(`document.execCommand("insertText", false, "x".repeat(20000))`)
+	bea.Click("Send")
+	bea.See("This message has 20,001 characters.")
+	bea.Until(`find("field", "Message #general").value.length === 20001`)
+
 	bea.Offline(true)
 	bea.Fill("Message #general", "Not yet")
 	bea.Attach("Attach files", "late.csv", []byte("frame,angle\n"))

@@ -9,6 +9,7 @@ import { instance } from "../state/me";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { explain } from "../text/failure";
+import { gigabyte, megabyte } from "../text/format";
 import { texts } from "../text/settings";
 import { command } from "../wire/socket";
 import type { InstanceSettings } from "../wire/types";
@@ -28,16 +29,13 @@ export function General() {
   );
 }
 
-// The fields show rounded sizes in these units. A size that the user does not change keeps its exact value.
-const gigabyte = 1e9;
-const megabyte = 1e6;
-
 function SettingsForm({ settings }: { settings: InstanceSettings }) {
   const [mode, setMode] = useState(settings.registrationMode);
   const [messageRetentionDays, setMessageRetentionDays] = useState(settings.messageRetentionDays);
   const [fileRetentionDays, setFileRetentionDays] = useState(settings.fileRetentionDays);
   const [logRetentionDays, setLogRetentionDays] = useState(settings.logRetentionDays);
   const isReadOnly = !may("UPDATE_INSTANCE_SETTINGS");
+  // The fields show rounded sizes. A size that the user does not change keeps its exact value.
   const quota = String(Math.round(settings.defaultStorageQuotaBytes / gigabyte));
   const largest = String(Math.round(settings.maxFileSizeBytes / megabyte));
   const save = async (values: Values) => {
@@ -45,7 +43,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
       name: values.name?.trim(),
       description: values.description,
       registrationMode: mode,
-      defaultStorageQuotaBytes: values.quota === quota ? undefined : Number(values.quota) * gigabyte,
+      defaultStorageQuotaBytes: values.quota === quota ? undefined : Math.round(Number(values.quota) * gigabyte),
       maxFileSizeBytes: values.largest === largest ? undefined : Number(values.largest) * megabyte,
       messageRetentionDays,
       fileRetentionDays,
@@ -110,7 +108,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
             defaultValue={largest}
             end="MB"
             min={1}
-            max={1073}
+            max={1024}
             disabled={isReadOnly}
             required
           />

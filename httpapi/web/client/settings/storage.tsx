@@ -7,7 +7,7 @@ import { Form } from "../parts/form";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { bytes, percent } from "../text/format";
+import { bytes, gigabyte, percent } from "../text/format";
 import { texts } from "../text/settings";
 import { command, read } from "../wire/socket";
 import type { UserStorage } from "../wire/types";
@@ -80,8 +80,6 @@ function UserList() {
     </>
   );
 }
-
-const gigabyte = 1e9;
 
 interface QuotaProps {
   user: UserStorage;

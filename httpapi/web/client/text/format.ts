@@ -67,11 +67,15 @@ export function ago(time: string): string {
 
 export const number = (value: number) => new Intl.NumberFormat(locale()).format(value);
 
+// Sizes count in steps of 1024, like the server's limits and errors.
+export const megabyte = 1024 ** 2;
+export const gigabyte = 1024 ** 3;
+
 /** Formats a size as "1.8 MB". */
 export function bytes(size: number): string {
   const names = ["byte", "kilobyte", "megabyte", "gigabyte", "terabyte"];
   let step = 0;
-  for (; size >= 1000 && step < names.length - 1; step++) size /= 1000;
+  for (; size >= 1024 && step < names.length - 1; step++) size /= 1024;
   const digits = step > 0 && size < 10 ? 1 : 0;
   return new Intl.NumberFormat(locale(), {
     style: "unit",

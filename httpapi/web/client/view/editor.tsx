@@ -1,8 +1,10 @@
 import type { ComponentChildren, Ref } from "preact";
 import { useEffect, useId, useImperativeHandle, useRef, useState } from "preact/hooks";
+import { toast } from "../parts/toast";
 import type { Conversation } from "../state/conversation";
 import { mentionsIn, plainText, spansOf } from "../state/draft";
 import { mentionedIn } from "../state/suggestion";
+import { explainOversize } from "../text/messagelimit";
 import type { Span, SpanInput } from "../wire/types";
 import { type Choice, Completion, choicesFor, findPrefix, type TypedPrefix, useLoadedChoices } from "./completion";
 import * as css from "./editor.module.css";
@@ -91,7 +93,10 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
   const send = () => {
     const message = (box.current?.value ?? "").trim();
     if (!message && !props.mayBeEmpty) return;
-    if (props.onSend(toSpans(message)) !== false && !props.onCancel) setContent("");
+    const spans = toSpans(message);
+    const problem = explainOversize(spans);
+    if (problem) toast(problem, "error");
+    else if (props.onSend(spans) !== false && !props.onCancel) setContent("");
     box.current?.focus();
   };
   /** Replaces a part of the text. The browser treats this as typing, so that the user can undo it. */

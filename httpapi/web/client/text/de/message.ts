@@ -17,6 +17,8 @@ export const message: Texts["message"] = {
   files: "Dateien zum Senden",
   removeFile: (name) => `${name} entfernen`,
   tooMany: (most) => `Eine Nachricht kann ${most} Dateien haben. Schick die übrigen mit der nächsten.`,
+  tooLong: (count, most) => `Diese Nachricht hat ${count} Zeichen. Kürze sie auf höchstens ${most}.`,
+  tooManyMentions: "Diese Nachricht hat zu viele Erwähnungen. Teile sie in mehrere Nachrichten auf.",
   fixFiles: "Entferne zuerst die roten Dateien, sie lassen sich nicht senden.",
   nextInLine: "Als Nächstes dran",
   waitsForConnection: "Unterbrochen, geht von selbst weiter",

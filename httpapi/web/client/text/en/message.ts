@@ -16,6 +16,8 @@ export const message = {
   files: "Files to send",
   removeFile: (name: string) => `Remove ${name}`,
   tooMany: (most: number) => `A message can have ${most} files. Send the others with the next one.`,
+  tooLong: (count: string, most: string) => `This message has ${count} characters. Shorten it to ${most} or fewer.`,
+  tooManyMentions: "This message has too many mentions. Split it into several messages.",
   fixFiles: "Remove the red files first, they can't be sent.",
   nextInLine: "Next in line",
   waitsForConnection: "Interrupted, goes on by itself",
