@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"crypto/sha256"
 	_ "embed"
 	"errors"
 	"html/template"
@@ -19,15 +20,21 @@ var resetPage = template.Must(template.New("reset").Parse(resetHTML))
 // resetView is the data of reset.html, the page where a user sets a new password.
 type resetView struct {
 	CSS     template.CSS
-	Token   string // from the reset link
+	Token   string // from the reset link; empty: the link no longer works
 	Problem string // why the last attempt failed; empty: no attempt
 	Done    bool   // the password was changed
 }
 
 // serveResetPage serves the page to which a reset link leads. It prefers the built-in web client, whose form is
-// translated. If the server has another web client or none, it serves reset.html.
+// translated. If the server has another web client or none, it serves reset.html. A used or expired link redirects to
+// the page without a token, which says that the link no longer works.
 func (s *Server) serveResetPage(x *exchange) error {
 	view := resetView{Token: x.r.URL.Query().Get("token")}
+	if view.Token != "" && s.isResetLinkStale(x, view.Token) {
+		x.w.Header().Set("Cache-Control", "no-store")
+		http.Redirect(x.w, x.r, "/reset", http.StatusSeeOther)
+		return nil
+	}
 	if s.cfg.Web == nil || !s.cfg.Web.IsBuiltIn() {
 		return s.writeResetPage(x, http.StatusOK, view)
 	}
@@ -39,6 +46,14 @@ func (s *Server) serveResetPage(x *exchange) error {
 	allowedAddresses := s.cfg.WebConnects // other servers to which the web client may connect
 	s.cfg.Web.ServePage(x.w, x.r, noScriptHTML, allowedAddresses)
 	return nil
+}
+
+// isResetLinkStale reports whether a link is unknown, used or expired. It reports false if the database fails, because
+// submitting the form checks the link again.
+func (s *Server) isResetLinkStale(x *exchange, token string) bool {
+	hash := sha256.Sum256([]byte(strings.TrimSpace(token)))
+	isCurrent, err := s.cfg.DB.ResetCurrent(x.r.Context(), hash, protocol.InstantOf(s.now()))
+	return err == nil && !isCurrent
 }
 
 // submitResetPage sets the new password from the form of reset.html, and shows the page with the result.

@@ -29,6 +29,8 @@ var (
 
 	selectReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL`)
 
+	selectCurrentReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL AND expires_at > $2`)
+
 	// useReset marks a link as used, unless another request has used it. The maker of the link could use it to take over the
 	// account. So the link works only while this maker is not banned and one of these conditions holds:
 	//   - The maker is an instance owner, and already was one when making the link (by_owner).
@@ -130,6 +132,12 @@ func (db *DB) StoreReset(ctx context.Context, r NewReset) error {
 // hashing of the new password for an unknown link. Only ResetPassword checks whether the link has expired.
 func (db *DB) ResetPending(ctx context.Context, hash [32]byte) (bool, error) {
 	user, err := readValue[protocol.UserID](ctx, db, "look for reset link", selectReset, hash[:])
+	return !user.IsZero(), err
+}
+
+// ResetCurrent is like ResetPending, but also reports false for a link that has expired at the time at.
+func (db *DB) ResetCurrent(ctx context.Context, hash [32]byte, at protocol.Instant) (bool, error) {
+	user, err := readValue[protocol.UserID](ctx, db, "look for current reset link", selectCurrentReset, hash[:], at)
 	return !user.IsZero(), err
 }
 

@@ -27,3 +27,39 @@ func TestResetLinkIsShown(t *testing.T) {
 	oskar.See(notice)
 	oskar.Screenshot("link-events")
 }
+
+// TestResetLinkIsOfferedOnlyIfItWorks checks for whom an administrator can create a link, and what a used or expired link shows.
+func TestResetLinkIsOfferedOnlyIfItWorks(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.Join(t, webtest.Desktop, "oskar", bea.Invite())
+	id := webtest.Ask[struct{ ID string }](oskar, "GET", "/api/users/profile", nil).ID
+	role := webtest.Ask[struct{ ID string }](bea, "POST", "/api/roles/instance",
+		map[string]any{"name": "Support", "actions": []string{"READ_USER", "UPDATE_USER"}}).ID
+	webtest.Ask[any](bea, "POST", "/api/roles/instance/"+role+"/assign", map[string]any{"userId": id})
+
+	for _, row := range []struct {
+		admin     *webtest.Person
+		user      string
+		isOffered bool
+	}{{oskar, "bea", false}, {oskar, "oskar", false}, {bea, "oskar", true}} {
+		row.admin.Open("/instance/users")
+		row.admin.Click(row.user)
+		row.admin.See("Logs in as")
+		if got := row.admin.Sees("Make a link"); got != row.isOffered {
+			t.Errorf("a link for %s is offered: %v, want %v", row.user, got, row.isOffered)
+		}
+	}
+
+	for _, change := range []string{"used_at = now()", "expires_at = now() - interval '1 minute'"} {
+		token := webtest.Ask[struct{ Token string }](bea, "POST", "/api/users/admin/"+id+"/password-reset", nil).Token
+		oskar.Open("/reset?token=" + token)
+		oskar.See("New password")
+		server.ExecSQL(t, "UPDATE password_reset SET "+change)
+		oskar.Open("/reset?token=" + token)
+		oskar.See("It has expired or was used.")
+		oskar.SeeNot("New password")
+	}
+}

@@ -33,6 +33,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
   const { id, role, banned } = user;
   const name = nameOf(user);
   const own = id === me.value?.id;
+  const isOwner = me.value?.role === "OWNER";
   if (deleting) return <DeleteUser user={user} onDelete={onChange} onClose={() => setDeleting(false)} />;
   return (
     <Dialog title={name} onClose={onClose}>
@@ -65,7 +66,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
       </header>
       {user.placeholder && <Placeholder user={user} />}
       <Rows>
-        {me.value?.role === "OWNER" && !user.placeholder && (
+        {isOwner && !user.placeholder && (
           <SwitchRow
             label={texts.instance.isOwner}
             hint={texts.instance.ownerNote}
@@ -76,7 +77,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
         {role !== "OWNER" && !user.placeholder && may("UPDATE_USER") && may("READ_INSTANCE_SETTINGS") && (
           <UserRoles user={id} />
         )}
-        {may("UPDATE_USER") && !user.placeholder && <Reset user={id} />}
+        {may("UPDATE_USER") && !own && !user.placeholder && (isOwner || role !== "OWNER") && <Reset user={id} />}
         {may("BAN_USER") && !own && !user.placeholder && role !== "OWNER" && !user.deletingSince && (
           <SwitchRow
             label={texts.instance.isBanned}
@@ -93,7 +94,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
           </Row>
         )}
       </Rows>
-      {me.value?.role === "OWNER" && <LinkEventsOf user={id} />}
+      {isOwner && <LinkEventsOf user={id} />}
     </Dialog>
   );
 

@@ -13,17 +13,17 @@ import * as css from "./startcard.module.css";
 /** The page of a link that resets a forgotten password. */
 export default function Reset() {
   const [done, setDone] = useState(false);
+  const token = new URLSearchParams(location.search).get("token"); // the server removes it if it is used or expired
   const submit = async ({ newPassword = "" }: Values) => {
-    const token = new URLSearchParams(location.search).get("token") ?? "";
     await rest("POST", "/api/account/password-reset", { token, newPassword });
     setDone(true);
   };
-  if (done)
+  if (done || !token)
     return (
       <Card>
         <header>
-          <h1>{text.start.resetDone}</h1>
-          <p class={css.lead}>{text.start.resetDoneHint}</p>
+          <h1>{done ? text.start.resetDone : texts.account.claimOver}</h1>
+          <p class={css.lead}>{done ? text.start.resetDoneHint : texts.account.claimOverHint}</p>
         </header>
         {/* Loads the page again, because the reset has ended the login of this browser. */}
         <Button kind="primary" size="large" wide onClick={() => location.assign("/login")}>
