@@ -42,7 +42,7 @@ func TestImport(t *testing.T) {
 	})()`)
 	bea.Fill("Name of the new community", "Garden Club")
 	bea.AttachFile("Choose the file", export)
-	bea.See("4.2 MB of 5 MB")
+	bea.See("4 MB of 4.8 MB")
 	bea.Open("/instance/import")
 	bea.See("Upload paused")
 	showThemes(bea, "import-paused")
@@ -102,8 +102,11 @@ func TestImport(t *testing.T) {
 		"channel": {"id": "1100000000000000001", "type": "GuildTextChat", "name": "quay"}, "messages": [
 		{"id": "1190000000000000000", "type": "Default", "timestamp": "2024-01-01T00:00:00+00:00", "content": "High tide",
 			"author": {"id": "1100000000000000002", "name": "eve"}}, {"id": "11`))
+	bea.See("1 message is older than messages that are already here.")
 	bea.See("appear below the newer messages in: #quay")
 	bea.See("Will be left out")
+	bea.See("Will be out of order")
+	bea.SeeNot("Will be repaired")
 	showThemes(bea, "import-warning")
 
 	noor := server.Join(t, webtest.Desktop, "noor", bea.Invite())

@@ -2,3 +2,15 @@ import { texts } from "../text/settings";
 
 /** The name of a kind of records, such as "messages". The server gives it in English. */
 export const kindName = (kind: string) => texts.imports.kinds[kind] ?? kind.charAt(0).toUpperCase() + kind.slice(1);
+
+/** The server counts these parts of an export only to report that it can't read them. */
+const unreadKinds = [
+  "fields",
+  "lines of the export",
+  "exported files",
+  "tables",
+  "rows of unknown tables",
+  "values of unknown columns",
+];
+
+export const isContent = ({ kind }: { kind: string }) => !unreadKinds.includes(kind);

@@ -1,7 +1,7 @@
-import { number } from "../text/format";
 import { texts } from "../text/settings";
 import type { ImportPreview } from "../wire/types";
 import * as entryCss from "./entry.module.css";
+import { isLeftOut, isMisplaced, isRepaired } from "./reason";
 import { Reasons } from "./result";
 import * as css from "./result.module.css";
 
@@ -10,7 +10,7 @@ export const Warnings = ({ preview: { damage, misplaced, misplacedIn } }: { prev
   <>
     {misplaced > 0 && (
       <p class={entryCss.error} role="alert">
-        {texts.imports.misplaced(number(misplaced))} <bdi>{misplacedIn.join(", ")}</bdi>
+        {texts.imports.misplaced(misplaced)} <bdi>{misplacedIn.join(", ")}</bdi>
       </p>
     )}
     {damage && (
@@ -21,11 +21,12 @@ export const Warnings = ({ preview: { damage, misplaced, misplacedIn } }: { prev
   </>
 );
 
-/** Why an import will leave out or repair records. */
+/** Why an import will leave out, repair or misplace records. */
 export const PredictedReasons = ({ preview: { reasons } }: { preview: ImportPreview }) =>
   reasons.length > 0 && (
     <div class={css.result}>
-      <Reasons title={texts.imports.willBeLeftOut} reasons={reasons.filter(({ leftOut }) => leftOut)} />
-      <Reasons title={texts.imports.willBeRepaired} reasons={reasons.filter(({ leftOut }) => !leftOut)} />
+      <Reasons title={texts.imports.willBeLeftOut} reasons={reasons.filter(isLeftOut)} />
+      <Reasons title={texts.imports.willBeRepaired} reasons={reasons.filter(isRepaired)} />
+      <Reasons title={texts.imports.willBeMisplaced} reasons={reasons.filter(isMisplaced)} />
     </div>
   );

@@ -7,7 +7,7 @@ import { number, percent } from "../text/format";
 import { texts } from "../text/settings";
 import type { Import } from "../wire/types";
 import * as css from "./entry.module.css";
-import { kindName } from "./kind";
+import { isContent, kindName } from "./kind";
 import { noServer, type OldServer, OldServerFields } from "./oldserverfields";
 import { titleOf } from "./platform";
 import { PredictedReasons, Warnings } from "./preview";
@@ -37,7 +37,7 @@ export function Ready({ entry: { id, found, preview } }: { entry: Import }) {
     <>
       {preview && <Warnings preview={preview} />}
       <dl class={css.found}>
-        {present.map(({ kind, count }) => (
+        {present.filter(isContent).map(({ kind, count }) => (
           <div key={kind}>
             <dt>{kindName(kind)}</dt>
             <dd>{number(count)}</dd>

@@ -2,6 +2,7 @@ import { number } from "../text/format";
 import { texts } from "../text/settings";
 import type { Import, ImportReason, ImportResult } from "../wire/types";
 import { kindName } from "./kind";
+import { isLeftOut, isMisplaced, isRepaired } from "./reason";
 import * as css from "./result.module.css";
 
 const columns = ["imported", "known", "leftOut", "repaired"] as const;
@@ -43,8 +44,9 @@ export function Result({ result: { kinds, reasons }, source, isOpen }: Props) {
           ))}
         </tbody>
       </table>
-      <Reasons title={texts.imports.whyLeftOut} reasons={reasons.filter(({ leftOut }) => leftOut)} />
-      <Reasons title={texts.imports.whyRepaired} reasons={reasons.filter(({ leftOut }) => !leftOut)} />
+      <Reasons title={texts.imports.whyLeftOut} reasons={reasons.filter(isLeftOut)} />
+      <Reasons title={texts.imports.whyRepaired} reasons={reasons.filter(isRepaired)} />
+      <Reasons title={texts.imports.whyMisplaced} reasons={reasons.filter(isMisplaced)} />
       {source === "semaphore" ? (
         <p>{texts.imports.oldPasswords}</p>
       ) : (

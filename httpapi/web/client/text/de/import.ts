@@ -1,4 +1,5 @@
 import type { imports as english } from "../en/import";
+import { number } from "../format";
 
 export const imports: typeof english = {
   title: "Importe",
@@ -75,12 +76,15 @@ export const imports: typeof english = {
     IMPORTING: "Der Server kopiert die Nachrichten",
   },
   queued: "Der Server beginnt bald, nach anderen Importen.",
-  misplaced: (count: string) =>
-    `Einige Nachrichten (${count}) sind älter als Nachrichten, die schon hier sind. Sie behalten ihre ursprüngliche Zeit, stehen aber unter den neueren Nachrichten in:`,
+  misplaced: (n) =>
+    n === 1
+      ? "1 Nachricht ist älter als Nachrichten, die schon hier sind. Sie behält ihre ursprüngliche Zeit, steht aber unter den neueren Nachrichten in:"
+      : `${number(n)} Nachrichten sind älter als Nachrichten, die schon hier sind. Sie behalten ihre ursprüngliche Zeit, stehen aber unter den neueren Nachrichten in:`,
   damaged:
     "Die ZIP-Datei ist beschädigt, daher lässt sich nur ein Teil importieren. Importiere später die unbeschädigte Datei, um den Rest hinzuzufügen.",
   willBeLeftOut: "Wird ausgelassen",
   willBeRepaired: "Wird repariert",
+  willBeMisplaced: "Wird nicht in zeitlicher Reihenfolge stehen",
   backUp: "Wird dieser Server schon benutzt, dann sichere ihn vorher.",
   start: "Importieren",
   mustWait: "Ein anderer Import läuft. Starte diesen danach.",
@@ -93,6 +97,7 @@ export const imports: typeof english = {
   repaired: "Repariert",
   whyLeftOut: "Warum etwas ausgelassen wurde",
   whyRepaired: "Was repariert wurde",
+  whyMisplaced: "Was nicht in zeitlicher Reihenfolge steht",
   empty: "Der Export ist leer.",
   claimBefore: "Importierte Leute haben noch kein Konto. Öffne jemanden unter",
   claimAfter: "und erzeuge dort einen Link: Wer ihn bekommt, übernimmt die Nachrichten dieser Person.",

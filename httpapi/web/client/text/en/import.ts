@@ -1,3 +1,5 @@
+import { number } from "../format";
+
 export const imports = {
   title: "Imports",
   lead: "Copies communities, people and messages from another chat server. Nobody is notified.",
@@ -73,11 +75,14 @@ export const imports = {
     IMPORTING: "The server copies the messages",
   },
   queued: "The server begins soon, after other imports.",
-  misplaced: (count: string) =>
-    `Some messages (${count}) are older than messages that are already here. They will keep their original times, but appear below the newer messages in:`,
+  misplaced: (n: number) =>
+    n === 1
+      ? "1 message is older than messages that are already here. It will keep its original time, but appear below the newer messages in:"
+      : `${number(n)} messages are older than messages that are already here. They will keep their original times, but appear below the newer messages in:`,
   damaged: "The ZIP file is damaged, so only a part can be imported. Import the intact file later to add the rest.",
   willBeLeftOut: "Will be left out",
   willBeRepaired: "Will be repaired",
+  willBeMisplaced: "Will be out of order",
   backUp: "If this server is in use already, back it up first.",
   start: "Import",
   mustWait: "Another import is running. Start this one afterwards.",
@@ -90,6 +95,7 @@ export const imports = {
   repaired: "Repaired",
   whyLeftOut: "Why something was left out",
   whyRepaired: "What was repaired",
+  whyMisplaced: "What is out of order",
   empty: "The export is empty.",
   claimBefore: "Imported people have no accounts yet. Open somebody under",
   claimAfter: "and make a link there: whoever gets it takes over the messages of that person.",

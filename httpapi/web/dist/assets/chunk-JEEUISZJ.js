@@ -1,1 +1,0 @@
-import{Yi as a,Zi as t}from"/assets/chunk-J2CT77KQ.js";var{managing:m}=await(t==="de"?import("/assets/managing-EH66BDXS.js"):import("/assets/managing-QIWDNCF6.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-7BYN4DM6.js";import"/assets/chunk-OGYAWLIU.js";import"/assets/chunk-SN2ED5WQ.js";import"/assets/chunk-J5WQ45WC.js";import"/assets/chunk-AP2APTDJ.js";import{Xi as e}from"/assets/chunk-J2CT77KQ.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-X7UXAVWM.js";import"/assets/chunk-BRZBW7JG.js";import{Xi as c}from"/assets/chunk-J2CT77KQ.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

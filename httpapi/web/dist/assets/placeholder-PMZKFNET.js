@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-3BCJCXEN.js";import"/assets/chunk-5AGH6TWW.js";import"/assets/chunk-7BYN4DM6.js";import"/assets/chunk-OGYAWLIU.js";import"/assets/chunk-SN2ED5WQ.js";import"/assets/chunk-J5WQ45WC.js";import"/assets/chunk-AP2APTDJ.js";import{Xi as b}from"/assets/chunk-J2CT77KQ.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

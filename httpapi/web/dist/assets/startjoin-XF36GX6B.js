@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-T4PUWO3K.js";import"/assets/chunk-Z2XWVDQU.js";import"/assets/chunk-QM2XWKDR.js";import"/assets/chunk-5YL6BSZJ.js";import"/assets/chunk-X2QF6RIA.js";import{Xi as c}from"/assets/chunk-J2CT77KQ.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-OLSGTCTP.js";import"/assets/chunk-QM2XWKDR.js";import"/assets/chunk-5YL6BSZJ.js";import"/assets/chunk-X2QF6RIA.js";import"/assets/chunk-J5WQ45WC.js";import{Xi as b}from"/assets/chunk-J2CT77KQ.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
