@@ -116,9 +116,11 @@ func mediaSeconds(t *testing.T, path string) float64 {
 	return n
 }
 
-// clipsIn counts the files below a directory, without thumbnails.
+// clipsIn counts the files below a directory, without thumbnails and the ID of the storage.
 func clipsIn(dir string) int {
-	return len(slices.DeleteFunc(filesUnder(dir), func(path string) bool { return strings.Contains(path, "thumbnails") }))
+	return len(slices.DeleteFunc(filesUnder(dir), func(path string) bool {
+		return strings.Contains(path, "thumbnails") || strings.HasSuffix(path, "/storage-id")
+	}))
 }
 
 // noRecording is the error message for a user without a running recording.
