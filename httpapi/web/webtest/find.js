@@ -26,6 +26,11 @@
     };
     const before = measure();
     await new Promise((r) => setTimeout(r, 50));
+    // A ResizeObserver moves elements only in the next frame, which a busy machine can delay. A hidden page has no frames.
+    await new Promise((r) => {
+      requestAnimationFrame(() => setTimeout(r));
+      setTimeout(r, 2000);
+    });
     const now = measure();
     return before?.x === now?.x && before?.y === now?.y ? now : undefined;
   };

@@ -18,7 +18,8 @@ export function CardFrame({ label, anchor, children }: Props) {
     const previousFocus = document.activeElement as HTMLElement | null;
     element.showPopover();
     element.focus();
-    const sizeObserver = new ResizeObserver(() => place(element, anchor.getBoundingClientRect()));
+    const openedAt = anchor.getBoundingClientRect(); // a row of the member list can move or vanish afterward
+    const sizeObserver = new ResizeObserver(() => place(element, openedAt));
     sizeObserver.observe(element); // the card grows when its content has loaded
     return () => {
       sizeObserver.disconnect();

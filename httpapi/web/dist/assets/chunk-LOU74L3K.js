@@ -1,1 +1,0 @@
-import{$i as t,_i as a}from"/assets/chunk-6TL5IFZH.js";var{managing:m}=await(t==="de"?import("/assets/managing-QNCDLGGY.js"):import("/assets/managing-47XGYTTI.js")),o={...a.manage,...m};export{o as a};

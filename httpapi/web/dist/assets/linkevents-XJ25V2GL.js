@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-FLM6FF2Y.js";import"/assets/chunk-NHVRBOOQ.js";import"/assets/chunk-LMD6Z7LR.js";import"/assets/chunk-N5JDOV5H.js";import"/assets/chunk-SKX55CZW.js";import{Zi as e}from"/assets/chunk-6TL5IFZH.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-552ESJLD.js";import"/assets/chunk-OD3DODQZ.js";import{Zi as c}from"/assets/chunk-6TL5IFZH.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-ZAYQ35JG.js";import"/assets/chunk-ZIPDLPWN.js";import"/assets/chunk-FLM6FF2Y.js";import"/assets/chunk-NHVRBOOQ.js";import"/assets/chunk-LMD6Z7LR.js";import"/assets/chunk-N5JDOV5H.js";import"/assets/chunk-SKX55CZW.js";import{Zi as b}from"/assets/chunk-6TL5IFZH.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-ASUK25JG.js";import"/assets/chunk-NOF6HXI2.js";import"/assets/chunk-A766PPLL.js";import"/assets/chunk-W4SPC764.js";import"/assets/chunk-EMXZBNRR.js";import{Zi as c}from"/assets/chunk-6TL5IFZH.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-3NBFVSAF.js";import"/assets/chunk-A766PPLL.js";import"/assets/chunk-W4SPC764.js";import"/assets/chunk-EMXZBNRR.js";import"/assets/chunk-N5JDOV5H.js";import{Zi as b}from"/assets/chunk-6TL5IFZH.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
