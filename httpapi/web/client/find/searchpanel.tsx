@@ -1,5 +1,5 @@
 import { ArrowLeft, Search, X } from "lucide";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { Nest } from "../parts/bird";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
@@ -31,7 +31,8 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
     const timer = setTimeout(search, typed.value === "" ? 0 : typingPause);
     return () => clearTimeout(timer);
   }, [typed.value, filters.value, communityId ?? where.id]);
-  useEffect(() => {
+  // Before the first paint, so that no key goes to the message box, or is selected and then overwritten.
+  useLayoutEffect(() => {
     input.current?.focus();
     input.current?.select();
   }, []);
