@@ -7,7 +7,9 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"os"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -69,8 +71,18 @@ func refuseClients(l net.Listener, log *slog.Logger) (stop func()) {
 	if !ok {
 		return func() {}
 	}
+	var conns sync.WaitGroup
 	server := &http.Server{
-		ReadHeaderTimeout: 10 * time.Second,
+		ReadTimeout: 5 * time.Second, WriteTimeout: 5 * time.Second, // so that no client can delay stop for longer
+		ConnState: func(_ net.Conn, state http.ConnState) {
+			switch state {
+			case http.StateNew:
+				conns.Add(1)
+			case http.StateClosed:
+				conns.Done()
+			default:
+			}
+		},
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Retry-After", "5")
 			http.Error(w, "the server is waiting for its database", http.StatusServiceUnavailable)
@@ -80,14 +92,15 @@ func refuseClients(l net.Listener, log *slog.Logger) (stop func()) {
 	stopped := make(chan struct{})
 	go func() {
 		defer close(stopped)
-		if err := server.Serve(borrowedListener{tcp.TCPListener}); !errors.Is(err, http.ErrServerClosed) {
+		if err := server.Serve(borrowedListener{tcp.TCPListener}); !errors.Is(err, net.ErrClosed) {
 			log.Warn("clients get no answer until the server has started", "error", err)
 		}
 	}()
 	return func() {
-		_ = withTimeout(requestTimeout, server.Shutdown) // Close ends the requests that are left
-		_ = server.Close()
+		// Not Shutdown, which would leave a request unanswered whose connection was just accepted.
+		_ = borrowedListener{tcp.TCPListener}.Close()
 		<-stopped
+		conns.Wait()
 		_ = tcp.SetDeadline(time.Time{}) // fails only if l is closed
 	}
 }
@@ -96,3 +109,11 @@ func refuseClients(l net.Listener, log *slog.Logger) (stop func()) {
 type borrowedListener struct{ *net.TCPListener }
 
 func (l borrowedListener) Close() error { return l.SetDeadline(time.Now()) }
+
+func (l borrowedListener) Accept() (net.Conn, error) {
+	conn, err := l.TCPListener.Accept()
+	if errors.Is(err, os.ErrDeadlineExceeded) { // http.Server would try again
+		return nil, net.ErrClosed
+	}
+	return conn, err
+}
