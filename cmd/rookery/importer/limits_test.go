@@ -25,7 +25,8 @@ func TestExportsUnderMemoryLimit(t *testing.T) {
 	const isChild, limit = "ROOKERY_TEST_MEMORY_LIMIT", 512 << 20
 	if os.Getenv(isChild) == "" {
 		child := exec.CommandContext(t.Context(), os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$")
-		child.Env = append(os.Environ(), isChild+"=1", "GOMAXPROCS=2") // the stacks of threads count, too
+		// The stacks of threads count, too. Garbage must not, however late a busy machine collects it.
+		child.Env = append(os.Environ(), isChild+"=1", "GOMAXPROCS=2", "GOGC=100", "GOMEMLIMIT=192MiB")
 		if out, err := child.CombinedOutput(); err != nil || !strings.Contains(string(out), "--- PASS") {
 			t.Fatalf("%v\n%s", err, out[:min(len(out), 4000)])
 		}

@@ -1,1 +1,0 @@
-import{$i as t,_i as a}from"/assets/chunk-P2H2FTLQ.js";var{managing:m}=await(t==="de"?import("/assets/managing-FOPBTROO.js"):import("/assets/managing-VGUZKKNG.js")),o={...a.manage,...m};export{o as a};

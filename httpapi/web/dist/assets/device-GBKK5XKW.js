@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h}from"/assets/chunk-NQMP7HCV.js";import{Zi as i}from"/assets/chunk-P2H2FTLQ.js";import"/assets/chunk-JNWLDPM6.js";export{c as askPermission,g as disablePush,e as enablePush,b as notificationsAllowed,a as pushState,f as renewPush,i as shell,h as unregister,d as updatePushState};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-JHI6KN3R.js";import"/assets/chunk-5S43SDXQ.js";import"/assets/chunk-EWKPADL5.js";import"/assets/chunk-7TSA6BBB.js";import"/assets/chunk-2FDYOPVM.js";import{Zi as e}from"/assets/chunk-P2H2FTLQ.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-FKVCV2NA.js";import"/assets/chunk-6TAUQNMV.js";import{Zi as c}from"/assets/chunk-P2H2FTLQ.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-ZR2A7QN5.js";import"/assets/chunk-PYNRFUWS.js";import"/assets/chunk-JHI6KN3R.js";import"/assets/chunk-5S43SDXQ.js";import"/assets/chunk-EWKPADL5.js";import"/assets/chunk-7TSA6BBB.js";import"/assets/chunk-2FDYOPVM.js";import{Zi as b}from"/assets/chunk-P2H2FTLQ.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

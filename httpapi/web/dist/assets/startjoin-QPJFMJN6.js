@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-FHKSPESQ.js";import"/assets/chunk-DB4EEQLP.js";import"/assets/chunk-4WSNMUVU.js";import"/assets/chunk-N3TZ5IOE.js";import"/assets/chunk-ZIQLUC4B.js";import{Zi as c}from"/assets/chunk-P2H2FTLQ.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

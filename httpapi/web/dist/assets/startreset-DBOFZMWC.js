@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-PPG6XRZZ.js";import"/assets/chunk-4WSNMUVU.js";import"/assets/chunk-N3TZ5IOE.js";import"/assets/chunk-ZIQLUC4B.js";import"/assets/chunk-7TSA6BBB.js";import{Zi as b}from"/assets/chunk-P2H2FTLQ.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
