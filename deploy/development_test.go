@@ -10,7 +10,7 @@ import (
 // Each row of the reading path names a function that its file declares.
 func TestReadingPath(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("development.md")
+	page, err := os.ReadFile("docs/development.md")
 	if err != nil {
 		t.Fatal(err)
 	}

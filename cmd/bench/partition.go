@@ -16,7 +16,7 @@ import (
 	client "github.com/rookery-chat/rookery/cmd/load"
 )
 
-// The statements below divide the table of messages into partitions, as deploy/scaling.md describes. %[1]s is the
+// The statements below divide the table of messages into partitions, as deploy/docs/scaling.md describes. %[1]s is the
 // boundary: the present table keeps all smaller ids, and a new table gets the others.
 const (
 	addBoundary      = `ALTER TABLE message ADD CONSTRAINT message_boundary CHECK (id < '%[1]s') NOT VALID`

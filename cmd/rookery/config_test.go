@@ -64,7 +64,7 @@ func TestSettingsPage(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	page, err := os.ReadFile("../../deploy/settings.md")
+	page, err := os.ReadFile("../../deploy/docs/settings.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-# The image for linux/amd64 and linux/arm64, with an embedded Postgres. deploy/install.md says how to build it.
+# The image for linux/amd64 and linux/arm64, with an embedded Postgres. deploy/docs/install.md says how to build it.
 FROM --platform=$BUILDPLATFORM docker.io/library/golang:1.26 AS build
 ARG TARGETARCH
 ARG VERSION=dev

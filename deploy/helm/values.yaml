@@ -4,7 +4,7 @@ image: ""
 # One node has its own Postgres. More nodes need DATABASE_URL, and ROOKERY_BLOB_URL or filesClaim.
 replicas: 1
 
-# A Secret of yours. Its keys are environment variables: those of deploy/settings.md, such as DATABASE_URL, and the
+# A Secret of yours. Its keys are environment variables: those of deploy/docs/settings.md, such as DATABASE_URL, and the
 # credentials of a bucket, such as AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
 secret:
   name: ""

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. deploy/monitoring.md says what to do about each.
+# Alert rules for Prometheus. deploy/docs/monitoring.md says what to do about each.
 # Each server or cluster needs its own job (or Kubernetes namespace), and the job's name must begin with "rookery".
 groups:
   - name: rookery

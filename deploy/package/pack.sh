@@ -15,7 +15,7 @@ name=rookery-$version-$system-$architecture
 mkdir "$staging/$name"
 cp "$binary" "$staging/$name/rookery"
 # The manual, with the files that it links to.
-git ls-files -z LICENSE README.md 'deploy/*.md' deploy/{compose.yaml,helm,monitoring,nginx,pictures,systemd} \
+git ls-files -z LICENSE README.md deploy/{compose.yaml,docs,helm,monitoring,nginx,systemd} \
 	persistence/migrations/README.md protocol/rookeryws/doc.go | xargs -0 cp --parents --target-directory "$staging/$name"
 [ "$system" != linux ] || cp deploy/systemd/rookery.service deploy/package/rookery.toml "$staging/$name"
 tar --create --directory "$staging" --sort=name --format=gnu --mtime="@$SOURCE_DATE_EPOCH" \

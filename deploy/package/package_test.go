@@ -35,7 +35,7 @@ func TestPackage(t *testing.T) {
 	}
 	pack(t, binary, "v1.1.0", folder)
 	run(t, "cp", os.Args[0], filepath.Join(folder, "package.test"))
-	run(t, "cp", "../backup.md", folder)
+	run(t, "cp", "../docs/backup.md", folder)
 	script := "#!/bin/sh\nexport " + containerVariable + "=1 ROOKERY_TEST_SOAK='" + os.Getenv("ROOKERY_TEST_SOAK") + "'\n" +
 		"exec " + shared + "/package.test -test.v -test.run='^TestInContainer$' >" + shared + "/log 2>&1\n"
 	if err := os.WriteFile(filepath.Join(folder, "start"), []byte(script), 0o755); err != nil {

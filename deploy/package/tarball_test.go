@@ -19,7 +19,7 @@ func TestTarballManual(t *testing.T) {
 	run(t, "./pack.sh", "/bin/true", "v1.0.0", "darwin/arm64", folder) // this platform has no package, which takes long
 	run(t, "tar", "xzf", filepath.Join(folder, "rookery-v1.0.0-darwin-arm64.tar.gz"), "-C", folder, "--strip-components=1")
 	link := regexp.MustCompile(`\]\(([^):#]+)[)#]`) // without a colon, so not a URL
-	for page := range strings.FieldsSeq(run(t, "git", "-C", "../..", "ls-files", "README.md", "deploy/*.md")) {
+	for page := range strings.FieldsSeq(run(t, "git", "-C", "../..", "ls-files", "README.md", "deploy/docs/*.md")) {
 		text, err := os.ReadFile(filepath.Join(folder, page))
 		if err != nil {
 			t.Error(err)

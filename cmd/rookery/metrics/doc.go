@@ -6,7 +6,7 @@
 // requests them. OfAllNodes reads the Stats of all nodes.
 //
 // The lists in collector.go give each figure its name in Prometheus. To add a figure, add a field to the Stats of the
-// package that counts it, add a line to one of the lists, and describe the figure in deploy/monitoring.md.
+// package that counts it, add a line to one of the lists, and describe the figure in deploy/docs/monitoring.md.
 //
 // # Concurrency
 //

@@ -122,7 +122,7 @@ func TestQueries(t *testing.T) {
 			queries[p.Title] = append(queries[p.Title], target.Expr)
 		}
 	}
-	page := string(read(t, "monitoring.md"))
+	page := string(read(t, "docs/monitoring.md"))
 	for _, g := range alerts.Groups {
 		for _, rule := range g.Rules {
 			queries[rule.Alert] = append(queries[rule.Alert], rule.Expr)
@@ -154,7 +154,7 @@ func TestQueries(t *testing.T) {
 func TestManual(t *testing.T) {
 	t.Parallel()
 	known, listed := exported(t), map[string]bool{}
-	for _, name := range metricName.FindAllString(string(read(t, "monitoring.md")), -1) {
+	for _, name := range metricName.FindAllString(string(read(t, "docs/monitoring.md")), -1) {
 		if listed[name] = true; !known[name] {
 			t.Errorf("the manual has %s, which does not exist", name)
 		}
