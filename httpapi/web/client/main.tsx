@@ -3,11 +3,11 @@ import "./theme.css";
 import "./base.css";
 import "./state/appearance";
 import "./state/idle";
+import { makeRoomForKeyboard } from "./shell/keyboard";
 import { start } from "./state/me";
 import { serviceWorker } from "./state/secure";
 import { loadTexts } from "./text";
 import { App } from "./view/app";
-import { makeRoomForKeyboard } from "./view/keyboard";
 
 const started = start(); // runs while the texts load
 await loadTexts().catch(() => {

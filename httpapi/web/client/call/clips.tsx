@@ -15,7 +15,7 @@ import type { Clip } from "../wire/types";
 import * as css from "./clips.module.css";
 import { formatDuration } from "./duration";
 import { downloadClip } from "./publish";
-import { ShareClip } from "./shareclip";
+import { ShareClip } from "./share-clip";
 
 /** The page with the user's own clips. */
 export default function Clips() {

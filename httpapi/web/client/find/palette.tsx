@@ -9,7 +9,7 @@ import type { User } from "../state/user";
 import { text } from "../text";
 import { read } from "../wire/socket";
 import { type Hit, hitsFor, type Section, signs } from "./candidate";
-import { HitRow } from "./hitrow";
+import { HitRow } from "./hit-row";
 import * as css from "./palette.module.css";
 import { searchFor } from "./query";
 import type { FinderProps } from "./switcher";

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { Confirm } from "../settings/confirm";
 import { deleteImport } from "../state/import";
-import { exportUploadOf, stopUpload } from "../state/importupload";
+import { exportUploadOf, stopUpload } from "../state/import-upload";
 import { text } from "../text";
 import { bytes, moment } from "../text/format";
 import { texts } from "../text/settings";
@@ -12,7 +12,7 @@ import * as css from "./entry.module.css";
 import { platformNames, titleOf } from "./platform";
 import { Ready, Running, Stopped } from "./progress";
 import { Result } from "./result";
-import { UploadProgress } from "./uploadprogress";
+import { UploadProgress } from "./upload-progress";
 
 /** An import with its state, and what the owner can do next. */
 export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: boolean }) {

@@ -1,5 +1,5 @@
 import { useEffect } from "preact/hooks";
-import { useKeptFocus } from "../parts/keptfocus";
+import { useKeptFocus } from "../parts/kept-focus";
 import { Heading } from "../settings/heading";
 import { PageHead } from "../settings/table";
 import { imports, importsFailure, watchImports } from "../state/import";
@@ -9,7 +9,7 @@ import { texts } from "../text/settings";
 import type { Import } from "../wire/types";
 import { ImportEntry } from "./entry";
 import * as css from "./entry.module.css";
-import { NewImport } from "./newimport";
+import { NewImport } from "./new-import";
 
 /** The page on which instance owners import exports of other chat servers. */
 export default function Imports() {

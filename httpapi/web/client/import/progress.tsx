@@ -8,7 +8,7 @@ import { texts } from "../text/settings";
 import type { Import } from "../wire/types";
 import * as css from "./entry.module.css";
 import { isContent, kindName } from "./kind";
-import { noServer, type OldServer, OldServerFields } from "./oldserverfields";
+import { noServer, type OldServer, OldServerFields } from "./old-server-fields";
 import { titleOf } from "./platform";
 import { PredictedReasons, Warnings } from "./preview";
 import { roughly } from "./time";

@@ -8,7 +8,7 @@ import { channelsOf, moveChannel } from "../state/channel";
 import { may } from "../state/permission";
 import { manage } from "../text/managing";
 import type { Channel } from "../wire/types";
-import { confirmChannelDeletion, openChannelSettings } from "./channelmenu";
+import { confirmChannelDeletion, openChannelSettings } from "./channel-menu";
 import { formatDuration } from "./duration";
 import { openNewChannel } from "./menu";
 import * as css from "./page.module.css";

@@ -11,7 +11,7 @@ import { text } from "../text";
 import { manage } from "../text/managing";
 import { command, read } from "../wire/socket";
 import type { AliasGroup } from "../wire/types";
-import { explainGroupName } from "./groupname";
+import { explainGroupName } from "./group-name";
 import { openDialog } from "./open";
 import * as css from "./page.module.css";
 import { PersonPicker, PersonRow } from "./person";

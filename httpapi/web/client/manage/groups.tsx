@@ -9,7 +9,7 @@ import { may } from "../state/permission";
 import { manage } from "../text/managing";
 import { command, read } from "../wire/socket";
 import type { AliasSummary } from "../wire/types";
-import { explainGroupName } from "./groupname";
+import { explainGroupName } from "./group-name";
 import { openDialog } from "./open";
 import * as css from "./page.module.css";
 

@@ -14,7 +14,7 @@ import type { Membership } from "../wire/types";
 import { ModerationItems } from "./moderate";
 import * as css from "./page.module.css";
 import { PersonRow } from "./person";
-import { roleName } from "./rolename";
+import { roleName } from "./role-name";
 
 const pageSize = 50;
 

@@ -10,11 +10,11 @@ import { text } from "../text";
 import { command } from "../wire/socket";
 import * as css from "./menu.module.css";
 import "./removals";
+import { firstPage } from "../settings/community-pages";
 import { openDialog } from "./open";
-import { firstPage } from "./pages";
 
 export const openInvite = (communityId: string) => openDialog(() => import("./invite"), { communityId });
-export const openNewChannel = (communityId: string) => openDialog(() => import("./newchannel"), { communityId });
+export const openNewChannel = (communityId: string) => openDialog(() => import("./new-channel"), { communityId });
 
 /** The name of a community, which opens a menu, and the button that invites people. */
 export function CommunityMenu({ communityId }: { communityId: string }) {

@@ -26,13 +26,13 @@ export function ModerationItems({ communityId, userId, messageId }: Props) {
         <MenuItem
           icon={Trash2}
           danger
-          onClick={() => openDialog(() => import("./removemessage"), { messageId, authorId: userId })}
+          onClick={() => openDialog(() => import("./remove-message"), { messageId, authorId: userId })}
         >
           {manage.removeMessage}
         </MenuItem>
       )}
       {!messageId && may("UPDATE_MEMBER", communityId) && (
-        <MenuItem icon={Tags} onClick={() => openDialog(() => import("./memberroles"), { communityId, userId })}>
+        <MenuItem icon={Tags} onClick={() => openDialog(() => import("./member-roles"), { communityId, userId })}>
           {manage.changeRoles}
         </MenuItem>
       )}

@@ -3,7 +3,7 @@ import { isAloneIn } from "../state/alone";
 import { mayInvite } from "../state/permission";
 import { route } from "../state/route";
 
-const FirstSteps = lazily(() => import("./firststeps").then((part) => part.FirstSteps));
+const FirstSteps = lazily(() => import("./first-steps").then((part) => part.FirstSteps));
 
 /** Suggestions above the conversations of a community, while the user is its only member. */
 export function CommunityNotice() {
@@ -14,4 +14,4 @@ export function CommunityNotice() {
 }
 
 /** Replaces the text box while the user is timed out. */
-export const TimeoutNotice = lazily(() => import("./timeoutnotice").then((part) => part.TimeoutNotice));
+export const TimeoutNotice = lazily(() => import("./timeout-notice").then((part) => part.TimeoutNotice));

@@ -9,12 +9,12 @@ import { text } from "../text";
 import { manage } from "../text/managing";
 import { command } from "../wire/socket";
 import type { Community } from "../wire/types";
-import { KeepFiles, KeepMessages } from "./keepmessages";
+import { KeepFiles, KeepMessages } from "./keep-messages";
 import { openDialog } from "./open";
 import * as css from "./overview.module.css";
 import * as page from "./page.module.css";
 import { type Picture, PictureField, uploadPicture, usePreview } from "./picture";
-import { SaveBar } from "./savebar";
+import { SaveBar } from "./save-bar";
 
 /** The changes that are not saved yet. */
 interface Draft {

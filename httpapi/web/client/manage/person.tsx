@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { TextField } from "../parts/field";
-import { useKeptFocus } from "../parts/keptfocus";
+import { useKeptFocus } from "../parts/kept-focus";
 import { Row } from "../parts/rows";
 import { keepUsers, nameOf, type User, userOf } from "../state/user";
 import { text } from "../text";

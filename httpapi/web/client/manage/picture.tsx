@@ -1,7 +1,7 @@
 import { ImageUp } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
-import { FileButton } from "../parts/filebutton";
+import { FileButton } from "../parts/file-button";
 import { manage } from "../text/managing";
 import { rest } from "../wire/rest";
 import type { File as StoredFile } from "../wire/types";

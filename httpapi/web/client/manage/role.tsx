@@ -11,9 +11,9 @@ import { openDialog } from "./open";
 import * as page from "./page.module.css";
 import { PermissionRow } from "./permission";
 import { permissions } from "./permissions";
-import { roleName } from "./rolename";
+import { roleName } from "./role-name";
 import * as css from "./roles.module.css";
-import { SaveBar } from "./savebar";
+import { SaveBar } from "./save-bar";
 
 interface Props {
   communityId: string;

@@ -6,8 +6,8 @@ import { holdersOf, isMemberRole, rolesOf } from "../state/role";
 import { manage } from "../text/managing";
 import type { Role } from "../wire/types";
 import { RoleEditor } from "./role";
-import { roleName } from "./rolename";
-import { RolePeople } from "./rolepeople";
+import { roleName } from "./role-name";
+import { RolePeople } from "./role-people";
 import * as css from "./roles.module.css";
 
 /** The value of `chosen` while the user creates a role. */

@@ -31,7 +31,7 @@ import { Amount } from "./amount";
 import { Cards } from "./cards";
 import { formatDuration } from "./duration";
 import { ReasonField } from "./reason";
-import { roleName } from "./rolename";
+import { roleName } from "./role-name";
 import * as css from "./sanction.module.css";
 
 /** What a moderator can do with a member who breaks the rules. */

@@ -1,4 +1,6 @@
 import type { ComponentType } from "preact";
+import type { ManagePage } from "../settings/community-pages";
+import { communityGroup } from "../settings/community-sections";
 import { Frame } from "../settings/frame";
 import { route } from "../state/route";
 import { text } from "../text";
@@ -9,9 +11,7 @@ import { Invites } from "./invites";
 import { Log } from "./log";
 import { Members } from "./members";
 import { Overview } from "./overview";
-import type { ManagePage } from "./pages";
 import { Roles } from "./roles";
-import { communityGroup } from "./sections";
 
 const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   overview: Overview,

@@ -5,7 +5,7 @@ import { Nest } from "../parts/bird";
 import { Button, IconButton } from "../parts/button";
 import { Choice } from "../parts/choice";
 import { Icon } from "../parts/icon";
-import { useKeptFocus } from "../parts/keptfocus";
+import { useKeptFocus } from "../parts/kept-focus";
 import { toastFailure } from "../parts/toast";
 import { unreadNotifications } from "../state/notification";
 import { go } from "../state/route";
@@ -15,8 +15,8 @@ import { day } from "../text/format";
 import type { ShownNotification } from "../wire/types";
 import * as css from "./inbox.module.css";
 import { complete, failure, loadMore, loadNewest, markAllRead, notifications } from "./list";
-import { NoticeRow } from "./noticerow";
-import { QuietHours } from "./quiethours";
+import { NoticeRow } from "./notice-row";
+import { QuietHours } from "./quiet-hours";
 
 type Filter = "forYou" | "threads" | "all";
 

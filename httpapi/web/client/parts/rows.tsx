@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { useKeptFocus } from "./keptfocus";
+import { useKeptFocus } from "./kept-focus";
 import * as css from "./rows.module.css";
 
 /** A frame with rows below each other, for example settings. */

@@ -5,8 +5,8 @@ import { blocked } from "../state/block";
 import { peopleWithRelation } from "../state/friend";
 import { presenceOf } from "../state/presence";
 import { text } from "../text";
-import { AddFriend } from "./addfriend";
-import { BlockedRow, FriendRow, ReceivedRow, SentRow } from "./friendrow";
+import { AddFriend } from "./add-friend";
+import { BlockedRow, FriendRow, ReceivedRow, SentRow } from "./friend-row";
 import * as css from "./friends.module.css";
 import { PeopleSection } from "./people";
 

@@ -18,7 +18,7 @@ import { isNamed } from "./named";
 import { GroupPicture } from "./picture";
 import { preview } from "./preview";
 
-const NewMessage = lazily(() => import("./newmessage").then((m) => m.NewMessage));
+const NewMessage = lazily(() => import("./new-message").then((m) => m.NewMessage));
 
 /** The sidebar with the user's direct messages. */
 export function Groups({ openId }: { openId?: string }) {

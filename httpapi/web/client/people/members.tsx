@@ -1,9 +1,9 @@
 import { lazily } from "../parts/lazily";
 import { channelOf } from "../state/channel";
 
-const ChannelPeople = lazily(() => import("./channelpeople").then((m) => m.ChannelPeople));
-const GroupPeople = lazily(() => import("./grouppeople").then((m) => m.GroupPeople));
-const MemberList = lazily(() => import("./memberlist").then((m) => m.MemberList));
+const ChannelPeople = lazily(() => import("./channel-people").then((m) => m.ChannelPeople));
+const GroupPeople = lazily(() => import("./group-people").then((m) => m.GroupPeople));
+const MemberList = lazily(() => import("./member-list").then((m) => m.MemberList));
 
 interface Props {
   /** The community of the conversation. Undefined for direct messages. */

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
-import { CopyField } from "../parts/copyfield";
-import { toastLinkFailure } from "../settings/linkevents";
+import { CopyField } from "../parts/copy-field";
+import { toastLinkFailure } from "../settings/link-events";
 import { may } from "../state/permission";
 import { nameOf, type User } from "../state/user";
 import { moment } from "../text/format";

@@ -9,10 +9,10 @@ import { text } from "../text";
 import { day } from "../text/format";
 import { read } from "../wire/socket";
 import type { Membership, Role } from "../wire/types";
-import { CardFrame } from "./cardframe";
+import { CardFrame } from "./card-frame";
 import * as css from "./profile.module.css";
-import { ProfileActions } from "./profileactions";
-import { ProfileMenu } from "./profilemenu";
+import { ProfileActions } from "./profile-actions";
+import { ProfileMenu } from "./profile-menu";
 
 const Placeholder = lazily(() => import("./placeholder").then((part) => part.Placeholder));
 

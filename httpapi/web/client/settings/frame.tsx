@@ -1,13 +1,13 @@
 import { ArrowLeft, ChevronDown, LogOut } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { communityGroup } from "../manage/sections";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { logout } from "../state/me";
 import { go, route } from "../state/route";
 import { text } from "../text";
 import { texts } from "../text/settings";
+import { communityGroup } from "./community-sections";
 import * as css from "./frame.module.css";
 import { originCommunity, originPath } from "./origin";
 import { accountGroup, type Group, instanceGroup, type Section } from "./sections";

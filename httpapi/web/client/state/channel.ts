@@ -1,7 +1,7 @@
 import { type Signal, signal } from "@preact/signals";
 import { command, on, read } from "../wire/socket";
 import type { Channel } from "../wire/types";
-import { onInitialData } from "./initialdata";
+import { onInitialData } from "./initial-data";
 
 /** Before the initial data has arrived, no community has to load its channels: they may be part of that data. */
 let hasInitialData = false;

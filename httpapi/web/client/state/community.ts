@@ -1,7 +1,7 @@
 import { computed, signal } from "@preact/signals";
 import { command, on, read } from "../wire/socket";
 import type { Community, CreateCommunity } from "../wire/types";
-import { onInitialData } from "./initialdata";
+import { onInitialData } from "./initial-data";
 import { me } from "./me";
 import { go, lastCommunity, route } from "./route";
 

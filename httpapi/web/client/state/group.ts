@@ -4,7 +4,7 @@ import { list } from "../text/format";
 import type { Failure } from "../wire/failure";
 import { command, on, read } from "../wire/socket";
 import type { DirectGroup, Message } from "../wire/types";
-import { onInitialData } from "./initialdata";
+import { onInitialData } from "./initial-data";
 import { me } from "./me";
 import { go, pathOf, route } from "./route";
 import { keepUsers, nameOf, userOf } from "./user";

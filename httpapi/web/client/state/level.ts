@@ -1,7 +1,7 @@
 import { type Signal, signal } from "@preact/signals";
 import { command, on, read } from "../wire/socket";
 import type { SetChannelOverride } from "../wire/types";
-import { onInitialData } from "./initialdata";
+import { onInitialData } from "./initial-data";
 
 /** Which messages of a channel the user is notified of. */
 export type Level = SetChannelOverride["level"];

@@ -4,9 +4,9 @@ import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import { command, connect, connectionState, disconnect, on, onResync, read } from "../wire/socket";
 import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../wire/types";
-import { onInitialData } from "./initialdata";
+import { onInitialData } from "./initial-data";
 import { recall, remember } from "./memory";
-import { setupToken } from "./setuptoken";
+import { setupToken } from "./setup-token";
 
 /**
  * Whether a user is logged in: "in" or "out". "setup": the instance is new, and somebody has to set it up first;

@@ -5,7 +5,7 @@ import type { Message, SpanInput } from "../wire/types";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 import { returnDraft } from "./draft";
 import { me } from "./me";
-import { canSend, onFinishedElsewhere } from "./storageowner";
+import { canSend, onFinishedElsewhere } from "./storage-owner";
 import { forgetFile, moveFiles, removeFile, retryFiles, uploads } from "./upload";
 import { newUuid } from "./uuid";
 

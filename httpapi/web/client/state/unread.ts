@@ -3,7 +3,7 @@ import { command, isInFocus, on, read } from "../wire/socket";
 import type { Unread as Counted, Message, StartChannel, StartGroup } from "../wire/types";
 import { blocked } from "./block";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
-import { onInitialData } from "./initialdata";
+import { onInitialData } from "./initial-data";
 import { me } from "./me";
 
 /** How much of a conversation the user has not read. */

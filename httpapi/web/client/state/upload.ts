@@ -2,9 +2,9 @@ import { signal } from "@preact/signals";
 import type { Failure } from "../wire/failure";
 import { command, connectionState, read } from "../wire/socket";
 import { upload } from "../wire/upload";
-import { deleteStoredFile, storedFile, storeFile } from "./filestore";
+import { deleteStoredFile, storedFile, storeFile } from "./file-store";
 import { instance } from "./me";
-import { canSend, onFinishedElsewhere } from "./storageowner";
+import { canSend, onFinishedElsewhere } from "./storage-owner";
 import { newUuid } from "./uuid";
 
 /**

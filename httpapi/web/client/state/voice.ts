@@ -2,7 +2,7 @@ import { type Signal, signal } from "@preact/signals";
 import { on, read } from "../wire/socket";
 import type { VoiceUser } from "../wire/types";
 import { type Conversation, conversationOf } from "./conversation";
-import { onInitialData } from "./initialdata";
+import { onInitialData } from "./initial-data";
 import { me } from "./me";
 
 /** The call of a conversation. */

@@ -9,7 +9,7 @@ import {
   looksLikeExport,
   partSize,
   stopUpload,
-} from "../state/importupload";
+} from "../state/import-upload";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/socket";
 import type { Import } from "../wire/types";

@@ -3,9 +3,9 @@ import { test } from "node:test";
 import fc from "fast-check";
 import type { ComponentChildren, VNode } from "preact";
 import "./browser";
-import { blocks } from "../view/markdownblocks";
-import { inline } from "../view/markdowninline";
-import { Link } from "../view/markdownlink";
+import { blocks } from "../markdown/blocks";
+import { inline } from "../markdown/inline";
+import { Link } from "../markdown/link";
 
 type Node = VNode<{ children?: ComponentChildren; code?: string; to?: string }>;
 

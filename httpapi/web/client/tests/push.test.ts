@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pushManager, workerHandlers } from "./pushbrowser";
+import { pushManager, workerHandlers } from "./push-browser";
 import { FakeSocket } from "./server";
 import "../worker";
 import { disablePush, enablePush, renewPush } from "../notice/device";

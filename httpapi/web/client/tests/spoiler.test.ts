@@ -3,12 +3,12 @@ import { test } from "node:test";
 import fc from "fast-check";
 import type { ComponentChildren, VNode } from "preact";
 import "./browser";
+import { blocks } from "../markdown/blocks";
+import { type Spans, sourceOf, splitAtMentions } from "../markdown/inline";
+import { beginningOf } from "../markdown/markdown";
+import { Spoiler } from "../markdown/spoiler";
 import { excerpt, plainLine } from "../text/excerpt";
 import { hideSpoilers } from "../text/spoiler";
-import { beginningOf } from "../view/markdown";
-import { blocks } from "../view/markdownblocks";
-import { type Spans, sourceOf, splitAtMentions } from "../view/markdowninline";
-import { Spoiler } from "../view/markdownspoiler";
 
 test("excerpts hide spoilers, and everything between bars that are ambiguous", () => {
   const rows: [source: string, shown: string][] = [

@@ -1,33 +1,33 @@
 import { Menu } from "lucide";
 import { useEffect } from "preact/hooks";
 import { CallStrip } from "../call/bar";
-import { FoundBar } from "../find/foundbar";
+import { Chat } from "../chat/chat";
+import { FoundBar } from "../find/found-bar";
 import { FinderDialogs } from "../find/switcher";
 import { CommunityNotice } from "../manage/notice";
 import { IconButton } from "../parts/button";
+import { Later } from "../parts/later";
 import { lazily } from "../parts/lazily";
 import { Toasts } from "../parts/toast";
 import { ProfileCard } from "../people/card";
-import { hasLinkNews, lastLinkEventAt } from "../state/linkevent";
+import { Home } from "../shell/home";
+import { loadAhead } from "../shell/load-ahead";
+import { Rail } from "../shell/rail";
+import { Sidebar } from "../shell/sidebar";
+import { useTitle } from "../shell/title";
+import { ConnectionBar, Starting, Unreachable } from "../shell/trouble";
+import { hasLinkNews, lastLinkEventAt } from "../state/link-event";
 import { phase } from "../state/me";
 import { unreadNotifications } from "../state/notification";
 import { drawer, narrow } from "../state/panel";
 import { lastCommunity, route } from "../state/route";
 import { text } from "../text";
-import { loadAhead } from "./ahead";
 import * as css from "./app.module.css";
-import { Chat } from "./chat";
-import { Home } from "./home";
-import { Later } from "./later";
-import { Rail } from "./rail";
-import { Sidebar } from "./sidebar";
-import { useTitle } from "./title";
-import { ConnectionBar, Starting, Unreachable } from "./trouble";
 
-const Drawer = lazily(() => import("./drawer").then((part) => part.Drawer));
-const LinkNewsBar = lazily(() => import("../settings/linkevents").then((part) => part.LinkNewsBar));
+const Drawer = lazily(() => import("../shell/drawer").then((part) => part.Drawer));
+const LinkNewsBar = lazily(() => import("../settings/link-events").then((part) => part.LinkNewsBar));
 
-const loadStart = () => import("./start").then(({ Start }) => ({ default: Start }));
+const loadStart = () => import("../login/start").then(({ Start }) => ({ default: Start }));
 // A new visitor will see these pages, so they load while the client asks the server who is logged in.
 if (!lastCommunity()) loadStart().catch(() => undefined);
 
@@ -59,17 +59,17 @@ function LoggedIn() {
   const currentRoute = route.value;
   switch (currentRoute.at) {
     case "settings":
-      return <Later key="settings" load={() => import("../settings/account")} />;
+      return <Later key="settings" load={() => import("../account/account")} />;
     case "instance":
-      return <Later key="instance" load={() => import("../settings/instance")} />;
+      return <Later key="instance" load={() => import("../instance/instance")} />;
     case "manage":
       return <Later key="manage" load={() => import("../manage/settings")} />;
     case "reset":
-      return <Later key="reset" load={() => import("./startreset")} />;
+      return <Later key="reset" load={() => import("../login/reset")} />;
     case "claim":
-      return <Later key="claim" load={() => import("./startclaim")} />;
+      return <Later key="claim" load={() => import("../login/claim")} />;
     case "join":
-      return <Later key="join" load={() => import("./startjoin")} />;
+      return <Later key="join" load={() => import("../login/join")} />;
   }
   return (
     <div class={css.app}>

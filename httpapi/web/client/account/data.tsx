@@ -1,0 +1,74 @@
+import { Download } from "lucide";
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { Form, type Values } from "../parts/form";
+import { PasswordField } from "../parts/password";
+import { Row, Rows } from "../parts/rows";
+import { toast, toastFailure } from "../parts/toast";
+import { EraseMessages, explainLastAdmin } from "../settings/erase";
+import { text } from "../text";
+import { texts } from "../text/settings";
+import { renewAccessToken } from "../wire/access";
+import type { Failure } from "../wire/failure";
+import { deleteAccount } from "./credentials";
+import { explainPassword } from "./security";
+
+/** The page on which the user downloads or deletes all his data. */
+export function Data() {
+  const [deleting, setDeleting] = useState(false);
+  return (
+    <Rows>
+      <Row title={texts.account.exportTitle} hint={texts.account.exportHint}>
+        <Button icon={Download} onClick={() => download().catch(toastFailure)}>
+          {texts.account.export}
+        </Button>
+      </Row>
+      <Row title={texts.account.deleteTitle} hint={texts.account.deleteHint}>
+        <Button onClick={() => setDeleting(true)}>{texts.account.delete}</Button>
+      </Row>
+      {deleting && <DeleteDialog onClose={() => setDeleting(false)} />}
+    </Rows>
+  );
+}
+
+/** Downloads the archive by a link. So the browser writes it to the disk, and it may be larger than the memory. */
+async function download() {
+  await renewAccessToken(); // also renews the cookie that authorises the download
+  const link = document.createElement("a");
+  link.href = "/api/account/export";
+  link.download = "rookery-export.zip";
+  link.click();
+  toast(texts.account.exporting);
+}
+
+function DeleteDialog({ onClose }: { onClose: () => void }) {
+  const [deletesMessages, setDeletesMessages] = useState(false);
+  return (
+    <Dialog title={texts.account.deleteTitle} onClose={onClose}>
+      <p>{texts.account.deleteWarning}</p>
+      <Form submit={({ password = "" }) => deleteAccount(password, deletesMessages)} explainFields={explainDelete}>
+        {({ errors, busy }) => (
+          <>
+            <EraseMessages value={deletesMessages} onChange={setDeletesMessages} />
+            <PasswordField name="password" label={text.start.password} error={errors.password} />
+            <DialogActions>
+              <Button onClick={onClose}>{text.common.cancel}</Button>
+              <Button type="submit" kind="danger" disabled={busy}>
+                {texts.account.deleteForever}
+              </Button>
+            </DialogActions>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}
+
+function explainDelete(reason: Failure): Values {
+  const lastAdmin = explainLastAdmin(reason);
+  if (lastAdmin.form) return lastAdmin;
+  if (/last owner/i.test(reason.message)) return { form: texts.account.lastOwner };
+  const { currentPassword } = explainPassword(reason);
+  return currentPassword ? { password: currentPassword } : {};
+}

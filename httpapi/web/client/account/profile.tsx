@@ -1,0 +1,145 @@
+import { signal } from "@preact/signals";
+import { Camera, Trash2 } from "lucide";
+import { useState } from "preact/hooks";
+import { Avatar, fileUrl } from "../parts/avatar";
+import { Button, IconButton } from "../parts/button";
+import { Crop } from "../parts/crop";
+import { TextArea, TextField } from "../parts/field";
+import { FileButton } from "../parts/file-button";
+import { Form, FormActions, type Values } from "../parts/form";
+import { toast, toastFailure } from "../parts/toast";
+import * as css from "../settings/profile.module.css";
+import { me, updateProfile } from "../state/me";
+import { uploadPicture } from "../state/picture";
+import { text } from "../text";
+import { texts } from "../text/settings";
+import type { PublicUser } from "../wire/types";
+
+/** The values that the user has typed and not saved. They stay when he goes to another page and returns. */
+const draft = signal<Values>({});
+
+/** The page on which the user edits his profile. */
+export function Profile() {
+  const user = me.value;
+  const typed = draft.value;
+  if (!user) return null;
+  const save = async ({ displayName = "", status = "", bio = "" }: Values) => {
+    await updateProfile({ displayName: displayName.trim() || user.username, status, bio });
+    draft.value = {};
+    toast(text.form.saved);
+  };
+  const handleInput = ({ currentTarget: { name, value } }: InputEvent & { currentTarget: HTMLInputElement }) => {
+    draft.value = { ...draft.peek(), [name]: value };
+  };
+  return (
+    <>
+      <ProfileCard user={{ ...user, ...typed }} />
+      <Form submit={save}>
+        {({ errors, busy }) => (
+          <>
+            <TextField
+              name="displayName"
+              label={texts.account.displayName}
+              hint={texts.account.displayNameHint(user.username)}
+              error={errors.displayName}
+              defaultValue={typed.displayName ?? user.displayName ?? ""}
+              placeholder={user.username}
+              autocomplete="nickname"
+              maxLength={32}
+              onInput={handleInput}
+            />
+            <TextField
+              name="status"
+              label={texts.account.status}
+              error={errors.status}
+              defaultValue={typed.status ?? user.status ?? ""}
+              placeholder={texts.account.statusExample}
+              autocomplete="off"
+              maxLength={128}
+              onInput={handleInput}
+            />
+            <TextArea
+              name="bio"
+              label={texts.account.bio}
+              error={errors.bio}
+              defaultValue={typed.bio ?? user.bio ?? ""}
+              rows={4}
+              maxLength={500}
+              onInput={handleInput}
+            />
+            <FormActions>
+              <Button type="submit" kind="primary" disabled={busy}>
+                {text.common.save}
+              </Button>
+            </FormActions>
+          </>
+        )}
+      </Form>
+    </>
+  );
+}
+
+/** The sizes of the pictures in pixels. */
+const pictures = {
+  avatar: { purpose: "USER_AVATAR", width: 512, height: 512 },
+  banner: { purpose: "USER_BANNER", width: 1200, height: 400 },
+} as const;
+type PictureKind = keyof typeof pictures;
+
+/** The profile as others see it, with the buttons that change its pictures. */
+function ProfileCard({ user }: { user: PublicUser }) {
+  const [chosen, setChosen] = useState<{ kind: PictureKind; file: File }>();
+  const store = async (kind: PictureKind, picture: Blob) => {
+    setChosen(undefined);
+    await updateProfile({ [kind]: await uploadPicture(picture, pictures[kind].purpose, user.id) });
+  };
+  const choose = (kind: PictureKind, [file]: File[]) => {
+    if (!file) return;
+    // Cropping would turn an animation into a still picture.
+    if (file.type === "image/gif") store(kind, file).catch(toastFailure);
+    else setChosen({ kind, file });
+  };
+  const remove = (kind: PictureKind) => updateProfile({ [kind]: "" }).catch(toastFailure);
+  return (
+    <section class={css.card} aria-label={texts.account.preview}>
+      <div class={css.banner}>
+        {user.bannerUrl && <img src={fileUrl(user.bannerUrl)} alt="" />}
+        <span class={css.buttons}>
+          <FileButton icon={Camera} size="small" accept="image/*" onFiles={(files) => choose("banner", files)}>
+            {texts.account.changeBanner}
+          </FileButton>
+          {user.bannerUrl && (
+            <IconButton icon={Trash2} label={texts.account.removeBanner} onClick={() => remove("banner")} />
+          )}
+        </span>
+      </div>
+      <div class={css.person}>
+        <span class={css.avatar}>
+          <Avatar user={user} size="large" />
+        </span>
+        <span class={css.buttons}>
+          <FileButton icon={Camera} size="small" accept="image/*" onFiles={(files) => choose("avatar", files)}>
+            {texts.account.changeAvatar}
+          </FileButton>
+          {user.avatarUrl && (
+            <IconButton icon={Trash2} label={texts.account.removeAvatar} onClick={() => remove("avatar")} />
+          )}
+        </span>
+        <h2>{user.displayName?.trim() || user.username}</h2>
+        {(user.displayName?.trim() || user.username) !== user.username && <p class={css.name}>{user.username}</p>}
+        {user.status && <p>{user.status}</p>}
+        {user.bio && <p class={css.bio}>{user.bio}</p>}
+      </div>
+      {chosen && (
+        <Crop
+          title={chosen.kind === "avatar" ? texts.account.changeAvatar : texts.account.changeBanner}
+          file={chosen.file}
+          {...pictures[chosen.kind]}
+          round={chosen.kind === "avatar"}
+          onDone={(picture) => store(chosen.kind, picture).catch(toastFailure)}
+          onClose={() => setChosen(undefined)}
+        />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,117 @@
+import { useEffect, useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Form, FormActions, type Values } from "../parts/form";
+import { PasswordField } from "../parts/password";
+import { Row, Rows } from "../parts/rows";
+import { toast, toastFailure } from "../parts/toast";
+import { fieldMessages } from "../parts/validity";
+import { Heading } from "../settings/heading";
+import { OwnLinkEvents } from "../settings/link-events";
+import * as css from "../settings/security.module.css";
+import { logout, me } from "../state/me";
+import { text } from "../text";
+import { ago } from "../text/format";
+import { texts } from "../text/settings";
+import type { Failure } from "../wire/failure";
+import { rest } from "../wire/rest";
+import type { Session } from "../wire/types";
+import { changePassword } from "./credentials";
+
+/** The page on which the user changes his password and ends logins on other devices. */
+export function Security() {
+  const [passwordVersion, setPasswordVersion] = useState(0);
+  return (
+    <>
+      <OwnLinkEvents />
+      <PasswordForm onChanged={() => setPasswordVersion(passwordVersion + 1)} />
+      <Devices key={passwordVersion} />
+    </>
+  );
+}
+
+/** The error messages for the fields if a request with the current password was refused. */
+export const explainPassword = (reason: Failure): Values =>
+  /password is incorrect/.test(reason.message)
+    ? { currentPassword: texts.account.wrongPassword }
+    : fieldMessages(reason);
+
+function PasswordForm({ onChanged }: { onChanged: () => void }) {
+  const [formKey, setFormKey] = useState(0); // a new key empties the form after each change
+  const submit = async ({ currentPassword = "", newPassword = "" }: Values) => {
+    await changePassword(currentPassword, newPassword);
+    setFormKey(formKey + 1);
+    toast(texts.account.passwordChanged);
+    onChanged();
+  };
+  return (
+    <>
+      <Heading note={texts.account.passwordNote}>{texts.account.password}</Heading>
+      <Form key={formKey} submit={submit} explainFields={explainPassword}>
+        {({ errors, busy }) => (
+          <>
+            {/* Shows password managers for which account the password changes. */}
+            <input hidden name="username" autocomplete="username" value={me.value?.username} readOnly />
+            <div class={css.passwords}>
+              <PasswordField
+                name="currentPassword"
+                label={texts.account.currentPassword}
+                error={errors.currentPassword}
+              />
+              <PasswordField
+                name="newPassword"
+                label={texts.account.newPassword}
+                hint={text.start.passwordHint}
+                error={errors.newPassword}
+                isNew
+              />
+            </div>
+            <FormActions>
+              <Button type="submit" disabled={busy}>
+                {texts.account.changePassword}
+              </Button>
+            </FormActions>
+          </>
+        )}
+      </Form>
+    </>
+  );
+}
+
+// Sent by REST, because the cookie informs the server which login is the current one.
+const listSessions = () => rest<Session[]>("GET", "/api/auth/sessions");
+
+function Devices() {
+  const [sessions, setSessions] = useState<Session[]>();
+  const load = () => listSessions().then(setSessions, toastFailure);
+  useEffect(() => void load(), []);
+  /** Ends a login or, without an id, all others. */
+  const endLogin = (id = "") => rest("DELETE", `/api/auth/sessions/${id}`.replace(/\/$/, "")).then(load, toastFailure);
+  const others = sessions?.filter(({ isCurrent }) => !isCurrent) ?? [];
+  return (
+    <>
+      <Heading note={texts.account.devicesNote}>{texts.account.devices}</Heading>
+      {sessions && (
+        <Rows>
+          {[...sessions.filter(({ isCurrent }) => isCurrent), ...others].map((session) => (
+            <Row
+              key={session.id}
+              title={texts.account.deviceName(session.deviceName)}
+              hint={[session.isCurrent ? texts.account.thisDevice : ago(session.lastUsedAt), session.ipAddress]
+                .filter(Boolean)
+                .join(" · ")}
+            >
+              <Button size="small" onClick={() => (session.isCurrent ? logout() : endLogin(session.id))}>
+                {texts.account.logOut}
+              </Button>
+            </Row>
+          ))}
+        </Rows>
+      )}
+      {others.length > 1 && (
+        <p class={css.all}>
+          <Button onClick={() => endLogin()}>{texts.account.logOutOthers}</Button>
+        </p>
+      )}
+    </>
+  );
+}

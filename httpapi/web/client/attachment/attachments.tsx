@@ -1,0 +1,77 @@
+import { Download } from "lucide";
+import { useState } from "preact/hooks";
+import { fileUrl, previewUrl } from "../parts/avatar";
+import { loadCode } from "../parts/code";
+import { Icon } from "../parts/icon";
+import { toastFailure } from "../parts/toast";
+import { text } from "../text";
+import { bytes } from "../text/format";
+import * as css from "./attachments.module.css";
+import { iconOf, shortTypeOf } from "./file-type";
+import { type ShownFile, sizeStyles } from "./size";
+import { Sound } from "./sound";
+import { Video } from "./video";
+
+/** The files of a message: first all pictures together, then the other files. */
+export function Attachments({ files }: { files: ShownFile[] }) {
+  const [broken, setBroken] = useState<readonly string[]>([]);
+  if (files.length === 0) return null;
+  const isPicture = ({ id, fileType }: ShownFile) => fileType === "IMAGE" && !broken.includes(id);
+  const pictures = files.filter(isPicture);
+  return (
+    <>
+      {pictures.length > 0 && <Pictures files={pictures} onBroken={(id) => setBroken((ids) => [...ids, id])} />}
+      {files.map((file) => {
+        if (isPicture(file)) return null;
+        if (file.fileType === "VIDEO") return <Video key={file.id} file={file} />;
+        if (file.fileType === "AUDIO") return <Sound key={file.id} file={file} />;
+        return <FileCard key={file.id} file={file} />;
+      })}
+    </>
+  );
+}
+
+/**
+ * A picture with a width of at most 960 pixels, which is enough for dense screens. The server does not scale
+ * animations.
+ */
+const scaled = ({ id }: ShownFile) => previewUrl(id, 960);
+
+function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (id: string) => void }) {
+  const [only] = files.length === 1 ? files : [];
+  return (
+    <div class={only ? css.single : css.grid} style={only && sizeStyles(only, 3 / 2)}>
+      {files.map((file, i) => (
+        <a
+          key={file.id}
+          href={fileUrl(file.id)}
+          title={file.filename}
+          onClick={(event) => {
+            if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
+            event.preventDefault();
+            loadCode(() => import("./viewer")).then((part) => part.viewPictures(files, i), toastFailure);
+          }}
+        >
+          <img src={scaled(file)} alt={file.filename} loading="lazy" onError={() => onBroken(file.id)} />
+        </a>
+      ))}
+    </div>
+  );
+}
+
+function FileCard({ file: { id, filename, mimeType, size } }: { file: ShownFile }) {
+  return (
+    <a class={css.file} href={fileUrl(id)} download={filename} aria-label={text.message.download(filename)}>
+      <span class={css.icon}>
+        <Icon of={iconOf(mimeType)} />
+      </span>
+      <span class={css.about}>
+        <b>{filename}</b>
+        <small>
+          {shortTypeOf(filename)}, {bytes(size)}
+        </small>
+      </span>
+      <Icon of={Download} />
+    </a>
+  );
+}

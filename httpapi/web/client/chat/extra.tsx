@@ -1,0 +1,69 @@
+import { Forward } from "lucide";
+import { Attachments } from "../attachment/attachments";
+import { fileUrl } from "../parts/avatar";
+import { Icon } from "../parts/icon";
+import { channelOf } from "../state/channel";
+import { pathOf } from "../state/route";
+import { date } from "../text/format";
+import { texts } from "../text/settings";
+import type { Attachment, Forwarded, Message, Sticker } from "../wire/types";
+import { Embed } from "./embed";
+import * as css from "./extra.module.css";
+
+/** Where a forwarded message was written first. */
+function ForwardedFrom({ from }: { from: Forwarded }) {
+  const channel = channelOf(from.channelId ?? "");
+  const where = [texts.account.forwarded(from.from ?? ""), from.sentAt && date(from.sentAt)].filter(Boolean).join(", ");
+  return (
+    <p class={css.forwarded}>
+      <Icon of={Forward} />
+      {channel ? (
+        <a href={pathOf.channel(channel.communityId, channel.id, from.messageId ?? "")}>{where}</a>
+      ) : (
+        <span dir="auto">{where}</span>
+      )}
+    </p>
+  );
+}
+
+/** The attachments that embeds and stickers do not show. */
+function ownAttachments({ attachments, extra }: Message): Attachment[] {
+  const shown = new Set<string | null | undefined>(extra?.stickers?.map(({ fileId }) => fileId));
+  for (const { image, thumbnail } of extra?.embeds ?? []) shown.add(image?.fileId).add(thumbnail?.fileId);
+  return attachments.filter(({ id }) => !shown.has(id));
+}
+
+interface Props {
+  message: Message;
+  /** Shows what stands above the text instead of what stands below. */
+  above?: boolean;
+}
+
+/** What a message has besides its text: where it comes from above, cards, stickers and files below. */
+export function Extra({ message, above }: Props) {
+  const { extra, attachments } = message;
+  if (above) return extra?.forwarded ? <ForwardedFrom from={extra.forwarded} /> : null;
+  const fileOf = (id: string | null | undefined) => attachments.find((file) => file.id === id);
+  return (
+    <>
+      {extra?.embeds?.map((embed, i) => (
+        <Embed key={i} embed={embed} fileOf={fileOf} />
+      ))}
+      {extra?.stickers?.map((sticker, i) => (
+        <StickerPicture key={i} sticker={sticker} file={fileOf(sticker.fileId)} />
+      ))}
+      <Attachments files={ownAttachments(message)} />
+    </>
+  );
+}
+
+/** The longer side of a sticker, in CSS pixels. */
+const stickerSize = 160;
+
+function StickerPicture({ sticker: { name = "" }, file }: { sticker: Sticker; file: Attachment | undefined }) {
+  const label = texts.account.sticker(name);
+  if (file?.fileType !== "IMAGE") return <p class={css.nameOnly}>{label}</p>;
+  const ratio = file.width && file.height ? file.width / file.height : 1;
+  const room = { width: `${stickerSize * Math.min(1, ratio)}px`, aspectRatio: `${ratio}` }; // known before it loads
+  return <img class={css.sticker} src={fileUrl(file.id, stickerSize)} alt={label} title={name} style={room} />;
+}

@@ -1,0 +1,161 @@
+import { signal, useComputed } from "@preact/signals";
+import { Ellipsis } from "lucide";
+import { createPortal } from "preact/compat";
+import { ModerationItems } from "../manage/moderate";
+import { IconButton } from "../parts/button";
+import { Menu, MenuItem } from "../parts/menu";
+import { toastFailure } from "../parts/toast";
+import { editing } from "../state/editing";
+import { quickEmoji, toggleReaction } from "../state/reaction";
+import { shownMessage } from "../state/thread";
+import { isDeleted } from "../state/user";
+import type { MessageWindow } from "../state/window";
+import { text } from "../text";
+import type { Message } from "../wire/types";
+import { actionsFor } from "./message-action";
+import * as css from "./message-tools.module.css";
+
+// All messages share one toolbar and one menu.
+
+/** A message in a list, with the element that shows it. */
+interface MessageInList {
+  id: string;
+  row: HTMLElement;
+  messages: MessageWindow;
+  communityId?: string;
+}
+
+/** The message with the toolbar, and the one with the open menu. */
+const withToolbar = signal<MessageInList | undefined>(undefined);
+const withMenu = signal<(MessageInList & { anchor: Element }) | undefined>(undefined);
+
+/** Shows the toolbar at the message to which an element belongs. */
+export function showToolbar(target: EventTarget | null, messages: MessageWindow, communityId?: string) {
+  const chosen = messageAround(target, messages, communityId);
+  if (chosen?.row !== withToolbar.peek()?.row) withToolbar.value = chosen;
+}
+
+export function hideToolbar() {
+  if (!withMenu.peek()) withToolbar.value = undefined;
+}
+
+/** Opens the menu of a message at a position on the screen. */
+export function openMenu(
+  target: EventTarget | null,
+  x: number,
+  y: number,
+  messages: MessageWindow,
+  communityId?: string,
+) {
+  const chosen = messageAround(target, messages, communityId);
+  if (!chosen) return;
+  const anchor = { getBoundingClientRect: () => new DOMRect(x, y) } as Element;
+  withMenu.value = { ...chosen, anchor };
+}
+
+/** Finds the message to which an element belongs. */
+export function messageAround(
+  target: EventTarget | null,
+  messages: MessageWindow,
+  communityId?: string,
+): MessageInList | undefined {
+  const row = (target as Element | null)?.closest?.<HTMLElement>("[data-message]");
+  return row ? { id: row.dataset.message ?? "", row, messages, communityId } : undefined;
+}
+
+const messageOf = ({ messages, id }: MessageInList) => shownMessage(messages, id);
+
+export function MessageTools() {
+  const target = withToolbar.value;
+  const menu = withMenu.value;
+  return (
+    <>
+      {target?.row.isConnected && createPortal(<Toolbar key={target.id} target={target} />, target.row)}
+      {menu && <MessageMenu key={menu.id} target={menu} anchor={menu.anchor} />}
+    </>
+  );
+}
+
+function Toolbar({ target }: { target: MessageInList }) {
+  const message = useComputed(() => messageOf(target)).value;
+  if (!message || editing.value === message.id) return null;
+  const actions = actionsFor(message, target.messages, target.communityId);
+  return (
+    <div class={css.place}>
+      <div class={css.tools} role="toolbar" aria-label={text.chat.message}>
+        {actions.some(({ key }) => key === "E") && (
+          <>
+            <QuickReactions message={message} />
+            <i />
+          </>
+        )}
+        {actions
+          .filter(({ key }) => key === "E" || key === "T")
+          .map(({ icon, label, key, run }) => (
+            <IconButton key={label} icon={icon} label={label} shortcut={key} onClick={(e) => run(e.currentTarget)} />
+          ))}
+        <IconButton
+          icon={Ellipsis}
+          label={text.common.more}
+          aria-haspopup="menu"
+          onClick={(event) => {
+            withMenu.value = { ...target, anchor: event.currentTarget };
+          }}
+        />
+      </div>
+    </div>
+  );
+}
+
+/** Buttons for the emoji that the user has chosen last. */
+const QuickReactions = ({ message, onDone }: { message: Message; onDone?: () => void }) =>
+  quickEmoji().map((emoji) => (
+    <button
+      key={emoji}
+      type="button"
+      role={onDone && "menuitem"}
+      class={css.quick}
+      aria-label={text.chat.reactWith(emoji)}
+      onClick={() => {
+        toggleReaction(message, emoji).catch(toastFailure);
+        onDone?.();
+      }}
+    >
+      {emoji}
+    </button>
+  ));
+
+function MessageMenu({ target, anchor }: { target: MessageInList; anchor: Element }) {
+  const message = useComputed(() => messageOf(target)).value;
+  const close = () => {
+    withMenu.value = undefined;
+  };
+  if (!message) return null;
+  const actions = actionsFor(message, target.messages, target.communityId);
+  return (
+    <Menu anchor={anchor} label={text.chat.message} onClose={close}>
+      {actions.some(({ key }) => key === "E") && (
+        <div class={css.row}>
+          <QuickReactions message={message} onDone={close} />
+        </div>
+      )}
+      {actions.map(({ icon, label, key, danger, run }) => (
+        <MenuItem
+          key={label}
+          icon={icon}
+          danger={danger}
+          onClick={() => {
+            close();
+            run(target.row);
+          }}
+        >
+          <span class={css.label}>{label}</span>
+          {key && <kbd class={css.key} data-key={key === "Delete" ? text.chat.deleteKey : key} />}
+        </MenuItem>
+      ))}
+      {target.communityId && message.authorId && !isDeleted(message.authorId) && (
+        <ModerationItems communityId={target.communityId} userId={message.authorId} messageId={message.id} />
+      )}
+    </Menu>
+  );
+}

@@ -1,0 +1,158 @@
+import { useComputed } from "@preact/signals";
+import { Pin } from "lucide";
+import { memo } from "preact/compat";
+import { Attachments } from "../attachment/attachments";
+import { Markdown } from "../markdown/markdown";
+import { Avatar } from "../parts/avatar";
+import { hueOf } from "../parts/bird";
+import { Icon } from "../parts/icon";
+import { lazily } from "../parts/lazily";
+import { editing } from "../state/editing";
+import { authorKey, faceOf, ownSpans } from "../state/extra";
+import { me } from "../state/me";
+import { showProfile } from "../state/profile";
+import { authorOf, isDeleted, nameOf } from "../state/user";
+import type { MessageWindow } from "../state/window";
+import { text } from "../text";
+import { clock, day, moment } from "../text/format";
+import type { Message } from "../wire/types";
+import { DayLine } from "./day-line";
+import { EditMessage } from "./edit-message";
+import * as css from "./message.module.css";
+import { Reactions } from "./reactions";
+import { ThreadLink } from "./thread-link";
+
+// Few conversations have messages of programs or imported ones.
+const Extra = lazily(() => import("./extra").then((part) => part.Extra));
+
+interface DatedProps {
+  message: Message;
+  /** The message above, if it is loaded. */
+  before: Message | undefined;
+  /** Whether it is the first message of the conversation. */
+  isFirst: boolean;
+  /** Whether the line "New" stands above it. */
+  isNew: boolean;
+  messages: MessageWindow;
+}
+
+/**
+ * A message. Above it stand the date, if it is the first of a day, and the line "New", if it is the first unread one.
+ */
+export const DatedRow = memo(({ message, before, isFirst, isNew, messages }: DatedProps) => {
+  const newDay = before ? dayOf(before) !== dayOf(message) : isFirst;
+  return (
+    <>
+      {newDay && !messages.parent && <DayLine at={message.sentAt} messages={messages} />}
+      {isNew && (
+        <li class={css.new}>
+          <span>{text.chat.new}</span>
+        </li>
+      )}
+      <MessageRow message={message} follows={!newDay && !isNew && followsOn(message, before)} />
+    </>
+  );
+});
+
+const dayOf = (message: Said) => day(message.sentAt);
+
+/** Messages of one person within a few minutes stand below one name. */
+const together = 5 * 60_000;
+
+type Said = Pick<Message, "authorId" | "sentAt" | "extra">;
+
+export const followsOn = (message: Said, before: Said | undefined) =>
+  before !== undefined &&
+  authorKey(message) === authorKey(before) &&
+  Math.abs(Date.parse(message.sentAt) - Date.parse(before.sentAt)) < together; // an import can append older messages
+
+interface Props {
+  message: Message;
+  /** Whether it follows a message of the same author, so that the name is not repeated. */
+  follows?: boolean;
+  /** Whether it is the first message of an open thread, with its replies below it. */
+  open?: boolean;
+}
+
+/** A message. It is rendered again only when the store replaces it by a changed one. */
+export const MessageRow = memo(({ message, follows = false, open = false }: Props) => {
+  const mentioned = message.spans.some(
+    ({ type, userId }) => type === "SPECIAL_MENTION" || (type === "USER_MENTION" && userId === me.value?.id),
+  );
+  const names = [css.message, follows && css.follows, mentioned && css.forMe].filter(Boolean).join(" ");
+  return (
+    <li data-message={message.id} tabIndex={-1} class={names}>
+      {follows ? (
+        <time class={css.side} dateTime={message.sentAt} title={moment(message.sentAt)}>
+          {clock(message.sentAt)}
+        </time>
+      ) : (
+        <Face message={message} />
+      )}
+      <div class={css.body}>
+        {!follows && <Head message={message} />}
+        {message.extra?.forwarded && <Extra message={message} above />}
+        <div class={css.content} data-anchor>
+          <Text message={message} mayEdit={!open} />
+          {message.editedAt && (
+            <small class={css.edited} title={moment(message.editedAt)}>
+              {text.chat.edited}
+            </small>
+          )}
+          {follows && message.pinned && <Pinned />}
+        </div>
+        {message.extra ? <Extra message={message} /> : <Attachments files={message.attachments} />}
+        {message.reactions.length > 0 && <Reactions message={message} />}
+        {message.replyCount > 0 && !open && <ThreadLink message={message} />}
+      </div>
+    </li>
+  );
+});
+
+/** The list of messages beside an open thread has the first message, too. Only there it becomes an editor. */
+function Text({ message, mayEdit }: { message: Message; mayEdit: boolean }) {
+  const isEdited = useComputed(() => mayEdit && editing.value === message.id).value;
+  return isEdited ? <EditMessage message={message} /> : <Markdown spans={ownSpans(message)} />;
+}
+
+// The author's picture and name open his profile card. The URL says in which community.
+const openCard = (event: MouseEvent) => {
+  const button = event.currentTarget as HTMLElement;
+  showProfile(button.dataset.user ?? "", button, /^\/c\/([^/]+)/.exec(location.pathname)?.[1]);
+};
+
+function Face({ message }: { message: Message }) {
+  const user = isDeleted(message.authorId) ? "" : message.authorId;
+  return (
+    <button type="button" class={css.face} data-user={user} tabIndex={-1} aria-hidden="true" onClick={openCard}>
+      <Avatar user={faceOf(message, authorOf(message))} />
+    </button>
+  );
+}
+
+function Head({ message }: { message: Message }) {
+  const { authorId, extra } = message;
+  return (
+    <header class={css.head}>
+      {authorId && !isDeleted(authorId) ? (
+        <button type="button" class={css.name} data-hue={hueOf(authorId)} data-user={authorId} onClick={openCard}>
+          {extra?.name || nameOf(authorOf(message)) || "\u00a0"}
+        </button>
+      ) : (
+        <span class={css.nobody}>{extra?.name || text.chat.deletedUser}</span>
+      )}
+      {extra?.bot && <span class={css.flag}>{text.message.bot}</span>}
+      <time dateTime={message.sentAt} title={moment(message.sentAt)}>
+        {clock(message.sentAt)}
+      </time>
+      {message.pinned && <Pinned />}
+    </header>
+  );
+}
+
+const Pinned = () => (
+  <span class={css.flag}>
+    <Icon of={Pin} />
+    {text.chat.pinned}
+  </span>
+);

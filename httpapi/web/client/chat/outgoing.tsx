@@ -1,0 +1,154 @@
+import { CircleAlert, Clock } from "lucide";
+import { useEffect, useState } from "preact/hooks";
+import { ComposerFiles, secondsLeft } from "../composer/files";
+import { Markdown } from "../markdown/markdown";
+import { Avatar } from "../parts/avatar";
+import { hueOf } from "../parts/bird";
+import { Button } from "../parts/button";
+import { Icon } from "../parts/icon";
+import { me } from "../state/me";
+import { deleteOutgoing, editAgain, type Outgoing, sendAgain } from "../state/outbox";
+import { previewUrl, removeFile, type Upload, uploadsOf } from "../state/upload";
+import { nameOf } from "../state/user";
+import { text } from "../text";
+import { explain } from "../text/failure";
+import { bytes, clock } from "../text/format";
+import { Failure } from "../wire/failure";
+import * as css from "./message.module.css";
+import * as own from "./outgoing.module.css";
+
+/** Why the server has refused a message. */
+const explainRefusal = (reason: NonNullable<Outgoing["reason"]>) =>
+  reason.code === "forbidden" ? text.trouble.noWriting : explain(new Failure(reason.code, 400, reason.message, reason));
+
+/** A message that the server has not confirmed yet, or has refused. */
+export function OutgoingRow({ message, follows }: { message: Outgoing; follows: boolean }) {
+  const { reason, state, nonce } = message;
+  const files = uploadsOf(nonce);
+  const failedFile = files.find((file) => file.state === "refused" || file.state === "lost");
+  return (
+    <li class={follows ? `${css.message} ${css.follows}` : css.message}>
+      {follows ? <span class={css.mark}>{state === "waiting" && <Icon of={Clock} />}</span> : <Author />}
+      <div class={css.body}>
+        {!follows && <Head message={message} />}
+        <div class={css.waiting}>
+          <Markdown spans={message.spans} />
+        </div>
+        {failedFile ? (
+          <ComposerFiles draftId={nonce} />
+        ) : (
+          files.length > 0 && <UploadProgress message={message} files={files} />
+        )}
+        {state === "waiting" && message.after && <SlowMode nonce={nonce} until={message.after} />}
+        {(reason || failedFile) && (
+          <p class={own.refused} role="alert">
+            <Icon of={CircleAlert} />
+            <b>{text.trouble.refused}</b>
+            {reason && <span>{explainRefusal(reason)}</span>}
+            {reason && (
+              <Button size="small" onClick={() => sendAgain(nonce)}>
+                {text.common.retry}
+              </Button>
+            )}
+            {failedFile && (files.length > 1 || message.spans.length > 0) && (
+              <Button size="small" onClick={() => removeFile(failedFile.id)}>
+                {text.message.sendAnyway}
+              </Button>
+            )}
+            <Button size="small" kind="quiet" onClick={() => editAgain(nonce)}>
+              {text.message.edit}
+            </Button>
+            <Button size="small" kind="quiet" onClick={() => deleteOutgoing(nonce)}>
+              {text.message.discard}
+            </Button>
+          </p>
+        )}
+      </div>
+    </li>
+  );
+}
+
+/** The picture of the user, who is the author. */
+const Author = () => (
+  <span class={css.face}>
+    <Avatar user={me.value ?? { id: "", avatarUrl: null }} />
+  </span>
+);
+
+/** Looks like the header of a confirmed message, so that nothing moves when the confirmation arrives. */
+const Head = ({ message: { at, state } }: { message: Outgoing }) => (
+  <header class={css.head}>
+    <b class={css.name} data-hue={hueOf(me.value?.id ?? "")}>
+      {nameOf(me.value)}
+    </b>
+    <time dateTime={at}>{clock(at)}</time>
+    {state === "waiting" && (
+      <span class={css.flag}>
+        <Icon of={Clock} />
+        {text.trouble.waitingToSend}
+      </span>
+    )}
+  </header>
+);
+
+/** Counts down until slow mode lets a message through. */
+function SlowMode({ nonce, until }: { nonce: string; until: number }) {
+  const [, rerender] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => rerender((n) => n + 1), 1000);
+    return () => clearInterval(timer);
+  }, []);
+  return (
+    <p class={css.note}>
+      {text.message.slowMode(Math.max(0, Math.ceil((until - Date.now()) / 1000)))}
+      <Button size="small" kind="quiet" onClick={() => editAgain(nonce)}>
+        {text.message.edit}
+      </Button>
+      <Button size="small" kind="quiet" onClick={() => deleteOutgoing(nonce)}>
+        {text.message.discard}
+      </Button>
+    </p>
+  );
+}
+
+/** The progress of the files of a message, all together. */
+function UploadProgress({ message, files }: { message: Outgoing; files: readonly Upload[] }) {
+  const size = files.reduce((sum, file) => sum + file.size, 0);
+  const sent = files.reduce((sum, file) => sum + file.sent, 0);
+  const since = Math.min(...files.map((file) => file.since || Date.now()));
+  const onlyPictures = files.every(({ type }) => type.startsWith("image/"));
+  const preview = files.map(({ id, type }) => (type.startsWith("image/") ? previewUrl(id) : undefined)).find(Boolean);
+  const isWaiting = files.some(({ state }) => state === "waiting");
+  return (
+    <div class={own.sending}>
+      {preview && <img src={preview} alt="" />}
+      <div class={own.progress}>
+        <svg viewBox="0 0 36 36" aria-hidden="true">
+          <circle class={own.track} cx="18" cy="18" r="15" />
+          <circle
+            class={own.done}
+            cx="18"
+            cy="18"
+            r="15"
+            pathLength="100"
+            stroke-dasharray={`${size ? (100 * sent) / size : 0} 100`}
+            transform="rotate(-90 18 18)"
+          />
+        </svg>
+        <span>
+          <b>{onlyPictures ? text.message.sendingPictures(files.length) : text.message.sendingFiles(files.length)}</b>
+          <small>
+            {isWaiting
+              ? text.message.waitsForConnection
+              : text.message.sending(bytes(sent), bytes(size), secondsLeft(size, sent, since))}
+          </small>
+        </span>
+        {message.state === "waiting" && (
+          <Button size="small" onClick={() => editAgain(message.nonce)}>
+            {text.message.stop}
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}

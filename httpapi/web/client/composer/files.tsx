@@ -1,0 +1,90 @@
+import { X } from "lucide";
+import { iconOf, isMemo } from "../attachment/file-type";
+import { Player } from "../attachment/sound";
+import { Button, IconButton } from "../parts/button";
+import { Icon } from "../parts/icon";
+import { fileOf, previewUrl, removeFile, retryFiles, type Upload, uploadsOf } from "../state/upload";
+import { text } from "../text";
+import { bytes } from "../text/format";
+import * as css from "./files.module.css";
+
+/** The files of a draft or of an outgoing message, and the progress of their upload. */
+export function ComposerFiles({ draftId }: { draftId: string }) {
+  const files = uploadsOf(draftId);
+  if (files.length === 0) return null;
+  return (
+    <ul class={css.files} aria-label={text.message.files}>
+      {files.map((file) => (
+        <Row key={file.id} file={file} />
+      ))}
+    </ul>
+  );
+}
+
+/** A file with its progress. Voice memos have a player instead. */
+function Row({ file }: { file: Upload }) {
+  const { id, name, type, size, state, sent } = file;
+  const hasFailed = state === "refused" || state === "lost";
+  const picture = type.startsWith("image/") && !hasFailed ? previewUrl(id) : undefined;
+  const sound = isMemo(name) && state !== "lost" ? previewUrl(id) : undefined;
+  const canRetry = hasFailed && (file.reason?.code === "broken" || file.reason?.code === "quota");
+  if (sound && !hasFailed)
+    return (
+      <li class={css.memo}>
+        <Player source={sound} file={fileOf(id)} name={name} size={size} />
+        <IconButton icon={X} label={text.message.removeFile(name)} onClick={() => removeFile(id)} />
+      </li>
+    );
+  return (
+    <li class={`${css.file} ${hasFailed ? css.failed : ""} ${state === "done" ? css.done : ""}`}>
+      <span class={css.icon}>{picture ? <img src={picture} alt="" /> : <Icon of={iconOf(type)} />}</span>
+      <span class={css.about}>
+        <b title={name}>{name}</b>
+        <small role={hasFailed ? "alert" : undefined}>{progressOf(file)}</small>
+      </span>
+      {canRetry && (
+        <Button size="small" onClick={() => retryFiles([id])}>
+          {text.common.retry}
+        </Button>
+      )}
+      <IconButton icon={X} label={text.message.removeFile(name)} onClick={() => removeFile(id)} />
+      {!hasFailed && state !== "done" && (
+        <progress class={css.progress} max={size || 1} value={sent} aria-label={name} />
+      )}
+    </li>
+  );
+}
+
+/** Describes the progress of an upload, or why it has failed. */
+export function progressOf({ state, size, sent, since, reason }: Upload): string {
+  switch (state) {
+    case "next":
+      return text.message.nextInLine;
+    case "waiting":
+      return text.message.waitsForConnection;
+    case "lost":
+      return text.message.lostFile;
+    case "done":
+      return text.message.ready(bytes(size));
+    case "sending":
+      return text.message.sending(bytes(sent), bytes(size), secondsLeft(size, sent, since));
+  }
+  switch (reason?.code) {
+    case "size":
+      return text.message.tooLarge(bytes(size), bytes(reason.limit ?? 0));
+    case "quota":
+      return text.message.quotaFull(bytes(size), bytes(reason.limit ?? 0));
+    case "type":
+      return text.message.refusedType(reason.message ?? "");
+    case "broken":
+      return text.message.brokenUpload;
+    default:
+      return reason?.message ?? text.trouble.unknown;
+  }
+}
+
+/** The remaining time of an upload at its average speed; undefined during the first second. */
+export function secondsLeft(size: number, sent: number, since: number): number | undefined {
+  const passed = (Date.now() - since) / 1000;
+  return passed > 1 && sent > 0 ? Math.ceil((passed * (size - sent)) / sent) : undefined;
+}

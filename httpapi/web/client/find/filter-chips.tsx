@@ -1,0 +1,122 @@
+import { CalendarDays, Hash, type IconNode, Paperclip, UserRound, X } from "lucide";
+import { useState } from "preact/hooks";
+import { Icon } from "../parts/icon";
+import { Menu, MenuItem } from "../parts/menu";
+import { channelsOf } from "../state/channel";
+import { nameOf } from "../state/user";
+import { text } from "../text";
+import { PersonChooser } from "./person-chooser";
+import { type Age, ages, type Files, type Filters, filters } from "./query";
+import * as css from "./search.module.css";
+
+const setFilter = (change: Filters) => {
+  filters.value = { ...filters.value, ...change };
+};
+
+const fileKinds: Files[] = ["any", "IMAGE", "VIDEO", "AUDIO", "DOCUMENT"];
+
+/** The buttons that filter a search by channel, author, files and time. */
+export function FilterChips({ communityId }: { communityId?: string }) {
+  const { channel, author, files, age } = filters.value;
+  const { finding } = text;
+  const [isChoosingPerson, setIsChoosingPerson] = useState(false);
+  const channels = communityId ? (channelsOf(communityId) ?? []).filter(({ type }) => type === "TEXT") : [];
+  return (
+    <div class={css.chips}>
+      {communityId && (
+        <FilterButton
+          icon={Hash}
+          name={finding.inChannel}
+          value={channel?.name}
+          onClear={() => setFilter({ channel: undefined })}
+        >
+          {channels.map((channel) => (
+            <MenuItem key={channel.id} icon={Hash} onClick={() => setFilter({ channel })}>
+              {channel.name}
+            </MenuItem>
+          ))}
+        </FilterButton>
+      )}
+      <FilterButton
+        icon={UserRound}
+        name={finding.from}
+        value={author && nameOf(author)}
+        onClear={() => setFilter({ author: undefined })}
+        onOpen={() => setIsChoosingPerson(true)}
+      />
+      <FilterButton
+        icon={Paperclip}
+        name={finding.has}
+        value={files && finding.files[files]}
+        onClear={() => setFilter({ files: undefined })}
+      >
+        {fileKinds.map((files) => (
+          <MenuItem key={files} onClick={() => setFilter({ files })}>
+            {finding.files[files]}
+          </MenuItem>
+        ))}
+      </FilterButton>
+      <FilterButton
+        icon={CalendarDays}
+        name={finding.time}
+        value={age && finding.ages[age]}
+        onClear={() => setFilter({ age: undefined })}
+      >
+        {(Object.keys(ages) as Age[]).map((age) => (
+          <MenuItem key={age} onClick={() => setFilter({ age })}>
+            {finding.ages[age]}
+          </MenuItem>
+        ))}
+      </FilterButton>
+      {isChoosingPerson && (
+        <PersonChooser
+          communityId={communityId}
+          onChoose={(author) => setFilter({ author })}
+          onClose={() => setIsChoosingPerson(false)}
+        />
+      )}
+    </div>
+  );
+}
+
+interface Props {
+  icon: IconNode;
+  name: string;
+  /** The chosen value, if the filter is set. */
+  value: string | undefined;
+  onClear: () => void;
+  /** Called when the user wants to set the filter, if there is no menu for it. */
+  onOpen?: () => void;
+  /** The entries of the menu in which the user chooses a value. */
+  children?: preact.ComponentChildren;
+}
+
+/** A filter. A click sets it or, if it is set, removes it. */
+function FilterButton({ icon, name, value, onClear, onOpen, children }: Props) {
+  const [anchor, setAnchor] = useState<Element>();
+  if (value)
+    return (
+      <button type="button" class={css.set} title={text.finding.removeFilter} onClick={onClear}>
+        {name} <b>{value}</b>
+        <Icon of={X} />
+      </button>
+    );
+  return (
+    <>
+      <button
+        type="button"
+        class={css.chip}
+        aria-haspopup={onOpen ? "dialog" : "menu"}
+        onClick={(event) => (onOpen ? onOpen() : setAnchor(event.currentTarget))}
+      >
+        <Icon of={icon} />
+        {name}
+      </button>
+      {anchor && (
+        <Menu anchor={anchor} label={name} onClose={() => setAnchor(undefined)}>
+          {children}
+        </Menu>
+      )}
+    </>
+  );
+}

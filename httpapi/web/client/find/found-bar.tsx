@@ -1,0 +1,59 @@
+import { ChevronDown, ChevronUp, Search, X } from "lucide";
+import { useEffect } from "preact/hooks";
+import { IconButton } from "../parts/button";
+import { Icon } from "../parts/icon";
+import { narrow, panel } from "../state/panel";
+import { route } from "../state/route";
+import { text } from "../text";
+import * as css from "./found-bar.module.css";
+import { showNextResult } from "./go-to";
+import { complete, results, shown, typed } from "./query";
+
+/**
+ * A bar on phones that leads from one search result to the next. There, the panel with all results closes to show a
+ * message.
+ */
+export function FoundBar() {
+  const found = results.value ?? [];
+  const index = found.findIndex(({ id }) => id === shown.value);
+  const currentRoute = route.value;
+  const target = "messageId" in currentRoute ? currentRoute.messageId : undefined;
+  useEffect(() => {
+    if (!target) shown.value = undefined; // the user went elsewhere
+  }, [target]);
+  if (!narrow.value || index < 0 || panel.value) return null;
+  return (
+    <section class={css.bar} aria-label={text.finding.searchHere}>
+      <button
+        type="button"
+        class={css.query}
+        onClick={() => {
+          panel.value = { show: "search" };
+        }}
+      >
+        <Icon of={Search} />
+        <b>{typed.value}</b>
+      </button>
+      <span class={css.place}>{text.finding.place(index + 1, `${found.length}${complete.value ? "" : "+"}`)}</span>
+      <IconButton
+        icon={ChevronUp}
+        label={text.finding.previous}
+        disabled={index === 0}
+        onClick={() => showNextResult(-1)}
+      />
+      <IconButton
+        icon={ChevronDown}
+        label={text.finding.next}
+        disabled={index === found.length - 1}
+        onClick={() => showNextResult(1)}
+      />
+      <IconButton
+        icon={X}
+        label={text.common.close}
+        onClick={() => {
+          shown.value = undefined;
+        }}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,74 @@
+import { Paperclip } from "lucide";
+import { Avatar } from "../parts/avatar";
+import { hueOf } from "../parts/bird";
+import { Icon } from "../parts/icon";
+import { authorOf, nameOf } from "../state/user";
+import { excerpt } from "../text/excerpt";
+import { moment } from "../text/format";
+import { when } from "../text/when";
+import { pathOfResult, showResult } from "./go-to";
+import { placesOf } from "./match";
+import { type SearchResult, shown } from "./query";
+import * as css from "./search.module.css";
+
+/** The excerpt of a message begins this many characters before the first word that was found. */
+const leadingCharacters = 60;
+
+/** A search result. A click shows the message in its conversation. */
+export function ResultRow({ result, words }: { result: SearchResult; words: string[] }) {
+  const author = authorOf(result);
+  const [file, ...others] = result.attachments;
+  const open = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
+    event.preventDefault();
+    showResult(result);
+  };
+  return (
+    <li>
+      <a
+        class={css.result}
+        href={pathOfResult(result)}
+        aria-current={shown.value === result.id ? "true" : undefined}
+        onClick={open}
+      >
+        <Avatar user={author ?? { id: result.authorId ?? "", avatarUrl: null }} size="tiny" />
+        <span class={css.head}>
+          <b data-hue={hueOf(author?.id ?? "")}>{nameOf(author)}</b>
+          <small>{result.channelName}</small>
+          <time dateTime={result.sentAt} title={moment(result.sentAt)}>
+            {when(result.sentAt)}
+          </time>
+        </span>
+        <span class={css.text}>
+          <Marked text={excerpt(result.spans)} words={words} />
+        </span>
+        {file && (
+          <span class={css.file}>
+            <Icon of={Paperclip} />
+            <span>{file.filename}</span>
+            {others.length > 0 && ` +${others.length}`}
+          </span>
+        )}
+      </a>
+    </li>
+  );
+}
+
+/** An excerpt of a message, with the words that were found highlighted. */
+function Marked({ text, words }: { text: string; words: string[] }) {
+  const places = placesOf(text, words);
+  const start = Math.max(0, (places[0]?.[0] ?? 0) - leadingCharacters);
+  const parts = [];
+  let end = start;
+  for (const [from, to] of places) {
+    parts.push(text.slice(end, from), <mark key={from}>{text.slice(from, to)}</mark>);
+    end = to;
+  }
+  return (
+    <>
+      {start > 0 && "… "}
+      {parts}
+      {text.slice(end, end + 300)}
+    </>
+  );
+}

@@ -1,0 +1,135 @@
+import { ArrowLeft, Search, X } from "lucide";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { Nest } from "../parts/bird";
+import { Button, IconButton } from "../parts/button";
+import { Icon } from "../parts/icon";
+import type { Conversation } from "../state/conversation";
+import { narrow, panel } from "../state/panel";
+import { text } from "../text";
+import { explain } from "../text/failure";
+import { FilterChips } from "./filter-chips";
+import { fold } from "./match";
+import { busy, complete, failure, filters, loadMore, results, search, searchIn, typed } from "./query";
+import { ResultRow } from "./result-row";
+import * as css from "./search.module.css";
+import { focusTextBox } from "./write";
+
+/** The search starts when the user has not typed for this time, in ms. */
+const typingPause = 200;
+/** When the user scrolls this close to the end of the list, in pixels, more results load. */
+const loadDistance = 400;
+
+/** The panel with the search field, the filters and the results. */
+export function SearchPanel({ where, communityId }: { where: Conversation; communityId?: string }) {
+  const input = useRef<HTMLInputElement>(null);
+  const list = useRef<HTMLUListElement>(null);
+  const words = fold(typed.value)
+    .split(/[^\p{L}\p{N}]+/u)
+    .filter(Boolean);
+  useEffect(() => searchIn({ where, communityId }), [where.id, communityId]);
+  useEffect(() => {
+    const timer = setTimeout(search, typed.value === "" ? 0 : typingPause);
+    return () => clearTimeout(timer);
+  }, [typed.value, filters.value, communityId ?? where.id]);
+  // Before the first paint, so that no key goes to the message box, or is selected and then overwritten.
+  useLayoutEffect(() => {
+    input.current?.focus();
+    input.current?.select();
+  }, []);
+
+  const close = () => {
+    panel.value = undefined;
+    focusTextBox();
+  };
+  const handleKey = (event: KeyboardEvent) => {
+    const links = [...(list.current?.querySelectorAll("a") ?? [])];
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (event.key === "Escape") close();
+    else if (step && !(event.target as Element).closest("[role=menu]")) {
+      const next = links.indexOf(document.activeElement as HTMLAnchorElement) + step;
+      if (next < 0) input.current?.focus();
+      else links[next]?.focus();
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const handleScroll = (event: Event) => {
+    const { scrollTop, scrollHeight, clientHeight } = event.currentTarget as Element;
+    if (scrollHeight - scrollTop - clientHeight < loadDistance) void loadMore();
+  };
+  return (
+    <aside class={css.panel} aria-label={text.finding.searchHere} onKeyDown={handleKey}>
+      <search class={css.top}>
+        {narrow.value && <IconButton icon={ArrowLeft} label={text.common.back} onClick={close} />}
+        <div class={css.field}>
+          <Icon of={Search} />
+          <input
+            ref={input}
+            value={typed.value}
+            placeholder={text.finding.searchHere}
+            aria-label={text.finding.searchHere}
+            enterkeyhint="search"
+            autocomplete="off"
+            maxLength={500}
+            onInput={(event) => {
+              typed.value = event.currentTarget.value;
+            }}
+          />
+          <IconButton
+            icon={X}
+            label={typed.value ? text.finding.clear : text.common.close}
+            onClick={() => {
+              if (!typed.value) return close();
+              typed.value = "";
+              input.current?.focus();
+            }}
+          />
+        </div>
+        <FilterChips communityId={communityId} />
+      </search>
+      <SearchStatus />
+      <ul ref={list} class={css.list} onScroll={handleScroll} aria-busy={busy.value}>
+        {results.value?.map((result) => (
+          <ResultRow key={result.id} result={result} words={words} />
+        ))}
+      </ul>
+    </aside>
+  );
+}
+
+/** The number of results, or why there are none. */
+function SearchStatus() {
+  const found = results.value;
+  const hasFilters = Object.values(filters.value).some(Boolean);
+  if (failure.value)
+    return (
+      <div class={css.none} role="alert">
+        <p>{explain(failure.value)}</p>
+        <Button onClick={search}>{text.common.retry}</Button>
+      </div>
+    );
+  if (!found) return busy.value ? null : <p class={css.hint}>{text.finding.searchHint}</p>;
+  if (found.length > 0)
+    return (
+      <p class={css.sum} role="status">
+        {text.finding.found(found.length, complete.value)}
+      </p>
+    );
+  if (busy.value) return null;
+  return (
+    <div class={css.none} role="status">
+      <Nest />
+      <h2>{text.finding.noneTitle(typed.value.trim())}</h2>
+      <p>{hasFilters ? text.finding.noneFiltered : text.finding.noneText}</p>
+      {hasFilters && (
+        <Button
+          onClick={() => {
+            filters.value = {};
+          }}
+        >
+          {text.finding.withoutFilters}
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,139 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Choice } from "../parts/choice";
+import { CopyField } from "../parts/copy-field";
+import { TextField } from "../parts/field";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { imports, maxUnfinished } from "../state/import";
+import {
+  continueUpload,
+  importDatabase,
+  interruptedImportOf,
+  looksLikeExport,
+  maxExportSize,
+  uploadExport,
+} from "../state/import-upload";
+import { explain } from "../text/failure";
+import { bytes } from "../text/format";
+import { texts } from "../text/settings";
+import { FileDrop } from "./file-drop";
+import * as css from "./newimport.module.css";
+import { noServer, OldServerFields } from "./old-server-fields";
+import { commands, type Platform, platformNames } from "./platform";
+
+const options = (Object.keys(platformNames) as Platform[]).map((value) => ({ value, name: platformNames[value] }));
+
+/** Explains where the export of each platform comes from, and uploads it. */
+export function NewImport() {
+  const [platform, setPlatform] = useState<Platform>("slack");
+  const [name, setName] = useState("");
+  const [isPublic, setIsPublic] = useState(false);
+  const [oldServer, setOldServer] = useState(noServer);
+  const [databaseError, setDatabaseError] = useState("");
+  const [isConnecting, setIsConnecting] = useState(false);
+  const [error, setError] = useState("");
+  const command = commands[platform];
+
+  const choose = (next: Platform) => {
+    setPlatform(next);
+    setName("");
+    setOldServer(noServer);
+    setDatabaseError("");
+    setError("");
+  };
+  const connect = async (file?: File) => {
+    if (isConnecting) return;
+    setIsConnecting(true);
+    setDatabaseError("");
+    try {
+      await importDatabase(oldServer, file);
+      setOldServer(noServer);
+    } catch (reason) {
+      setDatabaseError(explain(reason));
+    }
+    setIsConnecting(false);
+  };
+  const upload = async (files: File[]) => {
+    const [file] = files;
+    if (!file) return;
+    const interrupted = interruptedImportOf(file);
+    const problem = files.length > 1 ? texts.imports.oneFile : !interrupted && (await problemOf(file, platform));
+    setError(problem || "");
+    if (problem) return;
+    if (interrupted) return continueUpload(interrupted, file);
+    if (platform === "semaphore") return connect(file);
+    try {
+      await uploadExport(file, { source: platform, name: name.trim(), public: platform === "discord" && isPublic });
+      setName("");
+    } catch (reason) {
+      setError(explain(reason));
+    }
+  };
+
+  return (
+    <section class={css.form}>
+      <Choice label={texts.imports.from} options={options} value={platform} onChange={choose} />
+      <p class={css.about}>{texts.imports.about[platform]}</p>
+      {command && <CopyField label={texts.imports.command} value={command} />}
+      {platform === "slack" && (
+        <TextField
+          name="name"
+          label={texts.imports.communityName}
+          hint={texts.imports.communityNameHint}
+          value={name}
+          maxLength={100}
+          onInput={(event) => setName(event.currentTarget.value)}
+        />
+      )}
+      {platform === "mattermost" && (
+        <TextField
+          name="name"
+          label={texts.imports.serverName}
+          hint={texts.imports.serverNameHint}
+          value={name}
+          maxLength={100}
+          onInput={(event) => setName(event.currentTarget.value)}
+        />
+      )}
+      {platform === "discord" && (
+        <Rows>
+          <SwitchRow
+            label={texts.imports.isPublic}
+            hint={texts.imports.isPublicHint}
+            checked={isPublic}
+            onChange={setIsPublic}
+          />
+        </Rows>
+      )}
+      {platform === "semaphore" && (
+        <>
+          <ul class={css.effects}>
+            {texts.imports.semaphoreEffects.map((effect) => (
+              <li key={effect}>{effect}</li>
+            ))}
+          </ul>
+          <OldServerFields value={oldServer} error={databaseError} onChange={setOldServer} />
+          <p>{texts.imports.oldFiles}</p>
+        </>
+      )}
+      <FileDrop error={error} onFiles={upload} />
+      {platform === "semaphore" && (
+        <p>
+          <Button disabled={isConnecting} onClick={() => connect()}>
+            {texts.imports.withoutFiles}
+          </Button>
+        </p>
+      )}
+    </section>
+  );
+}
+
+/** Why a file can't be imported. The upload of a large file should not end with this. */
+async function problemOf(file: File, platform: Platform): Promise<string | undefined> {
+  const unfinished = imports.peek()?.filter(({ state }) => state !== "DONE") ?? [];
+  if (unfinished.length >= maxUnfinished) return texts.imports.tooMany(unfinished.length);
+  if (!(await looksLikeExport(file, platform))) return texts.imports.noExport;
+  if (file.size > maxExportSize) return texts.imports.tooLarge(bytes(maxExportSize));
+  return undefined;
+}

@@ -1,0 +1,66 @@
+import { useState } from "preact/hooks";
+import { secondsLeft } from "../composer/files";
+import { FileButton } from "../parts/file-button";
+import { continueUpload, type ExportUpload, isExportOf, partSize } from "../state/import-upload";
+import { explain } from "../text/failure";
+import { bytes, moment, percent } from "../text/format";
+import { texts } from "../text/settings";
+import { Failure } from "../wire/failure";
+import type { Import } from "../wire/types";
+import * as css from "./entry.module.css";
+import { roughly } from "./time";
+
+/** The progress of an upload, or a button to continue it. */
+export function UploadProgress({ entry, upload }: { entry: Import; upload: ExportUpload | undefined }) {
+  const { fileName, fileSize, receivedParts } = entry;
+  const sent = upload?.sent ?? Math.min(receivedParts * partSize, fileSize);
+  return (
+    <>
+      <progress class={css.progress} max={fileSize} value={sent} aria-label={fileName} />
+      {upload && upload.state !== "failed" ? (
+        <p class={css.note}>{describe(upload, fileSize)}</p>
+      ) : (
+        <Continue entry={entry} share={sent / fileSize} failure={upload?.failure} />
+      )}
+    </>
+  );
+}
+
+function describe({ state, failure, sent, sentBefore, since }: ExportUpload, size: number): string {
+  if (state === "waiting") return `${explain(failure)} ${texts.imports.waits}`;
+  const left = secondsLeft(size - sentBefore, sent - sentBefore, since);
+  const progress = texts.imports.uploaded(bytes(sent), bytes(size));
+  return left === undefined ? progress : `${progress}, ${texts.imports.left(roughly(left))}`;
+}
+
+/** Lets the user choose the file again: the browser has forgotten it after a reload. */
+function Continue({ entry, share, failure }: { entry: Import; share: number; failure: unknown }) {
+  const [isOther, setIsOther] = useState(false);
+  const choose = ([file]: File[]) => {
+    if (!file) return;
+    const matches = isExportOf(entry, file);
+    setIsOther(!matches);
+    if (matches) continueUpload(entry, file);
+  };
+  const error = isOther
+    ? texts.imports.otherFile(bytes(entry.fileSize), moment(entry.fileModifiedAt))
+    : failure && explainUpload(failure);
+  return (
+    <>
+      {error && (
+        <p class={css.error} role="alert">
+          {error}
+        </p>
+      )}
+      <p class={css.note}>{texts.imports.paused(percent(share))}</p>
+      <p>
+        <FileButton onFiles={choose}>{texts.imports.chooseAgain}</FileButton>
+      </p>
+    </>
+  );
+}
+
+function explainUpload(reason: unknown): string {
+  if (!(reason instanceof Failure)) return texts.imports.unreadable;
+  return reason.status === 413 ? texts.imports.refusedPart(bytes(partSize)) : explain(reason);
+}

@@ -1,0 +1,79 @@
+import { Trash2 } from "lucide";
+import { useState } from "preact/hooks";
+import { IconButton } from "../parts/button";
+import { Tile } from "../parts/tile";
+import { usePages, useSettled } from "../settings/answer";
+import { Confirm } from "../settings/confirm";
+import { PageHead, SearchBox, Table } from "../settings/table";
+import * as css from "../settings/table.module.css";
+import { may } from "../state/permission";
+import { date, number } from "../text/format";
+import { texts } from "../text/settings";
+import { command, read } from "../wire/socket";
+import type { CommunityStats } from "../wire/types";
+
+/** The page with all communities on the server, also those without the user. */
+export function Communities() {
+  const [typed, setTyped] = useState("");
+  const [deleting, setDeleting] = useState<CommunityStats>();
+  const search = useSettled(typed.trim());
+  const communities = usePages<CommunityStats>(search, async (continuationToken) => {
+    const page = await read("community.pages", { search: search || undefined, continuationToken });
+    return { rows: page.communities, next: page.continuationToken };
+  });
+  const remove = async (id: string) => {
+    await command("community.remove", { id });
+    communities.change((row) => (row.id === id ? undefined : row));
+  };
+  return (
+    <>
+      <PageHead title={texts.instance.communities} />
+      <div class={css.tools}>
+        <SearchBox label={texts.instance.findCommunities} value={typed} onInput={setTyped} />
+      </div>
+      <Table
+        {...communities}
+        none={texts.instance.noCommunities}
+        head={
+          <div class={`${css.head} ${css.communities}`} aria-hidden="true">
+            <span />
+            <span>{texts.instance.name}</span>
+            <span class={css.end}>{texts.instance.users}</span>
+            <span class={css.end}>{texts.instance.channels}</span>
+            <span class={css.end}>{texts.instance.since}</span>
+          </div>
+        }
+      >
+        {(community) => (
+          <div key={community.id} class={`${css.row} ${css.communities}`}>
+            <Tile community={{ ...community, avatar: null }} />
+            <span class={css.name}>
+              <b>{community.name}</b>
+              {community.description && <small>{community.description}</small>}
+            </span>
+            <span class={css.end}>{number(community.memberCount)}</span>
+            <span class={`${css.end} ${css.wide}`}>{number(community.channelCount)}</span>
+            <span class={`${css.end} ${css.wide}`}>{date(community.createdAt)}</span>
+            {may("DELETE_COMMUNITY") && (
+              <IconButton
+                icon={Trash2}
+                label={texts.instance.deleteCommunity(community.name)}
+                onClick={() => setDeleting(community)}
+              />
+            )}
+          </div>
+        )}
+      </Table>
+      {deleting && (
+        <Confirm
+          title={texts.instance.deleteCommunity(deleting.name)}
+          button={texts.account.deleteForever}
+          action={() => remove(deleting.id)}
+          onClose={() => setDeleting(undefined)}
+        >
+          {texts.instance.deleteCommunityNote(deleting.memberCount)}
+        </Confirm>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,54 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { Form } from "../parts/form";
+import { EraseMessages, explainLastAdmin } from "../settings/erase";
+import { me } from "../state/me";
+import { nameOf } from "../state/user";
+import { text } from "../text";
+import { texts } from "../text/settings";
+import { command } from "../wire/socket";
+import type { AdminUser } from "../wire/types";
+
+interface Props {
+  user: AdminUser;
+  /**
+   * Called with undefined if the account is deleted, or with the changed user while the server is still deleting his
+   * messages.
+   */
+  onDelete: (user: AdminUser | undefined) => void;
+  onClose: () => void;
+}
+
+/** The dialog that deletes an account. Owners can delete its messages as well. */
+export function DeleteUser({ user, onDelete, onClose }: Props) {
+  const [deletesMessages, setDeletesMessages] = useState(false);
+  const { id } = user;
+  const submit = async () => {
+    await command(deletesMessages ? "user.erase" : "user.delete", { id });
+    onDelete(deletesMessages ? { ...user, banned: true, deletingSince: new Date().toISOString() } : undefined);
+    onClose();
+  };
+  return (
+    <Dialog title={texts.instance.deleteUser(nameOf(user))} onClose={onClose}>
+      <p>{texts.instance.deleteUserNote}</p>
+      <Form submit={submit} explainFields={explainLastAdmin}>
+        {({ busy }) => (
+          <>
+            {me.value?.role === "OWNER" ? (
+              <EraseMessages value={deletesMessages} onChange={setDeletesMessages} />
+            ) : (
+              <p>{texts.instance.deleteNote}</p>
+            )}
+            <DialogActions>
+              <Button onClick={onClose}>{text.common.cancel}</Button>
+              <Button type="submit" kind="danger" disabled={busy}>
+                {texts.account.deleteForever}
+              </Button>
+            </DialogActions>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,150 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { TextArea, TextField } from "../parts/field";
+import { Form, FormActions, type Values } from "../parts/form";
+import { Period } from "../parts/period";
+import { SelectField } from "../parts/select";
+import { toast } from "../parts/toast";
+import { useAnswer } from "../settings/answer";
+import { PageHead } from "../settings/table";
+import { instance } from "../state/me";
+import { may } from "../state/permission";
+import { text } from "../text";
+import { explain } from "../text/failure";
+import { gigabyte, megabyte } from "../text/format";
+import { texts } from "../text/settings";
+import { command } from "../wire/socket";
+import type { InstanceSettings } from "../wire/types";
+
+const modes = ["OPEN", "INVITE_ONLY", "CLOSED"] as const;
+
+/** The page with the general settings of the server. */
+export function General() {
+  const { answer, failure } = useAnswer("instance.settings", {});
+  return (
+    <>
+      <PageHead title={texts.instance.settings} />
+      {failure ? <p>{explain(failure)}</p> : answer && <SettingsForm settings={answer} />}
+    </>
+  );
+}
+
+function SettingsForm({ settings }: { settings: InstanceSettings }) {
+  const [mode, setMode] = useState(settings.registrationMode);
+  const [messageRetentionDays, setMessageRetentionDays] = useState(settings.messageRetentionDays);
+  const [fileRetentionDays, setFileRetentionDays] = useState(settings.fileRetentionDays);
+  const [logRetentionDays, setLogRetentionDays] = useState(settings.logRetentionDays);
+  const isReadOnly = !may("UPDATE_INSTANCE_SETTINGS");
+  // The fields show rounded sizes. A size that the user does not change keeps its exact value.
+  const quota = String(Math.round(settings.defaultStorageQuotaBytes / gigabyte));
+  const largest = String(Math.round(settings.maxFileSizeBytes / megabyte));
+  const save = async (values: Values) => {
+    const { name, registrationMode, maxFileSizeBytes } = await command("instance.update", {
+      name: values.name?.trim(),
+      description: values.description,
+      registrationMode: mode,
+      defaultStorageQuotaBytes: values.quota === quota ? undefined : Math.round(Number(values.quota) * gigabyte),
+      maxFileSizeBytes: values.largest === largest ? undefined : Number(values.largest) * megabyte,
+      messageRetentionDays,
+      fileRetentionDays,
+      logRetentionDays,
+    });
+    instance.value = {
+      name,
+      registrationMode,
+      maxFileSizeBytes,
+      messageRetentionDays: messageRetentionDays ?? undefined,
+    };
+    toast(text.form.saved);
+  };
+  return (
+    <Form submit={save}>
+      {({ errors, busy }) => (
+        <>
+          <TextField
+            name="name"
+            label={texts.instance.name}
+            error={errors.name}
+            defaultValue={settings.name}
+            disabled={isReadOnly}
+            required
+            maxLength={100}
+          />
+          <TextArea
+            name="description"
+            label={texts.instance.description}
+            error={errors.description}
+            defaultValue={settings.description ?? ""}
+            disabled={isReadOnly}
+            rows={3}
+            maxLength={500}
+          />
+          <SelectField
+            label={texts.instance.mode}
+            hint={texts.instance.modeHints[mode]}
+            options={modes.map((value) => ({ value, name: texts.instance.modes[value] }))}
+            value={mode}
+            onChange={setMode}
+            disabled={isReadOnly}
+          />
+          <TextField
+            name="quota"
+            type="number"
+            label={texts.instance.quota}
+            hint={texts.instance.quotaHint}
+            error={errors.quota ?? errors.defaultStorageQuotaBytes}
+            defaultValue={quota}
+            end="GB"
+            min={0}
+            step="any"
+            disabled={isReadOnly}
+            required
+          />
+          <TextField
+            name="largest"
+            type="number"
+            label={texts.instance.largest}
+            error={errors.largest ?? errors.maxFileSizeBytes}
+            defaultValue={largest}
+            end="MB"
+            min={1}
+            max={1024}
+            disabled={isReadOnly}
+            required
+          />
+          <Period
+            label={texts.instance.keepMessages}
+            hint={texts.instance.keepMessagesHint}
+            endless={texts.instance.forEver}
+            value={messageRetentionDays}
+            onChange={setMessageRetentionDays}
+            disabled={isReadOnly}
+          />
+          <Period
+            label={texts.instance.keepFiles}
+            hint={texts.instance.keepFilesHint}
+            endless={texts.instance.withMessages}
+            value={fileRetentionDays}
+            onChange={setFileRetentionDays}
+            disabled={isReadOnly}
+          />
+          <Period
+            label={texts.instance.keepLogs}
+            hint={texts.instance.keepLogsHint}
+            endless={texts.instance.forEver}
+            value={logRetentionDays}
+            onChange={setLogRetentionDays}
+            disabled={isReadOnly}
+          />
+          {!isReadOnly && (
+            <FormActions>
+              <Button type="submit" kind="primary" disabled={busy}>
+                {text.common.save}
+              </Button>
+            </FormActions>
+          )}
+        </>
+      )}
+    </Form>
+  );
+}

@@ -1,0 +1,45 @@
+import type { ComponentType } from "preact";
+import { lazily } from "../parts/lazily";
+import { Frame } from "../settings/frame";
+import { instanceGroup } from "../settings/sections";
+import { route } from "../state/route";
+import { text } from "../text";
+import { Communities } from "./communities";
+import { General } from "./general";
+import { Invites } from "./invites";
+import { Overview } from "./overview";
+import { Storage } from "./storage";
+import { Users } from "./users";
+
+/** It has the whole window for itself. */
+const LiveConsole = lazily(() => import("../console/console").then((module) => module.default));
+
+const Imports = lazily(() => import("../import/imports").then((module) => module.default));
+
+const pages: Record<string, ComponentType> = {
+  overview: Overview,
+  users: Users,
+  communities: Communities,
+  invites: Invites,
+  storage: Storage,
+  import: Imports,
+  settings: General,
+};
+
+/** Pages without a wide table. */
+const narrowPages = ["import", "settings"];
+
+/** The pages for administrators of the server. The user sees the pages for which he has the rights. */
+export default function Instance() {
+  const at = route.value;
+  const group = instanceGroup();
+  const wanted = at.at === "instance" ? at.page : "";
+  const here = group.sections.find(({ page }) => page === wanted) ?? group.sections[0];
+  if (here?.page === "console") return <LiveConsole />;
+  const Page = here && pages[here.page];
+  return (
+    <Frame {...group} here={here?.page ?? ""} wide={!here || !narrowPages.includes(here.page)}>
+      {Page ? <Page key={here.page} /> : <p>{text.trouble.forbidden}</p>}
+    </Frame>
+  );
+}

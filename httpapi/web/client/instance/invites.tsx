@@ -1,0 +1,60 @@
+import { Copy, Trash2 } from "lucide";
+import { IconButton } from "../parts/button";
+import { copyAndConfirm } from "../parts/clipboard";
+import { Row, Rows } from "../parts/rows";
+import { toastFailure } from "../parts/toast";
+import { useAnswer } from "../settings/answer";
+import { PageHead } from "../settings/table";
+import { communityOf } from "../state/community";
+import { may } from "../state/permission";
+import { explain } from "../text/failure";
+import { list, moment } from "../text/format";
+import { texts } from "../text/settings";
+import { command } from "../wire/socket";
+import type { Invite } from "../wire/types";
+import { InviteButton } from "./invite-button";
+
+/** The page with the invites to the server. */
+export function Invites() {
+  const { answer, failure, ask } = useAnswer("invite.list", {});
+  return (
+    <>
+      <PageHead title={texts.instance.invites} note={texts.instance.invitesNote}>
+        <InviteButton />
+      </PageHead>
+      {failure ? <p>{explain(failure)}</p> : answer?.length === 0 && <p>{texts.instance.noInvites}</p>}
+      <Rows>
+        {answer?.map((invite) => (
+          <InviteRow key={invite.id} invite={invite} onDeleted={ask} />
+        ))}
+      </Rows>
+    </>
+  );
+}
+
+function InviteRow({ invite, onDeleted }: { invite: Invite; onDeleted: () => void }) {
+  const { code, createdBy, disabled, maxUses, uses, validUntil } = invite;
+  const isInvalid = disabled || (validUntil !== null && Date.parse(validUntil) < Date.now());
+  const communityNames = invite.defaultCommunities
+    .map(({ communityId }) => communityOf(communityId)?.name)
+    .filter(Boolean);
+  const details = [
+    code,
+    createdBy && texts.instance.inviteBy(createdBy.displayName || createdBy.username),
+    texts.instance.used(uses, maxUses),
+    isInvalid ? texts.instance.over : validUntil && texts.instance.until(moment(validUntil)),
+  ];
+  const copy = () => copyAndConfirm(`${location.origin}/join/${code}`);
+  return (
+    <Row title={list(communityNames as string[]) || texts.instance.title} hint={details.filter(Boolean).join(" · ")}>
+      {!isInvalid && <IconButton icon={Copy} label={texts.instance.copyInvite(code)} onClick={copy} />}
+      {may("DELETE_INSTANCE_INVITE") && (
+        <IconButton
+          icon={Trash2}
+          label={texts.instance.deleteInvite(code)}
+          onClick={() => command("invite.delete", { code }).then(onDeleted, toastFailure)}
+        />
+      )}
+    </Row>
+  );
+}

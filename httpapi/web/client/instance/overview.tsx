@@ -1,0 +1,144 @@
+import { Activity } from "lucide";
+import type { ComponentChildren } from "preact";
+import { Button } from "../parts/button";
+import { Tile } from "../parts/tile";
+import { useAnswer } from "../settings/answer";
+import { Heading } from "../settings/heading";
+import * as css from "../settings/overview.module.css";
+import { PageHead, Table } from "../settings/table";
+import * as table from "../settings/table.module.css";
+import { instance } from "../state/me";
+import { may } from "../state/permission";
+import { go } from "../state/route";
+import { explain } from "../text/failure";
+import { bytes, number, percent } from "../text/format";
+import { texts } from "../text/settings";
+import type { InstanceStorage } from "../wire/types";
+import { Shares } from "./shares";
+
+/** The page with the numbers of users, messages and files, and the load of the server. */
+export function Overview() {
+  const { answer: stats, failure } = useAnswer("instance.stats", {});
+  const { answer: storage } = useAnswer("storage.instance", {});
+  return (
+    <>
+      <PageHead title={instance.value?.name ?? ""} note={location.host}>
+        {may("READ_INSTANCE_SETTINGS") && (
+          <Button icon={Activity} onClick={() => go("/instance/console")}>
+            {texts.console.watch}
+          </Button>
+        )}
+      </PageHead>
+      {failure !== undefined && <p>{explain(failure)}</p>}
+      {stats && storage && (
+        <div class={css.cards}>
+          <Card title={texts.instance.users} value={number(stats.totalUsers)} href="/instance/users">
+            {texts.instance.bannedCount(stats.bannedUsers)}
+          </Card>
+          <Card title={texts.instance.messages} value={number(stats.totalMessages)}>
+            {texts.instance.channelCount(stats.totalChannels)}
+          </Card>
+          <Card title={texts.instance.storage} value={bytes(storage.totalStorageUsedBytes)} href="/instance/storage">
+            {texts.instance.free(bytes(storage.server.diskFreeBytes))}
+          </Card>
+          <Card title={texts.instance.running} value={texts.instance.uptime(storage.server.uptime)}>
+            {storage.server.hostname}
+          </Card>
+        </div>
+      )}
+      <div class={css.halves}>
+        {storage && <Machine storage={storage} />}
+        {may("READ_ALL_COMMUNITIES") && <Largest />}
+      </div>
+    </>
+  );
+}
+
+interface CardProps {
+  title: string;
+  value: string;
+  href?: string;
+  children: ComponentChildren;
+}
+
+function Card({ title, value, href, children }: CardProps) {
+  const inside = (
+    <>
+      <h2>{title}</h2>
+      <p class={css.value}>{value}</p>
+      <p>{children}</p>
+    </>
+  );
+  return href ? (
+    <a class={css.card} href={href}>
+      {inside}
+    </a>
+  ) : (
+    <section class={css.card}>{inside}</section>
+  );
+}
+
+function Machine({ storage: { server, storageByType, totalStorageUsedBytes } }: { storage: InstanceStorage }) {
+  const [load = 0] = server.loadAverage;
+  return (
+    <section>
+      <Heading>{texts.instance.machine}</Heading>
+      <div class={css.gauges}>
+        <Gauge name={texts.instance.processor} share={load / server.cpuCores} />
+        <Gauge name={texts.instance.memory} share={server.memoryUsedPercent / 100} />
+        <Gauge name={texts.instance.disk} share={server.diskUsedPercent / 100} />
+      </div>
+      {totalStorageUsedBytes > 0 && (
+        <>
+          <Heading>{texts.instance.filesTitle}</Heading>
+          <Shares types={storageByType} whole={totalStorageUsedBytes} />
+        </>
+      )}
+    </section>
+  );
+}
+
+/** A ring that shows a share from 0 to 1. */
+const Gauge = ({ name, share }: { name: string; share: number }) => (
+  <p>
+    <svg viewBox="0 0 36 36" aria-hidden="true">
+      <circle cx="18" cy="18" r="15" />
+      <circle
+        class={share > 0.9 ? css.full : css.share}
+        cx="18"
+        cy="18"
+        r="15"
+        pathLength={100}
+        stroke-dasharray={`${100 * Math.min(1, share)} 100`}
+        transform="rotate(-90 18 18)"
+      />
+    </svg>
+    <b>{name}</b>
+    <small>{percent(Math.min(1, share))}</small>
+  </p>
+);
+
+/** The page lists this many communities. */
+const maxCommunities = 8;
+
+function Largest() {
+  const { answer, failure } = useAnswer("community.pages", { limit: maxCommunities });
+  return (
+    <section>
+      <Heading>
+        <a href="/instance/communities">{texts.instance.communities}</a>
+      </Heading>
+      <Table rows={answer?.communities} failure={failure} none={texts.instance.noCommunities}>
+        {(community) => (
+          <div key={community.id} class={`${table.row} ${css.community}`}>
+            <Tile community={{ ...community, avatar: null }} size="small" />
+            <span class={table.name}>
+              <b>{community.name}</b>
+            </span>
+            <span>{texts.instance.memberCount(community.memberCount)}</span>
+          </div>
+        )}
+      </Table>
+    </section>
+  );
+}

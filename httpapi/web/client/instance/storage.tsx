@@ -1,0 +1,123 @@
+import { Pencil } from "lucide";
+import { useState } from "preact/hooks";
+import { Button, IconButton } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { Form } from "../parts/form";
+import { useAnswer, usePages } from "../settings/answer";
+import { Heading } from "../settings/heading";
+import { PageHead, Table } from "../settings/table";
+import * as css from "../settings/table.module.css";
+import { may } from "../state/permission";
+import { text } from "../text";
+import { explain } from "../text/failure";
+import { bytes, gigabyte, percent } from "../text/format";
+import { texts } from "../text/settings";
+import { command, read } from "../wire/socket";
+import type { UserStorage } from "../wire/types";
+import { Shares } from "./shares";
+
+/** The page that shows the used storage by file type and by user. */
+export function Storage() {
+  const { answer, failure } = useAnswer("storage.instance", {});
+  return (
+    <>
+      <PageHead
+        title={texts.instance.storage}
+        note={
+          answer &&
+          texts.instance.storageNote(
+            answer.totalFileCount,
+            bytes(answer.totalStorageUsedBytes),
+            bytes(answer.server.diskFreeBytes),
+          )
+        }
+      />
+      {failure !== undefined && <p>{explain(failure)}</p>}
+      {answer && <Shares types={answer.storageByType} whole={answer.totalStorageUsedBytes || 1} />}
+      {may("MANAGE_USER_STORAGE") && <UserList />}
+    </>
+  );
+}
+
+const perPage = 50;
+
+function UserList() {
+  const [editedUser, setEditedUser] = useState<UserStorage>();
+  const users = usePages<UserStorage>("", async (from = "0") => {
+    const skip = Number(from);
+    const page = await read("storage.list", { skip, take: perPage });
+    const end = skip + page.users.length;
+    return { rows: page.users, next: end < page.total ? String(end) : undefined };
+  });
+  return (
+    <>
+      <Heading note={texts.instance.fullest}>{texts.instance.users}</Heading>
+      <Table {...users} none={texts.instance.nobody}>
+        {(user) => (
+          <div key={user.userId} class={`${css.row} ${css.quotas}`}>
+            <span class={css.name}>
+              <b>{user.username}</b>
+              <small>{texts.instance.fileCount(user.fileCount)}</small>
+            </span>
+            <span class={`${css.end} ${css.wide}`}>{percent(user.percentUsed / 100)}</span>
+            <span class={css.end}>{texts.instance.usedOf(bytes(user.usedBytes), bytes(user.quotaBytes))}</span>
+            <IconButton
+              icon={Pencil}
+              label={texts.instance.changeQuota(user.username)}
+              onClick={() => setEditedUser(user)}
+            />
+          </div>
+        )}
+      </Table>
+      {editedUser && (
+        <QuotaDialog
+          user={editedUser}
+          onChange={(next) => users.change((row) => (row.userId === next.userId ? next : row))}
+          onClose={() => setEditedUser(undefined)}
+        />
+      )}
+    </>
+  );
+}
+
+interface QuotaProps {
+  user: UserStorage;
+  onChange: (user: UserStorage) => void;
+  onClose: () => void;
+}
+
+function QuotaDialog({ user: { userId, username, quotaBytes }, onChange, onClose }: QuotaProps) {
+  const save = async ({ quota = "" }) => {
+    onChange(await command("storage.quota", { userId, quotaBytes: Math.round(Number(quota) * gigabyte) }));
+    onClose();
+  };
+  return (
+    <Dialog title={texts.instance.changeQuota(username)} onClose={onClose}>
+      <Form submit={save}>
+        {({ errors, busy }) => (
+          <>
+            <TextField
+              name="quota"
+              type="number"
+              label={texts.instance.room}
+              hint={texts.instance.roomHint}
+              error={errors.quota ?? errors.quotaBytes}
+              defaultValue={(quotaBytes / gigabyte).toFixed(1)}
+              end="GB"
+              min={0}
+              step="any"
+              required
+            />
+            <DialogActions>
+              <Button onClick={onClose}>{text.common.cancel}</Button>
+              <Button type="submit" kind="primary" disabled={busy}>
+                {text.common.save}
+              </Button>
+            </DialogActions>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,129 @@
+import { useState } from "preact/hooks";
+import { Avatar } from "../parts/avatar";
+import { Button } from "../parts/button";
+import { CopyField } from "../parts/copy-field";
+import { Dialog } from "../parts/dialog";
+import { Row, Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { toastFailure } from "../parts/toast";
+import { Placeholder } from "../people/placeholder";
+import { LinkEventsOf, toastLinkFailure } from "../settings/link-events";
+import * as css from "../settings/user.module.css";
+import { UserRoles } from "../settings/user-roles";
+import { me } from "../state/me";
+import { may } from "../state/permission";
+import { nameOf } from "../state/user";
+import { text } from "../text";
+import { date, moment } from "../text/format";
+import { texts } from "../text/settings";
+import { command } from "../wire/socket";
+import type { AdminUser, ResetLink } from "../wire/types";
+import { DeleteUser } from "./delete-user";
+
+interface Props {
+  user: AdminUser;
+  /** Called with the changed user, or with undefined after he was deleted. */
+  onChange: (user: AdminUser | undefined) => void;
+  onClose: () => void;
+}
+
+/** The dialog in which administrators manage an account. */
+export function UserDialog({ user, onChange, onClose }: Props) {
+  const [deleting, setDeleting] = useState(false);
+  const { id, role, banned } = user;
+  const name = nameOf(user);
+  const own = id === me.value?.id;
+  const isOwner = me.value?.role === "OWNER";
+  if (deleting) return <DeleteUser user={user} onDelete={onChange} onClose={() => setDeleting(false)} />;
+  return (
+    <Dialog title={name} onClose={onClose}>
+      <header class={css.person}>
+        <Avatar user={user} size="large" />
+        <dl>
+          <dt>{user.placeholder ? texts.instance.name : texts.instance.logsInAs}</dt>
+          <dd>{user.username}</dd>
+          {user.email && (
+            <>
+              <dt>{texts.instance.email}</dt>
+              <dd>{user.email}</dd>
+            </>
+          )}
+          <dt>{texts.instance.since}</dt>
+          <dd>{date(user.createdAt)}</dd>
+          {user.deletingSince && (
+            <>
+              <dt>{texts.instance.isDeleting}</dt>
+              <dd>{moment(user.deletingSince)}</dd>
+            </>
+          )}
+          {user.bannedAt && (
+            <>
+              <dt>{texts.instance.isBanned}</dt>
+              <dd>{moment(user.bannedAt)}</dd>
+            </>
+          )}
+        </dl>
+      </header>
+      {user.placeholder && <Placeholder user={user} />}
+      <Rows>
+        {isOwner && !user.placeholder && (
+          <SwitchRow
+            label={texts.instance.isOwner}
+            hint={texts.instance.ownerNote}
+            checked={role === "OWNER"}
+            onChange={(on) => command("user.role", { id, role: on ? "OWNER" : "USER" }).then(onChange, refused)}
+          />
+        )}
+        {role !== "OWNER" && !user.placeholder && may("UPDATE_USER") && may("READ_INSTANCE_SETTINGS") && (
+          <UserRoles user={id} />
+        )}
+        {may("UPDATE_USER") && !own && !user.placeholder && (isOwner || role !== "OWNER") && <Reset user={id} />}
+        {may("BAN_USER") && !own && !user.placeholder && role !== "OWNER" && !user.deletingSince && (
+          <SwitchRow
+            label={texts.instance.isBanned}
+            hint={texts.instance.banNote}
+            checked={banned}
+            onChange={(on) => command("user.ban", { id, banned: on }).then(onChange, refused)}
+          />
+        )}
+        {may("DELETE_USER") && !own && role !== "OWNER" && !user.deletingSince && (
+          <Row title={texts.instance.delete} hint={texts.instance.deleteNote}>
+            <Button size="small" onClick={() => setDeleting(true)}>
+              {text.common.delete}
+            </Button>
+          </Row>
+        )}
+      </Rows>
+      {isOwner && <LinkEventsOf user={id} />}
+    </Dialog>
+  );
+
+  /** Renders the dialog again, so that the switch returns to its old state. */
+  function refused(reason: unknown) {
+    toastFailure(reason);
+    onChange({ ...user });
+  }
+}
+
+/** Creates a link with which a user who has forgotten his password can set a new one. */
+function Reset({ user }: { user: string }) {
+  const [link, setLink] = useState<ResetLink>();
+  const make = () => command("account.resetLink", { id: user }).then(setLink, toastLinkFailure);
+  if (link)
+    return (
+      <div class={css.link}>
+        <CopyField
+          label={texts.instance.resetLink}
+          hint={texts.instance.resetUntil(moment(link.expiresAt))}
+          value={new URL(link.url, location.origin).href}
+        />
+      </div>
+    );
+  return (
+    <Row title={texts.instance.forgotten} hint={texts.instance.resetNote}>
+      <Button size="small" onClick={make}>
+        {texts.instance.makeLink}
+      </Button>
+    </Row>
+  );
+}

@@ -1,0 +1,99 @@
+import { ChevronRight } from "lucide";
+import { useState } from "preact/hooks";
+import { Avatar } from "../parts/avatar";
+import { Choice } from "../parts/choice";
+import { Icon } from "../parts/icon";
+import { usePages, useSettled } from "../settings/answer";
+import { PageHead, SearchBox, Table } from "../settings/table";
+import * as css from "../settings/table.module.css";
+import { isOnline } from "../state/presence";
+import { nameOf } from "../state/user";
+import { ago, bytes } from "../text/format";
+import { texts } from "../text/settings";
+import { read } from "../wire/socket";
+import type { AdminUser, ListAccounts } from "../wire/types";
+import { InviteButton } from "./invite-button";
+import { UserDialog } from "./user";
+
+const filters = { all: {}, owners: { role: "OWNER" }, banned: { banned: "true" } } satisfies Record<
+  string,
+  ListAccounts
+>;
+type Filter = keyof typeof filters;
+
+/** The page with all accounts on the server. */
+export function Users() {
+  const [typed, setTyped] = useState("");
+  const [filter, setFilter] = useState<Filter>("all");
+  const [openId, setOpenId] = useState<string>();
+  const search = useSettled(typed.trim());
+  const users = usePages<AdminUser>(`${filter} ${search}`, async (continuationToken) => {
+    const page = await read("user.adminList", { ...filters[filter], search: search || undefined, continuationToken });
+    return { rows: page.users, next: page.continuationToken };
+  });
+  const chosen = users.rows?.find(({ id }) => id === openId);
+  return (
+    <>
+      <PageHead title={texts.instance.users}>
+        <InviteButton />
+      </PageHead>
+      <div class={css.tools}>
+        <SearchBox label={texts.instance.findUsers} value={typed} onInput={setTyped} />
+        <Choice
+          label={texts.instance.show}
+          value={filter}
+          options={[
+            { value: "all", name: texts.instance.everybody },
+            { value: "owners", name: texts.instance.owners },
+            { value: "banned", name: texts.instance.banned },
+          ]}
+          onChange={setFilter}
+        />
+      </div>
+      <Table
+        {...users}
+        none={texts.instance.nobody}
+        head={
+          <div class={`${css.head} ${css.users}`} aria-hidden="true">
+            <span />
+            <span>{texts.instance.name}</span>
+            <span>{texts.instance.lastHere}</span>
+            <span>{texts.instance.storage}</span>
+          </div>
+        }
+      >
+        {(user) => <UserRow key={user.id} user={user} onOpen={() => setOpenId(user.id)} />}
+      </Table>
+      {chosen && (
+        <UserDialog
+          user={chosen}
+          onChange={(next) => users.change((user) => (user.id === chosen.id ? next : user))}
+          onClose={() => setOpenId(undefined)}
+        />
+      )}
+    </>
+  );
+}
+
+const UserRow = ({ user, onOpen }: { user: AdminUser; onOpen: () => void }) => (
+  <button type="button" class={`${css.row} ${css.users}`} onClick={onOpen}>
+    <Avatar user={user} presence />
+    <span class={css.name}>
+      <b>{nameOf(user)}</b>
+      <small>{user.email ?? (nameOf(user) !== user.username && user.username)}</small>
+    </span>
+    <span class={css.wide}>
+      {isOnline(user.id) ? texts.instance.now : user.lastSeen ? ago(user.lastSeen) : texts.instance.never}
+    </span>
+    <span class={css.wide}>{bytes(user.storageUsedBytes)}</span>
+    <Tag user={user} />
+    <Icon of={ChevronRight} />
+  </button>
+);
+
+/** The state of an account, if it is special. */
+function Tag({ user }: { user: AdminUser }) {
+  if (user.deletingSince) return <span class={css.tagDanger}>{texts.instance.isDeleting}</span>;
+  if (user.banned) return <span class={css.tagDanger}>{texts.instance.isBanned}</span>;
+  return user.role === "OWNER" ? <span class={css.tag}>{texts.instance.isOwner}</span> : <span />;
+}

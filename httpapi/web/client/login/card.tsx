@@ -1,0 +1,41 @@
+import type { ComponentChildren } from "preact";
+import { Mark } from "../parts/bird";
+import * as css from "./card.module.css";
+
+interface Props {
+  /** Shown at the top of the card, without a margin. */
+  top?: ComponentChildren;
+  children: ComponentChildren;
+}
+
+/** A page with a single card in its middle. */
+export const Card = ({ top, children }: Props) => (
+  <main class={css.page}>
+    <section class={css.card}>
+      {top}
+      <div class={css.inside}>{children}</div>
+    </section>
+    <footer class={css.foot}>
+      <Mark />
+      {location.host}
+    </footer>
+  </main>
+);
+
+/** A question with a button that leads to another form: "Been here before? Log in". */
+export const Alternative = ({
+  question,
+  answer,
+  onClick,
+}: {
+  question: string;
+  answer: string;
+  onClick: () => void;
+}) => (
+  <p class={css.alternative}>
+    {question}{" "}
+    <button type="button" onClick={onClick}>
+      {answer}
+    </button>
+  </p>
+);

@@ -1,0 +1,72 @@
+import type { ComponentChildren } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { Avatar } from "../parts/avatar";
+import { Tile } from "../parts/tile";
+import { instance } from "../state/me";
+import { go } from "../state/route";
+import { nameOf } from "../state/user";
+import { text } from "../text";
+import { explain } from "../text/failure";
+import type { Failure } from "../wire/failure";
+import { rest } from "../wire/rest";
+import type { Invite } from "../wire/types";
+import { Alternative, Card } from "./card";
+import * as css from "./invite.module.css";
+
+const isUsable = ({ disabled, validUntil, uses, maxUses }: Invite) =>
+  !disabled && (!validUntil || Date.parse(validUntil) > Date.now()) && (maxUses === null || uses < maxUses);
+
+interface Props {
+  code: string;
+  /** Renders the form below the invite. `into` is the name of the community or instance that the user joins. */
+  children: (into: string, invite: Invite) => ComponentChildren;
+}
+
+/** A page that shows who invites the user into which community, or why the invite does not work. */
+export function InviteCard({ code, children }: Props) {
+  const [invite, setInvite] = useState<Invite>();
+  const [failure, setFailure] = useState<Failure>();
+  useEffect(() => {
+    setInvite(undefined);
+    setFailure(undefined);
+    rest<Invite>("GET", `/api/invite/public/${encodeURIComponent(code)}`).then(setInvite, setFailure);
+  }, [code]);
+  if (!invite && !failure) return null;
+  if (!invite || !isUsable(invite)) return <InvalidInvite failure={failure} />;
+  const { createdBy, defaultCommunities } = invite;
+  const first = defaultCommunities.find(({ community }) => community);
+  const { name = instance.value?.name ?? "", description, memberCount, avatarLink } = first?.community ?? {};
+  return (
+    <Card>
+      <header class={css.head}>
+        {avatarLink ? (
+          <img class={css.picture} src={avatarLink} alt="" />
+        ) : (
+          <Tile community={{ id: first?.communityId ?? "", name }} size="large" />
+        )}
+        <p class={css.by}>
+          {createdBy && <Avatar user={{ id: createdBy.id, avatarUrl: null }} size="tiny" />}
+          {createdBy ? text.start.invited(nameOf(createdBy)) : text.start.invitedNobody}
+        </p>
+        <h1>{name}</h1>
+        {description && <p class={css.about}>{description}</p>}
+        {memberCount !== undefined && <p class={css.members}>{text.start.members(memberCount)}</p>}
+      </header>
+      {children(name, invite)}
+    </Card>
+  );
+}
+
+/** Says why an invite does not work. Without a failure, it is no longer valid. */
+function InvalidInvite({ failure }: { failure?: Failure }) {
+  const isInvalid = !failure || failure.status === 404;
+  return (
+    <Card>
+      <header class={css.head}>
+        <h1>{isInvalid ? text.start.inviteInvalid : text.start.inviteUnread}</h1>
+        <p class={css.about}>{isInvalid ? text.start.inviteInvalidHint : explain(failure)}</p>
+      </header>
+      <Alternative question={text.start.toLogin} answer={text.start.login} onClick={() => go("/login")} />
+    </Card>
+  );
+}

@@ -1,0 +1,89 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Form, type Values } from "../parts/form";
+import { communities } from "../state/community";
+import { me } from "../state/me";
+import { go, pathOf, route } from "../state/route";
+import { nameOf } from "../state/user";
+import { text } from "../text";
+import type { Failure } from "../wire/failure";
+import { command } from "../wire/socket";
+import { NewAccount } from "./account";
+import { Alternative } from "./card";
+import { InviteCard } from "./invite";
+import { LoginForm } from "./login";
+
+/** The page of an invite for visitors who are not logged in. */
+export function Join({ code }: { code: string }) {
+  const [hasAccount, setHasAccount] = useState(false);
+  return (
+    <InviteCard code={code}>
+      {(into, { allowsRegistration }) =>
+        allowsRegistration === false ? (
+          <>
+            <p>{text.start.accountNeeded}</p>
+            <LoginForm />
+          </>
+        ) : (
+          <>
+            {hasAccount ? <LoginForm /> : <NewAccount code={code} button={text.start.join(into)} />}
+            <Alternative
+              question={hasAccount ? text.start.toRegister : text.start.toLogin}
+              answer={hasAccount ? text.start.register : text.start.login}
+              onClick={() => setHasAccount(!hasAccount)}
+            />
+          </>
+        )
+      }
+    </InviteCard>
+  );
+}
+
+/** After this time the page opens even if the community is not in the list yet, in ms. */
+const longestWait = 3000;
+
+/** Waits until a community that the user has just joined is in his list. */
+const isInList = (communityId = "") =>
+  new Promise<void>((resolve) => {
+    const stop = communities.subscribe((all) => {
+      if (!all?.some(({ id }) => id === communityId)) return;
+      resolve();
+      queueMicrotask(() => stop());
+    });
+  });
+
+const explainAccept = ({ message }: Failure): Values =>
+  /banned/i.test(message) ? { form: text.start.bannedThere } : {};
+
+/** The page of an invite for users who are logged in. */
+export default function Accept() {
+  const currentRoute = route.value;
+  if (currentRoute.at !== "join") return null;
+  const { code } = currentRoute;
+  const accept = async () => {
+    const { communityIds } = await command("invite.accept", { code });
+    const [first] = communityIds;
+    await Promise.race([isInList(first), new Promise((resolve) => setTimeout(resolve, longestWait))]);
+    go(first ? pathOf.community(first) : "/", { replace: true });
+  };
+  return (
+    <InviteCard code={code}>
+      {(into) => (
+        <>
+          <Form submit={accept} explainFields={explainAccept}>
+            {({ busy }) => (
+              <Button type="submit" kind="primary" size="large" wide disabled={busy}>
+                {text.start.join(into)}
+              </Button>
+            )}
+          </Form>
+          <Alternative
+            question={text.start.loggedInAs(nameOf(me.value))}
+            answer={text.start.notNow}
+            onClick={() => go("/")}
+          />
+        </>
+      )}
+    </InviteCard>
+  );
+}

@@ -1,0 +1,70 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import { PasswordField } from "../parts/password";
+import { instance, login, loginEnded } from "../state/me";
+import { text } from "../text";
+import type { Failure } from "../wire/failure";
+import { NewAccount } from "./account";
+import { Alternative, Card } from "./card";
+import * as css from "./card.module.css";
+
+/** The login page. Where everybody may join, it also lets visitors create an account. */
+export function Login() {
+  const [creating, setCreating] = useState(false);
+  const { name = "", registrationMode } = instance.value ?? {};
+  if (creating)
+    return (
+      <Card>
+        <h1>{text.start.register}</h1>
+        <NewAccount button={text.start.register} />
+        <Alternative question={text.start.toLogin} answer={text.start.login} onClick={() => setCreating(false)} />
+      </Card>
+    );
+  return (
+    <Card>
+      <header>
+        <p class={css.by}>{name}</p>
+        <h1>{loginEnded.value ? text.start.endedTitle : text.start.loginTitle}</h1>
+        {loginEnded.value && <p class={css.lead}>{text.start.ended}</p>}
+      </header>
+      <LoginForm />
+      {registrationMode === "OPEN" && (
+        <Alternative question={text.start.toRegister} answer={text.start.register} onClick={() => setCreating(true)} />
+      )}
+      <small class={css.note}>
+        {registrationMode === "INVITE_ONLY" && <p>{text.start.registerClosed}</p>}
+        <p>{text.start.forgot}</p>
+      </small>
+    </Card>
+  );
+}
+
+function explainLogin({ status, message }: Failure): Values {
+  if (/banned/i.test(message)) return { form: text.start.banned };
+  return status === 401 ? { password: text.start.wrongLogin } : {};
+}
+
+export const LoginForm = () => (
+  <Form submit={({ username = "", password = "" }) => login(username.trim(), password)} explainFields={explainLogin}>
+    {({ errors, busy }) => (
+      <>
+        <TextField
+          name="username"
+          label={text.start.username}
+          error={errors.username}
+          autocomplete="username"
+          autocapitalize="none"
+          spellcheck={false}
+          required
+          autofocus
+        />
+        <PasswordField name="password" label={text.start.password} error={errors.password} />
+        <Button type="submit" kind="primary" size="large" wide disabled={busy}>
+          {text.start.login}
+        </Button>
+      </>
+    )}
+  </Form>
+);

@@ -1,0 +1,139 @@
+import { CornerDownLeft, Hash, Plus, Volume2 } from "lucide";
+import { useState } from "preact/hooks";
+import { Mark, Nest } from "../parts/bird";
+import { Button } from "../parts/button";
+import { TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import { Icon } from "../parts/icon";
+import { Tile } from "../parts/tile";
+import { go } from "../state/route";
+import { setupToken, setupTokenIn } from "../state/setup-token";
+import { text } from "../text";
+import type { Failure } from "../wire/failure";
+import { AccountFields, explainAccount } from "./account";
+import { setUp } from "./entry";
+import * as css from "./setup.module.css";
+
+/** The first page of a new instance. The user who submits it becomes the owner. */
+export function Setup() {
+  const [community, setCommunity] = useState("");
+  const submit = async ({ username = "", password = "", community = "", link = "" }: Values) => {
+    await setUp({
+      adminUsername: username.trim(),
+      adminPassword: password,
+      instanceName: community,
+      defaultCommunityName: community,
+      createDefaultCommunity: true,
+      createInvite: false,
+      setupToken: setupToken.value || setupTokenIn(link),
+    });
+    setupToken.value = "";
+    go("/", { replace: true });
+  };
+  return (
+    <main class={css.page}>
+      <div class={css.form}>
+        <p class={css.brand}>
+          <Mark />
+          Rookery
+        </p>
+        <header>
+          <h1>{text.start.setupTitle}</h1>
+          <p>{text.start.setupLead}</p>
+        </header>
+        <Form submit={submit} explainFields={explainSetup}>
+          {({ errors, busy }) => (
+            <>
+              {!setupToken.value && (
+                <fieldset>
+                  <legend>{text.start.server}</legend>
+                  <TextField
+                    name="link"
+                    label={text.start.setupLink}
+                    hint={text.start.setupLinkHint}
+                    error={errors.link}
+                    required
+                    autocomplete="off"
+                    autocapitalize="none"
+                    spellcheck={false}
+                  />
+                </fieldset>
+              )}
+              <fieldset>
+                <legend>{text.start.you}</legend>
+                <AccountFields errors={errors} />
+              </fieldset>
+              <fieldset>
+                <legend>{text.start.community}</legend>
+                <TextField
+                  name="community"
+                  label={text.start.communityName}
+                  error={errors.community}
+                  onInput={(event) => setCommunity(event.currentTarget.value.trim())}
+                  required
+                  maxLength={100}
+                  autocomplete="off"
+                />
+              </fieldset>
+              <footer>
+                <Button type="submit" kind="primary" size="large" disabled={busy}>
+                  <span class={css.open}>{text.start.open(community)}</span>
+                  <Icon of={CornerDownLeft} />
+                </Button>
+                <small>{text.start.private}</small>
+              </footer>
+            </>
+          )}
+        </Form>
+      </div>
+      <Preview community={community || text.start.community} />
+    </main>
+  );
+}
+
+/** The error messages for the fields. A token that the server has refused is dropped, so that the form asks for one. */
+function explainSetup(reason: Failure): Values {
+  if (!/setup ?token/i.test(reason.message)) return explainAccount(reason);
+  setupToken.value = "";
+  return { link: text.start.setupLinkInvalid };
+}
+
+/** A drawing of the new community. */
+const Preview = ({ community }: { community: string }) => (
+  <aside class={css.preview} aria-hidden="true">
+    <div class={css.window}>
+      <div class={css.rail}>
+        <Tile community={{ id: "", name: community }} />
+        <span class={css.add}>
+          <Icon of={Plus} />
+        </span>
+      </div>
+      <div class={css.side}>
+        <b>{community}</b>
+        <span class={css.here}>
+          <Icon of={Hash} />
+          general
+        </span>
+        <span>
+          <Icon of={Hash} />
+          announcements
+        </span>
+        <span>
+          <Icon of={Volume2} />
+          voice-chat
+        </span>
+      </div>
+      <div class={css.main}>
+        <b>
+          <Icon of={Hash} />
+          general
+        </b>
+        <div class={css.empty}>
+          <Nest />
+          <b>{text.start.ready}</b>
+          <span>{text.start.readyText}</span>
+        </div>
+      </div>
+    </div>
+  </aside>
+);

@@ -1,0 +1,77 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { channelOf } from "../state/channel";
+import { may } from "../state/permission";
+import { text } from "../text";
+import { explain } from "../text/failure";
+import { manage } from "../text/managing";
+import type { Failure } from "../wire/failure";
+import { command } from "../wire/socket";
+import type { Channel } from "../wire/types";
+import { PrivateSwitch, SlowMode } from "./channel-fields";
+import { ChannelPeople } from "./channel-people";
+import { KeepFiles, KeepMessages } from "./keep-messages";
+import * as css from "./page.module.css";
+
+/** The dialog with the settings of a channel and, if it is private, its members. */
+export default function EditChannel({ channel, onClose }: { channel: Channel; onClose: () => void }) {
+  const current = channelOf(channel.id) ?? channel;
+  const [name, setName] = useState(current.name);
+  const [isPrivate, setPrivate] = useState(current.isPrivate);
+  const [slowmodeSeconds, setSlowmodeSeconds] = useState(current.slowmodeSeconds);
+  const [error, setError] = useState("");
+  const [messageRetentionDays, setMessageRetentionDays] = useState(current.messageRetentionDays);
+  const [fileRetentionDays, setFileRetentionDays] = useState(current.fileRetentionDays);
+  const mayChange = may("UPDATE_CHANNEL", channel.communityId);
+  const hasChanges =
+    name !== current.name ||
+    isPrivate !== current.isPrivate ||
+    slowmodeSeconds !== current.slowmodeSeconds ||
+    messageRetentionDays !== current.messageRetentionDays ||
+    fileRetentionDays !== current.fileRetentionDays;
+  const submit = async (event: SubmitEvent) => {
+    event.preventDefault();
+    try {
+      const settings = { name: name.trim(), isPrivate, slowmodeSeconds, messageRetentionDays, fileRetentionDays };
+      await command("channel.update", { id: channel.id, ...settings });
+      // If the channel has just become private, the dialog stays open, because it now shows the members.
+      if (current.isPrivate || !isPrivate) onClose();
+    } catch (reason) {
+      setError((reason as Failure).status === 409 ? manage.channelTaken : explain(reason));
+    }
+  };
+  return (
+    <Dialog title={manage.channelTitle(current.name)} onClose={onClose}>
+      {mayChange && (
+        <form class={css.form} onSubmit={submit}>
+          <TextField
+            name="name"
+            label={manage.channelName}
+            error={error}
+            value={name}
+            required
+            maxLength={100}
+            autocomplete="off"
+            onInput={(event) => setName(event.currentTarget.value)}
+          />
+          <PrivateSwitch value={isPrivate} onChange={setPrivate} />
+          {channel.type === "TEXT" && <SlowMode value={slowmodeSeconds} onChange={setSlowmodeSeconds} />}
+          {may("DELETE_CHANNEL", channel.communityId) && (
+            <>
+              <KeepMessages value={messageRetentionDays} onChange={setMessageRetentionDays} />
+              <KeepFiles value={fileRetentionDays} onChange={setFileRetentionDays} />
+            </>
+          )}
+          <DialogActions>
+            <Button kind="primary" type="submit" disabled={!hasChanges}>
+              {text.common.save}
+            </Button>
+          </DialogActions>
+        </form>
+      )}
+      {current.isPrivate && <ChannelPeople channel={current} />}
+    </Dialog>
+  );
+}

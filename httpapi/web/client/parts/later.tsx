@@ -1,0 +1,31 @@
+import type { ComponentType } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import { text } from "../text";
+import { Button } from "./button";
+import { Centered } from "./centered";
+import { loadCodeLater } from "./code";
+
+interface Props {
+  /** Imports a module whose default export is the page. */
+  load: () => Promise<{ default: ComponentType }>;
+}
+
+/** Shows a page whose code loads only when it is opened. */
+export function Later({ load }: Props) {
+  const [Page, setPage] = useState<ComponentType>();
+  const [failed, setFailed] = useState(false);
+  useEffect(() => {
+    loadCodeLater(load).then(
+      (module) => setPage(() => module.default),
+      () => setFailed(true),
+    );
+  }, []);
+  if (Page) return <Page />;
+  if (!failed) return null;
+  return (
+    <Centered>
+      <p>{text.trouble.newVersion}</p>
+      <Button onClick={() => location.reload()}>{text.trouble.reload}</Button>
+    </Centered>
+  );
+}

@@ -1,0 +1,34 @@
+import { useEffect } from "preact/hooks";
+import { toastFailure } from "../parts/toast";
+import { channelMembers, loadChannelMembers, maxChannelMembers } from "../state/channel-member";
+import { userOf } from "../state/user";
+import { text } from "../text";
+import { number } from "../text/format";
+import type { Channel } from "../wire/types";
+import * as css from "./member-list.module.css";
+import { Loading, MemberRow } from "./member-row";
+import { SidePanel } from "./panel";
+
+/** The panel with the people who can read a private channel. */
+export function ChannelPeople({ channel: { id, communityId } }: { channel: Channel }) {
+  useEffect(() => void loadChannelMembers(id).catch(toastFailure), [id]);
+  const members = channelMembers(id);
+  return (
+    <SidePanel label={text.people.members}>
+      {members ? (
+        <ul class={css.all}>
+          <li class={css.title}>
+            <span>{text.people.members}</span>
+            {members.length < maxChannelMembers ? number(members.length) : `${number(maxChannelMembers)}+`}
+          </li>
+          {members.map(({ userId, user }) => {
+            const member = userOf(userId) ?? user;
+            return member && <MemberRow key={userId} user={member} communityId={communityId} />;
+          })}
+        </ul>
+      ) : (
+        <Loading />
+      )}
+    </SidePanel>
+  );
+}

@@ -1,0 +1,94 @@
+import { Search } from "lucide";
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Icon } from "../parts/icon";
+import { VirtualList } from "../parts/virtual-list";
+import { follow, Roster } from "../state/member";
+import { userOf } from "../state/user";
+import { text } from "../text";
+import { number } from "../text/format";
+import type { RosterGroup } from "../wire/types";
+import { FoundMembers } from "./found-members";
+import * as css from "./member-list.module.css";
+import { BlankRow, Loading, MemberRow } from "./member-row";
+import { SidePanel } from "./panel";
+
+/** The panel with the members of a community, by role and presence, and a search field. */
+export function MemberList({ communityId }: { communityId: string }) {
+  const [part, setPart] = useState("");
+  return (
+    <SidePanel label={text.people.members}>
+      <label class={css.search}>
+        <Icon of={Search} />
+        <input
+          type="search"
+          value={part}
+          placeholder={text.people.findMember}
+          aria-label={text.people.findMember}
+          autocomplete="off"
+          onInput={(event) => setPart(event.currentTarget.value)}
+        />
+      </label>
+      {part.trim() ? <FoundMembers communityId={communityId} part={part.trim()} /> : <All communityId={communityId} />}
+    </SidePanel>
+  );
+}
+
+/** All members, with a heading above each group. Headings and members are rows of the same list. */
+function All({ communityId }: { communityId: string }) {
+  const roster = useMemo(() => new Roster(communityId), [communityId]);
+  useEffect(() => follow(roster), [roster]);
+  const groups = roster.groups.value;
+  if (roster.failed.value && !groups)
+    return (
+      <p class={css.failed}>
+        {text.people.membersFailed}
+        <Button size="small" onClick={roster.refresh}>
+          {text.common.retry}
+        </Button>
+      </p>
+    );
+  if (!groups) return <Loading />;
+  const places = placesOf(groups);
+  const rows = groups.reduce((sum, { count }) => sum + count + 1, 0);
+  /** The index of the member in a row, without counting the headings. */
+  const memberAt = (row: number) => row - places.findLastIndex((first) => first <= row) - 1;
+  return (
+    <VirtualList
+      count={rows}
+      label={text.people.members}
+      onRange={(from, to) => roster.show(Math.max(0, memberAt(from)), memberAt(to))}
+    >
+      {(row) => {
+        const group = groups[places.indexOf(row)];
+        if (group) return <Title key={`${group.roleId} ${group.online}`} group={group} />;
+        const member = roster.at(memberAt(row));
+        if (!member) return <BlankRow key={row} />;
+        return <MemberRow key={member.userId} user={userOf(member.userId) ?? member.user} communityId={communityId} />;
+      }}
+    </VirtualList>
+  );
+}
+
+/** The row numbers of the headings. */
+function placesOf(groups: readonly RosterGroup[]): number[] {
+  let row = 0;
+  return groups.map(({ count }) => {
+    const first = row;
+    row += count + 1;
+    return first;
+  });
+}
+
+/** The name of the role that every member has. It is no useful heading. */
+const everybodys = "Member";
+
+function Title({ group: { online, name, count } }: { group: RosterGroup }) {
+  const role = name === everybodys ? undefined : name;
+  return (
+    <li class={css.title}>
+      <span>{online ? (role ?? text.people.hereNow) : text.people.notHere}</span>
+      {number(count)}
+    </li>
+  );
+}

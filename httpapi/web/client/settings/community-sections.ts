@@ -1,0 +1,22 @@
+import { AtSign, Ban, Hash, type IconNode, MessageSquareText, ScrollText, Tags, Ticket, Users } from "lucide";
+import { communityOf } from "../state/community";
+import { type ManagePage, pagesFor } from "./community-pages";
+import type { Group } from "./sections";
+
+const icons: Record<ManagePage, IconNode> = {
+  overview: MessageSquareText,
+  channels: Hash,
+  roles: Tags,
+  members: Users,
+  groups: AtSign,
+  invites: Ticket,
+  bans: Ban,
+  log: ScrollText,
+};
+
+/** The settings pages of a community that the user may see. For most members there are none. */
+export const communityGroup = (communityId: string): Group => ({
+  title: communityOf(communityId)?.name ?? "",
+  base: `/c/${communityId}/settings`,
+  sections: pagesFor(communityId).map((section) => ({ ...section, icon: icons[section.page] })),
+});

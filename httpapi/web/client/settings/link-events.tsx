@@ -1,0 +1,78 @@
+import { ShieldAlert, X } from "lucide";
+import { Button, IconButton } from "../parts/button";
+import { Icon } from "../parts/icon";
+import { Row, Rows } from "../parts/rows";
+import { toast, toastFailure } from "../parts/toast";
+import { dismissLinkNews, linkEventsSeenUntil } from "../state/link-event";
+import { go } from "../state/route";
+import { text } from "../text";
+import { explain } from "../text/failure";
+import { moment } from "../text/format";
+import { texts } from "../text/settings";
+import { Failure } from "../wire/failure";
+import type { LinkEvent } from "../wire/types";
+import { useAnswer } from "./answer";
+import { Heading } from "./heading";
+import * as css from "./linkevents.module.css";
+
+const describe = ({ type, creatorUsername, fromCommandLine }: LinkEvent) =>
+  texts.account.linkEvent[type](
+    fromCommandLine ? texts.account.operator : creatorUsername ? `@${creatorUsername}` : text.chat.deletedUser,
+  );
+
+/** Tells the user that a link for the account was created or used. */
+export function LinkNewsBar() {
+  const { answer, failure } = useAnswer("account.linkEvents", {});
+  const news = answer?.filter(({ createdAt }) => Date.parse(createdAt) > linkEventsSeenUntil.value) ?? [];
+  const [newest] = news;
+  if (!newest && !failure) return null;
+  const others = news.length - 1;
+  return (
+    <div class={css.bar}>
+      <Icon of={ShieldAlert} />
+      <p role="status">
+        {newest ? describe(newest) : texts.account.linkNews} {others > 0 && texts.account.moreLinkEvents(others)}
+      </p>
+      <Button size="small" onClick={() => go("/settings/security")}>
+        {texts.account.reviewLinks}
+      </Button>
+      <IconButton icon={X} label={texts.account.dismissLinkNews} onClick={dismissLinkNews} />
+    </div>
+  );
+}
+
+/** The history of the links for the user's own account. */
+export const OwnLinkEvents = () => (
+  <LinkEvents {...useAnswer("account.linkEvents", {})} note={texts.account.linkEventsNote} />
+);
+
+/** The same for any account. Only owners can read it. */
+export const LinkEventsOf = ({ user }: { user: string }) => (
+  <LinkEvents {...useAnswer("account.linkEventsOf", { id: user })} />
+);
+
+function LinkEvents({ answer, failure, note }: { answer?: LinkEvent[]; failure: unknown; note?: string }) {
+  if (!answer?.length && !failure) return null;
+  return (
+    <>
+      <Heading note={failure ? explain(failure) : note}>{texts.account.linkEvents}</Heading>
+      {answer && (
+        <Rows>
+          {answer.map((event) => (
+            <Row
+              key={event.id}
+              title={describe(event)}
+              hint={[moment(event.createdAt), event.network].filter(Boolean).join(" · ")}
+            />
+          ))}
+        </Rows>
+      )}
+    </>
+  );
+}
+
+/** Shows why the server has refused to create a reset link or a claim link. */
+export function toastLinkFailure(reason: unknown) {
+  if (reason instanceof Failure && /an owner/.test(reason.message)) toast(texts.account.linkNeedsOwner, "error");
+  else toastFailure(reason);
+}

@@ -1,0 +1,32 @@
+import { useEffect } from "preact/hooks";
+import { Nest } from "../parts/bird";
+import { Centered } from "../parts/centered";
+import { channelsOf } from "../state/channel";
+import { communities, communityOf } from "../state/community";
+import { go, lastCommunity, pathOf, route } from "../state/route";
+import { text } from "../text";
+
+/**
+ * Shown while the URL names no conversation. It opens the community that was open last, or explains why there is none.
+ */
+export function Home() {
+  const currentRoute = route.value;
+  const joined = communities.value;
+  const requested = currentRoute.at === "community" ? currentRoute.communityId : undefined;
+  const next = joined?.find(({ id }) => id === lastCommunity()) ?? joined?.[0];
+  useEffect(() => {
+    if (!requested && next) go(pathOf.community(next.id), { replace: true });
+  }, [requested, next]);
+  if (!joined) return null;
+  if (requested && !communityOf(requested)) return <Note title={text.trouble.notFound} />;
+  if (requested) return channelsOf(requested)?.length === 0 ? <Note title={text.chat.noChannels} /> : null;
+  return next ? null : <Note title={text.chat.noCommunities} more={text.chat.noCommunitiesText} />;
+}
+
+const Note = ({ title, more }: { title: string; more?: string }) => (
+  <Centered>
+    <Nest />
+    <h1>{title}</h1>
+    {more && <p>{more}</p>}
+  </Centered>
+);

@@ -1,0 +1,45 @@
+import { computed, effect } from "@preact/signals";
+import { connectionState } from "../wire/socket";
+import { deleteStoredFiles } from "./file-store";
+import { me } from "./me";
+
+// Drafts, outgoing messages and their files are stored in the browser. They belong to one user, whose id is stored as
+// well.
+const storageKey = "keeper";
+
+/** Whether the stored messages and files can be sent: the client is online, and their author is logged in. */
+export const canSend = computed(
+  () => connectionState.value === "online" && me.value?.id === localStorage.getItem(storageKey),
+);
+
+// When another user logs in, the data of the previous one is deleted.
+effect(() => {
+  const userId = me.value?.id;
+  const previousUser = localStorage.getItem(storageKey);
+  if (!userId || userId === previousUser) return;
+  localStorage.setItem(storageKey, userId);
+  if (!previousUser) return;
+  for (const key of Object.keys(localStorage))
+    if (key === "outbox" || key === "uploads" || key.startsWith("draft:") || key.startsWith("unread:"))
+      localStorage.removeItem(key);
+  deleteStoredFiles()
+    .catch(() => undefined) // there are none
+    .finally(() => location.reload()); // the page has loaded data of the previous user
+});
+
+/**
+ * Several tabs load the same list of unfinished messages or files when they open. This calls back with the ids of those
+ * that another tab has finished, so that they are not sent twice.
+ */
+export function onFinishedElsewhere(
+  listKey: string,
+  savedIds: readonly string[],
+  finished: (ids: Set<string>) => void,
+) {
+  if (savedIds.length === 0) return;
+  addEventListener("storage", ({ key, newValue }) => {
+    if (key !== listKey) return;
+    const ids = new Set(savedIds.filter((id) => !newValue?.includes(id)));
+    if (ids.size > 0) finished(ids);
+  });
+}

@@ -1,1 +1,0 @@
-import{$i as t,_i as a}from"/assets/chunk-QUAWA3FJ.js";var{managing:m}=await(t==="de"?import("/assets/managing-QRVX5LLQ.js"):import("/assets/managing-YNIECBVK.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-QPEHQFZ7.js";import"/assets/chunk-X35BQI36.js";import"/assets/chunk-GSER7L6R.js";import"/assets/chunk-F6G7FZGP.js";import"/assets/chunk-G3PNJWVP.js";import{Zi as e}from"/assets/chunk-QUAWA3FJ.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-6JETJ65T.js";import"/assets/chunk-ZJ6CFNFL.js";import{Zi as c}from"/assets/chunk-QUAWA3FJ.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-DWZLWASU.js";import"/assets/chunk-X247UWSM.js";import"/assets/chunk-QPEHQFZ7.js";import"/assets/chunk-X35BQI36.js";import"/assets/chunk-GSER7L6R.js";import"/assets/chunk-F6G7FZGP.js";import"/assets/chunk-G3PNJWVP.js";import{Zi as b}from"/assets/chunk-QUAWA3FJ.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-7WTQ64HG.js";import"/assets/chunk-DZAVXK5V.js";import"/assets/chunk-QU7CV7VI.js";import"/assets/chunk-YIOLY5GR.js";import"/assets/chunk-HPCJY3AJ.js";import{Zi as c}from"/assets/chunk-QUAWA3FJ.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

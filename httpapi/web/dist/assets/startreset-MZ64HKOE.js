@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-S5KCKJKG.js";import"/assets/chunk-QU7CV7VI.js";import"/assets/chunk-YIOLY5GR.js";import"/assets/chunk-HPCJY3AJ.js";import"/assets/chunk-F6G7FZGP.js";import{Zi as b}from"/assets/chunk-QUAWA3FJ.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
