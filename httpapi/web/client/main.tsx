@@ -3,12 +3,16 @@ import "./theme.css";
 import "./base.css";
 import "./state/appearance";
 import "./state/idle";
+import { listenForCalls } from "./call/listen";
+import { listenForNotifications } from "./notice/listen";
 import { makeRoomForKeyboard } from "./shell/keyboard";
 import { start } from "./state/me";
 import { serviceWorker } from "./state/secure";
 import { loadTexts } from "./text";
 import { App } from "./view/app";
 
+listenForCalls();
+listenForNotifications();
 const started = start(); // runs while the texts load
 await loadTexts().catch(() => {
   setTimeout(() => location.reload(), 3000); // the network has failed, and nothing can be shown without texts

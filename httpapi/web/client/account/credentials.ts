@@ -1,8 +1,8 @@
 import { wasLoggedInKey } from "../state/me";
 import { remember } from "../state/memory";
 import { setAccessToken } from "../wire/access";
+import { connect, disconnect } from "../wire/connection";
 import { rest } from "../wire/rest";
-import { connect, disconnect } from "../wire/socket";
 import type { Tokens } from "../wire/types";
 
 /** Changes the password. The server ends all logins, and returns the tokens of a new one. */

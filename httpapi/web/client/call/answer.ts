@@ -2,7 +2,7 @@ import { computed } from "@preact/signals";
 import { call, callers, unansweredReason } from "../state/call";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import { on } from "../wire/socket";
+import { on } from "../wire/connection";
 import { ringsForMs } from "./tone";
 
 // Informs the user when nobody answers his call in direct messages.

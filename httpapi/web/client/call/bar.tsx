@@ -16,7 +16,6 @@ import {
   speaking,
   unansweredReason,
 } from "../state/call";
-import { isRecordable, replay, startOrShowReplay } from "../state/clip";
 import { me } from "../state/me";
 import { route } from "../state/route";
 import { nameOf, userOf } from "../state/user";
@@ -26,6 +25,7 @@ import { formatDuration } from "./duration";
 import { allowSound, leave, toggleScreen } from "./join";
 import { MuteButton } from "./keys";
 import { placeName } from "./place";
+import { isRecordable, replay, startOrShowReplay } from "./replay";
 
 /** The current call, below the list of channels. */
 export function CallBar() {

@@ -16,11 +16,11 @@ import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
 import { cameraOn, canShareScreen, muted, ownCaller, silenced, toggleMuted } from "../state/call";
-import { isRecordable, replay, startOrShowReplay, stopReplay } from "../state/clip";
 import { text } from "../text";
 import * as css from "./controls.module.css";
 import { Devices } from "./devices";
 import { leave, toggleScreen } from "./join";
+import { isRecordable, replay, startOrShowReplay, stopReplay } from "./replay";
 
 /** The large buttons below the videos of a call. */
 export function Controls() {

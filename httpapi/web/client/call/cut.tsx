@@ -3,13 +3,13 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { call } from "../state/call";
-import { cutting } from "../state/clip";
 import { text } from "../text";
 import * as css from "./cut.module.css";
 import { formatDuration } from "./duration";
 import { placeName } from "./place";
 import { initialSelection, useRecording } from "./player";
 import { Publish } from "./publish";
+import { cutting } from "./replay";
 import { type Part, Trim } from "./trim";
 
 const close = () => {

@@ -4,7 +4,7 @@ import { type Call, call, cameraOn } from "../state/call";
 import type { Conversation } from "../state/conversation";
 import { go } from "../state/route";
 import { text } from "../text";
-import { notify, onResync } from "../wire/socket";
+import { notify, onResync } from "../wire/connection";
 
 // Loaded only for calls, because the library for them is larger than the rest of the client.
 const importRoom = () => loadCode(() => import("./room"));

@@ -9,7 +9,7 @@ import { showProfile } from "../state/profile";
 import { nameOf, type User } from "../state/user";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import * as css from "./person.module.css";
 import { setVolume, volumeOf } from "./preference";
 

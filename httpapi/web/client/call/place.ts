@@ -4,7 +4,7 @@ import { channelsOf } from "../state/channel";
 import { me } from "../state/me";
 import { keepUsers, nameOf } from "../state/user";
 import { list } from "../text/format";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 
 const groupNames = new Map<string, Signal<string>>();
 

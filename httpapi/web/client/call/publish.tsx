@@ -6,7 +6,7 @@ import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
 import { call } from "../state/call";
 import { text } from "../text";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import * as css from "./publish.module.css";
 import { destinationOf, sendComment, useTargets } from "./target";
 import type { Part } from "./trim";

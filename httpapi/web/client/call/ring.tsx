@@ -11,7 +11,7 @@ import { go, pathOf } from "../state/route";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { clock } from "../text/format";
-import { command, on } from "../wire/socket";
+import { command, on } from "../wire/connection";
 import type { CallStarted } from "../wire/types";
 import { Clock } from "./bar";
 import { joinAndOpen } from "./join";

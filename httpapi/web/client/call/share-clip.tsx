@@ -5,7 +5,7 @@ import { TextArea } from "../parts/field";
 import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
 import { text } from "../text";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Clip } from "../wire/types";
 import { destinationOf, sendComment, useTargets } from "./target";
 

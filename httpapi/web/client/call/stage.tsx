@@ -5,7 +5,6 @@ import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { Later } from "../parts/later";
 import { type Call, type Caller, call, callers, silenced, soundBlocked } from "../state/call";
-import { cutting, replay } from "../state/clip";
 import { me } from "../state/me";
 import { go, pathOf } from "../state/route";
 import { nameOf, userOf } from "../state/user";
@@ -14,6 +13,7 @@ import { CallState } from "./bar";
 import { Controls } from "./controls";
 import { allowSound } from "./join";
 import { placeName } from "./place";
+import { cutting, replay } from "./replay";
 import * as css from "./stage.module.css";
 import { CallTile } from "./tile";
 

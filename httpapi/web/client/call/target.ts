@@ -7,7 +7,7 @@ import { sendMessage } from "../state/outbox";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { list } from "../text/format";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import type { DirectGroup } from "../wire/types";
 
 /**

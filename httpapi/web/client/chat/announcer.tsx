@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { excerpt } from "../markdown/excerpt";
 import { isFolded } from "../state/block";
 import { me } from "../state/me";
 import { nameOf, userOf } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
-import { excerpt } from "../text/excerpt";
 import type { Message } from "../wire/types";
 
 /** At most one announcement in this time, in ms. */

@@ -4,7 +4,7 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { toastFailure } from "../parts/toast";
 import { text } from "../text";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Message } from "../wire/types";
 import * as css from "./message.module.css";
 

@@ -7,7 +7,7 @@ import { plainText } from "../state/draft";
 import { stopEdit } from "../state/editing";
 import { ownSpans } from "../state/extra";
 import { text } from "../text";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Message, SpanInput } from "../wire/types";
 import { confirmDelete } from "./delete-message";
 import * as css from "./message.module.css";

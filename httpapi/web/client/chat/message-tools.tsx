@@ -1,12 +1,13 @@
 import { signal, useComputed } from "@preact/signals";
 import { Ellipsis } from "lucide";
 import { createPortal } from "preact/compat";
+import { quickEmoji } from "../emoji/recent";
 import { ModerationItems } from "../manage/moderate";
 import { IconButton } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
 import { editing } from "../state/editing";
-import { quickEmoji, toggleReaction } from "../state/reaction";
+import { toggleReaction } from "../state/reaction";
 import { shownMessage } from "../state/thread";
 import { isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";

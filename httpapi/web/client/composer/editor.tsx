@@ -4,10 +4,10 @@ import { toast } from "../parts/toast";
 import type { Conversation } from "../state/conversation";
 import { mentionsIn, plainText, spansOf } from "../state/draft";
 import { mentionedIn } from "../state/suggestion";
-import { explainOversize } from "../text/messagelimit";
 import type { Span, SpanInput } from "../wire/types";
 import { type Choice, Completion, choicesFor, findPrefix, type TypedPrefix, useLoadedChoices } from "./completion";
 import * as css from "./editor.module.css";
+import { explainOversize } from "./message-limit";
 
 interface Props {
   /** The conversation of the message. Its members and channels can be mentioned. */

@@ -25,3 +25,6 @@ export const storeTone = (tone: number) => store({ tone });
 export function addRecent(char: string) {
   store({ recent: [char, ...habits().recent.filter((other) => other !== char)].slice(0, maxRecent) });
 }
+
+/** The emoji that the user has chosen last. The client offers them without opening the picker. */
+export const quickEmoji = () => habits().recent.slice(0, 3);

@@ -7,7 +7,7 @@ import { route } from "../state/route";
 import { combinationOf } from "../state/shortcut";
 import type { User } from "../state/user";
 import { text } from "../text";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import { type Hit, hitsFor, type Section, signs } from "./candidate";
 import { HitRow } from "./hit-row";
 import * as css from "./palette.module.css";

@@ -6,7 +6,7 @@ import { toastFailure } from "../parts/toast";
 import { me } from "../state/me";
 import { nameOf, type User } from "../state/user";
 import { text } from "../text";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import * as css from "./search.module.css";
 
 interface Props {

@@ -1,8 +1,8 @@
 import { batch, signal } from "@preact/signals";
 import type { Conversation } from "../state/conversation";
 import type { User } from "../state/user";
+import { read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
-import { read } from "../wire/socket";
 import type { Channel, Message, SearchCommunity } from "../wire/types";
 
 /** A filter for messages with files: any files, or those of one type. */

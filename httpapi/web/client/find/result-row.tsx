@@ -1,9 +1,9 @@
 import { Paperclip } from "lucide";
+import { excerpt } from "../markdown/excerpt";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { Icon } from "../parts/icon";
 import { authorOf, nameOf } from "../state/user";
-import { excerpt } from "../text/excerpt";
 import { moment } from "../text/format";
 import { when } from "../text/when";
 import { pathOfResult, showResult } from "./go-to";

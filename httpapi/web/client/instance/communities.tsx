@@ -9,7 +9,7 @@ import * as css from "../settings/table.module.css";
 import { may } from "../state/permission";
 import { date, number } from "../text/format";
 import { texts } from "../text/settings";
-import { command, read } from "../wire/socket";
+import { command, read } from "../wire/connection";
 import type { CommunityStats } from "../wire/types";
 
 /** The page with all communities on the server, also those without the user. */

@@ -7,7 +7,7 @@ import { me } from "../state/me";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { texts } from "../text/settings";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { AdminUser } from "../wire/types";
 
 interface Props {

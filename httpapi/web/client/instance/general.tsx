@@ -13,7 +13,7 @@ import { text } from "../text";
 import { explain } from "../text/failure";
 import { gigabyte, megabyte } from "../text/format";
 import { texts } from "../text/settings";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { InstanceSettings } from "../wire/types";
 
 const modes = ["OPEN", "INVITE_ONLY", "CLOSED"] as const;

@@ -10,7 +10,7 @@ import { may } from "../state/permission";
 import { explain } from "../text/failure";
 import { list, moment } from "../text/format";
 import { texts } from "../text/settings";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Invite } from "../wire/types";
 import { InviteButton } from "./invite-button";
 

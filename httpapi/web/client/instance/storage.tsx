@@ -13,7 +13,7 @@ import { text } from "../text";
 import { explain } from "../text/failure";
 import { bytes, gigabyte, percent } from "../text/format";
 import { texts } from "../text/settings";
-import { command, read } from "../wire/socket";
+import { command, read } from "../wire/connection";
 import type { UserStorage } from "../wire/types";
 import { Shares } from "./shares";
 

@@ -16,7 +16,7 @@ import { nameOf } from "../state/user";
 import { text } from "../text";
 import { date, moment } from "../text/format";
 import { texts } from "../text/settings";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { AdminUser, ResetLink } from "../wire/types";
 import { DeleteUser } from "./delete-user";
 

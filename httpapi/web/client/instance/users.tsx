@@ -10,7 +10,7 @@ import { isOnline } from "../state/presence";
 import { nameOf } from "../state/user";
 import { ago, bytes } from "../text/format";
 import { texts } from "../text/settings";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import type { AdminUser, ListAccounts } from "../wire/types";
 import { InviteButton } from "./invite-button";
 import { UserDialog } from "./user";

@@ -1,7 +1,7 @@
 import { login } from "../state/me";
+import { read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
-import { read } from "../wire/socket";
 import type { OnboardingStatus, SetupInstance } from "../wire/types";
 
 /**

@@ -7,7 +7,7 @@ import { keepUsers, nameOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
-import { command, read } from "../wire/socket";
+import { command, read } from "../wire/connection";
 import type { Ban, Timeout } from "../wire/types";
 import * as css from "./page.module.css";
 import { PersonRow } from "./person";

@@ -6,7 +6,7 @@ import { toastFailure } from "../parts/toast";
 import { channelsOf, moveChannel } from "../state/channel";
 import { may } from "../state/permission";
 import { text } from "../text";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
 import { openDialog } from "./open";
 

@@ -9,7 +9,7 @@ import { may } from "../state/permission";
 import { nameOf } from "../state/user";
 import { number } from "../text/format";
 import { manage } from "../text/managing";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
 import * as css from "./page.module.css";
 import { PersonPicker, PersonRow } from "./person";

@@ -9,7 +9,7 @@ import { may } from "../state/permission";
 import { keepUsers, nameOf } from "../state/user";
 import { text } from "../text";
 import { manage } from "../text/managing";
-import { command, read } from "../wire/socket";
+import { command, read } from "../wire/connection";
 import type { AliasGroup } from "../wire/types";
 import { explainGroupName } from "./group-name";
 import { openDialog } from "./open";

@@ -7,7 +7,7 @@ import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { may } from "../state/permission";
 import { manage } from "../text/managing";
-import { command, read } from "../wire/socket";
+import { command, read } from "../wire/connection";
 import type { AliasSummary } from "../wire/types";
 import { explainGroupName } from "./group-name";
 import { openDialog } from "./open";

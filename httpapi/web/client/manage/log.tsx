@@ -9,7 +9,7 @@ import { keepUsers, nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import type { ModerationEntry } from "../wire/types";
 import { formatDuration } from "./duration";
 import * as css from "./page.module.css";

@@ -9,7 +9,7 @@ import { isMemberRole, rolesOf } from "../state/role";
 import { nameOf, userOf } from "../state/user";
 import { manage } from "../text/managing";
 import { texts } from "../text/settings";
-import { command, read } from "../wire/socket";
+import { command, read } from "../wire/connection";
 import type { Role } from "../wire/types";
 import * as css from "./page.module.css";
 import { roleName } from "./role-name";

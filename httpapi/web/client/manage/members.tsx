@@ -9,7 +9,7 @@ import { holdersOf, isMemberRole, rolesOf } from "../state/role";
 import { keepUsers, nameOf, userOf } from "../state/user";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
-import { on, read } from "../wire/socket";
+import { on, read } from "../wire/connection";
 import type { Membership } from "../wire/types";
 import { ModerationItems } from "./moderate";
 import * as css from "./page.module.css";

@@ -7,7 +7,7 @@ import { communityOf } from "../state/community";
 import { may, mayInvite } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import * as css from "./menu.module.css";
 import "./removals";
 import { firstPage } from "../settings/community-pages";

@@ -7,7 +7,7 @@ import { communityOf } from "../state/community";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { manage } from "../text/managing";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Community } from "../wire/types";
 import { KeepFiles, KeepMessages } from "./keep-messages";
 import { openDialog } from "./open";

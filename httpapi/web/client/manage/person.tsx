@@ -7,7 +7,7 @@ import { Row } from "../parts/rows";
 import { keepUsers, nameOf, type User, userOf } from "../state/user";
 import { text } from "../text";
 import { manage } from "../text/managing";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import type { Membership } from "../wire/types";
 import * as css from "./person.module.css";
 

@@ -5,7 +5,7 @@ import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { manage } from "../text/managing";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import * as css from "./page.module.css";
 import { ReasonField } from "./reason";
 

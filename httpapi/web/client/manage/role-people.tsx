@@ -6,7 +6,7 @@ import { may } from "../state/permission";
 import { holdersOf } from "../state/role";
 import { number } from "../text/format";
 import { manage } from "../text/managing";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Role } from "../wire/types";
 import * as page from "./page.module.css";
 import { PersonPicker, PersonRow } from "./person";

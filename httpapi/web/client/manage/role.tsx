@@ -5,7 +5,7 @@ import { Rows } from "../parts/rows";
 import { may } from "../state/permission";
 import { createRole, holdersOf, isMemberRole } from "../state/role";
 import { manage } from "../text/managing";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Action, Role } from "../wire/types";
 import { openDialog } from "./open";
 import * as page from "./page.module.css";

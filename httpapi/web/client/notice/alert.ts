@@ -1,8 +1,8 @@
+import { excerpt } from "../markdown/excerpt";
 import { recall, remember } from "../state/memory";
 import { desktopNotifications, locks, serviceWorker } from "../state/secure";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
-import { excerpt } from "../text/excerpt";
 import type { NewNotification } from "../wire/types";
 import { pathOfNotification } from "./place";
 import { isQuiet, loadPreference, timeOfDay } from "./preference";

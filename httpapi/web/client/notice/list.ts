@@ -2,8 +2,8 @@ import { batch, signal } from "@preact/signals";
 import { recountNotifications } from "../state/notification";
 import { recountMentions } from "../state/unread";
 import { keepUsers } from "../state/user";
+import { command, on, onResync, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
-import { command, on, onResync, read } from "../wire/socket";
 import type { NewNotification, ShownNotification } from "../wire/types";
 
 /** The loaded notifications, the newest first; undefined before the first page is loaded. */

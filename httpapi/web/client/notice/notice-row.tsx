@@ -1,4 +1,5 @@
 import { AtSign, Check, type IconNode, MessageSquare, MessagesSquare, Reply, X } from "lucide";
+import { plainLine } from "../markdown/excerpt";
 import { sourceOf, splitAtMentions } from "../markdown/inline";
 import { Mention } from "../markdown/mention";
 import { Avatar } from "../parts/avatar";
@@ -8,7 +9,6 @@ import { toastFailure } from "../parts/toast";
 import { channelOf } from "../state/channel";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import { plainLine } from "../text/excerpt";
 import { clock, moment } from "../text/format";
 import type { ShownNotification, Span } from "../wire/types";
 import * as css from "./inbox.module.css";

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { command, on, onResync, read } from "../wire/socket";
+import { command, on, onResync, read } from "../wire/connection";
 import type { NotificationSettings, UpdateNotificationSettings } from "../wire/types";
 
 /** The user's notification settings; undefined until they are loaded. */

@@ -8,7 +8,7 @@ import { toast, toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
 import { desktopNotifications } from "../state/secure";
 import { text } from "../text";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { UpdateNotificationSettings } from "../wire/types";
 import { askPermission, disablePush, enablePush, notificationsAllowed, pushState, updatePushState } from "./device";
 import { changePreference, defaultQuietHours, loadPreference, preference } from "./preference";

@@ -2,7 +2,7 @@ import { useEffect, useState } from "preact/hooks";
 import { VirtualList } from "../parts/virtual-list";
 import { keepUsers, type User, userOf } from "../state/user";
 import { text } from "../text";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import * as css from "./member-list.module.css";
 import { Loading, MemberRow } from "./member-row";
 

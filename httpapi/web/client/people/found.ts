@@ -1,7 +1,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { me } from "../state/me";
 import { keepUsers } from "../state/user";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import type { PublicUser } from "../wire/types";
 import { isNamed } from "./named";
 

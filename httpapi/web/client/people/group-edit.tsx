@@ -8,7 +8,7 @@ import { Form, type Values } from "../parts/form";
 import { groupOf } from "../state/group";
 import { text } from "../text";
 import { manage } from "../text/managing";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 
 /** The dialog that changes the name and the picture of a direct message group. */
 export default function GroupEdit({ groupId, onClose }: { groupId: string; onClose: () => void }) {

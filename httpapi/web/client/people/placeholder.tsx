@@ -6,7 +6,7 @@ import { may } from "../state/permission";
 import { nameOf, type User } from "../state/user";
 import { moment } from "../text/format";
 import { texts } from "../text/settings";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { ClaimLink } from "../wire/types";
 import * as css from "./placeholder.module.css";
 

@@ -7,7 +7,7 @@ import { me } from "../state/me";
 import { loadUser, nameOf, type User, userOf } from "../state/user";
 import { text } from "../text";
 import { day } from "../text/format";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import type { Membership, Role } from "../wire/types";
 import { CardFrame } from "./card-frame";
 import * as css from "./profile.module.css";

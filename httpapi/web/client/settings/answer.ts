@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import type { Operations } from "../wire/types";
 
 /** Sends a request that has no effect when a component is shown. `ask` sends it again. */

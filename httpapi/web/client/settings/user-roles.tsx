@@ -1,7 +1,7 @@
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { texts } from "../text/settings";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Role } from "../wire/types";
 import { useAnswer } from "./answer";
 

@@ -5,7 +5,7 @@ import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { outbox } from "../state/outbox";
 import { text } from "../text";
-import { connectionState, retryAt, retryNow } from "../wire/socket";
+import { connectionState, retryAt, retryNow } from "../wire/connection";
 import * as css from "./trouble.module.css";
 
 /** The bar appears only after this time without a connection, in ms. */

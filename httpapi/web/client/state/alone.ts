@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { on, read } from "../wire/socket";
+import { on, read } from "../wire/connection";
 
 const aloneByCommunity = new Map<string, Signal<boolean>>();
 

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { command, onResync, read } from "../wire/socket";
+import { command, onResync, read } from "../wire/connection";
 import { recall, remember } from "./memory";
 
 export const accents = ["blue", "teal", "indigo", "purple", "rose", "slate"] as const;

@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import type { ChannelMembership } from "../wire/types";
 import { keepUsers } from "./user";
 

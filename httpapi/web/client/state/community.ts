@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import { command, on, read } from "../wire/socket";
+import { command, on, read } from "../wire/connection";
 import type { Community, CreateCommunity } from "../wire/types";
 import { onInitialData } from "./initial-data";
 import { me } from "./me";

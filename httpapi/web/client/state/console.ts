@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import type { Console, ConsoleEvent, ConsoleNode, ConsoleTimes } from "../wire/types";
 import { communityOf } from "./community";
 import { Lookup } from "./lookup";

@@ -1,5 +1,5 @@
 import { computed, signal, untracked } from "@preact/signals";
-import { command, on, onResync, read } from "../wire/socket";
+import { command, on, onResync, read } from "../wire/connection";
 import type { Friend, FriendRequests, PublicUser } from "../wire/types";
 import { keepUsers } from "./user";
 

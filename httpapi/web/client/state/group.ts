@@ -1,8 +1,8 @@
 import { computed, signal } from "@preact/signals";
 import { text } from "../text";
 import { list } from "../text/format";
+import { command, on, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
-import { command, on, read } from "../wire/socket";
 import type { DirectGroup, Message } from "../wire/types";
 import { onInitialData } from "./initial-data";
 import { me } from "./me";

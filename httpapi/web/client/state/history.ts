@@ -1,4 +1,4 @@
-import { read } from "../wire/socket";
+import { read } from "../wire/connection";
 import type { MessagePage } from "../wire/types";
 import type { Conversation } from "./conversation";
 import type { Page, Source } from "./window";

@@ -1,4 +1,4 @@
-import { connectionState, notify } from "../wire/socket";
+import { connectionState, notify } from "../wire/connection";
 
 /** After this time without any input the user counts as idle, in ms. */
 const idleAfter = 5 * 60_000;

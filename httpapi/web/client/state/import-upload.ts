@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import { command, connectionState } from "../wire/connection";
 import { Failure, offline } from "../wire/failure";
-import { command, connectionState } from "../wire/socket";
 import type { CreateImport, CreateSemaphoreImport, Import } from "../wire/types";
 import { transfer } from "../wire/upload";
 import { imports, showImport } from "./import";

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { command, read } from "../wire/socket";
+import { command, read } from "../wire/connection";
 import type { Import, StartImport } from "../wire/types";
 import { poll } from "./poll";
 

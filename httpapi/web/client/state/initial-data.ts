@@ -1,5 +1,5 @@
 import { batch } from "@preact/signals";
-import { onResync, read } from "../wire/socket";
+import { onResync, read } from "../wire/connection";
 import type { Start, StartChannel } from "../wire/types";
 import { lastCommunity, route } from "./route";
 

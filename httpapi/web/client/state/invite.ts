@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { command, read } from "../wire/socket";
+import { command, read } from "../wire/connection";
 import type { Invite } from "../wire/types";
 import { me } from "./me";
 import { may } from "./permission";

@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { command, on, read } from "../wire/socket";
+import { command, on, read } from "../wire/connection";
 import type { SetChannelOverride } from "../wire/types";
 import { onInitialData } from "./initial-data";
 

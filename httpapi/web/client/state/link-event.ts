@@ -1,5 +1,5 @@
 import { computed, signal } from "@preact/signals";
-import { on } from "../wire/socket";
+import { on } from "../wire/connection";
 import { onInitialData } from "./initial-data";
 import { me } from "./me";
 import { recall, remember } from "./memory";

@@ -1,8 +1,8 @@
 import { effect, signal } from "@preact/signals";
 import { accessToken, clearAccessToken, renewAccessToken, setAccessToken } from "../wire/access";
+import { command, connect, connectionState, disconnect, on, onResync, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
-import { command, connect, connectionState, disconnect, on, onResync, read } from "../wire/socket";
 import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../wire/types";
 import { onInitialData } from "./initial-data";
 import { recall, remember } from "./memory";

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { on, onResync, read } from "../wire/socket";
+import { on, onResync, read } from "../wire/connection";
 import type { RosterGroup, RosterRow } from "../wire/types";
 import { setOnline } from "./presence";
 import { keepUsers } from "./user";

@@ -1,10 +1,9 @@
 import { signal } from "@preact/signals";
-import { on, onResync, read } from "../wire/socket";
+import { on, onResync, read } from "../wire/connection";
 import type { NewNotification } from "../wire/types";
 import type { Conversation } from "./conversation";
-import { me, phase } from "./me";
-import { go, route } from "./route";
-import { desktopNotifications, serviceWorker } from "./secure";
+import { me } from "./me";
+import { route } from "./route";
 
 /** How many notifications the user has not read. */
 export const unreadNotifications = signal(0);
@@ -34,34 +33,17 @@ export function isLookedAt({ id }: Pick<Conversation, "id">): boolean {
   return open === id && document.hasFocus();
 }
 
-const conversationIdOf = (notice: NewNotification) => notice.channelId ?? notice.directMessageGroupId ?? "";
+/** Whether the user sees the cause of a notification on the screen, and therefore reads it now. */
+export const isBeingRead = (notice: NewNotification) =>
+  isLookedAt({ id: notice.channelId ?? notice.directMessageGroupId ?? "" });
 
 on("newNotification", (notice) => {
   if (notice.read) return;
-  if (isLookedAt({ id: conversationIdOf(notice) })) return recountNotifications(1500); // the user reads it now
+  if (isBeingRead(notice)) return recountNotifications(1500);
   unreadNotifications.value++;
-  // This code is loaded only when there is a notification.
-  void import("../notice/alert").then(({ alertUser: alertOf }) => alertOf(notice));
 });
 on("notificationRead", () => recountNotifications());
 on("readReceiptUpdated", (receipt) => {
   if (!("userId" in receipt) || receipt.userId === me.peek()?.id) recountNotifications();
 });
-onResync(() => {
-  recountNotifications(0);
-  // If this fails, the settings show whether push notifications are still on, and the next connection tries again.
-  if (desktopNotifications?.permission === "granted")
-    void import("../notice/device").then((module) => module.renewPush()).catch(() => undefined);
-});
-
-// While nobody is logged in, the browser must not show push notifications.
-phase.subscribe((state) => {
-  if (state === "out" && desktopNotifications?.permission === "granted")
-    void import("../notice/device").then((module) => module.unregister());
-});
-
-// The service worker receives clicks on notifications. It informs the page which path to open.
-serviceWorker?.addEventListener("message", ({ data }) => {
-  const { open } = data as { open?: string };
-  if (open) go(open);
-});
+onResync(() => recountNotifications(0));

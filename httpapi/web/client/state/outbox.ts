@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import { command, on } from "../wire/connection";
 import type { Failure } from "../wire/failure";
-import { command, on } from "../wire/socket";
 import type { Message, SpanInput } from "../wire/types";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 import { returnDraft } from "./draft";

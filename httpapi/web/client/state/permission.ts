@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { connectionState, on, onResync, read } from "../wire/socket";
+import { connectionState, on, onResync, read } from "../wire/connection";
 import type { Action } from "../wire/types";
 import { me } from "./me";
 

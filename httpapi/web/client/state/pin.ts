@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { command, on, onResync, read } from "../wire/socket";
+import { command, on, onResync, read } from "../wire/connection";
 import type { Message, PinnedMessage } from "../wire/types";
 
 export const pin = (message: Message) => command("message.pin", { messageId: message.id });

@@ -1,4 +1,4 @@
-import { on, onResync, read } from "../wire/socket";
+import { on, onResync, read } from "../wire/connection";
 import { Lookup } from "./lookup";
 import { me } from "./me";
 

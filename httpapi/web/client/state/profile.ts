@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { on } from "../wire/socket";
+import { on } from "../wire/connection";
 import { route } from "./route";
 
 /**

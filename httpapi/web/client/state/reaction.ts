@@ -1,5 +1,4 @@
-import { habits } from "../emoji/recent";
-import { command } from "../wire/socket";
+import { command } from "../wire/connection";
 import type { Message, Reaction, ReactionAdded, ReactionRemoved } from "../wire/types";
 import { me } from "./me";
 
@@ -56,6 +55,3 @@ export const withoutReaction =
       })),
     };
   };
-
-/** The emoji that the user has chosen last. The client offers them without opening the picker. */
-export const quickEmoji = () => habits().recent.slice(0, 3);

@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { command, on, onResync, read } from "../wire/socket";
+import { command, on, onResync, read } from "../wire/connection";
 import type { CreateRole, Role, RoleHolder } from "../wire/types";
 
 /** The roles by community. */

@@ -1,5 +1,5 @@
 import { computed, effect } from "@preact/signals";
-import { connectionState } from "../wire/socket";
+import { connectionState } from "../wire/connection";
 import { deleteStoredFiles } from "./file-store";
 import { me } from "./me";
 

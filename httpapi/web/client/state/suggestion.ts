@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { on, read } from "../wire/socket";
+import { on, read } from "../wire/connection";
 import type { AliasSummary, SpanInput } from "../wire/types";
 import { channelOf, channelsOf } from "./channel";
 import type { Conversation } from "./conversation";

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { command, on, onResync, read } from "../wire/socket";
+import { command, on, onResync, read } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { conversationOf } from "./conversation";
 import { replaceBy, withoutReaction, withReaction } from "./reaction";

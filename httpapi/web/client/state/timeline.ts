@@ -1,4 +1,4 @@
-import { focus, on, onResync, read } from "../wire/socket";
+import { focus, on, onResync, read } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { type Conversation, conversationOf } from "./conversation";
 import { historyOf } from "./history";

@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { on, onResync, read } from "../wire/socket";
+import { on, onResync, read } from "../wire/connection";
 import { me } from "./me";
 
 /** During a timeout the user may read, but not write. */

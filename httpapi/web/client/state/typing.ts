@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { notify, on } from "../wire/socket";
+import { notify, on } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 

@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { command, isInFocus, on, read } from "../wire/socket";
+import { command, isInFocus, on, read } from "../wire/connection";
 import type { Unread as Counted, Message, StartChannel, StartGroup } from "../wire/types";
 import { blocked } from "./block";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";

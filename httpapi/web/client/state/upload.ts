@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import { command, connectionState, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
-import { command, connectionState, read } from "../wire/socket";
 import { upload } from "../wire/upload";
 import { deleteStoredFile, storedFile, storeFile } from "./file-store";
 import { instance } from "./me";

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { text } from "../text";
-import { on, read } from "../wire/socket";
+import { on, read } from "../wire/connection";
 import type { PublicUser } from "../wire/types";
 import { Lookup } from "./lookup";
 

@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { on, read } from "../wire/socket";
+import { on, read } from "../wire/connection";
 import type { VoiceUser } from "../wire/types";
 import { type Conversation, conversationOf } from "./conversation";
 import { onInitialData } from "./initial-data";
@@ -75,5 +75,4 @@ on("dmVoiceUserLeft", ({ dmGroupId, userId }) => remove(dmGroupId, userId));
 on("dmVoiceCallStarted", (started) => {
   const room = rooms.get(started.dmGroupId);
   if (room) void load(room.where);
-  if (started.startedBy !== me.peek()?.id) void import("../call/ring").then(({ ring }) => ring(started));
 });

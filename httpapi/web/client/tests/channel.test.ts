@@ -4,7 +4,7 @@ import "./browser";
 import { computed } from "@preact/signals";
 import { channelOf, channelsOf } from "../state/channel";
 import { setAccessToken } from "../wire/access";
-import { connect } from "../wire/socket";
+import { connect } from "../wire/connection";
 import { FakeSocket } from "./server";
 
 const handled = () => new Promise((resolve) => setTimeout(resolve, 0));

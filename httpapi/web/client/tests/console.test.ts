@@ -5,7 +5,7 @@ import { dotsOf, scaleOf } from "../console/dots";
 import { layOut } from "../console/layout";
 import { follow, messageRate, picture, quantile, watch } from "../state/console";
 import { setAccessToken } from "../wire/access";
-import { connect } from "../wire/socket";
+import { connect } from "../wire/connection";
 import type { Console, ConsoleEvent, ConsoleFigures, ConsoleNode } from "../wire/types";
 import { FakeSocket } from "./server";
 

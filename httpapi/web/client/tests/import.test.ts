@@ -11,7 +11,7 @@ import {
   stopUpload,
 } from "../state/import-upload";
 import { setAccessToken } from "../wire/access";
-import { connect } from "../wire/socket";
+import { connect } from "../wire/connection";
 import type { Import } from "../wire/types";
 import { FakeSocket } from "./server";
 

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
+import { explainOversize } from "../composer/message-limit";
 import { loadTexts } from "../text";
 import { bytes } from "../text/format";
-import { explainOversize } from "../text/messagelimit";
 import type { SpanInput } from "../wire/types";
 
 function setLanguage(name: string) {

@@ -5,7 +5,7 @@ import { FakeSocket } from "./server";
 import "../worker";
 import { disablePush, enablePush, renewPush } from "../notice/device";
 import { setAccessToken } from "../wire/access";
-import { connect, disconnect } from "../wire/socket";
+import { connect, disconnect } from "../wire/connection";
 
 /** The server's key, and the endpoints that it sends to. */
 const server = { publicKey: "-_8A", endpoints: new Set<string>() };

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
 import { setAccessToken } from "../wire/access";
+import { command, connect, connectionState, disconnect, on, onResync, read, retryNow } from "../wire/connection";
 import type { Failure } from "../wire/failure";
-import { command, connect, connectionState, disconnect, on, onResync, read, retryNow } from "../wire/socket";
 import { FakeSocket } from "./server";
 
 declare const setImmediate: (run: (value: unknown) => void) => void;

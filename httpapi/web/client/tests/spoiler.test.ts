@@ -4,10 +4,10 @@ import fc from "fast-check";
 import type { ComponentChildren, VNode } from "preact";
 import "./browser";
 import { blocks } from "../markdown/blocks";
+import { excerpt, plainLine } from "../markdown/excerpt";
 import { type Spans, sourceOf, splitAtMentions } from "../markdown/inline";
 import { beginningOf } from "../markdown/markdown";
 import { Spoiler } from "../markdown/spoiler";
-import { excerpt, plainLine } from "../text/excerpt";
 import { hideSpoilers } from "../text/spoiler";
 
 test("excerpts hide spoilers, and everything between bars that are ambiguous", () => {

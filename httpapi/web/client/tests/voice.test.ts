@@ -3,7 +3,7 @@ import { test } from "node:test";
 import "./browser";
 import { peopleInCall } from "../state/voice";
 import { setAccessToken } from "../wire/access";
-import { connect } from "../wire/socket";
+import { connect } from "../wire/connection";
 import { FakeSocket } from "./server";
 
 const namesIn = (id: string) => peopleInCall({ kind: "channel", id }).map((user) => user.username);

@@ -1,0 +1,27 @@
+import { phase } from "../state/me";
+import { isBeingRead } from "../state/notification";
+import { go } from "../state/route";
+import { desktopNotifications, serviceWorker } from "../state/secure";
+import { on, onResync } from "../wire/connection";
+
+/** Alerts the user of new notifications, and keeps push notifications working. The code for both loads on demand. */
+export function listenForNotifications() {
+  on("newNotification", (notice) => {
+    if (!notice.read && !isBeingRead(notice)) void import("./alert").then(({ alertUser }) => alertUser(notice));
+  });
+  onResync(() => {
+    // If this fails, the settings show whether push notifications are still on, and the next connection tries again.
+    if (desktopNotifications?.permission === "granted")
+      void import("./device").then((module) => module.renewPush()).catch(() => undefined);
+  });
+  // While nobody is logged in, the browser must not show push notifications.
+  phase.subscribe((state) => {
+    if (state === "out" && desktopNotifications?.permission === "granted")
+      void import("./device").then((module) => module.unregister());
+  });
+  // The service worker receives clicks on notifications. It informs the page which path to open.
+  serviceWorker?.addEventListener("message", ({ data }) => {
+    const { open } = data as { open?: string };
+    if (open) go(open);
+  });
+}

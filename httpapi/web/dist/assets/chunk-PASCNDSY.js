@@ -1,1 +1,0 @@
-import{$i as t,_i as a}from"/assets/chunk-OGGCQGDR.js";var{managing:m}=await(t==="de"?import("/assets/managing-NFMR5PCF.js"):import("/assets/managing-K6KFP6U5.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-6RG4OVF7.js";import"/assets/chunk-TQPT2YEO.js";import"/assets/chunk-ASJUDBRZ.js";import"/assets/chunk-DUZ7IAKC.js";import"/assets/chunk-IGTFBI4T.js";import"/assets/chunk-YLZBDL4Z.js";import{Zi as c}from"/assets/chunk-OGGCQGDR.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-E5BCGNJE.js";import"/assets/chunk-EASRK6A3.js";import"/assets/chunk-QEX3R4RO.js";import"/assets/chunk-IGTFBI4T.js";import"/assets/chunk-DHY2RJOD.js";import{Zi as e}from"/assets/chunk-OGGCQGDR.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-JKB5FCV6.js";import"/assets/chunk-6AVCCZCS.js";import{Zi as c}from"/assets/chunk-OGGCQGDR.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

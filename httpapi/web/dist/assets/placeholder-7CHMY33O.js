@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-FVURXOIL.js";import"/assets/chunk-QJREXG24.js";import"/assets/chunk-E5BCGNJE.js";import"/assets/chunk-EASRK6A3.js";import"/assets/chunk-QEX3R4RO.js";import"/assets/chunk-IGTFBI4T.js";import"/assets/chunk-DHY2RJOD.js";import{Zi as b}from"/assets/chunk-OGGCQGDR.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-DZDQ7PSY.js";import"/assets/chunk-ASJUDBRZ.js";import"/assets/chunk-DUZ7IAKC.js";import"/assets/chunk-IGTFBI4T.js";import"/assets/chunk-YLZBDL4Z.js";import{Zi as b}from"/assets/chunk-OGGCQGDR.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
