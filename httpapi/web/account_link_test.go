@@ -47,8 +47,8 @@ func TestResetLinkIsOfferedOnlyIfItWorks(t *testing.T) {
 	}{{oskar, "bea", false}, {oskar, "oskar", false}, {bea, "oskar", true}} {
 		row.admin.Open("/instance/users")
 		row.admin.Click(row.user)
-		row.admin.See("Logs in as")
-		if got := row.admin.Sees("Make a link"); got != row.isOffered {
+		row.admin.See("Username")
+		if got := row.admin.Sees("Create link"); got != row.isOffered {
 			t.Errorf("a link for %s is offered: %v, want %v", row.user, got, row.isOffered)
 		}
 	}
@@ -59,7 +59,7 @@ func TestResetLinkIsOfferedOnlyIfItWorks(t *testing.T) {
 		oskar.See("New password")
 		server.ExecSQL(t, "UPDATE password_reset SET "+change)
 		oskar.Open("/reset?token=" + token)
-		oskar.See("It has expired or was used.")
+		oskar.See("It has expired or was already used.")
 		oskar.SeeNot("New password")
 	}
 }

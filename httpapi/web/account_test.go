@@ -28,10 +28,10 @@ func TestOwnAccount(t *testing.T) {
 	bea.Fill("Current password", "not-"+webtest.Password)
 	bea.Fill("New password", "new-"+webtest.Password)
 	bea.Click("Change password")
-	bea.See("This is not your current password.")
+	bea.See("Incorrect password.")
 	bea.Fill("Current password", webtest.Password)
 	bea.Click("Change password")
-	bea.See("Your password has been changed.")
+	bea.See("Password changed")
 	bea.Click("Profile")
 	bea.See("Beatrix")
 }

@@ -44,5 +44,5 @@ func TestCall(t *testing.T) {
 	}
 	bea.Until(`document.querySelector("video")?.getVideoPlaybackQuality().totalVideoFrames > 10`)
 	oskar.Click("Leave")
-	bea.See("Nobody else is here yet")
+	bea.See("No one else is here yet")
 }

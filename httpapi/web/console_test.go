@@ -32,8 +32,8 @@ func TestConsole(t *testing.T) {
 	}
 
 	bea.Go("/instance/overview")
-	bea.Click("Watch it live")
-	bea.See("All 2 nodes run")
+	bea.Click("Open live view")
+	bea.See("All 2 nodes are up")
 	bea.Until(`document.querySelector("aside").innerText.includes("general")`) // the owner may see the names of channels
 	bea.Click("Skerry: ")
 	bea.See("Started")
@@ -53,7 +53,7 @@ func TestConsole(t *testing.T) {
 
 	noor := holm.Join(t, webtest.Desktop, "noor", bea.Invite())
 	noor.Go("/instance/console")
-	noor.See("You may not do this.")
+	noor.See("You don't have permission to do that.")
 	if status := webtest.Eval[int](noor, `ask("GET", "/api/instance/console").then(() => 200, (reason) => Number(/\d{3}/.exec(reason.message)?.[0]))`); status != 403 {
 		t.Errorf("a member gets status %d, want 403", status)
 	}

@@ -239,7 +239,7 @@ func TestThousandMembersSendAtOnce(t *testing.T) {
 	channel := bea.PathOf("announcements")
 	all := connectMembers(t, server, path.Base(channel))
 	bea.Open(channel)
-	bea.See("Ready for the first hello")
+	bea.See("Be the first to say hello.")
 
 	webtest.Eval[bool](bea, listScript+frameScript)
 	sendFromAll(t, all[:memberCount/2])

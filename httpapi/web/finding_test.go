@@ -19,7 +19,7 @@ func TestKeyboardNavigation(t *testing.T) {
 	oskar := server.NewVisitor(t, webtest.Desktop)
 	oskar.Open("/login")
 	oskar.See("Log in")
-	tabTo(oskar, "Name")
+	tabTo(oskar, "Username")
 	typeText(oskar, "oskar")
 	tabTo(oskar, "Password")
 	typeText(oskar, webtest.Password)

@@ -25,13 +25,13 @@ func TestImport(t *testing.T) {
 	bea.SetUp("bea", "Heron & Hull")
 	bea.Go("/instance/overview")
 	bea.Click("Imports")
-	bea.See("Name of the new community")
+	bea.See("New community name")
 	webtest.Eval[bool](bea, `(() => {
 		const dataTransfer = new DataTransfer();
 		dataTransfer.items.add(new File(["Buy bulbs"], "notes.txt"));
-		return !find("control", "Choose the file").dispatchEvent(new DragEvent("drop", { bubbles: true, cancelable: true, dataTransfer }));
+		return !find("control", "Choose file").dispatchEvent(new DragEvent("drop", { bubbles: true, cancelable: true, dataTransfer }));
 	})()`)
-	bea.See("This is no zip file")
+	bea.See("The export must be a ZIP file.")
 
 	export := slackExport(t)
 	webtest.Eval[bool](bea, `(() => {
@@ -40,34 +40,34 @@ func TestImport(t *testing.T) {
 		XMLHttpRequest.prototype.send = function (body) { if (count++ === 0) send.call(this, body); };
 		return true;
 	})()`)
-	bea.Fill("Name of the new community", "Garden Club")
-	bea.AttachFile("Choose the file", export)
+	bea.Fill("New community name", "Garden Club")
+	bea.AttachFile("Choose file", export)
 	bea.See("4 MB of 4.8 MB")
 	bea.Open("/instance/import")
 	bea.See("Upload paused")
 	showThemes(bea, "import-paused")
-	bea.Attach("Choose the file again", "other.zip", []byte("PK"))
-	bea.See("This is another file")
-	bea.AttachFile("Choose the file again", export)
+	bea.Attach("Choose file again", "other.zip", []byte("PK"))
+	bea.See("That's a different file")
+	bea.AttachFile("Choose file again", export)
 	bea.See("Ready")
 	showThemes(bea, "import-ready")
 	bea.Click("Import")
 	bea.See("Complete")
-	bea.See("Already here")
+	bea.See("Already present")
 	showThemes(bea, "import-complete")
 	bea.Resize(webtest.Phone)
 	showThemes(bea, "import-complete-phone")
 	bea.Resize(webtest.Desktop)
 
-	bea.Click("People")
+	bea.Click("Users")
 	bea.Click("Ann")
-	bea.See("Make a link to take over the messages")
+	bea.See("Create claim link")
 	bea.Go("/instance/communities")
 	bea.See("Garden Club")
 
 	bea.Go("/instance/import")
-	bea.Click("Delete the import of Garden")
-	bea.See("Delete this import?")
+	bea.Click("Delete import of Garden")
+	bea.See("Delete import?")
 	bea.Click("Delete")
 	bea.SeeNot("Complete")
 
@@ -84,34 +84,34 @@ func TestImport(t *testing.T) {
 	} {
 		bea.Go("/instance/import")
 		bea.Click(export.platform)
-		bea.Attach("Choose the file", export.platform+".zip", zipOf(t, map[string]string{export.file: export.content}))
+		bea.Attach("Choose file", export.platform+".zip", zipOf(t, map[string]string{export.file: export.content}))
 		bea.See("Ready")
 		bea.Click("Import")
 		bea.See("Complete")
 		bea.Go("/instance/communities")
 		bea.See(export.community)
 		bea.Go("/instance/import")
-		bea.Click("Delete the import of")
-		bea.See("Delete this import?")
+		bea.Click("Delete import of")
+		bea.See("Delete import?")
 		bea.Click("Delete")
 		bea.SeeNot("Complete")
 	}
 
 	bea.Click("Discord")
-	bea.Attach("Choose the file", "quay.json", []byte(`{"guild": {"id": "1100000000000000000", "name": "Boat House"},
+	bea.Attach("Choose file", "quay.json", []byte(`{"guild": {"id": "1100000000000000000", "name": "Boat House"},
 		"channel": {"id": "1100000000000000001", "type": "GuildTextChat", "name": "quay"}, "messages": [
 		{"id": "1190000000000000000", "type": "Default", "timestamp": "2024-01-01T00:00:00+00:00", "content": "High tide",
 			"author": {"id": "1100000000000000002", "name": "eve"}}, {"id": "11`))
 	bea.See("1 message is older than messages that are already here.")
 	bea.See("appear below the newer messages in: #quay")
-	bea.See("Will be left out")
+	bea.See("Will be skipped")
 	bea.See("Will be out of order")
 	bea.SeeNot("Will be repaired")
 	showThemes(bea, "import-warning")
 
 	noor := server.Join(t, webtest.Desktop, "noor", bea.Invite())
 	noor.Go("/instance/import")
-	noor.See("You may not do this.")
+	noor.See("You don't have permission to do that.")
 }
 
 // TestImportSemaphore moves a Semaphore server in the browser. Its owner corrects a wrong address first.
@@ -122,7 +122,7 @@ func TestImportSemaphore(t *testing.T) {
 	anna.SetUp("anna", "Heron & Hull")
 	anna.Go("/instance/import")
 	anna.Click("Semaphore")
-	const field = "URL of the old database"
+	const field = "Old database URL"
 	database := semaphoretest.Database(t, webtest.Password)
 	address, err := url.Parse(database)
 	if err != nil {
@@ -140,12 +140,12 @@ func TestImportSemaphore(t *testing.T) {
 	anna.Fill(field, database)
 	const secret = "moss and driftwood"
 	anna.Fill("Refresh secret", secret)
-	anna.Attach("Choose the file", "uploads.zip", zipOf(t, map[string]string{"uploads/avatar": archivetest.Image}))
+	anna.Attach("Choose file", "uploads.zip", zipOf(t, map[string]string{"uploads/avatar": archivetest.Image}))
 	anna.See("Ready")
 	showThemes(anna, "import-semaphore-ready")
 	anna.Click("Import")
 	anna.See("Complete")
-	anna.See("People log in with their old passwords")
+	anna.See("Users log in with their old passwords")
 	showThemes(anna, "import-semaphore-complete")
 	anna.Until(`![document.documentElement.outerHTML, ...[...document.querySelectorAll("input")].map(({ value }) => value)].join().match(/` + password + `|` + secret + `/)`)
 
@@ -171,7 +171,7 @@ func TestImportSemaphore(t *testing.T) {
 
 	old := server.NewVisitor(t, webtest.Desktop)
 	old.Open("/login")
-	old.Fill("Name", "anna_2")
+	old.Fill("Username", "anna_2")
 	old.Fill("Password", webtest.Password)
 	old.Click("Log in")
 	old.See("first of all")

@@ -47,15 +47,15 @@ func TestImportedMessages(t *testing.T) {
 	showThemes(bea, "imported-top")
 
 	bea.Click("Members")
-	bea.See("Has no account yet")
+	bea.See("No account yet")
 	bea.Screenshot("imported-members")
 	ada := server.NewVisitor(t, webtest.Phone)
 	ada.Open(claimLink(bea, "Ada Lovelace"))
 	ada.See("Are you Ada Lovelace?")
 	showThemes(ada, "claim")
-	ada.Fill("Name", "ada")
+	ada.Fill("Username", "ada")
 	ada.Fill("Password", webtest.Password)
-	ada.Click("Create an account")
+	ada.Click("Create account")
 	ada.See("general")
 	ada.Open(announcements)
 	ada.See("The ferry leaves at nine")
@@ -67,20 +67,20 @@ func TestImportedMessages(t *testing.T) {
 
 	link := claimLink(bea, "Grace Hopper")
 	oskar.Open(link)
-	oskar.Click("Yes, I am Grace Hopper")
+	oskar.Click("Yes, I'm Grace Hopper")
 	oskar.See("general")
 	bea.Go(announcements)
 	bea.SeeNot("Grace Hopper") // the open page gets the new author
 	bea.See("oskar")
 	oskar.Open(link)
-	oskar.See("This link does not work any more")
+	oskar.See("This link is no longer valid")
 }
 
 // claimLink makes a link for a member in the list of members, and returns its path.
 func claimLink(p *webtest.Person, member string) string {
 	p.Click(member)
-	p.See("Here since") // the last part of the card that loads, and moves the button
-	p.Click("Make a link to take over the messages")
+	p.See("Joined") // the last part of the card that loads, and moves the button
+	p.Click("Create claim link")
 	p.Until(`document.querySelector("[role=dialog] input[name=copy]")?.value`)
 	_, path, _ := strings.Cut(webtest.Eval[string](p, `document.querySelector("[role=dialog] input[name=copy]").value`), "/claim")
 	p.Press("Escape")

@@ -24,10 +24,10 @@ func TestPlainHTTP(t *testing.T) {
 
 	oskar := server.NewVisitor(t, webtest.Phone)
 	oskar.Open(invite)
-	oskar.Fill("Name", "oskar")
+	oskar.Fill("Username", "oskar")
 	oskar.Fill("Password", webtest.Password)
 	oskar.Click("Join")
-	oskar.Click("Voice memo")
+	oskar.Click("Voice message")
 	oskar.See("Recording needs HTTPS")
 	oskar.Screenshot("insecure-phone")
 	oskar.Attach("Attach files", "plan.png", picture(t))
@@ -62,10 +62,10 @@ func TestPlainHTTP(t *testing.T) {
 func setUpWithLink(t *testing.T, server *webtest.Server, bea *webtest.Person) {
 	t.Helper()
 	submit := func() {
-		bea.Fill("Name", "bea")
+		bea.Fill("Username", "bea")
 		bea.Fill("Password", webtest.Password)
-		bea.Fill("Name of the community", "Heron & Hull")
-		bea.Click("Open Heron & Hull")
+		bea.Fill("Community name", "Heron & Hull")
+		bea.Click("Create Heron & Hull")
 	}
 	bea.Open("/")
 	bea.Until(`!isSecureContext`)

@@ -15,11 +15,11 @@ func TestManageCommunity(t *testing.T) {
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
 
-	bea.Click("New channel")
-	bea.Fill("Name of the channel", "harbour-masters")
+	bea.Click("Create channel")
+	bea.Fill("Channel name", "harbour-masters")
 	bea.Click("Private")
-	bea.Click("Create")
-	bea.See("People in this channel")
+	bea.Click("Create channel")
+	bea.See("Channel members")
 	bea.Click("Close")
 
 	bea.Click("Invite people")
@@ -28,7 +28,7 @@ func TestManageCommunity(t *testing.T) {
 	bea.Click("Close")
 	oskar := server.NewVisitor(t, webtest.Desktop)
 	oskar.Open(strings.TrimPrefix(link, server.URL))
-	oskar.Fill("Name", "oskar")
+	oskar.Fill("Username", "oskar")
 	oskar.Fill("Password", webtest.Password)
 	oskar.Click("Join")
 	oskar.See("general")
@@ -42,18 +42,18 @@ func TestManageCommunity(t *testing.T) {
 	}
 
 	bea.Click("Heron & Hull: menu")
-	bea.Click("Settings of the community")
+	bea.Click("Community settings")
 	bea.Click("Roles")
-	bea.Click("New role")
-	bea.Fill("Name of the role", "Ringer")
+	bea.Click("Create role")
+	bea.Fill("Role name", "Ringer")
 	bea.Click("Manage channels")
-	bea.Click("Invite people")
+	bea.Click("Create invites")
 	bea.Click("Save")
-	bea.Fill("Give the role to", "oskar")
+	bea.Fill("Assign role to", "oskar")
 	bea.Press("Enter") // picks him as soon as the search has found him
-	bea.See("1 person has this role")
+	bea.See("1 member has this role")
 	oskar.Click("Heron & Hull: menu")
-	oskar.See("New channel")
+	oskar.See("Create channel")
 
 	// His link is for people with an account: he may not invite people to the server.
 	oskar.Click("Invite people")
@@ -65,8 +65,8 @@ func TestManageCommunity(t *testing.T) {
 	noor.Open("/healthz")
 	noor.Register("noor", webtest.Ask[struct{ Code string }](bea, "POST", "/api/invite", map[string]any{"communityIds": []string{}}).Code)
 	noor.Open(strings.TrimPrefix(link, server.URL))
-	noor.See("This invite is for people who have an account here.")
-	noor.Fill("Name", "noor")
+	noor.See("You need an account on this server to use this invite.")
+	noor.Fill("Username", "noor")
 	noor.Fill("Password", webtest.Password)
 	noor.Click("Log in")
 	noor.Click("Join")
@@ -77,7 +77,7 @@ func TestManageCommunity(t *testing.T) {
 	bea.Click("Time out")
 	bea.Fill("Reason", "One outboard per person, please.")
 	bea.Click("Time out for 1 hour")
-	oskar.See("You are timed out in Heron & Hull until")
+	oskar.See("You're timed out in Heron & Hull until")
 	oskar.See("One outboard per person, please.")
 	oskar.Open("/") // after a reload the reason comes from the server
 	oskar.See("One outboard per person, please.")
@@ -86,7 +86,7 @@ func TestManageCommunity(t *testing.T) {
 	bea.See("Kick") // before the menu is open, "Ban" would find the link to the list of bans
 	bea.Click("Ban")
 	bea.Click("Ban oskar")
-	oskar.See("You are banned from Heron & Hull")
-	oskar.Click("Understood")
+	oskar.See("You're banned from Heron & Hull")
+	oskar.Click("Got it")
 	oskar.SeeNot("general")
 }

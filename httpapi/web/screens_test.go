@@ -58,7 +58,7 @@ var screens = []screen{
 	{"menu of a message", func(p *webtest.Person) { menu(p, "The kettle is on") }, menuPart},
 	{"deletion of a message", func(p *webtest.Person) { p.Click("Delete"); p.Until(`document.querySelector("dialog[open]")`) }, dialog},
 	{"picture", func(p *webtest.Person) { closeDialogs(p); p.Click("plan.png"); p.Until(`find("control", "Zoom in")`) }, dialog},
-	{"emoji", func(p *webtest.Person) { closeDialogs(p); p.Click("Emoji"); p.See("Faces") }, card},
+	{"emoji", func(p *webtest.Person) { closeDialogs(p); p.Click("Emoji"); p.See("Smileys") }, card},
 	{"thread", func(p *webtest.Person) {
 		p.Press("Escape")
 		menu(p, "The kettle is on")
@@ -67,7 +67,7 @@ var screens = []screen{
 		p.Press("Enter")
 		p.See("1 reply")
 	}, pane},
-	{"switcher", func(p *webtest.Person) { closeDialogs(p); p.Press("Ctrl+K"); p.See("Choose") }, dialog},
+	{"switcher", func(p *webtest.Person) { closeDialogs(p); p.Press("Ctrl+K"); p.See("Navigate") }, dialog},
 	{"shortcuts", func(p *webtest.Person) { closeDialogs(p); p.Press("Ctrl+/"); p.See("Next channel") }, dialog},
 	{"search", func(p *webtest.Person) {
 		closeDialogs(p)
@@ -75,16 +75,16 @@ var screens = []screen{
 		p.Fill("Search messages", "kettle")
 		p.See("1 message")
 	}, pane},
-	{"search without results", func(p *webtest.Person) { p.Fill("Search messages", "nowhere"); p.See("No nowhere anywhere") }, pane},
-	{"pins", clickControls("Nothing is pinned here", "Pinned messages"), pane},
+	{"search without results", func(p *webtest.Person) { p.Fill("Search messages", "nowhere"); p.See("No results for “nowhere”") }, pane},
+	{"pins", clickControls("No pins yet", "Pinned messages"), pane},
 	{"members", clickControls("oskar", "Members"), pane},
-	{"profile card", func(p *webtest.Person) { p.Click("oskar"); p.See("Here since") }, card},
-	{"menu of a community", clickControls("Leave the community", "Heron & Hull: menu"), menuPart},
-	{"new channel", clickControls("Name of the channel", "New channel"), dialog},
+	{"profile card", func(p *webtest.Person) { p.Click("oskar"); p.See("Joined") }, card},
+	{"menu of a community", clickControls("Leave community", "Heron & Hull: menu"), menuPart},
+	{"new channel", clickControls("Channel name", "Create channel"), dialog},
 	{"invite", clickControls("Link", "Invite people"), dialog},
 
 	{"inbox", openPath("/inbox", "Quiet hours"), pane},
-	{"friends", openPath("/friends", "Add a friend"), pane},
+	{"friends", openPath("/friends", "Add friend"), pane},
 	{"clips", openPath("/clips", "No clips yet"), pane},
 
 	{"profile", openPath("/settings/profile", "Display name"), ""},
@@ -92,9 +92,9 @@ var screens = []screen{
 	{"notifications", openPath("/settings/notifications", "Quiet hours"), pane},
 	{"security", openPath("/settings/security", "Change password"), pane},
 	{"data", openPath("/settings/data", "Delete"), pane},
-	{"deletion of the account", clickControls("Delete all messages, too", "Delete account"), dialog},
+	{"deletion of the account", clickControls("Also delete all messages", "Delete account"), dialog},
 
-	{"instance", openPath("/instance/overview", "Processor"), pane},
+	{"instance", openPath("/instance/overview", "CPU"), pane},
 	{"console", func(p *webtest.Person) {
 		p.Post(p.PathOf("general"), "The kettle is still on") // the page shows only channels with recent messages
 		p.Go("/instance/console")
@@ -105,18 +105,18 @@ var screens = []screen{
 	}, ""},
 	{"users", openPath("/instance/users", "oskar"), pane},
 	{"communities", openPath("/instance/communities", "Heron & Hull"), pane},
-	{"invites of the instance", openPath("/instance/invites", "Links by which"), pane},
-	{"storage", openPath("/instance/storage", "are free."), pane},
-	{"imports", openPath("/instance/import", "Name of the new community"), pane},
-	{"settings of the instance", openPath("/instance/settings", "Who may create an account"), pane},
+	{"invites of the instance", openPath("/instance/invites", "Invite links let"), pane},
+	{"storage", openPath("/instance/storage", " free."), pane},
+	{"imports", openPath("/instance/import", "New community name"), pane},
+	{"settings of the instance", openPath("/instance/settings", "Who can create an account"), pane},
 
-	{"community", openPath("C/settings/overview", "Delete the community"), pane},
+	{"community", openPath("C/settings/overview", "Delete community"), pane},
 	{"channels", openPath("C/settings/channels", "announcements"), pane},
-	{"settings of a channel", clickControls("Slow mode", "Settings of announcements"), dialog},
-	{"roles", openPath("C/settings/roles", "Give the role to"), pane},
+	{"settings of a channel", clickControls("Slow mode", "Settings for announcements"), dialog},
+	{"roles", openPath("C/settings/roles", "Assign role to"), pane},
 	{"members of the community", openPath("C/settings/members", "oskar"), pane},
 	{"alias groups", openPath("C/settings/groups", "crew"), pane},
-	{"invites of the community", openPath("C/settings/invites", "Links that you have made"), pane},
+	{"invites of the community", openPath("C/settings/invites", "Invite links you've created"), pane},
 	{"bans", openPath("C/settings/bans", "noor"), pane},
 	{"log", openPath("C/settings/log", "noor"), pane},
 }
@@ -139,7 +139,7 @@ func TestScreensAreAccessible(t *testing.T) {
 	server := webtest.Start(t, "--node-name", "Holm")
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.Open("/")
-	bea.See("Make it yours")
+	bea.See("Set up your server")
 	loadAxe(t, bea)
 	checkAccessibility(t, bea, screen{name: "set-up"})
 
@@ -157,7 +157,7 @@ func TestScreensAreAccessible(t *testing.T) {
 	bea.Go("/login")
 	bea.See("Welcome back")
 	checkAccessibility(t, bea, screen{name: "login"})
-	bea.Fill("Name", "bea")
+	bea.Fill("Username", "bea")
 	bea.Fill("Password", webtest.Password)
 	bea.Press("Enter")
 	bea.See("The kettle is on")

@@ -7,6 +7,9 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
+// showsPin is true once the panel of pins lists a message. Until then, "Jump" would find the sidebar's "Jump to".
+const showsPin = `document.querySelector("aside[aria-label='Pinned messages']")?.innerText.includes("Jump")`
+
 // TestReactReplyEditPinAndDelete uses all actions of the menu of a message. The other user must see the
 // results.
 func TestReactReplyEditPinAndDelete(t *testing.T) {
@@ -38,11 +41,12 @@ func TestReactReplyEditPinAndDelete(t *testing.T) {
 	menu(bea, "Frames 3 to 8 are up")
 	bea.Click("Pin")
 	oskar.Click("Pinned messages")
-	oskar.Click("Go there")
+	oskar.Until(showsPin)
+	oskar.Click("Jump")
 
 	menu(bea, "Frames 3 to 8 are up")
 	bea.Click("Delete")
-	bea.See("Delete this message?")
+	bea.See("Delete message?")
 	bea.Click("Delete")
 	oskar.SeeNot("Frames 3 to 8 are up")
 }

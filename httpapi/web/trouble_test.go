@@ -23,14 +23,14 @@ func TestMessagesSurviveOutages(t *testing.T) {
 	server.Kill()
 	bea.Say("2 server down")
 	bea.Say("3 still down")
-	bea.See("2 messages are waiting")
+	bea.See("2 messages will send")
 	bea.Click("Pinned messages") // the client has not loaded the code of this panel yet
 	server.Launch(t)
 	oskar.See("3 still down")
-	bea.See("Nothing is pinned here")
+	bea.See("No pins yet")
 
 	oskar.Offline(true)
-	oskar.See("You are offline")
+	oskar.See("You're offline")
 	bea.Say("4 to somebody offline")
 	oskar.Until(`!sees("4 to somebody")`)
 	oskar.Offline(false)

@@ -52,7 +52,7 @@ func TestMessageWithMentionAndFiles(t *testing.T) {
 	bea.Attach("Attach files", "late.csv", []byte("frame,angle\n"))
 	bea.Click("Send")
 	bea.Until(`find("field", "Message #general").value === ""`)
-	bea.Click("Stop")
+	bea.Click("Cancel")
 	bea.Until(`find("field", "Message #general").value === "Not yet" && document.activeElement === find("field", "Message #general")`)
 	bea.Offline(false)
 }

@@ -38,7 +38,7 @@ export function Communities() {
           <div class={`${css.head} ${css.communities}`} aria-hidden="true">
             <span />
             <span>{texts.instance.name}</span>
-            <span class={css.end}>{texts.instance.users}</span>
+            <span class={css.end}>{texts.instance.members}</span>
             <span class={css.end}>{texts.instance.channels}</span>
             <span class={css.end}>{texts.instance.since}</span>
           </div>

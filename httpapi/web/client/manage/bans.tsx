@@ -66,7 +66,7 @@ export function Bans({ communityId }: { communityId: string }) {
 
 /** When a ban or timeout ends, who has imposed it, and why. */
 function SanctionDetails({ of: sanction }: { of: Ban | Timeout }) {
-  const until = sanction.expiresAt ? manage.until(moment(sanction.expiresAt)) : manage.forEver;
+  const until = sanction.expiresAt ? manage.until(moment(sanction.expiresAt)) : manage.permanent;
   return (
     <>
       {[until, manage.by(nameOf(sanction.moderator ?? undefined) || text.chat.deletedUser), sanction.reason]

@@ -109,7 +109,7 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
               <Amount
                 label={manage.howLong}
                 options={bans}
-                name={(s) => (s ? formatDuration(s) : manage.forEver)}
+                name={(s) => (s ? formatDuration(s) : manage.permanent)}
                 value={banSeconds}
                 onChange={setBanSeconds}
               />

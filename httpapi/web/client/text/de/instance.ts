@@ -53,6 +53,7 @@ export const instance: typeof english = {
 
   findCommunities: "Communitys finden",
   noCommunities: "Keine Community gefunden.",
+  members: "Leute",
   channels: "Kanäle",
   deleteCommunity: (name) => `${name} löschen`,
   deleteCommunityNote: (members) =>

@@ -176,6 +176,7 @@ export const managing: typeof english = {
   outranked: (name) => `${name} hat hier so viel zu sagen wie du oder mehr.`,
   howLong: "Wie lange",
   forEver: "Unbefristet",
+  permanent: "Unbefristet",
   sanctions: {
     timeout: {
       hint: "Eine Weile still",

@@ -8,8 +8,8 @@ export const common = {
   more: "More",
   copy: "Copy",
   copied: "Copied",
-  loading: "Loading",
+  loading: "Loading…",
   online: "Online",
   offline: "Offline",
-  somebody: "Somebody",
+  somebody: "Someone",
 };

@@ -1,1 +1,0 @@
-import{Vi as a,Wi as t}from"/assets/chunk-QN63KS2Q.js";var{managing:m}=await(t==="de"?import("/assets/managing-EFPOM4UQ.js"):import("/assets/managing-ZASKFQZ7.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-UV3KTR4H.js";import"/assets/chunk-NLAYVJWU.js";import"/assets/chunk-PPCEWVKH.js";import"/assets/chunk-GHDOHKLB.js";import"/assets/chunk-FN5UCM3G.js";import"/assets/chunk-KMHGKXDA.js";import{Ui as c}from"/assets/chunk-QN63KS2Q.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-RKPLHAB3.js";import"/assets/chunk-DQUXMGBZ.js";import"/assets/chunk-HJPQDZIS.js";import"/assets/chunk-FN5UCM3G.js";import"/assets/chunk-RKHLD2LA.js";import{Ui as e}from"/assets/chunk-QN63KS2Q.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

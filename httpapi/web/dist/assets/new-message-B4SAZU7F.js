@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-IJSJGML3.js";import"/assets/chunk-VA77AUEY.js";import{Ui as c}from"/assets/chunk-QN63KS2Q.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

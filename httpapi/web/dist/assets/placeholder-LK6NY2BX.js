@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-B4I5AYYX.js";import"/assets/chunk-P4PR3AK3.js";import"/assets/chunk-RKPLHAB3.js";import"/assets/chunk-DQUXMGBZ.js";import"/assets/chunk-HJPQDZIS.js";import"/assets/chunk-FN5UCM3G.js";import"/assets/chunk-RKHLD2LA.js";import{Ui as b}from"/assets/chunk-QN63KS2Q.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-ZT6S5N2G.js";import"/assets/chunk-PPCEWVKH.js";import"/assets/chunk-GHDOHKLB.js";import"/assets/chunk-FN5UCM3G.js";import"/assets/chunk-KMHGKXDA.js";import{Ui as b}from"/assets/chunk-QN63KS2Q.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
