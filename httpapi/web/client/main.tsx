@@ -2,15 +2,20 @@ import { render } from "preact";
 import "./theme.css";
 import "./base.css";
 import "./state/appearance";
-import "./state/idle";
 import { listenForCalls } from "./call/listen";
 import { listenForNotifications } from "./notice/listen";
 import { makeRoomForKeyboard } from "./shell/keyboard";
+import { watchIdleness } from "./state/idle";
 import { start } from "./state/me";
 import { serviceWorker } from "./state/secure";
 import { loadTexts } from "./text";
 import { App } from "./view/app";
+import { keepAccessTokenFresh } from "./wire/access";
+import { watchNetwork } from "./wire/connection";
 
+watchNetwork();
+watchIdleness();
+keepAccessTokenFresh();
 listenForCalls();
 listenForNotifications();
 const started = start(); // runs while the texts load

@@ -19,17 +19,20 @@ function handleInput() {
   if (reportedIdle) report();
 }
 
-for (const event of ["pointermove", "pointerdown", "keydown", "wheel", "touchstart"])
-  addEventListener(event, handleInput, { passive: true, capture: true });
-document.addEventListener("visibilitychange", () => {
-  if (document.hidden) report();
-  else handleInput();
-});
-setInterval(report, 30_000);
+/** Keeps the server informed of whether the user is idle. */
+export function watchIdleness() {
+  for (const event of ["pointermove", "pointerdown", "keydown", "wheel", "touchstart"])
+    addEventListener(event, handleInput, { passive: true, capture: true });
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) report();
+    else handleInput();
+  });
+  setInterval(report, 30_000);
 
-// At the start of a connection the server assumes that the user is not idle.
-connectionState.subscribe((state) => {
-  if (state !== "online") return;
-  reportedIdle = false;
-  report();
-});
+  // At the start of a connection the server assumes that the user is not idle.
+  connectionState.subscribe((state) => {
+    if (state !== "online") return;
+    reportedIdle = false;
+    report();
+  });
+}

@@ -1,5 +1,5 @@
 import { effect, signal } from "@preact/signals";
-import { accessToken, clearAccessToken, renewAccessToken, setAccessToken } from "../wire/access";
+import { clearAccessToken, renewAccessToken, setAccessToken } from "../wire/access";
 import { command, connect, connectionState, disconnect, on, onResync, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
@@ -109,9 +109,3 @@ effect(() => {
   loginEnded.value = true;
   showLogin().catch(retry);
 });
-
-// The access token and the cookies for loading pictures expire after one hour.
-const renewInterval = 45 * 60_000;
-setInterval(() => {
-  if (accessToken()) renewAccessToken().catch(() => undefined); // the next request renews it
-}, renewInterval);

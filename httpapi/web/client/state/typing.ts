@@ -37,6 +37,7 @@ on("userTyping", ({ userId, isTyping, ...conversation }) => {
   if (isTyping) typing.set(id, (typing.get(id) ?? new Map()).set(userId, Date.now() + expiry));
   else typing.get(id)?.delete(userId);
   updateFirst(id);
+  expireSoon();
 });
 
 // Somebody whose message arrives is no longer typing.
@@ -47,13 +48,20 @@ const handleMessage = ({ message }: { message: Message }) => {
 on("newMessage", handleMessage);
 on("newDirectMessage", handleMessage);
 
-setInterval(() => {
-  for (const [id, users] of typing) {
-    for (const [user, until] of users) if (until < Date.now()) users.delete(user);
-    if (users.size === 0) typing.delete(id);
-    updateFirst(id);
-  }
-}, 1000);
+let expiryTimer = 0;
+
+/** Removes the people whose time has expired, every second while anybody is typing. */
+function expireSoon() {
+  expiryTimer ||= setTimeout(() => {
+    expiryTimer = 0;
+    for (const [id, users] of typing) {
+      for (const [user, until] of users) if (until < Date.now()) users.delete(user);
+      if (users.size === 0) typing.delete(id);
+      updateFirst(id);
+    }
+    if (typing.size > 0) expireSoon();
+  }, 1000);
+}
 
 let lastSent = 0;
 

@@ -1,108 +1,428 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import "./browser";
-import { setAccessToken } from "../wire/access";
-import { command, connect, connectionState, disconnect, on, onResync, read, retryNow } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import { FakeSocket } from "./server";
+import { Failure } from "../wire/failure";
+import { EventHandlers } from "../wire/handlers";
+import { Socket, type TransportListener } from "../wire/socket";
+import { FakeClock } from "./fake-clock";
+
+// This file does not import ./browser: a Socket needs nothing of a browser.
 
 declare const setImmediate: (run: (value: unknown) => void) => void;
+/** Lets the promises that are resolved run their callbacks. */
+const settle = () => new Promise(setImmediate);
+
+/** The server's end of one websocket. */
+class Peer {
+  readonly sent: { id?: number; op: string; d: Record<string, unknown> }[] = [];
+  readonly listener: TransportListener;
+  closedWith?: number | "no code";
+
+  constructor(listener: TransportListener) {
+    this.listener = listener;
+  }
+  send(text: string) {
+    this.sent.push(JSON.parse(text));
+  }
+  close(code?: number) {
+    this.closedWith = code ?? "no code";
+  }
+  /** Accepts the websocket. Returns the payload of the client's hello. */
+  async open() {
+    this.listener.opened();
+    await settle();
+    return this.sent[0]?.d ?? {};
+  }
+  emit(frame: object) {
+    this.listener.received(JSON.stringify(frame));
+  }
+  /** Closes the websocket; 1006 means that it broke. */
+  end(code = 1006, reason = "") {
+    this.listener.closed(code, reason);
+  }
+  requests(op: string) {
+    return this.sent.filter((frame) => frame.op === op);
+  }
+}
+
+/** A socket in an environment that the test controls. */
+class World {
+  readonly clock = new FakeClock();
+  readonly peers: Peer[] = [];
+  readonly thrown: unknown[] = [];
+  readonly handlers = new EventHandlers((error) => this.thrown.push(error));
+  /** The ids of the messages in the events "deleteMessage" that the client has handled. */
+  readonly handled: string[] = [];
+  resyncs = 0;
+  hidden = false;
+  random = 0.5;
+  token = "first";
+  renewal: Promise<unknown> = Promise.resolve();
+  renew = async (): Promise<unknown> => {
+    this.token = "renewed";
+    return this.token;
+  };
+
+  readonly socket = new Socket({
+    clock: this.clock,
+    open: (listener) => {
+      this.peers.push(new Peer(listener));
+      return this.peer;
+    },
+    token: { current: () => this.token, ready: () => this.renewal, renew: () => this.renew() },
+    handlers: this.handlers,
+    isHidden: () => this.hidden,
+    random: () => this.random,
+  });
+
+  constructor() {
+    this.handlers.on("deleteMessage", ({ messageId }) => this.handled.push(messageId));
+    this.handlers.onResync(() => this.resyncs++);
+  }
+  /** The websocket that the client has opened last. */
+  get peer() {
+    return this.peers.at(-1) as Peer;
+  }
+  get state() {
+    return this.socket.state.value;
+  }
+  /** Lets the time pass until the client connects again. Returns that time in ms. */
+  awaitRetry() {
+    const delay = this.socket.retryAt.value - this.clock.now();
+    const before = this.peers.length;
+    this.clock.advance(delay - 1);
+    assert.equal(this.peers.length, before, "the client connects too early");
+    this.clock.advance(1);
+    assert.equal(this.peers.length, before + 1, "the client does not connect");
+    return delay;
+  }
+}
 
 const ready = { ev: "ready", d: { session: "s1" } };
+const resumed = { ev: "resumed", d: { session: "s2" } };
+const event = (n: number) => ({ n, ev: "deleteMessage", ch: "channel:x", ep: 3, seq: n, d: { messageId: `m${n}` } });
+const busy = { code: "unavailable", status: 503, message: "busy", retryAfterMs: 700 };
+/** "ok", or the code of the failure. */
+const outcomeOf = (request: Promise<unknown>) =>
+  request.then(
+    () => "ok",
+    ({ code }: Failure) => code,
+  );
 
-test("after a broken connection the client resumes its session and repeats reads, but no commands", async () => {
-  setAccessToken("token");
-  const handledIds: string[] = [];
-  let resyncs = 0;
-  on("deleteMessage", ({ messageId }) => handledIds.push(messageId));
-  onResync(() => resyncs++);
+async function online(greeting: object = ready) {
+  const world = new World();
+  world.socket.connect();
+  await world.peer.open();
+  world.peer.emit(greeting);
+  return world;
+}
 
-  connect();
-  const first = FakeSocket.last;
-  assert.equal((await first.open()).token, "token");
-  first.receive(ready);
-  assert.equal(connectionState.value, "online");
-  const list = read("community.mine", {});
-  const change = command("community.delete", { id: "c" }).catch((reason: Failure) => reason.code);
-  const event = (n: number) => ({ n, ev: "deleteMessage", ch: "channel:x", ep: 3, seq: n, d: { messageId: `m${n}` } });
-  first.receive(event(1));
-  first.receive(event(2));
-  first.breakConnection();
-  assert.equal(await change, "offline"); // the server may have executed it
+test("a socket has timers only while it has a session", async () => {
+  const unused = new World();
+  assert.deepEqual([unused.clock.timers.size, unused.peers.length, unused.state], [0, 0, "closed"]);
 
-  retryNow();
-  const second = FakeSocket.last;
-  const { resume } = (await second.open()) as { resume: { session: string; n: number; at: Record<string, number[]> } };
-  assert.deepEqual([resume.session, resume.n, resume.at["channel:x"]?.slice(0, 2)], ["s1", 2, [3, 2]]);
-  second.receive({ ev: "resumed", d: { session: "s1", replayed: 1 } });
-  second.receive(event(3));
-  const [again] = second.requests("community.mine");
-  second.receive({ id: again?.id, ok: [] });
-  assert.deepEqual(await list, []);
-  assert.deepEqual(handledIds, ["m1", "m2", "m3"]);
-  assert.equal(second.requests("community.delete").length, 0);
-  assert.equal(resyncs, 1);
-  disconnect();
+  const { socket, clock, peer } = await online();
+  const list = outcomeOf(socket.read("community.mine", {}));
+  socket.ping();
+  socket.disconnect();
+  assert.deepEqual([clock.timers.size, peer.closedWith, socket.state.value], [0, 1000, "closed"]);
+  assert.equal(await list, "offline");
 });
 
-test("the client repeats a read that a busy server has refused, but no command", async () => {
-  setAccessToken("token");
-  connect();
-  const server = FakeSocket.last;
-  await server.open();
-  server.receive(ready);
-  const err = { code: "unavailable", status: 503, message: "busy", retryAfterMs: 1 };
-  const list = read("community.mine", {});
-  const change = command("community.delete", { id: "c" }).catch((reason: Failure) => reason.status);
-  const [first] = server.requests("community.mine");
-  const [only] = server.requests("community.delete");
-  server.receive({ id: only?.id, err });
-  assert.equal(await change, 503);
-  server.receive({ id: first?.id, err });
-  while (server.requests("community.mine").length < 2) await new Promise(setImmediate);
-  const again = server.requests("community.mine").at(-1);
-  server.receive({ id: again?.id, ok: [] });
+test("the hello waits for a token that is being renewed", async () => {
+  const world = new World();
+  let finish = (_: unknown) => {};
+  world.renewal = new Promise((resolve) => {
+    finish = resolve;
+  });
+  world.socket.connect();
+  assert.deepEqual(await world.peer.open(), {});
+  world.token = "renewed";
+  finish(undefined);
+  await settle();
+  assert.equal(world.peer.requests("hello")[0]?.d.token, "renewed");
+});
+
+test("after a broken connection the client resumes its session and repeats reads, but no commands", async () => {
+  const world = await online();
+  const list = world.socket.read("community.mine", {});
+  const change = outcomeOf(world.socket.command("community.delete", { id: "c" }));
+  world.peer.emit(event(1));
+  world.peer.emit(event(2));
+  world.peer.end();
+  assert.equal(await change, "offline"); // the server may have executed it
+
+  world.socket.retryNow();
+  const { resume } = await world.peer.open();
+  assert.deepEqual(resume, { session: "s1", n: 2, at: { "channel:x": [3, 2, 0, 3] } });
+  world.peer.emit(resumed);
+  world.peer.emit(event(3));
+  world.peer.emit({ id: world.peer.requests("community.mine")[0]?.id, ok: [] });
   assert.deepEqual(await list, []);
-  disconnect();
+  assert.deepEqual(world.handled, ["m1", "m2", "m3"]);
+  assert.equal(world.peer.requests("community.delete").length, 0);
+  assert.equal(world.resyncs, 1);
+});
+
+test("a session that can't be resumed starts again, and the client fetches everything", async () => {
+  const world = await online();
+  world.peer.emit(event(7));
+  world.peer.end();
+  world.awaitRetry();
+  await world.peer.open();
+  world.peer.emit({ ev: "reset", d: { reason: "expired" } });
+  world.peer.emit({ ev: "ready", d: { session: "s3" } });
+  assert.equal(world.resyncs, 2);
+  world.peer.end();
+  world.awaitRetry();
+  assert.deepEqual((await world.peer.open()).resume, { session: "s3", n: 0, at: {} });
+});
+
+test("only a gap of unknown extent makes the client fetch everything", async () => {
+  for (const others of [false, true]) {
+    const world = await online();
+    world.peer.emit({ n: 1, ev: "gap", d: { messages: ["channel:x"], changes: [], others } });
+    world.clock.advance(0);
+    assert.equal(world.resyncs, others ? 2 : 1);
+  }
+});
+
+test("the delay before a new connection doubles up to a limit, and starts again after a success", async () => {
+  for (const { hidden, random, delays } of [
+    { hidden: false, random: 0.5, delays: [250, 500, 1000, 2000, 4000, 5000, 5000, 5000] },
+    { hidden: true, random: 0.5, delays: [250, 500, 1000, 2000, 4000, 8000, 15_000, 15_000] },
+    { hidden: false, random: 0, delays: [125, 250] },
+    { hidden: false, random: 1, delays: [375, 750] },
+  ]) {
+    const world = Object.assign(await online(), { hidden, random });
+    const breakAndWait = () => {
+      world.peer.end();
+      assert.equal(world.state, "waiting");
+      return world.awaitRetry();
+    };
+    assert.deepEqual(delays.map(breakAndWait), delays);
+    await world.peer.open();
+    world.peer.emit(resumed);
+    assert.equal(breakAndWait(), delays[0]);
+  }
+});
+
+test("retryNow replaces the planned attempt, and does nothing while connected", async () => {
+  const world = await online();
+  world.socket.retryNow();
+  assert.equal(world.peers.length, 1);
+  world.peer.end();
+  world.socket.retryNow();
+  world.clock.advance(1000);
+  assert.equal(world.peers.length, 2);
+});
+
+test("the close code decides when the client connects again, and whether it resumes", async () => {
+  for (const [code, reason, delay, resumes] of [
+    [4000, '{"retryAfterMs":1200}', 1200, true],
+    [4000, "going away", 250, true],
+    [4010, "", 250, true],
+    [4011, "", 250, false],
+  ] as const) {
+    const world = await online();
+    world.peer.end(code, reason);
+    assert.equal(world.awaitRetry(), delay);
+    assert.equal("resume" in (await world.peer.open()), resumes);
+  }
+});
+
+test("when the login has ended, all requests fail and the client stays away", async () => {
+  const world = await online();
+  const before = outcomeOf(world.socket.read("community.mine", {}));
+  world.peer.end(4004);
+  const after = outcomeOf(world.socket.read("instance.public", {}));
+  assert.deepEqual([await before, await after], ["offline", "offline"]);
+  assert.deepEqual([world.state, world.clock.timers.size], ["ended", 0]);
+});
+
+test("a refused token is renewed at once, but only once in a row", async () => {
+  const world = await online();
+  world.peer.end(4003);
+  await settle();
+  assert.equal((await world.peer.open()).token, "renewed");
+  world.peer.end(4003);
+  assert.equal(world.state, "waiting");
+});
+
+test("a failed renewal ends the login only if the server has refused it", async () => {
+  for (const [status, state] of [
+    [401, "ended"],
+    [503, "waiting"],
+    [0, "waiting"],
+  ] as const) {
+    const world = await online();
+    world.renew = () => Promise.reject(new Failure("refused", status, ""));
+    world.peer.end(4003);
+    await settle();
+    assert.equal(world.state, state);
+  }
+});
+
+test("a client that disconnects during a renewal stays disconnected", async () => {
+  const world = await online();
+  world.peer.end(4003);
+  world.socket.disconnect();
+  await settle();
+  assert.deepEqual([world.state, world.peers.length], ["closed", 1]);
+});
+
+test("the client pings after a silence, and stays if the server answers", async () => {
+  const { clock, peer, socket } = await online();
+  clock.advance(40_000);
+  assert.equal(peer.requests("ping").length, 0);
+  clock.advance(5000);
+  assert.equal(peer.requests("ping").length, 1);
+  peer.emit({ ev: "pong" });
+  clock.advance(30_000);
+  assert.deepEqual([peer.requests("ping").length, socket.state.value], [1, "online"]);
+});
+
+test("the client leaves a connection that is silent, sooner if it expects a frame, and ignores it afterwards", async () => {
+  const idle = await online();
+  const asking = await online();
+  void asking.socket.read("community.mine", {});
+  const connecting = new World();
+  connecting.socket.connect();
+  for (const [world, ms] of [
+    [idle, 50_000],
+    [asking, 15_000],
+    [connecting, 15_000],
+  ] as const) {
+    const silent = world.peer;
+    world.clock.advance(ms - 1);
+    assert.equal(silent.closedWith, undefined);
+    world.clock.advance(1);
+    assert.deepEqual([silent.closedWith, world.state], ["no code", "waiting"]);
+    world.awaitRetry();
+    silent.emit(ready);
+    silent.end(4004);
+    assert.equal(world.state, "connecting");
+  }
+});
+
+test("without a connection a read waits, and a command fails", async () => {
+  const world = new World();
+  void world.socket.read("community.mine", {});
+  world.socket.connect();
+  world.socket.notify("typing.start", {});
+  assert.equal(await outcomeOf(world.socket.command("community.delete", { id: "c" })), "offline");
+  // What a subscriber asks for at this moment must be sent only once.
+  world.socket.state.subscribe((state) => state === "online" && void world.socket.read("instance.public", {}));
+  await world.peer.open();
+  world.peer.emit(ready);
+  const sent = world.peer.sent.map(({ op }) => op);
+  assert.deepEqual(sent, ["hello", "instance.public", "focus", "community.mine"]);
+});
+
+test("the client sends a read to a busy server five times, a command once, and neither again when refused", async () => {
+  const forbidden = { code: "forbidden", status: 403, message: "no" };
+  for (const [send, err, times] of [
+    ["read", busy, 5],
+    ["command", busy, 1],
+    ["read", forbidden, 1],
+  ] as const) {
+    const { socket, peer, clock } = await online();
+    const outcome = outcomeOf(socket[send]("community.mine", {}));
+    for (let n = 1; n <= times; n++) {
+      peer.emit({ id: peer.requests("community.mine").at(-1)?.id, err });
+      clock.advance(busy.retryAfterMs - 1);
+      assert.equal(peer.requests("community.mine").length, n);
+      clock.advance(1);
+    }
+    assert.equal(peer.requests("community.mine").length, times);
+    assert.equal(await outcome, err.code);
+  }
+});
+
+test("a read that the server was too busy for succeeds later", async () => {
+  const { socket, peer, clock } = await online();
+  const list = socket.read("community.mine", {});
+  peer.emit({ id: peer.requests("community.mine")[0]?.id, err: busy });
+  clock.advance(busy.retryAfterMs);
+  peer.emit({ id: peer.requests("community.mine")[1]?.id, ok: [] });
+  assert.deepEqual(await list, []);
 });
 
 test("an answer to an older request never replaces newer data", async () => {
-  setAccessToken("token");
-  connect();
-  const server = FakeSocket.last;
-  await server.open();
-  server.receive(ready);
-  const shown: string[] = [];
-  const show = async () =>
-    shown.push((await read("role.users", { communityId: "c", roleId: "r" })).map((u) => u.username).join());
-  const older = show();
-  const newer = show();
-  const [first, second] = server.requests("role.users");
-  server.receive({ id: second?.id, ok: [{ username: "ann" }] });
-  await newer;
-  server.receive({ id: first?.id, ok: [] });
-  await older;
-  assert.deepEqual(shown, ["ann", "ann"]);
-  disconnect();
+  const { socket, peer } = await online();
+  const older = socket.read("role.users", { communityId: "c", roleId: "r" });
+  const newer = socket.read("role.users", { communityId: "c", roleId: "r" });
+  const [first, second] = peer.requests("role.users");
+  const users = [{ username: "ann" }];
+  peer.emit({ id: second?.id, ok: users });
+  assert.deepEqual(await newer, users);
+  peer.emit({ id: first?.id, ok: [] });
+  assert.deepEqual(await older, users);
 });
 
 test("the client sends a request up to the frame size that the server announces", async () => {
-  setAccessToken("token");
   const edit = { id: "m", spans: [{ type: "PLAINTEXT" as const, text: "🕊".repeat(20_000) }] };
-  for (const [frameBytes, outcome] of [
+  for (const [frameBytes, expected] of [
     [65_536, "too_large"],
-    [524_288, "sent"],
+    [524_288, "ok"],
   ] as const) {
-    connect();
-    const server = FakeSocket.last;
-    await server.open();
-    server.receive({ ev: "ready", d: { session: "s1", limits: { frameBytes } } });
-    const result = command("message.edit", edit).then(
-      () => "sent",
-      (reason: Failure) => reason.code,
-    );
-    for (const { id } of server.requests("message.edit")) server.receive({ id, ok: {} });
-    assert.equal(await result, outcome);
-    disconnect();
+    const { socket, peer } = await online({ ev: "ready", d: { session: "s1", limits: { frameBytes } } });
+    const outcome = outcomeOf(socket.command("message.edit", edit));
+    for (const { id } of peer.requests("message.edit")) peer.emit({ id, ok: {} });
+    assert.equal(await outcome, expected);
   }
+});
+
+test("events that follow each other closely are handled together, but at once on a hidden page", async () => {
+  const world = await online();
+  world.peer.emit(event(1));
+  world.clock.advance(0);
+  world.peer.emit(event(2));
+  world.peer.emit(event(3));
+  world.clock.advance(99);
+  assert.deepEqual(world.handled, ["m1"]);
+  world.clock.advance(1);
+  assert.deepEqual(world.handled, ["m1", "m2", "m3"]);
+  world.hidden = true;
+  world.peer.emit(event(4));
+  assert.equal(world.handled.at(-1), "m4");
+});
+
+test("a handler that throws is reported, and stops neither other handlers nor other events", async () => {
+  const world = await online();
+  const broken = new Error("broken");
+  let later = 0;
+  world.handlers.on("deleteMessage", () => {
+    throw broken;
+  });
+  world.handlers.on("deleteMessage", () => later++);
+  world.peer.emit(event(1));
+  world.peer.emit(event(2));
+  world.clock.advance(0);
+  assert.deepEqual([world.handled, later, world.thrown], [["m1", "m2"], 2, [broken, broken]]);
+});
+
+test("the client acknowledges every 100 events, and the rest within 10 seconds", async () => {
+  const { peer, clock } = Object.assign(await online(), { hidden: true });
+  const acknowledged = () => peer.requests("ack").map(({ d }) => d.n);
+  for (let n = 1; n <= 101; n++) peer.emit(event(n));
+  assert.deepEqual(acknowledged(), [100]);
+  clock.advance(10_000);
+  assert.deepEqual(acknowledged(), [100, 101]);
+  clock.advance(10_000);
+  assert.deepEqual(acknowledged(), [100, 101]);
+});
+
+test("the focus is sent when it changes, and again on each connection", async () => {
+  const world = await online();
+  const inFocus = { channels: ["a"], community: "c" };
+  world.socket.focus(["a"], "c");
+  world.socket.focus(["a"], "c");
+  const sent = () => world.peer.requests("focus").map(({ d }) => d);
+  assert.deepEqual(sent(), [{ channels: [] }, inFocus]);
+  assert.deepEqual(["a", "b"].map(world.socket.isInFocus), [true, false]);
+  world.peer.end();
+  world.awaitRetry();
+  assert.deepEqual((await world.peer.open()).focus, ["a"]);
+  world.peer.emit(resumed);
+  assert.deepEqual(sent(), [inFocus]);
 });

@@ -51,8 +51,13 @@ const units: [Intl.RelativeTimeFormatUnit, number][] = [
 ];
 
 /** Changes every minute, so that components which have called `ago` are rendered again. */
-const minute = signal(0);
-setInterval(() => minute.value++, 60_000);
+const minute = signal(0, {
+  watched() {
+    minuteTimer = setInterval(() => minute.value++, 60_000);
+  },
+  unwatched: () => clearInterval(minuteTimer),
+});
+let minuteTimer = 0;
 
 /** Formats a time as "2 min ago". Components that call this are rendered again every minute. */
 export function ago(time: string): string {

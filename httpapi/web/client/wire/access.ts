@@ -28,6 +28,16 @@ export function renewAccessToken(): Promise<string> {
 /** Resolves when no renewal of the token is in progress. */
 export const accessTokenReady = (): Promise<unknown> => renewal ?? Promise.resolve();
 
+/** The access token and the cookies for loading pictures expire after one hour. */
+const renewIntervalMs = 45 * 60_000;
+
+/** Renews the access token before it expires, while a user is logged in. */
+export function keepAccessTokenFresh() {
+  setInterval(() => {
+    if (token) renewAccessToken().catch(() => undefined); // the next request renews it
+  }, renewIntervalMs);
+}
+
 async function renew(): Promise<string> {
   const response = await fetch("/api/auth/refresh", { method: "POST" }).catch(() => undefined);
   if (!response) throw new Failure("offline", 0, "The server does not answer.");

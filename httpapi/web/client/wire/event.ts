@@ -13,7 +13,7 @@ export interface NativeEvents {
   "presence.window": { communityId: string; online: string[]; offline: string[] };
   "presence.count": { communityId: string; online: number };
 }
-type AllEvents = Events & NativeEvents;
+export type AllEvents = Events & NativeEvents;
 
 /** A frame from the server: an event, or the reply to a request. The protocol defines the short names. */
 export interface Frame {
@@ -36,38 +36,4 @@ export interface Frame {
   id?: number;
   ok?: unknown;
   err?: { code: string; status: number; message: string; retryAfterMs?: number; fields?: Record<string, string[]> };
-}
-type Handler = (payload: never, frame: Frame) => void;
-
-const handlers = new Map<string, Handler[]>();
-const resyncHandlers: (() => void)[] = [];
-
-/** Calls the handler for each event with this name, in the order of the events. */
-export function on<K extends keyof AllEvents>(name: K, handler: (payload: AllEvents[K], frame: Frame) => void) {
-  handlers.set(name, [...(handlers.get(name) ?? []), handler as Handler]);
-}
-
-/**
- * Calls the handler whenever the client must fetch all its data again: when a new session begins, and when the server
- * can't know which events were lost.
- */
-export function onResync(handler: () => void) {
-  resyncHandlers.push(handler);
-}
-
-/** Calls the handlers of an event. */
-export function handleEvent(frame: Frame) {
-  for (const handler of handlers.get(frame.ev) ?? []) {
-    try {
-      handler(frame.d as never, frame);
-    } catch (error) {
-      reportError(error); // one broken handler must not stop the others
-    }
-  }
-  if (frame.ev === "gap" && (frame.d as NativeEvents["gap"]).others) resync();
-}
-
-/** Makes all parts of the client fetch their data again. */
-export function resync() {
-  for (const handler of resyncHandlers) handler();
 }

@@ -1,0 +1,65 @@
+import type { Clock } from "./clock";
+import type { Frame } from "./event";
+import { Failure, offline } from "./failure";
+
+interface Request {
+  frame: { id: number; op: string; d: unknown };
+  /** How often the request may still be sent while the server is busy. 0: it has an effect, so it is never repeated. */
+  attemptsLeft: number;
+  resolve: (value: never) => void;
+  reject: (reason: Failure) => void;
+}
+
+/** The requests of a socket that have no reply yet. */
+export class PendingRequests {
+  readonly #byId = new Map<number, Request>();
+  readonly #clock: Clock;
+  readonly #send: (frame: object) => void;
+  #lastId = 0;
+
+  /** `send` drops the frame while there is no connection. */
+  constructor(clock: Clock, send: (frame: object) => void) {
+    this.#clock = clock;
+    this.#send = send;
+  }
+
+  get size() {
+    return this.#byId.size;
+  }
+
+  /** Sends a request and waits for its reply. */
+  add<T>(op: string, payload: unknown, attemptsLeft: number): Promise<T> {
+    return new Promise((resolve, reject) => {
+      const frame = { id: ++this.#lastId, op, d: payload };
+      this.#byId.set(frame.id, { frame, attemptsLeft, resolve, reject });
+      this.#send(frame);
+    });
+  }
+
+  /** The frames to send again on a new connection. */
+  frames(): object[] {
+    return [...this.#byId.values()].map(({ frame }) => frame);
+  }
+
+  handleReply({ id = 0, ok, err }: Frame) {
+    const request = this.#byId.get(id);
+    if (!request) return;
+    const failure = err && new Failure(err.code, err.status, err.message, err);
+    if (failure?.temporary && --request.attemptsLeft > 0) {
+      this.#clock.after(failure.retryAfterMs || 1000, () => this.#byId.has(id) && this.#send(request.frame));
+      return;
+    }
+    this.#byId.delete(id);
+    if (failure) request.reject(failure);
+    else request.resolve(ok as never);
+  }
+
+  /** Fails the requests that must not be repeated, or all of them. */
+  fail(which: "commands" | "all") {
+    for (const [id, request] of this.#byId) {
+      if (which === "commands" && request.attemptsLeft > 0) continue;
+      this.#byId.delete(id);
+      request.reject(offline());
+    }
+  }
+}

@@ -1,0 +1,352 @@
+import { batch, signal } from "@preact/signals";
+import type { Cancel, Clock } from "./clock";
+import type { Frame } from "./event";
+import { Failure, offline } from "./failure";
+import type { EventHandlers } from "./handlers";
+import { NewestAnswers } from "./newest-answers";
+import { StreamPositions } from "./positions";
+import { PendingRequests } from "./requests";
+import type { Operations } from "./types";
+
+/**
+ * "waiting": the connection broke, and the client connects again at `retryAt`;
+ * "ended": the login has ended, so the client does not connect again.
+ */
+export type ConnectionState = "closed" | "connecting" | "online" | "waiting" | "ended";
+
+/** One websocket. `send` drops the text unless the websocket is open. */
+export interface Transport {
+  send(text: string): void;
+  close(code?: number): void;
+}
+
+export interface TransportListener {
+  opened(): void;
+  received(text: string): void;
+  closed(code: number, reason: string): void;
+}
+
+/** Everything that a Socket knows of its surroundings. */
+export interface Environment {
+  clock: Clock;
+  /** Opens a websocket to the server. It calls the listener only after it has returned. */
+  open(listener: TransportListener): Transport;
+  token: {
+    current(): string;
+    /** Resolves when no renewal is in progress. */
+    ready(): Promise<unknown>;
+    /** Fails with status 401 when the login has ended. */
+    renew(): Promise<unknown>;
+  };
+  handlers: EventHandlers;
+  /** Whether nobody sees the page. */
+  isHidden(): boolean;
+  /** A number from 0 to 1. */
+  random(): number;
+}
+
+type Greeting = { session: string; limits?: { frameBytes: number } };
+
+/** The close codes of the protocol that need a special reaction. After all others the client resumes its session. */
+const closeCode = { goingAway: 4000, badToken: 4003, loginEnded: 4004, sessionTaken: 4011 };
+/** How often a read is sent while the server is busy. */
+const readAttempts = 5;
+/** Room in a frame for the id and the name of the operation. */
+const envelopeBytes = 512;
+/**
+ * The client handles events at most this often, in ms, and renders the page once for all of them. After a pause, an
+ * event is handled at once.
+ */
+const renderInterval = 100;
+/** The protocol asks for an acknowledgment after this many events, or after this time in ms. */
+const acknowledgeCount = 100;
+const acknowledgeInterval = 10_000;
+/** The client pings after this time without a frame, in ms. */
+const longestSilence = 40_000;
+/** The server must answer a ping or a request within this time, in ms. */
+const replyTimeout = 5000;
+
+/**
+ * A session with the server, which outlives its websockets. protocol/rookeryws/doc.go describes the protocol. The public
+ * functions are bound to the instance. Timers run only between `connect` and the end of the session.
+ */
+export class Socket {
+  readonly state = signal<ConnectionState>("closed");
+  /** When the client connects again, in ms since 1970. */
+  readonly retryAt = signal(0);
+
+  readonly #env: Environment;
+  readonly #clock: Clock;
+  readonly #requests: PendingRequests;
+  readonly #answers = new NewestAnswers();
+  readonly #positions = new StreamPositions();
+
+  #transport?: Transport;
+  #session = "";
+  #inFocus = { channels: [] as string[], community: undefined as string | undefined };
+  /** The largest frame that the server accepts. It announces its own limit in "ready". */
+  #maxFrameBytes = 524_288;
+  #failedAttempts = 0;
+  #lastFrameAt = 0;
+
+  #queuedEvents: Frame[] = [];
+  #lastHandledAt = 0;
+  /** The number of the last event that was handled, and the last one that the server knows to be handled. */
+  #lastEvent = 0;
+  #lastAcknowledged = 0;
+
+  #cancelReconnect?: Cancel;
+  #cancelPingTimeout?: Cancel;
+  #cancelIntervals?: Cancel[];
+
+  constructor(env: Environment) {
+    this.#env = env;
+    this.#clock = env.clock;
+    this.#requests = new PendingRequests(env.clock, (frame) => this.#sendIfOnline(frame));
+  }
+
+  /**
+   * Sends a request that has no effect on the server. It waits for a connection, and is repeated when the connection
+   * breaks or the server is busy.
+   */
+  read = <K extends keyof Operations>(op: K, payload: Operations[K]["in"]): Promise<Operations[K]["out"]> =>
+    this.#answers.of(op + JSON.stringify(payload), this.#request(op, payload, readAttempts));
+
+  /**
+   * Sends a request that changes something, at most once. It fails with the code "offline" when the connection breaks
+   * before the reply: then nobody knows whether the server has executed it.
+   */
+  command = <K extends keyof Operations>(op: K, payload: Operations[K]["in"]): Promise<Operations[K]["out"]> =>
+    this.#request(op, payload, 0);
+
+  /** Sends a message that has no reply. It is dropped while there is no connection. */
+  notify = (op: string, payload: unknown) => this.#sendIfOnline({ op, d: payload });
+
+  /**
+   * Informs the server which channels and which community the client shows. The server sends all events of these
+   * channels, and only the number of new messages for all others.
+   */
+  focus = (channels: string[], community?: string) => {
+    if (community === this.#inFocus.community && channels.join() === this.#inFocus.channels.join()) return;
+    this.#inFocus = { channels, community };
+    this.notify("focus", this.#inFocus);
+  };
+
+  /** Whether the client receives all events of a channel, not only the number of new messages. */
+  isInFocus = (channel: string) => this.#inFocus.channels.includes(channel);
+
+  /**
+   * Connects, and connects again whenever the connection breaks, until `disconnect` is called. An access token must exist
+   * or be on its way.
+   */
+  connect = () => {
+    this.#cancelReconnect?.();
+    this.#cancelIntervals ??= [
+      this.#clock.every(replyTimeout, () => this.#pingAfterSilence()),
+      this.#clock.every(acknowledgeInterval, () => this.#acknowledge()),
+    ];
+    this.state.value = "connecting";
+    this.#lastFrameAt = this.#clock.now();
+    const isCurrent = () => this.#transport === transport;
+    const transport: Transport = this.#env.open({
+      opened: () =>
+        this.#env.token.ready().then(
+          () => isCurrent() && this.#sendHello(),
+          () => transport.close(),
+        ),
+      received: (text) => isCurrent() && this.#handleFrame(JSON.parse(text) as Frame),
+      closed: (code, reason) => isCurrent() && this.#handleClose(code, reason),
+    });
+    this.#transport = transport;
+  };
+
+  /** Ends the session. The others see at once that the user is offline. */
+  disconnect = () => {
+    this.#transport?.close(1000);
+    this.#endSession("closed");
+  };
+
+  /** Connects at once instead of at `retryAt`. */
+  retryNow = () => {
+    if (this.state.value === "waiting") this.connect();
+  };
+
+  /**
+   * Sends a ping, and connects again when no frame arrives in time. A connection can break without a close event, above
+   * all when a device sleeps or changes its network.
+   */
+  ping = () => {
+    const pinged = this.#transport;
+    if (this.#cancelPingTimeout || !pinged) return;
+    const pingedAt = this.#clock.now();
+    this.#sendIfOnline({ op: "ping" });
+    this.#cancelPingTimeout = this.#clock.after(replyTimeout, () => {
+      this.#cancelPingTimeout = undefined;
+      if (this.#transport !== pinged || this.#lastFrameAt >= pingedAt) return;
+      this.#handleClose(1006, ""); // the browser reports the close only much later
+      pinged.close();
+    });
+  };
+
+  #pingAfterSilence() {
+    const expectsReply = this.#requests.size > 0 || this.state.value === "connecting";
+    if (this.#clock.now() - this.#lastFrameAt > (expectsReply ? replyTimeout : longestSilence)) this.ping();
+  }
+
+  #request<T>(op: string, payload: unknown, attempts: number): Promise<T> {
+    const state = this.state.value;
+    if (state === "ended" || (attempts === 0 && state !== "online")) return Promise.reject(offline());
+    // The server would close the connection because of such a frame.
+    if (isLarger(JSON.stringify(payload), this.#maxFrameBytes - envelopeBytes))
+      return Promise.reject(new Failure("too_large", 413, "The request is too large."));
+    return this.#requests.add(op, payload, attempts);
+  }
+
+  #sendIfOnline(frame: object) {
+    if (this.state.value === "online") this.#transport?.send(JSON.stringify(frame));
+  }
+
+  /** Sends the first frame of a connection. It resumes the session, if there is one. */
+  #sendHello() {
+    this.#handleQueuedEvents(); // so that the server does not send them again
+    const session = this.#session;
+    const d = {
+      token: this.#env.token.current(),
+      resume: session ? { session, n: this.#lastEvent, at: this.#positions.all() } : undefined,
+      mode: "focused",
+      focus: this.#inFocus.channels,
+      reactions: "counts",
+      figures: false, // omits the unread counts, which start.get returns
+      client: { name: "rookery-web", version: "1" },
+    };
+    this.#transport?.send(JSON.stringify({ op: "hello", d }));
+  }
+
+  #handleFrame(frame: Frame) {
+    this.#lastFrameAt = this.#clock.now();
+    if (frame.id !== undefined) {
+      this.#handleQueuedEvents(); // the server has sent them before the reply
+      return this.#requests.handleReply(frame);
+    }
+    switch (frame.ev) {
+      case "ready": // a new session
+        this.#resetEventNumbers();
+        this.#goOnline(frame.d as Greeting);
+        return this.#env.handlers.resync();
+      case "resumed":
+        return this.#goOnline(frame.d as Greeting);
+      case "reset": // the session can't be resumed; "ready" follows
+        return this.#resetEventNumbers();
+      case "pong":
+        return;
+      default:
+        return this.#queueEvent(frame);
+    }
+  }
+
+  /** Called when the server has accepted the connection. Sends the requests that are still waiting for a reply. */
+  #goOnline({ session, limits }: Greeting) {
+    this.#session = session;
+    this.#maxFrameBytes = limits?.frameBytes ?? this.#maxFrameBytes;
+    this.#failedAttempts = 0;
+    // Subscribers of the state send their own requests at once, and those must not be sent twice.
+    const unanswered = this.#requests.frames();
+    this.state.value = "online";
+    this.notify("focus", this.#inFocus);
+    for (const frame of unanswered) this.#sendIfOnline(frame);
+  }
+
+  #queueEvent(event: Frame) {
+    this.#queuedEvents.push(event);
+    if (this.#env.isHidden()) return this.#handleQueuedEvents();
+    if (this.#queuedEvents.length > 1) return;
+    const delay = Math.max(0, this.#lastHandledAt + renderInterval - this.#clock.now());
+    this.#clock.after(delay, () => this.#handleQueuedEvents());
+  }
+
+  /** Handles all queued events at once, so that the page is rendered only once. */
+  #handleQueuedEvents() {
+    const events = this.#queuedEvents;
+    if (events.length === 0) return;
+    this.#queuedEvents = [];
+    this.#lastHandledAt = this.#clock.now();
+    batch(() => {
+      for (const event of events) {
+        if (event.n) this.#lastEvent = event.n;
+        this.#positions.advance(event);
+        this.#env.handlers.handle(event);
+      }
+    });
+    if (this.#lastEvent - this.#lastAcknowledged >= acknowledgeCount) this.#acknowledge();
+  }
+
+  /** Lets the server free the memory of the events that the client has handled. */
+  #acknowledge() {
+    if (this.#lastEvent === this.#lastAcknowledged) return;
+    this.#lastAcknowledged = this.#lastEvent;
+    this.notify("ack", { n: this.#lastEvent });
+  }
+
+  #resetEventNumbers() {
+    this.#lastEvent = this.#lastAcknowledged = 0;
+    this.#positions.clear();
+  }
+
+  #handleClose(code: number, reason: string) {
+    this.#transport = undefined;
+    this.#requests.fail("commands");
+    if (code === closeCode.loginEnded) return this.#endSession("ended");
+    if (code === closeCode.sessionTaken) this.#session = "";
+    if (code === closeCode.badToken && this.#failedAttempts === 0) return this.#reconnectWithNewToken();
+    this.#reconnectLater(code === closeCode.goingAway ? delayOf(reason) : undefined);
+  }
+
+  #reconnectWithNewToken() {
+    this.#failedAttempts++; // if the server refuses the new token as well, the client waits before the next attempt
+    this.state.value = "connecting";
+    let isCanceled = false;
+    this.#cancelReconnect = () => {
+      isCanceled = true;
+    };
+    this.#env.token.renew().then(
+      () => isCanceled || this.connect(),
+      ({ status }: Failure) => isCanceled || (status === 401 ? this.#endSession("ended") : this.#reconnectLater()),
+    );
+  }
+
+  #reconnectLater(delay = this.#nextDelay()) {
+    this.#failedAttempts++;
+    this.state.value = "waiting";
+    this.retryAt.value = this.#clock.now() + delay;
+    this.#cancelReconnect = this.#clock.after(delay, this.connect);
+  }
+
+  /** The delay doubles with each failed attempt, and is random so that clients do not reconnect at the same moment. */
+  #nextDelay(): number {
+    const longest = this.#env.isHidden() ? 15_000 : 5000;
+    return Math.min(longest, 250 * 2 ** this.#failedAttempts) * (0.5 + this.#env.random());
+  }
+
+  #endSession(state: "closed" | "ended") {
+    for (const cancel of [this.#cancelReconnect, this.#cancelPingTimeout, ...(this.#cancelIntervals ?? [])]) cancel?.();
+    this.#transport = this.#cancelPingTimeout = this.#cancelIntervals = undefined;
+    this.#session = "";
+    this.#queuedEvents = [];
+    this.#resetEventNumbers();
+    this.#requests.fail("all");
+    this.state.value = state;
+  }
+}
+
+/** A character takes at most 3 bytes, so most texts need no exact count. */
+const isLarger = (text: string, bytes: number) =>
+  text.length * 3 > bytes && new TextEncoder().encode(text).length > bytes;
+
+/** A server that stops informs each client how long to wait, so that they do not all reconnect at the same moment. */
+function delayOf(reason: string): number | undefined {
+  try {
+    return (JSON.parse(reason) as { retryAfterMs?: number }).retryAfterMs;
+  } catch {
+    return undefined;
+  }
+}

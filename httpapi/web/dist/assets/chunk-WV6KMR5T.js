@@ -1,1 +1,0 @@
-import{Vi as a,Wi as t}from"/assets/chunk-DPF6RRZX.js";var{managing:m}=await(t==="de"?import("/assets/managing-VKIUJIJP.js"):import("/assets/managing-THDNS7HC.js")),o={...a.manage,...m};export{o as a};

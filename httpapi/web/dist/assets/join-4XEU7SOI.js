@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-M2GMLITV.js";import"/assets/chunk-P3LZ73IV.js";import"/assets/chunk-4RVDPQMY.js";import"/assets/chunk-DXH4UX7C.js";import"/assets/chunk-SBGWSEQH.js";import{Ui as c}from"/assets/chunk-DPF6RRZX.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

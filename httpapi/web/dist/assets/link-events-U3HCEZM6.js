@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-QBPDJCED.js";import"/assets/chunk-H2VYQ3AP.js";import"/assets/chunk-KYZQKIP6.js";import"/assets/chunk-GKHR55H5.js";import"/assets/chunk-3HYMAXWX.js";import{Ui as e}from"/assets/chunk-DPF6RRZX.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

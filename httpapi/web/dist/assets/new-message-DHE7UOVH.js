@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-5MUIZTIT.js";import"/assets/chunk-IG55SWBM.js";import{Ui as c}from"/assets/chunk-DPF6RRZX.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-WASXAUBJ.js";import"/assets/chunk-QAMI7ABQ.js";import"/assets/chunk-QBPDJCED.js";import"/assets/chunk-H2VYQ3AP.js";import"/assets/chunk-KYZQKIP6.js";import"/assets/chunk-GKHR55H5.js";import"/assets/chunk-3HYMAXWX.js";import{Ui as b}from"/assets/chunk-DPF6RRZX.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-WNB7EEJV.js";import"/assets/chunk-4RVDPQMY.js";import"/assets/chunk-DXH4UX7C.js";import"/assets/chunk-GKHR55H5.js";import"/assets/chunk-SBGWSEQH.js";import{Ui as b}from"/assets/chunk-DPF6RRZX.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
