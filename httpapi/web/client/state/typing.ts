@@ -52,7 +52,8 @@ let expiryTimer = 0;
 
 /** Removes the people whose time has expired, every second while anybody is typing. */
 function expireSoon() {
-  expiryTimer ||= setTimeout(() => {
+  if (expiryTimer) return;
+  expiryTimer = setTimeout(() => {
     expiryTimer = 0;
     for (const [id, users] of typing) {
       for (const [user, until] of users) if (until < Date.now()) users.delete(user);

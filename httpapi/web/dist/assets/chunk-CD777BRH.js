@@ -1,1 +1,0 @@
-import{Xi as a,Yi as t}from"/assets/chunk-IXEXM5RH.js";var{managing:m}=await(t==="de"?import("/assets/managing-24CDSE3B.js"):import("/assets/managing-76HUDDPA.js")),o={...a.manage,...m};export{o as a};

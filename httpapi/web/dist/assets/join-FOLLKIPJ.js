@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-6HGDT3DD.js";import"/assets/chunk-MG2WWB2K.js";import"/assets/chunk-WQHJYYJI.js";import"/assets/chunk-MNAQI3Z2.js";import"/assets/chunk-CCW7AF6F.js";import{Wi as c}from"/assets/chunk-IXEXM5RH.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

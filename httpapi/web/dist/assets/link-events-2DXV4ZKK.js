@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-62ZIFKGO.js";import"/assets/chunk-VW2SKWJ3.js";import"/assets/chunk-TJE2WCET.js";import"/assets/chunk-P4WFLI67.js";import"/assets/chunk-OR7GSVOC.js";import{Wi as e}from"/assets/chunk-IXEXM5RH.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

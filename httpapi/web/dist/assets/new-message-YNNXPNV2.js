@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-6FTV2CJD.js";import"/assets/chunk-M3IY23BV.js";import{Wi as c}from"/assets/chunk-IXEXM5RH.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

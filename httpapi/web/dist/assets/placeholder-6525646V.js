@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-VIRZLTP6.js";import"/assets/chunk-PXX77JPS.js";import"/assets/chunk-62ZIFKGO.js";import"/assets/chunk-VW2SKWJ3.js";import"/assets/chunk-TJE2WCET.js";import"/assets/chunk-P4WFLI67.js";import"/assets/chunk-OR7GSVOC.js";import{Wi as b}from"/assets/chunk-IXEXM5RH.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-7FAYQ2FT.js";import"/assets/chunk-WQHJYYJI.js";import"/assets/chunk-MNAQI3Z2.js";import"/assets/chunk-P4WFLI67.js";import"/assets/chunk-CCW7AF6F.js";import{Wi as b}from"/assets/chunk-IXEXM5RH.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
