@@ -1,6 +1,6 @@
-# Rookery with its own Postgres at http://127.0.0.1:3000:
+# Runs Rookery with an embedded Postgres at http://127.0.0.1:3000:
 #   docker compose --file deploy/compose.yaml up --detach
-# With a domain, HTTPS and a public IP address for voice, in deploy/.env:
+# To add a domain, HTTPS and a public IP address for voice, put this in deploy/.env:
 #   COMPOSE_PROFILES=https
 #   DOMAIN=chat.example.com
 #   PUBLIC_URL=https://chat.example.com

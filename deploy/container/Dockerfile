@@ -1,4 +1,4 @@
-# The image for linux/amd64 and linux/arm64, with an embedded Postgres. deploy/docs/install.md says how to build it.
+# The image for linux/amd64 and linux/arm64, with an embedded Postgres. See deploy/docs/install.md for how to build it.
 FROM --platform=$BUILDPLATFORM docker.io/library/golang:1.26 AS build
 ARG TARGETARCH
 ARG VERSION=dev
@@ -9,10 +9,10 @@ COPY . .
 RUN CGO_ENABLED=0 GOARCH=$TARGETARCH go build -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$VERSION" -o /rookery ./cmd/rookery
 
 FROM docker.io/library/debian:trixie-slim
-# More packages, such as ffmpeg for pictures of videos, which is larger than everything else together.
+# Extra packages, such as ffmpeg for video thumbnails. ffmpeg is larger than everything else combined.
 ARG PACKAGES=""
-# When a later version of Postgres is added here, this one must stay: it is needed to upgrade data. The compiler of Postgres,
-# which the server does not use, would be a third of the image.
+# When adding a newer Postgres version, keep this version too: upgrading existing data needs it. The Postgres JIT compiler is
+# removed because the server doesn't use it and it would take up a third of the image.
 RUN mkdir /etc/postgresql-common \
  && echo "create_main_cluster = false" >/etc/postgresql-common/createcluster.conf \
  && apt-get update \
@@ -25,7 +25,7 @@ USER 10001
 ENV ROOKERY_DATA=/data ROOKERY_LISTEN=0.0.0.0:3000
 VOLUME /data
 EXPOSE 3000/tcp 7882/udp
-# The first start creates the database, and a start after an upgrade may change it for minutes.
+# The first start creates the database, and migrations after an upgrade can take minutes.
 HEALTHCHECK --start-period=10m CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/3000 && printf 'GET /readyz HTTP/1.0\\r\\n\\r\\n' >&3 && grep -q '^HTTP/1.[01] 200' <&3"]
 ENTRYPOINT ["rookery"]
 CMD ["serve"]

@@ -1,33 +1,33 @@
-# The image that deploy/container/Dockerfile builds, in a registry of yours.
+# The image built from deploy/container/Dockerfile, in your own registry.
 image: ""
 
-# One node has its own Postgres. More nodes need DATABASE_URL, and ROOKERY_BLOB_URL or filesClaim.
+# A single node runs an embedded Postgres. Multiple nodes need DATABASE_URL, and ROOKERY_BLOB_URL or filesClaim.
 replicas: 1
 
-# A Secret of yours. Its keys are environment variables: those of deploy/docs/settings.md, such as DATABASE_URL, and the
-# credentials of a bucket, such as AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+# An existing Secret. Its keys are environment variables: settings from deploy/docs/settings.md, such as DATABASE_URL, and
+# bucket credentials, such as AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
 secret:
   name: ""
   keys: []
 
-# A ServiceAccount of yours, if the cloud grants access to the bucket through it.
+# An existing ServiceAccount, if your cloud provider uses it to grant access to the bucket.
 serviceAccount: ""
 
-# Other environment variables. They replace those that the chart sets, such as ROOKERY_MEDIA_ADDRESS.
+# Other environment variables. They override the chart's defaults, such as ROOKERY_MEDIA_ADDRESS.
 settings: {}
 #  ROOKERY_PUBLIC_URL: https://chat.example.com
 #  TRUST_PROXY: 10.0.0.0/8
 
-# Disk of each node: its Postgres, uploads and recordings.
+# Each node's persistent volume, for the embedded Postgres, uploads and recordings.
 storage:
   size: 20Gi
   class: ""
 
-# A claim that all nodes can write (ReadWriteMany) for uploaded files.
+# An existing ReadWriteMany PersistentVolumeClaim for uploaded files, shared by all nodes.
 filesClaim: ""
 
-# UDP port for voice on each machine, open to browsers at the address of the machine. 0: no built-in voice, for example because
-# the Pod Security Standard of the namespace forbids host ports.
+# UDP host port for voice, which browsers must be able to reach on each Kubernetes node. Set it to 0 to disable built-in voice,
+# for example if the namespace's Pod Security Standard forbids host ports.
 voicePort: 7882
 
 resources:

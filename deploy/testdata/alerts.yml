@@ -22,7 +22,7 @@ tests:
         alertname: RookeryClusterSplit
         exp_alerts:
           - exp_labels: {severity: critical, job: rookery}
-            exp_annotations: {summary: Some nodes of rookery do not see all others}
+            exp_annotations: {summary: Some nodes in rookery can't see all other nodes}
 
   - name: a second job is watched, and a busy server with the same instance label does not hide its errors
     interval: 1m
@@ -36,9 +36,9 @@ tests:
         alertname: RookeryDown
         exp_alerts:
           - exp_labels: {severity: critical, job: rookery-staging, instance: b}
-            exp_annotations: {summary: b does not answer Prometheus}
+            exp_annotations: {summary: b is not responding to Prometheus}
       - eval_time: 15m
         alertname: RookeryServerErrors
         exp_alerts:
           - exp_labels: {severity: warning, job: rookery-staging, instance: a}
-            exp_annotations: {summary: More than 5 % of the requests to a fail}
+            exp_annotations: {summary: More than 5% of requests to a are failing}

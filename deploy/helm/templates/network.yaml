@@ -1,5 +1,5 @@
 {{- $labels := dict "app.kubernetes.io/name" "rookery" "app.kubernetes.io/instance" .Release.Name | toJson }}
-# For clients, by way of an Ingress or load balancer of yours.
+# Client traffic, through your own Ingress or load balancer.
 apiVersion: v1
 kind: Service
 metadata:
@@ -9,7 +9,7 @@ spec:
   selector: {{ $labels }}
   ports: [{name: http, port: 80, targetPort: http}]
 ---
-# By this name the nodes find each other, also before they are ready.
+# Nodes discover each other through this service, even before they are ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -35,7 +35,7 @@ spec:
         {{- if .Values.voicePort }}
         - {port: voice, protocol: UDP}
         {{- end }}
-    # Gossip and remoting, only between the nodes.
+    # Gossip and node-to-node traffic, from other Rookery pods only.
     - from: [{podSelector: {matchLabels: {{ $labels }}}}]
       ports: [{port: 7946}, {port: 7946, protocol: UDP}, {port: 7947}]
 {{- if gt (int .Values.replicas) 1 }}

@@ -1,13 +1,13 @@
 {{- $several := gt (int .Values.replicas) 1 }}
 {{- $given := concat (.Values.secret.keys | default list) (keys (.Values.settings | default dict)) }}
 {{- if and $several (not (has "DATABASE_URL" $given)) }}
-{{- fail "several replicas share one database: put DATABASE_URL into a Secret, and name it at secret.name and secret.keys" }}
+{{- fail "multiple replicas need a shared database: put DATABASE_URL into a Secret, and set secret.name and secret.keys" }}
 {{- end }}
 {{- if and $several (not .Values.filesClaim) (not (has "ROOKERY_BLOB_URL" $given)) }}
-{{- fail "several replicas share uploaded files: set filesClaim, or put ROOKERY_BLOB_URL into the Secret and secret.keys" }}
+{{- fail "multiple replicas need shared storage: set filesClaim, or put ROOKERY_BLOB_URL into the Secret and secret.keys" }}
 {{- end }}
 {{- if and .Values.secret.keys (not .Values.secret.name) }}
-{{- fail "secret.keys needs secret.name, the Secret that has them" }}
+{{- fail "secret.keys needs secret.name, the Secret that contains them" }}
 {{- end }}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -25,20 +25,20 @@ spec:
     metadata:
       labels: *labels
     spec:
-      # Otherwise Kubernetes adds variables such as ROOKERY_PORT, which the server refuses as misspelt settings.
+      # Otherwise Kubernetes adds variables such as ROOKERY_PORT, which the server rejects as misspelled settings.
       enableServiceLinks: false
       automountServiceAccountToken: false
       {{- with .Values.serviceAccount }}
       serviceAccountName: {{ quote . }}
       {{- end }}
-      # The server needs up to 90 seconds to hand its work over, after preStop.
+      # The server needs up to 90 seconds to drain, after preStop.
       terminationGracePeriodSeconds: 100
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
-        # Postgres refuses data that its group can write, which a change at every start would cause.
+        # Changing permissions at every start would make the data directory group-writable, which Postgres rejects.
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       containers:
@@ -55,11 +55,11 @@ spec:
             {{- if .Values.voicePort }}
             - {name: voice, containerPort: {{ .Values.voicePort }}, hostPort: {{ .Values.voicePort }}, protocol: UDP}
             {{- end }}
-          # A start may migrate the database, which takes minutes when it is large.
+          # Migrations at startup can take minutes on a large database.
           startupProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 2, failureThreshold: 1800}
           livenessProbe: {httpGet: {path: /healthz, port: http}, timeoutSeconds: 5, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /readyz, port: http}, periodSeconds: 2, timeoutSeconds: 5}
-          # Load balancers need a moment to take the node out. Then the server moves its clients and actors to other nodes.
+          # Load balancers need a moment to remove the node. Then the server moves its clients and actors to other nodes.
           lifecycle: {preStop: {exec: {command: [sleep, "5"]}}}
           resources: {{ toJson .Values.resources }}
           volumeMounts:
