@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"errors"
 	"sync"
 	"sync/atomic"
 
@@ -66,7 +65,7 @@ func (n *Node) sendAnswer(asker *actor.PID, result askResult) {
 		return
 	}
 	err := n.enqueue(asker, n.encodeResult(result), nil /* replyTo */, true /* urgent */)
-	if errors.Is(err, protocol.ErrTooLarge) { // send the error instead of the answer
+	if protocol.HasCode(err, protocol.CodeTooLarge) { // send the error instead of the answer
 		_ = n.enqueue(asker, encodeError(protocol.ErrTooLarge), nil /* replyTo */, true /* urgent */)
 	}
 }

@@ -33,7 +33,7 @@ type manyTypes struct {
 }
 
 func TestRegistryRoundTrip(t *testing.T) {
-	user, channel := protocol.NewID[struct{}](), protocol.ChannelID(protocol.NewRandomID[struct{}]())
+	user, channel := protocol.NewID[protocol.AnyID](), protocol.NewRandomID[protocol.ChannelID]()
 	full := manyTypes{
 		FieldError: protocol.FieldError{Field: "f", Rule: "r", Message: "m"},
 		ID:         protocol.UserID(user), Parent: &channel,

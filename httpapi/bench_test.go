@@ -20,7 +20,7 @@ func messagePage(b *testing.B) json.RawMessage {
 	var p protocol.MessagePage
 	for range protocol.DefaultPage {
 		p.Messages = append(p.Messages, protocol.Message{
-			ID: protocol.MessageID(protocol.NewID[struct{}]()), Spans: []protocol.Span{{Type: protocol.SpanPlaintext, Text: &text}},
+			ID: protocol.NewID[protocol.MessageID](), Spans: []protocol.Span{{Type: protocol.SpanPlaintext, Text: &text}},
 			Reactions: []protocol.Reaction{}, Attachments: []protocol.Attachment{},
 		})
 	}

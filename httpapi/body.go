@@ -36,10 +36,10 @@ func readBody(w http.ResponseWriter, r *http.Request, limit int64) (json.RawMess
 	}
 	charset := params["charset"] // it has no meaning for forms
 	if !isForm && charset != "" && !strings.EqualFold(charset, "utf-8") {
-		return nil, protocol.BadRequest(fmt.Sprintf("unsupported charset %q", charset))
+		return nil, protocol.BadRequest(protocol.ReasonMalformedBody, fmt.Sprintf("unsupported charset %q", charset))
 	}
 	if e := r.Header.Get("Content-Encoding"); e != "" && !strings.EqualFold(e, "identity") {
-		return nil, protocol.BadRequest(fmt.Sprintf("unsupported content encoding %q", e))
+		return nil, protocol.BadRequest(protocol.ReasonMalformedBody, fmt.Sprintf("unsupported content encoding %q", e))
 	}
 	body, err := readLimited(w, r, limit)
 	if err != nil {
@@ -75,9 +75,9 @@ func readLimited(w http.ResponseWriter, r *http.Request, limit int64) ([]byte, e
 	case isTooLarge:
 		return nil, protocol.ErrBodyTooLarge(limit)
 	case errors.Is(err, io.ErrUnexpectedEOF):
-		return nil, protocol.BadRequest("request aborted")
+		return nil, protocol.BadRequest(protocol.ReasonRequestAborted, "request aborted")
 	case err != nil:
-		return nil, protocol.BadRequest("request body could not be read")
+		return nil, protocol.BadRequest(protocol.ReasonMalformedBody, "request body could not be read")
 	}
 	return body, nil
 }
@@ -125,7 +125,7 @@ func validateJSON(body []byte) (json.RawMessage, error) {
 }
 
 func malformedBody(text string) error {
-	return &protocol.Error{Code: protocol.CodeMalformed, Message: text}
+	return &protocol.Error{Code: protocol.CodeMalformed, Reason: protocol.ReasonMalformedBody, Message: text}
 }
 
 // describeJSONError describes a syntax error and its position for the client. A truncated body gets a fixed text
@@ -165,11 +165,11 @@ func exceedsDepth(b []byte, limit int) bool {
 // field occurs several times or its name ends with "[]".
 func formToJSON(body []byte) (json.RawMessage, error) {
 	if bytes.Count(body, []byte("&")) >= maxFormFields {
-		return nil, &protocol.Error{Code: protocol.CodeTooLarge, Message: fmt.Sprintf("a form can have at most %d fields", maxFormFields)}
+		return nil, &protocol.Error{Code: protocol.CodeTooLarge, Reason: protocol.ReasonPayloadTooLarge, Message: fmt.Sprintf("a form can have at most %d fields", maxFormFields)}
 	}
 	form, err := url.ParseQuery(string(body))
 	if err != nil {
-		return nil, protocol.BadRequest("form is not well-formed")
+		return nil, protocol.BadRequest(protocol.ReasonMalformedBody, "form is not well-formed")
 	}
 	fields := make(map[string]any, len(form))
 	for name, values := range form {

@@ -8,7 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-var errCrossOrigin = protocol.Forbidden("Origin is not allowed. If it is this server's own address, " +
+var errCrossOrigin = protocol.Forbidden(protocol.ReasonOriginNotAllowed, "Origin is not allowed. If it is this server's own address, "+
 	"the operator must set --public-url; for a client at another address, --cors-origin")
 
 // opaqueOrigin is the Origin of sandboxed frames and of pages that hide their address, so any site can send it.

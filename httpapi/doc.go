@@ -53,7 +53,7 @@
 //
 //   - The router is our own, because existing clients need more than http.ServeMux offers: letter case does not matter,
 //     one trailing slash is ignored, and a wrong method gets 404 and not 405.
-//   - Ids that clients see, such as protocol.FileID(protocol.NewRandomID[struct{}]()), are random. The type parameter
+//   - Ids that clients see, such as protocol.NewRandomID[protocol.FileID](), are random. The type parameter
 //     struct{} has no meaning. A protocol.AnyID names something that has no id type of its own, such as a token.
 //   - Package actors is not imported. The main package connects the two through Config.
 package httpapi

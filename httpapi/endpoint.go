@@ -68,7 +68,7 @@ func maxBodyOf(r *route) int64 {
 }
 
 func unknownRoute(r *http.Request) error {
-	return &protocol.Error{Code: protocol.CodeUnknownRoute, Message: "Cannot " + r.Method + " " + r.URL.RequestURI()}
+	return &protocol.Error{Code: protocol.CodeUnknownRoute, Reason: protocol.ReasonNotFound, Message: "Cannot " + r.Method + " " + r.URL.RequestURI()}
 }
 
 // operationHandler returns the handler of an operation that needs nothing special from HTTP. Most operations use it.

@@ -132,7 +132,7 @@ func requestIDOf(r *http.Request) string {
 	id := r.Header.Get("X-Request-Id")
 	isForbidden := func(c rune) bool { return !strings.ContainsRune(requestIDCharacters, c) }
 	if id == "" || len(id) > maxRequestID || strings.ContainsFunc(id, isForbidden) {
-		return protocol.NewID[struct{}]().String()
+		return protocol.NewID[protocol.AnyID]().String()
 	}
 	return id
 }

@@ -25,8 +25,8 @@ const (
 )
 
 var (
-	errExportRunning = protocol.Conflict("An export of your data is already running")
-	errManyExports   = protocol.Unavailable("Too many exports at the moment, please retry")
+	errExportRunning = protocol.Conflict(protocol.ReasonExportRunning, "An export of your data is already running")
+	errManyExports   = protocol.Unavailable(protocol.ReasonServerBusy, "Too many exports at the moment, please retry")
 )
 
 // exportAccount sends the caller's data and files as a ZIP archive. It streams the archive while it reads the data,
@@ -73,7 +73,7 @@ func (s *Server) beginExport(x *exchange) (end func(), err error) {
 	if err != nil {
 		return nil, err
 	}
-	exportID := protocol.AnyID(protocol.NewRandomID[struct{}]())
+	exportID := protocol.NewRandomID[protocol.AnyID]()
 	// A user may run only one export at a time in the whole cluster. A claim in Postgres enforces that.
 	claimed, err := s.cfg.DB.ClaimExport(x.r.Context(), user, exportID, protocol.InstantOf(s.now()), exportTimeout)
 	if err == nil && !claimed { // the user's previous export is still running, perhaps on another node

@@ -1,7 +1,6 @@
 package httpapi
 
 import (
-	"errors"
 	"net/http"
 	"strconv"
 
@@ -10,11 +9,11 @@ import (
 
 // Errors of requests for files. Clients depend on their texts.
 var (
-	errLinkIncomplete   = protocol.Unauthorized("Missing signed URL parameters")
-	errLinkMalformed    = protocol.Unauthorized("Invalid signed URL")
-	errLinkInvalid      = protocol.Unauthorized("Invalid or expired signed URL")
-	errLinkUser         = protocol.Unauthorized("User not found or banned")
-	errNoValidFileToken = protocol.Unauthorized("Authentication required")
+	errLinkIncomplete   = protocol.Unauthorized(protocol.ReasonSignedURLInvalid, "Missing signed URL parameters")
+	errLinkMalformed    = protocol.Unauthorized(protocol.ReasonSignedURLInvalid, "Invalid signed URL")
+	errLinkInvalid      = protocol.Unauthorized(protocol.ReasonSignedURLInvalid, "Invalid or expired signed URL")
+	errLinkUser         = protocol.Unauthorized(protocol.ReasonUserNotFound, "User not found or banned")
+	errNoValidFileToken = protocol.Unauthorized(protocol.ReasonUnauthenticated, "Authentication required")
 )
 
 // linkedOperations are the operations that accept signed links.
@@ -34,7 +33,7 @@ func (s *Server) authenticateFile(x *exchange) (protocol.Caller, error) {
 		tokens = append([]string{token}, tokens...)
 	}
 	caller, err := s.authenticate(x, tokens)
-	if errors.Is(err, protocol.ErrUnauthorized) { // matches every error with the code Unauthorized
+	if protocol.HasCode(err, protocol.CodeUnauthorized) {
 		err = errNoValidFileToken
 	}
 	return caller, err
@@ -55,14 +54,14 @@ func (s *Server) authenticateLink(x *exchange, signature, expires, userID string
 	if s.now().Unix() > expiresAt || !signer.Verify(signature, fileID, userID, expires) {
 		return protocol.Caller{}, errLinkInvalid
 	}
-	user, err := protocol.ParseID[struct{}](userID)
+	user, err := protocol.ParseID[protocol.UserID](userID)
 	if err != nil {
 		return protocol.Caller{}, errLinkUser
 	}
-	caller := protocol.Caller{UserID: protocol.UserID(user)}
+	caller := protocol.Caller{UserID: user}
 	account, err := s.cfg.DB.AccountState(x.r.Context(), caller.UserID, protocol.InstantOf(s.now()))
 	switch {
-	case errors.Is(err, protocol.NotFound("")): // any NotFound, whatever its text
+	case protocol.HasCode(err, protocol.CodeNotFound):
 		return protocol.Caller{}, errLinkUser
 	case err != nil:
 		return protocol.Caller{}, err

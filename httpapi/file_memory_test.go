@@ -58,7 +58,7 @@ func TestFileMemory(t *testing.T) {
 	}
 	uploadGrowth := peak()
 
-	id, path := protocol.FileID(protocol.NewRandomID[struct{}]()), persistence.NewBlobPath()
+	id, path := protocol.NewRandomID[protocol.FileID](), persistence.NewBlobPath()
 	w, err := server.http.cfg.Blobs.Create(t.Context(), server.http.cfg.Blobs.NewFileStorageType(), path)
 	if err != nil {
 		t.Fatal(err)

@@ -23,11 +23,11 @@ const (
 // Errors of uploads. Clients depend on their texts.
 var (
 	errManyUploads     = tooManyTransfers("Too many uploads at once, please retry")
-	errUnexpectedField = protocol.BadRequest("Unexpected field")
-	errUploadAborted   = protocol.BadRequest("request aborted")
-	errBadMultipart    = protocol.BadRequest("Multipart: body is not well-formed")
-	errManyParts       = protocol.BadRequest("Too many parts")
-	errFieldTooLong    = protocol.BadRequest("Field value too long")
+	errUnexpectedField = protocol.BadRequest(protocol.ReasonMalformedBody, "Unexpected field")
+	errUploadAborted   = protocol.BadRequest(protocol.ReasonRequestAborted, "request aborted")
+	errBadMultipart    = protocol.BadRequest(protocol.ReasonMalformedBody, "Multipart: body is not well-formed")
+	errManyParts       = protocol.BadRequest(protocol.ReasonMalformedBody, "Too many parts")
+	errFieldTooLong    = protocol.BadRequest(protocol.ReasonMalformedBody, "Field value too long")
 )
 
 // uploadHandler returns the handler of an operation that receives a file. The function handle must store the file and
@@ -121,7 +121,7 @@ func (u *upload) check() (*protocol.File, error) {
 	}
 	uploader := u.x.Caller.UserID
 	return &protocol.File{
-		ID: protocol.FileID(protocol.NewRandomID[struct{}]()), Filename: u.name, Size: storedSize,
+		ID: protocol.NewRandomID[protocol.FileID](), Filename: u.name, Size: storedSize,
 		MimeType: u.mimeType, FileType: protocol.FileTypeOf(u.mimeType), Checksum: hex.EncodeToString(u.checksum.Sum(nil)),
 		UploadedByID: &uploader, UploadedAt: protocol.InstantOf(u.s.now()), StorageType: u.s.cfg.Blobs.NewFileStorageType(),
 		ResourceType: resourceType, UserID: grant.UserID, CommunityID: grant.CommunityID, MessageID: grant.MessageID,

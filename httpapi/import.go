@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-var errStorageFull = protocol.Unavailable("The server has no disk space for the export: free some, then continue the upload")
+var errStorageFull = protocol.Unavailable(protocol.ReasonDiskFull, "The server has no disk space for the export: free some, then continue the upload")
 
 // receiveImportPart receives one part of an exported archive, which an instance owner uploads in order to import it. It
 // returns the state of the import. The state names the part that the client should send next. So a reply that got lost,
@@ -79,7 +79,7 @@ func (s *Server) storeImportPart(x *exchange, grant *protocol.ImportPartGrant) e
 }
 
 func wrongPartSize(grant *protocol.ImportPartGrant) error {
-	return protocol.BadRequest(fmt.Sprintf("Part %d must have %d bytes", grant.Number, grant.Size))
+	return protocol.BadRequest(protocol.ReasonBadRequest, fmt.Sprintf("Part %d must have %d bytes", grant.Number, grant.Size))
 }
 
 // partError translates an error in receiving a part for the client. It returns nil if err is nil.

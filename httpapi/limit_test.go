@@ -37,7 +37,7 @@ func TestRateLimitHeaders(t *testing.T) {
 		call(t, addr, "POST", "/api/users", `{}`)
 	}
 	a = call(t, addr, "POST", "/api/users", `{}`)
-	if a.status != 429 || a.body != `{"message":"ThrottlerException: Too Many Requests","statusCode":429}` ||
+	if a.status != 429 || a.body != `{"message":"ThrottlerException: Too Many Requests","statusCode":429,"errorCode":"RATE_LIMITED"}` ||
 		a.header.Get("Retry-After-short") != "1" || a.header.Get("X-RateLimit-Limit-short") != "" {
 		t.Errorf("over the limit: got %d %s %v, want 429 with Retry-After-short", a.status, a.body, a.header)
 	}
@@ -105,9 +105,9 @@ func TestRateLimitsOfSockets(t *testing.T) {
 		return <-done
 	}
 	isLimited := func(err error) bool { return errors.Is(err, protocol.ErrRateLimited) }
-	login, testPush, other := &protocol.SessionLogin.Operation, &protocol.PushTest.Operation, protocol.UserID(protocol.NewID[struct{}]())
+	login, testPush, other := &protocol.SessionLogin.Operation, &protocol.PushTest.Operation, protocol.NewID[protocol.UserID]()
 	for i := range 5 { // 4 a second from one address
-		if err := callOverSocket(login, protocol.UserID(protocol.NewID[struct{}]()), "192.0.2.1"); isLimited(err) != (i == 4) {
+		if err := callOverSocket(login, protocol.NewID[protocol.UserID](), "192.0.2.1"); isLimited(err) != (i == 4) {
 			t.Fatalf("login %d: %v, want only the fifth refused", i+1, err)
 		}
 	}
@@ -217,8 +217,8 @@ func TestUpgrades(t *testing.T) {
 		{"/socket.io/?EIO=4&transport=websocket", nil, 400, `{"code":3,"message":"Bad request"}`},
 		{"/socket.io/?EIO=3&transport=websocket", upgrade, 400, `{"code":5,"message":"Unsupported protocol version"}`},
 		{socketIO, append(upgrade, "Origin: https://evil.test"), 101, ""},
-		{"/ws", nil, 400, `{"message":"A websocket upgrade is expected","error":"Bad Request","statusCode":400}`},
-		{"/ws", append(upgrade, "Origin: https://evil.test"), 403, `{"message":"Origin is not allowed","error":"Forbidden","statusCode":403}`},
+		{"/ws", nil, 400, `{"message":"A websocket upgrade is expected","error":"Bad Request","statusCode":400,"errorCode":"BAD_REQUEST"}`},
+		{"/ws", append(upgrade, "Origin: https://evil.test"), 403, `{"message":"Origin is not allowed","error":"Forbidden","statusCode":403,"errorCode":"ORIGIN_NOT_ALLOWED"}`},
 		{"/ws", append(upgrade, "Origin: https://a.test"), 101, ""},
 		{"/ws", append(upgrade, "Origin: http://"+addr), 101, ""},
 		{"/ws", upgrade, 101, ""},

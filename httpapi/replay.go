@@ -122,7 +122,7 @@ func (s *Server) downloadReplay(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	videoID := protocol.AnyID(protocol.NewRandomID[struct{}]())
+	videoID := protocol.NewRandomID[protocol.AnyID]()
 	defer func() { // also if OpenReplay fails, because the recorder might have made the video and only its reply was lost
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(x.r.Context()), closeReplayTimeout)
 		defer cancel()
@@ -135,7 +135,7 @@ func (s *Server) downloadReplay(x *exchange) error {
 		ID: videoID, Session: recording.Session, User: x.Caller.UserID, Range: lastMinutes,
 	})
 	switch {
-	case errors.Is(err, protocol.NotFound("")): // matches every "not found"
+	case protocol.HasCode(err, protocol.CodeNotFound):
 		return protocol.ErrNoReplayToDownload // has the text that existing clients expect for a download
 	case err != nil:
 		return err

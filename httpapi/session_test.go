@@ -59,7 +59,7 @@ func newTestServer(t testing.TB) *testServer {
 
 func newTestServerWith(t testing.TB, cfg httpapi.Config, newLimiter func(now func() time.Time) *ratelimit.Limiter) *testServer {
 	t.Helper()
-	server := &testServer{t: t, db: pgtest.New(t), ada: protocol.UserID(protocol.NewID[struct{}]())}
+	server := &testServer{t: t, db: pgtest.New(t), ada: protocol.NewID[protocol.UserID]()}
 	node, err := cluster.Start(t.Context(), cluster.Config{})
 	if err != nil {
 		t.Fatal(err)
@@ -255,7 +255,7 @@ func unauthorizedText(text string) string {
 	return fmt.Sprintf(`{"message":%q,"error":"Unauthorized","statusCode":401}`, text)
 }
 
-const unauthorizedBody = `{"message":"Unauthorized","statusCode":401}`
+const unauthorizedBody = `{"message":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED"}`
 
 // TestLogin checks the tokens and cookies of a login, and that all failures get the same answer.
 func TestLogin(t *testing.T) {
@@ -527,8 +527,8 @@ func TestLoginDuringBan(t *testing.T) {
 	newToken := func() persistence.RefreshToken {
 		now := protocol.InstantOf(server.now())
 		return persistence.RefreshToken{
-			ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), User: server.ada, TokenHash: sha256.Sum256([]byte(rand.Text())), At: now,
-			Expires: now + protocol.Instant(time.Hour.Milliseconds()), DeviceName: "x", Session: protocol.SessionID(protocol.NewRandomID[struct{}]()),
+			ID: protocol.NewRandomID[protocol.AnyID](), User: server.ada, TokenHash: sha256.Sum256([]byte(rand.Text())), At: now,
+			Expires: now + protocol.Instant(time.Hour.Milliseconds()), DeviceName: "x", Session: protocol.NewRandomID[protocol.SessionID](),
 		}
 	}
 	row, err := server.db.LoginByUsername(t.Context(), "ada")
@@ -701,10 +701,10 @@ func TestSessions(t *testing.T) {
 	if r := web.call("DELETE", "/api/auth/sessions/not-a-uuid", ""); r.status != 400 || !strings.Contains(r.body, "Validation failed (uuid is expected)") {
 		t.Errorf("revoking a malformed id: got %d %s, want 400", r.status, r.body)
 	}
-	foreign := protocol.UserID(protocol.NewID[struct{}]())
+	foreign := protocol.NewID[protocol.UserID]()
 	server.exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'bob', 'x')`, foreign)
 	bob := server.client(chrome)
-	token, err := server.auth.IssueAccess(foreign, "bob", "USER", protocol.SessionID(protocol.NewID[struct{}]()))
+	token, err := server.auth.IssueAccess(foreign, "bob", "USER", protocol.NewID[protocol.SessionID]())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -719,7 +719,7 @@ func TestSessions(t *testing.T) {
 		if c == web {
 			id = "00000000-0000-4000-8000-000000000000"
 		}
-		c.call("DELETE", "/api/auth/sessions/"+id, "").check("foreign or unknown session", 404, `{"message":"Session not found","error":"Not Found","statusCode":404}`)
+		c.call("DELETE", "/api/auth/sessions/"+id, "").check("foreign or unknown session", 404, `{"message":"Session not found","error":"Not Found","statusCode":404,"errorCode":"SESSION_NOT_FOUND"}`)
 	}
 	server.takeEnded()
 	web.call("DELETE", "/api/auth/sessions/"+firefoxID, "").check("revoke", 200, `{"message":"Session revoked successfully"}`)
@@ -869,7 +869,7 @@ func TestSweepSessions(t *testing.T) {
 	web := server.client(chrome)
 	web.login()
 	web.call("POST", "/api/auth/refresh", "") // now there are two tokens, and the first one was exchanged
-	server.exec(`INSERT INTO revoked_token (id, user_id, expires_at) VALUES ($1, $2, now() - interval '1 minute')`, protocol.NewID[struct{}](), server.ada)
+	server.exec(`INSERT INTO revoked_token (id, user_id, expires_at) VALUES ($1, $2, now() - interval '1 minute')`, protocol.NewID[protocol.AnyID](), server.ada)
 	for _, step := range []struct{ days, wantTokens int }{{0, 2}, {8, 1}, {31, 0}} {
 		if err := server.db.SweepSessions(t.Context(), protocol.InstantOf(time.Now().AddDate(0, 0, step.days))); err != nil {
 			t.Fatal(err)

@@ -13,7 +13,7 @@ const slotTimeout = 30 * time.Second
 
 // tooManyTransfers returns the error for a transfer that gets no slot in time.
 func tooManyTransfers(text string) *protocol.Error {
-	return &protocol.Error{Code: protocol.CodeRateLimited, Message: text, RetryAfter: 5 * time.Second}
+	return &protocol.Error{Code: protocol.CodeRateLimited, Reason: protocol.ReasonRateLimited, Message: text, RetryAfter: 5 * time.Second}
 }
 
 // transferSlots limits how many uploads, downloads or exports run at the same time on this node. A transfer needs two

@@ -110,10 +110,10 @@ func (s *Server) serveNativeWS(x *exchange) {
 	case s.cfg.NativeWS == nil:
 		x.fail(unknownRoute(x.r))
 	case !isUpgrade(x.r):
-		x.fail(protocol.BadRequest("A websocket upgrade is expected"))
+		x.fail(protocol.BadRequest(protocol.ReasonBadRequest, "A websocket upgrade is expected"))
 	case !s.isOriginAllowed(x.r):
 		s.warnOfOrigin(x.r)
-		x.fail(protocol.Forbidden("Origin is not allowed"))
+		x.fail(protocol.Forbidden(protocol.ReasonOriginNotAllowed, "Origin is not allowed"))
 	default:
 		s.upgrade(x, s.cfg.NativeWS)
 	}

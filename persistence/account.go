@@ -124,9 +124,9 @@ func (db *DB) SetAccountBan(ctx context.Context, owner Owner, ban AccountBan) (p
 		case err != nil:
 			return ifNoRows(err, errNoUser)
 		case ban.User == ban.By:
-			return protocol.Forbidden("Cannot ban yourself")
+			return protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot ban yourself")
 		case ban.Banned && role == protocol.RoleOwner:
-			return protocol.Forbidden("Cannot ban an instance owner")
+			return protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot ban an instance owner")
 		}
 		if ban.Banned {
 			keepNone := protocol.SessionID{}
@@ -215,7 +215,7 @@ func checkRoleChange(ctx context.Context, tx pgx.Tx, caller, id protocol.UserID,
 	case !callerIsOwner:
 		return protocol.ErrForbidden
 	case wasOwner && len(otherOwners) == 0:
-		return protocol.Forbidden("Cannot demote the last owner. Promote another user first.")
+		return protocol.Forbidden(protocol.ReasonLastOwner, "Cannot demote the last owner. Promote another user first.")
 	}
 	return nil
 }

@@ -61,7 +61,7 @@ func TestExportIsComplete(t *testing.T) {
 // addFileMessage stores a message of ada with a file and her reaction, which all have the given name.
 func (s *claimScene) addFileMessage(name string, channel protocol.ChannelID, group protocol.GroupID) (id protocol.MessageID) {
 	s.t.Helper()
-	id = protocol.MessageID(protocol.NewID[tag]())
+	id = protocol.NewID[protocol.MessageID]()
 	run(s.t, s.db, `INSERT INTO message (id, channel_id, direct_message_group_id, seq, author_id, spans)
 		SELECT $1, $2, $3, count(*) + 1, $4, $5 FROM message`, id, channel, group, s.ada, protocol.AppendSpans(nil, newSpans(id, name)))
 	run(s.t, s.db, `INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_path)

@@ -59,7 +59,7 @@ func communityActions(user string) string {
 		JOIN community o ON o.id = a.community_id AND o.deleted_at IS NULL WHERE a.user_id = ` + user
 }
 
-var errOpensHidden = protocol.Forbidden("Only an owner can create this link, because the user has access to " +
+var errOpensHidden = protocol.Forbidden(protocol.ReasonLinkNeedsOwner, "Only an owner can create this link, because the user has access to "+
 	"communities, private channels, direct messages or permissions that you don't have")
 
 // refuseIfOpensHidden returns refusal if a link for an account would give its creator access to something new: a creator
@@ -87,7 +87,7 @@ func (e *linkEvent) store(ctx context.Context, tx pgx.Tx) error {
 	if e.FromCommandLine {
 		e.Creator = protocol.UserID{} // the command line only borrows the account of an owner
 	}
-	_, err := tx.Exec(ctx, insertLinkEvent, protocol.NewID[anyRow]() /* sorted by time */, e.User, e.Type, e.Creator,
+	_, err := tx.Exec(ctx, insertLinkEvent, protocol.NewID[protocol.AnyID]() /* sorted by time */, e.User, e.Type, e.Creator,
 		e.FromCommandLine, e.Network, e.At)
 	return err
 }

@@ -45,7 +45,7 @@ var (
 		DELETE FROM alias_group_member WHERE alias_group_id = $1 AND user_id <> ALL ($2) RETURNING user_id`)
 )
 
-var errNoAlias = protocol.NotFound("Alias group not found")
+var errNoAlias = protocol.NotFound(protocol.ReasonAliasGroupNotFound, "Alias group not found")
 
 // CommunityOfAlias finds the community of an alias group, which never changes, or returns NotFound.
 func (db *DB) CommunityOfAlias(ctx context.Context, id protocol.AliasGroupID) (protocol.CommunityID, error) {
@@ -82,7 +82,7 @@ func queueAlias(b *pgx.Batch, id protocol.AliasGroupID, g *protocol.AliasGroup) 
 // checkAliasName returns a conflict if another group of the community has this name. id is the group that wants it.
 func checkAliasName(ctx context.Context, tx pgx.Tx, community protocol.CommunityID, name string,
 	id protocol.AliasGroupID) error {
-	errTaken := protocol.Conflict(`Alias group "` + name + `" already exists in this community`)
+	errTaken := protocol.Conflict(protocol.ReasonAliasGroupNameTaken, `Alias group "`+name+`" already exists in this community`)
 	return refuseIf(ctx, tx, errTaken, selectAliasTaken, community, name, id)
 }
 
@@ -120,7 +120,7 @@ func checkNewAlias(ctx context.Context, tx pgx.Tx, g protocol.AliasGroup, errMem
 	if errMembers != nil {
 		return errMembers
 	}
-	errFull := protocol.Conflict("The community has as many alias groups as it can have")
+	errFull := protocol.Conflict(protocol.ReasonTooManyAliasGroups, "The community has as many alias groups as it can have")
 	return refuseIf(ctx, tx, errFull, hasAtLeastNAliases, g.CommunityID, protocol.MaxAliasGroups)
 }
 
@@ -187,12 +187,12 @@ func (db *DB) AddAliasMember(ctx context.Context, owner Owner, community protoco
 		if errMember != nil {
 			return errMember
 		}
-		errIsMember := protocol.Conflict("User is already a member of this group")
+		errIsMember := protocol.Conflict(protocol.ReasonAlreadyMember, "User is already a member of this group")
 		if err := execOr(ctx, tx, errIsMember, insertAliasMembers, id, []protocol.UserID{user}); err != nil {
 			return err
 		}
 		// The count includes the new member. Returning errFull rolls back the insert.
-		errFull := protocol.Conflict("The group has as many members as it can have")
+		errFull := protocol.Conflict(protocol.ReasonAliasGroupFull, "The group has as many members as it can have")
 		return refuseIf(ctx, tx, errFull, aliasHasMoreThanNMembers, id, protocol.MaxAliasMembers)
 	})
 }
@@ -200,7 +200,7 @@ func (db *DB) AddAliasMember(ctx context.Context, owner Owner, community protoco
 // RemoveAliasMember removes a user from an alias group. It returns NotFound if the user is not a member.
 func (db *DB) RemoveAliasMember(ctx context.Context, owner Owner, community protocol.CommunityID,
 	id protocol.AliasGroupID, user protocol.UserID) error {
-	errNoMember := protocol.NotFound("User is not a member of this group")
+	errNoMember := protocol.NotFound(protocol.ReasonMemberNotFound, "User is not a member of this group")
 	return db.changeAlias(ctx, owner, community, id, func(tx pgx.Tx) error {
 		return execOr(ctx, tx, errNoMember, deleteAliasMember, id, user)
 	})

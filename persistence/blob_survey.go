@@ -23,7 +23,7 @@ const (
 )
 
 // ErrStorageNotShared is what a node answers, instead of storing or missing a file, while Blobs.SetUnshared is in effect.
-var ErrStorageNotShared = protocol.Unavailable("This node can't reach the server's files. Try again later")
+var ErrStorageNotShared = protocol.Unavailable(protocol.ReasonStorageNotShared, "This node can't reach the server's files. Try again later")
 
 // selectNewestFiles skips files with 0 bytes, because an import creates those for files that its export lacks.
 var selectNewestFiles = query(`
@@ -96,7 +96,7 @@ func (b *Blobs) CreateStorageID(ctx context.Context, db *DB) error {
 		if id, err := b.storageID(ctx, b.typeOfNewFiles); err != nil || id != "" {
 			return err
 		}
-		id := protocol.NewID[anyRow]().String() + "\n"
+		id := protocol.NewID[protocol.AnyID]().String() + "\n"
 		if err := b.buckets[b.typeOfNewFiles].WriteAll(ctx, storageIDPath, []byte(id), nil); err != nil {
 			return OneLine(fmt.Errorf("write %s: %w", storageIDPath, err))
 		}

@@ -184,7 +184,7 @@ func TestFileSweep(t *testing.T) {
 		ada := addUser(t, db, "ada")
 		now := protocol.InstantOf(time.Now())
 		store := func(bytes []byte) protocol.File {
-			f := protocol.File{ID: protocol.FileID(protocol.NewRandomID[tag]()), Filename: "a", MimeType: "video/mp4", FileType: "VIDEO", Size: 10,
+			f := protocol.File{ID: protocol.NewRandomID[protocol.FileID](), Filename: "a", MimeType: "video/mp4", FileType: "VIDEO", Size: 10,
 				Checksum: "x", UploadedByID: &ada, UploadedAt: now, ResourceType: protocol.FileAttachment, StorageType: s.NewFileStorageType()}
 			path := persistence.NewBlobPath()
 			if bytes != nil {

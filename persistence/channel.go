@@ -55,7 +55,7 @@ var (
 // channel have no effect until it becomes private: then only members may enter it.
 func queueChannel(b *pgx.Batch, c protocol.Channel, creator protocol.UserID) {
 	b.Queue(insertChannel, c.ID, c.Name, c.CommunityID, c.CreatedAt, c.Type, c.Position, c.SlowmodeSeconds, c.IsPrivate)
-	b.Queue(ensureChannelMembership, protocol.NewRandomID[anyRow](), c.CreatedAt, creator, c.ID, creator /* added by */)
+	b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, creator, c.ID, creator /* added by */)
 }
 
 // CreateChannel stores a channel and makes its creator a member. It returns a conflict if the name is taken.
@@ -79,7 +79,7 @@ func (db *DB) UpdateChannel(ctx context.Context, owner Owner, old, updated proto
 	}
 	if updated.IsPrivate && !old.IsPrivate {
 		if !editor.IsZero() {
-			b.Queue(ensureChannelMembership, protocol.NewRandomID[anyRow](), now, editor, updated.ID, editor /* added by */)
+			b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), now, editor, updated.ID, editor /* added by */)
 		}
 		queueList(b, &members, pgx.RowTo[protocol.UserID], selectChannelUsers, updated.ID)
 	}
@@ -114,7 +114,7 @@ func (db *DB) DeletedChannels(ctx context.Context, community protocol.CommunityI
 
 // CommunityOfChannel finds the community of a channel, which never changes. It returns NotFound for a deleted channel.
 func (db *DB) CommunityOfChannel(ctx context.Context, id protocol.ChannelID) (protocol.CommunityID, error) {
-	return readRow(ctx, db, "find community of channel "+id.String(), protocol.NotFound("Channel not found"),
+	return readRow(ctx, db, "find community of channel "+id.String(), protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found"),
 		pgx.RowTo[protocol.CommunityID], selectCommunityOfChannel, id)
 }
 
@@ -156,7 +156,7 @@ func (db *DB) ChannelMembers(ctx context.Context, channel protocol.ChannelID, af
 // ChannelMembership reads the membership of a user in a channel. It returns NotFound if there is none.
 func (db *DB) ChannelMembership(ctx context.Context, channel protocol.ChannelID,
 	user protocol.UserID) (protocol.ChannelMembership, error) {
-	return readRow(ctx, db, "read channel membership", protocol.NotFound("Channel membership not found"),
+	return readRow(ctx, db, "read channel membership", protocol.NotFound(protocol.ReasonMemberNotFound, "Channel membership not found"),
 		scanPrefix[protocol.ChannelMembership], selectChannelMember, channel, user)
 }
 

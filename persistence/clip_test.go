@@ -14,9 +14,9 @@ import (
 
 // clip describes a new clip of the user.
 func (m *messages) clip(size int64) persistence.NewClip {
-	file := protocol.FileID(protocol.NewRandomID[tag]())
+	file := protocol.NewRandomID[protocol.FileID]()
 	return persistence.NewClip{
-		ID: protocol.AnyID(protocol.NewID[tag]()), User: m.user, Channel: m.channel, Seconds: 60, File: file, Filename: "replay.mp4",
+		ID: protocol.NewID[protocol.AnyID](), User: m.user, Channel: m.channel, Seconds: 60, File: file, Filename: "replay.mp4",
 		Size: size, Checksum: "c", Storage: protocol.StorageLocal, Path: file.String(), At: 1_700_000_000_000,
 	}
 }
@@ -81,12 +81,12 @@ func TestClipsOutliveMessages(t *testing.T) {
 	// show stores a message with the clip and another file.
 	show := func(seq int64) (*protocol.Message, protocol.FileID) {
 		t.Helper()
-		msg, other := m.message(seq, "clip"), protocol.FileID(protocol.NewRandomID[tag]())
+		msg, other := m.message(seq, "clip"), protocol.NewRandomID[protocol.FileID]()
 		m.exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, resource_type, storage_path, uploaded_by)
 			VALUES ($1, 'a', 'b', 'IMAGE', 5, 'c', 'MESSAGE_ATTACHMENT', 'p', $2)`, other, m.user)
 		m.mustStore(&persistence.MessageRow{Message: msg},
-			&persistence.AttachedRow{ID: protocol.AnyID(protocol.NewID[tag]()), Message: msg.ID, File: c.File},
-			&persistence.AttachedRow{ID: protocol.AnyID(protocol.NewID[tag]()), Message: msg.ID, File: other, Position: 1})
+			&persistence.AttachedRow{ID: protocol.NewID[protocol.AnyID](), Message: msg.ID, File: c.File},
+			&persistence.AttachedRow{ID: protocol.NewID[protocol.AnyID](), Message: msg.ID, File: other, Position: 1})
 		return msg, other
 	}
 	wantDeleted := func(file protocol.FileID, after string) {
@@ -185,7 +185,7 @@ func TestClipLibrary(t *testing.T) {
 	if got := ids(true); len(got) != 1 || got[0] != old.ID {
 		t.Errorf("public %v", got)
 	}
-	stranger := protocol.UserID(protocol.NewID[tag]())
+	stranger := protocol.NewID[protocol.UserID]()
 	if _, err := m.db.Clip(ctx, old.ID, stranger); !isNoClip(err) {
 		t.Errorf("read the clip of another user: %v", err)
 	}
@@ -274,7 +274,7 @@ func TestMessagesWithClips(t *testing.T) {
 	c, shared := m.mustClip(1, 1), map[protocol.MessageID]bool{}
 	for seq := range int64(25) {
 		msg := m.message(seq+1, "clip")
-		m.mustStore(&persistence.MessageRow{Message: msg}, &persistence.AttachedRow{ID: protocol.AnyID(protocol.NewID[tag]()), Message: msg.ID, File: c.File})
+		m.mustStore(&persistence.MessageRow{Message: msg}, &persistence.AttachedRow{ID: protocol.NewID[protocol.AnyID](), Message: msg.ID, File: c.File})
 		if seq == 3 {
 			m.mustStore(&persistence.HideMessageRow{ID: msg.ID, At: 1, By: m.user})
 			continue

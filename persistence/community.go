@@ -134,20 +134,16 @@ func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) 
 	c := created.Community
 	b := &pgx.Batch{}
 	b.Queue(insertCommunity, c.ID, c.Name, c.CreatedAt, c.Avatar, c.Banner, c.Description)
-	b.Queue(insertMembership, protocol.NewRandomID[anyRow](), c.CreatedAt, created.Founder, c.ID)
+	b.Queue(insertMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, created.Founder, c.ID)
 	for _, ch := range created.Channels {
 		queueChannel(b, ch, created.Founder)
 	}
 	for _, r := range created.Roles {
 		b.Queue(insertRole, r.ID, r.Name, c.ID, r.IsDefault, r.Actions, r.CreatedAt)
 	}
-	b.Queue(insertAssignment, protocol.NewRandomID[anyRow](), created.Founder, c.ID, created.Admin) // assigns the role
+	b.Queue(insertAssignment, protocol.NewRandomID[protocol.AnyID](), created.Founder, c.ID, created.Admin) // assigns the role
 	return tx.SendBatch(ctx, b).Close()
 }
-
-// anyRow is the type parameter for new IDs of rows that have no ID type of their own. Use protocol.NewID, whose IDs
-// ascend, if the rows are sorted by ID, and otherwise protocol.NewRandomID.
-type anyRow struct{}
 
 // UpdateCommunity stores the new state of a community. A new avatar or banner must have been uploaded as such by user.
 // Old pictures that nothing shows any more are marked as deleted. It returns a conflict if the name is taken.
@@ -211,7 +207,7 @@ func (db *DB) CommunitiesOf(ctx context.Context, user protocol.UserID) ([]protoc
 	return listRows(ctx, db, "list communities of user", scanStruct[protocol.Community], selectCommunitiesOf, user)
 }
 
-var errNoCommunity = protocol.NotFound("Community not found")
+var errNoCommunity = protocol.NotFound(protocol.ReasonCommunityNotFound, "Community not found")
 
 // ExistingCommunity returns id if the community exists, or NotFound. It returns the ID so that callers can cache it.
 func (db *DB) ExistingCommunity(ctx context.Context, id protocol.CommunityID) (protocol.CommunityID, error) {

@@ -11,11 +11,10 @@ import (
 )
 
 // tag is the type parameter for new IDs in these tests.
-type tag struct{}
 
 func addUser(t *testing.T, db *persistence.DB, name string) protocol.UserID {
 	t.Helper()
-	id := protocol.UserID(protocol.NewID[tag]())
+	id := protocol.NewID[protocol.UserID]()
 	run(t, db, `INSERT INTO app_user (id, username, password_hash) VALUES ($1, $2, 'x')`, id, name)
 	return id
 }
@@ -30,11 +29,11 @@ func run(t *testing.T, db *persistence.DB, sql string, args ...any) {
 
 // newCommunity describes a community with one channel and one role.
 func newCommunity(name string, founder protocol.UserID, at protocol.Instant) persistence.NewCommunity {
-	id := protocol.CommunityID(protocol.NewID[tag]())
-	role := protocol.Role{ID: protocol.RoleID(protocol.NewID[tag]()), Name: "Community Admin", Actions: []string{"READ_CHANNEL"}, CreatedAt: at, IsDefault: true}
+	id := protocol.NewID[protocol.CommunityID]()
+	role := protocol.Role{ID: protocol.NewID[protocol.RoleID](), Name: "Community Admin", Actions: []string{"READ_CHANNEL"}, CreatedAt: at, IsDefault: true}
 	return persistence.NewCommunity{
 		Community: protocol.Community{ID: id, Name: name, CreatedAt: at}, Founder: founder,
-		Channels: []protocol.Channel{{ID: protocol.ChannelID(protocol.NewID[tag]()), Name: "general", CommunityID: id, CreatedAt: at, Type: "TEXT"}},
+		Channels: []protocol.Channel{{ID: protocol.NewID[protocol.ChannelID](), Name: "general", CommunityID: id, CreatedAt: at, Type: "TEXT"}},
 		Roles:    []protocol.Role{role}, Admin: role.ID,
 	}
 }
@@ -58,8 +57,8 @@ func TestCommunity(t *testing.T) {
 	if c, err := db.CommunityOfChannel(t.Context(), nest.Channels[0].ID); err != nil || c != nest.Community.ID {
 		t.Errorf("community of channel = %v, %v", c, err)
 	}
-	unknownID := protocol.NewID[tag]()
-	if _, err := db.CommunityOfChannel(t.Context(), protocol.ChannelID(unknownID)); !errors.Is(err, protocol.NotFound("")) {
+	unknownID := protocol.NewID[protocol.AnyID]()
+	if _, err := db.CommunityOfChannel(t.Context(), protocol.ChannelID(unknownID)); !protocol.HasCode(err, protocol.CodeNotFound) {
 		t.Errorf("unknown channel: %v", err)
 	}
 	rows, err := db.Community(t.Context(), protocol.CommunityID(unknownID), at)
@@ -69,7 +68,7 @@ func TestCommunity(t *testing.T) {
 
 	t.Run("members", func(t *testing.T) {
 		run(t, db, `INSERT INTO membership (id, user_id, community_id, joined_at) VALUES ($1, $2, $3, $4)`,
-			protocol.NewID[tag](), addUser(t, db, "early"), nest.Community.ID, at-1000)
+			protocol.NewID[protocol.AnyID](), addUser(t, db, "early"), nest.Community.ID, at-1000)
 		list, err := db.Members(t.Context(), nest.Community.ID, protocol.MemberCursor{}, 1)
 		if err != nil || len(list) != 1 || list[0].User.Username != "early" {
 			t.Errorf("members = %+v, %v", list, err)
@@ -86,9 +85,9 @@ func TestCommunity(t *testing.T) {
 		}
 	})
 	t.Run("unknown founder", func(t *testing.T) {
-		n := newCommunity("Void", protocol.UserID(protocol.NewID[tag]()), at)
+		n := newCommunity("Void", protocol.NewID[protocol.UserID](), at)
 		err := db.CreateCommunity(t.Context(), pgtest.TakeLease(t, db, "community", n.Community.ID.String()), n)
-		if !errors.Is(err, protocol.NotFound("")) {
+		if !protocol.HasCode(err, protocol.CodeNotFound) {
 			t.Errorf("error = %v", err)
 		}
 	})
@@ -151,13 +150,13 @@ func TestRecordSeen(t *testing.T) {
 			db.FlushSeen()
 		}
 	}
-	db.RecordSeen(protocol.UserID(protocol.NewID[tag]()), at)
+	db.RecordSeen(protocol.NewID[protocol.UserID](), at)
 	db.FlushSeen()
 	u, err := db.PublicUser(t.Context(), ada)
 	if err != nil || u.LastSeen == nil || *u.LastSeen != at+5 {
 		t.Errorf("user = %+v, %v", u, err)
 	}
-	if _, err := db.PublicUser(t.Context(), protocol.UserID(protocol.NewID[tag]())); !errors.Is(err, protocol.NotFound("")) {
+	if _, err := db.PublicUser(t.Context(), protocol.NewID[protocol.UserID]()); !protocol.HasCode(err, protocol.CodeNotFound) {
 		t.Errorf("unknown user: %v", err)
 	}
 }

@@ -118,7 +118,7 @@ func (db *DB) GroupLog(ctx context.Context, id protocol.GroupID, scope LogScope)
 	return g, log, nil
 }
 
-var errNoGroup = protocol.NotFound("DM group not found")
+var errNoGroup = protocol.NotFound(protocol.ReasonDMNotFound, "DM group not found")
 
 // ExistingGroup returns id if the group exists, or NotFound. It returns the ID so that callers can cache it.
 func (db *DB) ExistingGroup(ctx context.Context, id protocol.GroupID) (protocol.GroupID, error) {
@@ -162,7 +162,7 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 			return err // either the query failed, or the group exists: then err is nil and id is set
 		}
 		// The limit applies only to the creator, who could do nothing about another member having too many groups.
-		errFull := protocol.Conflict("You are a member of as many DM groups as you can be")
+		errFull := protocol.Conflict(protocol.ReasonTooManyDMs, "You are a member of as many DM groups as you can be")
 		if err := refuseIf(ctx, tx, errFull, selectHasMaxGroups, n.Creator, protocol.MaxGroups); err != nil {
 			return err
 		}
@@ -180,7 +180,7 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 func newMembershipIDs(users []protocol.UserID) []protocol.AnyID {
 	ids := make([]protocol.AnyID, len(users))
 	for i := range ids {
-		ids[i] = protocol.AnyID(protocol.NewID[anyRow]())
+		ids[i] = protocol.NewID[protocol.AnyID]()
 	}
 	return ids
 }

@@ -38,7 +38,7 @@
 // caused the error, and otherwise adds the name of the operation. OneLine removes line breaks from an error.
 //
 // A zero ID or Instant (milliseconds since 1970) is NULL in SQL, unless zeroNotNull wraps it. Rows without an ID type get
-// IDs from protocol.NewRandomID[anyRow]. The database rounds times to milliseconds, so truncate them first. Functions that
+// IDs from protocol.NewRandomID[protocol.AnyID]. The database rounds times to milliseconds, so truncate them first. Functions that
 // list a page take the last row of the previous page as the argument "after", which is zero for the first page.
 //
 // Transactions that change many rows run disableTableScans, so that Postgres uses indexes. To avoid deadlocks, lock users

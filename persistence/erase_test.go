@@ -72,12 +72,12 @@ func TestMessagesToErase(t *testing.T) {
 	ada, eve := addUser(t, db, "ada"), addUser(t, db, "eve")
 	c := newCommunity("Nest", ada, protocol.InstantOf(time.Now()))
 	deleted := c.Channels[0]
-	deleted.ID, deleted.Name = protocol.ChannelID(protocol.NewID[tag]()), "deleted"
+	deleted.ID, deleted.Name = protocol.NewID[protocol.ChannelID](), "deleted"
 	c.Channels = append(c.Channels, deleted)
 	if err := db.CreateCommunity(t.Context(), pgtest.TakeLease(t, db, "community", c.Community.ID.String()), c); err != nil {
 		t.Fatal(err)
 	}
-	group := protocol.GroupID(protocol.NewID[tag]())
+	group := protocol.NewID[protocol.GroupID]()
 	run(t, db, `INSERT INTO direct_message_group (id, is_group) VALUES ($1, true)`, group)
 	for i, by := range []protocol.UserID{ada, eve, eve} {
 		for _, channel := range c.Channels {

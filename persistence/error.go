@@ -14,37 +14,37 @@ import (
 
 // violations has the errors that clients get if a statement violates a constraint, by the name of the constraint.
 var violations = map[string]*protocol.Error{
-	"community_name_key":                    protocol.Conflict("Duplicate community name"),
-	"community_avatar_file_id_fkey":         protocol.NotFound("File not found"),
-	"community_banner_file_id_fkey":         protocol.NotFound("File not found"),
-	"channel_community_id_name_key":         protocol.Conflict("Channel with this name already exists in the community"),
-	"membership_user_id_community_id_key":   protocol.Conflict("User is already a member of this community"),
-	"membership_user_id_fkey":               protocol.NotFound("User or community not found"),
-	"channel_membership_user_id_fkey":       protocol.NotFound("User not found"),
-	"membership_community_id_fkey":          protocol.NotFound("User or community not found"),
-	"app_user_username_key":                 protocol.Conflict("A user with this username already exists."),
+	"community_name_key":                    protocol.Conflict(protocol.ReasonCommunityNameTaken, "Duplicate community name"),
+	"community_avatar_file_id_fkey":         protocol.NotFound(protocol.ReasonFileNotFound, "File not found"),
+	"community_banner_file_id_fkey":         protocol.NotFound(protocol.ReasonFileNotFound, "File not found"),
+	"channel_community_id_name_key":         protocol.Conflict(protocol.ReasonChannelNameTaken, "Channel with this name already exists in the community"),
+	"membership_user_id_community_id_key":   protocol.Conflict(protocol.ReasonAlreadyMember, "User is already a member of this community"),
+	"membership_user_id_fkey":               protocol.NotFound(protocol.ReasonUserNotFound, "User or community not found"),
+	"channel_membership_user_id_fkey":       protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
+	"membership_community_id_fkey":          protocol.NotFound(protocol.ReasonUserNotFound, "User or community not found"),
+	"app_user_username_key":                 protocol.Conflict(protocol.ReasonUsernameTaken, "A user with this username already exists."),
 	"app_user_placeholder_check":            errPlaceholder, // placeholders have no password and no role
-	"app_user_email_key":                    protocol.Conflict("A user with this email already exists."),
-	"user_appearance_settings_user_id_fkey": protocol.NotFound("User not found"),
-	"role_community_id_name_key":            protocol.Conflict("A role with this name already exists in this community"),
-	"role_instance_name_key":                protocol.Conflict("A role with this name already exists"),
-	"role_assignment_user_id_fkey":          protocol.NotFound("User not found"),
-	"role_assignment_user_id_role_id_key":   protocol.Conflict("User already has this instance role"),
-	"file_user_id_fkey":                     protocol.NotFound("User not found"),
-	"file_community_id_fkey":                protocol.NotFound("Community not found"),
-	"file_message_id_fkey":                  protocol.NotFound("Message not found"),
+	"app_user_email_key":                    protocol.Conflict(protocol.ReasonEmailTaken, "A user with this email already exists."),
+	"user_appearance_settings_user_id_fkey": protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
+	"role_community_id_name_key":            protocol.Conflict(protocol.ReasonRoleNameTaken, "A role with this name already exists in this community"),
+	"role_instance_name_key":                protocol.Conflict(protocol.ReasonRoleNameTaken, "A role with this name already exists"),
+	"role_assignment_user_id_fkey":          protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
+	"role_assignment_user_id_role_id_key":   protocol.Conflict(protocol.ReasonRoleAlreadyAssigned, "User already has this instance role"),
+	"file_user_id_fkey":                     protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
+	"file_community_id_fkey":                protocol.NotFound(protocol.ReasonCommunityNotFound, "Community not found"),
+	"file_message_id_fkey":                  protocol.NotFound(protocol.ReasonMessageNotFound, "Message not found"),
 
-	"role_assignment_user_id_community_id_role_id_key":    protocol.Conflict("User already has this role"),
-	"instance_invite_default_community_community_id_fkey": protocol.NotFound("Community not found"),
-	"user_notification_settings_user_id_fkey":             protocol.NotFound("User not found"),
-	"channel_notification_override_user_id_fkey":          protocol.NotFound("User not found"),
-	"channel_notification_override_channel_id_fkey":       protocol.NotFound("Channel not found"),
-	"push_subscription_user_id_fkey":                      protocol.NotFound("User not found"),
-	"notification_user_id_fkey":                           protocol.NotFound("User not found"),
-	"notification_author_id_fkey":                         protocol.NotFound("User not found"),
-	"read_receipt_user_id_fkey":                           protocol.NotFound("User not found"),
-	"read_receipt_channel_id_fkey":                        protocol.NotFound("Channel not found"),
-	"read_receipt_direct_message_group_id_fkey":           protocol.NotFound("DM group not found"),
+	"role_assignment_user_id_community_id_role_id_key":    protocol.Conflict(protocol.ReasonRoleAlreadyAssigned, "User already has this role"),
+	"instance_invite_default_community_community_id_fkey": protocol.NotFound(protocol.ReasonCommunityNotFound, "Community not found"),
+	"user_notification_settings_user_id_fkey":             protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
+	"channel_notification_override_user_id_fkey":          protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
+	"channel_notification_override_channel_id_fkey":       protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found"),
+	"push_subscription_user_id_fkey":                      protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
+	"notification_user_id_fkey":                           protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
+	"notification_author_id_fkey":                         protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
+	"read_receipt_user_id_fkey":                           protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
+	"read_receipt_channel_id_fkey":                        protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found"),
+	"read_receipt_direct_message_group_id_fkey":           protocol.NotFound(protocol.ReasonDMNotFound, "DM group not found"),
 }
 
 // codeBadText is the SQLSTATE for a text that contains a zero byte.
@@ -64,7 +64,7 @@ func translateError(err error, operation string) error {
 			return e
 		}
 		if pe.Code == codeBadText {
-			return protocol.BadRequest("Text must not contain null characters")
+			return protocol.BadRequest(protocol.ReasonValidationFailed, "Text must not contain null characters")
 		}
 	}
 	return OneLine(fmt.Errorf("%s: %w", operation, err))

@@ -15,7 +15,7 @@ import (
 // upload stores the row of an upload of one byte. Nothing shows the file yet.
 func upload(t *testing.T, db *persistence.DB, by protocol.UserID, resource string, at protocol.Instant) protocol.FileID {
 	t.Helper()
-	id := protocol.FileID(protocol.NewRandomID[tag]())
+	id := protocol.NewRandomID[protocol.FileID]()
 	err := db.StoreFile(t.Context(), protocol.File{
 		ID: id, Filename: "a", MimeType: "image/png", FileType: "IMAGE", Size: 1, Checksum: "x", UploadedByID: &by, UploadedAt: at,
 		ResourceType: resource, StorageType: protocol.StorageLocal,
@@ -28,7 +28,7 @@ func upload(t *testing.T, db *persistence.DB, by protocol.UserID, resource strin
 
 func (m *messages) attach(msg *protocol.Message, file protocol.FileID) {
 	m.t.Helper()
-	m.mustStore(&persistence.AttachedRow{ID: protocol.AnyID(protocol.NewID[tag]()), Message: msg.ID, File: file})
+	m.mustStore(&persistence.AttachedRow{ID: protocol.NewID[protocol.AnyID](), Message: msg.ID, File: file})
 }
 
 func (m *messages) access(file protocol.FileID, user protocol.UserID) persistence.FileAccess {

@@ -99,7 +99,7 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 		if err := refuseIf(ctx, tx, errPlaceholder, selectIsPlaceholder, f.UserBID); err != nil {
 			return err
 		}
-		errBlocked := protocol.Forbidden("Cannot send friend request to this user") // if either user has blocked the other
+		errBlocked := protocol.Forbidden(protocol.ReasonFriendRequestNotAllowed, "Cannot send friend request to this user") // if either user has blocked the other
 		if err := refuseIf(ctx, tx, errBlocked, selectBlockWithAny, f.UserAID, []protocol.UserID{f.UserBID}); err != nil {
 			return err
 		}
@@ -114,9 +114,9 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 			f = *existing
 			return nil
 		case existing.Status != protocol.FriendPending:
-			return protocol.Conflict("Already friends with this user")
+			return protocol.Conflict(protocol.ReasonAlreadyFriends, "Already friends with this user")
 		case existing.UserAID == f.UserAID:
-			return protocol.Conflict("Friend request already sent")
+			return protocol.Conflict(protocol.ReasonFriendRequestSent, "Friend request already sent")
 		}
 		f = *existing // a pending request from B to A
 		f.Status = protocol.FriendAccepted
@@ -212,10 +212,10 @@ var (
 func (db *DB) BlockUser(ctx context.Context, blocker, blocked protocol.UserID,
 	at protocol.Instant) (ended *protocol.Friendship, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
-		if err := lockTwoUsers(ctx, tx, blocker, blocked, protocol.NotFound("User to block not found")); err != nil {
+		if err := lockTwoUsers(ctx, tx, blocker, blocked, protocol.NotFound(protocol.ReasonUserNotFound, "User to block not found")); err != nil {
 			return err
 		}
-		if _, err := tx.Exec(ctx, insertBlock, protocol.NewRandomID[anyRow](), blocker, blocked, at); err != nil {
+		if _, err := tx.Exec(ctx, insertBlock, protocol.NewRandomID[protocol.AnyID](), blocker, blocked, at); err != nil {
 			return err
 		}
 		ended, err = firstOf(ctx, tx, scanStruct[protocol.Friendship], endFriendship, blocker, blocked)

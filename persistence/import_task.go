@@ -74,13 +74,13 @@ var (
 
 // Errors of requests about imports.
 var (
-	ErrNoImport          = protocol.NotFound("There is no such import")
-	errManyImports       = protocol.Conflict(fmt.Sprintf("There are %d unfinished imports already: complete or delete one first", protocol.MaxImports))
-	errImportRunning     = protocol.Conflict("Another import is running: wait for its end")
-	errImportIncomplete  = protocol.Conflict("The upload is not complete")
-	errImportNeedsURL    = protocol.BadRequest("The server has deleted the URL of the old database: enter it again")
-	errImportDone        = protocol.Conflict("The import is complete")
-	errImportUndeletable = protocol.Conflict("The import is running: delete it afterwards")
+	ErrNoImport          = protocol.NotFound(protocol.ReasonImportNotFound, "There is no such import")
+	errManyImports       = protocol.Conflict(protocol.ReasonTooManyImports, fmt.Sprintf("There are %d unfinished imports already: complete or delete one first", protocol.MaxImports))
+	errImportRunning     = protocol.Conflict(protocol.ReasonImportRunning, "Another import is running: wait for its end")
+	errImportIncomplete  = protocol.Conflict(protocol.ReasonImportUploadIncomplete, "The upload is not complete")
+	errImportNeedsURL    = protocol.BadRequest(protocol.ReasonImportURLRequired, "The server has deleted the URL of the old database: enter it again")
+	errImportDone        = protocol.Conflict(protocol.ReasonImportComplete, "The import is complete")
+	errImportUndeletable = protocol.Conflict(protocol.ReasonImportRunning, "The import is running: delete it afterwards")
 )
 
 // Imports lists the latest imports that instance owners have started in the web client, the newest first.

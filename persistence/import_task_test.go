@@ -20,7 +20,7 @@ type importTest struct {
 
 func (t *importTest) create() protocol.Import {
 	t.Helper()
-	i, err := t.db.CreateImport(t.Context(), protocol.AnyID(protocol.NewID[struct{}]()), protocol.CreateImport{
+	i, err := t.db.CreateImport(t.Context(), protocol.NewID[protocol.AnyID](), protocol.CreateImport{
 		Source: "slack", FileName: "export.zip", FileSize: protocol.ImportPartSize + 1, FileModifiedAt: protocol.InstantOf(time.Now()),
 	})
 	if err != nil {
@@ -63,7 +63,7 @@ func (t *importTest) expectState(id protocol.AnyID, state string) protocol.Impor
 // TestImportTask: an import goes through all its states. One worker has it at a time, and another one gets it when the claim expires.
 func TestImportTask(t *testing.T) {
 	t.Parallel()
-	x := &importTest{t, pgtest.New(t), protocol.AnyID(protocol.NewID[struct{}]())}
+	x := &importTest{t, pgtest.New(t), protocol.NewID[protocol.AnyID]()}
 	ctx, none := t.Context(), protocol.AnyID{}
 	i := x.create()
 	if _, err := x.db.StartImportTask(ctx, protocol.StartImport{ID: i.ID}); err == nil {
@@ -91,7 +91,7 @@ func TestImportTask(t *testing.T) {
 		t.Errorf("the worker has lost its import, %v", err)
 	}
 	run(t, x.db, `UPDATE import_task SET claimed_until = now() - interval '1 second'`)
-	x.worker = protocol.AnyID(protocol.NewID[struct{}]())
+	x.worker = protocol.NewID[protocol.AnyID]()
 	x.expectClaim(i.ID, protocol.ImportRunning, 2)
 	if own, err := x.db.ExtendImportClaim(ctx, i.ID, first, protocol.ImportProgress{}); own || err != nil {
 		t.Errorf("two workers have the import, %v", err)
@@ -121,13 +121,13 @@ func TestImportLimit(t *testing.T) {
 		last = x.create()
 	}
 	without := protocol.CreateImport{Source: "slack"} // the time of the file is that of files without one: 1970
-	if _, err := x.db.CreateImport(t.Context(), protocol.AnyID(protocol.NewID[struct{}]()), without); err == nil {
+	if _, err := x.db.CreateImport(t.Context(), protocol.NewID[protocol.AnyID](), without); err == nil {
 		t.Errorf("more than %d imports were created", protocol.MaxImports)
 	}
 	if err := x.db.DeleteImport(t.Context(), last.ID); err != nil {
 		t.Fatal(err)
 	}
-	if i, err := x.db.CreateImport(t.Context(), protocol.AnyID(protocol.NewID[struct{}]()), without); err != nil || i.FileModifiedAt != 0 {
+	if i, err := x.db.CreateImport(t.Context(), protocol.NewID[protocol.AnyID](), without); err != nil || i.FileModifiedAt != 0 {
 		t.Errorf("an import of a file without a time is %+v, %v", i, err)
 	}
 }

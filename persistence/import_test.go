@@ -19,7 +19,7 @@ import (
 func TestImportBesideActor(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
-	community, channel := protocol.CommunityID(protocol.NewID[struct{}]()), protocol.ChannelID(protocol.NewID[struct{}]())
+	community, channel := protocol.NewID[protocol.CommunityID](), protocol.NewID[protocol.ChannelID]()
 	for _, statement := range []string{
 		`INSERT INTO community (id, name) VALUES ($1, 'c') RETURNING $2::uuid`,
 		`INSERT INTO channel (id, name, community_id) VALUES ($2, 'general', $1)`,
@@ -44,7 +44,7 @@ func TestImportBesideActor(t *testing.T) {
 	defer i.Close()
 	insert := func(day int) (*persistence.ImportMessage, error) {
 		m := &persistence.ImportMessage{Message: protocol.Message{
-			ID: protocol.MessageID(protocol.NewID[struct{}]()), ChannelID: &channel, SentAt: protocol.InstantOf(time.Date(2024, 6, day, 0, 0, 0, 0, time.UTC)),
+			ID: protocol.NewID[protocol.MessageID](), ChannelID: &channel, SentAt: protocol.InstantOf(time.Date(2024, 6, day, 0, 0, 0, 0, time.UTC)),
 		}}
 		return m, i.Store(t.Context(), func(tx pgx.Tx) error { return i.InsertMessages(t.Context(), tx, []*persistence.ImportMessage{m}) },
 			func() persistence.ImportStep { return persistence.ImportStep{Name: "messages", Report: []byte("{}")} })
@@ -80,7 +80,7 @@ func TestImportConflicts(t *testing.T) {
 		r := &persistence.ImportRow{}
 		for _, column := range persistence.ImportUsers.Columns() {
 			value := map[string]*string{
-				"id": new(protocol.NewID[struct{}]().String()), "username": &u[0], "email": &u[1], "verified": new("false"), "password_hash": new(""), "role": new("USER"),
+				"id": new(protocol.NewID[protocol.AnyID]().String()), "username": &u[0], "email": &u[1], "verified": new("false"), "password_hash": new(""), "role": new("USER"),
 				"created_at": new("2024-01-01"), "storage_quota_bytes": new("1"), "banned": new("false"), "placeholder": new("false"),
 			}[column]
 			r.Values = append(r.Values, value)
@@ -120,7 +120,7 @@ func (i *falseImport) insert(table *persistence.ImportTable, want persistence.Im
 		if v, ok := values[column]; ok {
 			value = &v
 		} else if column == "id" {
-			value = new(protocol.NewID[struct{}]().String())
+			value = new(protocol.NewID[protocol.AnyID]().String())
 		}
 		r.Values = append(r.Values, value)
 	}
@@ -138,7 +138,7 @@ func (i *falseImport) store(f func(pgx.Tx) error) error {
 func TestFalseImport(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
-	newID := func() string { return protocol.NewID[struct{}]().String() }
+	newID := func() string { return protocol.NewID[protocol.AnyID]().String() }
 	mia, group, channel, file := newID(), newID(), newID(), newID()
 	for sql, id := range map[string]string{
 		`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'mia', '')`: mia,

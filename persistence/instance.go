@@ -112,7 +112,7 @@ func (db *DB) LoadOrCreateInstance(ctx context.Context, owner Owner, roles []pro
 	var r InstanceRows
 	err := db.fencedTx(ctx, owner, "read instance", func(tx pgx.Tx) error {
 		b := &pgx.Batch{}
-		b.Queue(ensureSettings, protocol.NewRandomID[anyRow]())
+		b.Queue(ensureSettings, protocol.NewRandomID[protocol.AnyID]())
 		for _, role := range roles {
 			b.Queue(ensureInstanceRole, role.ID, role.Name, role.IsDefault, role.Actions, role.CreatedAt)
 		}
@@ -174,11 +174,11 @@ func (db *DB) SetUpInstance(ctx context.Context, owner Owner, n NewInstance) err
 		}
 		b := &pgx.Batch{}
 		b.Queue(setInstanceName, n.Name, n.Description, n.At)
-		b.Queue(ensureInstanceAssignment, protocol.NewRandomID[anyRow](), n.Admin, n.AdminRole)
+		b.Queue(ensureInstanceAssignment, protocol.NewRandomID[protocol.AnyID](), n.Admin, n.AdminRole)
 		if n.Community != nil && n.Welcome != "" {
-			id := protocol.MessageID(protocol.NewID[anyRow]()) // not random: the IDs of messages are sorted by time
+			id := protocol.NewID[protocol.MessageID]() // not random: the IDs of messages are sorted by time
 			spans := protocol.AppendSpans(nil, []protocol.Span{{
-				ID: protocol.AnyID(protocol.NewRandomID[anyRow]()), MessageID: id, Type: protocol.SpanPlaintext, Text: &n.Welcome,
+				ID: protocol.NewRandomID[protocol.AnyID](), MessageID: id, Type: protocol.SpanPlaintext, Text: &n.Welcome,
 			}})
 			searchText := strings.ToLower(n.Welcome)
 			b.Queue(insertWelcome, id, n.Community.Channels[0].ID, n.Admin, n.At, searchText, spans)
@@ -192,6 +192,6 @@ func (db *DB) SetUpInstance(ctx context.Context, owner Owner, n NewInstance) err
 
 // Errors of SetUpInstance.
 var (
-	ErrSetupToken = protocol.Conflict("Invalid setup token") // wrong, expired or used
-	ErrSetupDone  = protocol.Conflict("Instance setup is no longer needed")
+	ErrSetupToken = protocol.Conflict(protocol.ReasonSetupTokenInvalid, "Invalid setup token") // wrong, expired or used
+	ErrSetupDone  = protocol.Conflict(protocol.ReasonSetupDone, "Instance setup is no longer needed")
 )

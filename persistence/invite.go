@@ -90,6 +90,9 @@ var (
 			EXISTS (SELECT FROM instance_invite_usage WHERE invite_id = i.id AND user_id = $2 AND used_at > $4)
 		FROM instance_invite i WHERE i.code = $1 FOR UPDATE OF i`)
 
+	selectInviteLimitsReached = query(`
+		SELECT coalesce(uses >= max_uses, false), coalesce(valid_until < $2, false) FROM instance_invite WHERE code = $1`)
+
 	countInviteUse = query(`
 		UPDATE instance_invite SET uses = uses + 1, disabled = coalesce(uses + 1 >= max_uses, false) WHERE id = $1`)
 
@@ -131,8 +134,8 @@ var (
 )
 
 var (
-	errNoSuchInvite   = protocol.NotFound("No invite found for the provided code.") // for users who want to use an invite
-	errInviteNotFound = protocol.NotFound("Invite not found")                       // for users who read or delete it
+	errNoSuchInvite   = protocol.NotFound(protocol.ReasonInviteNotFound, "No invite found for the provided code.") // for users who want to use an invite
+	errInviteNotFound = protocol.NotFound(protocol.ReasonInviteNotFound, "Invite not found")                       // for users who read or delete it
 )
 
 // scanInvite reads an invite with the names of its creator. If the creator's account was deleted, CreatedBy points to a
@@ -183,6 +186,21 @@ func (db *DB) CreateInvite(ctx context.Context, owner Owner, i protocol.Invite,
 	existing, err := db.Invite(ctx, existingCode)
 	existing.CreatedBy = nil // the answer to a creation does not have this field
 	return existing, err
+}
+
+// inviteRefusal returns the error for an invite that can't be used. Existing clients expect the same text for all reasons.
+func inviteRefusal(ctx context.Context, tx pgx.Tx, code string, now protocol.Instant) error {
+	var isExhausted, isExpired bool
+	if err := tx.QueryRow(ctx, selectInviteLimitsReached, code, now).Scan(&isExhausted, &isExpired); err != nil {
+		return ifNoRows(err, errNoSuchInvite)
+	}
+	reason := protocol.ReasonInviteDisabled
+	if isExhausted {
+		reason = protocol.ReasonInviteExhausted
+	} else if isExpired {
+		reason = protocol.ReasonInviteExpired
+	}
+	return protocol.NotFound(reason, errNoSuchInvite.Message)
 }
 
 func checkInvitedCommunities(ctx context.Context, tx pgx.Tx, i protocol.Invite, byInstanceOwner bool) error {
@@ -263,7 +281,7 @@ func deleteInviteFor(ctx context.Context, tx pgx.Tx, code string, user protocol.
 		return ifNoRows(err, errInviteNotFound)
 	}
 	if creator != user && !isInstanceOwner {
-		return protocol.Forbidden("Unauthorized to delete this invite")
+		return protocol.Forbidden(protocol.ReasonInviteNotOwned, "Unauthorized to delete this invite")
 	}
 	_, err := tx.Exec(ctx, deleteInvite, code)
 	return err
@@ -307,7 +325,7 @@ func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserI
 			return ifNoRows(err, errNoSuchInvite)
 		}
 		if !valid && !usedRecently {
-			return errNoSuchInvite
+			return inviteRefusal(ctx, tx, code, now)
 		}
 		invited, err := collect(ctx, tx, scanStruct[InvitedCommunity], selectInvitedCommunities, invite, user, now)
 		if err != nil {
@@ -318,13 +336,13 @@ func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserI
 		canJoin := slices.ContainsFunc(communities, func(c InvitedCommunity) bool { return !c.IsMember })
 		switch {
 		case hasCommunities && len(communities) == 0: // bans exclude all communities
-			return protocol.Forbidden("You are banned from this community")
+			return protocol.Forbidden(protocol.ReasonBannedFromCommunity, "You are banned from this community")
 		case !canJoin || usedBefore: // success, but it does not count as a use
 			return nil
 		}
 		b := &pgx.Batch{}
 		b.Queue(countInviteUse, invite)
-		b.Queue(insertInviteUsage, protocol.NewRandomID[anyRow](), invite, user, now)
+		b.Queue(insertInviteUsage, protocol.NewRandomID[protocol.AnyID](), invite, user, now)
 		return tx.SendBatch(ctx, b).Close()
 	})
 	return communities, translateError(err, "accept invite")

@@ -60,5 +60,5 @@ func refuseDeletingLastAdmin(ctx context.Context, tx pgx.Tx, user protocol.UserI
 	if showNames {
 		text += ": " + strings.Join(names, ", ")
 	}
-	return protocol.Conflict(text)
+	return protocol.Conflict(protocol.ReasonLastAdmin, text)
 }

@@ -120,9 +120,9 @@ type AccountDeletion struct {
 }
 
 var (
-	errMerging      = protocol.Conflict("Imported messages are being assigned to this account. Try again in a few minutes")
-	errBeingDeleted = protocol.Conflict("This account is already being deleted without its messages")
-	errBeingErased  = protocol.Conflict("This account is already being deleted with its messages")
+	errMerging      = protocol.Conflict(protocol.ReasonMergeRunning, "Imported messages are being assigned to this account. Try again in a few minutes")
+	errBeingDeleted = protocol.Conflict(protocol.ReasonAccountBeingDeleted, "This account is already being deleted without its messages")
+	errBeingErased  = protocol.Conflict(protocol.ReasonAccountBeingDeleted, "This account is already being deleted with its messages")
 )
 
 // BeginAccountDeletion begins the deletion of an account without its messages. It ends all logins and refuses new ones.
@@ -164,10 +164,10 @@ func checkDeletable(ctx context.Context, tx pgx.Tx, d AccountDeletion) error {
 		return err
 	}
 	if role == protocol.RoleOwner && d.User != d.By {
-		return protocol.Forbidden("Cannot delete an instance owner")
+		return protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot delete an instance owner")
 	}
 	if role == protocol.RoleOwner && len(otherOwners) == 0 {
-		return protocol.Forbidden("Cannot delete the last owner. Promote another user first.")
+		return protocol.Forbidden(protocol.ReasonLastOwner, "Cannot delete the last owner. Promote another user first.")
 	}
 	mayKnowCommunities := d.By == d.User || slices.Contains(otherOwners, d.By)
 	return refuseDeletingLastAdmin(ctx, tx, d.User, mayKnowCommunities)

@@ -108,7 +108,7 @@ func (db *DB) MembershipsOf(ctx context.Context, user protocol.UserID) ([]protoc
 
 // Membership reads one membership. It returns NotFound if there is none.
 func (db *DB) Membership(ctx context.Context, community protocol.CommunityID, user protocol.UserID) (protocol.Membership, error) {
-	return readRow(ctx, db, "read membership", protocol.NotFound("Membership not found"), scanPrefix[protocol.Membership], selectMemberRow, community, user)
+	return readRow(ctx, db, "read membership", protocol.NotFound(protocol.ReasonMemberNotFound, "Membership not found"), scanPrefix[protocol.Membership], selectMemberRow, community, user)
 }
 
 // NewMember is a new membership with the role and the channel that new members get.
@@ -129,20 +129,20 @@ func (db *DB) AddMember(ctx context.Context, owner Owner, n NewMember) (isInstan
 		err := tx.QueryRow(ctx, lockNewMember, m.UserID, m.CommunityID, m.JoinedAt).Scan(&placeholder, &isInstanceOwner, &banned)
 		switch {
 		case err != nil:
-			return ifNoRows(err, protocol.NotFound("User or community not found"))
+			return ifNoRows(err, protocol.NotFound(protocol.ReasonUserNotFound, "User or community not found"))
 		case placeholder: // a community may offer a link to claim a placeholder only if it is in no other community
 			return errPlaceholder
 		case banned:
-			return protocol.Forbidden("You are banned from this community")
+			return protocol.Forbidden(protocol.ReasonBannedFromCommunity, "You are banned from this community")
 		}
 		b := &pgx.Batch{}
 		b.Queue(insertMembership, m.ID, m.JoinedAt, m.UserID, m.CommunityID)
 		if n.CreateRole {
 			b.Queue(insertRole, n.Role.ID, n.Role.Name, m.CommunityID, n.Role.IsDefault, n.Role.Actions, n.Role.CreatedAt)
 		}
-		b.Queue(insertAssignment, protocol.NewRandomID[anyRow](), m.UserID, m.CommunityID, n.Role.ID)
+		b.Queue(insertAssignment, protocol.NewRandomID[protocol.AnyID](), m.UserID, m.CommunityID, n.Role.ID)
 		if !n.Channel.IsZero() {
-			b.Queue(ensureChannelMembership, protocol.NewRandomID[anyRow](), m.JoinedAt, m.UserID, n.Channel, n.AddedBy)
+			b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), m.JoinedAt, m.UserID, n.Channel, n.AddedBy)
 		}
 		return tx.SendBatch(ctx, b).Close()
 	})

@@ -1,7 +1,6 @@
 package persistence_test
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"testing"
@@ -26,7 +25,7 @@ func TestMemberPages(t *testing.T) {
 	}
 	for i := range 9 { // several of them join at the same time
 		run(t, db, `INSERT INTO membership (id, user_id, community_id, joined_at) VALUES ($1, $2, $3, $4)`,
-			protocol.NewRandomID[tag](), addUser(t, db, fmt.Sprintf("user%d", i)), id, at+protocol.Instant(i/4))
+			protocol.NewRandomID[protocol.AnyID](), addUser(t, db, fmt.Sprintf("user%d", i)), id, at+protocol.Instant(i/4))
 	}
 	all, err := db.Members(ctx, id, protocol.MemberCursor{}, 100)
 	if err != nil || len(all) != 10 {
@@ -71,7 +70,7 @@ func TestSearchMembers(t *testing.T) {
 	for _, name := range []string{"zed", "bo_b", "bob", "eve"} {
 		u := addUser(t, db, name)
 		run(t, db, `UPDATE app_user SET display_name = $2 WHERE id = $1`, u, "The Great "+name)
-		run(t, db, `INSERT INTO membership (id, user_id, community_id) VALUES ($1, $2, $3)`, protocol.NewRandomID[tag](), u, id)
+		run(t, db, `INSERT INTO membership (id, user_id, community_id) VALUES ($1, $2, $3)`, protocol.NewRandomID[protocol.AnyID](), u, id)
 	}
 	addUser(t, db, "bobby") // not a member
 	for text, want := range map[string][]string{
@@ -89,7 +88,7 @@ func TestSearchMembers(t *testing.T) {
 	if _, err := db.Membership(ctx, id, ada); err != nil {
 		t.Error(err)
 	}
-	if _, err := db.Membership(ctx, id, protocol.UserID{9}); !errors.Is(err, protocol.NotFound("")) {
+	if _, err := db.Membership(ctx, id, protocol.UserID{9}); !protocol.HasCode(err, protocol.CodeNotFound) {
 		t.Errorf("membership of a user who is not a member: %v", err)
 	}
 	mine, err := db.MembershipsOf(ctx, ada)

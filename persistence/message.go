@@ -180,7 +180,7 @@ func (db *DB) FindMessages(ctx context.Context, ids []protocol.MessageID) ([]Mes
 	return listRows(ctx, db, "read messages", scanMessage, selectMessages, ids)
 }
 
-var errNoMessage = protocol.NotFound("Message not found")
+var errNoMessage = protocol.NotFound(protocol.ReasonMessageNotFound, "Message not found")
 
 // Message reads one message. It returns NotFound if there is none or it was deleted.
 func (db *DB) Message(ctx context.Context, id protocol.MessageID) (*protocol.Message, error) {

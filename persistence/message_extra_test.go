@@ -20,7 +20,7 @@ func TestMessageExtraIsStored(t *testing.T) {
 		Embeds: []protocol.Embed{{Title: "Build \u2028 failed", Color: 0xdc2626, Fields: []protocol.EmbedField{{Name: "a", Value: "b", Inline: true}}}},
 	}
 	newMessage := func(seq int64, extra *protocol.MessageExtra, mentioned, parent *protocol.MessageID) *protocol.Message {
-		id, text := protocol.MessageID(protocol.NewID[struct{}]()), "text"
+		id, text := protocol.NewID[protocol.MessageID](), "text"
 		span := protocol.Span{ID: protocol.AnyID(id), MessageID: id, Type: protocol.SpanPlaintext, Text: &text}
 		if mentioned != nil {
 			span.UserID = &m.user

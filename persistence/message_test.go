@@ -28,7 +28,7 @@ type messages struct {
 
 func newMessages(t *testing.T) *messages {
 	t.Helper()
-	m := &messages{t: t, db: pgtest.New(t), user: protocol.UserID(protocol.NewID[tag]()), channel: protocol.ChannelID(protocol.NewID[tag]())}
+	m := &messages{t: t, db: pgtest.New(t), user: protocol.NewID[protocol.UserID](), channel: protocol.NewID[protocol.ChannelID]()}
 	m.writer = writebehind.New(m.db, writebehind.Config{})
 	t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
@@ -76,7 +76,7 @@ func (m *messages) mustStore(rows ...persistence.Row) {
 // message returns a message of the user with a span for each text. It does not store it.
 func (m *messages) message(seq int64, texts ...string) *protocol.Message {
 	msg := &protocol.Message{
-		ID: protocol.MessageID(protocol.NewID[tag]()), ChannelID: &m.channel, AuthorID: &m.user,
+		ID: protocol.NewID[protocol.MessageID](), ChannelID: &m.channel, AuthorID: &m.user,
 		SentAt: 1_700_000_000_000 + protocol.Instant(seq), Seq: seq, Nonce: fmt.Sprint("n", seq), PendingAttachments: new(0),
 	}
 	msg.Spans = newSpans(msg.ID, texts...)
@@ -88,7 +88,7 @@ func newSpans(id protocol.MessageID, texts ...string) []protocol.Span {
 	var list []protocol.Span
 	for i, s := range texts {
 		list = append(list, protocol.Span{
-			ID: protocol.AnyID(protocol.NewID[tag]()), MessageID: id, Position: i, Type: protocol.SpanPlaintext, Text: &s,
+			ID: protocol.NewID[protocol.AnyID](), MessageID: id, Position: i, Type: protocol.SpanPlaintext, Text: &s,
 		})
 	}
 	return list
@@ -136,7 +136,7 @@ func TestReceiptsNeverGoBack(t *testing.T) {
 	var rows []persistence.Row
 	for i, seq := range []int64{3, 7, 5, 7, 1} {
 		rows = append(rows, &persistence.ReceiptRow{
-			ID: protocol.AnyID(protocol.NewID[tag]()), User: m.user, In: protocol.InChannel(m.channel), Seq: seq,
+			ID: protocol.NewID[protocol.AnyID](), User: m.user, In: protocol.InChannel(m.channel), Seq: seq,
 			SentAt: protocol.Instant(seq), At: protocol.Instant(100 + i),
 		})
 	}
@@ -190,7 +190,7 @@ func TestChannelLogOfNoChannel(t *testing.T) {
 		"message":          last(m.db.Message(t.Context(), protocol.MessageID{9})),
 		"place of message": last(m.db.PlaceOfMessage(t.Context(), protocol.MessageID{9})),
 	} {
-		if !errors.Is(err, protocol.NotFound("")) {
+		if !protocol.HasCode(err, protocol.CodeNotFound) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -211,14 +211,14 @@ func TestFileStaysWhileAMessageShowsIt(t *testing.T) {
 			return &persistence.DetachedRow{Message: id, File: f, At: 1}
 		},
 	} {
-		file := protocol.FileID(protocol.NewRandomID[tag]())
+		file := protocol.NewRandomID[protocol.FileID]()
 		m.exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, resource_type, storage_path, uploaded_by)
 			VALUES ($1, 'a', 'b', 'IMAGE', 5, 'c', 'MESSAGE_ATTACHMENT', 'p', $2)`, file, m.user)
 		var ids []protocol.MessageID
 		for range 2 {
 			seq++
 			msg := m.message(seq, "shows it")
-			m.mustStore(&persistence.MessageRow{Message: msg}, &persistence.AttachedRow{ID: protocol.AnyID(protocol.NewID[tag]()), Message: msg.ID, File: file})
+			m.mustStore(&persistence.MessageRow{Message: msg}, &persistence.AttachedRow{ID: protocol.NewID[protocol.AnyID](), Message: msg.ID, File: file})
 			ids = append(ids, msg.ID)
 		}
 		for i, want := range []int64{1, 0} {

@@ -49,7 +49,7 @@ type ModerationAct struct {
 
 // moderate runs the statements of b and writes act to the moderation log, in one transaction.
 func (db *DB) moderate(ctx context.Context, owner Owner, act ModerationAct, b *pgx.Batch) error {
-	b.Queue(insertModerationEntry, protocol.NewID[anyRow]() /* sorted by time */, act.Community, act.Moderator, act.Target,
+	b.Queue(insertModerationEntry, protocol.NewID[protocol.AnyID]() /* sorted by time */, act.Community, act.Moderator, act.Target,
 		act.Action, act.Reason, act.Metadata, act.At)
 	return db.fencedTx(ctx, owner, "moderate "+act.Action, func(tx pgx.Tx) error {
 		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil { // only if ErrIfOwner is set
@@ -62,7 +62,7 @@ func (db *DB) moderate(ctx context.Context, owner Owner, act ModerationAct, b *p
 // BanMember stores a ban until a time (0: for ever) and ends the membership. lost lists the user's former alias groups.
 func (db *DB) BanMember(ctx context.Context, owner Owner, act ModerationAct, until protocol.Instant) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
-	b.Queue(putBan, protocol.NewRandomID[anyRow](), act.Community, act.Target, act.Moderator, act.Reason, act.At, until)
+	b.Queue(putBan, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.Reason, act.At, until)
 	queueRemoval(b, act.Community, act.Target, &lost)
 	err = db.moderate(ctx, owner, act, b)
 	return lost, err
@@ -100,7 +100,7 @@ func (db *DB) endBanOrTimeout(ctx context.Context, owner Owner, act ModerationAc
 // TimeoutMember prevents a member from writing until a time. It replaces an earlier timeout.
 func (db *DB) TimeoutMember(ctx context.Context, owner Owner, act ModerationAct, until protocol.Instant) error {
 	b := &pgx.Batch{}
-	b.Queue(putTimeout, protocol.NewRandomID[anyRow](), act.Community, act.Target, act.Moderator, act.Reason, act.At, until)
+	b.Queue(putTimeout, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.Reason, act.At, until)
 	return db.moderate(ctx, owner, act, b)
 }
 

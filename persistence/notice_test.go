@@ -91,7 +91,7 @@ func TestNotifyAtOnce(t *testing.T) {
 func TestNotifyHereInGroup(t *testing.T) {
 	t.Parallel()
 	r := newReader(t)
-	group := protocol.GroupID(protocol.NewID[tag]())
+	group := protocol.NewID[protocol.GroupID]()
 	r.exec(`INSERT INTO direct_message_group (id) VALUES ($1)`, group)
 	r.exec(`INSERT INTO direct_message_group_member (id, group_id, user_id) VALUES (gen_random_uuid(), $1, $2)`, group, r.me)
 	m, here := r.message(1, "all"), protocol.SpecialHere

@@ -72,7 +72,7 @@ var (
 		SELECT (SELECT count(*) FROM withdrawn), (SELECT count(*) FROM settings), (SELECT count(*) FROM overrides)`)
 )
 
-var errNoNotification = protocol.NotFound("Notification not found")
+var errNoNotification = protocol.NotFound(protocol.ReasonNotificationNotFound, "Notification not found")
 
 func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification, err error) {
 	var m protocol.NoticeMessage // the part of the message that the notification shows
@@ -139,7 +139,7 @@ func (db *DB) DeleteNotification(ctx context.Context, user protocol.UserID, id p
 // InsertTestNotification stores a notification without a message, with which users test their own devices.
 func (db *DB) InsertTestNotification(ctx context.Context, user protocol.UserID, kind string, at protocol.Instant) (protocol.ShownNotification, error) {
 	return readRowOrZero(ctx, db, "make test notification", scanShownNotification, insertTestNotification,
-		protocol.NewRandomID[anyRow](), user, kind, at)
+		protocol.NewRandomID[protocol.AnyID](), user, kind, at)
 }
 
 // ClearNotifications deletes all notifications and notification settings of a user.
@@ -192,7 +192,7 @@ var (
 // NotificationSettings reads the notification settings of a user. The first call stores the defaults.
 func (db *DB) NotificationSettings(ctx context.Context, user protocol.UserID, at protocol.Instant) (protocol.NotificationSettings, error) {
 	return readRowOrZero(ctx, db, "read notification settings", scanStruct[protocol.NotificationSettings], ensureNotificationSettings,
-		protocol.NewRandomID[anyRow](), user, at)
+		protocol.NewRandomID[protocol.AnyID](), user, at)
 }
 
 // ChangeNotificationSettings changes the settings that are given in c.
@@ -200,7 +200,7 @@ func (db *DB) ChangeNotificationSettings(
 	ctx context.Context, user protocol.UserID, c protocol.UpdateNotificationSettings, at protocol.Instant,
 ) (protocol.NotificationSettings, error) {
 	return readRowOrZero(ctx, db, "change notification settings", scanStruct[protocol.NotificationSettings], changeNotificationSettings,
-		protocol.NewRandomID[anyRow](), user, at, c.DesktopEnabled, c.PlaySound, c.SoundType, c.DoNotDisturb, // $1 to $7
+		protocol.NewRandomID[protocol.AnyID](), user, at, c.DesktopEnabled, c.PlaySound, c.SoundType, c.DoNotDisturb, // $1 to $7
 		c.DNDStartTime.Given, c.DNDStartTime.Value, c.DNDEndTime.Given, c.DNDEndTime.Value, // $8 to $11
 		c.DefaultChannelLevel, c.DMNotifications, c.TimeZone.Given, c.TimeZone.Value) // $12 to $15
 }
@@ -215,7 +215,7 @@ func (db *DB) SetChannelOverride(
 	ctx context.Context, user protocol.UserID, channel protocol.ChannelID, level string, at protocol.Instant,
 ) (protocol.ChannelOverride, error) {
 	return readRowOrZero(ctx, db, "set level of channel", scanStruct[protocol.ChannelOverride], upsertOverride,
-		protocol.NewRandomID[anyRow](), user, channel, level, at)
+		protocol.NewRandomID[protocol.AnyID](), user, channel, level, at)
 }
 
 // DeleteChannelOverride makes the user's default level apply to a channel again.

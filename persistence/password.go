@@ -45,7 +45,7 @@ var (
 		RETURNING link.created_by, link.from_command_line`)
 )
 
-var errBadReset = protocol.BadRequest("Invalid or expired reset link")
+var errBadReset = protocol.BadRequest(protocol.ReasonResetLinkInvalid, "Invalid or expired reset link")
 
 // PasswordHash reads the hash of an account's password.
 func (db *DB) PasswordHash(ctx context.Context, user protocol.UserID) (string, error) {

@@ -91,10 +91,10 @@ var (
 )
 
 var (
-	errPlaceholder    = protocol.Conflict("This person has no account here yet")
-	errBadClaim       = protocol.BadRequest("Invalid, used or expired link")
-	errNoPlaceholder  = protocol.Conflict("This user is no placeholder, or somebody has claimed it already")
-	errKnownElsewhere = protocol.Forbidden("This person is known in other communities too. Ask an owner of the server for the link")
+	errPlaceholder    = protocol.Conflict(protocol.ReasonTargetIsPlaceholder, "This person has no account here yet")
+	errBadClaim       = protocol.BadRequest(protocol.ReasonClaimLinkInvalid, "Invalid, used or expired link")
+	errNoPlaceholder  = protocol.Conflict(protocol.ReasonNotPlaceholder, "This user is no placeholder, or somebody has claimed it already")
+	errKnownElsewhere = protocol.Forbidden(protocol.ReasonLinkNeedsOwner, "This person is known in other communities too. Ask an owner of the server for the link")
 )
 
 // NewClaim is a link with which one person can claim a placeholder.

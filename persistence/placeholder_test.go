@@ -28,7 +28,7 @@ func newClaimScene(t *testing.T) *claimScene {
 	t.Helper()
 	db := pgtest.New(t)
 	s := &claimScene{t: t, db: db, instance: pgtest.TakeLease(t, db, "instance", "instance"), now: protocol.InstantOf(time.Now())}
-	s.ada, s.ghost = addUser(t, db, "ada"), protocol.UserID(protocol.NewID[tag]())
+	s.ada, s.ghost = addUser(t, db, "ada"), protocol.NewID[protocol.UserID]()
 	run(t, db, `INSERT INTO instance_settings (id) VALUES (gen_random_uuid()) ON CONFLICT DO NOTHING`)
 	run(t, db, `UPDATE instance_settings SET registration_mode = 'OPEN'`)
 	run(t, db, `INSERT INTO app_user (id, username, password_hash, placeholder) VALUES ($1, 'ghost', '', true)`, s.ghost)

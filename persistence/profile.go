@@ -123,12 +123,12 @@ var (
 // Appearance reads the appearance settings of a user. The first call stores the defaults.
 func (db *DB) Appearance(ctx context.Context, user protocol.UserID, at protocol.Instant) (protocol.Appearance, error) {
 	return readRowOrZero(ctx, db, "read appearance settings", scanStruct[protocol.Appearance], ensureAppearance,
-		protocol.NewRandomID[anyRow](), user, at)
+		protocol.NewRandomID[protocol.AnyID](), user, at)
 }
 
 // ChangeAppearance changes the settings that are not nil in c.
 func (db *DB) ChangeAppearance(ctx context.Context, user protocol.UserID, c protocol.UpdateAppearance,
 	at protocol.Instant) (protocol.Appearance, error) {
 	return readRowOrZero(ctx, db, "change appearance settings", scanStruct[protocol.Appearance], changeAppearance,
-		protocol.NewRandomID[anyRow](), user, at, c.ThemeMode, c.AccentColor, c.Intensity)
+		protocol.NewRandomID[protocol.AnyID](), user, at, c.ThemeMode, c.AccentColor, c.Intensity)
 }

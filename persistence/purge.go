@@ -151,7 +151,7 @@ func (db *DB) purgeDeletedThread(ctx context.Context, limit int) (found bool, er
 		var parent protocol.MessageID
 		now := protocol.InstantOf(time.Now())
 		// If this step deletes the newest message of the place, keepSeq stores an empty one, so that its seq is not reused.
-		keepSeq := &KeepSeqRow{ID: protocol.MessageID(protocol.NewID[anyRow]()), At: now}
+		keepSeq := &KeepSeqRow{ID: protocol.NewID[protocol.MessageID](), At: now}
 		err := tx.QueryRow(ctx, selectDeletedThread).Scan(&parent, &keepSeq.In.Channel, &keepSeq.In.Group, &keepSeq.Seq)
 		if err != nil {
 			return ifNoRows(err, nil)

@@ -88,7 +88,7 @@ type VAPID struct {
 // AgreeVAPID stores the offered keys if there are none, and returns the stored ones. So all nodes use the same keys.
 func (db *DB) AgreeVAPID(ctx context.Context, offered VAPID) (stored VAPID, err error) {
 	b := &pgx.Batch{}
-	b.Queue(ensureSettings, protocol.NewRandomID[anyRow]()) // creates the row of instance_settings if it is missing
+	b.Queue(ensureSettings, protocol.NewRandomID[protocol.AnyID]()) // creates the row of instance_settings if it is missing
 	b.Queue(agreeVAPID, offered.PublicKey, offered.PrivateKey, offered.Subject)
 	queueRow(b, &stored, selectVAPID)
 	err = db.pool.SendBatch(ctx, b).Close()
@@ -111,7 +111,7 @@ func (db *DB) PushSubscriptions(ctx context.Context, user protocol.UserID) ([]pr
 func (db *DB) SubscribeToPushes(ctx context.Context, user protocol.UserID, session protocol.SessionID, s protocol.Subscribe, at protocol.Instant) error {
 	b := &pgx.Batch{} // Postgres runs a batch as one transaction
 	b.Queue(lockAccountShared, user)
-	b.Queue(upsertSubscription, protocol.NewRandomID[anyRow](), user, s.Endpoint, s.Keys.P256DH, s.Keys.Auth, s.UserAgent, at, session).
+	b.Queue(upsertSubscription, protocol.NewRandomID[protocol.AnyID](), user, s.Endpoint, s.Keys.P256DH, s.Keys.Auth, s.UserAgent, at, session).
 		QueryRow(func(row pgx.Row) error { return row.Scan(nil) }) // ignores the id; ErrNoRows if nothing was stored
 	b.Queue(trimSubscriptions, user, protocol.MaxSubscriptions)
 	err := db.pool.SendBatch(ctx, b).Close()

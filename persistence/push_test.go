@@ -36,7 +36,7 @@ func (l *logins) exec(sql string, args ...any) {
 func (l *logins) open(session byte, device, browser string, replaces ...protocol.SessionID) {
 	l.t.Helper()
 	ok, err := l.db.OpenSession(l.t.Context(), persistence.RefreshToken{
-		ID: protocol.AnyID(protocol.NewRandomID[tag]()), User: l.ada, TokenHash: [32]byte{session}, At: l.now,
+		ID: protocol.NewRandomID[protocol.AnyID](), User: l.ada, TokenHash: [32]byte{session}, At: l.now,
 		Expires: protocol.InstantOf(l.now.Time().Add(time.Hour)), DeviceName: device, Session: protocol.SessionID{session},
 		ReplacedSession: append(replaces, protocol.SessionID{})[0], // zero if replaces is empty
 	}, "hash")

@@ -167,7 +167,7 @@ func (db *DB) moveReceipt(ctx context.Context, progress ReadProgress) (AdvanceRe
 	in := progress.In
 	r := AdvanceResult{Receipt: protocol.Receipt{UserID: progress.User, ChannelID: in.Channel.Ptr(), DirectMessageGroupID: in.Group.Ptr()}}
 	b := &pgx.Batch{} // Postgres runs a batch as one transaction
-	b.Queue(upsertReceipt.of(in), protocol.NewRandomID[anyRow](), progress.User, in.ID(), progress.Message, progress.Seq, progress.SentAt, progress.At).
+	b.Queue(upsertReceipt.of(in), protocol.NewRandomID[protocol.AnyID](), progress.User, in.ID(), progress.Message, progress.Seq, progress.SentAt, progress.At).
 		Exec(func(done pgconn.CommandTag) error {
 			r.Moved = done.RowsAffected() > 0
 			return nil

@@ -22,7 +22,7 @@ func TestRetentionPeriods(t *testing.T) {
 	if err := db.CreateCommunity(t.Context(), pgtest.TakeLease(t, db, "community", c.Community.ID.String()), c); err != nil {
 		t.Fatal(err)
 	}
-	channel, group := c.Channels[0].ID, protocol.GroupID(protocol.NewID[tag]())
+	channel, group := c.Channels[0].ID, protocol.NewID[protocol.GroupID]()
 	run(t, db, `INSERT INTO instance_settings (id) VALUES (gen_random_uuid())`)
 	run(t, db, `INSERT INTO direct_message_group (id, is_group) VALUES ($1, true)`, group)
 	run(t, db, `INSERT INTO message (id, channel_id, seq, sent_at) VALUES (gen_random_uuid(), $1, 1, $2)`, channel, now.AddDate(0, 0, -10))
@@ -160,11 +160,11 @@ func TestExpireFiles(t *testing.T) {
 	// Each file is named after the age of the messages that show it, in days.
 	attach := func(name, resourceType string, pinned bool, ages ...int) {
 		t.Helper()
-		file := protocol.FileID(protocol.NewID[struct{}]())
+		file := protocol.NewID[protocol.FileID]()
 		run(t, db, `INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_path)
 			VALUES ($1, $2, 'text/plain', 'DOCUMENT', 5, '', $3, $4, '')`, file, name, ada, resourceType)
 		for _, age := range ages {
-			message := protocol.MessageID(protocol.NewID[struct{}]())
+			message := protocol.NewID[protocol.MessageID]()
 			run(t, db, `INSERT INTO message (id, channel_id, seq, sent_at, pinned)
 				VALUES ($1, $2, (SELECT coalesce(max(seq), 0) + 1 FROM message), $3, $4)`, message, c.Channels[0].ID, now.AddDate(0, 0, -age), pinned)
 			run(t, db, `INSERT INTO message_attachment (id, message_id, file_id, position) VALUES (gen_random_uuid(), $1, $2, 0)`, message, file)

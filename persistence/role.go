@@ -79,7 +79,7 @@ func (db *DB) DeleteRole(ctx context.Context, owner Owner, id protocol.RoleID) e
 
 // AssignRole gives a member a role of the community.
 func (db *DB) AssignRole(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, role protocol.RoleID) error {
-	return db.fencedExec(ctx, owner, "assign role", insertAssignment, protocol.NewRandomID[anyRow](), user, community, role)
+	return db.fencedExec(ctx, owner, "assign role", insertAssignment, protocol.NewRandomID[protocol.AnyID](), user, community, role)
 }
 
 // UnassignRole takes a role of the community from a member.
@@ -136,7 +136,7 @@ var (
 	deleteInstanceAssignment = query(`DELETE FROM role_assignment WHERE user_id = $1 AND role_id = $2 AND community_id IS NULL`)
 )
 
-var errNotInstanceRole = protocol.NotFound("Instance role not found") // the role exists, but belongs to a community
+var errNotInstanceRole = protocol.NotFound(protocol.ReasonRoleNotFound, "Instance role not found") // the role exists, but belongs to a community
 
 // InstanceRoles lists the roles of the instance, oldest first.
 func (db *DB) InstanceRoles(ctx context.Context) ([]protocol.Role, error) {
@@ -211,11 +211,11 @@ func (db *DB) changeInstanceRole(ctx context.Context, owner Owner, caller protoc
 }
 
 func errNoRoleWithID(id protocol.RoleID) *protocol.Error {
-	return protocol.NotFound("Role with ID " + id.String() + " not found")
+	return protocol.NotFound(protocol.ReasonRoleNotFound, "Role with ID "+id.String()+" not found")
 }
 
 func refuseTakenRoleName(ctx context.Context, tx pgx.Tx, r protocol.Role) error {
-	return refuseIf(ctx, tx, protocol.Conflict(`Role with name "`+r.Name+`" already exists`), selectRoleNameTaken, r.Name, r.ID)
+	return refuseIf(ctx, tx, protocol.Conflict(protocol.ReasonRoleNameTaken, `Role with name "`+r.Name+`" already exists`), selectRoleNameTaken, r.Name, r.ID)
 }
 
 // CreateInstanceRole stores a new role of the instance. It returns a Conflict if another role has the same name.
@@ -266,7 +266,7 @@ func (db *DB) DeleteInstanceRole(ctx context.Context, owner Owner, id protocol.R
 			return err
 		}
 		if holders > 0 {
-			return protocol.BadRequest(fmt.Sprintf("Cannot delete role with %d assigned user(s). Remove all role assignments first.", holders))
+			return protocol.BadRequest(protocol.ReasonRoleInUse, fmt.Sprintf("Cannot delete role with %d assigned user(s). Remove all role assignments first.", holders))
 		}
 		_, err := tx.Exec(ctx, deleteRole, id)
 		return err
@@ -280,7 +280,7 @@ type RoleAssignmentCheck func(rights InstanceRights, r protocol.Role) error
 func (db *DB) AssignInstanceRole(
 	ctx context.Context, owner Owner, caller protocol.Caller, id protocol.RoleID, user protocol.UserID, check RoleAssignmentCheck,
 ) error {
-	errNoRole := protocol.NotFound("Role not found")
+	errNoRole := protocol.NotFound(protocol.ReasonRoleNotFound, "Role not found")
 	return db.changeInstanceRole(ctx, owner, caller.UserID, id, errNoRole, errNotInstanceRole, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
 		if err := check(rights, r); err != nil {
 			return err
@@ -288,7 +288,7 @@ func (db *DB) AssignInstanceRole(
 		if user.IsZero() { // would be stored as NULL; for other unknown users, the foreign key returns an error
 			return errNoUser
 		}
-		_, err := tx.Exec(ctx, insertAssignment, protocol.NewRandomID[anyRow](), user, protocol.CommunityID{} /* none */, id)
+		_, err := tx.Exec(ctx, insertAssignment, protocol.NewRandomID[protocol.AnyID](), user, protocol.CommunityID{} /* none */, id)
 		return err
 	})
 }
@@ -297,7 +297,7 @@ func (db *DB) AssignInstanceRole(
 func (db *DB) UnassignInstanceRole(
 	ctx context.Context, owner Owner, caller protocol.Caller, id protocol.RoleID, user protocol.UserID, check RoleAssignmentCheck,
 ) error {
-	errNotAssigned := protocol.NotFound("User role assignment not found")
+	errNotAssigned := protocol.NotFound(protocol.ReasonRoleNotAssigned, "User role assignment not found")
 	return db.changeInstanceRole(ctx, owner, caller.UserID, id, errNotAssigned, errNotAssigned, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
 		// Delete before the check, so that errNotAssigned takes priority. If the check fails, the deletion is rolled back.
 		if err := execOr(ctx, tx, errNotAssigned, deleteInstanceAssignment, user, id); err != nil {

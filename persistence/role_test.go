@@ -42,7 +42,7 @@ func TestRolesOfUser(t *testing.T) {
 func TestRoleHoldersByPage(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
-	role := protocol.RoleID(protocol.NewID[tag]())
+	role := protocol.NewID[protocol.RoleID]()
 	run(t, db, `INSERT INTO role (id, name) VALUES ($1, 'many')`, role)
 	var want []protocol.UserID
 	for i := range 25 {

@@ -48,8 +48,8 @@ var (
 const codeCanceled = "57014" // SQLSTATE after statement_timeout
 
 var (
-	errTooManySearches = protocol.Unavailable("Too many searches at once, please retry")
-	errSlowSearch      = protocol.Unavailable("The search took too long, please narrow it")
+	errTooManySearches = protocol.Unavailable(protocol.ReasonServerBusy, "Too many searches at once, please retry")
+	errSlowSearch      = protocol.Unavailable(protocol.ReasonSearchTooSlow, "The search took too long, please narrow it")
 )
 
 // MessageSearch is a request for messages.

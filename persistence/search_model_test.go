@@ -46,11 +46,11 @@ func newSearchModel(t *testing.T) *searchModel {
 	s.channels = []protocol.ChannelID{s.channel}
 	s.users = []protocol.UserID{s.user}
 	for i := range 3 {
-		c := protocol.ChannelID(protocol.NewID[tag]())
+		c := protocol.NewID[protocol.ChannelID]()
 		s.exec(`INSERT INTO channel (id, name, community_id) VALUES ($1, $2, $3)`, c, fmt.Sprint("c", i), protocol.CommunityID{1})
 		s.channels = append(s.channels, c)
 	}
-	u := protocol.UserID(protocol.NewID[tag]())
+	u := protocol.NewID[protocol.UserID]()
 	s.exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'v', 'x')`, u)
 	s.users = append(s.users, u)
 	return s
@@ -77,7 +77,7 @@ func (s *searchModel) addRandom(n int) {
 		c := s.channels[min(s.random.IntN(len(s.channels)), s.random.IntN(len(s.channels)))]
 		s.seq[c]++
 		m := &modelMessage{
-			id: protocol.MessageID(protocol.NewID[tag]()), channel: c, seq: s.seq[c], author: s.users[s.random.IntN(2)], text: s.randomText(),
+			id: protocol.NewID[protocol.MessageID](), channel: c, seq: s.seq[c], author: s.users[s.random.IntN(2)], text: s.randomText(),
 			sentAt: protocol.Instant(1_700_000_000_000 + len(s.all)),
 		}
 		s.all = append(s.all, m)
@@ -92,7 +92,7 @@ func (s *searchModel) addRandom(n int) {
 func (s *searchModel) add(text string) {
 	c := s.channels[0]
 	s.seq[c]++
-	m := &modelMessage{id: protocol.MessageID(protocol.NewID[tag]()), channel: c, seq: s.seq[c], author: s.user, text: text,
+	m := &modelMessage{id: protocol.NewID[protocol.MessageID](), channel: c, seq: s.seq[c], author: s.user, text: text,
 		sentAt: protocol.Instant(1_700_000_000_000 + len(s.all))}
 	s.all = append(s.all, m)
 	s.exec(`INSERT INTO message (id, channel_id, seq, sent_at, author_id, search_text) VALUES ($1, $2, $3, $4, $5, $6)`,
@@ -123,10 +123,10 @@ func (s *searchModel) attach(m *modelMessage) {
 		return
 	}
 	m.file = []string{"IMAGE", "VIDEO"}[s.random.IntN(2)]
-	file := protocol.FileID(protocol.NewID[tag]())
+	file := protocol.NewID[protocol.FileID]()
 	s.exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_path)
 		VALUES ($1, 'f', 'f/f', $2, 1, '', $3, 'MESSAGE_ATTACHMENT', 'p')`, file, m.file, m.author)
-	s.mustStore(&persistence.AttachedRow{ID: protocol.AnyID(protocol.NewID[tag]()), Message: m.id, File: file})
+	s.mustStore(&persistence.AttachedRow{ID: protocol.NewID[protocol.AnyID](), Message: m.id, File: file})
 }
 
 // expected returns the results that a search must have, by comparing the query with every message.

@@ -105,7 +105,7 @@ func TestSearchInLongMessages(t *testing.T) {
 func TestSearchInGroup(t *testing.T) {
 	t.Parallel()
 	m := newMessages(t)
-	group := protocol.GroupID(protocol.NewID[tag]())
+	group := protocol.NewID[protocol.GroupID]()
 	m.exec(`INSERT INTO direct_message_group (id, is_group) VALUES ($1, true)`, group)
 	m.exec(`INSERT INTO message (id, direct_message_group_id, seq, sent_at, search_text)
 		SELECT gen_random_uuid(), $1, n, now() + make_interval(secs => n), 'whisper ' || n FROM generate_series(1, 300) AS n`, group)
@@ -333,7 +333,7 @@ func TestSearchInManyChannels(t *testing.T) {
 	s.addRandom(1000)
 	channels := slices.Clone(s.channels)
 	for range 500 {
-		channels = append(channels, protocol.ChannelID(protocol.NewID[tag]()))
+		channels = append(channels, protocol.NewID[protocol.ChannelID]())
 	}
 	s.check(persistence.MessageSearch{Query: "needle", Channels: channels, Limit: 10})
 }

@@ -241,7 +241,7 @@ func (db *DB) Sessions(ctx context.Context, user protocol.UserID, now protocol.I
 	return listRows(ctx, db, "list sessions", scanStruct[LoginSession], selectSessions, user, now)
 }
 
-var errNoSession = protocol.NotFound("Session not found")
+var errNoSession = protocol.NotFound(protocol.ReasonSessionNotFound, "Session not found")
 
 // SessionByTokenID finds the session of a valid refresh token by the token's ID. It returns NotFound if there is none.
 func (db *DB) SessionByTokenID(ctx context.Context, user protocol.UserID, token protocol.AnyID, now protocol.Instant) (protocol.SessionID, error) {

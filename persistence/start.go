@@ -69,7 +69,7 @@ func (db *DB) FirstScreen(
 	queueList(b, &s.Calls, scanPrefix[protocol.StartCall], selectStartCalls, user, userIsOwner, protocol.MaxStartCalls)
 	b.Queue(selectLastLinkEvent, user).QueryRow(func(row pgx.Row) error { return row.Scan(&s.LastLinkEventAt) })
 	queueRow(b, &s.Notifications.Unread, countUnreadNotifications, user)
-	queueRow(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[anyRow](), user, now)
+	queueRow(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[protocol.AnyID](), user, now)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
 		return nil, translateError(err, "read first screen of "+user.String())
 	}

@@ -59,7 +59,7 @@ func TestRecountBesideUploads(t *testing.T) {
 					return
 				default:
 				}
-				id, name := protocol.NewRandomID[tag](), fmt.Sprint("u", 1+(worker+n)%9)
+				id, name := protocol.NewRandomID[protocol.AnyID](), fmt.Sprint("u", 1+(worker+n)%9)
 				_, err := db.Pool().Exec(t.Context(), `INSERT INTO file (id, filename, mime_type, file_type, size, checksum, resource_type, storage_path, uploaded_by)
 					SELECT $1, 'a', 'b', 'IMAGE', 5, 'c', 'USER_AVATAR', 'p', id FROM app_user WHERE username = $2`, id, name)
 				if err == nil && n%2 == 0 {

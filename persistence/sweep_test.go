@@ -13,7 +13,7 @@ import (
 func TestSweepLeases(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
-	user, deleted := protocol.NewID[tag](), protocol.NewID[tag]()
+	user, deleted := protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.AnyID]()
 	run(t, db, `INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'ada', '')`, user)
 	old := time.Now().Add(-48 * time.Hour)
 	run(t, db, `INSERT INTO actor_lease (kind, id, epoch, node, taken_at) VALUES ('user', $1, 1, 'n', $3), ('user', $2, 1, 'n', $3),
@@ -59,7 +59,7 @@ func TestSweepSecrets(t *testing.T) {
 func TestSweepSessions(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
-	user := protocol.NewID[tag]()
+	user := protocol.NewID[protocol.AnyID]()
 	now := time.Now()
 
 	run(t, db, `INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'ada', '')`, user)

@@ -23,7 +23,7 @@ type reader struct {
 
 func newReader(t *testing.T) *reader {
 	t.Helper()
-	r := &reader{messages: newMessages(t), me: protocol.UserID(protocol.NewID[tag]())}
+	r := &reader{messages: newMessages(t), me: protocol.NewID[protocol.UserID]()}
 	r.exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'me', 'x')`, r.me)
 	r.exec(`INSERT INTO membership (id, user_id, community_id, joined_at) VALUES (gen_random_uuid(), $1, $2, '2020-01-01')`, r.me, protocol.CommunityID{1})
 	r.exec(`INSERT INTO role (id, name, community_id, actions) VALUES ($1, 'reader', $2, '{READ_MESSAGE}')`, protocol.RoleID{1}, protocol.CommunityID{1})
@@ -341,7 +341,7 @@ func TestOverviewsOfManyUsers(t *testing.T) {
 	for seq := range 3 {
 		r.mustStore(&persistence.MessageRow{Message: r.message(int64(seq+1), "x")})
 	}
-	group := protocol.GroupID(protocol.NewID[tag]())
+	group := protocol.NewID[protocol.GroupID]()
 	r.exec(`INSERT INTO direct_message_group (id) VALUES ($1)`, group)
 	r.exec(`INSERT INTO direct_message_group_member (id, user_id, group_id) VALUES (gen_random_uuid(), $1, $2)`, r.me, group)
 	r.exec(`INSERT INTO notification (id, user_id, type, direct_message_group_id, author_id) VALUES (gen_random_uuid(), $1, 'DIRECT_MESSAGE', $2, $3)`, r.me, group, r.user)

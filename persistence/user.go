@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -75,7 +76,7 @@ var (
 		WHERE m.user_id = $1 AND c.deleted_at IS NULL AND NOT c.is_private`)
 )
 
-var errNoUser = protocol.NotFound("User not found")
+var errNoUser = protocol.NotFound(protocol.ReasonUserNotFound, "User not found")
 
 // PublicUser reads the public profile of a user. It returns NotFound if there is no such user.
 func (db *DB) PublicUser(ctx context.Context, id protocol.UserID) (protocol.PublicUser, error) {
@@ -151,7 +152,7 @@ func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Regis
 			queueList(b, &r.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, *existing)
 			return tx.SendBatch(ctx, b).Close()
 		case mode == RegistrationClosed:
-			return protocol.Forbidden("Registration is closed")
+			return protocol.Forbidden(protocol.ReasonRegistrationClosed, "Registration is closed")
 		}
 		if claimed, err = registerByClaim(ctx, tx, n, mode, quota, &r); claimed == nil && err == nil {
 			err = register(ctx, tx, n, mode, quota, &r)
@@ -175,8 +176,11 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 	var invite protocol.InviteID
 	isOpen := mode == RegistrationOpen // then an invite is optional, and invites to a community are accepted too
 	if n.InviteCode != "" || !isOpen {
-		if err := tx.QueryRow(ctx, redeemInvite, n.InviteCode, n.At, isOpen).Scan(&invite); err != nil {
-			return ifNoRows(err, errNoSuchInvite)
+		err := tx.QueryRow(ctx, redeemInvite, n.InviteCode, n.At, isOpen).Scan(&invite)
+		if errors.Is(err, pgx.ErrNoRows) {
+			return inviteRefusal(ctx, tx, n.InviteCode, n.At)
+		} else if err != nil {
+			return err
 		}
 	}
 	err := tx.QueryRow(ctx, insertUser, n.ID, n.Username, n.Email, n.PasswordHash, quota, n.At).Scan(fieldsOf(&r.User)...)
@@ -192,7 +196,7 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 		return err
 	}
 	b := &pgx.Batch{}
-	b.Queue(insertInviteUsage, protocol.NewRandomID[anyRow](), invite, n.ID, n.At)
+	b.Queue(insertInviteUsage, protocol.NewRandomID[protocol.AnyID](), invite, n.ID, n.At)
 	b.Queue(joinInvitedCommunities, invite, n.ID, n.At)
 	b.Queue(insertMissingMemberRoles, n.ID, n.MemberRole.Name, n.MemberRole.Actions, n.At)
 	b.Queue(assignInvitedRoles, n.ID, n.MemberRole.Name)

@@ -199,7 +199,7 @@ var (
 func (db *DB) VoiceTicket(
 	ctx context.Context, user protocol.UserID, room protocol.AnyID, session protocol.SessionID, now protocol.Instant,
 ) (protocol.AnyID, error) {
-	id := protocol.AnyID(protocol.NewRandomID[anyRow]()) // Scan below replaces it if the session has a ticket already
+	id := protocol.NewRandomID[protocol.AnyID]() // Scan below replaces it if the session has a ticket already
 	if session.IsZero() {
 		return id, protocol.ErrUnauthorized
 	}

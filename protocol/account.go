@@ -76,6 +76,11 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventUserDeleted = DefineEvent[UserDeleted]("userDeleted")
+)
+
 // AccountDeleted notifies a user actor that its account was deleted. The actor closes the user's
 // sockets, reports the user as offline, and refuses new sockets. It answers with *Done.
 type AccountDeleted struct {

@@ -47,3 +47,8 @@ var (
 		Home: KindEdge, Permission: ActionReadUser, OwnersOnly: true,
 	})
 )
+
+// Events.
+var (
+	EventLinkEventAdded = DefineEvent[LinkEventAdded]("linkEventAdded")
+)

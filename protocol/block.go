@@ -38,3 +38,8 @@ var (
 		Name: "block.get", Method: "GET", Path: "/api/users/blocked/{userId}", Home: KindEdge,
 	})
 )
+
+// Events.
+var (
+	EventBlockUpdated = DefineEvent[BlockUpdated]("blockUpdated")
+)

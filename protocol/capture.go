@@ -101,17 +101,17 @@ var (
 // Errors of StreamReplay and CaptureReplay. Clients see the texts. In the names, "cut" means extracting a part of a
 // recording, for a clip or for a download.
 var (
-	ErrReplayMinutes      = BadRequest("Duration must be 1, 2, 5, or 10 minutes")
-	ErrNoReplayToDownload = NotFound("No active replay buffer session found. Start screen sharing first.")
-	ErrReplayNoSegment    = BadRequest("No segments available in replay buffer. " +
+	ErrReplayMinutes      = BadRequest(ReasonReplayRangeInvalid, "Duration must be 1, 2, 5, or 10 minutes")
+	ErrNoReplayToDownload = NotFound(ReasonReplayNotFound, "No active replay buffer session found. Start screen sharing first.")
+	ErrReplayNoSegment    = BadRequest(ReasonReplayEmpty, "No segments available in replay buffer. "+
 		"Start screen sharing and wait for the buffer to accumulate.")
-	ErrReplayOrder    = BadRequest("Start time must be before end time")
-	ErrReplayRange    = BadRequest("Requested range has no available segments. The buffer may have been cleaned up.")
-	ErrReplayCutting  = Conflict("Another part of your replay is being made at the moment")
+	ErrReplayOrder    = BadRequest(ReasonReplayRangeInvalid, "Start time must be before end time")
+	ErrReplayRange    = BadRequest(ReasonReplayRangeInvalid, "Requested range has no available segments. The buffer may have been cleaned up.")
+	ErrReplayCutting  = Conflict(ReasonReplayBusy, "Another part of your replay is being made at the moment")
 	ErrReplayCutsFull = &Error{
-		Code: CodeUnavailable, Message: "Too many replays are made at the moment, please retry", RetryAfter: 5 * time.Second,
+		Code: CodeUnavailable, Reason: ReasonServerBusy, Message: "Too many replays are made at the moment, please retry", RetryAfter: 5 * time.Second,
 	}
-	ErrReplayCutClosed = NotFound("There is no such part of a replay any more")
+	ErrReplayCutClosed = NotFound(ReasonReplaySegmentNotFound, "There is no such part of a replay any more")
 )
 
 // IsReplayLength reports whether clients may ask for the last n minutes.

@@ -114,6 +114,14 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventChannelCreated    = DefineEvent[ChannelChanged]("channelCreated")
+	EventChannelUpdated    = DefineEvent[ChannelChanged]("channelUpdated")
+	EventChannelDeleted    = DefineEvent[ChannelDeleted]("channelDeleted")
+	EventChannelsReordered = DefineEvent[ChannelsReordered]("channelsReordered")
+)
+
 // ChannelChanged is the payload of the events channelCreated and channelUpdated.
 type ChannelChanged struct {
 	CommunityID CommunityID `json:"communityId"`

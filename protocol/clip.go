@@ -118,9 +118,9 @@ var (
 
 // Errors of clips. Clients see the texts.
 var (
-	ErrNoClip         = NotFound("Clip not found or access denied")
-	ErrNoClipChannel  = NotFound("Target channel not found")
-	ErrClipNotMember  = Forbidden("You are not a member of the target channel's community")
-	ErrClipPrivate    = Forbidden("You do not have access to this private channel")
-	ErrClipNotInGroup = Forbidden("You are not a member of the target DM group")
+	ErrNoClip         = NotFound(ReasonClipNotFound, "Clip not found or access denied")
+	ErrNoClipChannel  = NotFound(ReasonChannelNotFound, "Target channel not found")
+	ErrClipNotMember  = Forbidden(ReasonMembershipRequired, "You are not a member of the target channel's community")
+	ErrClipPrivate    = Forbidden(ReasonMembershipRequired, "You do not have access to this private channel")
+	ErrClipNotInGroup = Forbidden(ReasonMembershipRequired, "You are not a member of the target DM group")
 )

@@ -125,6 +125,12 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventCommunityUpdated = DefineEvent[CommunityUpdated]("communityUpdated")
+	EventCommunityDeleted = DefineEvent[CommunityDeleted]("communityDeleted")
+)
+
 // CommunityUpdated is the payload of the event communityUpdated.
 type CommunityUpdated struct {
 	CommunityID CommunityID `json:"communityId"`

@@ -65,7 +65,7 @@ func ReadToken(place Place, token string) (TokenKind, Cursor, MessageID) {
 	if seq, err := strconv.ParseUint(token, 10, cursorSeqBits); err == nil && seq > 0 {
 		return TokenCursor, Cursor{In: place, Seq: int64(seq)}, MessageID{}
 	}
-	id, err := ParseID[messageTag](token) // parses a MessageID
+	id, err := ParseID[MessageID](token) // parses a MessageID
 	if err != nil || id.IsZero() {
 		return TokenInvalid, Cursor{}, MessageID{}
 	}

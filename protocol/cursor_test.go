@@ -3,7 +3,7 @@ package protocol
 import "testing"
 
 func TestCursorToken(t *testing.T) {
-	channel, other := InChannel(NewID[channelTag]()), InGroup(NewID[groupTag]())
+	channel, other := InChannel(NewID[ChannelID]()), InGroup(NewID[GroupID]())
 	for _, seq := range []int64{1, 2, 255, 256, 1 << 20, maxCursorSeq} {
 		token := Cursor{channel, seq}.Token()
 		if token[14] != '8' || token[19] != '8' {
@@ -19,7 +19,7 @@ func TestCursorToken(t *testing.T) {
 }
 
 func TestReadTokenKinds(t *testing.T) {
-	id := NewID[messageTag]()
+	id := NewID[MessageID]()
 	for token, want := range map[string]TokenKind{
 		"":                                     TokenNone,
 		"junk":                                 TokenInvalid,

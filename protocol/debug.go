@@ -45,7 +45,7 @@ func (e *EmitEvent) Topic() (Topic, bool) {
 	if !hasPrefix { // only the room of a channel has no prefix
 		kindName, idText = "channel", e.Room()
 	}
-	id, err := ParseID[anyTag](idText) // returns an AnyID
+	id, err := ParseID[AnyID](idText)
 	// topicPrefixes has "user:", "channel:" and so on, each at the index of its TopicKind.
 	kind := slices.Index(topicPrefixes[:], kindName+":")
 	if err != nil || kind < 0 {
@@ -55,7 +55,7 @@ func (e *EmitEvent) Topic() (Topic, bool) {
 }
 
 // ErrDebugOwners is the error for callers who are not instance owners.
-var ErrDebugOwners = Forbidden("Debug endpoints are admin-only")
+var ErrDebugOwners = Forbidden(ReasonOwnerRequired, "Debug endpoints are admin-only")
 
 // Operations to debug clients. They exist only when the operator has enabled them.
 var (

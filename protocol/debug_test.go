@@ -4,7 +4,7 @@ import "testing"
 
 func TestEmitEventRoom(t *testing.T) {
 	const id = "0b9e6c1a-3f4d-4b7e-9a55-0c6f2f1f9a10"
-	parsed, err := ParseID[struct{}](id)
+	parsed, err := ParseID[AnyID](id)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -150,6 +150,11 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventDMGroupUpdated = DefineEvent[GroupMembers]("dmGroupUpdated")
+)
+
 // GroupOpened notifies a group that CreateDirect has created it or found it again. All Users become members, even
 // users who had left, and their sockets join the group's topic. The answer is *Done when the members are stored.
 type GroupOpened struct {

@@ -1,12 +1,14 @@
 package protocol
 
 import (
+	"cmp"
 	"encoding/json"
+	"errors"
 	"strconv"
 	"time"
 )
 
-// Code identifies a kind of error for native clients. REST clients see the HTTP status and the message instead.
+// Code is the class of an error, which native clients see. REST clients see the HTTP status instead.
 type Code string
 
 // The codes. Code.Status returns the HTTP status of each.
@@ -52,6 +54,7 @@ func (c Code) Status() int {
 // Error is an error that clients may see. Nodes exchange it unchanged. Clients see any other error as ErrInternal.
 type Error struct {
 	Code         Code          `json:"code"`
+	Reason       Reason        `json:"reason,omitempty"` // empty from nodes of the previous release
 	Message      string        `json:"message"`
 	OmitErrorKey bool          `json:"plain,omitempty"`      // leave "error" out of the HTTP body; existing clients expect that for some 401s
 	Fields       []FieldError  `json:"fields,omitempty"`     // only for CodeInvalid, in the order in which clients expect them
@@ -68,11 +71,32 @@ type FieldError struct {
 
 func (e *Error) Error() string { return string(e.Code) + ": " + e.Message }
 
-// Is makes errors.Is compare codes only. So errors.Is(err, ErrUnavailable) is true for all errors with CodeUnavailable.
+// Is makes errors.Is compare codes and reasons, but not texts. If one of the errors has no reason, the codes decide.
 func (e *Error) Is(target error) bool {
 	t, ok := target.(*Error)
-	return ok && t.Code == e.Code
+	return ok && t.Code == e.Code && (t.Reason == e.Reason || t.Reason == "" || e.Reason == "")
 }
+
+// HasCode reports whether err is an Error with this code, whatever its reason.
+func HasCode(err error, code Code) bool {
+	e, ok := errors.AsType[*Error](err)
+	return ok && e.Code == code
+}
+
+// ErrorCode returns the reason that clients see. For an error without a reason, it is the general one of the code.
+func (e *Error) ErrorCode() Reason {
+	return cmp.Or(e.Reason, reasonsByCode[e.Code], reasonsByStatus[e.Status()], ReasonUnknown)
+}
+
+var (
+	reasonsByCode = map[Code]Reason{
+		CodeInvalid: ReasonValidationFailed, CodeSlowMode: ReasonSlowmode, CodeTimedOut: ReasonTimedOut,
+	}
+	reasonsByStatus = map[int]Reason{
+		400: ReasonBadRequest, 401: ReasonUnauthenticated, 403: ReasonForbidden, 404: ReasonNotFound, 409: ReasonConflict,
+		413: ReasonPayloadTooLarge, 422: ReasonUnprocessable, 429: ReasonRateLimited, 500: ReasonInternal, 503: ReasonUnavailable,
+	}
+)
 
 // Status returns the HTTP status of the error.
 func (e *Error) Status() int { return e.Code.Status() }
@@ -85,41 +109,53 @@ func (e *Error) Retryable() bool {
 
 // Common errors. Do not change their fields.
 var (
-	ErrUnauthorized = &Error{Code: CodeUnauthorized, Message: "Unauthorized", OmitErrorKey: true}
-	ErrForbidden    = &Error{Code: CodeForbidden, Message: "Forbidden resource"}
-	ErrUnavailable  = &Error{Code: CodeUnavailable, Message: "Service temporarily unavailable, please retry"}
-	ErrDeadline     = &Error{Code: CodeDeadline, Message: "No answer in time, please retry"}
-	ErrInternal     = &Error{Code: CodeInternal, Message: "Internal server error"}
-	ErrTooLarge     = &Error{Code: CodeTooLarge, Message: "request entity too large"}
-	ErrRateLimited  = &Error{Code: CodeRateLimited, Message: "ThrottlerException: Too Many Requests"}
-	ErrBadPathUUID  = &Error{Code: CodeBadRequest, Message: "Validation failed (uuid is expected)"}
-	ErrBadQueryInt  = &Error{Code: CodeBadRequest, Message: "Validation failed (numeric string is expected)"}
+	ErrUnauthorized = &Error{Code: CodeUnauthorized, Reason: ReasonUnauthenticated, Message: "Unauthorized", OmitErrorKey: true}
+	ErrForbidden    = &Error{Code: CodeForbidden, Reason: ReasonForbidden, Message: "Forbidden resource"}
+	ErrUnavailable  = &Error{Code: CodeUnavailable, Reason: ReasonUnavailable, Message: "Service temporarily unavailable, please retry"}
+	ErrDeadline     = &Error{Code: CodeDeadline, Reason: ReasonDeadlineExceeded, Message: "No answer in time, please retry"}
+	ErrInternal     = &Error{Code: CodeInternal, Reason: ReasonInternal, Message: "Internal server error"}
+	ErrTooLarge     = &Error{Code: CodeTooLarge, Reason: ReasonPayloadTooLarge, Message: "request entity too large"}
+	ErrRateLimited  = &Error{Code: CodeRateLimited, Reason: ReasonRateLimited, Message: "ThrottlerException: Too Many Requests"}
+	ErrBadPathUUID  = &Error{Code: CodeBadRequest, Reason: ReasonValidationFailed, Message: "Validation failed (uuid is expected)"}
+	ErrBadQueryInt  = &Error{Code: CodeBadRequest, Reason: ReasonValidationFailed, Message: "Validation failed (numeric string is expected)"}
 )
 
 // Unauthorized returns a 401 with a message.
-func Unauthorized(text string) *Error { return &Error{Code: CodeUnauthorized, Message: text} }
+func Unauthorized(reason Reason, text string) *Error {
+	return &Error{Code: CodeUnauthorized, Reason: reason, Message: text}
+}
 
 // Forbidden returns a 403 with a message.
-func Forbidden(text string) *Error { return &Error{Code: CodeForbidden, Message: text} }
+func Forbidden(reason Reason, text string) *Error {
+	return &Error{Code: CodeForbidden, Reason: reason, Message: text}
+}
 
 // NotFound returns a 404 with a message.
-func NotFound(text string) *Error { return &Error{Code: CodeNotFound, Message: text} }
+func NotFound(reason Reason, text string) *Error {
+	return &Error{Code: CodeNotFound, Reason: reason, Message: text}
+}
 
 // Conflict returns a 409 with a message.
-func Conflict(text string) *Error { return &Error{Code: CodeConflict, Message: text} }
+func Conflict(reason Reason, text string) *Error {
+	return &Error{Code: CodeConflict, Reason: reason, Message: text}
+}
 
 // BadRequest returns a 400 with a message.
-func BadRequest(text string) *Error { return &Error{Code: CodeBadRequest, Message: text} }
+func BadRequest(reason Reason, text string) *Error {
+	return &Error{Code: CodeBadRequest, Reason: reason, Message: text}
+}
 
 // Unavailable returns a 503 with a message. Clients retry.
-func Unavailable(text string) *Error { return &Error{Code: CodeUnavailable, Message: text} }
+func Unavailable(reason Reason, text string) *Error {
+	return &Error{Code: CodeUnavailable, Reason: reason, Message: text}
+}
 
 // Invalid returns a 400 that lists the fields that break a rule. It returns nil when there are none.
 func Invalid(fields []FieldError) *Error {
 	if len(fields) == 0 {
 		return nil
 	}
-	return &Error{Code: CodeInvalid, Message: fields[0].Message, Fields: fields}
+	return &Error{Code: CodeInvalid, Reason: ReasonValidationFailed, Message: fields[0].Message, Fields: fields}
 }
 
 var statusNames = map[int]string{
@@ -134,9 +170,10 @@ func (e *Error) HTTPBody() []byte {
 		Error      string `json:"error,omitempty"`
 		StatusCode int    `json:"statusCode"`
 		Limit      int64  `json:"limit,omitempty"`
+		ErrorCode  Reason `json:"errorCode"`
 	}
 	status := e.Status()
-	b := response{Message: e.Message, StatusCode: status, Limit: e.Limit}
+	b := response{Message: e.Message, StatusCode: status, Limit: e.Limit, ErrorCode: e.ErrorCode()}
 	omitErrorKey := e.OmitErrorKey || e.Code == CodeTooLarge || status == 429 || status == 500 // as existing clients expect
 	if !omitErrorKey {
 		b.Error = statusNames[status]
@@ -172,10 +209,11 @@ func (e *Error) Exception(event string, data json.RawMessage) []byte {
 		data = nil
 	}
 	out, err := json.Marshal(struct {
-		Status  string `json:"status"`
-		Message string `json:"message"`
-		Cause   cause  `json:"cause"`
-	}{"error", e.exceptionMessage(event), cause{Pattern: event, Data: data}})
+		Status    string `json:"status"`
+		Message   string `json:"message"`
+		Cause     cause  `json:"cause"`
+		ErrorCode Reason `json:"errorCode"`
+	}{"error", e.exceptionMessage(event), cause{Pattern: event, Data: data}, e.ErrorCode()})
 	if err != nil { // data was not JSON
 		return []byte(`{"status":"error","message":"Internal server error","cause":{"pattern":` + strconv.Quote(event) + `}}`)
 	}

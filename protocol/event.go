@@ -62,6 +62,12 @@ type Event struct {
 	Message      MessageID `json:"m,omitzero"` // id of a new message
 }
 
+// To returns the event with the sockets of these topics as its receivers.
+func (e Event) To(topics ...Topic) Event {
+	e.Topics = topics
+	return e
+}
+
 // OwnerReplaced is the name of an event that a conversation's new owner sends to the relays after the previous owner
 // has failed. Clients never see it. Its Seq is that of the last stored message. The previous owner may have published
 // later messages without storing them. The relays instruct clients to delete those messages, because the new owner will

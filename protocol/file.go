@@ -31,16 +31,16 @@ const (
 
 // Errors of files. Clients see the texts.
 var (
-	ErrFileNotFound = NotFound("File not found")
-	ErrFileDenied   = Forbidden("Access denied")
-	ErrNoThumbnail  = NotFound("No thumbnail available for this file")
-	ErrForeignFile  = Forbidden("You can only delete your own files")
-	ErrFileInUse    = Conflict("A community or group shows this picture")
-	ErrFileRequired = &Error{Code: CodeUnprocessable, Message: "File is required"}
+	ErrFileNotFound = NotFound(ReasonFileNotFound, "File not found")
+	ErrFileDenied   = Forbidden(ReasonForbidden, "Access denied")
+	ErrNoThumbnail  = NotFound(ReasonThumbnailNotFound, "No thumbnail available for this file")
+	ErrForeignFile  = Forbidden(ReasonFileNotOwned, "You can only delete your own files")
+	ErrFileInUse    = Conflict(ReasonFileInUse, "A community or group shows this picture")
+	ErrFileRequired = &Error{Code: CodeUnprocessable, Reason: ReasonFileRequired, Message: "File is required"}
 
 	// ErrFileUnsupported means that this server is not configured for the file's storage type. The server supports all
 	// types above, but the text is part of the API and must not change.
-	ErrFileUnsupported = &Error{Code: CodeUnsupported, Message: "Only local file storage is supported at this time"}
+	ErrFileUnsupported = &Error{Code: CodeUnsupported, Reason: ReasonStorageUnsupported, Message: "Only local file storage is supported at this time"}
 )
 
 // File describes an uploaded file.

@@ -37,7 +37,7 @@ func sizeLimit(mimeType string) int64 {
 // CheckResourceLimits, too, for the limits of the resource type.
 func CheckFileType(resourceType, mimeType string, size int64) error {
 	if limit := sizeLimit(mimeType); size > limit {
-		return unprocessable("File too large (%.2fMB). Maximum allowed size for %s is %.2fMB",
+		return unprocessable(ReasonFileTooLarge, "File too large (%.2fMB). Maximum allowed size for %s is %.2fMB",
 			megabytes(size), mimeType, megabytes(limit))
 	}
 	if resourceType == FileAttachment {
@@ -48,7 +48,7 @@ func CheckFileType(resourceType, mimeType string, size int64) error {
 			return nil
 		}
 	}
-	return unprocessable("Validation failed (current file type is %s, "+
+	return unprocessable(ReasonFileTypeNotAllowed, "Validation failed (current file type is %s, "+
 		"expected type is /^(image|video|audio|application|text)/)", mimeType)
 }
 
@@ -56,7 +56,7 @@ func CheckFileType(resourceType, mimeType string, size int64) error {
 // accepts: a video, unless the limit in the instance's settings is lower.
 func ErrFileTooLarge(instanceLimit int64) error {
 	limit := min(instanceLimit, sizeLimit("video"))
-	return &Error{Code: CodeFileTooLarge, Message: "File too large. Maximum allowed size is " + formatBytes(limit)}
+	return &Error{Code: CodeFileTooLarge, Reason: ReasonFileTooLarge, Message: "File too large. Maximum allowed size is " + formatBytes(limit)}
 }
 
 // CheckInstanceLimit checks the size of an upload against the limit in the instance's settings.
@@ -64,14 +64,14 @@ func CheckInstanceLimit(size, limit int64) error {
 	if size <= limit {
 		return nil
 	}
-	return &Error{Code: CodeFileTooLarge, Message: "File exceeds maximum size of " + formatBytes(limit)}
+	return &Error{Code: CodeFileTooLarge, Reason: ReasonFileTooLarge, Message: "File exceeds maximum size of " + formatBytes(limit)}
 }
 
 // ErrQuota returns the error for an upload that exceeds the user's quota. remainingBytes is negative if the quota was
 // reduced below what the user already stores.
 func ErrQuota(remainingBytes int64) error {
 	text := "Upload would exceed storage quota. " + formatBytes(max(remainingBytes, 0)) + " remaining"
-	return &Error{Code: CodeFileTooLarge, Message: text}
+	return &Error{Code: CodeFileTooLarge, Reason: ReasonStorageQuotaExceeded, Message: text}
 }
 
 // resourceRule says which files are allowed for a resource type.
@@ -101,13 +101,13 @@ var (
 func CheckResourceLimits(resourceType, mimeType string, size int64) error {
 	r, ok := resourceRules[resourceType]
 	if !ok {
-		return unprocessable("Invalid resource type: %s", resourceType)
+		return unprocessable(ReasonUploadTargetNotAllowed, "Invalid resource type: %s", resourceType)
 	}
 	if r.types != nil && !slices.Contains(r.types, mimeType) {
 		return ErrWrongFileType(resourceType)
 	}
 	if r.maxSize > 0 && size > r.maxSize {
-		return unprocessable("File too large (%.2fMB). Maximum allowed size is %.2fMB for %s",
+		return unprocessable(ReasonFileTooLarge, "File too large (%.2fMB). Maximum allowed size is %.2fMB for %s",
 			megabytes(size), megabytes(r.maxSize), resourceType)
 	}
 	return nil
@@ -115,15 +115,15 @@ func CheckResourceLimits(resourceType, mimeType string, size int64) error {
 
 // ErrWrongFileType returns the error for a file with the wrong media type.
 func ErrWrongFileType(resourceType string) error {
-	return unprocessable("Invalid file type. %s", resourceRules[resourceType].description)
+	return unprocessable(ReasonFileTypeNotAllowed, "Invalid file type. %s", resourceRules[resourceType].description)
 }
 
 // ErrDamagedPicture is for a picture from which the server cannot remove metadata, such as where it was taken.
-var ErrDamagedPicture = unprocessable("This picture is damaged, or built in an unusual way. Attach it in an archive instead")
+var ErrDamagedPicture = unprocessable(ReasonImageDamaged, "This picture is damaged, or built in an unusual way. Attach it in an archive instead")
 
 // ErrTypeRefused returns the error for a media type that the server's configuration refuses.
 func ErrTypeRefused(mimeType string) error {
-	return unprocessable("This server does not accept files of type %s", mimeType)
+	return unprocessable(ReasonFileTypeNotAllowed, "This server does not accept files of type %s", mimeType)
 }
 
 // CheckPixels refuses pictures larger than MaxPixels, and those with an unknown size.
@@ -131,12 +131,12 @@ func CheckPixels(width, height int) error {
 	if width > 0 && height > 0 && int64(width)*int64(height) <= MaxPixels {
 		return nil
 	}
-	return unprocessable("Image too large (%d x %d pixels). Maximum allowed is %d megapixels",
+	return unprocessable(ReasonImageTooLarge, "Image too large (%d x %d pixels). Maximum allowed is %d megapixels",
 		width, height, MaxPixels/1_000_000)
 }
 
-func unprocessable(format string, args ...any) error {
-	return &Error{Code: CodeUnprocessable, Message: fmt.Sprintf(format, args...)}
+func unprocessable(reason Reason, format string, args ...any) error {
+	return &Error{Code: CodeUnprocessable, Reason: reason, Message: fmt.Sprintf(format, args...)}
 }
 
 func megabytes(n int64) float64 { return float64(n) / mib }

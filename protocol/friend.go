@@ -113,3 +113,8 @@ var (
 		Name: "friend.remove", Method: "DELETE", Path: "/api/friends/{id}", Home: KindUser, Key: KeyCaller,
 	})
 )
+
+// Events.
+var (
+	EventFriendshipUpdated = DefineEvent[FriendshipUpdated]("friendshipUpdated")
+)

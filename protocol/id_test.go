@@ -7,9 +7,9 @@ import (
 )
 
 func TestNewIDsIncrease(t *testing.T) {
-	last := NewID[messageTag]()
+	last := NewID[MessageID]()
 	for range 10_000 {
-		next := NewID[messageTag]()
+		next := NewID[MessageID]()
 		if next.String() <= last.String() {
 			t.Fatalf("%s is not greater than %s", next, last)
 		}
@@ -24,7 +24,7 @@ func TestNewIDsIncrease(t *testing.T) {
 }
 
 func TestIDTextAndJSON(t *testing.T) {
-	id := NewID[userTag]()
+	id := NewID[UserID]()
 	raw, err := json.Marshal(map[UserID]*UserID{id: &id})
 	if err != nil {
 		t.Fatal(err)
@@ -34,11 +34,11 @@ func TestIDTextAndJSON(t *testing.T) {
 		t.Fatalf("%s: %v", raw, err)
 	}
 	for _, bad := range []string{"", "x", id.String()[1:], id.String() + "0", "0190f5fe-7c00-7a00-8000-00000000000g", "0190f5fe07c00-7a00-8000-000000000000"} {
-		if _, err := ParseID[userTag](bad); err == nil {
+		if _, err := ParseID[UserID](bad); err == nil {
 			t.Errorf("ParseID(%q) succeeded", bad)
 		}
 	}
-	if upper, err := ParseID[userTag]("0190F5FE-7C00-7A00-8000-00000000ABCD"); err != nil || upper.String() != "0190f5fe-7c00-7a00-8000-00000000abcd" {
+	if upper, err := ParseID[UserID]("0190F5FE-7C00-7A00-8000-00000000ABCD"); err != nil || upper.String() != "0190f5fe-7c00-7a00-8000-00000000abcd" {
 		t.Errorf("ParseID of upper case returned %s, %v", upper, err)
 	}
 	if (UserID{}).Ptr() != nil || id.Ptr() == nil {

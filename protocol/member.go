@@ -55,7 +55,7 @@ type MemberCursor struct {
 func ParseMemberCursor(text string) MemberCursor {
 	joinedAt, id, _ := strings.Cut(text, ",")
 	at, errTime := time.Parse(instantLayout, joinedAt)
-	membership, errID := ParseID[anyTag](id) // parses an AnyID
+	membership, errID := ParseID[AnyID](id)
 	if errTime != nil || errID != nil {
 		return MemberCursor{}
 	}
@@ -127,6 +127,13 @@ var (
 		Name: "member.leave", Method: "DELETE", Path: "/api/membership/leave/{communityId}", Status: 204,
 		Home: KindCommunity, Key: "communityId",
 	})
+)
+
+// Events.
+var (
+	EventMemberAddedToCommunity = DefineEvent[MemberAdded]("memberAddedToCommunity")
+	EventUserKicked             = DefineEvent[UserKicked]("userKicked")
+	EventRoleAssigned           = DefineEvent[RoleAssigned]("roleAssigned")
 )
 
 // MemberAdded is the payload of the event memberAddedToCommunity.

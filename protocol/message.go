@@ -237,6 +237,17 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventNewMessage       = DefineEvent[NewMessage]("newMessage")
+	EventNewDirectMessage = DefineEvent[NewMessage]("newDirectMessage")
+	EventUpdateMessage    = DefineEvent[NewMessage]("updateMessage")
+	EventDeleteMessage    = DefineEvent[MessageDeleted]("deleteMessage")
+	EventReactionAdded    = DefineEvent[ReactionAdded]("reactionAdded")
+	EventReactionRemoved  = DefineEvent[ReactionRemoved]("reactionRemoved")
+	EventUserTyping       = DefineEvent[UserTyping]("userTyping")
+)
+
 // Payloads of the message events.
 type (
 	// NewMessage is the payload of newMessage, newDirectMessage and updateMessage.

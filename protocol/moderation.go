@@ -181,6 +181,13 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventUserBanned     = DefineEvent[UserBanned]("userBanned")
+	EventUserTimedOut   = DefineEvent[UserTimedOut]("userTimedOut")
+	EventTimeoutRemoved = DefineEvent[TimeoutRemoved]("timeoutRemoved")
+)
+
 // Payloads of events about moderation. UserKicked is in member.go.
 type (
 	// UserBanned is the payload of userBanned.

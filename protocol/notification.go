@@ -240,6 +240,14 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventNewNotification             = DefineEvent[NewNotification]("newNotification")
+	EventNotificationRead            = DefineEvent[NotificationWasRead]("notificationRead")
+	EventNotificationLevelUpdated    = DefineEvent[ChannelLevel]("notificationLevelUpdated")
+	EventNotificationSettingsUpdated = DefineEvent[NotificationSettings]("notificationSettingsUpdated")
+)
+
 // Payloads of events about notifications.
 type (
 	// NewNotification is the payload of newNotification.

@@ -53,6 +53,12 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventMessagePinned   = DefineEvent[MessagePinned]("messagePinned")
+	EventMessageUnpinned = DefineEvent[MessageUnpinned]("messageUnpinned")
+)
+
 // Payloads of the events of pins.
 type (
 	// MessagePinned is the payload of messagePinned.

@@ -76,6 +76,11 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventUserProfileUpdated = DefineEvent[ProfileUpdated]("userProfileUpdated")
+)
+
 // ProfileUpdated is the payload of the event userProfileUpdated.
 type ProfileUpdated struct {
 	UserID      UserID  `json:"userId"`

@@ -73,8 +73,8 @@ type PushTested struct {
 
 // Errors of a server without VAPID keys.
 var (
-	ErrNoPush     = NotFound("Push notifications are not configured on this instance")
-	ErrNoPushTest = NotFound("Push notifications are not configured on this instance. Set VAPID_PUBLIC_KEY and VAPID_PRIVATE_KEY in .env")
+	ErrNoPush     = NotFound(ReasonPushNotConfigured, "Push notifications are not configured on this instance")
+	ErrNoPushTest = NotFound(ReasonPushNotConfigured, "Push notifications are not configured on this instance. Set VAPID_PUBLIC_KEY and VAPID_PRIVATE_KEY in .env")
 )
 
 // Operations on push subscriptions.

@@ -9,12 +9,12 @@ func TestCountReactions(t *testing.T) {
 	t.Parallel()
 	text := `"userIds":["` // must not be mistaken for a list of users
 	m := Message{SearchText: &text, Spans: []Span{}, Attachments: []Attachment{}, Reactions: []Reaction{
-		{Emoji: "a", UserIDs: []UserID{NewID[userTag]()}}, {Emoji: "b"},
+		{Emoji: "a", UserIDs: []UserID{NewID[UserID]()}}, {Emoji: "b"},
 	}}
 	for range 25 {
-		m.Reactions[1].UserIDs = append(m.Reactions[1].UserIDs, NewID[userTag]())
+		m.Reactions[1].UserIDs = append(m.Reactions[1].UserIDs, NewID[UserID]())
 	}
-	for _, me := range []UserID{{}, m.Reactions[1].UserIDs[20], NewID[userTag]()} {
+	for _, me := range []UserID{{}, m.Reactions[1].UserIDs[20], NewID[UserID]()} {
 		var got Message
 		if err := json.Unmarshal(CountReactions(m.AppendJSON(nil), me), &got); err != nil {
 			t.Fatal(err)

@@ -2,11 +2,11 @@ package protocol
 
 // Errors of requests about read receipts. Clients see the texts.
 var (
-	ErrOneContext     = BadRequest("Must provide exactly one of channelId or directMessageGroupId")
-	ErrReadNoMessage  = BadRequest("Message not found")
-	ErrReadElsewhere  = BadRequest("Message does not belong to the specified channel or DM group")
-	ErrNotInGroup     = Forbidden("You are not a member of this DM group")
-	ErrBadUUIDInQuery = BadRequest("Validation failed (UUID string is expected)")
+	ErrOneContext     = BadRequest(ReasonMessageTargetInvalid, "Must provide exactly one of channelId or directMessageGroupId")
+	ErrReadNoMessage  = BadRequest(ReasonMessageNotFound, "Message not found")
+	ErrReadElsewhere  = BadRequest(ReasonMessageTargetInvalid, "Message does not belong to the specified channel or DM group")
+	ErrNotInGroup     = Forbidden(ReasonMembershipRequired, "You are not a member of this DM group")
+	ErrBadUUIDInQuery = BadRequest(ReasonValidationFailed, "Validation failed (UUID string is expected)")
 )
 
 // Requests about read receipts, which say how far a user has read a conversation. Exactly one of ChannelID and
@@ -185,6 +185,14 @@ var (
 		Name: "receipt.readers", Method: "GET", Path: "/api/read-receipts/message/{messageId}/readers",
 		Home: KindChannel, Key: "channelId", Locate: LocatePlace, Permission: ActionReadMessage,
 	})
+)
+
+// Events.
+var (
+	EventReadReceiptUpdated = DefineEvent[ReadReceiptUpdated]("readReceiptUpdated")
+	EventUnreadUpdated      = DefineEvent[Unread]("unreadUpdated")
+	// EventPeerReadUpdated is readReceiptUpdated with the added fields that the other members of a group get.
+	EventPeerReadUpdated = EventType[PeerReadUpdated]{Name: EventReadReceiptUpdated.Name}
 )
 
 // Payloads of the event "readReceiptUpdated".

@@ -182,12 +182,19 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventEgressSegmentsReady = DefineEvent[ReplayReady]("egressSegmentsReady")
+	EventReplayBufferStopped = DefineEvent[ReplayEnded]("replayBufferStopped")
+	EventReplayBufferFailed  = DefineEvent[ReplayEnded]("replayBufferFailed")
+)
+
 // Errors of recordings. Existing clients expect exactly these texts, so do not even add or remove a full stop.
 var (
-	ErrNoReplay       = NotFound("No active replay buffer session found")
-	ErrNoReplayToShow = NotFound("No active replay buffer session found.") // for the playlist and segments
-	ErrReplayEmpty    = BadRequest("No complete segments available in buffer yet. Please wait a moment.")
-	ErrReplayName     = BadRequest("Invalid segment filename.")
-	ErrReplayStart    = BadRequest("Failed to start replay buffer egress")
-	ErrReplayFull     = BadRequest("Failed to start replay buffer egress: too many recordings at the moment")
+	ErrNoReplay       = NotFound(ReasonReplayNotFound, "No active replay buffer session found")
+	ErrNoReplayToShow = NotFound(ReasonReplayNotFound, "No active replay buffer session found.") // for the playlist and segments
+	ErrReplayEmpty    = BadRequest(ReasonReplayEmpty, "No complete segments available in buffer yet. Please wait a moment.")
+	ErrReplayName     = BadRequest(ReasonBadRequest, "Invalid segment filename.")
+	ErrReplayStart    = BadRequest(ReasonReplayStartFailed, "Failed to start replay buffer egress")
+	ErrReplayFull     = BadRequest(ReasonTooManyReplays, "Failed to start replay buffer egress: too many recordings at the moment")
 )

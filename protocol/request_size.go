@@ -26,5 +26,5 @@ func MaxBody(operation string) int64 {
 
 // ErrBodyTooLarge returns ErrTooLarge with the limit, in bytes, that the request exceeds.
 func ErrBodyTooLarge(limit int64) *Error {
-	return &Error{Code: CodeTooLarge, Message: ErrTooLarge.Message, Limit: limit}
+	return &Error{Code: CodeTooLarge, Reason: ReasonPayloadTooLarge, Message: ErrTooLarge.Message, Limit: limit}
 }

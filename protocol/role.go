@@ -267,6 +267,14 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventRoleCreated    = DefineEvent[RoleChanged]("roleCreated")
+	EventRoleUpdated    = DefineEvent[RoleChanged]("roleUpdated")
+	EventRoleDeleted    = DefineEvent[RoleDeleted]("roleDeleted")
+	EventRoleUnassigned = DefineEvent[RoleUnassigned]("roleUnassigned")
+)
+
 // RoleChanged is the payload of the events roleCreated and roleUpdated.
 type RoleChanged struct {
 	CommunityID CommunityID `json:"communityId"`

@@ -101,17 +101,17 @@ func TestErrorBodies(t *testing.T) {
 		err  *Error
 		want string
 	}{
-		{ErrUnauthorized, `{"message":"Unauthorized","statusCode":401}`},
-		{Unauthorized("Token has been revoked"), `{"message":"Token has been revoked","error":"Unauthorized","statusCode":401}`},
-		{ErrForbidden, `{"message":"Forbidden resource","error":"Forbidden","statusCode":403}`},
-		{ErrBadPathUUID, `{"message":"Validation failed (uuid is expected)","error":"Bad Request","statusCode":400}`},
-		{NotFound("Community not found"), `{"message":"Community not found","error":"Not Found","statusCode":404}`},
-		{Conflict("x"), `{"message":"x","error":"Conflict","statusCode":409}`},
-		{ErrTooLarge, `{"message":"request entity too large","statusCode":413}`},
-		{ErrRateLimited, `{"message":"ThrottlerException: Too Many Requests","statusCode":429}`},
-		{ErrInternal, `{"message":"Internal server error","statusCode":500}`},
+		{ErrUnauthorized, `{"message":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED"}`},
+		{Unauthorized(ReasonTokenRevoked, "Token has been revoked"), `{"message":"Token has been revoked","error":"Unauthorized","statusCode":401,"errorCode":"TOKEN_REVOKED"}`},
+		{ErrForbidden, `{"message":"Forbidden resource","error":"Forbidden","statusCode":403,"errorCode":"FORBIDDEN"}`},
+		{ErrBadPathUUID, `{"message":"Validation failed (uuid is expected)","error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED"}`},
+		{NotFound(ReasonCommunityNotFound, "Community not found"), `{"message":"Community not found","error":"Not Found","statusCode":404,"errorCode":"COMMUNITY_NOT_FOUND"}`},
+		{Conflict(ReasonConflict, "x"), `{"message":"x","error":"Conflict","statusCode":409,"errorCode":"CONFLICT"}`},
+		{ErrTooLarge, `{"message":"request entity too large","statusCode":413,"errorCode":"PAYLOAD_TOO_LARGE"}`},
+		{ErrRateLimited, `{"message":"ThrottlerException: Too Many Requests","statusCode":429,"errorCode":"RATE_LIMITED"}`},
+		{ErrInternal, `{"message":"Internal server error","statusCode":500,"errorCode":"INTERNAL"}`},
 		{Invalid([]FieldError{{"a", "isUuid", "a must be a UUID"}, {"b", "isArray", "b must be an array"}}),
-			`{"message":["a must be a UUID","b must be an array"],"error":"Bad Request","statusCode":400}`},
+			`{"message":["a must be a UUID","b must be an array"],"error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED"}`},
 	} {
 		if got := string(c.err.HTTPBody()); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)

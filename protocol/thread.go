@@ -1,5 +1,7 @@
 package protocol
 
+import "encoding/json"
+
 // SendThreadReply sends a message to the thread below another message. PendingAttachments is the number of files that
 // the client will attach later, with AddAttachment.
 type SendThreadReply struct {
@@ -90,6 +92,14 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventNewThreadReply          = DefineEvent[ThreadReplied]("newThreadReply")
+	EventUpdateThreadReply       = DefineEvent[ThreadReplied]("updateThreadReply")
+	EventDeleteThreadReply       = DefineEvent[ThreadReplyDeleted]("deleteThreadReply")
+	EventThreadReplyCountUpdated = DefineEvent[ThreadReplyCount]("threadReplyCountUpdated")
+)
+
 // Payloads of events about threads.
 type (
 	// ThreadReplyDeleted is the payload of deleteThreadReply.
@@ -106,3 +116,9 @@ type (
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId"`
 	}
 )
+
+// ThreadReplied is the payload of newThreadReply and updateThreadReply.
+type ThreadReplied struct {
+	Reply           json.RawMessage `json:"reply"` // a Message
+	ParentMessageID MessageID       `json:"parentMessageId"`
+}

@@ -121,6 +121,12 @@ var (
 	})
 )
 
+// Events.
+var (
+	EventUserOnline  = DefineEvent[UserPresence]("userOnline")
+	EventUserOffline = DefineEvent[UserPresence]("userOffline")
+)
+
 // Connect registers a socket with its user's actor. The answer is *Connected.
 type Connect struct {
 	Conn    ConnID    `json:"c"`

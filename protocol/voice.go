@@ -340,3 +340,14 @@ var (
 		Name: "voice.mine", Method: "GET", Path: "/api/voice-presence/me", Home: KindEdge,
 	})
 )
+
+// Events.
+var (
+	EventVoiceChannelUserJoined  = DefineEvent[VoiceJoined]("voiceChannelUserJoined")
+	EventVoiceChannelUserLeft    = DefineEvent[VoiceChanged]("voiceChannelUserLeft")
+	EventVoiceChannelUserUpdated = DefineEvent[VoiceChanged]("voiceChannelUserUpdated")
+	EventDMVoiceCallStarted      = DefineEvent[CallStarted]("dmVoiceCallStarted")
+	EventDMVoiceCallDeclined     = DefineEvent[CallDeclined]("dmVoiceCallDeclined")
+	EventDMVoiceUserJoined       = DefineEvent[CallJoined]("dmVoiceUserJoined")
+	EventDMVoiceUserLeft         = DefineEvent[CallLeft]("dmVoiceUserLeft")
+)

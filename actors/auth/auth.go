@@ -26,8 +26,8 @@ const (
 
 // Clients compare the texts of these errors.
 var (
-	ErrRevoked = protocol.Unauthorized("Token has been revoked")
-	ErrBanned  = protocol.Unauthorized("Account has been banned")
+	ErrRevoked = protocol.Unauthorized(protocol.ReasonTokenRevoked, "Token has been revoked")
+	ErrBanned  = protocol.Unauthorized(protocol.ReasonAccountBanned, "Account has been banned")
 )
 
 // Config configures an Authenticator. Both secrets, DB and Node are required.
@@ -100,7 +100,7 @@ func (a *Authenticator) loadAccount(user protocol.UserID) (*persistence.AccountS
 	ctx, cancel := context.WithTimeout(context.Background(), loadTimeout)
 	defer cancel()
 	account, err := a.cfg.DB.AccountState(ctx, user, protocol.InstantOf(a.cfg.Now()))
-	if errors.Is(err, protocol.NotFound("")) { // any NotFound: errors.Is compares only the codes
+	if protocol.HasCode(err, protocol.CodeNotFound) {
 		return nil, nil
 	}
 	return &account, err

@@ -52,7 +52,7 @@ func newAuthenticator(t testing.TB, cfg Config) (*Authenticator, *persistence.DB
 	return a, db, user
 }
 
-func newSessionID() protocol.SessionID { return protocol.SessionID(protocol.NewRandomID[struct{}]()) }
+func newSessionID() protocol.SessionID { return protocol.NewRandomID[protocol.SessionID]() }
 
 func exec(t testing.TB, db *persistence.DB, sql string, args ...any) {
 	t.Helper()
@@ -165,7 +165,7 @@ func TestInvalidTokens(t *testing.T) {
 		return s
 	}
 	claims := func(change func(jwt.MapClaims)) jwt.MapClaims {
-		c := jwt.MapClaims{"sub": user.String(), "jti": protocol.NewID[struct{}]().String(), "sid": session.String(), "exp": now.Add(time.Hour).Unix()}
+		c := jwt.MapClaims{"sub": user.String(), "jti": protocol.NewID[protocol.AnyID]().String(), "sid": session.String(), "exp": now.Add(time.Hour).Unix()}
 		if change != nil {
 			change(c)
 		}
@@ -191,7 +191,7 @@ func TestInvalidTokens(t *testing.T) {
 		"bad subject":   sign(jwt.SigningMethodHS256, accessSecret, claims(func(c jwt.MapClaims) { c["sub"] = "x" })),
 		"refresh token": refresh,
 		"truncated":     valid[:len(valid)-2],
-		"unknown user":  sign(jwt.SigningMethodHS256, accessSecret, claims(func(c jwt.MapClaims) { c["sub"] = protocol.NewID[struct{}]().String() })),
+		"unknown user":  sign(jwt.SigningMethodHS256, accessSecret, claims(func(c jwt.MapClaims) { c["sub"] = protocol.NewID[protocol.AnyID]().String() })),
 	} {
 		if _, err := a.Authenticate(t.Context(), token); !isError(err, protocol.ErrUnauthorized) {
 			t.Errorf("%s: %v, want ErrUnauthorized", name, err)

@@ -15,7 +15,7 @@ import (
 // stopped is a clock that does not advance, so cached accounts do not expire.
 func stopped() time.Time { return time.Unix(1e9, 0) }
 
-func newUserID() protocol.UserID { return protocol.UserID(protocol.NewID[struct{}]()) }
+func newUserID() protocol.UserID { return protocol.NewID[protocol.UserID]() }
 
 // A load that began before an invalidation neither fills the cache nor answers
 // callers that come after the invalidation.

@@ -34,8 +34,8 @@ const (
 )
 
 var (
-	errBusy    = protocol.Unavailable("Too many logins at the moment, please retry")
-	errTooLong = protocol.BadRequest(fmt.Sprintf("The password must not be longer than %d bytes", maxPassword))
+	errBusy    = protocol.Unavailable(protocol.ReasonServerBusy, "Too many logins at the moment, please retry")
+	errTooLong = protocol.BadRequest(protocol.ReasonPasswordTooLong, fmt.Sprintf("The password must not be longer than %d bytes", maxPassword))
 )
 
 // Passwords hashes and checks passwords, a limited number at the same time.

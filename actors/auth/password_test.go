@@ -95,7 +95,7 @@ func TestFullPasswordQueueRefuses(t *testing.T) {
 	for len(p.queue) < cap(p.queue) {
 		runtime.Gosched()
 	}
-	if _, err := p.Hash(t.Context(), "x"); !errors.Is(err, protocol.ErrUnavailable) {
+	if _, err := p.Hash(t.Context(), "x"); !protocol.HasCode(err, protocol.CodeUnavailable) {
 		t.Errorf("full queue: %v", err)
 	}
 	cancel()

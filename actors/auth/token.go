@@ -62,7 +62,7 @@ func (a *Authenticator) IssueRefresh(user protocol.UserID) (token string, id pro
 }
 
 // randomID returns a random UUID. The type parameter has no meaning.
-func randomID() protocol.AnyID { return protocol.AnyID(protocol.NewRandomID[struct{}]()) }
+func randomID() protocol.AnyID { return protocol.NewRandomID[protocol.AnyID]() }
 
 // newClaims returns the claims that access and refresh tokens have in common. id identifies the token.
 func (a *Authenticator) newClaims(user protocol.UserID, id protocol.AnyID, lifetime time.Duration) jwt.RegisteredClaims {

@@ -140,7 +140,7 @@ func (s *State) markDeleted() {
 	s.conversation.Clear()
 }
 
-var errNoChannel = protocol.NotFound("Channel not found")
+var errNoChannel = protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found")
 
 // Package conversation calls the following methods, which implement conversation.Rules.
 

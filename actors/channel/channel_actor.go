@@ -47,15 +47,15 @@ func newState(id protocol.ChannelID, settings protocol.ChannelSettings) *State {
 
 // load reads the settings, the newest messages (LoadScope says how many), and whether a call is running in the channel.
 func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-	id, err := protocol.ParseID[struct{}](t.Self.ID) // t.Self is this actor; the type parameter has no meaning
+	id, err := protocol.ParseID[protocol.ChannelID](t.Self.ID)
 	if err != nil {
 		return nil, err
 	}
-	settings, messages, err := env.DB.ChannelLog(ctx, protocol.ChannelID(id), conversation.LoadScope(t.Now))
+	settings, messages, err := env.DB.ChannelLog(ctx, id, conversation.LoadScope(t.Now))
 	if err != nil {
 		return nil, err
 	}
-	s := newState(protocol.ChannelID(id), settings)
+	s := newState(id, settings)
 	s.conversation = conversation.New(env, t, protocol.InChannel(s.id), s /* as Rules */, messages)
 	if settings.Voice { // a stored voice room means that a call is running
 		if s.call.MayBeRunning, err = env.DB.HasVoiceRoom(ctx, protocol.AnyID(s.id)); err != nil {

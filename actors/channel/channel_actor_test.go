@@ -19,7 +19,7 @@ func TestChannelActor(t *testing.T) {
 	if _, err := do(n, channel, protocol.MessageSend, by(n.outsider), req); !errors.Is(err, protocol.ErrForbidden) {
 		t.Errorf("outsider: %v", err)
 	}
-	unknown := protocol.ChannelID(protocol.NewID[idTag]())
+	unknown := protocol.NewID[protocol.ChannelID]()
 	if _, err := do(n, unknown, protocol.MessageSend, alice, sendRequest(unknown, "x")); !errors.Is(err, protocol.ErrForbidden) {
 		t.Errorf("unknown channel: %v", err)
 	}

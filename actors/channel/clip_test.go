@@ -93,9 +93,9 @@ func TestPostClip(t *testing.T) {
 	n := startNode(t)
 	channel := n.newChannel()
 	alice := n.members[0]
-	file := protocol.FileID(protocol.NewID[idTag]())
+	file := protocol.NewID[protocol.FileID]()
 	clip := persistence.NewClip{
-		ID: protocol.AnyID(protocol.NewID[idTag]()), User: alice, Channel: channel, Seconds: 10, File: file, Filename: "replay.mp4",
+		ID: protocol.NewID[protocol.AnyID](), User: alice, Channel: channel, Seconds: 10, File: file, Filename: "replay.mp4",
 		Size: 10, Checksum: "c", Storage: protocol.StorageLocal, Path: file.String(), At: 1_700_000_000_000,
 	}
 	if err := n.db.InsertClip(t.Context(), clip); err != nil {

@@ -18,10 +18,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// idTag is the type parameter for new ids. All ids share one format.
-type idTag struct{}
-
-func newMessageID() protocol.MessageID { return protocol.MessageID(protocol.NewID[idTag]()) }
+func newMessageID() protocol.MessageID { return protocol.NewID[protocol.MessageID]() }
 
 // by returns a caller who is not an owner of the instance.
 func by(u protocol.UserID) protocol.Caller { return protocol.Caller{UserID: u} }
@@ -52,13 +49,13 @@ func startNode(t *testing.T) *testNode {
 	db := pgtest.New(t)
 	writer := writebehind.New(db, writebehind.Config{})
 	n := &testNode{
-		t: t, db: db, community: protocol.CommunityID(protocol.NewID[idTag]()),
+		t: t, db: db, community: protocol.NewID[protocol.CommunityID](),
 		events: make(chan *protocol.Fanout, 1000), receipts: make(chan *protocol.AuthorHasRead, 1000),
 	}
 	for range 3 {
-		n.members = append(n.members, protocol.UserID(protocol.NewID[idTag]()))
+		n.members = append(n.members, protocol.NewID[protocol.UserID]())
 	}
-	n.outsider = protocol.UserID(protocol.NewID[idTag]())
+	n.outsider = protocol.NewID[protocol.UserID]()
 	n.exec(`INSERT INTO app_user (id, username, password_hash) SELECT id, 'user-' || id, 'x' FROM unnest($1::uuid[]) AS id`, append(n.members, n.outsider))
 	n.exec(`INSERT INTO community (id, name) VALUES ($1, 'c')`, n.community)
 
@@ -127,7 +124,7 @@ func (n *testNode) exec(sql string, args ...any) {
 // newChannel stores the row of a channel.
 func (n *testNode) newChannel() protocol.ChannelID {
 	n.t.Helper()
-	id := protocol.ChannelID(protocol.NewID[idTag]())
+	id := protocol.NewID[protocol.ChannelID]()
 	n.exec(`INSERT INTO channel (id, name, community_id) VALUES ($1, $2, $3)`, id, id.String(), n.community)
 	return id
 }

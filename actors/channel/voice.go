@@ -14,7 +14,7 @@ const (
 	maxTrackIDLength   = 64               // bytes; the ids of the media server are shorter
 )
 
-var errNoVoice = protocol.BadRequest("This is not a voice channel")
+var errNoVoice = protocol.BadRequest(protocol.ReasonNotVoiceChannel, "This is not a voice channel")
 
 // registerVoice registers the handlers for calls. A client reports that its user has joined the call, has left it, or is
 // still in it (VoiceRefresh over HTTP, VoicePulse over a socket). The handlers pass each report to the voice room as a
@@ -50,8 +50,8 @@ func registerVoice(k *turn.Kind[State]) {
 	})
 	turn.On(k, protocol.VoiceMute, func(s *State, _ turn.Turn, req protocol.MuteVoice) (turn.Outcome, error) {
 		// authorize has checked that the caller may mute others.
-		untypedID, _ := protocol.ParseID[struct{}](req.Participant) // if invalid: the zero id, which no participant has
-		mute := &protocol.SetVoiceMuted{User: protocol.UserID(untypedID), Mute: req.Mute}
+		untypedID, _ := protocol.ParseID[protocol.UserID](req.Participant) // if invalid: the zero id, which no participant has
+		mute := &protocol.SetVoiceMuted{User: untypedID, Mute: req.Mute}
 		return s.askVoiceRoom(mute, func(answer any) any { return answer })
 	})
 	turn.OnMessage(k, (*State).checkVoice)
@@ -125,7 +125,7 @@ func (s *State) startReplay(t turn.Turn, req protocol.StartReplay) (turn.Outcome
 	case !s.ActionsOf(t.Caller).Has(protocol.ActionCaptureReplay): // authorize has checked only ActionJoinChannel
 		return turn.Outcome{}, protocol.ErrForbidden
 	case req.RoomName != s.id.String():
-		return turn.Outcome{}, protocol.BadRequest("roomName must be the id of the channel")
+		return turn.Outcome{}, protocol.BadRequest(protocol.ReasonBadRequest, "roomName must be the id of the channel")
 	}
 	request := &protocol.BeginReplay{Channel: s.id, Community: s.settings.Community, Video: req.Video}
 	if req.Audio != nil { // Video and Audio are the ids of the tracks to record

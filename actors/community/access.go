@@ -58,7 +58,7 @@ func (s *State) channelSettings(c protocol.Channel) *protocol.ChannelSettings {
 
 // errUnacknowledged is the error of a request that changed rights, if a channel may still use the old rights. After
 // this error, package turn calls redeliver until all channels have acknowledged.
-var errUnacknowledged = protocol.Unavailable("The change is stored, but not every channel has confirmed it yet")
+var errUnacknowledged = protocol.Unavailable(protocol.ReasonNotConfirmed, "The change is stored, but not every channel has confirmed it yet")
 
 // afterInvalidation runs as a turn when all channels have answered. err is errUnacknowledged or nil.
 type afterInvalidation func(t turn.Turn, err error) (turn.Outcome, error)

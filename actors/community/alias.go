@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-var errNotInCommunity = protocol.BadRequest("User is not a member of this community")
+var errNotInCommunity = protocol.BadRequest(protocol.ReasonMemberNotFound, "User is not a member of this community")
 
 // nonMembersError returns an error if any user is not a community member. Handlers pass it to the transaction, which
 // returns it last: clients expect "unknown group" and "name taken" first, and only Postgres knows the alias groups.
@@ -25,14 +25,14 @@ func (s *State) nonMembersError(users []protocol.UserID) error {
 	if len(ids) == 0 {
 		return nil
 	}
-	return protocol.BadRequest("Users not members of this community: " + strings.Join(ids, ", "))
+	return protocol.BadRequest(protocol.ReasonMemberNotFound, "Users not members of this community: "+strings.Join(ids, ", "))
 }
 
 func (s *State) createAlias(t turn.Turn, req protocol.CreateAlias) (turn.Outcome, error) {
 	members := rules.Distinct(req.MemberIDs)
 	errMembers := s.nonMembersError(members)
 	g := protocol.AliasGroup{ID: req.ID, Name: req.Name, CommunityID: s.id, CreatedAt: t.Now}
-	return turn.QueryThen(func(ctx context.Context) (*protocol.AliasGroup, error) {
+	return turn.AwaitResult(func(ctx context.Context) (*protocol.AliasGroup, error) {
 		return s.db.CreateAlias(ctx, t.Owner, g, members, errMembers)
 	}, func(_ turn.Turn, stored *protocol.AliasGroup) (turn.Outcome, error) {
 		out := s.aliasChangeOutcome(g.ID, persistence.AliasChange{Joined: members})
@@ -62,7 +62,7 @@ func (s *State) aliasChangeOutcome(group protocol.AliasGroupID, c persistence.Al
 }
 
 func (s *State) renameAlias(t turn.Turn, req protocol.RenameAlias) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (*protocol.AliasGroup, error) {
+	return turn.AwaitResult(func(ctx context.Context) (*protocol.AliasGroup, error) {
 		return s.db.RenameAlias(ctx, t.Owner, s.id, req.GroupID, req.Name)
 	}, func(_ turn.Turn, g *protocol.AliasGroup) (turn.Outcome, error) { return turn.Outcome{Reply: g}, nil })
 }
@@ -70,7 +70,7 @@ func (s *State) renameAlias(t turn.Turn, req protocol.RenameAlias) (turn.Outcome
 // deleteAlias deletes an alias group and empties its room. It notifies all conversations in memory, because any of them
 // may have a mention of the group. A turn.Message without an ID goes to every actor of its Kind.
 func (s *State) deleteAlias(t turn.Turn, req protocol.DeleteAlias) (turn.Outcome, error) {
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.DeleteAlias(ctx, t.Owner, s.id, req.GroupID)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		deleted := &protocol.AliasDeleted{Group: req.GroupID}
@@ -87,7 +87,7 @@ func (s *State) addAliasMember(t turn.Turn, req protocol.AddAliasMember) (turn.O
 	if !s.roster.has(req.UserID) {
 		errMember = errNotInCommunity
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.AddAliasMember(ctx, t.Owner, s.id, req.GroupID, req.UserID, errMember)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		return s.aliasChangeOutcome(req.GroupID, persistence.AliasChange{Joined: []protocol.UserID{req.UserID}}), nil
@@ -95,7 +95,7 @@ func (s *State) addAliasMember(t turn.Turn, req protocol.AddAliasMember) (turn.O
 }
 
 func (s *State) removeAliasMember(t turn.Turn, req protocol.RemoveAliasMember) (turn.Outcome, error) {
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.RemoveAliasMember(ctx, t.Owner, s.id, req.GroupID, req.UserID)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		return s.aliasChangeOutcome(req.GroupID, persistence.AliasChange{Left: []protocol.UserID{req.UserID}}), nil
@@ -105,7 +105,7 @@ func (s *State) removeAliasMember(t turn.Turn, req protocol.RemoveAliasMember) (
 func (s *State) setAliasMembers(t turn.Turn, req protocol.SetAliasMembers) (turn.Outcome, error) {
 	members := rules.Distinct(req.MemberIDs)
 	errMembers := s.nonMembersError(members)
-	return turn.QueryThen(func(ctx context.Context) (persistence.AliasChange, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.AliasChange, error) {
 		return s.db.SetAliasMembers(ctx, t.Owner, s.id, req.GroupID, members, errMembers)
 	}, func(_ turn.Turn, c persistence.AliasChange) (turn.Outcome, error) {
 		return s.aliasChangeOutcome(req.GroupID, c), nil

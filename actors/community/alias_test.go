@@ -11,7 +11,7 @@ import (
 func (w *world) newAlias(name string, members ...protocol.Caller) result {
 	w.t.Helper()
 	return w.run(w.s.createAlias(w.turn(protocol.Caller{}), protocol.CreateAlias{
-		ID: protocol.AliasGroupID(protocol.NewID[struct{}]()), CommunityID: w.s.id, Name: name, MemberIDs: userIDs(members),
+		ID: protocol.NewID[protocol.AliasGroupID](), CommunityID: w.s.id, Name: name, MemberIDs: userIDs(members),
 	}))
 }
 
@@ -62,14 +62,14 @@ func TestAliasGroups(t *testing.T) {
 	if len(r.messages) != 1 || r.messages[0].ID != mia.UserID.String() {
 		t.Errorf("the actor of an online user was not informed: %+v", r.messages)
 	}
-	errTaken := protocol.Conflict(`Alias group "birds" already exists in this community`)
-	errOutsider := protocol.BadRequest("Users not members of this community: " + eve.UserID.String())
+	errTaken := protocol.Conflict(protocol.ReasonAliasGroupNameTaken, `Alias group "birds" already exists in this community`)
+	errOutsider := protocol.BadRequest(protocol.ReasonMemberNotFound, "Users not members of this community: "+eve.UserID.String())
 	wantError(t, w.newAlias("birds", eve).err, errTaken)
 	wantError(t, w.newAlias("fish", mia, eve).err, errOutsider)
 	if r := w.newAlias("Birds"); r.err != nil || r.reply.(*protocol.AliasGroup).Members == nil {
 		t.Errorf("name that differs by case, no members: %+v", r)
 	}
-	unknown := protocol.AliasGroupID(protocol.NewID[struct{}]())
+	unknown := protocol.NewID[protocol.AliasGroupID]()
 	rename := func(id protocol.AliasGroupID, name string) result {
 		return w.run(w.s.renameAlias(w.turn(admin), protocol.RenameAlias{GroupID: id, Name: name}))
 	}
@@ -85,13 +85,13 @@ func TestAliasGroups(t *testing.T) {
 	drop := func(id protocol.AliasGroupID) result {
 		return w.run(w.s.deleteAlias(w.turn(admin), protocol.DeleteAlias{GroupID: id}))
 	}
-	errNoGroup := protocol.NotFound("Alias group not found")
+	errNoGroup := protocol.NotFound(protocol.ReasonAliasGroupNotFound, "Alias group not found")
 	for what, r := range map[string]result{
 		"rename": rename(unknown, "x"), "add": add(unknown, eve), "remove": remove(unknown, mia), "set": set(unknown, eve), "delete": drop(unknown),
 	} {
 		t.Run(what+" unknown", func(t *testing.T) { wantError(t, r.err, errNoGroup) })
 	}
-	wantError(t, rename(g.ID, "Birds").err, protocol.Conflict(`Alias group "Birds" already exists in this community`))
+	wantError(t, rename(g.ID, "Birds").err, protocol.Conflict(protocol.ReasonAliasGroupNameTaken, `Alias group "Birds" already exists in this community`))
 	if r := rename(g.ID, "crows"); r.err != nil || r.reply.(*protocol.AliasGroup).Name != "crows" || r.reply.(*protocol.AliasGroup).MemberCount != 2 {
 		t.Errorf("rename = %+v", r)
 	}
@@ -99,7 +99,7 @@ func TestAliasGroups(t *testing.T) {
 		t.Errorf("its own name: %v", r.err)
 	}
 	wantError(t, add(g.ID, eve).err, errNotInCommunity)
-	wantError(t, add(g.ID, mia).err, protocol.Conflict("User is already a member of this group"))
+	wantError(t, add(g.ID, mia).err, protocol.Conflict(protocol.ReasonAlreadyMember, "User is already a member of this group"))
 	if joined, _ := moves(g.ID, add(g.ID, moe)); !slices.Equal(joined, topicsOf(moe)) {
 		t.Errorf("joined %v", joined)
 	}
@@ -112,7 +112,7 @@ func TestAliasGroups(t *testing.T) {
 	if _, left := moves(g.ID, remove(g.ID, mia)); !slices.Equal(left, topicsOf(mia)) {
 		t.Errorf("left %v", left)
 	}
-	wantError(t, remove(g.ID, mia).err, protocol.NotFound("User is not a member of this group"))
+	wantError(t, remove(g.ID, mia).err, protocol.NotFound(protocol.ReasonMemberNotFound, "User is not a member of this group"))
 	if r := set(g.ID); r.err != nil {
 		t.Errorf("empty group: %v", r.err)
 	}

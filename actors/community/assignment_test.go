@@ -16,7 +16,7 @@ func TestAssignRole(t *testing.T) {
 	moderatorRole, adminRole := w.roleNamed("Moderator"), w.roleNamed("Community Admin")
 	w.mustSucceed(w.assign(admin, mod, moderatorRole.ID))
 	bans := w.createCustomRole("Bans", "BAN_USER")
-	unknown := protocol.Caller{UserID: protocol.UserID(protocol.NewID[struct{}]())}
+	unknown := protocol.Caller{UserID: protocol.NewID[protocol.UserID]()}
 	for _, c := range []struct {
 		name       string
 		by, target protocol.Caller

@@ -15,9 +15,9 @@ import (
 )
 
 var (
-	errNoChannel        = protocol.NotFound("Channel not found")
-	errChannelNameTaken = protocol.Conflict("Channel with this name already exists in the community")
-	errTooManyChannels  = protocol.Conflict("The community has as many channels as it can have")
+	errNoChannel        = protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found")
+	errChannelNameTaken = protocol.Conflict(protocol.ReasonChannelNameTaken, "Channel with this name already exists in the community")
+	errTooManyChannels  = protocol.Conflict(protocol.ReasonTooManyChannels, "The community has as many channels as it can have")
 )
 
 // createChannel creates a channel, which is shown after all others of its type.
@@ -38,7 +38,7 @@ func (s *State) createChannel(t turn.Turn, req protocol.CreateChannel) (turn.Out
 	if req.SlowmodeSeconds != nil {
 		c.SlowmodeSeconds = int(*req.SlowmodeSeconds)
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.CreateChannel(ctx, t.Owner, c, t.Caller.UserID)
 	}, func(turn.Turn) (turn.Outcome, error) { return s.channelCreated(c, t.Caller.UserID), nil })
 }
@@ -68,7 +68,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	case s.canRead(creator): // false, for example, for an instance owner who is not a member
 		out = s.joinPrivateChannel(creator, c, &c)
 	}
-	out.Events = []protocol.Event{s.channelEvent("channelCreated", c)}
+	out.Events = []protocol.Event{s.channelEvent(protocol.EventChannelCreated, c)}
 	return out
 }
 
@@ -157,7 +157,7 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	if s.roster.has(t.Caller.UserID) { // false for an instance owner who is not a member
 		firstMember = t.Caller.UserID
 	}
-	return turn.QueryThen(func(ctx context.Context) ([]protocol.UserID, error) {
+	return turn.AwaitResult(func(ctx context.Context) ([]protocol.UserID, error) {
 		return s.db.UpdateChannel(ctx, t.Owner, old, updated, firstMember, t.Now)
 	}, func(t turn.Turn, members []protocol.UserID) (turn.Outcome, error) {
 		return s.channelUpdated(t, old, updated, members)
@@ -175,7 +175,7 @@ func (s *State) channelUpdated(
 	case old.IsPrivate && !updated.IsPrivate:
 		return s.channelMadePublic(t, updated)
 	}
-	event := s.channelEvent("channelUpdated", updated)
+	event := s.channelEvent(protocol.EventChannelUpdated, updated)
 	if updated.SlowmodeSeconds != old.SlowmodeSeconds { // the channel's actor caches the slow mode, and needs the new value
 		thenReply := replyIfAcknowledged(turn.Outcome{Reply: &updated})
 		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, thenReply, event)
@@ -199,7 +199,7 @@ func (s *State) deleteChannel(t turn.Turn, req protocol.DeleteChannel) (turn.Out
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.DeleteChannel(ctx, t.Owner, s.id, c.ID, t.Now)
 	}, func(t turn.Turn) (turn.Outcome, error) { return s.channelDeleted(t, c) })
 }
@@ -208,7 +208,7 @@ func (s *State) deleteChannel(t turn.Turn, req protocol.DeleteChannel) (turn.Out
 // who saw the channel, removes all sockets from its room, and replies when the channel's actor has acknowledged it.
 func (s *State) channelDeleted(t turn.Turn, c protocol.Channel) (turn.Outcome, error) {
 	// The event goes to the members of the channel, so it must be made before the state drops them.
-	e := s.eventAboutChannel(c, "channelDeleted", protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID})
+	e := s.toViewersOf(c, protocol.EventChannelDeleted.With(protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID}))
 	s.channels = slices.DeleteFunc(slices.Clone(s.channels), func(o protocol.Channel) bool { return o.ID == c.ID })
 	delete(s.privateMembers, c.ID)
 	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, replyIfAcknowledged(turn.Outcome{}), e)
@@ -249,7 +249,7 @@ func (s *State) moveChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.
 	if len(moved) == 0 { // the channel is already the first or last of its type
 		return s.replyChannelList(t.Caller), nil
 	}
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) { // its result runs in a new turn
+	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) { // its result runs in a new turn
 		next := func(turn.Turn) (turn.Outcome, error) { return s.channelsMoved(t.Caller, moved), nil }
 		err := s.db.MoveChannels(ctx, t.Owner, moved)
 		if errors.Is(err, persistence.ErrAlreadyDone) { // a retry: an earlier activation stored the move, so only reply
@@ -290,13 +290,13 @@ func (s *State) channelsMoved(caller protocol.Caller, moved []protocol.Channel) 
 	out := s.replyChannelList(caller)
 	for _, c := range moved {
 		if c.IsPrivate {
-			out.Events = append(out.Events, s.channelEvent("channelUpdated", c))
+			out.Events = append(out.Events, s.channelEvent(protocol.EventChannelUpdated, c))
 		}
 	}
 	isPublic := func(c protocol.Channel) bool { return !c.IsPrivate }
 	if slices.ContainsFunc(moved, isPublic) {
 		order := protocol.ChannelsReordered{CommunityID: s.id, Channels: s.channelsWhere(isPublic)}
-		out.Events = append(out.Events, s.eventForMembers("channelsReordered", order))
+		out.Events = append(out.Events, s.toMembers(protocol.EventChannelsReordered.With(order)))
 	}
 	return out
 }

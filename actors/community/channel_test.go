@@ -65,7 +65,7 @@ func TestCreateChannel(t *testing.T) {
 	})
 	t.Run("zero byte", func(t *testing.T) {
 		req.ID, req.Name = newChannelID(), "a\x00b"
-		wantError(t, w.run(w.s.createChannel(w.turn(admin), req)).err, protocol.BadRequest("Text must not contain null characters"))
+		wantError(t, w.run(w.s.createChannel(w.turn(admin), req)).err, protocol.BadRequest(protocol.ReasonValidationFailed, "Text must not contain null characters"))
 	})
 	t.Run("limit", func(t *testing.T) {
 		w.exec(`INSERT INTO channel (id, name, community_id, position)

@@ -9,18 +9,18 @@ import (
 
 // Only private channels have members of their own.
 var (
-	errAddToPublic = protocol.Forbidden("Cannot manage membership for public channels - " +
+	errAddToPublic = protocol.Forbidden(protocol.ReasonChannelNotPrivate, "Cannot manage membership for public channels - "+
 		"users automatically join public channels when they join the community")
-	errListPublic = protocol.Forbidden("This endpoint is only for private channels. " +
+	errListPublic = protocol.Forbidden(protocol.ReasonChannelNotPrivate, "This endpoint is only for private channels. "+
 		"Public channel members are managed automatically through community membership.")
-	errGetPublic        = protocol.Forbidden("This endpoint is only for private channels")
-	errRemoveFromPublic = protocol.Forbidden("Cannot remove users from public channels - " +
+	errGetPublic        = protocol.Forbidden(protocol.ReasonChannelNotPrivate, "This endpoint is only for private channels")
+	errRemoveFromPublic = protocol.Forbidden(protocol.ReasonChannelNotPrivate, "Cannot remove users from public channels - "+
 		"users automatically leave public channels when they leave the community")
-	errNoUser       = protocol.NotFound("User not found")
-	errAddNonMember = protocol.Forbidden("User must be a member of the community " +
+	errNoUser       = protocol.NotFound(protocol.ReasonUserNotFound, "User not found")
+	errAddNonMember = protocol.Forbidden(protocol.ReasonMemberNotFound, "User must be a member of the community "+
 		"before being added to a private channel")
-	errAlreadyChannelMember = protocol.Conflict("User is already a member of this channel")
-	errNoChannelMember      = protocol.NotFound("Channel membership not found")
+	errAlreadyChannelMember = protocol.Conflict(protocol.ReasonAlreadyMember, "User is already a member of this channel")
+	errNoChannelMember      = protocol.NotFound(protocol.ReasonMemberNotFound, "Channel membership not found")
 )
 
 func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (turn.Outcome, error) {
@@ -35,9 +35,9 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 	case s.canAccess(c, req.UserID):
 		return turn.Outcome{}, errAlreadyChannelMember
 	}
-	id := protocol.AnyID(protocol.NewRandomID[struct{}]()) // struct{}: memberships have no id type of their own
+	id := protocol.NewRandomID[protocol.AnyID]() // struct{}: memberships have no id type of their own
 	m := protocol.ChannelMembership{ID: id, UserID: req.UserID, ChannelID: c.ID, JoinedAt: t.Now, AddedBy: &t.Caller.UserID}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.AddChannelMember(ctx, t.Owner, m)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.recordPrivateMember(c.ID, m.UserID)
@@ -57,7 +57,7 @@ func (s *State) channelMemberAdded(m protocol.ChannelMembership) turn.Outcome {
 		return s.joinPrivateChannel(m.UserID, c, &m /* reply */) // also sends channelCreated
 	}
 	payload := protocol.ChannelChanged{CommunityID: s.id, Channel: c}
-	e := turn.NewEvent("channelCreated", payload, protocol.UserTopic(m.UserID))
+	e := protocol.EventChannelCreated.With(payload).To(protocol.UserTopic(m.UserID))
 	return turn.Outcome{Reply: &m, Events: []protocol.Event{e}}
 }
 
@@ -69,7 +69,7 @@ func (s *State) refuseNonMember(user protocol.UserID, errNonMember error) (turn.
 
 // refuseDependingOn always refuses the request. The result of a query decides which error the caller gets.
 func refuseDependingOn(query func(context.Context) (bool, error), errIfTrue, errIfFalse error) (turn.Outcome, error) {
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		isTrue, err := query(ctx)
 		switch {
 		case err != nil:
@@ -131,7 +131,7 @@ func (s *State) endChannelMembership(t turn.Turn, user protocol.UserID, c protoc
 	case !s.canAccess(c, user):
 		return turn.Outcome{}, errNoChannelMember
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.RemoveChannelMember(ctx, t.Owner, c.ID, user)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		delete(s.privateMembers[c.ID], user)
@@ -152,14 +152,14 @@ func (s *State) channelMemberRemoved(id protocol.ChannelID, user protocol.UserID
 	return askUserThenReply(user, &protocol.ChannelClosed{Community: s.id, Channel: id}, nil /* empty reply */, err), nil
 }
 
-func (s *State) channelEvent(name string, c protocol.Channel) protocol.Event {
-	return s.eventAboutChannel(c, name, protocol.ChannelChanged{CommunityID: s.id, Channel: c})
+func (s *State) channelEvent(event protocol.EventType[protocol.ChannelChanged], c protocol.Channel) protocol.Event {
+	return s.toViewersOf(c, event.With(protocol.ChannelChanged{CommunityID: s.id, Channel: c}))
 }
 
-// eventAboutChannel returns an event for all members of the community. For a private channel, the event goes only to its
+// toViewersOf addresses an event to all members of the community. For a private channel, the event goes only to its
 // room and to its observers. An observer sees the channel in their list, but their sockets are not in its room.
-func (s *State) eventAboutChannel(c protocol.Channel, name string, payload any) protocol.Event {
-	e := s.eventForMembers(name, payload)
+func (s *State) toViewersOf(c protocol.Channel, e protocol.Event) protocol.Event {
+	e = s.toMembers(e)
 	if c.IsPrivate {
 		e.Topics = append([]protocol.Topic{protocol.ChannelTopic(c.ID)}, s.observerTopics(c)...)
 	}
@@ -195,10 +195,10 @@ func (s *State) channelMadePrivate(t turn.Turn, c protocol.Channel, members []pr
 			remaining = append(remaining, u)
 		}
 	}
-	deleted := s.eventForMembers("channelDeleted", protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID})
+	deleted := s.toMembers(protocol.EventChannelDeleted.With(protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID}))
 	deleted.Without = room // the sockets that remain in the room do not get this event
 	// Observers get both events: channelDeleted removes the channel from their list, and channelUpdated adds it again.
-	events := []protocol.Event{deleted, s.channelEvent("channelUpdated", c)}
+	events := []protocol.Event{deleted, s.channelEvent(protocol.EventChannelUpdated, c)}
 	afterInvalidating := replyIfAcknowledged(turn.Outcome{Reply: &c}) // only the reply waits for the channel, not the events
 	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, afterInvalidating, events...)
 	out.MoveSockets = []protocol.MoveSockets{{ // sent before the events
@@ -222,7 +222,7 @@ func (s *State) publishChannelMadePublic(c protocol.Channel) turn.Outcome {
 	out := turn.Outcome{Reply: &c}
 	// The channel may have changed again while the community waited for the channel's actor.
 	if current, exists := s.channelByID(c.ID); exists && !current.IsPrivate {
-		out.Events = []protocol.Event{s.channelEvent("channelUpdated", current)}
+		out.Events = []protocol.Event{s.channelEvent(protocol.EventChannelUpdated, current)}
 	}
 	return out
 }

@@ -14,7 +14,7 @@ func TestChannelMembers(t *testing.T) {
 	mia, mod, eve := w.newMember(admin, "mia"), w.newMember(admin, "mod"), w.newUser("eve")
 	w.promote(mod, "Moderator")
 	owner := w.newInstanceOwner("olga")
-	unknownUser := protocol.Caller{UserID: protocol.UserID(protocol.NewID[struct{}]())}
+	unknownUser := protocol.Caller{UserID: protocol.NewID[protocol.UserID]()}
 	unknown := newChannelID()
 	add := func(by protocol.Caller, c protocol.ChannelID, target protocol.Caller) result {
 		return w.run(w.s.addChannelMember(w.turn(by), protocol.AddChannelMember{UserID: target.UserID, ChannelID: c}))

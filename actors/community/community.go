@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-var errNoCommunity = protocol.NotFound("Community not found")
+var errNoCommunity = protocol.NotFound(protocol.ReasonCommunityNotFound, "Community not found")
 
 func (s *State) getCommunity(turn.Turn, protocol.GetCommunity) (turn.Outcome, error) {
 	return turn.Outcome{Reply: new(s.row)}, nil // a copy, because the state may change while the reply is sent
@@ -29,7 +29,7 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.CreateCommunity(ctx, t.Owner, rows)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		founder := persistence.MemberGroup{Roles: []protocol.RoleID{rows.Admin}, Users: []protocol.UserID{rows.Founder}}
@@ -53,7 +53,7 @@ func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (per
 		},
 		Founder: t.Caller.UserID, Roles: roles, Admin: roles[0].ID,
 		Channels: []protocol.Channel{{
-			ID: protocol.ChannelID(protocol.NewID[struct{}]()), Name: generalChannel, CommunityID: s.id, CreatedAt: t.Now,
+			ID: protocol.NewID[protocol.ChannelID](), Name: generalChannel, CommunityID: s.id, CreatedAt: t.Now,
 			Type: protocol.ChannelText,
 		}},
 	}
@@ -93,15 +93,15 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 	if !s.mayChangeRetention(t.Caller, oldRetention, newRetention, protocol.ActionDeleteCommunity) {
 		return turn.Outcome{}, errCommunityRetention
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.UpdateCommunity(ctx, t.Owner, old, updated, t.Caller.UserID, t.Now) // also deletes old pictures
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.row = updated
-		e := s.eventForMembers("communityUpdated", protocol.CommunityUpdated{
+		e := s.toMembers(protocol.EventCommunityUpdated.With(protocol.CommunityUpdated{
 			CommunityID: s.id, Name: updated.Name, Description: updated.Description, Avatar: updated.Avatar,
 			Banner: updated.Banner, MessageRetentionDays: updated.MessageRetentionDays,
 			FileRetentionDays: updated.FileRetentionDays, LogRetentionDays: updated.LogRetentionDays,
-		})
+		}))
 		return turn.Outcome{Reply: &updated, Events: []protocol.Event{e}}, nil
 	})
 }
@@ -112,7 +112,7 @@ func deleteCommunity[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error
 		return turn.Outcome{}, errNoCommunity
 	}
 	row := s.row
-	return turn.QueryThen(func(ctx context.Context) ([]protocol.AliasGroupID, error) {
+	return turn.AwaitResult(func(ctx context.Context) ([]protocol.AliasGroupID, error) {
 		return s.db.DeleteCommunity(ctx, t.Owner, row, t.Now)
 	}, s.communityDeleted)
 }
@@ -123,21 +123,21 @@ func (s *State) communityDeleted(t turn.Turn, aliases []protocol.AliasGroupID) (
 	rooms, channels := s.allRooms(aliases), s.channelIDs() // before the state drops the channels
 	s.setRows(persistence.CommunityRows{})
 	clear(s.online)
-	event := s.eventForMembers("communityDeleted", protocol.CommunityDeleted{CommunityID: s.id})
+	event := s.toMembers(protocol.EventCommunityDeleted.With(protocol.CommunityDeleted{CommunityID: s.id}))
 	thenReply := replyIfAcknowledged(turn.Outcome{})                          // an empty Outcome reports success
 	out, err := s.invalidateAccessIn(t, channels, allUsers, thenReply, event) // also publishes the event
 	out.RemoveSockets = []protocol.RemoveSockets{{Topics: rooms}}
 	return out, err
 }
 
-func (s *State) eventForMembers(name string, payload any) protocol.Event {
-	return turn.NewEvent(name, payload, protocol.CommunityTopic(s.id))
+func (s *State) toMembers(e protocol.Event) protocol.Event {
+	return e.To(protocol.CommunityTopic(s.id))
 }
 
 var (
-	errCommunityRetention = protocol.Forbidden("Only members who may delete the community can change " +
+	errCommunityRetention = protocol.Forbidden(protocol.ReasonRetentionNotAllowed, "Only members who may delete the community can change "+
 		"how long its messages, files and logs are kept")
-	errChannelRetention = protocol.Forbidden("Only members who may delete the channel can change " +
+	errChannelRetention = protocol.Forbidden(protocol.ReasonRetentionNotAllowed, "Only members who may delete the channel can change "+
 		"how long its messages and files are kept")
 )
 

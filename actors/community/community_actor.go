@@ -17,11 +17,11 @@ func New() *turn.Kind[State] {
 		Name:   protocol.KindCommunity,
 		Leased: true, // each activation takes over the right to write, and Postgres then refuses earlier ones
 		Load: func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-			id, err := protocol.ParseID[struct{}](t.Self.ID) // the actor has the id of its community; struct{}: an untyped UUID
+			id, err := protocol.ParseID[protocol.CommunityID](t.Self.ID)
 			if err != nil {
 				return nil, err
 			}
-			return load(ctx, env.DB, protocol.CommunityID(id), t)
+			return load(ctx, env.DB, id, t)
 		},
 		FirstTurn: func(*State, turn.Turn) turn.Outcome {
 			return turn.Outcome{Timers: []turn.Timer{{After: presenceCheckInterval, Msg: &checkPresenceTimer{}}}}

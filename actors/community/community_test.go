@@ -47,14 +47,14 @@ func TestCreateCommunity(t *testing.T) {
 		wantError(t, w.run(w.s.createCommunity(w.turn(w.newUser("eve")), req)).err, protocol.ErrForbidden)
 	})
 	t.Run("name taken", func(t *testing.T) {
-		w.activate(protocol.CommunityID(protocol.NewID[struct{}]()))
-		wantError(t, w.run(w.s.createCommunity(w.turn(admin), req)).err, protocol.Conflict("Duplicate community name"))
+		w.activate(protocol.NewID[protocol.CommunityID]())
+		wantError(t, w.run(w.s.createCommunity(w.turn(admin), req)).err, protocol.Conflict(protocol.ReasonCommunityNameTaken, "Duplicate community name"))
 	})
 	t.Run("files", func(t *testing.T) {
 		own, foreign := w.newFile(admin, "COMMUNITY_AVATAR"), w.newFile(w.newUser("mallory"), "COMMUNITY_AVATAR")
-		for name, file := range map[string]string{"not an id": "x", "unknown": protocol.FileID(protocol.NewID[struct{}]()).String(), "foreign": foreign.String()} {
+		for name, file := range map[string]string{"not an id": "x", "unknown": protocol.NewID[protocol.FileID]().String(), "foreign": foreign.String()} {
 			t.Run(name, func(t *testing.T) {
-				wantError(t, w.run(w.s.createCommunity(w.turn(admin), protocol.CreateCommunity{Name: name, Avatar: &file})).err, protocol.NotFound("File not found"))
+				wantError(t, w.run(w.s.createCommunity(w.turn(admin), protocol.CreateCommunity{Name: name, Avatar: &file})).err, protocol.NotFound(protocol.ReasonFileNotFound, "File not found"))
 			})
 		}
 		file := own.String()
@@ -102,7 +102,7 @@ func TestAuthorize(t *testing.T) {
 	}
 
 	t.Run("missing community", func(t *testing.T) {
-		w.activate(protocol.CommunityID(protocol.NewID[struct{}]()))
+		w.activate(protocol.NewID[protocol.CommunityID]())
 		for _, op := range ops {
 			if v := w.s.authorize(w.turn(admin), op); v.Allowed || v.Err != nil {
 				t.Errorf("%s in a missing community: %+v", op.Name, v)
@@ -121,7 +121,7 @@ func errorOf[A any](_ A, err error) error { return err }
 // newFile stores a file that a user has uploaded. resource says for what, for example COMMUNITY_AVATAR.
 func (w *world) newFile(by protocol.Caller, resource string) protocol.FileID {
 	w.t.Helper()
-	id := protocol.FileID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.FileID]()
 	w.exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_path)
 		VALUES ($1, 'a.png', 'image/png', 'IMAGE', 1, 'c', $2, $3, 'p')`, id, by.UserID, resource)
 	return id
@@ -165,11 +165,11 @@ func TestUpdateCommunity(t *testing.T) {
 		"an attachment": w.newFile(admin, "MESSAGE_ATTACHMENT"), "deleted": avatar,
 	} {
 		t.Run(name, func(t *testing.T) {
-			wantError(t, update(protocol.UpdateCommunity{Avatar: protocol.To(f.String())}).err, protocol.NotFound("File not found"))
+			wantError(t, update(protocol.UpdateCommunity{Avatar: protocol.To(f.String())}).err, protocol.NotFound(protocol.ReasonFileNotFound, "File not found"))
 		})
 	}
 	w.exec(`INSERT INTO community (id, name) VALUES (gen_random_uuid(), 'Taken')`)
-	wantError(t, update(protocol.UpdateCommunity{Name: ptr("Taken")}).err, protocol.Conflict("Duplicate community name"))
+	wantError(t, update(protocol.UpdateCommunity{Name: ptr("Taken")}).err, protocol.Conflict(protocol.ReasonCommunityNameTaken, "Duplicate community name"))
 }
 
 func TestDeleteCommunity(t *testing.T) {
@@ -218,7 +218,7 @@ func TestDeleteCommunity(t *testing.T) {
 	}
 
 	t.Run("the name is free", func(t *testing.T) {
-		w.activate(protocol.CommunityID(protocol.NewID[struct{}]()))
+		w.activate(protocol.NewID[protocol.CommunityID]())
 		if r := w.run(w.s.createCommunity(w.turn(admin), protocol.CreateCommunity{Name: "Nest"})); r.err != nil {
 			t.Error(r.err)
 		}

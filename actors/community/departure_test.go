@@ -20,7 +20,7 @@ func (w *world) promote(target protocol.Caller, role string) {
 // newAliasWith creates an alias group with one member.
 func (w *world) newAliasWith(name string, target protocol.Caller) protocol.AliasGroupID {
 	w.t.Helper()
-	id := protocol.AliasGroupID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.AliasGroupID]()
 	w.exec(`INSERT INTO alias_group (id, name, community_id) VALUES ($1, $2, $3)`, id, name, w.s.id)
 	w.exec(`INSERT INTO alias_group_member (id, alias_group_id, user_id) VALUES (gen_random_uuid(), $1, $2)`, id, target.UserID)
 	return id

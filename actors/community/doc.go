@@ -27,8 +27,8 @@
 // sockets from rooms, and the caller gets Reply (nil: success). If the handler also returns an error, the caller gets
 // the error, and only the Timers of the Outcome start.
 //
-//   - turn.CommitThen and turn.QueryThen take two functions. The first runs a transaction while the actor handles other
-//     messages. If it succeeds, the second changes the state in a new turn, which has no Caller. QueryThen passes it the
+//   - turn.Await and turn.AwaitResult take two functions. The first runs a transaction while the actor handles other
+//     messages. If it succeeds, the second changes the state in a new turn, which has no Caller. AwaitResult passes it the
 //     result of the first. Changes run one after the other, so what a handler has checked remains true.
 //   - Asks are requests to other actors, sent after the events. OnAnswers gets the answers. Messages get no answer.
 //   - Timers send a message to the actor itself, which has a handler for it.

@@ -46,7 +46,7 @@ func newWorld(t *testing.T) *world {
 	t.Helper()
 	db := pgtest.New(t)
 	w := &world{t: t, db: db, now: protocol.InstantOf(time.Date(2026, 11, 22, 12, 0, 0, 0, time.UTC))}
-	w.activate(protocol.CommunityID(protocol.NewID[struct{}]()))
+	w.activate(protocol.NewID[protocol.CommunityID]())
 	return w
 }
 
@@ -83,9 +83,9 @@ func (w *world) complete(out turn.Outcome, err error) result {
 			r.err = err
 			return r
 		}
-		if out.Commit != nil {
+		if out.Task != nil {
 			var then turn.Continuation
-			if then, r.err = out.Commit(w.t.Context()); r.err != nil {
+			if then, r.err = out.Task(w.t.Context()); r.err != nil {
 				return r
 			}
 			out, err = then(w.turn(protocol.Caller{}))
@@ -203,9 +203,9 @@ func (w *world) verify() {
 }
 
 // errBanned is the error of package persistence for a banned user who wants to join.
-var errBanned = protocol.Forbidden("You are banned from this community")
+var errBanned = protocol.Forbidden(protocol.ReasonBannedFromCommunity, "You are banned from this community")
 
-func newChannelID() protocol.ChannelID { return protocol.ChannelID(protocol.NewID[struct{}]()) }
+func newChannelID() protocol.ChannelID { return protocol.NewID[protocol.ChannelID]() }
 
 // memberActions are the actions of the role Member.
 var memberActions = protocol.ParseActionSet(rules.MemberRole(0).Actions)
@@ -238,7 +238,7 @@ func (w *world) exec(sql string, args ...any) {
 // newUser creates an account that is not a member of the community.
 func (w *world) newUser(name string) protocol.Caller {
 	w.t.Helper()
-	id := protocol.UserID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.UserID]()
 	w.exec(`INSERT INTO app_user (id, username, display_name, password_hash) VALUES ($1, $2, $2, 'x')`, id, name)
 	return protocol.Caller{UserID: id}
 }
@@ -263,7 +263,7 @@ func newWorldWithCommunity(t *testing.T) (*world, protocol.Caller) {
 // add adds a user to the community.
 func (w *world) add(by, target protocol.Caller) result {
 	w.t.Helper()
-	id := protocol.AnyID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.AnyID]()
 	return w.run(w.s.addMember(w.turn(by), protocol.AddMember{ID: id, UserID: target.UserID, CommunityID: w.s.id}))
 }
 

@@ -17,7 +17,7 @@ func TestCommunityInvites(t *testing.T) {
 		}
 	}
 	uses, until := 3, w.now+1000
-	req := protocol.CreateCommunityInvite{ID: protocol.InviteID(protocol.NewID[struct{}]()), MaxUses: &uses, ValidUntil: &until}
+	req := protocol.CreateCommunityInvite{ID: protocol.NewID[protocol.InviteID](), MaxUses: &uses, ValidUntil: &until}
 	r := w.mustSucceed(w.run(w.s.createInvite(w.turn(admin), req)))
 	i := r.reply.(*protocol.Invite)
 	if len(i.DefaultCommunities) != 1 || i.DefaultCommunities[0].CommunityID != w.s.id || *i.MaxUses != 3 || *i.ValidUntil != until || i.Disabled {
@@ -35,10 +35,10 @@ func TestCommunityInvites(t *testing.T) {
 		return w.run(w.s.deleteInvite(w.turn(by), protocol.DeleteCommunityInvite{Code: code})).err
 	}
 	w.exec(`INSERT INTO instance_invite (id, code, created_by) VALUES (gen_random_uuid(), 'elsewhere', $1)`, admin.UserID)
-	wantError(t, remove(admin, "elsewhere"), protocol.NotFound("Invite not found"))
-	wantError(t, remove(mia, i.Code), protocol.Forbidden("Unauthorized to delete this invite"))
+	wantError(t, remove(admin, "elsewhere"), protocol.NotFound(protocol.ReasonInviteNotFound, "Invite not found"))
+	wantError(t, remove(mia, i.Code), protocol.Forbidden(protocol.ReasonInviteNotOwned, "Unauthorized to delete this invite"))
 	if err := remove(admin, i.Code); err != nil {
 		t.Error(err)
 	}
-	wantError(t, remove(admin, i.Code), protocol.NotFound("Invite not found"))
+	wantError(t, remove(admin, i.Code), protocol.NotFound(protocol.ReasonInviteNotFound, "Invite not found"))
 }

@@ -13,7 +13,7 @@ import (
 func stateWithRoles(n int) (*State, *world) {
 	s, users := stateWithMembers(n)
 	role := func(name string, isDefault bool, at protocol.Instant) protocol.Role {
-		return protocol.Role{ID: protocol.RoleID(protocol.NewID[struct{}]()), Name: name, IsDefault: isDefault, CreatedAt: at}
+		return protocol.Role{ID: protocol.NewID[protocol.RoleID](), Name: name, IsDefault: isDefault, CreatedAt: at}
 	}
 	member, painter, admin := role(rules.RoleMember, true, 1), role("Painter", false, 2), role(rules.RoleCommunityAdmin, true, 3)
 	s.roles = []protocol.Role{member, painter, admin}
@@ -39,7 +39,7 @@ func stateWithRoles(n int) (*State, *world) {
 func (w *world) rosterOf(t testing.TB, offset, limit int) *protocol.RosterGrant {
 	t.Helper()
 	out, err := w.s.listMembersByRole(w.turn(protocol.Caller{}), protocol.GetRoster{Offset: offset, Limit: limit})
-	if err != nil || out.Commit != nil {
+	if err != nil || out.Task != nil {
 		t.Fatalf("%+v, %v", out, err)
 	}
 	return out.Reply.(*protocol.RosterGrant)
@@ -79,7 +79,7 @@ func TestRoster(t *testing.T) {
 		for range 5 {
 			deleted := seen[rand.IntN(len(seen))]
 			s.roster.remove(deleted)
-			s.roster.put(protocol.UserID(protocol.NewRandomID[struct{}]()), []protocol.RoleID{s.roles[0].ID})
+			s.roster.put(protocol.NewRandomID[protocol.UserID](), []protocol.RoleID{s.roles[0].ID})
 			if u := seen[rand.IntN(len(seen))]; s.roster.has(u) {
 				s.online[u] = 1
 			}

@@ -11,11 +11,11 @@ import (
 )
 
 var (
-	errNoUserOrCommunity = protocol.NotFound("User or community not found")
-	errAlreadyMember     = protocol.Conflict("User is already a member of this community")
-	errNoMembership      = protocol.NotFound("Membership not found")
-	errKickRank          = protocol.Forbidden("Cannot kick a user with equal or higher role")
-	errLastAdminLeaves   = protocol.Conflict("The last Community Admin cannot leave: " +
+	errNoUserOrCommunity = protocol.NotFound(protocol.ReasonUserNotFound, "User or community not found")
+	errAlreadyMember     = protocol.Conflict(protocol.ReasonAlreadyMember, "User is already a member of this community")
+	errNoMembership      = protocol.NotFound(protocol.ReasonMemberNotFound, "Membership not found")
+	errKickRank          = protocol.Forbidden(protocol.ReasonOutranked, "Cannot kick a user with equal or higher role")
+	errLastAdminLeaves   = protocol.Conflict(protocol.ReasonLastAdmin, "The last Community Admin cannot leave: "+
 		"give the role to another member or delete the community")
 )
 
@@ -39,7 +39,7 @@ func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, er
 	if c, ok := s.channelNamed(generalChannel); ok && !c.IsPrivate {
 		added.Channel = c.ID
 	}
-	return turn.QueryThen(func(ctx context.Context) (isInstanceOwner bool, err error) {
+	return turn.AwaitResult(func(ctx context.Context) (isInstanceOwner bool, err error) {
 		return s.db.AddMember(ctx, t.Owner, added)
 	}, func(t turn.Turn, isInstanceOwner bool) (turn.Outcome, error) {
 		s.addRole(added.Role) // does nothing if the role exists
@@ -57,7 +57,7 @@ func (s *State) admitMember(t turn.Turn, m *protocol.AdmitMember) (turn.Outcome,
 // addExistingMember fails with errAlreadyMember, unless the request is a retry. For a retry it publishes the member
 // again and replies with the membership, because an earlier activation may have failed before it published the member.
 func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (protocol.Membership, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.Membership, error) {
 		return s.db.Membership(ctx, s.id, req.UserID)
 	}, func(t turn.Turn, m protocol.Membership) (turn.Outcome, error) {
 		if m.ID != req.ID { // not a retry
@@ -102,7 +102,7 @@ const reloadRetryDelay = time.Second
 
 // reloadMember reads a membership that another actor has changed in Postgres. If the read fails, a timer retries it.
 func (s *State) reloadMember(_ turn.Turn, m *protocol.ReloadMember) (turn.Outcome, error) {
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
+	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		rows, err := s.db.Member(ctx, s.id, m.User)
 		return func(t turn.Turn) (turn.Outcome, error) {
 			if err != nil {
@@ -121,7 +121,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 		var events []protocol.Event
 		if m.AccountDeleted && s.roster.has(user) { // no event fits better: userKicked makes clients reload the member list
 			payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}
-			events = append(events, s.eventForMembers("userKicked", payload))
+			events = append(events, s.toMembers(protocol.EventUserKicked.With(payload)))
 		}
 		return s.memberRemoved(t, user, nil /* no alias groups */, nil /* reply */, events...)
 	}
@@ -163,14 +163,14 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateCommunityInvite) (t
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	return turn.QueryAndReply(func(ctx context.Context) (protocol.Invite, error) {
+	return turn.AwaitReply(func(ctx context.Context) (protocol.Invite, error) {
 		return s.db.CreateInvite(ctx, t.Owner, invite, t.Caller.Owner) // instance owners need not be members
 	})
 }
 
 // deleteInvite deletes an invite that the caller has created.
 func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteCommunityInvite) (turn.Outcome, error) {
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.DeleteCommunityInvite(ctx, t.Owner, s.id, req.Code, t.Caller.UserID)
 	}, turn.ReplyWith(&protocol.None{}))
 }
@@ -220,7 +220,7 @@ func (s *State) removeMember(t turn.Turn, req protocol.RemoveMember) (turn.Outco
 		return turn.Outcome{}, errKickRank
 	}
 	payload := protocol.UserKicked{CommunityID: s.id, UserID: req.UserID, ModeratorID: t.Caller.UserID}
-	e := s.eventForMembersAnd(req.UserID, "userKicked", payload)
+	e := s.toMembersAnd(req.UserID, protocol.EventUserKicked.With(payload))
 	return s.endMembership(req.UserID, e, func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.RemoveMember(ctx, t.Owner, s.id, req.UserID, errKickRank /* instance owners cannot be removed */)
 	})
@@ -234,7 +234,7 @@ func (s *State) leaveCommunity(t turn.Turn, _ protocol.LeaveCommunity) (turn.Out
 	}
 	// Only the caller's own devices get this event. It makes them load their list of communities again.
 	payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}
-	e := turn.NewEvent("userKicked", payload, protocol.UserTopic(user))
+	e := protocol.EventUserKicked.With(payload).To(protocol.UserTopic(user))
 	return s.endMembership(user, e, func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.LeaveCommunity(ctx, t.Owner, s.id, user, errLastAdminLeaves)
 	})
@@ -244,7 +244,7 @@ func (s *State) leaveCommunity(t turn.Turn, _ protocol.LeaveCommunity) (turn.Out
 func (s *State) endMembership(
 	user protocol.UserID, e protocol.Event, remove func(context.Context) (persistence.LostAccess, error),
 ) (turn.Outcome, error) {
-	return turn.QueryThen(remove, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
+	return turn.AwaitResult(remove, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
 		return s.memberRemoved(t, user, lost.Aliases, nil /* reply */, e)
 	})
 }
@@ -255,9 +255,9 @@ func (s *State) outranks(caller protocol.Caller, member protocol.UserID) bool {
 	return caller.Owner || s.roster.rank(caller.UserID) > s.roster.rank(member)
 }
 
-// eventForMembersAnd returns an event for all members and for a user who may have left the community.
-func (s *State) eventForMembersAnd(user protocol.UserID, name string, payload any) protocol.Event {
-	return turn.NewEvent(name, payload, protocol.UserTopic(user), protocol.CommunityTopic(s.id))
+// toMembersAnd addresses an event to all members and to a user who may have left the community.
+func (s *State) toMembersAnd(user protocol.UserID, e protocol.Event) protocol.Event {
+	return e.To(protocol.UserTopic(user), protocol.CommunityTopic(s.id))
 }
 
 func (s *State) channelIDs() []protocol.ChannelID {

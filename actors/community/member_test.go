@@ -45,13 +45,13 @@ func TestAddMember(t *testing.T) {
 		w.exec(`INSERT INTO community_ban (id, community_id, user_id, expires_at) VALUES (gen_random_uuid(), $1, $2, $3)`, w.s.id, expired.UserID, w.now)
 		wantError(t, w.add(admin, banned).err, errBanned)
 		wantError(t, w.add(admin, mia).err, errAlreadyMember)
-		wantError(t, w.add(admin, protocol.Caller{UserID: protocol.UserID(protocol.NewID[struct{}]())}).err, errNoUserOrCommunity)
+		wantError(t, w.add(admin, protocol.Caller{UserID: protocol.NewID[protocol.UserID]()}).err, errNoUserOrCommunity)
 		if r := w.add(admin, expired); r.err != nil {
 			t.Errorf("an expired ban holds: %v", r.err)
 		}
 	})
 	t.Run("repeated after a failover", func(t *testing.T) {
-		req := protocol.AddMember{ID: protocol.AnyID(protocol.NewID[struct{}]()), UserID: w.newUser("ray").UserID, CommunityID: w.s.id}
+		req := protocol.AddMember{ID: protocol.NewID[protocol.AnyID](), UserID: w.newUser("ray").UserID, CommunityID: w.s.id}
 		first := w.run(w.s.addMember(w.turn(admin), req))
 		w.reload()
 		again := w.run(w.s.addMember(w.turn(admin), req))
@@ -87,7 +87,7 @@ func TestAddMember(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := out.Commit(t.Context()); err == nil {
+		if _, err := out.Task(t.Context()); err == nil {
 			t.Error("an activation that lost its lease added a member")
 		}
 	})
@@ -116,7 +116,7 @@ func TestReloadMember(t *testing.T) {
 		}
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
-		then, err := out.Commit(ctx)
+		then, err := out.Task(ctx)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -22,11 +22,11 @@ func heapSize() uint64 {
 // A community of the largest supported size must not take more than 60 MB.
 func TestMemory(t *testing.T) {
 	const members, limit = 100_000, 60 << 20
-	roles := []protocol.RoleID{protocol.RoleID(protocol.NewID[struct{}]()), protocol.RoleID(protocol.NewID[struct{}]())}
+	roles := []protocol.RoleID{protocol.NewID[protocol.RoleID](), protocol.NewID[protocol.RoleID]()}
 	groups := []persistence.MemberGroup{{Roles: roles[:1]}, {Roles: roles}}
 	for i := range members {
 		g := &groups[i%2]
-		g.Users = append(g.Users, protocol.UserID(protocol.NewRandomID[struct{}]()))
+		g.Users = append(g.Users, protocol.NewRandomID[protocol.UserID]())
 	}
 	before := heapSize()
 	s := &State{online: map[protocol.UserID]protocol.Instant{}}

@@ -11,12 +11,12 @@ import (
 )
 
 var (
-	errBanRank     = protocol.Forbidden("Cannot ban a user with equal or higher role")
-	errTimeoutRank = protocol.Forbidden("Cannot timeout a user with equal or higher role")
-	errNotMember   = protocol.NotFound("User is not a member of this community")
-	errNotBanned   = protocol.NotFound("User is not banned")
-	errOwnTimeout  = protocol.Forbidden("Cannot remove your own timeout")
-	errNotTimedOut = protocol.NotFound("User is not timed out")
+	errBanRank     = protocol.Forbidden(protocol.ReasonOutranked, "Cannot ban a user with equal or higher role")
+	errTimeoutRank = protocol.Forbidden(protocol.ReasonOutranked, "Cannot timeout a user with equal or higher role")
+	errNotMember   = protocol.NotFound(protocol.ReasonMemberNotFound, "User is not a member of this community")
+	errNotBanned   = protocol.NotFound(protocol.ReasonNotBanned, "User is not banned")
+	errOwnTimeout  = protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot remove your own timeout")
+	errNotTimedOut = protocol.NotFound(protocol.ReasonNotTimedOut, "User is not timed out")
 )
 
 func moderationReply(text string) *protocol.Moderated {
@@ -65,13 +65,13 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 	if req.ExpiresAt != nil {
 		until = *req.ExpiresAt
 	}
-	return turn.QueryThen(func(ctx context.Context) (persistence.LostAccess, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.BanMember(ctx, t.Owner, entry, until)
 	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
-		event := s.eventForMembersAnd(entry.Target, "userBanned", protocol.UserBanned{
+		event := s.toMembersAnd(entry.Target, protocol.EventUserBanned.With(protocol.UserBanned{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
 			ExpiresAt: req.ExpiresAt,
-		})
+		}))
 		// memberRemoved takes the user out of the state and its rooms. lost.Aliases are the user's former alias groups.
 		return s.memberRemoved(t, entry.Target, lost.Aliases, moderationReply("User banned successfully"), event)
 	})
@@ -81,7 +81,7 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 func (s *State) unbanMember(t turn.Turn, req protocol.UnbanMember) (turn.Outcome, error) {
 	entry := s.logEntry(t, req.UserID, protocol.LogUnban, req.Reason)
 	entry.ErrIfAbsent = errNotBanned
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.UnbanMember(ctx, t.Owner, entry)
 	}, turn.ReplyWith(moderationReply("User unbanned successfully")))
 }
@@ -96,12 +96,12 @@ func (s *State) kickMember(t turn.Turn, req protocol.KickMember) (turn.Outcome, 
 	}
 	entry := s.logEntry(t, req.UserID, protocol.LogKick, req.Reason)
 	entry.ErrIfOwner = errKickRank
-	return turn.QueryThen(func(ctx context.Context) (persistence.LostAccess, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.KickMember(ctx, t.Owner, entry)
 	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
-		event := s.eventForMembersAnd(entry.Target, "userKicked", protocol.UserKicked{
+		event := s.toMembersAnd(entry.Target, protocol.EventUserKicked.With(protocol.UserKicked{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
-		})
+		}))
 		return s.memberRemoved(t, entry.Target, lost.Aliases, moderationReply("User kicked successfully"), event)
 	})
 }
@@ -118,14 +118,14 @@ func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Out
 	entry := s.logEntry(t, req.UserID, protocol.LogTimeout, req.Reason)
 	entry.ErrIfOwner = errTimeoutRank
 	entry.Metadata = logMetadata(req.DurationSeconds, &until)
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.TimeoutMember(ctx, t.Owner, entry, until)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.timeouts[entry.Target] = until
-		event := s.eventForMembers("userTimedOut", protocol.UserTimedOut{
+		event := s.toMembers(protocol.EventUserTimedOut.With(protocol.UserTimedOut{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
 			DurationSeconds: req.DurationSeconds, ExpiresAt: until,
-		})
+		}))
 		success := turn.Outcome{Reply: moderationReply("User timed out successfully")}
 		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), event)
 	})
@@ -138,13 +138,13 @@ func (s *State) removeTimeout(t turn.Turn, req protocol.RemoveTimeout) (turn.Out
 	}
 	entry := s.logEntry(t, req.UserID, protocol.LogRemoveTimeout, req.Reason)
 	entry.ErrIfAbsent = errNotTimedOut
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.RemoveTimeout(ctx, t.Owner, entry)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		delete(s.timeouts, entry.Target)
-		event := s.eventForMembers("timeoutRemoved", protocol.TimeoutRemoved{
+		event := s.toMembers(protocol.EventTimeoutRemoved.With(protocol.TimeoutRemoved{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
-		})
+		}))
 		success := turn.Outcome{Reply: moderationReply("Timeout removed successfully")}
 		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), event)
 	})

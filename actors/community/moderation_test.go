@@ -302,7 +302,7 @@ func TestModerationLog(t *testing.T) {
 	}
 }
 
-// The error of a refused request comes from Commit. Otherwise package turn would take the refusal for a stored change that
+// The error of a refused request comes from Task. Otherwise package turn would take the refusal for a stored change that
 // channels have not acknowledged, and call redeliver.
 func TestRefusalStoresNothing(t *testing.T) {
 	t.Parallel()
@@ -311,6 +311,6 @@ func TestRefusalStoresNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = out.Commit(t.Context())
+	_, err = out.Task(t.Context())
 	wantError(t, err, errNotMember)
 }

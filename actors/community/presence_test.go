@@ -12,7 +12,7 @@ import (
 func stateWithMembers(n int) (*State, []protocol.UserID) {
 	users := make([]protocol.UserID, n)
 	for i := range users {
-		users[i] = protocol.UserID(protocol.NewRandomID[struct{}]())
+		users[i] = protocol.NewRandomID[protocol.UserID]()
 	}
 	s := &State{
 		cachingChannels: map[protocol.ChannelID]int64{}, online: map[protocol.UserID]protocol.Instant{},
@@ -50,7 +50,7 @@ func TestPresence(t *testing.T) {
 	if p = report(users[250], false); p.Changed {
 		t.Errorf("offline again: %+v", p)
 	}
-	if p = report(protocol.UserID(protocol.NewRandomID[struct{}]()), true); p.Changed || p.Online != 250 {
+	if p = report(protocol.NewRandomID[protocol.UserID](), true); p.Changed || p.Online != 250 {
 		t.Errorf("an outsider = %+v", p)
 	}
 

@@ -11,19 +11,19 @@ import (
 )
 
 var (
-	errTooManyRoles         = protocol.Conflict("The community has as many roles as it can have")
-	errRenameDefault        = protocol.BadRequest("Cannot change the name of default roles. Only permissions can be modified.")
-	errKeepAdmin            = protocol.BadRequest("Community Admin must keep UPDATE_ROLE, or nobody could change it back")
-	errDeleteDefault        = protocol.BadRequest("Cannot delete default roles.")
-	errNoRole               = protocol.NotFound("Role not found in this community")
-	errNoAssignment         = protocol.NotFound("User role assignment not found")
-	errRoleAssigned         = protocol.Conflict("User already has this role")
-	errLastAdmin            = protocol.BadRequest("Cannot remove the last Community Admin")
-	errTooManyRolesOfMember = protocol.Conflict("The user has as many roles as a member can have")
+	errTooManyRoles         = protocol.Conflict(protocol.ReasonTooManyRoles, "The community has as many roles as it can have")
+	errRenameDefault        = protocol.BadRequest(protocol.ReasonDefaultRole, "Cannot change the name of default roles. Only permissions can be modified.")
+	errKeepAdmin            = protocol.BadRequest(protocol.ReasonAdminPermissionRequired, "Community Admin must keep UPDATE_ROLE, or nobody could change it back")
+	errDeleteDefault        = protocol.BadRequest(protocol.ReasonDefaultRole, "Cannot delete default roles.")
+	errNoRole               = protocol.NotFound(protocol.ReasonRoleNotFound, "Role not found in this community")
+	errNoAssignment         = protocol.NotFound(protocol.ReasonRoleNotAssigned, "User role assignment not found")
+	errRoleAssigned         = protocol.Conflict(protocol.ReasonRoleAlreadyAssigned, "User already has this role")
+	errLastAdmin            = protocol.BadRequest(protocol.ReasonLastAdmin, "Cannot remove the last Community Admin")
+	errTooManyRolesOfMember = protocol.Conflict(protocol.ReasonTooManyAssignedRoles, "The user has as many roles as a member can have")
 )
 
 func errRoleNameTaken(name string) *protocol.Error {
-	return protocol.Conflict(`Role with name "` + name + `" already exists in this community`)
+	return protocol.Conflict(protocol.ReasonRoleNameTaken, `Role with name "`+name+`" already exists in this community`)
 }
 
 func (s *State) roleByID(id protocol.RoleID) (protocol.Role, bool) {
@@ -101,11 +101,11 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateRole) (turn.Outcome, 
 		return turn.Outcome{}, errTooManyRoles
 	}
 	role := protocol.Role{ID: req.ID, Name: req.Name, Actions: rules.Distinct(req.Actions), CreatedAt: t.Now}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.CreateRole(ctx, t.Owner, s.id, role)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.addRole(role)
-		e := s.eventForMembers("roleCreated", protocol.RoleChanged{CommunityID: s.id, RoleID: role.ID, RoleName: role.Name})
+		e := s.toMembers(protocol.EventRoleCreated.With(protocol.RoleChanged{CommunityID: s.id, RoleID: role.ID, RoleName: role.Name}))
 		return turn.Outcome{Reply: &role, Events: []protocol.Event{e}}, nil
 	})
 }
@@ -115,7 +115,7 @@ func (s *State) checkRoleName(name string) error {
 		return errRoleNameTaken(name)
 	}
 	if rules.ReservedRole(name) {
-		return protocol.BadRequest(`The role name "` + name + `" is reserved`)
+		return protocol.BadRequest(protocol.ReasonRoleNameReserved, `The role name "`+name+`" is reserved`)
 	}
 	return nil
 }
@@ -129,7 +129,7 @@ func (s *State) checkCallerHasActions(t turn.Turn, actions []string) error {
 func (s *State) refuseUnknownRole(id protocol.RoleID) (turn.Outcome, error) {
 	exists := func(ctx context.Context) (bool, error) { return s.db.RoleExists(ctx, id) }
 	text := "Role with ID " + id.String() + " not found"
-	errIfExists, errOtherwise := protocol.NotFound(text+" in this community"), protocol.NotFound(text)
+	errIfExists, errOtherwise := protocol.NotFound(protocol.ReasonRoleNotFound, text+" in this community"), protocol.NotFound(protocol.ReasonRoleNotFound, text)
 	return refuseDependingOn(exists, errIfExists, errOtherwise)
 }
 
@@ -161,7 +161,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 		}
 		role.Name = *req.Name
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.UpdateRoles(ctx, t.Owner, s.id, []protocol.Role{role}, nil /* no new roles */)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.replaceRoles(role)
@@ -179,7 +179,7 @@ func (s *State) publishRoleChanges(t turn.Turn, changed []protocol.Role, lost, g
 	reply any) (turn.Outcome, error) {
 	events := make([]protocol.Event, len(changed))
 	for i, r := range changed {
-		events[i] = s.eventForMembers("roleUpdated", protocol.RoleChanged{CommunityID: s.id, RoleID: r.ID, RoleName: r.Name})
+		events[i] = s.toMembers(protocol.EventRoleUpdated.With(protocol.RoleChanged{CommunityID: s.id, RoleID: r.ID, RoleName: r.Name}))
 	}
 	out, err := s.publishAndInvalidate(t, allUsers, lost|gained, turn.Outcome{Reply: reply}, events...)
 	if lost.Has(protocol.ActionReadMessage) {
@@ -211,14 +211,14 @@ func (s *State) deleteRole(t turn.Turn, req protocol.DeleteRole) (turn.Outcome, 
 		return turn.Outcome{}, errDeleteDefault
 	}
 	if n := s.roster.membersWithRole(role.ID); n > 0 {
-		return turn.Outcome{}, protocol.BadRequest(fmt.Sprintf(
+		return turn.Outcome{}, protocol.BadRequest(protocol.ReasonRoleInUse, fmt.Sprintf(
 			`Cannot delete role "%s" because it is assigned to %d user(s). Remove all role assignments first.`, role.Name, n))
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.DeleteRole(ctx, t.Owner, role.ID)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.setRoles(slices.DeleteFunc(slices.Clone(s.roles), func(o protocol.Role) bool { return o.ID == role.ID }))
-		e := s.eventForMembers("roleDeleted", protocol.RoleDeleted{CommunityID: s.id, RoleID: role.ID})
+		e := s.toMembers(protocol.EventRoleDeleted.With(protocol.RoleDeleted{CommunityID: s.id, RoleID: role.ID}))
 		return turn.Outcome{Events: []protocol.Event{e}}, nil
 	})
 }
@@ -243,7 +243,7 @@ func (s *State) resetRoles(t turn.Turn, _ protocol.ResetRoles) (turn.Outcome, er
 	if err := s.checkCallerHasActions(t, (lost | gained).Names()); err != nil {
 		return turn.Outcome{}, err
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.UpdateRoles(ctx, t.Owner, s.id, changed, added)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.replaceRoles(changed...)
@@ -274,7 +274,7 @@ func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, 
 	case len(roles) >= maxRolesOfMember:
 		return turn.Outcome{}, errTooManyRolesOfMember
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.AssignRole(ctx, t.Owner, s.id, req.UserID, role.ID)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		newRoles := slices.Concat(roles, []protocol.RoleID{role.ID})
@@ -284,7 +284,7 @@ func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, 
 
 func (s *State) roleAssignedEvent(user protocol.UserID, role protocol.Role) protocol.Event {
 	payload := protocol.RoleAssigned{CommunityID: s.id, UserID: user, RoleID: role.ID, RoleName: role.Name}
-	return s.eventForMembers("roleAssigned", payload)
+	return s.toMembers(protocol.EventRoleAssigned.With(payload))
 }
 
 // unassignRole takes a role from a member. The caller needs all actions of the role. Only an instance owner may take the
@@ -302,12 +302,12 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outco
 	if !t.Caller.Owner && isAdminRole(role) {
 		errIfLastAdmin = errLastAdmin
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.UnassignRole(ctx, t.Owner, s.id, req.UserID, role.ID, errIfLastAdmin)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		payload := protocol.RoleUnassigned{CommunityID: s.id, UserID: req.UserID, RoleID: role.ID}
 		remaining := slices.DeleteFunc(slices.Clone(roles), func(id protocol.RoleID) bool { return id == role.ID })
-		return s.setMemberRoles(t, req.UserID, remaining, s.eventForMembers("roleUnassigned", payload))
+		return s.setMemberRoles(t, req.UserID, remaining, s.toMembers(protocol.EventRoleUnassigned.With(payload)))
 	})
 }
 

@@ -21,7 +21,7 @@ func (w *world) roleNamed(name string) protocol.Role {
 func (w *world) createRole(by protocol.Caller, name string, actions ...string) result {
 	w.t.Helper()
 	return w.run(w.s.createRole(w.turn(by), protocol.CreateRole{
-		ID: protocol.RoleID(protocol.NewID[struct{}]()), CommunityID: w.s.id, Name: name, Actions: actions,
+		ID: protocol.NewID[protocol.RoleID](), CommunityID: w.s.id, Name: name, Actions: actions,
 	}))
 }
 
@@ -74,7 +74,7 @@ func TestCreateRole(t *testing.T) {
 	w, admin := newWorldWithCommunity(t)
 	owner := w.newInstanceOwner("olga")
 	req := protocol.CreateRole{
-		ID: protocol.RoleID(protocol.NewID[struct{}]()), CommunityID: w.s.id, Name: "VIP", Actions: []string{"READ_MEMBER", "KICK_USER", "READ_MEMBER"},
+		ID: protocol.NewID[protocol.RoleID](), CommunityID: w.s.id, Name: "VIP", Actions: []string{"READ_MEMBER", "KICK_USER", "READ_MEMBER"},
 	}
 	r := w.run(w.s.createRole(w.turn(admin), req))
 	p := onlyEvent[protocol.RoleChanged](w, r, "roleCreated")
@@ -98,10 +98,10 @@ func TestCreateRole(t *testing.T) {
 		{"taken", admin, "VIP", []string{"READ_MEMBER"}, errRoleNameTaken("VIP")},
 		{"taken before rights", admin, "VIP", []string{"BAN_USER"}, errRoleNameTaken("VIP")},
 		{"a default role", owner, "Moderator", []string{"READ_MEMBER"}, errRoleNameTaken("Moderator")},
-		{"reserved", owner, "Owner", []string{"READ_MEMBER"}, protocol.BadRequest(`The role name "Owner" is reserved`)},
-		{"reserved, any case", admin, "admin", []string{"READ_MEMBER"}, protocol.BadRequest(`The role name "admin" is reserved`)},
+		{"reserved", owner, "Owner", []string{"READ_MEMBER"}, protocol.BadRequest(protocol.ReasonRoleNameReserved, `The role name "Owner" is reserved`)},
+		{"reserved, any case", admin, "admin", []string{"READ_MEMBER"}, protocol.BadRequest(protocol.ReasonRoleNameReserved, `The role name "admin" is reserved`)},
 		{"actions that the caller lacks", admin, "Bans", []string{"BAN_USER", "KICK_USER", "READ_USER"},
-			protocol.Forbidden("Cannot grant permissions you do not have: BAN_USER, READ_USER")},
+			protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: BAN_USER, READ_USER")},
 	} {
 		t.Run(c.name, func(t *testing.T) { wantError(t, w.createRole(c.by, c.role, c.actions...).err, c.want) })
 	}
@@ -118,9 +118,9 @@ func TestUpdateRole(t *testing.T) {
 	vip := w.createCustomRole("VIP", "READ_MEMBER", "KICK_USER")
 	w.assign(admin, mia, vip.ID)
 	w.createCustomRole("Other", "READ_MEMBER")
-	elsewhere := protocol.RoleID(protocol.NewID[struct{}]())
+	elsewhere := protocol.NewID[protocol.RoleID]()
 	w.exec(`INSERT INTO role (id, name) VALUES ($1, 'of the instance')`, elsewhere)
-	unknown := protocol.RoleID(protocol.NewID[struct{}]())
+	unknown := protocol.NewID[protocol.RoleID]()
 	member := w.roleNamed("Member")
 	for _, c := range []struct {
 		name    string
@@ -130,14 +130,14 @@ func TestUpdateRole(t *testing.T) {
 		actions []string
 		want    *protocol.Error
 	}{
-		{"unknown", owner, unknown, "x", nil, protocol.NotFound("Role with ID " + unknown.String() + " not found")},
-		{"of elsewhere", owner, elsewhere, "x", nil, protocol.NotFound("Role with ID " + elsewhere.String() + " not found in this community")},
+		{"unknown", owner, unknown, "x", nil, protocol.NotFound(protocol.ReasonRoleNotFound, "Role with ID "+unknown.String()+" not found")},
+		{"of elsewhere", owner, elsewhere, "x", nil, protocol.NotFound(protocol.ReasonRoleNotFound, "Role with ID "+elsewhere.String()+" not found in this community")},
 		{"rename a default role", owner, member.ID, "Peon", nil, errRenameDefault},
-		{"actions that the caller lacks", admin, vip.ID, "", []string{"READ_MEMBER", "BAN_USER"}, protocol.Forbidden("Cannot grant permissions you do not have: BAN_USER")},
-		{"rights before name", admin, vip.ID, "Other", []string{"BAN_USER"}, protocol.Forbidden("Cannot grant permissions you do not have: BAN_USER")},
+		{"actions that the caller lacks", admin, vip.ID, "", []string{"READ_MEMBER", "BAN_USER"}, protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: BAN_USER")},
+		{"rights before name", admin, vip.ID, "Other", []string{"BAN_USER"}, protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: BAN_USER")},
 		{"an admin locks all admins out", admin, w.roleNamed("Community Admin").ID, "", []string{"READ_ROLE"}, errKeepAdmin},
 		{"taken", admin, vip.ID, "Other", nil, errRoleNameTaken("Other")},
-		{"reserved", admin, vip.ID, "OWNER", nil, protocol.BadRequest(`The role name "OWNER" is reserved`)},
+		{"reserved", admin, vip.ID, "OWNER", nil, protocol.BadRequest(protocol.ReasonRoleNameReserved, `The role name "OWNER" is reserved`)},
 	} {
 		t.Run(c.name, func(t *testing.T) { wantError(t, w.updateRole(c.by, c.role, c.to, c.actions...).err, c.want) })
 	}
@@ -158,7 +158,7 @@ func TestUpdateRole(t *testing.T) {
 	t.Run("actions that the caller lacks cannot be revoked", func(t *testing.T) {
 		clerk, boss := w.newMember(admin, "clara"), w.roleNamed("Community Admin")
 		w.assign(owner, clerk, w.createCustomRole("Clerk", "READ_COMMUNITY", "READ_MEMBER", "UPDATE_ROLE").ID)
-		wantError(t, w.updateRole(clerk, vip.ID, "", "READ_MEMBER").err, protocol.Forbidden("Cannot grant permissions you do not have: KICK_USER"))
+		wantError(t, w.updateRole(clerk, vip.ID, "", "READ_MEMBER").err, protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: KICK_USER"))
 		if r := w.updateRole(clerk, boss.ID, "", "READ_COMMUNITY"); r.err == nil || !slices.Equal(w.roleNamed("Community Admin").Actions, boss.Actions) {
 			t.Errorf("the admins lost their rights: %+v", r)
 		}
@@ -189,12 +189,12 @@ func TestDeleteRole(t *testing.T) {
 	w.assign(admin, mia, vip.ID)
 	wantError(t, w.deleteRole(admin, w.roleNamed("Member").ID).err, errDeleteDefault)
 	wantError(t, w.deleteRole(admin, vip.ID).err,
-		protocol.BadRequest(`Cannot delete role "VIP" because it is assigned to 1 user(s). Remove all role assignments first.`))
+		protocol.BadRequest(protocol.ReasonRoleInUse, `Cannot delete role "VIP" because it is assigned to 1 user(s). Remove all role assignments first.`))
 	w.mustSucceed(w.unassign(admin, mia, vip.ID))
 	if p := onlyEvent[protocol.RoleDeleted](w, w.deleteRole(admin, vip.ID), "roleDeleted"); p.RoleID != vip.ID {
 		t.Errorf("payload = %+v", p)
 	}
-	wantError(t, w.deleteRole(admin, vip.ID).err, protocol.NotFound("Role with ID "+vip.ID.String()+" not found"))
+	wantError(t, w.deleteRole(admin, vip.ID).err, protocol.NotFound(protocol.ReasonRoleNotFound, "Role with ID "+vip.ID.String()+" not found"))
 }
 
 func TestResetRoles(t *testing.T) {
@@ -243,7 +243,7 @@ func TestResetRolesNeedsActions(t *testing.T) {
 		return w.run(w.s.resetRoles(w.turn(by), protocol.ResetRoles{CommunityID: w.s.id})).err
 	}
 	for _, by := range []protocol.Caller{clerk, admin} {
-		wantError(t, reset(by), protocol.Forbidden("Cannot grant permissions you do not have: DELETE_COMMUNITY"))
+		wantError(t, reset(by), protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: DELETE_COMMUNITY"))
 		if slices.Contains(w.roleNamed("Community Admin").Actions, "DELETE_COMMUNITY") {
 			t.Error("refused, but changed")
 		}
@@ -252,7 +252,7 @@ func TestResetRolesNeedsActions(t *testing.T) {
 		t.Errorf("an owner: %v, %v", err, w.roleNamed("Community Admin").Actions)
 	}
 	w.updateRole(admin, w.roleNamed("Member").ID, "", "READ_CHANNEL")
-	wantError(t, reset(clerk), protocol.Forbidden("Cannot grant permissions you do not have: "+
+	wantError(t, reset(clerk), protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: "+
 		"DELETE_REACTION, CREATE_MESSAGE, CREATE_REACTION, JOIN_CHANNEL, READ_MESSAGE, READ_COMMUNITY, READ_ALIAS_GROUP, READ_ALIAS_GROUP_MEMBER, READ_MEMBER, CAPTURE_REPLAY"))
 	if err := reset(admin); err != nil || !slices.Contains(w.roleNamed("Member").Actions, "READ_MESSAGE") {
 		t.Errorf("what an admin has: %v, %v", err, w.roleNamed("Member").Actions)

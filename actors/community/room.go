@@ -118,7 +118,7 @@ func channelTopics(ids []protocol.ChannelID) []protocol.Topic {
 // redeliver invalidates all cached rights and corrects the rooms of all sockets. Package turn calls it if a stored
 // change was not acknowledged. It covers all users, because Postgres does not store who lost which rights.
 func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) ([]protocol.ChannelID, error) {
+	return turn.AwaitResult(func(ctx context.Context) ([]protocol.ChannelID, error) {
 		return s.db.DeletedChannels(ctx, s.id) // their actors may have missed the deletion
 	}, func(t turn.Turn, deleted []protocol.ChannelID) (turn.Outcome, error) {
 		channels := slices.Concat(deleted, s.channelIDs())

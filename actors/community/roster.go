@@ -184,7 +184,7 @@ func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Out
 		}
 		s.namesReadAt = t.Now // before the read, so that requests during it use the old order
 	}
-	return turn.QueryThen(func(ctx context.Context) (persistence.MemberOrder, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.MemberOrder, error) {
 		return s.db.MemberOrder(ctx, s.id, t.Now)
 	}, func(t turn.Turn, order persistence.MemberOrder) (turn.Outcome, error) {
 		s.roster.setNameOrder(order.ByName)

@@ -23,7 +23,7 @@
 //   - The backlog of a connection is its unfinished frames and requests. If it is too large, the socket is not read.
 //
 // socket.Now is a clock that counts nanoseconds. The Append functions of packages socketio and rookeryws append a frame to
-// a buffer, which may be nil. The type parameter in protocol.NewRandomID[struct{}] and ParseID[struct{}] has no meaning.
+// a buffer, which may be nil. The type parameter in protocol.NewRandomID[protocol.AnyID] and ParseID[protocol.AnyID] has no meaning.
 //
 // # Concurrency
 //

@@ -238,7 +238,7 @@ func (r countingRelay) Subscribe(s *socket.Socket, conn *actor.PID, caller *prot
 
 // receiveUser is the fake user actor.
 func (env *environment) receiveUser(id string, ctx actor.Context) {
-	user := protocol.UserID(must(protocol.ParseID[struct{}](id)))
+	user := protocol.UserID(must(protocol.ParseID[protocol.AnyID](id)))
 	reply := func(withTopics bool) {
 		c := &protocol.Connected{User: protocol.PublicUser{ID: user, Username: "ada"}, Version: env.roomsVersion}
 		if withTopics {
@@ -337,11 +337,11 @@ func (env *environment) authenticate(_ context.Context, token string) (protocol.
 	if !ok || len(rest) < 36 || env.revoked[token] {
 		return protocol.Caller{}, protocol.ErrUnauthorized
 	}
-	id, err := protocol.ParseID[struct{}](rest[:36])
+	id, err := protocol.ParseID[protocol.UserID](rest[:36])
 	if err != nil {
 		return protocol.Caller{}, protocol.ErrUnauthorized
 	}
-	caller := protocol.Caller{UserID: protocol.UserID(id)}
+	caller := protocol.Caller{UserID: id}
 	copy(caller.Session[:], rest[36:])
 	copy(caller.Token[:], rest[36:])
 	return caller, nil
@@ -401,8 +401,8 @@ func (env *environment) join(u protocol.UserID, channels ...protocol.ChannelID) 
 	})
 }
 
-func newUser() protocol.UserID       { return protocol.UserID(protocol.NewID[struct{}]()) }
-func newChannel() protocol.ChannelID { return protocol.ChannelID(protocol.NewID[struct{}]()) }
+func newUser() protocol.UserID       { return protocol.NewID[protocol.UserID]() }
+func newChannel() protocol.ChannelID { return protocol.NewID[protocol.ChannelID]() }
 
 func token(u protocol.UserID) string { return "token-" + u.String() }
 

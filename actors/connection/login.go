@@ -32,7 +32,7 @@ type loginAttempt struct {
 	greeting        []byte
 }
 
-var errTooManyConnections = protocol.Unavailable("Too many connections")
+var errTooManyConnections = protocol.Unavailable(protocol.ReasonTooManyConnections, "Too many connections")
 
 // logIn starts a login. toResume is the session that the client wants to resume, or nil for a new one.
 func (c *conn) logIn(token string, toResume *resumeRequest) {
@@ -44,7 +44,7 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 		server: c.server, codec: c.codec, socket: c.socket, conn: c, token: strings.TrimPrefix(token, "Bearer "),
 		toResume: toResume, withoutUnread: c.handshake.withoutUnread,
 		caller: &protocol.Caller{
-			Conn: protocol.ConnID(protocol.NewRandomID[struct{}]()), Address: c.handshake.address, Agent: c.handshake.userAgent,
+			Conn: protocol.NewRandomID[protocol.ConnID](), Address: c.handshake.address, Agent: c.handshake.userAgent,
 		},
 	}
 	c.runInBackground(func() {

@@ -17,11 +17,11 @@ import (
 type native struct{}
 
 var (
-	errUnknownOp = &protocol.Error{Code: protocol.CodeMethodNotFound, Message: "Unknown operation"}
+	errUnknownOp = &protocol.Error{Code: protocol.CodeMethodNotFound, Reason: protocol.ReasonUnknownOperation, Message: "Unknown operation"}
 	errRESTOnly  = &protocol.Error{
-		Code: protocol.CodeMethodNotFound, Message: "This operation is a stream of bytes and has its HTTP form only",
+		Code: protocol.CodeMethodNotFound, Reason: protocol.ReasonUnknownOperation, Message: "This operation is a stream of bytes and has its HTTP form only",
 	}
-	errFocus = protocol.BadRequest("A focus names up to 20 channels by their ids")
+	errFocus = protocol.BadRequest(protocol.ReasonBadRequest, "A focus names up to 20 channels by their ids")
 )
 
 const (
@@ -147,11 +147,11 @@ func decodeFocus(r *rookeryws.Request) (*protocol.Focus, error) {
 		return nil, err
 	}
 	if f.Community != "" {
-		id, err := protocol.ParseID[struct{}](f.Community)
+		id, err := protocol.ParseID[protocol.CommunityID](f.Community)
 		if err != nil {
 			return nil, err
 		}
-		focus.Community = protocol.CommunityID(id)
+		focus.Community = id
 	}
 	return focus, nil
 }
@@ -160,11 +160,11 @@ func decodeFocus(r *rookeryws.Request) (*protocol.Focus, error) {
 func channelTopics(names []string) ([]protocol.Topic, error) {
 	var topics []protocol.Topic
 	for _, name := range names {
-		id, err := protocol.ParseID[struct{}](strings.TrimPrefix(name, "channel:"))
+		id, err := protocol.ParseID[protocol.ChannelID](strings.TrimPrefix(name, "channel:"))
 		if err != nil {
 			return nil, err
 		}
-		topics = append(topics, protocol.ChannelTopic(protocol.ChannelID(id)))
+		topics = append(topics, protocol.ChannelTopic(id))
 	}
 	return topics, nil
 }

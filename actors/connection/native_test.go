@@ -50,7 +50,7 @@ func TestNativeReady(t *testing.T) {
 
 func TestNativeRequests(t *testing.T) {
 	env := newEnvironment(t)
-	id := protocol.MessageID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.MessageID]()
 	env.runOperation = func(op *protocol.Operation, _ protocol.Caller, body json.RawMessage) (any, error) {
 		switch op {
 		case &protocol.MessageSend.Operation:
@@ -70,12 +70,12 @@ func TestNativeRequests(t *testing.T) {
 		{`{"op":"ping"}`, `{"ev":"pong"}`},
 		{`{"op":"ack","n":17}`, ``},
 		{`{"id":1,"op":"message.send","d":{}}`, `{"id":1,"ok":{"id":"` + id.String() + `","seq":42,"sentAt":"2025-01-02T03:03:04.678Z"}}`},
-		{`{"id":2,"op":"message.send","d":{"x":"slow"}}`, `{"id":2,"err":{"code":"slow_mode","status":403,"message":"Slow down","retryAfterMs":1800}}`},
+		{`{"id":2,"op":"message.send","d":{"x":"slow"}}`, `{"id":2,"err":{"code":"slow_mode","status":403,"message":"Slow down","errorCode":"SLOWMODE","retryAfterMs":1800}}`},
 		{`{"id":3,"op":"message.list"}`, `{"id":3,"ok":{"messages":[]}}`},
 		{`{"id":4,"op":"message.delete","d":{}}`, `{"id":4,"ok":null}`},
-		{`{"id":5,"op":"message.get","d":{}}`, `{"id":5,"err":{"code":"internal","status":500,"message":"Internal server error"}}`},
-		{`{"id":6,"op":"no.such"}`, `{"id":6,"err":{"code":"unknown_op","status":404,"message":"Unknown operation"}}`},
-		{`{"id":7,"op":"file.get","d":{}}`, `{"id":7,"err":{"code":"unknown_op","status":404,"message":"This operation is a stream of bytes and has its HTTP form only"}}`},
+		{`{"id":5,"op":"message.get","d":{}}`, `{"id":5,"err":{"code":"internal","status":500,"message":"Internal server error","errorCode":"INTERNAL"}}`},
+		{`{"id":6,"op":"no.such"}`, `{"id":6,"err":{"code":"unknown_op","status":404,"message":"Unknown operation","errorCode":"UNKNOWN_OPERATION"}}`},
+		{`{"id":7,"op":"file.get","d":{}}`, `{"id":7,"err":{"code":"unknown_op","status":404,"message":"This operation is a stream of bytes and has its HTTP form only","errorCode":"UNKNOWN_OPERATION"}}`},
 		{`{"op":"no.such"}`, ``},
 		{`{"op":"ping"}`, `{"ev":"pong"}`},
 	} {

@@ -71,7 +71,7 @@ func (l *loginAttempt) rebuildSession(ctx context.Context) *protocol.SessionTake
 	}
 	session.Newest = session.Seqs    // the newest message of each stream; the same as Seqs, because none is missing
 	payload, _ := json.Marshal(&gap) // cannot fail for these types
-	session.Events[0] = protocol.MissedEvent{Name: "gap", Payload: payload}
+	session.Events[0] = protocol.MissedEvent{Name: protocol.EventGap.Name, Payload: payload}
 	session.LastEvent = l.toResume.lastEvent + int64(len(session.Events)) // the client's numbers continue
 	return session
 }

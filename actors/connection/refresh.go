@@ -2,7 +2,6 @@ package connection
 
 import (
 	"context"
-	"errors"
 
 	"github.com/asynkron/protoactor-go/actor"
 
@@ -68,7 +67,7 @@ func (t *refreshTask) checkAccount(ctx context.Context) error {
 	}
 	caller, revision, err := accounts.Recheck(ctx, *t.caller, knownRevision) // reads the account if the revision differs
 	switch {
-	case errors.Is(err, protocol.ErrUnauthorized):
+	case protocol.HasCode(err, protocol.CodeUnauthorized):
 		return err
 	case err == nil && revision != knownRevision:
 		changed := caller // taking &caller would allocate on every refresh, even when nothing has changed
@@ -109,7 +108,7 @@ func (c *conn) onRefreshDone(t *refreshTask) {
 	}
 	switch {
 	case c.state != stateLive && c.state != stateParked: // the connection closes already
-	case errors.Is(t.err, protocol.ErrUnauthorized):
+	case protocol.HasCode(t.err, protocol.CodeUnauthorized):
 		c.onLoginRevoked("" /* reason unknown */, false /* no new login */)
 	case t.err != nil:
 		c.server.cfg.Log.Warn("presence and rooms of a connection were not refreshed; the next heartbeat tries again",

@@ -40,7 +40,7 @@ func (a *fakeAccounts) Recheck(_ context.Context, caller protocol.Caller, revisi
 		a.failures++
 		return protocol.Caller{}, revision, protocol.ErrUnavailable
 	case a.revoked:
-		return protocol.Caller{}, revision, protocol.Unauthorized("Token has been revoked")
+		return protocol.Caller{}, revision, protocol.Unauthorized(protocol.ReasonTokenRevoked, "Token has been revoked")
 	}
 	return caller, a.revision, nil
 }

@@ -68,7 +68,7 @@ func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 	m := &protocol.TakeSession{
 		Node: node.ID(), Key: requested.key, User: l.caller.UserID, Login: l.caller.Session, Native: l.codec.isNative(),
 		Offset: requested.offset, LastEvent: requested.lastEvent,
-		RequestID: protocol.AnyID(protocol.NewRandomID[struct{}]()), // lets a node recognize a late copy of m
+		RequestID: protocol.NewRandomID[protocol.AnyID](), // lets a node recognize a late copy of m
 	}
 	members := node.View().Members
 	answers := make(chan *protocol.SessionTaken, len(members))

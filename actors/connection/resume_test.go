@@ -278,7 +278,7 @@ func TestFocus(t *testing.T) {
 	session := regexp.MustCompile(`s_[\w-]+\.[a-z2-7]{8}`).FindString(c.next())
 	writtenBy := func(by protocol.UserID) string { return fmt.Sprintf(`{"message":{"authorId":"%s"}}`, by) }
 	notify := func(ch protocol.ChannelID, kind string) {
-		all, err := protocol.EncodeAddedNotifications(protocol.NewNotification{ChannelID: &ch}, []protocol.AddedNotification{{User: u, ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), Type: kind}})
+		all, err := protocol.EncodeAddedNotifications(protocol.NewNotification{ChannelID: &ch}, []protocol.AddedNotification{{User: u, ID: protocol.NewRandomID[protocol.AnyID](), Type: kind}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -425,7 +425,7 @@ func TestManyLoginsAtOnce(t *testing.T) {
 func TestWindows(t *testing.T) {
 	env := newEnvironment(t)
 	u := newUser()
-	community := protocol.CommunityID(protocol.NewID[struct{}]())
+	community := protocol.NewID[protocol.CommunityID]()
 	topic := protocol.CommunityTopic(community)
 	rows := `[{"m":1},{"m":2},{"m":3}]`
 	env.update(func() { env.rooms[u] = []protocol.Topic{topic}; env.online = 2 })

@@ -14,7 +14,7 @@ import (
 
 const authFailed = "AUTH_FAILED" // clients compare this text
 
-var errRateLimited = &protocol.Error{Code: protocol.CodeRateLimited, Message: "Rate limit exceeded. Please slow down."}
+var errRateLimited = &protocol.Error{Code: protocol.CodeRateLimited, Reason: protocol.ReasonRateLimited, Message: "Rate limit exceeded. Please slow down."}
 
 // maxFailedLogins is how often a client may fail to log in before its socket is closed.
 const maxFailedLogins = 3

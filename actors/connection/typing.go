@@ -37,7 +37,7 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 	if idText == nil {
 		return
 	}
-	if id, err := protocol.ParseID[struct{}](*idText); err == nil {
+	if id, err := protocol.ParseID[protocol.AnyID](*idText); err == nil {
 		c.server.cfg.Relay.Typing(c.socket, c.caller, protocol.Topic{Kind: kind, ID: id}, active)
 	}
 }

@@ -28,7 +28,7 @@ type memberWindow struct {
 	presencePoll // in a quiet community, the connection regularly asks which of the window's members are online
 }
 
-var errWindow = protocol.BadRequest("A window names a community and up to 100 members")
+var errWindow = protocol.BadRequest(protocol.ReasonBadRequest, "A window names a community and up to 100 members")
 
 func (w *memberWindow) isRoster() bool { return w.operation == &protocol.MemberRoster.Operation }
 
@@ -70,7 +70,7 @@ func (c *conn) setWindow(r *rookeryws.Request) *request {
 		c.replyOK(r.ID)
 		return nil
 	case c.windows[options.CommunityID] == nil && len(c.windows) >= maxWindows:
-		c.replyError(r.ID, protocol.BadRequest("Too many windows"))
+		c.replyError(r.ID, protocol.BadRequest(protocol.ReasonTooManyWindows, "Too many windows"))
 		return nil
 	}
 	op, body := options.rowsOperation()
@@ -175,32 +175,22 @@ func (w *memberWindow) parseResult(result any) (rows []json.RawMessage, groups j
 
 // sendChangedRows sends the differences from the rows and groups that the client has.
 func (c *conn) sendChangedRows(window *memberWindow, rows []json.RawMessage, groups json.RawMessage) {
-	type changedRow struct {
-		Index int             `json:"index"`
-		Row   json.RawMessage `json:"row"`
-	}
-	event := struct {
-		CommunityID protocol.CommunityID `json:"communityId"`
-		Count       int                  `json:"count"` // rows in the window now
-		Rows        []changedRow         `json:"rows"`
-		Groups      json.RawMessage      `json:"groups,omitempty"` // only if changed
-	}{CommunityID: window.community, Count: len(rows), Rows: []changedRow{} /* [] in JSON, not null */}
+	event := protocol.MemberWindow{CommunityID: window.community, Count: len(rows), Rows: []protocol.WindowRow{} /* not null */}
 	if !bytes.Equal(groups, window.groups) {
 		event.Groups = groups
 	}
 	for i, row := range rows {
 		if i >= len(window.rows) || !bytes.Equal(row, window.rows[i]) {
-			event.Rows = append(event.Rows, changedRow{i, row})
+			event.Rows = append(event.Rows, protocol.WindowRow{Index: i, Row: row})
 		}
 	}
 	if len(event.Rows) > 0 || len(rows) != len(window.rows) || event.Groups != nil {
-		c.sendUnnumbered("memberWindow", event)
+		c.sendUnnumbered(protocol.EventMemberWindow.With(event))
 	}
 	window.rows, window.groups = rows, groups
 }
 
 // sendUnnumbered sends an event without a number, which is lost if the socket breaks.
-func (c *conn) sendUnnumbered(name string, payload any) {
-	encoded, _ := json.Marshal(payload) // cannot fail: rows are valid JSON, and other fields simple
-	c.socket.Send(rookeryws.AppendUnnumbered(nil, name, encoded))
+func (c *conn) sendUnnumbered(e protocol.Event) {
+	c.socket.Send(rookeryws.AppendUnnumbered(nil, e.Name, e.Payload))
 }

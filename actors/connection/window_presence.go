@@ -73,10 +73,7 @@ func (c *conn) onPresenceCounted(counted *presenceCounted) {
 	}
 	if counted.onlineCount >= 0 && counted.onlineCount != window.online {
 		window.online = counted.onlineCount
-		c.sendUnnumbered("presence.count", struct {
-			CommunityID protocol.CommunityID `json:"communityId"`
-			Online      int                  `json:"online"`
-		}{window.community, counted.onlineCount})
+		c.sendUnnumbered(protocol.EventPresenceCount.With(protocol.OnlineCount{CommunityID: window.community, Online: counted.onlineCount}))
 	}
 	if counted.hasMembers {
 		c.sendPresenceChanges(window, counted)
@@ -89,11 +86,7 @@ func (c *conn) onPresenceCounted(counted *presenceCounted) {
 // sendPresenceChanges sends which members of the window came online or went offline. A member that has left the window
 // counts as offline. The first time, the client gets the state of all members.
 func (c *conn) sendPresenceChanges(window *memberWindow, counted *presenceCounted) {
-	event := struct {
-		CommunityID protocol.CommunityID `json:"communityId"`
-		Online      []protocol.UserID    `json:"online"`
-		Offline     []protocol.UserID    `json:"offline"`
-	}{window.community, []protocol.UserID{}, []protocol.UserID{}}
+	event := protocol.PresenceWindow{CommunityID: window.community, Online: []protocol.UserID{}, Offline: []protocol.UserID{}}
 	for _, u := range counted.onlineMembers {
 		if !slices.Contains(window.knownOnline, u) {
 			event.Online = append(event.Online, u)
@@ -113,7 +106,7 @@ func (c *conn) sendPresenceChanges(window *memberWindow, counted *presenceCounte
 		window.knownOnline = nil
 	}
 	if len(event.Online)+len(event.Offline) > 0 {
-		c.sendUnnumbered("presence.window", event)
+		c.sendUnnumbered(protocol.EventPresenceWindow.With(event))
 	}
 }
 

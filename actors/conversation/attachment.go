@@ -13,8 +13,8 @@ import (
 // are still missing, and the client calls addAttachment once for each of them.
 
 var (
-	errNoAttachment       = protocol.BadRequest("Attachment not found")
-	errTooManyAttachments = protocol.BadRequest("The message has as many attachments as it can have")
+	errNoAttachment       = protocol.BadRequest(protocol.ReasonAttachmentNotFound, "Attachment not found")
+	errTooManyAttachments = protocol.BadRequest(protocol.ReasonTooManyAttachments, "The message has as many attachments as it can have")
 )
 
 // loadedFiles holds those files of a request that were found in Postgres.

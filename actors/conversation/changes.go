@@ -22,7 +22,7 @@ type change struct {
 
 // replySeq returns the seq of the thread reply that the change adds, or 0.
 func (c *change) replySeq() int64 {
-	if c.name == "newThreadReply" {
+	if c.name == protocol.EventNewThreadReply.Name {
 		return c.afterSeq // the reply itself had the newest seq when its change was recorded
 	}
 	return 0

@@ -11,9 +11,9 @@ import (
 
 func (conv *testConversation) newClip(u protocol.UserID, size int64) persistence.NewClip {
 	conv.t.Helper()
-	file := protocol.FileID(protocol.NewID[struct{}]())
+	file := protocol.NewID[protocol.FileID]()
 	c := persistence.NewClip{
-		ID: protocol.AnyID(protocol.NewID[struct{}]()), User: u, Channel: conv.channel, Seconds: 60, File: file, Filename: "replay.mp4",
+		ID: protocol.NewID[protocol.AnyID](), User: u, Channel: conv.channel, Seconds: 60, File: file, Filename: "replay.mp4",
 		Size: size, Checksum: "c", Storage: protocol.StorageLocal, Path: file.String(), At: conv.now,
 	}
 	if err := conv.db.InsertClip(conv.ctx, c); err != nil {
@@ -107,7 +107,7 @@ func TestPostClipRefusals(t *testing.T) {
 		m := &protocol.PostClip{User: alice, Clip: c.ID, Message: newMessageID()}
 		out, err := conv.state.PostClip(conv.turn(by(alice)), m)
 		if err == nil {
-			continuation, loadErr := out.Commit(conv.ctx)
+			continuation, loadErr := out.Task(conv.ctx)
 			if loadErr != nil {
 				t.Fatal(loadErr)
 			}

@@ -26,8 +26,8 @@
 //
 // The reply is sent once the Rows of its Outcome are stored. ReplyWhenStored delays a reply without Rows until the rows of
 // all earlier turns are stored. OnStored runs once the rows are stored. If Postgres refuses them, OnRefused runs in a later
-// turn. Commit runs on another goroutine and returns a function, which runs in a later turn. turn.CommitThen and
-// turn.QueryThen build an Outcome with a Commit. Stop ends the activation; the next activation loads the state again.
+// turn. Task runs on another goroutine and returns a function, which runs in a later turn. turn.Await and
+// turn.AwaitResult build an Outcome with a Task. Stop ends the activation; the next activation loads the state again.
 //
 // # Requests that need Postgres
 //

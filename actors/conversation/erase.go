@@ -83,7 +83,7 @@ func (s *State) endErasureInterval(t turn.Turn, _ *erasureTimer) (turn.Outcome, 
 	if s.erasures.withheld && !s.isDeleted() {
 		// Both fields list places to reload: those with missed new messages, and those with missed changes such as deletions.
 		gap := protocol.Gap{Messages: []string{}, Changes: []string{s.place.String()}}
-		out.Events = []protocol.Event{s.recordEvent(t, "gap", encode(gap))}
+		out.Events = []protocol.Event{s.recordEvent(t, protocol.EventGap.With(gap))}
 	}
 	s.erasures = erasures{}
 	return out, nil

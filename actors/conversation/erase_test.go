@@ -163,10 +163,10 @@ func TestErasedDuringLoad(t *testing.T) {
 	other, reply := conv.reply(alice, parent.ID, "other"), conv.reply(alice, parent.ID, "reply")
 	conv.restart()
 	edit, err := conv.state.editMessage(conv.turn(by(alice)), protocol.EditMessage{ID: reply.ID, Spans: new(text("edited"))})
-	if err != nil || edit.Commit == nil {
+	if err != nil || edit.Task == nil {
 		t.Fatalf("%+v %v", edit, err)
 	}
-	continueEdit, err := edit.Commit(t.Context()) // has read the reply
+	continueEdit, err := edit.Task(t.Context()) // has read the reply
 	if err != nil {
 		t.Fatal(err)
 	}

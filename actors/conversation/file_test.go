@@ -63,10 +63,10 @@ func TestFilesDeleted(t *testing.T) {
 		conv.events = nil
 
 		edit, err := conv.state.editMessage(conv.turn(by(alice)), protocol.EditMessage{ID: inUse, Spans: new(text("edited"))})
-		if err != nil || edit.Commit == nil {
+		if err != nil || edit.Task == nil {
 			t.Fatalf("%+v, %v", edit, err)
 		}
-		finishEdit, err := edit.Commit(conv.ctx) // loads the message with the file
+		finishEdit, err := edit.Task(conv.ctx) // loads the message with the file
 		if err != nil {
 			t.Fatal(err)
 		}

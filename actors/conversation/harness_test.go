@@ -41,7 +41,7 @@ func newEnvironment(t testing.TB) *environment {
 			t.Error(err)
 		}
 	})
-	env := &environment{db: db, writer: writer, community: protocol.CommunityID(protocol.NewID[struct{}]())}
+	env := &environment{db: db, writer: writer, community: protocol.NewID[protocol.CommunityID]()}
 	for range 4 {
 		env.users = append(env.users, newUserID())
 	}
@@ -50,7 +50,7 @@ func newEnvironment(t testing.TB) *environment {
 	return env
 }
 
-func newUserID() protocol.UserID { return protocol.UserID(protocol.NewID[struct{}]()) }
+func newUserID() protocol.UserID { return protocol.NewID[protocol.UserID]() }
 
 func (env *environment) exec(t testingT, sql string, args ...any) {
 	t.Helper()
@@ -62,7 +62,7 @@ func (env *environment) exec(t testingT, sql string, args ...any) {
 // file stores the row of an uploaded file of 3 bytes.
 func (env *environment) file(t testingT, by protocol.UserID, message protocol.MessageID) protocol.FileID {
 	t.Helper()
-	id := protocol.FileID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.FileID]()
 	env.exec(t, `INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_path, message_id)
 		VALUES ($1, 'f.png', 'image/png', 'IMAGE', 3, 'c', $2, 'MESSAGE_ATTACHMENT', 'p', $3)`, id, by, message)
 	return id
@@ -97,7 +97,7 @@ type testConversation struct {
 // newChannel creates a channel in which all users may read, write and react.
 func (env *environment) newChannel(t testingT) *testConversation {
 	t.Helper()
-	id := protocol.ChannelID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.ChannelID]()
 	env.exec(t, `INSERT INTO channel (id, name, community_id) VALUES ($1, $2, $3)`, id, id.String(), env.community)
 	return env.newConversation(t, protocol.InChannel(id))
 }
@@ -105,7 +105,7 @@ func (env *environment) newChannel(t testingT) *testConversation {
 // newGroup creates a direct message group of all users.
 func (env *environment) newGroup(t testingT) *testConversation {
 	t.Helper()
-	id := protocol.GroupID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.GroupID]()
 	env.exec(t, `INSERT INTO direct_message_group (id, is_group) VALUES ($1, true)`, id)
 	return env.newConversation(t, protocol.InGroup(id))
 }
@@ -194,8 +194,8 @@ func (conv *testConversation) perform(out turn.Outcome, err error) (any, error) 
 	if err != nil {
 		return nil, err
 	}
-	if out.Commit != nil {
-		continuation, err := out.Commit(conv.ctx)
+	if out.Task != nil {
+		continuation, err := out.Task(conv.ctx)
 		if err != nil {
 			return nil, err
 		}

@@ -48,7 +48,7 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 		}
 		return s.startLoad(j), nil
 	}
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
+	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		select {
 		case <-j.ticket:
 			return loadIfNeeded, nil
@@ -60,7 +60,7 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 
 // startLoad returns an outcome that calls j.load on another goroutine, and then runJob in a turn.
 func (s *State) startLoad(j loadJob) turn.Outcome {
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
+	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		err := j.load(ctx) // not returned, because runJob must run in any case: later jobs wait for it
 		return func(t turn.Turn) (turn.Outcome, error) { return s.runJob(t, j, err) }, nil
 	}}

@@ -18,10 +18,10 @@ func (conv *testConversation) sendUntilEvicted(u protocol.UserID) {
 	}
 }
 
-// commit runs the Commit of an outcome and returns the outcome of its second half.
+// commit runs the Task of an outcome and returns the outcome of its second half.
 func (conv *testConversation) commit(ctx context.Context, out turn.Outcome) (turn.Outcome, error) {
 	conv.t.Helper()
-	continuation, err := out.Commit(ctx)
+	continuation, err := out.Task(ctx)
 	if err != nil {
 		conv.t.Fatalf("commit: %v", err)
 	}
@@ -104,11 +104,11 @@ func TestSendsOfAnAuthorKeepTheirOrder(t *testing.T) {
 	withFile, plain := conv.sendRequest("first"), conv.sendRequest("second")
 	withFile.Attachments = []protocol.FileID{env.file(t, alice, protocol.MessageID{})}
 	first, err := conv.state.sendMessage(conv.turn(by(alice)), withFile)
-	if err != nil || first.Commit == nil {
+	if err != nil || first.Task == nil {
 		t.Fatalf("%+v %v", first, err)
 	}
 	second, err := conv.state.sendMessage(conv.turn(by(alice)), plain)
-	if err != nil || second.Commit == nil {
+	if err != nil || second.Task == nil {
 		t.Fatalf("%+v %v", second, err)
 	}
 	if m := conv.send(bob, "does not wait"); m.Seq != 1 {
@@ -136,10 +136,10 @@ func TestParentDeletedDuringLoad(t *testing.T) {
 	reply := conv.reply(alice, parent.ID, "reply")
 	conv.restart()
 	edit, err := conv.state.editMessage(conv.turn(by(alice)), protocol.EditMessage{ID: reply.ID, Spans: new(text("edited"))})
-	if err != nil || edit.Commit == nil {
+	if err != nil || edit.Task == nil {
 		t.Fatalf("%+v %v", edit, err)
 	}
-	continueEdit, err := edit.Commit(t.Context()) // has read the reply
+	continueEdit, err := edit.Task(t.Context()) // has read the reply
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -165,7 +165,7 @@ func TestDeleteTwiceAtOnce(t *testing.T) {
 	startDelete := func() turn.Outcome {
 		t.Helper()
 		out, err := conv.state.deleteMessage(conv.turn(by(alice)), protocol.DeleteMessage{ID: reply.ID})
-		if err != nil || out.Commit == nil {
+		if err != nil || out.Task == nil {
 			t.Fatalf("%+v %v", out, err)
 		}
 		return out
@@ -173,7 +173,7 @@ func TestDeleteTwiceAtOnce(t *testing.T) {
 	first, second := startDelete(), startDelete()
 	for _, out := range []*turn.Outcome{&first, &second} { // loads the reply; then both need its parent
 		var err error
-		if *out, err = conv.commit(t.Context(), *out); err != nil || out.Commit == nil {
+		if *out, err = conv.commit(t.Context(), *out); err != nil || out.Task == nil {
 			t.Fatalf("%+v %v", out, err)
 		}
 	}
@@ -240,7 +240,7 @@ func TestRequestsForAMessageKeepTheirOrder(t *testing.T) {
 	begin := func(s string) (chan commitResult, *turn.Outcome) {
 		t.Helper()
 		out, err := conv.state.editMessage(conv.turn(by(alice)), protocol.EditMessage{ID: old.ID, Spans: new(text(s))})
-		if err != nil || out.Commit == nil {
+		if err != nil || out.Task == nil {
 			t.Fatalf("%+v %v", out, err)
 		}
 		return make(chan commitResult, 1), &out
@@ -248,11 +248,11 @@ func TestRequestsForAMessageKeepTheirOrder(t *testing.T) {
 	firstDone, first := begin("first")
 	secondDone, second := begin("second")
 	go func() {
-		continuation, err := second.Commit(conv.ctx)
+		continuation, err := second.Task(conv.ctx)
 		secondDone <- commitResult{continuation, err}
 	}()
 	go func() {
-		continuation, err := first.Commit(conv.ctx)
+		continuation, err := first.Task(conv.ctx)
 		firstDone <- commitResult{continuation, err}
 	}()
 	conv.send(env.users[1], "does not wait")

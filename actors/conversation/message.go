@@ -9,7 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-var errNoMessage = protocol.NotFound("Message not found")
+var errNoMessage = protocol.NotFound(protocol.ReasonMessageNotFound, "Message not found")
 
 // hideNotFound returns the error for a missing message in operations on threads and reactions. Only instance owners get
 // notFound. Everybody else gets "forbidden", so they cannot distinguish a missing message from one that they may not read.
@@ -151,15 +151,15 @@ func (s *State) removeWithReplies(e *entry) {
 
 // updateEvents returns the events about a changed message. recordEvent also keeps them for clients that reconnect.
 func (s *State) updateEvents(t turn.Turn, e *entry) []protocol.Event {
-	events := []protocol.Event{s.recordEvent(t, "updateMessage", e.payload())}
+	events := []protocol.Event{s.recordEvent(t, protocol.EventUpdateMessage.WithEncoded(e.payload()))}
 	if e.msg.ParentMessageID != nil { // for clients that show the thread
-		events = append(events, s.recordEvent(t, "updateThreadReply", replyPayload(e)))
+		events = append(events, s.recordEvent(t, protocol.EventUpdateThreadReply.WithEncoded(replyPayload(e))))
 	}
 	return events
 }
 
 func (s *State) messageDeletedEvent(t turn.Turn, id protocol.MessageID) protocol.Event {
-	return s.recordEvent(t, "deleteMessage", encode(protocol.MessageDeleted{MessageID: id, ChannelID: s.channel, DirectMessageGroupID: s.group}))
+	return s.recordEvent(t, protocol.EventDeleteMessage.With(protocol.MessageDeleted{MessageID: id, ChannelID: s.channel, DirectMessageGroupID: s.group}))
 }
 
 // deletionEvents returns the events about a deleted message. If the message was pinned or may have had a pinned reply,
@@ -173,7 +173,7 @@ func (s *State) deletionEvents(t turn.Turn, m *protocol.Message) []protocol.Even
 	if m.ParentMessageID == nil {
 		return events
 	}
-	events = append(events, s.recordEvent(t, "deleteThreadReply", encode(protocol.ThreadReplyDeleted{
+	events = append(events, s.recordEvent(t, protocol.EventDeleteThreadReply.With(protocol.ThreadReplyDeleted{
 		ReplyID: m.ID, ParentMessageID: *m.ParentMessageID,
 	})))
 	if parent := s.byID[*m.ParentMessageID]; parent != nil {

@@ -46,7 +46,7 @@ func (s *State) missedEvents(epoch, clientSeq, rev int64, changes []change) (eve
 	messages := s.recent.list[s.recent.indexAfter(clientSeq):]
 	addMessagesUpTo := func(seq int64) {
 		for len(messages) > 0 && messages[0].msg.Seq <= seq {
-			add(s.newMessageEventName(), messages[0].payload(), messages[0].msg.Seq)
+			add(s.newMessageEvent().Name, messages[0].payload(), messages[0].msg.Seq)
 			messages = messages[1:]
 		}
 	}

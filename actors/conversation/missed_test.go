@@ -167,7 +167,7 @@ func TestMissedAfterRestart(t *testing.T) {
 		conv.stopAndRestart() // after an owner without changes
 		conv.send(alice, "seq 2")
 		conv.addReaction(bob, message.ID, "c") // rev 3
-		events := conv.state.newMessageEventName() + " 2/2, reactionAdded 0/3, "
+		events := conv.state.newMessageEvent().Name + " 2/2, reactionAdded 0/3, "
 		check("two owners later", firstEpoch, 1, 2, known, events)
 		check("one owner later", firstEpoch+1, 1, 2, known, events)
 		conv.restart() // a crash

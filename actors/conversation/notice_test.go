@@ -33,7 +33,7 @@ func TestNoticeFilter(t *testing.T) {
 		}
 		return false
 	}
-	text, kind, id := "x", protocol.SpecialHere, protocol.AnyID(protocol.NewID[struct{}]()).String()
+	text, kind, id := "x", protocol.SpecialHere, protocol.NewID[protocol.AnyID]().String()
 	plain := protocol.SpanInput{Type: protocol.SpanPlaintext, Text: &text}
 	const on, off = true, false
 	expectFilter := func(isOn bool) {

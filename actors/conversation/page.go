@@ -81,7 +81,7 @@ type pageRequest struct {
 // readPage replies with a page from Postgres. If one of its messages changes during the read, it reads the page again.
 func (s *State) readPage(t turn.Turn, request pageRequest) turn.Outcome {
 	beforeRead := s.storage.pageCache.Mark() // lets the cache detect changes from this moment on
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
+	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		if err := s.storage.flush(ctx); err != nil { // waits until the queued rows are stored
 			return nil, err
 		}

@@ -158,7 +158,7 @@ func TestPageChangedDuringRead(t *testing.T) {
 			return out
 		},
 	} {
-		continuation, err := startRead().Commit(conv.ctx)
+		continuation, err := startRead().Task(conv.ctx)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -11,9 +11,9 @@ import (
 )
 
 var (
-	errPinned    = protocol.Conflict("Message is already pinned")
-	errNotPinned = protocol.Conflict("Message is not pinned")
-	errRemoved   = protocol.Conflict("Message is already deleted")
+	errPinned    = protocol.Conflict(protocol.ReasonAlreadyPinned, "Message is already pinned")
+	errNotPinned = protocol.Conflict(protocol.ReasonNotPinned, "Message is not pinned")
+	errRemoved   = protocol.Conflict(protocol.ReasonMessageDeleted, "Message is already deleted")
 )
 
 func (s *State) pinMessage(t turn.Turn, req protocol.PinMessage) (turn.Outcome, error) {
@@ -29,7 +29,7 @@ func (s *State) pinMessage(t turn.Turn, req protocol.PinMessage) (turn.Outcome, 
 		m.Pinned, m.PinnedAt, m.PinnedBy = true, new(at), new(by)
 		s.replaceMessage(e, &m, e.reactions /* unchanged */)
 		pinned := protocol.MessagePinned{MessageID: m.ID, ChannelID: s.place.Channel, PinnedBy: by, PinnedAt: at}
-		events := s.pinEvents(t, e, s.recordEvent(t, "messagePinned", encode(pinned))) // recorded for clients that reconnect
+		events := s.pinEvents(t, e, s.recordEvent(t, protocol.EventMessagePinned.With(pinned))) // recorded for clients that reconnect
 		pinRow := &persistence.PinRow{ID: m.ID, Pinned: true, At: at, By: by}
 		logRow := s.moderationRow(t, m.ID, protocol.LogPin, req.Reason, nil /* no metadata */)
 		return s.moderationOutcome(m.ID, "Message pinned successfully", []persistence.Row{pinRow, logRow}, events), nil
@@ -60,11 +60,11 @@ func (s *State) pinEvents(t turn.Turn, e *entry, event protocol.Event) []protoco
 	if e.msg.ParentMessageID == nil {
 		return []protocol.Event{event}
 	}
-	return []protocol.Event{event, s.recordEvent(t, "updateThreadReply", replyPayload(e))}
+	return []protocol.Event{event, s.recordEvent(t, protocol.EventUpdateThreadReply.WithEncoded(replyPayload(e)))}
 }
 
 func (s *State) messageUnpinnedEvent(t turn.Turn, id protocol.MessageID) protocol.Event {
-	return s.recordEvent(t, "messageUnpinned", encode(protocol.MessageUnpinned{MessageID: id, ChannelID: s.place.Channel, UnpinnedBy: t.Caller.UserID}))
+	return s.recordEvent(t, protocol.EventMessageUnpinned.With(protocol.MessageUnpinned{MessageID: id, ChannelID: s.place.Channel, UnpinnedBy: t.Caller.UserID}))
 }
 
 // moderationOutcome returns the outcome of a moderator's change to the message id. text is the confirmation in the reply.
@@ -107,7 +107,7 @@ func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn
 // replyNotFound fails the request with errRemoved if a moderator has already removed the message, otherwise with
 // errNoMessage. Postgres is up to date here, because the attempt to load the message has waited for all queued rows.
 func (s *State) replyNotFound(id protocol.MessageID) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (bool, error) {
+	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
 		return s.storage.db.MessageRemoved(ctx, s.place, id)
 	}, func(_ turn.Turn, isRemoved bool) (turn.Outcome, error) {
 		if isRemoved {

@@ -206,7 +206,7 @@ func TestAliasDeleted(t *testing.T) {
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
-	group := protocol.AliasGroupID(protocol.NewID[struct{}]())
+	group := protocol.NewID[protocol.AliasGroupID]()
 	env.exec(t, `INSERT INTO alias_group (id, name, community_id) VALUES ($1, $2, $3)`, group, group.String(), env.community)
 	name := group.String()
 	req := conv.sendRequest("hello")

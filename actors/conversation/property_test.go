@@ -169,12 +169,12 @@ func (rt *randomTest) attachAny() {
 // before the read, or between the read and its turn.
 func (rt *randomTest) startPageRead() {
 	out := rt.state.storedPage(rt.turn(by(rt.env.users[0])), rt.anyPage())
-	if out.Commit == nil {
+	if out.Task == nil {
 		return
 	}
 	if rapid.Bool().Draw(rt.r, "read at once") {
-		continuation, err := out.Commit(rt.ctx)
-		out.Commit = func(context.Context) (turn.Continuation, error) { return continuation, err }
+		continuation, err := out.Task(rt.ctx)
+		out.Task = func(context.Context) (turn.Continuation, error) { return continuation, err }
 	}
 	rt.pageReads = append(rt.pageReads, out)
 }
@@ -205,7 +205,7 @@ func (rt *randomTest) checkAround(id protocol.MessageID) {
 	limit := rapid.IntRange(1, 100).Draw(rt.r, "limit")
 	around := func() (turn.Outcome, bool) {
 		out, err := rt.state.Around(rt.turn(protocol.Caller{Owner: true}), id, limit)
-		return out, err == nil && out.Commit == nil
+		return out, err == nil && out.Task == nil
 	}
 	if _, inMemory := around(); !inMemory {
 		return

@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-var errTooManyEmoji = protocol.BadRequest(fmt.Sprintf("A message can have at most %d different reactions", rules.MaxReactionKinds))
+var errTooManyEmoji = protocol.BadRequest(protocol.ReasonTooManyReactions, fmt.Sprintf("A message can have at most %d different reactions", rules.MaxReactionKinds))
 
 // A reaction event lists all users who reacted. So popular messages are throttled: each event starts an interval of silence.
 const (
@@ -44,7 +44,7 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 		}
 		out, isThrottled := s.reactionOutcome(e, rows, added.Emoji)
 		if !isThrottled { // recordEvent creates the event, and also keeps it for clients that reconnect
-			out.Events = []protocol.Event{s.recordEvent(t, "reactionAdded", encode(protocol.ReactionAdded{
+			out.Events = []protocol.Event{s.recordEvent(t, protocol.EventReactionAdded.With(protocol.ReactionAdded{
 				MessageID: e.msg.ID, Reaction: e.msg.Reactions[indexEmoji(e.msg.Reactions, req.Emoji)],
 				ChannelID: s.channel, DirectMessageGroupID: s.group, ParentMessageID: e.msg.ParentMessageID,
 				UserID: added.User,
@@ -80,7 +80,7 @@ func (s *State) removeReaction(t turn.Turn, req protocol.RemoveReaction) (turn.O
 
 func (s *State) checkReact(t turn.Turn, e *entry, id protocol.MessageID) error {
 	if e == nil { // only instance owners get "not found"; all others get "forbidden"
-		return hideNotFound(t.Caller, protocol.NotFound("Message "+id.String()+" not found"))
+		return hideNotFound(t.Caller, protocol.NotFound(protocol.ReasonMessageNotFound, "Message "+id.String()+" not found"))
 	}
 	return s.rules.CheckChange(t) // the channel or group decides whether the caller may change anything now
 }
@@ -146,7 +146,7 @@ func (s *State) publishThrottledReactions(t turn.Turn, timer *reactionTimer) (tu
 // allReactionsEvent returns a reactionRemoved event. That event lists all current reactions, so it can also report
 // several changes at once, even additions. removedBy is the user who removed a reaction, or nil for several changes.
 func (s *State) allReactionsEvent(t turn.Turn, e *entry, emoji string, removedBy *protocol.UserID) protocol.Event {
-	return s.recordEvent(t, "reactionRemoved", encode(protocol.ReactionRemoved{
+	return s.recordEvent(t, protocol.EventReactionRemoved.With(protocol.ReactionRemoved{
 		MessageID: e.msg.ID, Emoji: emoji, Reactions: e.msg.Reactions,
 		ChannelID: s.channel, DirectMessageGroupID: s.group, ParentMessageID: e.msg.ParentMessageID, UserID: removedBy,
 	}))

@@ -157,7 +157,7 @@ func TestReactionRefusals(t *testing.T) {
 		"one kind too many":  {by(alice), m.ID, "one more", errTooManyEmoji, ""},
 		"a kind that exists": {by(env.users[1]), m.ID, "e0", nil, ""},
 		"unknown":            {by(alice), unknown, "e", protocol.ErrForbidden, ""},
-		"unknown, owner":     {protocol.Caller{UserID: alice, Owner: true}, unknown, "e", protocol.NotFound(""), "Message " + unknown.String() + " not found"},
+		"unknown, owner":     {protocol.Caller{UserID: alice, Owner: true}, unknown, "e", &protocol.Error{Code: protocol.CodeNotFound}, "Message " + unknown.String() + " not found"},
 		"NUL":                {by(alice), m.ID, "\x00", protocol.Invalid([]protocol.FieldError{{}}), ""},
 		"invisible":          {by(alice), m.ID, "\ufe0f", protocol.Invalid([]protocol.FieldError{{}}), "emoji must have a character that can be seen"},
 	} {

@@ -57,7 +57,7 @@ func (s *State) markNotificationsRead(_ turn.Turn, senders *protocol.SendersHave
 	if s.isDeleted() {
 		return turn.Outcome{}, nil
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.storage.db.MarkNotificationsRead(ctx, s.place, senders.Users)
 	}, turn.ReplyWith(nil)) // nothing is left to do afterwards
 }

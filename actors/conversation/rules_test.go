@@ -7,7 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-var errDeleted = protocol.NotFound("Nothing here")
+var errDeleted = protocol.NotFound(protocol.ReasonNotFound, "Nothing here")
 
 // testRules implements Rules with values that tests set.
 type testRules struct {

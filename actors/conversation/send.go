@@ -20,12 +20,12 @@ import (
 // If Postgres refuses the rows, withdrawMessage removes the message again.
 
 var (
-	errNotOnePlace = protocol.BadRequest("Either channelId or directMessageGroupId is required, not both")
+	errNotOnePlace = protocol.BadRequest(protocol.ReasonMessageTargetInvalid, "Either channelId or directMessageGroupId is required, not both")
 	errBadNonce    = protocol.Invalid([]protocol.FieldError{{Field: "nonce", Rule: "isText", Message: "nonce must not contain NUL or invalid characters"}})
 )
 
-func newMessageID() protocol.MessageID { return protocol.MessageID(protocol.NewID[struct{}]()) }
-func newRowID() protocol.AnyID         { return protocol.AnyID(protocol.NewID[struct{}]()) }
+func newMessageID() protocol.MessageID { return protocol.NewID[protocol.MessageID]() }
+func newRowID() protocol.AnyID         { return protocol.NewID[protocol.AnyID]() }
 
 // draft is a message that its author wants to send.
 type draft struct {
@@ -162,7 +162,7 @@ func (s *State) addMessage(t turn.Turn, message *protocol.Message, parent *entry
 		s.addReply(t, e, parent, &out)
 	} else {
 		s.lastSent.Add(*message.AuthorID, message.SentAt) // for slow mode
-		event := s.newEvent(t, s.newMessageEventName(), e.payload())
+		event := s.toStream(t, s.newMessageEvent().WithEncoded(e.payload()))
 		out.Events = []protocol.Event{asNewMessage(t, e, event)}
 	}
 	return out

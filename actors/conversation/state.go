@@ -169,23 +169,22 @@ func (s *State) removeEntry(id protocol.MessageID) {
 // topic identifies this conversation, and the sockets that receive its events.
 func (s *State) topic() protocol.Topic { return s.place.Topic() }
 
-// recordEvent creates an event and adds it to the change log, from which reconnecting clients get what they missed.
+// recordEvent is like toStream, and adds the event to the change log for clients that reconnect.
 // Events about new messages other than thread replies need no recording, because State.recent has those messages.
-func (s *State) recordEvent(t turn.Turn, name string, payload []byte) protocol.Event {
-	s.changes.add(change{name: name, payload: payload, afterSeq: s.lastSeq, at: t.Now})
-	return s.newEvent(t, name, payload)
+func (s *State) recordEvent(t turn.Turn, e protocol.Event) protocol.Event {
+	s.changes.add(change{name: e.Name, payload: e.Payload, afterSeq: s.lastSeq, at: t.Now})
+	return s.toStream(t, e)
 }
 
-func (s *State) newEvent(t turn.Turn, name string, payload []byte) protocol.Event {
-	return protocol.Event{
-		Name: name, Topics: []protocol.Topic{s.topic()}, Payload: payload,
-		Stream: s.topic(), Epoch: t.Owner.Epoch, Rev: s.changes.mark.Rev, // the rev of the newest change
-	}
+// toStream addresses an event to the readers of the conversation, with the rev of the newest change.
+func (s *State) toStream(t turn.Turn, e protocol.Event) protocol.Event {
+	e.Stream, e.Epoch, e.Rev = s.topic(), t.Owner.Epoch, s.changes.mark.Rev
+	return e.To(s.topic())
 }
 
-func (s *State) newMessageEventName() string {
+func (s *State) newMessageEvent() protocol.EventType[protocol.NewMessage] {
 	if s.place.Kind() == protocol.KindDM {
-		return "newDirectMessage"
+		return protocol.EventNewDirectMessage
 	}
-	return "newMessage"
+	return protocol.EventNewMessage
 }

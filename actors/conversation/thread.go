@@ -9,8 +9,8 @@ import (
 )
 
 var (
-	errNoParent   = protocol.NotFound("Parent message not found")
-	errNested     = protocol.BadRequest("Cannot create nested threads")
+	errNoParent   = protocol.NotFound(protocol.ReasonMessageNotFound, "Parent message not found")
+	errNested     = protocol.BadRequest(protocol.ReasonNestedThread, "Cannot create nested threads")
 	errEmptyReply = protocol.Invalid([]protocol.FieldError{{Field: "spans", Rule: "arrayMinLength", Message: "At least one span or attachment is required"}})
 )
 
@@ -44,8 +44,8 @@ func (s *State) addReply(t turn.Turn, reply, parent *entry, out *turn.Outcome) {
 	updated.LastReplyAt = reply.msg.SentAt.Ptr()
 	s.replaceMessage(parent, &updated, parent.reactions) // sets parent.msg
 	out.Rows = append(out.Rows, subscriptionRows(parent.msg, reply.msg, isFirst)...)
-	replyEvent := s.recordEvent(t, "newThreadReply", replyPayload(reply)) // recorded for clients that reconnect
-	replyEvent = asNewMessage(t, reply, replyEvent)                       // adds the seq and id, which relays need
+	replyEvent := s.recordEvent(t, protocol.EventNewThreadReply.WithEncoded(replyPayload(reply))) // recorded for clients that reconnect
+	replyEvent = asNewMessage(t, reply, replyEvent)                                               // adds the seq and id, which relays need
 	out.Events = []protocol.Event{replyEvent, s.replyCountEvent(t, parent.msg)}
 }
 
@@ -66,7 +66,7 @@ func replyPayload(e *entry) []byte {
 }
 
 func (s *State) replyCountEvent(t turn.Turn, parent *protocol.Message) protocol.Event {
-	return s.recordEvent(t, "threadReplyCountUpdated", encode(protocol.ThreadReplyCount{
+	return s.recordEvent(t, protocol.EventThreadReplyCountUpdated.With(protocol.ThreadReplyCount{
 		ParentMessageID: parent.ID, ReplyCount: parent.ReplyCount, LastReplyAt: parent.LastReplyAt,
 		ChannelID: s.channel, DirectMessageGroupID: s.group,
 	}))

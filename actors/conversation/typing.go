@@ -31,8 +31,9 @@ func (s *State) publishTyping(t turn.Turn, m *protocol.Typing) (turn.Outcome, er
 		clear(s.typing)
 	}
 	s.typing[m.User] = typingState{m.Active, t.Now}
-	return turn.Outcome{Events: []protocol.Event{{
-		Name: "userTyping", Topics: []protocol.Topic{s.topic()}, Except: m.Conn,
-		Payload: encode(protocol.UserTyping{UserID: m.User, ChannelID: s.channel, DirectMessageGroupID: s.group, IsTyping: m.Active}),
-	}}}, nil
+	event := protocol.EventUserTyping.With(protocol.UserTyping{
+		UserID: m.User, ChannelID: s.channel, DirectMessageGroupID: s.group, IsTyping: m.Active,
+	}).To(s.topic())
+	event.Except = m.Conn
+	return turn.Outcome{Events: []protocol.Event{event}}, nil
 }

@@ -13,7 +13,7 @@ import (
 )
 
 var (
-	errUnknownOperation = &protocol.Error{Code: protocol.CodeMethodNotFound, Message: "No such operation"}
+	errUnknownOperation = &protocol.Error{Code: protocol.CodeMethodNotFound, Reason: protocol.ReasonUnknownOperation, Message: "No such operation"}
 	errMustWait         = errors.New("the call must wait for Postgres or for the hash of a password")
 )
 

@@ -28,7 +28,7 @@ func start(d *Dispatcher, op *protocol.Operation, caller protocol.Caller, body s
 // Start waits for Postgres only until the channel is cached.
 func TestStartLooksUpOnce(t *testing.T) {
 	d, stub := newDispatcher(t)
-	community, channel := protocol.NewID[struct{}](), protocol.NewID[struct{}]()
+	community, channel := protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.AnyID]()
 	exec := execOn(t, d)
 	exec(`INSERT INTO community (id, name) VALUES ($1, 'c')`, community)
 	exec(`INSERT INTO channel (id, community_id, name, type) VALUES ($1, $2, 'general', 'TEXT')`, channel, community)
@@ -72,7 +72,7 @@ func TestStartMatchesDo(t *testing.T) {
 		}
 		for _, id := range []string{someUUID, noUUID, "malformed"} {
 			body := fmt.Sprintf(`{%q:%q}`, op.Key, id)
-			*stub = clusterStub{err: protocol.Conflict("of the actor")}
+			*stub = clusterStub{err: protocol.Conflict(protocol.ReasonConflict, "of the actor")}
 			_, wantErr := d.Do(t.Context(), op, ada, protocol.Input{Body: json.RawMessage(body)})
 			wantActor := stub.kind + "/" + stub.id
 			stub.kind, stub.id = "", ""

@@ -30,7 +30,7 @@ func isEmail(v value) bool {
 // isUUID reports whether a value is a UUID of RFC 9562: its version and variant are valid, or its digits are all 0 or
 // all f. Ids in paths are checked with the more lenient isID, as existing clients expect.
 func isUUID(v value) bool {
-	id, err := protocol.ParseID[struct{}](v.Str)
+	id, err := protocol.ParseID[protocol.AnyID](v.Str)
 	if err != nil {
 		return false
 	}
@@ -42,7 +42,7 @@ func isUUID(v value) bool {
 
 // isID reports whether a value has the form of a UUID, with any hexadecimal digits.
 func isID(v value) bool {
-	_, err := protocol.ParseID[struct{}](v.Str)
+	_, err := protocol.ParseID[protocol.AnyID](v.Str)
 	return err == nil
 }
 

@@ -69,9 +69,11 @@ func newDispatcher(t testing.TB) (*Dispatcher, *clusterStub) {
 	r := &clusterStub{reply: &protocol.Done{}}
 	d := New(Config{
 		Cluster: r, DB: pgtest.New(t), Passwords: plainHasher{}, Voice: voiceStub{},
-		Machine:        func() (m protocol.Machine) { return m },
-		Console:        func(context.Context) (c protocol.Console) { return c },
-		CheckSemaphore: func(context.Context, string) (string, error) { return "", protocol.BadRequest("no database") },
+		Machine: func() (m protocol.Machine) { return m },
+		Console: func(context.Context) (c protocol.Console) { return c },
+		CheckSemaphore: func(context.Context, string) (string, error) {
+			return "", protocol.BadRequest(protocol.ReasonBadRequest, "no database")
+		},
 	})
 	d.addKnownID(someUUID)
 	return d, r
@@ -90,7 +92,7 @@ func execOn(t *testing.T, d *Dispatcher) func(sql string, args ...any) {
 // addKnownID caches the id as that of a channel and of a community, so that the dispatcher does not look for them in
 // Postgres.
 func (d *Dispatcher) addKnownID(id string) {
-	known, err := protocol.ParseID[struct{}](id)
+	known, err := protocol.ParseID[protocol.AnyID](id)
 	if err != nil {
 		panic(err)
 	}
@@ -99,11 +101,11 @@ func (d *Dispatcher) addKnownID(id string) {
 }
 
 var (
-	ada   = protocol.Caller{UserID: protocol.UserID(protocol.NewID[struct{}]())}
-	owner = protocol.Caller{UserID: protocol.UserID(protocol.NewID[struct{}]()), Owner: true}
+	ada   = protocol.Caller{UserID: protocol.NewID[protocol.UserID]()}
+	owner = protocol.Caller{UserID: protocol.NewID[protocol.UserID](), Owner: true}
 
 	// administrator has all permissions of the instance.
-	administrator = protocol.Caller{UserID: protocol.UserID(protocol.NewID[struct{}]()), Actions: ^protocol.ActionSet(0)}
+	administrator = protocol.Caller{UserID: protocol.NewID[protocol.UserID](), Actions: ^protocol.ActionSet(0)}
 )
 
 // TestRouting checks which actor gets an operation, and the errors of operations that reach none.
@@ -136,12 +138,12 @@ func TestRouting(t *testing.T) {
 		{"unknown group, read receipts", &protocol.ReceiptPeers.Operation, ada, path("directMessageGroupId", noUUID), "", "", protocol.ErrNotInGroup},
 		{"malformed id of a file", &protocol.FileMetadataGet.Operation, ada, path("id", "xx"), "", "", protocol.ErrFileNotFound},
 		{"unknown message", &protocol.MessageGet.Operation, ada, path("id", someUUID), "", "", protocol.ErrForbidden},
-		{"unknown message, instance owner", &protocol.MessageGet.Operation, owner, path("id", someUUID), "", "", protocol.NotFound("Message not found")},
-		{"unknown message, operation in revealsUnknownIDs", &protocol.MessageDelete.Operation, ada, path("id", someUUID), "", "", protocol.NotFound("Message not found")},
+		{"unknown message, instance owner", &protocol.MessageGet.Operation, owner, path("id", someUUID), "", "", protocol.NotFound(protocol.ReasonMessageNotFound, "Message not found")},
+		{"unknown message, operation in revealsUnknownIDs", &protocol.MessageDelete.Operation, ada, path("id", someUUID), "", "", protocol.NotFound(protocol.ReasonMessageNotFound, "Message not found")},
 		{"malformed id, operation in revealsUnknownIDs", &protocol.MessageEdit.Operation, ada, path("id", "xx"), "", "", protocol.ErrBadPathUUID},
 		{"unknown channel", &protocol.ChannelGet.Operation, ada, path("id", noUUID), "", "", protocol.ErrForbidden},
-		{"unknown channel, instance owner", &protocol.ChannelGet.Operation, owner, path("id", noUUID), "", "", protocol.NotFound("Channel not found")},
-		{"zero id", &protocol.CommunityGet.Operation, owner, path("id", protocol.AnyID{}.String()), "", "", protocol.NotFound("Community not found")},
+		{"unknown channel, instance owner", &protocol.ChannelGet.Operation, owner, path("id", noUUID), "", "", protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found")},
+		{"zero id", &protocol.CommunityGet.Operation, owner, path("id", protocol.AnyID{}.String()), "", "", protocol.NotFound(protocol.ReasonCommunityNotFound, "Community not found")},
 		{"the only actor of its kind", &protocol.OnboardingGet.Operation, protocol.Caller{}, protocol.Input{}, "instance", "instance", nil},
 		{"operation without an actor, no permission", &protocol.InviteList.Operation, ada, protocol.Input{}, "", "", protocol.ErrForbidden},
 		{"operation for instance owners, all permissions", &protocol.SessionRevokeAll.Operation, administrator, path("id", someUUID), "", "", protocol.ErrForbidden},
@@ -200,8 +202,8 @@ func TestPasswordsAreHashedAtTheEdge(t *testing.T) {
 // knows its channel.
 func TestSendRemembersTheChannel(t *testing.T) {
 	d, stub := newDispatcher(t)
-	channel := protocol.ChannelID(protocol.NewID[struct{}]())
-	m := &protocol.Message{ID: protocol.MessageID(protocol.NewID[struct{}]()), ChannelID: &channel}
+	channel := protocol.NewID[protocol.ChannelID]()
+	m := &protocol.Message{ID: protocol.NewID[protocol.MessageID](), ChannelID: &channel}
 	stub.reply = m
 	d.addKnownID(channel.String())
 	send := `{"channelId":"` + channel.String() + `","spans":[{"type":"PLAINTEXT","text":"x"}],"attachments":[]}`
@@ -224,16 +226,16 @@ func TestMessageIsFoundBeforeItIsStored(t *testing.T) {
 		_, err := d.Do(context.Background(), &protocol.MessageGet.Operation, ada, protocol.Input{Path: map[string]string{"id": id.String()}})
 		return err
 	}
-	channel, group := protocol.ChannelID(protocol.NewID[struct{}]()), protocol.GroupID(protocol.NewID[struct{}]())
+	channel, group := protocol.NewID[protocol.ChannelID](), protocol.NewID[protocol.GroupID]()
 	for place, topic := range map[string]protocol.Topic{channel.String(): protocol.ChannelTopic(channel), group.String(): protocol.GroupTopic(group)} {
-		id := protocol.MessageID(protocol.NewID[struct{}]())
+		id := protocol.NewID[protocol.MessageID]()
 		d.RememberMessage(id, topic)
 		if err := get(id); err != nil || stub.id != place {
 			t.Errorf("asked %s, want %s: %v", stub.id, place, err)
 		}
 	}
 	// Another node has published the message. The dispatcher repeats the lookup until it is stored.
-	id := protocol.MessageID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.MessageID]()
 	d.storeTimeout = time.Minute
 	time.AfterFunc(2*firstDelay, func() { d.RememberMessage(id, protocol.ChannelTopic(channel)) }) // instead of storing it
 	if err := get(id); err != nil || stub.id != channel.String() {
@@ -244,7 +246,7 @@ func TestMessageIsFoundBeforeItIsStored(t *testing.T) {
 // TestUnknownIDsStartNoActor uses ids that do not exist.
 func TestUnknownIDsStartNoActor(t *testing.T) {
 	d, stub := newDispatcher(t)
-	unknown := protocol.NewID[struct{}]().String()
+	unknown := protocol.NewID[protocol.AnyID]().String()
 	list := protocol.Input{Path: map[string]string{"channelId": unknown}}
 	members := protocol.Input{Path: map[string]string{"communityId": unknown}}
 	for _, c := range []struct {
@@ -312,7 +314,7 @@ func TestEmptyReads(t *testing.T) {
 	}
 	for op, text := range map[*protocol.Operation]string{&protocol.InvitePublic.Operation: "Invite not found", &protocol.UserProfile.Operation: "User not found"} {
 		_, err := d.Do(context.Background(), op, ada, protocol.Input{Path: map[string]string{"code": "x\xff"}})
-		if !errors.Is(err, protocol.NotFound("")) || !strings.Contains(err.Error(), text) {
+		if !protocol.HasCode(err, protocol.CodeNotFound) || !strings.Contains(err.Error(), text) {
 			t.Errorf("%s: error = %v, want %s", op.Name, err, text)
 		}
 	}
@@ -324,7 +326,7 @@ func TestInternalErrorsAreNotShown(t *testing.T) {
 	for _, tt := range []struct{ err, want error }{
 		{errors.New("secret"), protocol.ErrInternal},
 		{context.DeadlineExceeded, protocol.ErrDeadline},
-		{fmt.Errorf("wrapped: %w", protocol.Conflict("taken")), protocol.Conflict("taken")},
+		{fmt.Errorf("wrapped: %w", protocol.Conflict(protocol.ReasonConflict, "taken")), protocol.Conflict(protocol.ReasonConflict, "taken")},
 	} {
 		stub.err = tt.err
 		_, err := d.Do(context.Background(), &protocol.OnboardingGet.Operation, protocol.Caller{}, protocol.Input{})

@@ -13,7 +13,7 @@
 //
 //   - A command[Req] is what the function of an operation receives: the typed request c.Req and its sender c.Caller. It
 //     is also the context of the request, so c can be passed as a context.Context.
-//   - protocol.NewID[struct{}] and ParseID[struct{}] return an untyped UUID, which is then converted to a type such as
+//   - protocol.NewID[protocol.AnyID] and ParseID[protocol.AnyID] return an untyped UUID, which is then converted to a type such as
 //     protocol.MessageID. protocol.AnyID is for things whose ids have no type of their own.
 //   - The owner of data is the one actor that may change it. An instance owner (Caller.Owner) is a user with the role OWNER.
 //   - A grant is an owner's reply that allows the caller to read something. The operation's finisher, a function listed
@@ -22,7 +22,6 @@
 //   - A rule is a check of a request's field. Rules are struct tags of the request type, such as
 //     `rule:"max=100,min=1,string"`. New compiles them into plans, and panics on an unknown rule.
 //   - A fault is the error for a request that breaks its rules. A value is the JSON sent for one field, as a gjson.Result.
-//   - errors.Is compares only the codes of protocol errors. So protocol.NotFound("") stands for every "not found".
 //   - A group is a direct message group. A place is a channel or a group. Texts for users call it a conversation.
 //   - A span is a part of a message: plain text or a mention. An alias group is a list of users that one name mentions.
 //   - The seq of a message is its number in its place.

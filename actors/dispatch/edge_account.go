@@ -26,7 +26,7 @@ func (d *Dispatcher) createResetLink(c command[protocol.MakeResetLink]) (link pr
 	case err != nil:
 		return link, err
 	case user == c.Caller.UserID && !c.Caller.Operator: // Operator: the request comes from the server's command line
-		return link, protocol.Forbidden("Change your own password with the current one")
+		return link, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Change your own password with the current one")
 	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || permissionsCallerLacks != 0):
 		return link, protocol.ErrForbidden
 	}

@@ -50,7 +50,7 @@ func (s captureRecorder) Ask(ctx context.Context, _ string, msg any) (any, error
 		s.t.Fatalf("asked %T", msg)
 	}
 	s.made++
-	file := protocol.FileID(protocol.NewRandomID[struct{}]())
+	file := protocol.NewRandomID[protocol.FileID]()
 	return &protocol.MadeClip{File: file, Seconds: 60, Size: 10}, s.cfg.DB.InsertClip(ctx, persistence.NewClip{
 		ID: m.ID, User: m.User, Channel: m.Channel, Seconds: 60, File: file, Filename: "replay.mp4",
 		Size: 10, Checksum: "c", Storage: protocol.StorageLocal, Path: file.String(), At: 1_700_000_000_000,
@@ -64,11 +64,11 @@ func TestCaptureSendFails(t *testing.T) {
 	s := &captureScene{Dispatcher: d, t: t}
 	d.cfg.Cluster, d.cfg.Recorders = s, captureRecorder{s}
 	exec := execOn(t, d)
-	community, lounge := protocol.CommunityID(protocol.NewID[struct{}]()), protocol.ChannelID(protocol.NewID[struct{}]())
+	community, lounge := protocol.NewID[protocol.CommunityID](), protocol.NewID[protocol.ChannelID]()
 	exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'ada', 'x')`, ada.UserID)
 	exec(`INSERT INTO community (id, name) VALUES ($1, 'c')`, community)
 	exec(`INSERT INTO channel (id, name, community_id, type) VALUES ($1, 'lounge', $2, 'VOICE')`, lounge, community)
-	r := persistence.Replay{ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), EgressID: "EG_1", User: ada.UserID, Channel: lounge, Node: "n1", StartedAt: 1_700_000_000_000}
+	r := persistence.Replay{ID: protocol.NewRandomID[protocol.AnyID](), EgressID: "EG_1", User: ada.UserID, Channel: lounge, Node: "n1", StartedAt: 1_700_000_000_000}
 	if ok, err := d.cfg.DB.BeginReplay(t.Context(), r, community, 1); err != nil || !ok {
 		t.Fatalf("begin: %t, %v", ok, err)
 	}
@@ -91,8 +91,8 @@ func TestCaptureSendFails(t *testing.T) {
 		for _, c := range []struct {
 			post, want error
 		}{
-			{timeout, protocol.Forbidden(timeout.Message + " (the clip was not sent; it is in your library)")},
-			{protocol.ErrForbidden, protocol.Forbidden(protocol.ErrForbidden.Message + " (the clip was not sent; it is in your library)")},
+			{timeout, protocol.Forbidden(protocol.ReasonForbidden, timeout.Message+" (the clip was not sent; it is in your library)")},
+			{protocol.ErrForbidden, protocol.Forbidden(protocol.ReasonForbidden, protocol.ErrForbidden.Message+" (the clip was not sent; it is in your library)")},
 			{protocol.ErrDeadline, errClipMaybeSent},
 			{protocol.ErrInternal, errClipMaybeSent},
 			{errors.New("something else"), errClipMaybeSent},

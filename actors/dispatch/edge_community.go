@@ -2,7 +2,6 @@ package dispatch
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -65,9 +64,9 @@ func (d *Dispatcher) acceptInvite(c command[protocol.AcceptInvite]) (protocol.Ac
 // admit makes a user a member of a community. It succeeds when the user already is one.
 func (d *Dispatcher) admit(ctx context.Context, community protocol.CommunityID, user protocol.UserID) error {
 	_, err := d.cfg.Cluster.Ask(ctx, string(protocol.KindCommunity), community.String(), &protocol.AdmitMember{
-		ID: protocol.AnyID(protocol.NewID[struct{}]()), User: user, // ID: of the new membership
+		ID: protocol.NewID[protocol.AnyID](), User: user, // ID: of the new membership
 	})
-	if errors.Is(err, protocol.Conflict("")) { // the user is already a member
+	if protocol.HasCode(err, protocol.CodeConflict) { // the user is already a member
 		return nil
 	}
 	return err

@@ -14,7 +14,7 @@ func (d *Dispatcher) authorizeUpload(c command[protocol.UploadFile]) (grant prot
 	if c.Req.ResourceID == "" { // the file is for something that does not exist yet
 		return grant, nil
 	}
-	id, err := protocol.ParseID[struct{}](c.Req.ResourceID)
+	id, err := protocol.ParseID[protocol.AnyID](c.Req.ResourceID)
 	if err != nil {
 		return grant, protocol.Invalid([]protocol.FieldError{{Field: "resourceId", Rule: "isUuid", Message: "resourceId must be a UUID"}})
 	}
@@ -92,8 +92,8 @@ func (d *Dispatcher) readableFile(ctx context.Context, user protocol.UserID, id 
 }
 
 var (
-	errNotMember      = protocol.Forbidden("You must be a member of this community to access this file")
-	errNotGroupMember = protocol.Forbidden("You must be a member of this conversation to access this file")
+	errNotMember      = protocol.Forbidden(protocol.ReasonMembershipRequired, "You must be a member of this community to access this file")
+	errNotGroupMember = protocol.Forbidden(protocol.ReasonMembershipRequired, "You must be a member of this conversation to access this file")
 )
 
 // checkFileAccess returns an error if the user may not read a file. access.Shared is true if the user may read a
@@ -136,15 +136,15 @@ func checkAttachmentAccess(access *persistence.FileAccess) error {
 	case access.File.MessageID == nil:
 		return protocol.ErrFileDenied
 	case !access.MessageVisible: // the message or its thread was deleted
-		return protocol.NotFound("Message not found")
+		return protocol.NotFound(protocol.ReasonMessageNotFound, "Message not found")
 	case inGroup && access.GroupMember:
 		return nil
 	case inGroup:
 		return errNotGroupMember
 	case !access.ChannelExists:
-		return protocol.NotFound("Channel not found")
+		return protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found")
 	case access.ChannelPrivate && !access.ChannelMember:
-		return protocol.Forbidden("You must be a member of this private channel to access this file")
+		return protocol.Forbidden(protocol.ReasonMembershipRequired, "You must be a member of this private channel to access this file")
 	case !access.CommunityMember:
 		return errNotMember
 	case !access.ReadsChannel: // the user may not read the channel

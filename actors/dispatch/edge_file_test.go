@@ -46,7 +46,7 @@ func TestFileDeletionContinues(t *testing.T) {
 	d.cfg.Cluster = channelOwner
 	exec := execOn(t, d)
 	const messageCount = 2*protocol.MaxMessagesInFilesDeleted + 50
-	community, channel, file := protocol.NewID[struct{}](), protocol.NewID[struct{}](), protocol.FileID(protocol.NewID[struct{}]())
+	community, channel, file := protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.FileID]()
 	exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'ada', 'x')`, ada.UserID)
 	exec(`INSERT INTO community (id, name) VALUES ($1, 'c')`, community)
 	exec(`INSERT INTO channel (id, name, community_id, type) VALUES ($1, 'general', $2, 'TEXT')`, channel, community)
@@ -102,7 +102,7 @@ func TestFileOfUnstoredMessage(t *testing.T) {
 	t.Parallel()
 	d, _ := newDispatcher(t)
 	exec := execOn(t, d)
-	community, channel, file := protocol.NewID[struct{}](), protocol.NewID[struct{}](), protocol.FileID(protocol.NewID[struct{}]())
+	community, channel, file := protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.FileID]()
 	exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'ada', 'x')`, ada.UserID)
 	exec(`INSERT INTO community (id, name) VALUES ($1, 'c')`, community)
 	exec(`INSERT INTO membership (id, user_id, community_id) VALUES (gen_random_uuid(), $1, $2)`, ada.UserID, community)

@@ -7,14 +7,14 @@ func (d *Dispatcher) addImportOperations() {
 	db := d.cfg.DB
 	addEdgeOperation(d, protocol.ImportList, func(c command[protocol.None]) ([]protocol.Import, error) { return db.Imports(c) })
 	addEdgeOperation(d, protocol.ImportCreate, func(c command[protocol.CreateImport]) (protocol.Import, error) {
-		return db.CreateImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req)
+		return db.CreateImport(c, protocol.NewID[protocol.AnyID](), c.Req)
 	})
 	addEdgeOperation(d, protocol.ImportSemaphore, func(c command[protocol.CreateSemaphoreImport]) (protocol.Import, error) {
 		dbAddressAndName, err := d.cfg.CheckSemaphore(c, c.Req.DatabaseURL) // tests the URL; the result has no password
 		if err != nil {
 			return protocol.Import{}, err
 		}
-		return db.CreateSemaphoreImport(c, protocol.AnyID(protocol.NewID[struct{}]()), c.Req, dbAddressAndName)
+		return db.CreateSemaphoreImport(c, protocol.NewID[protocol.AnyID](), c.Req, dbAddressAndName)
 	})
 	addEdgeOperation(d, protocol.ImportPart, d.authorizeImportPart)
 	addEdgeOperation(d, protocol.ImportStart, func(c command[protocol.StartImport]) (protocol.Import, error) {

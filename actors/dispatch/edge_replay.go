@@ -96,7 +96,7 @@ func (d *Dispatcher) captureReplay(c command[protocol.CaptureReplay]) (captured 
 			return captured, err
 		}
 	}
-	clip := protocol.AnyID(protocol.NewRandomID[struct{}]()) // an id from NewID would reveal when the clip was made
+	clip := protocol.NewRandomID[protocol.AnyID]() // an id from NewID would reveal when the clip was made
 	made, err := d.makeClip(c, c.Caller.UserID, clip, part)
 	if err != nil {
 		return captured, err
@@ -131,7 +131,7 @@ func (d *Dispatcher) makeClip(ctx context.Context, user protocol.UserID, id prot
 	}))
 }
 
-var errClipMaybeSent = protocol.Unavailable("The clip is in your library, but it is not known whether it was sent")
+var errClipMaybeSent = protocol.Unavailable(protocol.ReasonClipNotConfirmed, "The clip is in your library, but it is not known whether it was sent")
 
 // clipSendError converts an error of postClip into the error for the caller. If the channel or group refused the
 // message, the text says that the clip was not sent. After any other error, it is unknown whether the clip was sent.
@@ -200,7 +200,7 @@ func (d *Dispatcher) postClip(ctx context.Context, caller protocol.Caller, place
 	clip protocol.AnyID) (protocol.MessageID, error) {
 	posted, err := cluster.ReplyAs[protocol.ClipPosted](askPlace(ctx, d.cfg.Cluster, place, &protocol.PostClip{
 		User: caller.UserID, Owner: caller.Owner, Clip: clip,
-		Message: protocol.MessageID(protocol.NewID[struct{}]()), // lets the actor recognize a repeated request
+		Message: protocol.NewID[protocol.MessageID](), // lets the actor recognize a repeated request
 	}))
 	if err != nil {
 		return protocol.MessageID{}, err

@@ -24,7 +24,7 @@ func (d *Dispatcher) voiceToken(
 	ctx context.Context, user protocol.UserID, room protocol.AnyID, ttl *float64, grant *protocol.VoiceGrant,
 ) (protocol.VoiceToken, error) {
 	if !d.cfg.Voice.Configured() {
-		return protocol.VoiceToken{}, &protocol.Error{Code: protocol.CodeInternal, Message: "LiveKit credentials not configured"}
+		return protocol.VoiceToken{}, &protocol.Error{Code: protocol.CodeInternal, Reason: protocol.ReasonCallsNotConfigured, Message: "LiveKit credentials not configured"}
 	}
 	name, err := d.cfg.DB.DisplayNameOf(ctx, user)
 	if err != nil {

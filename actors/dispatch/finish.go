@@ -3,7 +3,6 @@ package dispatch
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"slices"
 	"sync"
 
@@ -139,7 +138,7 @@ func (d *Dispatcher) finishSend(ctx context.Context, _, reply any) (any, error) 
 func (d *Dispatcher) finishMessage(ctx context.Context, cmd, _ any) (any, error) {
 	get := cmd.(*protocol.Command[protocol.GetMessage])
 	m, err := d.cfg.DB.Message(ctx, get.Req.ID)
-	if errors.Is(err, protocol.NotFound("")) && !get.Caller.Owner { // only instance owners may learn that it does not exist
+	if protocol.HasCode(err, protocol.CodeNotFound) && !get.Caller.Owner { // only instance owners may learn that it does not exist
 		return nil, protocol.ErrForbidden
 	}
 	return toReply(m, err)

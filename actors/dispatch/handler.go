@@ -79,6 +79,6 @@ func parseOptionalID[ID ~[16]byte](text string) (id ID, ok bool) {
 	if text == "" {
 		return id, true
 	}
-	parsed, err := protocol.ParseID[struct{}](text)
+	parsed, err := protocol.ParseID[protocol.AnyID](text)
 	return ID(parsed), err == nil && !parsed.IsZero()
 }

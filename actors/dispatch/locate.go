@@ -3,7 +3,6 @@ package dispatch
 import (
 	"cmp"
 	"context"
-	"errors"
 	"time"
 
 	lru "github.com/hashicorp/golang-lru/v2"
@@ -36,7 +35,7 @@ func (c *call) locate(ctx context.Context, req decoded, mayWait bool) (kind prot
 	if p.op.Locate == protocol.LocatePlace && idText == "" && req.group != "" {
 		kind, idText = protocol.KindDM, req.group // the client has sent a group's id instead
 	}
-	id, err := protocol.ParseID[struct{}](idText)
+	id, err := protocol.ParseID[protocol.AnyID](idText)
 	if err != nil {
 		return "", "", p.badIDError(caller, req.fault)
 	}
@@ -64,7 +63,7 @@ func (c *call) locate(ctx context.Context, req decoded, mayWait bool) (kind prot
 	case kind == protocol.KindCommunity:
 		_, err = cachedOrLoad(ctx, mayWait, d.communities, protocol.CommunityID(id), d.cfg.DB.ExistingCommunity)
 	}
-	if errors.Is(err, protocol.NotFound("")) {
+	if protocol.HasCode(err, protocol.CodeNotFound) {
 		if req.fault != nil { // a fault takes precedence over NotFound, as in the replies of actors
 			err = req.fault
 		}
@@ -109,7 +108,7 @@ func hideUnless(isVisible bool, err error) error {
 func (d *Dispatcher) placeOfMessage(ctx context.Context, id protocol.MessageID) (place protocol.Place, err error) {
 	d.retryWhileUnstored(ctx, func() (done bool) {
 		place, err = cachedOrLoad(ctx, true /* may wait */, d.messages, id, d.cfg.DB.PlaceOfMessage)
-		return !errors.Is(err, protocol.NotFound("")) || !mayBeUnstored(id)
+		return !protocol.HasCode(err, protocol.CodeNotFound) || !mayBeUnstored(id)
 	})
 	return place, err
 }

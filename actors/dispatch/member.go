@@ -9,7 +9,7 @@ import (
 // membershipsOf lists the communities of a user, who must be the caller.
 func (d *Dispatcher) membershipsOf(c command[protocol.ListMemberships]) ([]protocol.Membership, error) {
 	if c.Req.UserID != c.Caller.UserID {
-		return nil, protocol.Forbidden("Cannot view other users memberships")
+		return nil, protocol.Forbidden(protocol.ReasonForbidden, "Cannot view other users memberships")
 	}
 	return d.cfg.DB.MembershipsOf(c, c.Caller.UserID)
 }
@@ -17,7 +17,7 @@ func (d *Dispatcher) membershipsOf(c command[protocol.ListMemberships]) ([]proto
 // channelMembershipsOf lists the private channels of a user, who must be the caller.
 func (d *Dispatcher) channelMembershipsOf(c command[protocol.ListChannelMemberships]) ([]protocol.ChannelMembership, error) {
 	if c.Req.UserID != c.Caller.UserID {
-		return nil, protocol.Forbidden("Cannot view other users channel memberships")
+		return nil, protocol.Forbidden(protocol.ReasonForbidden, "Cannot view other users channel memberships")
 	}
 	return d.cfg.DB.ChannelMembershipsOf(c, c.Caller.UserID)
 }

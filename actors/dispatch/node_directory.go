@@ -150,13 +150,13 @@ func (d *NodeDirectory) list(ctx context.Context) []protocol.ClusterNode {
 func (d *NodeDirectory) drain(ctx context.Context, id string) error {
 	members := d.members()
 	if !slices.ContainsFunc(members, func(m cluster.Member) bool { return m.ID == id }) {
-		return protocol.NotFound("No node has this id")
+		return protocol.NotFound(protocol.ReasonNodeNotFound, "No node has this id")
 	}
 	if !slices.ContainsFunc(members, func(m cluster.Member) bool { return m.ID != id && !m.Draining }) {
-		return protocol.Conflict("No other node can take over its actors and clients: start one first, or stop this server")
+		return protocol.Conflict(protocol.ReasonLastNode, "No other node can take over its actors and clients: start one first, or stop this server")
 	}
 	if d.isOnlyNodeWithFiles(ctx, id) {
-		return protocol.Conflict("No other node can serve all files: give them the same --files and --blob-url first")
+		return protocol.Conflict(protocol.ReasonStorageNotShared, "No other node can serve all files: give them the same --files and --blob-url first")
 	}
 	d.log.Info("an owner of the instance drains a node", "node", id)
 	_, err := d.node.AskNode(ctx, id, nodeActor, &protocol.StartDrain{})

@@ -70,7 +70,7 @@ func (d *Dispatcher) verifyOwnPassword(ctx context.Context, caller protocol.Call
 	}
 	ok, _, err := d.cfg.Passwords.Verify(ctx, hash, plain) // renew is ignored: the hash will be replaced or deleted
 	if err == nil && !ok {
-		err = protocol.Forbidden("Current password is incorrect")
+		err = protocol.Forbidden(protocol.ReasonPasswordIncorrect, "Current password is incorrect")
 	}
 	return hash, err
 }
@@ -85,7 +85,7 @@ func (d *Dispatcher) preparePasswordReset(ctx context.Context, cmd *protocol.Com
 			return err
 		}
 		if !linkExists {
-			return protocol.BadRequest("Invalid or expired reset link")
+			return protocol.BadRequest(protocol.ReasonResetLinkInvalid, "Invalid or expired reset link")
 		}
 	}
 	return d.hashInto(ctx, &cmd.Req.NewPassword, &cmd.Req.Hash, cmd.Invalid)

@@ -28,7 +28,7 @@ var slowOperations = map[string]bool{
 	protocol.InstanceStatsGet.Name: true, protocol.StorageInstance.Name: true,
 }
 
-var errNUL = protocol.BadRequest("NUL characters are not allowed")
+var errNUL = protocol.BadRequest(protocol.ReasonValidationFailed, "NUL characters are not allowed")
 
 // plan says how to build the command of an operation from raw input.
 type plan struct {
@@ -154,7 +154,7 @@ func (p *plan) decode(caller protocol.Caller, in protocol.Input) decoded {
 	result.fault = cmp.Or(errs.parameter, protocol.Invalid(errs.fields))
 	*cmd.Field(p.invalidField).Addr().Interface().(**protocol.Error) = result.fault
 	if p.newIDField >= 0 {
-		result.newID = protocol.AnyID(protocol.NewID[struct{}]())
+		result.newID = protocol.NewID[protocol.AnyID]()
 		dst := req.Field(p.newIDField) // has a specific id type, such as protocol.InviteID
 		dst.Set(reflect.ValueOf([16]byte(result.newID)).Convert(dst.Type()))
 	}

@@ -21,9 +21,9 @@ const (
 
 // userPresence reports whether a user is online. A malformed id is never online.
 func (d *Dispatcher) userPresence(c command[protocol.GetPresence]) (protocol.PresenceOf, error) {
-	id, _ := protocol.ParseID[struct{}](c.Req.UserID) // zero for a malformed id
-	online, err := d.onlineAmong(c, c.Caller.UserID, []protocol.UserID{protocol.UserID(id)})
-	return protocol.PresenceOf{UserID: c.Req.UserID, IsOnline: online.has(protocol.UserID(id))}, err
+	id, _ := protocol.ParseID[protocol.UserID](c.Req.UserID) // zero for a malformed id
+	online, err := d.onlineAmong(c, c.Caller.UserID, []protocol.UserID{id})
+	return protocol.PresenceOf{UserID: c.Req.UserID, IsOnline: online.has(id)}, err
 }
 
 // presenceOfUsers reports which users of a comma-separated list of ids are online. Malformed ids count as offline.
@@ -31,8 +31,8 @@ func (d *Dispatcher) presenceOfUsers(c command[protocol.GetPresences]) (protocol
 	ids := map[string]protocol.UserID{} // the keys are the ids as the client wrote them
 	for text := range strings.SplitSeq(c.Req.UserIDs, ",") {
 		if text != "" && len(ids) < protocol.MaxPresences {
-			id, _ := protocol.ParseID[struct{}](text) // zero for a malformed id
-			ids[text] = protocol.UserID(id)
+			id, _ := protocol.ParseID[protocol.UserID](text) // zero for a malformed id
+			ids[text] = id
 		}
 	}
 	online, err := d.onlineAmong(c, c.Caller.UserID, slices.Collect(maps.Values(ids)))

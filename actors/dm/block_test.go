@@ -23,7 +23,7 @@ func TestBlockInGroups(t *testing.T) {
 	send := func(by protocol.UserID, group protocol.GroupID) error {
 		text := "hello"
 		return n.ask(group, &protocol.Command[protocol.SendMessage]{Caller: protocol.Caller{UserID: by}, Req: protocol.SendMessage{
-			ID: protocol.MessageID(protocol.NewID[idTag]()), DirectMessageGroupID: &group, Spans: []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: &text}},
+			ID: protocol.NewID[protocol.MessageID](), DirectMessageGroupID: &group, Spans: []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: &text}},
 		}})
 	}
 	expectForbidden := func(what string, err error) {

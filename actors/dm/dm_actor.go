@@ -66,7 +66,7 @@ func New() *turn.Kind[State] {
 }
 
 func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-	id, err := protocol.ParseID[struct{}](t.Self.ID) // an untyped UUID; the actor's id is the group's id
+	id, err := protocol.ParseID[protocol.AnyID](t.Self.ID)
 	if err != nil {
 		return nil, err
 	}

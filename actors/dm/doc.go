@@ -17,8 +17,8 @@
 //
 //   - The room of the group contains the sockets of its members, which get its events. MoveSockets and
 //     RemoveSockets make the relays of all nodes move sockets into and out of it.
-//   - turn.CommitThen and turn.QueryThen take two functions. The first runs a transaction while the actor handles other
-//     messages. If it succeeds, the second changes the state in a new turn, which has no Caller. QueryThen passes it the
+//   - turn.Await and turn.AwaitResult take two functions. The first runs a transaction while the actor handles other
+//     messages. If it succeeds, the second changes the state in a new turn, which has no Caller. AwaitResult passes it the
 //     result of the first.
 //   - The voice room is the actor that knows who is in the group's call. WithPermissionCheck makes it recheck who may stay.
 //

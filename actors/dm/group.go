@@ -11,13 +11,14 @@ import (
 )
 
 var (
-	errNoGroup    = protocol.NotFound("DM group not found")
-	errPin        = protocol.Forbidden("Cannot pin direct messages")
-	errUnpin      = protocol.Forbidden("Cannot unpin direct messages")
-	errModerate   = protocol.Forbidden("Cannot delete direct messages as moderator")
-	errPairUpdate = protocol.Forbidden("A 1:1 DM has no name and no picture")
-	errPairAdd    = protocol.Forbidden("Cannot add members to a 1:1 DM")
-	errTooLarge   = protocol.Conflict(fmt.Sprintf("A DM group can have at most %d members", protocol.MaxGroupMembers))
+	errNoGroup    = protocol.NotFound(protocol.ReasonDMNotFound, "DM group not found")
+	errBlocked    = protocol.Forbidden(protocol.ReasonDMBlocked, protocol.ErrForbidden.Message)
+	errPin        = protocol.Forbidden(protocol.ReasonNotPossibleInDM, "Cannot pin direct messages")
+	errUnpin      = protocol.Forbidden(protocol.ReasonNotPossibleInDM, "Cannot unpin direct messages")
+	errModerate   = protocol.Forbidden(protocol.ReasonNotPossibleInDM, "Cannot delete direct messages as moderator")
+	errPairUpdate = protocol.Forbidden(protocol.ReasonGroupDMRequired, "A 1:1 DM has no name and no picture")
+	errPairAdd    = protocol.Forbidden(protocol.ReasonGroupDMRequired, "Cannot add members to a 1:1 DM")
+	errTooLarge   = protocol.Conflict(protocol.ReasonDMGroupFull, fmt.Sprintf("A DM group can have at most %d members", protocol.MaxGroupMembers))
 )
 
 // authorize says whether the caller may use an operation. Package turn calls it before the handler. Former members may
@@ -74,7 +75,7 @@ func (s *State) CheckSend(t turn.Turn, _ protocol.Instant) error { return s.Chec
 // CheckChange refuses all writing, even edits and reactions, if the group has two members and one blocks the other.
 func (s *State) CheckChange(turn.Turn) error {
 	if s.isBlocked() {
-		return protocol.ErrForbidden
+		return errBlocked
 	}
 	return nil
 }
@@ -98,7 +99,7 @@ func (s *State) updateBlock(_ turn.Turn, m *protocol.PairBlocked) (turn.Outcome,
 	if m.Blocked { // apply a new block at once, because the read may fail
 		s.group.Blocked = true
 	}
-	return turn.QueryThen(func(ctx context.Context) (bool, error) {
+	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
 		return s.db.IsGroupBlocked(ctx, s.id)
 	}, func(_ turn.Turn, blocked bool) (turn.Outcome, error) {
 		s.group.Blocked = blocked
@@ -128,7 +129,7 @@ func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcom
 	if updated.Name != nil && *updated.Name == "" {
 		updated.Name = nil // the group has no name any more
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.UpdateGroup(ctx, t.Owner, s.id, old, updated, t.Caller.UserID, t.Now) // also deletes the old picture
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.group.Name, s.group.Avatar = updated.Name, updated.Avatar
@@ -149,7 +150,7 @@ func (s *State) joinOpenedGroup(t turn.Turn, m *protocol.GroupOpened) (turn.Outc
 	if !s.belongToPair(returning) { // other groups do not take back members who have left
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.ReturnToGroup(ctx, t.Owner, s.id, returning, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		return s.applyAddedMembers(returning, s.joinRoom(m.Users)), nil
@@ -200,7 +201,7 @@ func (s *State) addMembers(t turn.Turn, req protocol.AddDirectMembers) (turn.Out
 	case len(s.group.Members)+len(added) > protocol.MaxGroupMembers:
 		return turn.Outcome{}, errTooLarge
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.AddToGroup(ctx, t.Owner, s.id, t.Caller.UserID, added, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		out := s.joinRoom(added)
@@ -211,7 +212,7 @@ func (s *State) addMembers(t turn.Turn, req protocol.AddDirectMembers) (turn.Out
 
 // leaveGroup ends the caller's membership. If two members remain and one blocks the other, they can no longer write.
 func (s *State) leaveGroup(t turn.Turn, _ protocol.LeaveDirect) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (blocked bool, err error) {
+	return turn.AwaitResult(func(ctx context.Context) (blocked bool, err error) {
 		if err := s.db.LeaveGroup(ctx, t.Owner, s.id, t.Caller.UserID, t.Now); err != nil {
 			return false, err
 		}
@@ -249,7 +250,7 @@ func (s *State) publishMembers(out turn.Outcome, alsoTo ...protocol.Topic) turn.
 		event.UserIDs = append(event.UserIDs, s.group.Members...)
 		event.Name, event.Avatar = s.group.Name, s.group.Avatar
 	}
-	out.Events = append(out.Events, turn.NewEvent("dmGroupUpdated", event, append(s.roomTopics(), alsoTo...)...))
+	out.Events = append(out.Events, protocol.EventDMGroupUpdated.With(event).To(append(s.roomTopics(), alsoTo...)...))
 	return out
 }
 

@@ -17,9 +17,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// idTag is the type parameter for new ids. All ids share one format.
-type idTag struct{}
-
 var alice, bob, carol = protocol.UserID{1}, protocol.UserID{2}, protocol.UserID{3}
 
 // testDB is a database with the users alice, bob and carol.
@@ -45,7 +42,7 @@ func (db *testDB) exec(sql string, args ...any) {
 // newGroup stores a group. pair is zero unless it is a one-to-one conversation.
 func (db *testDB) newGroup(pair [2]protocol.UserID, members []protocol.UserID) protocol.GroupID {
 	db.t.Helper()
-	id := protocol.GroupID(protocol.NewID[idTag]())
+	id := protocol.NewID[protocol.GroupID]()
 	db.exec(`INSERT INTO direct_message_group (id, is_group, pair_low, pair_high) VALUES ($1, $2, $3, $4)`, id, pair[0].IsZero(), pair[0], pair[1])
 	db.exec(`INSERT INTO direct_message_group_member (id, group_id, user_id) SELECT gen_random_uuid(), $1, id FROM unnest($2::uuid[]) AS id`, id, members)
 	return id

@@ -14,7 +14,7 @@ import (
 // picture stores a file that a user has uploaded. resource says for what.
 func (db *testDB) picture(by protocol.UserID, resource string) protocol.FileID {
 	db.t.Helper()
-	id := protocol.FileID(protocol.NewID[idTag]())
+	id := protocol.NewID[protocol.FileID]()
 	db.exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_path)
 		VALUES ($1, 'a.png', 'image/png', 'IMAGE', 1, 'c', $2, $3, 'p')`, id, by, resource)
 	return id
@@ -35,7 +35,7 @@ func TestUpdateGroup(t *testing.T) {
 		if err != nil {
 			return event, err
 		}
-		then, err := out.Commit(t.Context())
+		then, err := out.Task(t.Context())
 		if err != nil {
 			return event, err
 		}
@@ -77,7 +77,7 @@ func TestUpdateGroup(t *testing.T) {
 		"deleted":         first.String(),
 		"no id":           "owl.png",
 	} {
-		if _, err := update(protocol.UpdateDirect{Name: protocol.To("x"), Avatar: protocol.To(f)}); !errors.Is(err, protocol.NotFound("")) {
+		if _, err := update(protocol.UpdateDirect{Name: protocol.To("x"), Avatar: protocol.To(f)}); !protocol.HasCode(err, protocol.CodeNotFound) {
 			t.Errorf("a picture %s: %v", name, err)
 		}
 	}

@@ -37,7 +37,7 @@ func (s *State) declineCall(t turn.Turn, _ protocol.DeclineGroupCall) (turn.Outc
 	out := turn.Outcome{Reply: &protocol.None{}}
 	if s.call.MayBeRunning { // a call may be running
 		e := protocol.CallDeclined{GroupID: s.id, UserID: t.Caller.UserID}
-		out.Events = []protocol.Event{turn.NewEvent("dmVoiceCallDeclined", e, protocol.GroupTopic(s.id))}
+		out.Events = []protocol.Event{protocol.EventDMVoiceCallDeclined.With(e).To(protocol.GroupTopic(s.id))}
 	}
 	return out, nil
 }

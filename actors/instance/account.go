@@ -49,7 +49,7 @@ func closeSockets(user protocol.UserID, closeRequest, reply any, timers ...turn.
 // gets the reply, every node refuses the account.
 func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, error) {
 	ban := persistence.AccountBan{User: req.ID, By: t.Caller.UserID, Banned: req.Banned, At: t.Now}
-	return turn.QueryThen(func(ctx context.Context) (u protocol.AdminUser, err error) {
+	return turn.AwaitResult(func(ctx context.Context) (u protocol.AdminUser, err error) {
 		if err = s.checkMayChangeAccount(ctx, t.Caller, req.ID, errBanOwner /* if req.ID is an owner */); err != nil {
 			return u, err
 		}
@@ -66,7 +66,7 @@ func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, err
 // setUserRole makes a user an instance owner, or an ordinary user again. When the caller gets the reply, all nodes use
 // the new role. The user's communities learn of it later, from the user's actor.
 func (s *State) setUserRole(t turn.Turn, req protocol.SetUserRole) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (protocol.AdminUser, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.AdminUser, error) {
 		return s.db.SetUserRole(ctx, t.Owner, t.Caller.UserID, req.ID, req.Role)
 	}, func(_ turn.Turn, u protocol.AdminUser) (turn.Outcome, error) {
 		return turn.Outcome{
@@ -78,7 +78,7 @@ func (s *State) setUserRole(t turn.Turn, req protocol.SetUserRole) (turn.Outcome
 
 // revokeSessions ends all logins of a user and closes the user's sockets, before the caller gets the reply.
 func (s *State) revokeSessions(t turn.Turn, req protocol.RevokeUserSessions) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (int, error) {
+	return turn.AwaitResult(func(ctx context.Context) (int, error) {
 		if _, err := s.db.AccountState(ctx, req.ID, t.Now); err != nil { // fails for an unknown user
 			return 0, err
 		}
@@ -96,7 +96,7 @@ const endedSessionWindow = protocol.Instant(10 * time.Minute / time.Millisecond)
 // closeEndedSessions runs when a node has failed. That node may have stored the end of a login, but not notified the
 // nodes with sockets of this login. So closeEndedSessions closes the sockets of all logins that have ended recently.
 func (s *State) closeEndedSessions(t turn.Turn, _ *protocol.NodeLost) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) ([]persistence.EndedSessions, error) {
+	return turn.AwaitResult(func(ctx context.Context) ([]persistence.EndedSessions, error) {
 		return s.db.SessionsEndedSince(ctx, t.Now-endedSessionWindow)
 	}, func(_ turn.Turn, ended []persistence.EndedSessions) (turn.Outcome, error) {
 		var out turn.Outcome
@@ -115,7 +115,7 @@ func (s *State) closeEndedSessions(t turn.Turn, _ *protocol.NodeLost) (turn.Outc
 // its sockets. It also stores the caller's network, from which the user may then log in even after many failed attempts.
 func (s *State) resetPassword(t turn.Turn, req protocol.ResetPassword) (turn.Outcome, error) {
 	change := persistence.PasswordChange{NewHash: req.Hash, At: t.Now, Network: t.Caller.Network()}
-	return turn.QueryThen(func(ctx context.Context) (protocol.UserID, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.UserID, error) {
 		return s.db.ResetPassword(ctx, t.Owner, req.TokenHash, change)
 	}, func(_ turn.Turn, user protocol.UserID) (turn.Outcome, error) {
 		return closeSockets(user, &protocol.EndSessions{Reason: reasonReset}, &protocol.Success{Success: true}), nil
@@ -130,7 +130,7 @@ func (s *State) registerUser(t turn.Turn, req protocol.RegisterUser) (turn.Outco
 		At: t.Now, ChannelName: generalChannel,
 		MemberRole: rules.MemberRole(t.Now), // created in communities that lack the role
 	}
-	return turn.QueryThen(func(ctx context.Context) (persistence.Registered, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.Registered, error) {
 		return s.db.RegisterUser(ctx, t.Owner, newUser)
 	}, func(_ turn.Turn, registered persistence.Registered) (turn.Outcome, error) {
 		s.rows.HasUsers = true // s.rows is the actor's copy of what Postgres has
@@ -154,7 +154,7 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateInvite) (turn.Outco
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	return turn.QueryThen(func(ctx context.Context) (protocol.Invite, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.Invite, error) {
 		return s.db.CreateInvite(ctx, t.Owner, invite, t.Caller.Owner /* is an instance owner */)
 	}, func(_ turn.Turn, invite protocol.Invite) (turn.Outcome, error) {
 		s.rows.HasInvites = true
@@ -164,7 +164,7 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateInvite) (turn.Outco
 
 // deleteInvite deletes an invite. Users may delete their own invites, and instance owners any invite.
 func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteInvite) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (othersRemain bool, err error) {
+	return turn.AwaitResult(func(ctx context.Context) (othersRemain bool, err error) {
 		return s.db.DeleteInvite(ctx, t.Owner, req.Code, t.Caller.UserID, t.Caller.Owner /* is an instance owner */)
 	}, func(_ turn.Turn, othersRemain bool) (turn.Outcome, error) {
 		s.rows.HasInvites = othersRemain

@@ -51,10 +51,10 @@ func TestBan(t *testing.T) {
 	}
 
 	w.exec(`UPDATE app_user SET role = 'OWNER' WHERE id = $1`, mia.ID)
-	wantError(t, ban(owner, mia.ID, true).err, protocol.Forbidden("Cannot ban an instance owner"))
-	wantError(t, ban(owner, owner.UserID, true).err, protocol.Forbidden("Cannot ban yourself"))
-	wantError(t, ban(owner, owner.UserID, false).err, protocol.Forbidden("Cannot ban yourself"))
-	wantError(t, ban(owner, protocol.UserID(protocol.NewID[struct{}]()), true).err, protocol.NotFound("User not found"))
+	wantError(t, ban(owner, mia.ID, true).err, protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot ban an instance owner"))
+	wantError(t, ban(owner, owner.UserID, true).err, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot ban yourself"))
+	wantError(t, ban(owner, owner.UserID, false).err, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot ban yourself"))
+	wantError(t, ban(owner, protocol.NewID[protocol.UserID](), true).err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
 }
 
 // TestAccountState reads an account as the auth caches do: with the actions of all its roles, and with revoked tokens
@@ -66,15 +66,15 @@ func TestAccountState(t *testing.T) {
 	for _, name := range []string{"User Manager", "Invite Manager"} {
 		w.exec(`INSERT INTO role_assignment (id, user_id, role_id) SELECT gen_random_uuid(), $1, id FROM role WHERE name = $2 AND community_id IS NULL`, mia.ID, name)
 	}
-	live, expired := protocol.AnyID(protocol.NewID[struct{}]()), protocol.AnyID(protocol.NewID[struct{}]())
+	live, expired := protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.AnyID]()
 	w.exec(`INSERT INTO revoked_token (id, user_id, expires_at) VALUES ($1, $2, $3)`, live, mia.ID, w.now+1000)
 	w.exec(`INSERT INTO revoked_token (id, user_id, expires_at) VALUES ($1, $2, $3)`, expired, mia.ID, w.now-1)
 	s, err := w.db.AccountState(t.Context(), mia.ID, w.now)
 	if err != nil || s.Actions.Len() != 10 || !s.Actions.Has(protocol.ActionBanUser) || len(s.Revoked) != 1 || s.Revoked[0] != live || s.Username != "mia" {
 		t.Errorf("account = %+v, %v", s, err)
 	}
-	_, err = w.db.AccountState(t.Context(), protocol.UserID(protocol.NewID[struct{}]()), w.now)
-	wantError(t, err, protocol.NotFound("User not found"))
+	_, err = w.db.AccountState(t.Context(), protocol.NewID[protocol.UserID](), w.now)
+	wantError(t, err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
 }
 
 // TestRole makes users owners and ordinary users. The last owner must stay one.
@@ -87,9 +87,9 @@ func TestRole(t *testing.T) {
 		t.Helper()
 		return w.run(w.s.setUserRole(w.turn(protocol.Caller{UserID: by}), protocol.SetUserRole{ID: who, Role: role}))
 	}
-	last := protocol.Forbidden("Cannot demote the last owner. Promote another user first.")
+	last := protocol.Forbidden(protocol.ReasonLastOwner, "Cannot demote the last owner. Promote another user first.")
 
-	wantError(t, set(owner.UserID, protocol.UserID(protocol.NewID[struct{}]()), protocol.RoleOwner).err, protocol.NotFound("User not found"))
+	wantError(t, set(owner.UserID, protocol.NewID[protocol.UserID](), protocol.RoleOwner).err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
 	wantError(t, set(owner.UserID, owner.UserID, protocol.RoleUser).err, last)
 	wantError(t, set(mia.ID, mia.ID, protocol.RoleOwner).err, protocol.ErrForbidden)
 	wantError(t, set(mia.ID, owner.UserID, protocol.RoleUser).err, protocol.ErrForbidden)

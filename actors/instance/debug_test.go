@@ -11,7 +11,7 @@ import (
 func TestEmitEvent(t *testing.T) {
 	t.Parallel()
 	s := &State{}
-	id := protocol.NewID[struct{}]()
+	id := protocol.NewID[protocol.AnyID]()
 	out, err := s.emitEvent(turn.Turn{}, protocol.EmitEvent{Event: "ping", RoomType: "user", RoomID: id.String(), Payload: []byte(`{"a":1}`)})
 	if err != nil || len(out.Events) != 1 || out.Events[0].Name != "ping" || out.Events[0].Topics[0] != protocol.UserTopic(protocol.UserID(id)) ||
 		*out.Reply.(*protocol.Emitted) != (protocol.Emitted{Success: true, Room: "user:" + id.String(), Event: "ping"}) {

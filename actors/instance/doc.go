@@ -6,13 +6,13 @@
 // Package turn runs the actor. A turn is one call of a handler, which returns a turn.Outcome. Its fields say what
 // happens next. Banning Ada shows the most important ones:
 //
-//  1. Commit stores the ban in a transaction, which also ends Ada's logins. It runs on a goroutine of its own.
+//  1. Task stores the ban in a transaction, which also ends Ada's logins. It runs on a goroutine of its own.
 //  2. Asks are requests to other actors: Ada's user actor closes her sockets.
 //  3. InvalidateAccounts makes every node drop Ada's account from its auth cache.
 //  4. Reply goes to the administrator.
 //
-// turn.CommitThen, turn.QueryThen and turn.QueryAndReply return an Outcome with a Commit, turn.AskThen one with Asks.
-// The function that follows Commit or Asks runs in a new turn without a Caller, and returns the next Outcome. QueryThen
+// turn.Await, turn.AwaitResult and turn.AwaitReply return an Outcome with a Task, turn.AskThen one with Asks.
+// The function that follows Task or Asks runs in a new turn without a Caller, and returns the next Outcome. AwaitResult
 // passes it the query's result. Messages are sent to other actors and not answered. Timers are sent to this actor.
 //
 // Turn.Owner identifies this actor to Postgres, which refuses its writes after another node has taken over the actor.
@@ -24,12 +24,11 @@
 //   - The edge receives the requests of clients and sends them to the actor as commands.
 //   - A placeholder is an account without a login that stands for the author of imported messages. When the real author
 //     claims it, a merge moves the messages to the author's own account.
-//   - protocol.NewID[struct{}]() returns a new UUID. Its caller converts it to a type of id, such as protocol.UserID.
-//   - errors.Is compares only the codes of protocol errors. So protocol.NotFound("") stands for every "not found".
+//   - protocol.NewID[protocol.AnyID]() returns a new UUID. Its caller converts it to a type of id, such as protocol.UserID.
 //
 // # Concurrency
 //
-// Only turns read or change State. Other turns run during a Commit. But the Commits of handlers with the option
+// Only turns read or change State. Other turns run during a Task. But the Tasks of handlers with the option
 // turn.Structural run one after the other, so two registrations never overlap. The edge hashes passwords (20 ms each).
 //
 // # Decisions

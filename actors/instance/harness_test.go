@@ -81,9 +81,9 @@ func (w *world) run(out turn.Outcome, err error) result {
 func (w *world) finish(out turn.Outcome, err error) result {
 	var r result
 	for {
-		if err == nil && out.Commit != nil {
+		if err == nil && out.Task != nil {
 			var then turn.Continuation
-			if then, err = out.Commit(w.t.Context()); err == nil {
+			if then, err = out.Task(w.t.Context()); err == nil {
 				out, err = then(w.turn(protocol.Caller{}))
 				continue
 			}
@@ -109,7 +109,7 @@ func race(t *testing.T, outs []turn.Outcome) []result {
 	var wg sync.WaitGroup
 	for i, out := range outs {
 		wg.Go(func() {
-			_, err := out.Commit(t.Context())
+			_, err := out.Task(t.Context())
 			results[i].err = err
 		})
 	}
@@ -175,7 +175,7 @@ func newWorldAfterSetup(t *testing.T) (*world, protocol.Caller, protocol.Communi
 // newInvite creates an invite.
 func (w *world) newInvite(by protocol.Caller, req protocol.CreateInvite) protocol.Invite {
 	w.t.Helper()
-	req.ID = protocol.InviteID(protocol.NewID[struct{}]())
+	req.ID = protocol.NewID[protocol.InviteID]()
 	r := w.run(w.s.createInvite(w.turn(by), req))
 	if r.err != nil {
 		w.t.Fatal(r.err)
@@ -186,7 +186,7 @@ func (w *world) newInvite(by protocol.Caller, req protocol.CreateInvite) protoco
 // registration returns a valid request. code is that of an invite.
 func registration(name, code string) protocol.RegisterUser {
 	return protocol.RegisterUser{
-		ID: protocol.UserID(protocol.NewID[struct{}]()), Username: name, Hash: "$argon2id$x", Code: code,
+		ID: protocol.NewID[protocol.UserID](), Username: name, Hash: "$argon2id$x", Code: code,
 	}
 }
 

@@ -45,7 +45,7 @@ func TestCreateInvite(t *testing.T) {
 			t.Errorf("community of the invite = %+v", to)
 		}
 		_, err = w.db.InvitePublic(t.Context(), strings.ToLower(i.Code)+"x")
-		wantError(t, err, protocol.NotFound("Invite not found"))
+		wantError(t, err, protocol.NotFound(protocol.ReasonInviteNotFound, "Invite not found"))
 	})
 	t.Run("list", func(t *testing.T) {
 		mia := w.count(`SELECT count(*) FROM app_user WHERE username = 'mia'`)
@@ -57,7 +57,7 @@ func TestCreateInvite(t *testing.T) {
 		if err != nil || len(all) != 2 {
 			t.Errorf("all = %+v, %v", all, err)
 		}
-		none, err := w.db.Invites(t.Context(), protocol.UserID(protocol.NewID[struct{}]()))
+		none, err := w.db.Invites(t.Context(), protocol.NewID[protocol.UserID]())
 		if err != nil || none == nil || len(none) != 0 {
 			t.Errorf("none = %+v, %v", none, err)
 		}
@@ -84,7 +84,7 @@ func TestCreateInvite(t *testing.T) {
 		code := w.newInvite(owner, protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first}}).Code
 		member, stranger := w.newUser("nia", code), w.newUser("eve", w.newInvite(owner, protocol.CreateInvite{}).Code)
 		into := protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first}}
-		nowhere := protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first, protocol.CommunityID(protocol.NewID[struct{}]())}}
+		nowhere := protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first, protocol.NewID[protocol.CommunityID]()}}
 		for name, row := range map[string]struct {
 			by   protocol.Caller
 			req  protocol.CreateInvite
@@ -93,11 +93,11 @@ func TestCreateInvite(t *testing.T) {
 			"member":    {protocol.Caller{UserID: member.ID}, into, nil},
 			"no member": {protocol.Caller{UserID: stranger.ID}, into, protocol.ErrForbidden},
 			"an owner":  {protocol.Caller{UserID: stranger.ID, Owner: true}, into, nil},
-			"nowhere":   {owner, nowhere, protocol.NotFound("Community not found")},
+			"nowhere":   {owner, nowhere, protocol.NotFound(protocol.ReasonCommunityNotFound, "Community not found")},
 			"instance":  {protocol.Caller{UserID: stranger.ID}, protocol.CreateInvite{}, nil},
 		} {
 			t.Run(name, func(t *testing.T) {
-				row.req.ID = protocol.InviteID(protocol.NewID[struct{}]())
+				row.req.ID = protocol.NewID[protocol.InviteID]()
 				r := w.run(w.s.createInvite(w.turn(row.by), row.req))
 				if row.want != nil {
 					wantError(t, r.err, row.want)
@@ -119,8 +119,8 @@ func TestDeleteInvite(t *testing.T) {
 		return w.run(w.s.deleteInvite(w.turn(by), protocol.DeleteInvite{Code: code}))
 	}
 	hers, another := w.newInvite(mia, protocol.CreateInvite{}).Code, w.newInvite(mia, protocol.CreateInvite{}).Code
-	wantError(t, remove(owner, "nothing").err, protocol.NotFound("Invite not found"))
-	wantError(t, remove(mia, code).err, protocol.Forbidden("Unauthorized to delete this invite"))
+	wantError(t, remove(owner, "nothing").err, protocol.NotFound(protocol.ReasonInviteNotFound, "Invite not found"))
+	wantError(t, remove(mia, code).err, protocol.Forbidden(protocol.ReasonInviteNotOwned, "Unauthorized to delete this invite"))
 	for by, code := range map[*protocol.Caller]string{&mia: hers, &owner: another} {
 		if r := remove(*by, code); r.err != nil {
 			t.Error(r.err)
@@ -134,7 +134,7 @@ func TestDeleteInvite(t *testing.T) {
 		t.Errorf("invite = %+v, %v", i, err)
 	}
 	w.exec(`UPDATE instance_invite SET created_by = NULL WHERE code = $1`, code)
-	wantError(t, remove(mia, code).err, protocol.Forbidden("Unauthorized to delete this invite"))
+	wantError(t, remove(mia, code).err, protocol.Forbidden(protocol.ReasonInviteNotOwned, "Unauthorized to delete this invite"))
 	if r := remove(owner, code); r.err != nil || !w.s.rows.HasInvites {
 		t.Errorf("result = %+v", r)
 	}
@@ -181,7 +181,7 @@ func TestInviteOfCommunityAdmin(t *testing.T) {
 		}
 		return err
 	}
-	unknown := protocol.NotFound("No invite found for the provided code.")
+	unknown := protocol.NotFound(protocol.ReasonInviteNotFound, "No invite found for the provided code.")
 	code := w.newInvite(protocol.Caller{UserID: mia.ID}, protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first}}).Code
 	wantPublic := func(disabled, allowsRegistration bool) {
 		t.Helper()

@@ -30,7 +30,7 @@ import (
 // steps (dispatch.EraseAccounts), and messagesErased deletes the account like any other. The messages come first,
 // because nobody could find them after the account is deleted.
 
-var errDeleteSelf = protocol.Forbidden("Cannot delete your own account through admin panel")
+var errDeleteSelf = protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot delete your own account through admin panel")
 
 var noReply any // the reply of steps for which no caller waits
 
@@ -74,7 +74,7 @@ func (s *State) closeAccount(
 	begin func(context.Context, persistence.Owner, persistence.AccountDeletion) error, next turn.Continuation,
 ) (turn.Outcome, error) {
 	deletion := persistence.AccountDeletion{User: user, By: t.Caller.UserID, At: t.Now}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		if err := s.checkMayChangeAccount(ctx, t.Caller, user, errDeleteOwner); err != nil {
 			return err
 		}
@@ -97,7 +97,7 @@ func (s *State) deleteClosedAccount(t turn.Turn, user protocol.UserID, reply any
 func (s *State) eraseUser(t turn.Turn, req protocol.EraseUser) (turn.Outcome, error) {
 	switch {
 	case !t.Caller.Owner:
-		return turn.Outcome{}, protocol.Forbidden("Only an instance owner can delete the messages of an account")
+		return turn.Outcome{}, protocol.Forbidden(protocol.ReasonOwnerRequired, "Only an instance owner can delete the messages of an account")
 	case req.ID == t.Caller.UserID:
 		return turn.Outcome{}, errDeleteSelf
 	}
@@ -128,7 +128,7 @@ func (s *State) messagesErased(t turn.Turn, m *protocol.MessagesErased) (turn.Ou
 func (s *State) removeTraces(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
 	var clips []persistence.ShownClip
 	var memberOf persistence.FormerMemberships
-	return turn.QueryThen(func(ctx context.Context) (more bool, err error) {
+	return turn.AwaitResult(func(ctx context.Context) (more bool, err error) {
 		if more, err = s.db.DetachDeletedUser(ctx, user, s.stepDuration); more || err != nil {
 			return more, err
 		}
@@ -182,7 +182,7 @@ func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.Form
 	if len(asks) == 0 {
 		return s.finishDeletion(user, final)
 	}
-	final.Events = []protocol.Event{turn.NewEvent("userDeleted", protocol.UserDeleted{UserID: user}, topics...)}
+	final.Events = []protocol.Event{protocol.EventUserDeleted.With(protocol.UserDeleted{UserID: user}).To(topics...)}
 	return turn.Outcome{Asks: asks, OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 		if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
 			return final, nil // the deletion stays unfinished
@@ -193,7 +193,7 @@ func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.Form
 
 // finishDeletion stores that all communities and groups have acknowledged a deletion. Then it returns final.
 func (s *State) finishDeletion(user protocol.UserID, final turn.Outcome) (turn.Outcome, error) {
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		_ = s.db.RecordPublishedAccountDeletion(ctx, user) // after an error findDeletions repeats the notifications
 		return nil
 	}, func(turn.Turn) (turn.Outcome, error) {
@@ -204,7 +204,7 @@ func (s *State) finishDeletion(user protocol.UserID, final turn.Outcome) (turn.O
 
 // findDeletions restarts the unfinished deletions and merges (placeholder.go) that have made no progress for abandonedAfter.
 func (s *State) findDeletions(_ turn.Turn, timer *findDeletions) (turn.Outcome, error) {
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
+	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		closed, _ := s.db.LeavingAccounts(ctx)              // closed but not yet deleted. Errors are ignored: the search repeats
 		deleted, _ := s.db.UnpublishedAccountDeletions(ctx) // accounts whose communities and groups were not all notified
 		merges, _ := s.db.UnfinishedMerges(ctx)

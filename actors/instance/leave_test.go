@@ -75,12 +75,12 @@ func TestDeleteUser(t *testing.T) {
 	if n := w.count(`SELECT count(*) FROM message WHERE seq >= 100`); n != 1201 {
 		t.Errorf("%d messages remain, want 1201", n)
 	}
-	wantError(t, w.run(w.s.deleteUser(w.turn(owner), mia.ID)).err, protocol.NotFound("User not found"))
+	wantError(t, w.run(w.s.deleteUser(w.turn(owner), mia.ID)).err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
 	wantError(t, w.run(w.s.deleteUser(w.turn(owner), owner.UserID)).err,
-		protocol.Forbidden("Cannot delete the last owner. Promote another user first."))
+		protocol.Forbidden(protocol.ReasonLastOwner, "Cannot delete the last owner. Promote another user first."))
 	bob := w.newUser("bob", code)
 	w.exec(`UPDATE app_user SET role = 'OWNER' WHERE id = $1`, bob.ID)
-	wantError(t, w.run(w.s.deleteUser(w.turn(owner), bob.ID)).err, protocol.Forbidden("Cannot delete an instance owner"))
+	wantError(t, w.run(w.s.deleteUser(w.turn(owner), bob.ID)).err, protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot delete an instance owner"))
 	w.exec(`UPDATE role_assignment SET user_id = $1 WHERE user_id = $2 AND community_id IS NOT NULL`, bob.ID, owner.UserID) // a new admin
 	if r := w.run(w.s.deleteUser(w.turn(owner), owner.UserID)); r.err != nil {
 		t.Errorf("one owner of two: %v", r.err)
@@ -97,7 +97,7 @@ func TestRestartDeletion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := out.Commit(t.Context()); err != nil { // the node dies after this
+	if _, err := out.Task(t.Context()); err != nil { // the node dies after this
 		t.Fatal(err)
 	}
 	w.run(w.s.banUser(w.turn(owner), protocol.SetUserBan{ID: mia.ID, Banned: false}))
@@ -123,7 +123,7 @@ func TestRepeatNotifications(t *testing.T) {
 	t.Parallel()
 	w, owner, first := newWorldAfterSetup(t)
 	mia := w.newUser("mia", w.newInvite(owner, protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first}}).Code)
-	group := protocol.GroupID(protocol.NewID[struct{}]())
+	group := protocol.NewID[protocol.GroupID]()
 	w.exec(`INSERT INTO direct_message_group (id) VALUES ($1)`, group)
 	w.exec(`INSERT INTO direct_message_group_member (id, group_id, user_id) SELECT gen_random_uuid(), $1, id FROM app_user`, group)
 	if err := w.db.BeginAccountDeletion(t.Context(), w.owner, persistence.AccountDeletion{User: mia.ID, By: mia.ID, At: w.now}); err != nil {
@@ -133,7 +133,7 @@ func TestRepeatNotifications(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := step.Commit(t.Context()); err != nil { // the node dies after this
+	if _, err := step.Task(t.Context()); err != nil { // the node dies after this
 		t.Fatal(err)
 	}
 	if n := w.count(`SELECT count(*) FROM app_user WHERE id = $1`, mia.ID); n != 0 {
@@ -229,9 +229,9 @@ func TestDeleteAccount(t *testing.T) {
 	remove := func(by, who protocol.UserID) result {
 		return w.run(w.s.deleteAccount(w.turn(protocol.Caller{UserID: by}), protocol.DeleteUser{ID: who}))
 	}
-	wantError(t, remove(mia.ID, mia.ID).err, protocol.Forbidden("Cannot delete your own account through admin panel"))
-	wantError(t, remove(mia.ID, owner.UserID).err, protocol.Forbidden("Cannot delete an instance owner"))
-	wantError(t, remove(mia.ID, protocol.UserID(protocol.NewID[struct{}]())).err, protocol.NotFound("User not found"))
+	wantError(t, remove(mia.ID, mia.ID).err, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot delete your own account through admin panel"))
+	wantError(t, remove(mia.ID, owner.UserID).err, protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot delete an instance owner"))
+	wantError(t, remove(mia.ID, protocol.NewID[protocol.UserID]()).err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
 	if r := remove(owner.UserID, mia.ID); r.err != nil || !r.reply.(*protocol.Success).Success {
 		t.Errorf("result = %+v", r)
 	}

@@ -20,9 +20,9 @@ func (s *State) onboardingStatus(t turn.Turn, _ protocol.GetOnboarding) (turn.Ou
 	if !s.needsSetup() || s.setupToken(t.Now) != "" { // no token is needed, or there is a valid one
 		return s.statusReply(t), nil
 	}
-	token := protocol.NewRandomID[struct{}]().String() // not NewID, which contains the time: nobody may guess the token
+	token := protocol.NewRandomID[protocol.AnyID]().String() // not NewID, which contains the time: nobody may guess the token
 	until := t.Now + protocol.Instant(setupTokenLifetime.Milliseconds())
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.PutSetupToken(ctx, t.Owner, token, until)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.rows.SetupToken, s.rows.SetupTokenExpires = token, until // s.rows is the actor's copy of what Postgres has
@@ -44,7 +44,7 @@ func (s *State) setUp(t turn.Turn, req protocol.SetupInstance) (turn.Outcome, er
 		return turn.Outcome{}, persistence.ErrSetupToken
 	}
 	setup := newInstance(t, req)
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.SetUpInstance(ctx, t.Owner, setup)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.rows.Name, s.rows.Description, s.rows.UpdatedAt = setup.Name, setup.Description, setup.At
@@ -59,7 +59,7 @@ func (s *State) setUp(t turn.Turn, req protocol.SetupInstance) (turn.Outcome, er
 }
 
 func newInstance(t turn.Turn, req protocol.SetupInstance) persistence.NewInstance {
-	admin := protocol.UserID(protocol.NewID[struct{}]())
+	admin := protocol.NewID[protocol.UserID]()
 	instance := persistence.NewInstance{
 		SetupToken: req.SetupToken, At: t.Now, Name: req.InstanceName, Description: req.InstanceDescription,
 		Admin: admin, Username: strings.ToLower(req.AdminUsername), Email: nilIfEmpty(req.AdminEmail), PasswordHash: req.Hash,
@@ -78,8 +78,8 @@ func newInstance(t turn.Turn, req protocol.SetupInstance) persistence.NewInstanc
 // welcomeInvite returns the permanent invite that Semaphore clients expect after a setup. community may be nil.
 func welcomeInvite(t turn.Turn, creator protocol.UserID, community *persistence.NewCommunity) *protocol.Invite {
 	invite := &protocol.Invite{
-		ID: protocol.InviteID(protocol.NewID[struct{}]()), CreatedByID: &creator, CreatedAt: t.Now,
-		Code: "welcome-" + protocol.NewRandomID[struct{}]().String()[:8], // 32 random bits
+		ID: protocol.NewID[protocol.InviteID](), CreatedByID: &creator, CreatedAt: t.Now,
+		Code: "welcome-" + protocol.NewRandomID[protocol.AnyID]().String()[:8], // 32 random bits
 	}
 	if community != nil {
 		invite.DefaultCommunities = []protocol.InviteCommunity{rules.InviteInto(invite.ID, community.Community.ID)}
@@ -88,7 +88,7 @@ func welcomeInvite(t turn.Turn, creator protocol.UserID, community *persistence.
 }
 
 func firstCommunity(t turn.Turn, founder protocol.UserID, req protocol.SetupInstance) *persistence.NewCommunity {
-	id := protocol.CommunityID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.CommunityID]()
 	roles := rules.DefaultCommunityRoles(t.Now)                               // the first one is Community Admin
 	name := protocol.ValueOr(nilIfEmpty(req.DefaultCommunityName), "General") // the default applies if the field is absent or empty
 	description := protocol.ValueOr(nilIfEmpty(req.InstanceDescription), "Welcome to "+req.InstanceName+"!")
@@ -105,7 +105,7 @@ func firstCommunity(t turn.Turn, founder protocol.UserID, req protocol.SetupInst
 
 func newChannel(t turn.Turn, c protocol.CommunityID, name, channelType string, positionInType int) protocol.Channel {
 	return protocol.Channel{
-		ID: protocol.ChannelID(protocol.NewID[struct{}]()), Name: name, CommunityID: c, CreatedAt: t.Now, Type: channelType, Position: positionInType,
+		ID: protocol.NewID[protocol.ChannelID](), Name: name, CommunityID: c, CreatedAt: t.Now, Type: channelType, Position: positionInType,
 	}
 }
 

@@ -20,7 +20,7 @@ func TestResetPassword(t *testing.T) {
 	if r := w.assign(owner, w.defaultRole("User Manager").ID, manager.ID); r.err != nil {
 		t.Fatal(r.err)
 	}
-	bad := protocol.BadRequest("Invalid or expired reset link")
+	bad := protocol.BadRequest(protocol.ReasonResetLinkInvalid, "Invalid or expired reset link")
 	link := func(token string, byOwner bool, life protocol.Instant) [32]byte {
 		t.Helper()
 		hash, by := sha256.Sum256([]byte(token)), manager.ID

@@ -22,7 +22,7 @@ type continueMerge struct{ persistence.Merge }
 
 // claimPlaceholder begins the merge. It replies with success even if a community does not answer: that one reloads later.
 func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (persistence.BegunMerge, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.BegunMerge, error) {
 		return s.db.BeginMerge(ctx, t.Owner, req.Token, t.Caller.UserID, rules.RoleMember, t.Now)
 	}, func(_ turn.Turn, begun persistence.BegunMerge) (turn.Outcome, error) {
 		var asks []turn.Ask
@@ -36,7 +36,7 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 		out := turn.AskThen(asks, afterAnswers) // the timer and the messages below do not wait for the answers
 		out.Timers = []turn.Timer{{After: 0, Msg: &continueMerge{begun.Merge}}}
 		used := protocol.LinkEventAdded{CreatedAt: t.Now}
-		out.Events = []protocol.Event{turn.NewEvent("linkEventAdded", used, protocol.UserTopic(begun.Into))}
+		out.Events = []protocol.Event{protocol.EventLinkEventAdded.With(used).To(protocol.UserTopic(begun.Into))}
 		merged := &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into} // makes a group reload members
 		for _, g := range begun.Groups {
 			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindDM, ID: g.String(), Msg: merged})
@@ -47,7 +47,7 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 
 func (s *State) continueMerge(t turn.Turn, m *continueMerge) (turn.Outcome, error) {
 	s.progressAt[m.Placeholder] = t.Now // so that findDeletions does not take the merge for abandoned and start it again
-	return turn.QueryThen(func(ctx context.Context) (more bool, err error) {
+	return turn.AwaitResult(func(ctx context.Context) (more bool, err error) {
 		// MoveTraces gives the placeholder's messages, reactions, files and so on to the account, for a limited time.
 		if more, err = s.db.MoveTraces(ctx, m.Merge, s.stepDuration); more || err != nil {
 			return more, err

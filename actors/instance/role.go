@@ -13,11 +13,11 @@ import (
 const maxInvalidatedAccounts = 100
 
 var (
-	errRenameDefault = protocol.BadRequest("Cannot rename a default role")
-	errDeleteAdmin   = protocol.BadRequest("Cannot delete the default Instance Admin role")
-	errChangeOwner   = protocol.Forbidden("Cannot change an instance owner")
-	errBanOwner      = protocol.Forbidden("Cannot ban an instance owner")
-	errDeleteOwner   = protocol.Forbidden("Cannot delete an instance owner")
+	errRenameDefault = protocol.BadRequest(protocol.ReasonDefaultRole, "Cannot rename a default role")
+	errDeleteAdmin   = protocol.BadRequest(protocol.ReasonDefaultRole, "Cannot delete the default Instance Admin role")
+	errChangeOwner   = protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot change an instance owner")
+	errBanOwner      = protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot ban an instance owner")
+	errDeleteOwner   = protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot delete an instance owner")
 )
 
 // createRole creates a role. It may hold actions that the caller does not have, because nobody has the role yet.
@@ -26,7 +26,7 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateInstanceRole) (turn.O
 		return turn.Outcome{}, err
 	}
 	role := protocol.Role{ID: req.ID, Name: req.Name, Actions: rules.Distinct(req.Actions), CreatedAt: t.Now}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.CreateInstanceRole(ctx, t.Owner, role)
 	}, turn.ReplyWith(&role))
 }
@@ -54,7 +54,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 	}
 	const maxHolders = maxInvalidatedAccounts + 1 // one more, to learn whether too many users have the role
 	var updated protocol.Role
-	return turn.QueryThen(func(ctx context.Context) (holders []protocol.UserID, err error) {
+	return turn.AwaitResult(func(ctx context.Context) (holders []protocol.UserID, err error) {
 		updated, holders, err = s.db.UpdateInstanceRole(ctx, t.Owner, t.Caller, req.RoleID, maxHolders, change)
 		return holders, err
 	}, func(_ turn.Turn, holders []protocol.UserID) (turn.Outcome, error) {
@@ -73,7 +73,7 @@ func (s *State) deleteRole(t turn.Turn, req protocol.DeleteInstanceRole) (turn.O
 		}
 		return nil
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.DeleteInstanceRole(ctx, t.Owner, req.RoleID, check)
 	}, turn.ReplyWith(nil /* success */))
 }
@@ -112,13 +112,13 @@ func (s *State) checkMayChangeAccount(
 }
 
 func (s *State) assignRole(t turn.Turn, req protocol.AssignInstanceRole) (turn.Outcome, error) {
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.AssignInstanceRole(ctx, t.Owner, t.Caller, req.RoleID, req.UserID, checkRoleAssignment)
 	}, invalidateAccount(req.UserID))
 }
 
 func (s *State) unassignRole(t turn.Turn, req protocol.UnassignInstanceRole) (turn.Outcome, error) {
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		// accountRights cannot change before check runs, because Structural handlers run one at a time.
 		accountRights, err := s.db.InstanceRights(ctx, req.UserID)
 		if err != nil {

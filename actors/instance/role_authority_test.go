@@ -45,7 +45,7 @@ func TestChangeOfHigherAccount(t *testing.T) {
 			return w.run(w.s.deleteAccount(w.turn(by), protocol.DeleteUser{ID: who.UserID})).err
 		},
 	}
-	higher := protocol.Forbidden("Cannot change a user who has permissions that you do not have: DELETE_USER, DELETE_INSTANCE_INVITE, " +
+	higher := protocol.Forbidden(protocol.ReasonOutranked, "Cannot change a user who has permissions that you do not have: DELETE_USER, DELETE_INSTANCE_INVITE, "+
 		"CREATE_INSTANCE_INVITE, READ_INSTANCE_INVITE, UPDATE_INSTANCE_INVITE, READ_INSTANCE_SETTINGS, UPDATE_INSTANCE_SETTINGS")
 	for name, change := range changes {
 		wantError(t, change(manager, admin), higher)

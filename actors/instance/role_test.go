@@ -13,7 +13,7 @@ import (
 func (w *world) newRole(name string, actions ...string) (protocol.Role, error) {
 	w.t.Helper()
 	r := w.run(w.s.createRole(w.turn(protocol.Caller{}), protocol.CreateInstanceRole{
-		ID: protocol.RoleID(protocol.NewID[struct{}]()), Name: name, Actions: actions,
+		ID: protocol.NewID[protocol.RoleID](), Name: name, Actions: actions,
 	}))
 	if r.err != nil {
 		return protocol.Role{}, r.err
@@ -69,9 +69,9 @@ func TestInstanceRoles(t *testing.T) {
 	if err := w.db.Pool().QueryRow(t.Context(), `SELECT id FROM role WHERE community_id = $1 LIMIT 1`, community).Scan(&inCommunity); err != nil {
 		t.Fatal(err)
 	}
-	unknown = protocol.RoleID(protocol.NewID[struct{}]())
-	notFound := protocol.NotFound("Role with ID " + unknown.String() + " not found")
-	notInstance := protocol.NotFound("Instance role not found")
+	unknown = protocol.NewID[protocol.RoleID]()
+	notFound := protocol.NotFound(protocol.ReasonRoleNotFound, "Role with ID "+unknown.String()+" not found")
+	notInstance := protocol.NotFound(protocol.ReasonRoleNotFound, "Instance role not found")
 
 	auditor, err := w.newRole("Auditor", "READ_USER", "READ_INSTANCE_STATS", "READ_USER")
 	if err != nil || auditor.IsDefault || !slices.Equal(auditor.Actions, []string{"READ_USER", "READ_INSTANCE_STATS"}) {
@@ -81,9 +81,9 @@ func TestInstanceRoles(t *testing.T) {
 		t.Errorf("a role that nobody has is not listed: %+v, %v", list, err)
 	}
 	_, err = w.newRole("Auditor", "READ_USER")
-	wantError(t, err, protocol.Conflict(`Role with name "Auditor" already exists`))
+	wantError(t, err, protocol.Conflict(protocol.ReasonRoleNameTaken, `Role with name "Auditor" already exists`))
 	_, err = w.newRole("Auditor", "READ_USER", "KICK_USER", "CREATE_MESSAGE")
-	wantError(t, err, protocol.BadRequest("Actions not valid for instance roles: KICK_USER, CREATE_MESSAGE"))
+	wantError(t, err, protocol.BadRequest(protocol.ReasonPermissionNotForServer, "Actions not valid for instance roles: KICK_USER, CREATE_MESSAGE"))
 	if _, err = w.newRole("Founder", "CREATE_COMMUNITY", "READ_ALL_COMMUNITIES", "DELETE_COMMUNITY", "UNBAN_USER", "READ_MEMBER"); err != nil {
 		t.Error(err)
 	}
@@ -92,13 +92,13 @@ func TestInstanceRoles(t *testing.T) {
 		wantError(t, w.update(owner, unknown, "x").err, notFound)
 		wantError(t, w.update(owner, inCommunity, "x").err, notInstance)
 		wantError(t, w.update(owner, admin.ID, "Boss").err, errRenameDefault)
-		wantError(t, w.update(owner, auditor.ID, "Founder").err, protocol.Conflict(`Role with name "Founder" already exists`))
-		wantError(t, w.update(owner, auditor.ID, "", "KICK_USER").err, protocol.BadRequest("Actions not valid for instance roles: KICK_USER"))
+		wantError(t, w.update(owner, auditor.ID, "Founder").err, protocol.Conflict(protocol.ReasonRoleNameTaken, `Role with name "Founder" already exists`))
+		wantError(t, w.update(owner, auditor.ID, "", "KICK_USER").err, protocol.BadRequest(protocol.ReasonPermissionNotForServer, "Actions not valid for instance roles: KICK_USER"))
 		wantError(t, w.update(manager, auditor.ID, "", "READ_USER", "DELETE_USER").err,
-			protocol.Forbidden("Cannot grant permissions you do not have: DELETE_USER"))
+			protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: DELETE_USER"))
 		wantError(t, w.update(manager, admin.ID, "", "READ_USER", "UPDATE_USER", "BAN_USER", "READ_INSTANCE_STATS", "MANAGE_USER_STORAGE", "DELETE_USER",
 			"READ_INSTANCE_INVITE", "CREATE_INSTANCE_INVITE", "DELETE_INSTANCE_INVITE", "UPDATE_INSTANCE_INVITE").err,
-			protocol.Forbidden("Cannot grant permissions you do not have: READ_INSTANCE_SETTINGS, UPDATE_INSTANCE_SETTINGS"))
+			protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: READ_INSTANCE_SETTINGS, UPDATE_INSTANCE_SETTINGS"))
 		if r := w.update(manager, admin.ID, "", slices.DeleteFunc(slices.Clone(admin.Actions), func(a string) bool { return a == "BAN_USER" })...); r.err != nil {
 			t.Errorf("he holds the action that he removes, but not all others of the role: %v", r.err)
 		}
@@ -114,15 +114,15 @@ func TestInstanceRoles(t *testing.T) {
 		}
 	})
 	t.Run("assign", func(t *testing.T) {
-		wantError(t, w.assign(owner, unknown, mia.ID).err, protocol.NotFound("Role not found"))
+		wantError(t, w.assign(owner, unknown, mia.ID).err, protocol.NotFound(protocol.ReasonRoleNotFound, "Role not found"))
 		wantError(t, w.assign(owner, inCommunity, mia.ID).err, notInstance)
-		wantError(t, w.assign(owner, auditor.ID, protocol.UserID(unknown)).err, protocol.NotFound("User not found"))
-		wantError(t, w.assign(manager, w.defaultRole("Invite Manager").ID, mia.ID).err, protocol.Forbidden("Cannot grant permissions you do not have: "+
+		wantError(t, w.assign(owner, auditor.ID, protocol.UserID(unknown)).err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
+		wantError(t, w.assign(manager, w.defaultRole("Invite Manager").ID, mia.ID).err, protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: "+
 			"READ_INSTANCE_INVITE, CREATE_INSTANCE_INVITE, DELETE_INSTANCE_INVITE, UPDATE_INSTANCE_INVITE"))
 		if r := w.assign(owner, auditor.ID, mia.ID); r.err != nil || !slices.Equal(r.invalidated, []protocol.UserID{mia.ID}) {
 			t.Errorf("result = %+v", r)
 		}
-		wantError(t, w.assign(owner, auditor.ID, mia.ID).err, protocol.Conflict("User already has this instance role"))
+		wantError(t, w.assign(owner, auditor.ID, mia.ID).err, protocol.Conflict(protocol.ReasonRoleAlreadyAssigned, "User already has this instance role"))
 		if s, err := w.db.AccountState(t.Context(), mia.ID, w.now); err != nil || !s.Actions.Has(protocol.ActionReadInstanceStats) {
 			t.Errorf("account = %+v, %v", s, err)
 		}
@@ -142,7 +142,7 @@ func TestInstanceRoles(t *testing.T) {
 		w.exec(`DELETE FROM app_user WHERE username LIKE 'many%'`)
 	})
 	t.Run("unassign and delete", func(t *testing.T) {
-		none := protocol.NotFound("User role assignment not found")
+		none := protocol.NotFound(protocol.ReasonRoleNotAssigned, "User role assignment not found")
 		remove := func(id protocol.RoleID) error {
 			return w.run(w.s.deleteRole(w.turn(owner), protocol.DeleteInstanceRole{RoleID: id})).err
 		}
@@ -150,14 +150,14 @@ func TestInstanceRoles(t *testing.T) {
 		wantError(t, remove(inCommunity), notInstance)
 		wantError(t, remove(admin.ID), errDeleteAdmin)
 		// No account needs to be dropped after a deletion, because nobody can have the role.
-		wantError(t, remove(auditor.ID), protocol.BadRequest("Cannot delete role with 1 assigned user(s). Remove all role assignments first."))
+		wantError(t, remove(auditor.ID), protocol.BadRequest(protocol.ReasonRoleInUse, "Cannot delete role with 1 assigned user(s). Remove all role assignments first."))
 		if s, err := w.db.AccountState(t.Context(), mia.ID, w.now); err != nil || !s.Actions.Has(protocol.ActionReadUser) {
 			t.Errorf("account after the refused deletion = %+v, %v", s, err)
 		}
 		wantError(t, w.unassign(owner, unknown, mia.ID).err, none)
 		wantError(t, w.unassign(owner, inCommunity, mia.ID).err, none)
 		wantError(t, w.unassign(owner, auditor.ID, owner.UserID).err, none)
-		wantError(t, w.unassign(protocol.Caller{}, auditor.ID, mia.ID).err, protocol.Forbidden("Cannot grant permissions you do not have: READ_USER, UPDATE_USER"))
+		wantError(t, w.unassign(protocol.Caller{}, auditor.ID, mia.ID).err, protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: READ_USER, UPDATE_USER"))
 		if r := w.unassign(owner, auditor.ID, mia.ID); r.err != nil || !slices.Equal(r.invalidated, []protocol.UserID{mia.ID}) {
 			t.Errorf("result = %+v", r)
 		}
@@ -176,7 +176,7 @@ func TestLostRightsDoNotComeBack(t *testing.T) {
 	admin := w.defaultRole("Instance Admin")
 	mia := protocol.Caller{UserID: w.newUser("mia", w.newInvite(owner, protocol.CreateInvite{}).Code).ID, Actions: protocol.ParseActionSet(admin.Actions)}
 	lacks := func(actions ...string) *protocol.Error {
-		return protocol.Forbidden("Cannot grant permissions you do not have: " + strings.Join(actions, ", "))
+		return protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: "+strings.Join(actions, ", "))
 	}
 	for _, r := range []result{
 		w.assign(owner, admin.ID, mia.UserID),

@@ -18,7 +18,7 @@ func TestCloseEndedSessions(t *testing.T) {
 	long := w.now - protocol.Instant(time.Hour/time.Millisecond)
 	w.exec(`UPDATE app_user SET banned = true, banned_at = $2 WHERE id = $1`, mia.ID, w.now)
 	w.exec(`UPDATE app_user SET banned = true, banned_at = $2 WHERE id = $1`, eva.ID, long)
-	ended := protocol.SessionID(protocol.NewRandomID[struct{}]())
+	ended := protocol.NewRandomID[protocol.SessionID]()
 	w.exec(`INSERT INTO revoked_token (id, user_id, revoked_at, expires_at) VALUES ($1, $2, $3, $3)`, ended, uma.ID, w.now)
 	w.exec(`INSERT INTO revoked_token (id, user_id, revoked_at, expires_at) VALUES (gen_random_uuid(), $1, $2, $2)`, uma.ID, long)
 

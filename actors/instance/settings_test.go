@@ -108,7 +108,7 @@ func TestUserStorage(t *testing.T) {
 	if r.err != nil || r.reply.(*protocol.UserStorage).PercentUsed != 0 {
 		t.Errorf("no quota: %+v", r)
 	}
-	nobody := protocol.UserID(protocol.NewID[struct{}]())
-	wantError(t, w.run(w.s.recountStorage(w.turn(owner), protocol.RecountUserStorage{UserID: nobody})).err, protocol.NotFound("User not found"))
-	wantError(t, w.run(w.s.setQuota(w.turn(owner), protocol.SetUserQuota{UserID: nobody})).err, protocol.NotFound("User not found"))
+	nobody := protocol.NewID[protocol.UserID]()
+	wantError(t, w.run(w.s.recountStorage(w.turn(owner), protocol.RecountUserStorage{UserID: nobody})).err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
+	wantError(t, w.run(w.s.setQuota(w.turn(owner), protocol.SetUserQuota{UserID: nobody})).err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
 }

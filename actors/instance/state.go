@@ -79,7 +79,7 @@ func (s *State) updateStorageSettings(t turn.Turn, req protocol.UpdateStorageSet
 // changeSettings stores a change, applies it to the state, and replies with reply(). It copies the change into the
 // state instead of reloading the settings: if a reload failed, the state would keep the old values.
 func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettings, reply func() any) (turn.Outcome, error) {
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.UpdateInstance(ctx, t.Owner, change, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		rows := &s.rows
@@ -98,7 +98,7 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 
 // setQuota sets a user's storage quota. A caller who may not change an instance owner's account gets errChangeOwner.
 func (s *State) setQuota(t turn.Turn, req protocol.SetUserQuota) (turn.Outcome, error) {
-	return turn.QueryAndReply(func(ctx context.Context) (protocol.UserStorage, error) {
+	return turn.AwaitReply(func(ctx context.Context) (protocol.UserStorage, error) {
 		if err := s.checkMayChangeAccount(ctx, t.Caller, req.UserID, errChangeOwner); err != nil {
 			return protocol.UserStorage{}, err
 		}
@@ -108,7 +108,7 @@ func (s *State) setQuota(t turn.Turn, req protocol.SetUserQuota) (turn.Outcome, 
 
 // recountStorage replaces the stored sum of a user's file sizes by the real sum.
 func (s *State) recountStorage(t turn.Turn, req protocol.RecountUserStorage) (turn.Outcome, error) {
-	return turn.QueryAndReply(func(ctx context.Context) (protocol.UserStorage, error) {
+	return turn.AwaitReply(func(ctx context.Context) (protocol.UserStorage, error) {
 		return s.db.RecountUserStorage(ctx, t.Owner, req.UserID)
 	})
 }

@@ -11,17 +11,17 @@ import (
 )
 
 var (
-	errName   = protocol.Conflict("A user with this username already exists.")
-	errEmail  = protocol.Conflict("A user with this email already exists.")
-	errInvite = protocol.NotFound("No invite found for the provided code.")
-	errClosed = protocol.Forbidden("Registration is closed")
+	errName   = protocol.Conflict(protocol.ReasonUsernameTaken, "A user with this username already exists.")
+	errEmail  = protocol.Conflict(protocol.ReasonEmailTaken, "A user with this email already exists.")
+	errInvite = protocol.NotFound(protocol.ReasonInviteNotFound, "No invite found for the provided code.")
+	errClosed = protocol.Forbidden(protocol.ReasonRegistrationClosed, "Registration is closed")
 )
 
 // TestRegister registers users with and without invites, in all registration modes.
 func TestRegister(t *testing.T) {
 	t.Parallel()
 	w, owner, first := newWorldAfterSetup(t)
-	barn := protocol.CommunityID(protocol.NewID[struct{}]())
+	barn := protocol.NewID[protocol.CommunityID]()
 	w.exec(`INSERT INTO community (id, name) VALUES ($1, 'Barn')`, barn) // it has no role Member, so registration creates it
 	w.exec(`INSERT INTO channel (id, name, community_id) VALUES (gen_random_uuid(), 'general', $1)`, barn)
 	w.exec(`UPDATE instance_settings SET default_storage_quota_bytes = 1000`)
@@ -106,7 +106,7 @@ func TestRegister(t *testing.T) {
 			if r := w.register(empty); r.err != nil {
 				t.Error(r.err)
 			}
-			empty.ID, empty.Username = protocol.UserID(protocol.NewID[struct{}]()), "blank2"
+			empty.ID, empty.Username = protocol.NewID[protocol.UserID](), "blank2"
 		}
 	})
 	t.Run("general is private", func(t *testing.T) {
@@ -255,10 +255,10 @@ func TestRegisterRace(t *testing.T) {
 	}
 }
 
-// mustCommit returns an outcome. It ends the test if the outcome has no Commit.
+// mustCommit returns an outcome. It ends the test if the outcome has no Task.
 func (w *world) mustCommit(out turn.Outcome, err error) turn.Outcome {
 	w.t.Helper()
-	if err != nil || out.Commit == nil {
+	if err != nil || out.Task == nil {
 		w.t.Fatalf("outcome = %+v, %v", out, err)
 	}
 	return out

@@ -218,15 +218,15 @@ func (s *Servers) Signalling() http.HandlerFunc {
 
 // locateRoom returns the API URL of the server that hosts the token's room, or ErrForbidden if the user must not join.
 func (s *Servers) locateRoom(ctx context.Context, token *sfu.Token) (string, error) {
-	id, err := protocol.ParseID[struct{}](token.Room) // of a channel or a direct message group
+	id, err := protocol.ParseID[protocol.AnyID](token.Room) // of a channel or a direct message group
 	if err != nil {
 		return "", fmt.Errorf("room %q: %w", token.Room, err)
 	}
-	user, err := protocol.ParseID[struct{}](token.Identity) // a participant's identity is the user's id
+	user, err := protocol.ParseID[protocol.UserID](token.Identity) // a participant's identity is the user's id
 	if err != nil {
 		return "", protocol.ErrForbidden
 	}
-	ask := &protocol.AskVoiceNode{User: protocol.UserID(user), Ticket: token.Ticket}
+	ask := &protocol.AskVoiceNode{User: user, Ticket: token.Ticket}
 	voiceNode, err := cluster.ReplyAs[protocol.VoiceNode](s.node.Ask(ctx, string(protocol.KindVoiceRoom), id.String(), ask))
 	if err != nil {
 		return "", err
@@ -240,7 +240,7 @@ func (s *Servers) Reports() http.HandlerFunc {
 	return s.OwnServer().WebhookHandler(func(r *http.Request, report sfu.Report) error {
 		ctx, cancel := context.WithTimeout(r.Context(), reportTimeout)
 		defer cancel()
-		id, err := protocol.ParseID[struct{}](report.Room)
+		id, err := protocol.ParseID[protocol.AnyID](report.Room)
 		if err != nil || id.IsZero() {
 			return nil // an external media server may have rooms of other applications
 		}

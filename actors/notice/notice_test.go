@@ -13,9 +13,8 @@ import (
 )
 
 // tag is the type parameter of the ids in this file.
-type tag struct{}
 
-func newID() protocol.AnyID { return protocol.AnyID(protocol.NewID[tag]()) }
+func newID() protocol.AnyID { return protocol.NewID[protocol.AnyID]() }
 
 // now is the time at which the tests create notifications. It is later than all stored times.
 const now = protocol.Instant(1 << 42)

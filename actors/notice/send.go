@@ -93,7 +93,7 @@ func receiptEvent(e *persistence.NotificationEvent) *protocol.Fanout {
 	topics := []protocol.Topic{protocol.UserTopic(first.User)}
 	eventID := binary.LittleEndian.Uint64(first.ID[:8]) // first half, because the notification's own events use the second
 	return &protocol.Fanout{
-		Event: protocol.Event{Name: "readReceiptUpdated", Topics: topics, Payload: e.Receipt},
+		Event: protocol.EventReadReceiptUpdated.WithEncoded(e.Receipt).To(topics...),
 		// N = MaxUint64 signals to the relay that the event is about a notification, and that From is the id of the event.
 		Serial: protocol.Serial{From: eventID, N: math.MaxUint64},
 	}

@@ -72,12 +72,12 @@ func (p *testSender) user(name string, n int) []persistence.Push {
 	if err != nil {
 		p.t.Fatal(err)
 	}
-	id, notification := protocol.NewRandomID[struct{}](), protocol.AnyID(protocol.NewRandomID[struct{}]())
+	id, notification := protocol.NewRandomID[protocol.AnyID](), protocol.NewRandomID[protocol.AnyID]()
 	p.exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, $2, '')`, id, name)
 	p.exec(`INSERT INTO notification (id, user_id, type, author_id) VALUES ($1, $2, 'DIRECT_MESSAGE', $2)`, notification, id)
 	list := make([]persistence.Push, n)
 	for i := range list {
-		list[i] = persistence.Push{Notification: notification, Subscription: protocol.AnyID(protocol.NewRandomID[struct{}]())}
+		list[i] = persistence.Push{Notification: notification, Subscription: protocol.NewRandomID[protocol.AnyID]()}
 		p.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys)
 			VALUES ($1, $2, $3, jsonb_build_object('p256dh', $4::text, 'auth', $5::text))`,
 			list[i].Subscription, id, p.url+"/"+list[i].Subscription.String(), base64.RawURLEncoding.EncodeToString(browser.PublicKey().Bytes()), base64.RawURLEncoding.EncodeToString(make([]byte, 16)))

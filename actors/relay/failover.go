@@ -139,15 +139,11 @@ func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 	deleted := protocol.MessageDeleted{
 		MessageID: cmp.Or(published.Message.ID, published.Reply.ID), ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(),
 	}
-	event := func(name string, v any) protocol.Event {
-		payload, _ := json.Marshal(v) // ids always encode
-		return protocol.Event{Name: name, Topics: []protocol.Topic{stream}, Payload: payload}
-	}
-	events := []protocol.Event{event("deleteMessage", deleted)}
+	events := []protocol.Event{protocol.EventDeleteMessage.With(deleted).To(stream)}
 	if !published.Reply.ID.IsZero() {
-		events = append(events, event("deleteThreadReply", protocol.ThreadReplyDeleted{
+		events = append(events, protocol.EventDeleteThreadReply.With(protocol.ThreadReplyDeleted{
 			ReplyID: published.Reply.ID, ParentMessageID: published.ParentMessageID,
-		}))
+		}).To(stream))
 	}
 	return events
 }

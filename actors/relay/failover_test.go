@@ -67,7 +67,7 @@ func TestFailoverWithdrawsUnstoredMessages(t *testing.T) {
 	channel := newChannel()
 	c := n.connect(socket.Native)
 	c.open(channel)
-	newMessageID := func() protocol.MessageID { return protocol.MessageID(protocol.NewID[struct{}]()) }
+	newMessageID := func() protocol.MessageID { return protocol.NewID[protocol.MessageID]() }
 	stored, unstored, reply, parent := newMessageID(), newMessageID(), newMessageID(), newMessageID()
 	// publish returns the frame that the client receives, without its number.
 	publish := func(name, payload string, epoch, seq int64) (frame string) {
@@ -101,7 +101,7 @@ func TestFailoverKeepsMessagesOfRebuiltSession(t *testing.T) {
 	channel := newChannel()
 	other := n.connect(socket.Native) // its room has the unstored message
 	other.open(channel)
-	payload := fmt.Sprintf(`{"message":{"id":"%s"}}`, protocol.NewID[struct{}]())
+	payload := fmt.Sprintf(`{"message":{"id":"%s"}}`, protocol.NewID[protocol.AnyID]())
 	n.publish(ofStream("newMessage", channel, 3, 2, payload))
 	rebuilt := n.connect(socket.Native)
 	rebuilt.join(channel)

@@ -38,11 +38,9 @@ type focusState struct {
 	authorField []byte // `"authorId":"<the user's id>"`, to recognize the JSON of the user's own messages
 }
 
-// unread is the payload of the event "unread".
+// unread is the state of a channel that is not in focus.
 type unread struct {
-	LastSeq  int64 `json:"lastSeq"`
-	Unread   int   `json:"unread"`
-	Mentions int   `json:"mentions"`
+	protocol.UnreadOutOfFocus
 
 	sentAt int64 // socket.Now() of the last "unread" event
 	due    bool  // the counts have changed, and a timer will send them
@@ -96,7 +94,7 @@ func (fs *focusState) setFocus(f *protocol.Focus) {
 //   - the topic of the session's own user, which means that the event is about a friend;
 //   - a direct message group that the subscriber is in.
 func (fs *focusState) receives(sub *subscriber, d *delivery) bool {
-	isPresence := d.name == "userOnline" || d.name == "userOffline"
+	isPresence := d.name == protocol.EventUserOnline.Name || d.name == protocol.EventUserOffline.Name
 	return slices.ContainsFunc(d.topics, func(t protocol.Topic) bool {
 		switch t.Kind {
 		case protocol.TopicKindChannel:
@@ -122,9 +120,9 @@ func (s *shard) passesFocus(sub *subscriber, d *delivery, now int64) bool {
 		return false
 	}
 	switch d.name {
-	case "readReceiptUpdated":
+	case protocol.EventReadReceiptUpdated.Name:
 		sub.focus.clearRead(sub.caller.UserID, d)
-	case "newNotification":
+	case protocol.EventNewNotification.Name:
 		s.countMention(sub, d)
 	}
 	return true
@@ -140,7 +138,7 @@ func (s *shard) countUnread(sub *subscriber, d *delivery, now int64) {
 		focus.unread[channel] = u
 	}
 	u.LastSeq = max(u.LastSeq, ev.Seq)
-	if isOwn := bytes.Contains(ev.Payload, focus.authorField); !isOwn && d.name != "newThreadReply" {
+	if isOwn := bytes.Contains(ev.Payload, focus.authorField); !isOwn && d.name != protocol.EventNewThreadReply.Name {
 		u.Unread++
 	}
 	if now-u.sentAt >= updateInterval {
@@ -189,11 +187,8 @@ func (fs *focusState) clearRead(user protocol.UserID, d *delivery) {
 
 func (s *shard) sendUnread(sub *subscriber, channel protocol.Topic, u *unread, now int64) {
 	u.sentAt, u.due = now, false
-	payload, err := json.Marshal(u)
-	if err != nil {
-		panic(err) // plain numbers always encode
-	}
-	event := socket.Event{Name: "unread", Payload: payload, Stream: channel.String(), Seq: -1} // no seq: sockets use -1, not 0
+	counts := protocol.EventUnread.With(u.UnreadOutOfFocus)
+	event := socket.Event{Name: counts.Name, Payload: counts.Payload, Stream: channel.String(), Seq: -1} // no seq: sockets use -1, not 0
 	s.push(sub, socket.NewFrame(event), now)
 }
 
@@ -236,7 +231,10 @@ func (fs *focusState) unreadCounts() (list []protocol.OutOfFocusCount) {
 func (fs *focusState) restoreUnread(list []protocol.OutOfFocusCount, now int64) {
 	for _, u := range list {
 		if !fs.channels[u.Topic] {
-			fs.unread[u.Topic] = &unread{LastSeq: u.LastSeq, Unread: u.Unread, Mentions: u.Mentions, sentAt: now - updateInterval}
+			fs.unread[u.Topic] = &unread{
+				UnreadOutOfFocus: protocol.UnreadOutOfFocus{LastSeq: u.LastSeq, Unread: u.Unread, Mentions: u.Mentions},
+				sentAt:           now - updateInterval,
+			}
 		}
 	}
 }

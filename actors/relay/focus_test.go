@@ -11,7 +11,7 @@ import (
 // shares one of these rooms.
 func TestPresenceInFocusedMode(t *testing.T) {
 	n := startNode(t, Config{Shards: 1})
-	group := func() protocol.Topic { return protocol.GroupTopic(protocol.GroupID(protocol.NewID[struct{}]())) }
+	group := func() protocol.Topic { return protocol.GroupTopic(protocol.NewID[protocol.GroupID]()) }
 	community, shared, notShared := newCommunity(), group(), group()
 	c, other := n.connect(socket.Native), n.connect(socket.Native)
 	c.open(community, shared)

@@ -2,7 +2,6 @@ package relay
 
 import (
 	"encoding/binary"
-	"encoding/json"
 	"math"
 	"strconv"
 	"sync/atomic"
@@ -205,7 +204,9 @@ const notificationSerial = math.MaxUint64
 func (f *front) sendNotifications(m *protocol.AddedNotifications) {
 	for i := range m.Items {
 		n := &m.Items[i]
-		f.sendToUserOnce(n.User, "newNotification", shortID(n.ID), func() []byte { return m.Payload(i) })
+		f.sendToUserOnce(n.User, shortID(n.ID), func() protocol.Event {
+			return protocol.EventNewNotification.WithEncoded(m.Payload(i))
+		})
 	}
 }
 
@@ -214,9 +215,8 @@ func (f *front) sendNotificationsRead(m *protocol.NotificationsWithdrawn) {
 	for i := range m.Items {
 		n := &m.Items[i]
 		id := ^shortID(n.ID) // inverted, to differ from the id of the newNotification event
-		f.sendToUserOnce(n.User, "notificationRead", id, func() []byte {
-			payload, _ := json.Marshal(protocol.NotificationWasRead{NotificationID: n.ID}) // an id always encodes
-			return payload
+		f.sendToUserOnce(n.User, id, func() protocol.Event {
+			return protocol.EventNotificationRead.With(protocol.NotificationWasRead{NotificationID: n.ID})
 		})
 	}
 }
@@ -227,7 +227,7 @@ func shortID(id protocol.AnyID) uint64 { return binary.LittleEndian.Uint64(id[8:
 // sendToUserOnce delivers an event about a notification to one user, unless it has delivered the event with this id
 // before. Events arrive twice when the sending node crashes before it records in Postgres that it has sent them:
 // another node then sends them again, and clients would count them twice.
-func (f *front) sendToUserOnce(user protocol.UserID, name string, id uint64, payload func() []byte) {
+func (f *front) sendToUserOnce(user protocol.UserID, id uint64, event func() protocol.Event) {
 	s := f.shardOf(user)
 	topic := protocol.UserTopic(user)
 	if !s.mayHaveSubscribers(topic) {
@@ -237,7 +237,7 @@ func (f *front) sendToUserOnce(user protocol.UserID, name string, id uint64, pay
 		return
 	}
 	f.ctx.Send(s.pid, f.newDelivery(&protocol.Fanout{
-		Event:  protocol.Event{Name: name, Topics: []protocol.Topic{topic}, Payload: payload()},
+		Event:  event().To(topic),
 		Serial: protocol.Serial{From: id, N: notificationSerial},
 	}))
 }

@@ -140,8 +140,8 @@ func (n *testNode) connect(framing socket.Framing) *client {
 		n.t.Fatal(err)
 	}
 	c.caller = &protocol.Caller{
-		UserID: protocol.UserID(protocol.NewID[struct{}]()), Conn: protocol.ConnID(protocol.NewRandomID[struct{}]()),
-		Session: protocol.SessionID(protocol.NewID[struct{}]()),
+		UserID: protocol.NewID[protocol.UserID](), Conn: protocol.NewRandomID[protocol.ConnID](),
+		Session: protocol.NewID[protocol.SessionID](),
 	}
 	c.pid = n.node.System().Root.Spawn(actor.PropsFromFunc(func(ctx actor.Context) {
 		switch m := ctx.Message().(type) {
@@ -200,11 +200,11 @@ func (c *client) expect(want string) {
 }
 
 func newChannel() protocol.Topic {
-	return protocol.ChannelTopic(protocol.ChannelID(protocol.NewID[struct{}]()))
+	return protocol.ChannelTopic(protocol.NewID[protocol.ChannelID]())
 }
 
 func newCommunity() protocol.Topic {
-	return protocol.CommunityTopic(protocol.CommunityID(protocol.NewID[struct{}]()))
+	return protocol.CommunityTopic(protocol.NewID[protocol.CommunityID]())
 }
 
 func event(name string, topics ...protocol.Topic) *protocol.Fanout {

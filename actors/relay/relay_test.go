@@ -113,11 +113,11 @@ func TestCloseSocketsReachesTheRightLogins(t *testing.T) {
 	n := startNode(t, Config{})
 	c := n.connect(socket.SocketIO)
 	c.open()
-	user, own, other := c.caller.UserID, c.caller.Session, protocol.SessionID(protocol.NewID[struct{}]())
+	user, own, other := c.caller.UserID, c.caller.Session, protocol.NewID[protocol.SessionID]()
 	for _, m := range []*protocol.CloseSockets{
 		{User: user, Logins: protocol.Logins{Only: []protocol.SessionID{other}}, Reason: "another login"},
 		{User: user, Logins: protocol.Logins{Except: own}, Reason: "all but this login"},
-		{User: protocol.UserID(protocol.NewID[struct{}]()), Reason: "another user"},
+		{User: protocol.NewID[protocol.UserID](), Reason: "another user"},
 	} {
 		n.publish(m)
 	}

@@ -148,7 +148,10 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSession) *p
 }
 
 // lifetimes limits how long certain events are useful. After a late reconnect, a client must not ring for an old call.
-var lifetimes = map[string]time.Duration{"dmVoiceCallStarted": 30 * time.Second, "userTyping": 8 * time.Second}
+var lifetimes = map[string]time.Duration{
+	protocol.EventDMVoiceCallStarted.Name: 30 * time.Second,
+	protocol.EventUserTyping.Name:         8 * time.Second,
+}
 
 func (d *delivery) isOutdated(now int64) bool {
 	lifetime, isLimited := lifetimes[d.name]

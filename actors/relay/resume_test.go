@@ -156,7 +156,7 @@ func TestNotificationsArriveOnce(t *testing.T) {
 	second := first.reconnect()
 	notify := func() {
 		n.publish(&protocol.AddedNotifications{Tail: []byte(`"read":false}`), Items: []protocol.AddedNotification{
-			{User: first.caller.UserID, ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), Type: "USER_MENTION"},
+			{User: first.caller.UserID, ID: protocol.NewRandomID[protocol.AnyID](), Type: "USER_MENTION"},
 		}})
 	}
 	notify()

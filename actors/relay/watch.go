@@ -22,9 +22,18 @@ type watched struct {
 
 // changesMemberList has the names of the events after which a member list may look different.
 var changesMemberList = map[string]bool{
-	"userOnline": true, "userOffline": true, "userProfileUpdated": true, "memberAddedToCommunity": true,
-	"userBanned": true, "userKicked": true, "userTimedOut": true, "timeoutRemoved": true,
-	"roleUpdated": true, "roleDeleted": true, "roleAssigned": true, "roleUnassigned": true,
+	protocol.EventUserOnline.Name:             true,
+	protocol.EventUserOffline.Name:            true,
+	protocol.EventUserProfileUpdated.Name:     true,
+	protocol.EventMemberAddedToCommunity.Name: true,
+	protocol.EventUserBanned.Name:             true,
+	protocol.EventUserKicked.Name:             true,
+	protocol.EventUserTimedOut.Name:           true,
+	protocol.EventTimeoutRemoved.Name:         true,
+	protocol.EventRoleUpdated.Name:            true,
+	protocol.EventRoleDeleted.Name:            true,
+	protocol.EventRoleAssigned.Name:           true,
+	protocol.EventRoleUnassigned.Name:         true,
 }
 
 func (s *shard) watch(sock *socket.Socket, communities []protocol.Topic) {

@@ -15,7 +15,7 @@
 //
 // # Handlers
 //
-// Handlers return turn.CommitThen or turn.QueryThen with two functions. The first does the work on its own goroutine. If it
+// Handlers return turn.Await or turn.AwaitResult with two functions. The first does the work on its own goroutine. If it
 // succeeds, the second returns the turn.Outcome: the reply, and events for the user's devices. All handlers are turn.Structural,
 // so only one runs at a time for each user. A recorder's report therefore waits until the handler that starts it is done.
 //

@@ -18,17 +18,17 @@ const (
 )
 
 var (
-	errNotInCall = protocol.Forbidden("You are not in this voice channel")
-	errStop      = protocol.BadRequest("Failed to stop replay buffer egress")
+	errNotInCall = protocol.Forbidden(protocol.ReasonNotInCall, "You are not in this voice channel")
+	errStop      = protocol.BadRequest(protocol.ReasonReplayStopFailed, "Failed to stop replay buffer egress")
 )
 
 // begin starts a recording that the channel has allowed, and ends the user's earlier one.
 func (s *State) begin(t turn.Turn, request *protocol.BeginReplay) (turn.Outcome, error) {
 	recording := persistence.Replay{
-		ID: protocol.AnyID(protocol.NewRandomID[struct{}]()), User: s.user, Channel: request.Channel, StartedAt: t.Now,
+		ID: protocol.NewRandomID[protocol.AnyID](), User: s.user, Channel: request.Channel, StartedAt: t.Now,
 	}
 	recording.EgressID = "EG_" + recording.ID.String() // a dummy for clients; startRecorder replaces it if Egress records
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		if err := s.checkAndChooseNode(ctx, &recording); err != nil {
 			return err
 		}
@@ -168,9 +168,9 @@ func (s *State) endRecording(ctx context.Context, now protocol.Instant, e endOpt
 
 func anyRecording(*persistence.Replay) bool { return true }
 
-// stop ends the recording at the request of the user. Despite its name, turn.QueryThen may also write.
+// stop ends the recording at the request of the user. Despite its name, turn.AwaitResult may also write.
 func (s *State) stop(t turn.Turn, _ protocol.None) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
+	return turn.AwaitResult(func(ctx context.Context) (*persistence.Replay, error) {
 		return s.endRecording(ctx, t.Now, endOptions{matches: anyRecording})
 	}, func(_ turn.Turn, recording *persistence.Replay) (turn.Outcome, error) {
 		if recording == nil {
@@ -183,7 +183,7 @@ func (s *State) stop(t turn.Turn, _ protocol.None) (turn.Outcome, error) {
 // endAfterUserLeft ends the recording when the user has left its call. If the recorder's node has failed, the recording
 // remains (onlyRunning), so that the user can still make clips when the node runs again.
 func (s *State) endAfterUserLeft(t turn.Turn, m *protocol.UserLeftCall) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
+	return turn.AwaitResult(func(ctx context.Context) (*persistence.Replay, error) {
 		isOfLeftCall := func(recording *persistence.Replay) bool { return recording.Channel == m.Channel }
 		return s.endRecording(ctx, t.Now, endOptions{matches: isOfLeftCall, onlyRunning: true})
 	}, s.publishEnd("" /* failure */))
@@ -191,7 +191,7 @@ func (s *State) endAfterUserLeft(t turn.Turn, m *protocol.UserLeftCall) (turn.Ou
 
 // expire ends a recording that has exceeded the maximum time, or whose recorder has failed (m.Reason).
 func (s *State) expire(t turn.Turn, m *protocol.ExpireReplay) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
+	return turn.AwaitResult(func(ctx context.Context) (*persistence.Replay, error) {
 		isExpired := func(recording *persistence.Replay) bool { return recording.ID == m.Session }
 		return s.endRecording(ctx, t.Now, endOptions{matches: isExpired, failure: m.Reason})
 	}, s.publishEnd(m.Reason))
@@ -200,39 +200,39 @@ func (s *State) expire(t turn.Turn, m *protocol.ExpireReplay) (turn.Outcome, err
 // recorderReported handles the message of a recorder that the first segment is ready, or that the recording has ended.
 func (s *State) recorderReported(t turn.Turn, m *protocol.RecorderReport) (turn.Outcome, error) {
 	if !m.HasFirstSegment { // the recording has ended
-		return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
+		return turn.AwaitResult(func(ctx context.Context) (*persistence.Replay, error) {
 			return s.db.EndReplay(ctx, m.Session, m.Error, t.Now)
 		}, s.publishEnd(m.Error))
 	}
-	return turn.QueryThen(func(ctx context.Context) (*persistence.Replay, error) {
+	return turn.AwaitResult(func(ctx context.Context) (*persistence.Replay, error) {
 		return s.db.ActiveReplay(ctx, s.user)
 	}, func(_ turn.Turn, recording *persistence.Replay) (turn.Outcome, error) {
 		if recording == nil || recording.ID != m.Session { // the recording has ended in the meantime
 			return turn.Outcome{}, nil
 		}
 		ready := protocol.ReplayReady{SessionID: recording.ID, ChannelID: recording.Channel}
-		return s.publish("egressSegmentsReady", ready), nil
+		return s.publish(protocol.EventEgressSegmentsReady.With(ready)), nil
 	})
 }
 
-// publishEnd returns the second function for turn.QueryThen. That function publishes the end of a recording to the user,
+// publishEnd returns the second function for turn.AwaitResult. That function publishes the end of a recording to the user,
 // unless the recording is nil. failure says why the recording failed, and is empty after a normal end.
 func (s *State) publishEnd(failure string) func(turn.Turn, *persistence.Replay) (turn.Outcome, error) {
 	return func(_ turn.Turn, recording *persistence.Replay) (turn.Outcome, error) {
 		if recording == nil {
 			return turn.Outcome{}, nil
 		}
-		name := "replayBufferStopped"
+		eventType := protocol.EventReplayBufferStopped
 		if failure != "" {
-			name = "replayBufferFailed"
+			eventType = protocol.EventReplayBufferFailed
 		}
-		return s.publish(name, protocol.ReplayEnded{
+		return s.publish(eventType.With(protocol.ReplayEnded{
 			SessionID: recording.ID, EgressID: recording.EgressID, ChannelID: recording.Channel, Error: failure,
-		}), nil
+		})), nil
 	}
 }
 
 // publish sends an event to all devices of the user.
-func (s *State) publish(name string, payload any) turn.Outcome {
-	return turn.Outcome{Events: []protocol.Event{turn.NewEvent(name, payload, protocol.UserTopic(s.user))}}
+func (s *State) publish(e protocol.Event) turn.Outcome {
+	return turn.Outcome{Events: []protocol.Event{e.To(protocol.UserTopic(s.user))}}
 }

@@ -41,8 +41,8 @@ func New(cfg Config) *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name: protocol.KindReplay,
 		Load: func(_ context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-			id, err := protocol.ParseID[struct{}](t.Self.ID) // the actor's id is the user's id; struct{} has no meaning
-			return &State{cfg: &cfg, db: env.DB, ask: env.Node.Ask, user: protocol.UserID(id)}, err
+			id, err := protocol.ParseID[protocol.UserID](t.Self.ID)
+			return &State{cfg: &cfg, db: env.DB, ask: env.Node.Ask, user: id}, err
 		},
 		IdleAfter:      time.Minute,
 		SmallMailboxes: true, // there may be many users, with few messages each

@@ -103,7 +103,7 @@ func (w *world) complete(out turn.Outcome, err error) (*protocol.ReplaySession, 
 	if err != nil {
 		return nil, "", err
 	}
-	then, err := out.Commit(w.t.Context())
+	then, err := out.Task(w.t.Context())
 	if err != nil {
 		return nil, "", err
 	}
@@ -239,7 +239,7 @@ func TestStartAndStop(t *testing.T) {
 func TestStartIsRefused(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	w.fails["start at n1"] = protocol.BadRequest("no such codec")
+	w.fails["start at n1"] = protocol.BadRequest(protocol.ReasonBadRequest, "no such codec")
 	if _, err := w.start(); err == nil || !strings.Contains(err.Error(), "no such codec") {
 		t.Errorf("a recorder that refuses: %v", err)
 	}

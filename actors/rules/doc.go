@@ -5,7 +5,7 @@
 // server). An instance owner has all permissions. The server creates default roles, users create custom ones.
 //
 // A message consists of spans: pieces of text, and mentions. In slow mode, a user must wait between two messages. A
-// timeout forbids a member to write for some time. protocol.NewID[struct{}]() returns a new UUID. Its caller converts
+// timeout forbids a member to write for some time. protocol.NewID[protocol.AnyID]() returns a new UUID. Its caller converts
 // it to the type of the id, such as protocol.RoleID.
 //
 // The functions read neither a clock nor stored data, so tests need no set-up. All functions are safe for concurrent

@@ -35,5 +35,5 @@ func NewInvite(req protocol.CreateInvite, creator protocol.UserID, now protocol.
 
 // InviteInto returns an entry for Invite.DefaultCommunities, the communities that a person joins with the invite.
 func InviteInto(invite protocol.InviteID, community protocol.CommunityID) protocol.InviteCommunity {
-	return protocol.InviteCommunity{ID: protocol.AnyID(protocol.NewID[struct{}]()), InviteID: invite, CommunityID: community}
+	return protocol.InviteCommunity{ID: protocol.NewID[protocol.AnyID](), InviteID: invite, CommunityID: community}
 }

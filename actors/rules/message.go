@@ -69,7 +69,7 @@ func NewSpans(message protocol.MessageID, sent []protocol.SpanInput) ([]protocol
 		if s.Text != nil {
 			length += protocol.CountCharacters(*s.Text)
 		}
-		span.ID, span.MessageID, span.Position = protocol.AnyID(protocol.NewID[struct{}]()), message, i
+		span.ID, span.MessageID, span.Position = protocol.NewID[protocol.AnyID](), message, i
 		spans[i] = span
 	}
 	if length > protocol.MaxMessageText {
@@ -105,7 +105,7 @@ func parseOptionalID[T any](target **protocol.ID[T], text *string) (valid bool) 
 	if text == nil {
 		return true
 	}
-	id, err := protocol.ParseID[T](*text)
+	id, err := protocol.ParseID[protocol.ID[T]](*text)
 	*target = id.Ptr() // nil if text is malformed or the UUID of all zeros
 	return err == nil
 }

@@ -132,7 +132,7 @@ func AddFallback(message protocol.MessageID, spans []protocol.Span, extra *proto
 	}
 	extra.FallbackSpans = 1
 	return append(slices.Clone(spans), protocol.Span{
-		ID: protocol.AnyID(protocol.NewID[struct{}]()), MessageID: message, Position: len(spans), Type: protocol.SpanPlaintext, Text: &text,
+		ID: protocol.NewID[protocol.AnyID](), MessageID: message, Position: len(spans), Type: protocol.SpanPlaintext, Text: &text,
 	})
 }
 

@@ -30,7 +30,7 @@ func joined(spans []protocol.Span) string {
 // Clients that show only spans get everything that can be said in words.
 func TestAddFallback(t *testing.T) {
 	t.Parallel()
-	file := protocol.NewID[struct{}]()
+	file := protocol.NewID[protocol.AnyID]()
 	for _, test := range []struct {
 		name  string
 		own   []protocol.Span

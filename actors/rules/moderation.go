@@ -39,23 +39,23 @@ func ExemptFromSlowmode(isInstanceOwner bool, actions protocol.ActionSet) bool {
 func CheckSlowmode(seconds int, lastSent, now protocol.Instant) error {
 	until := lastSent + protocol.Instant(seconds)*1000 // an Instant counts milliseconds
 	const text = "Slowmode is enabled. Please wait %d seconds before sending another message."
-	return refuseUntil(until, now, protocol.CodeSlowMode, text)
+	return refuseUntil(until, now, protocol.CodeSlowMode, protocol.ReasonSlowmode, text)
 }
 
 // CheckTimeout returns an error while a user's timeout lasts. until is the end of the timeout, or 0 if there is none.
 func CheckTimeout(until, now protocol.Instant) error {
 	const text = "You are timed out in this community. Time remaining: %d seconds"
-	return refuseUntil(until, now, protocol.CodeTimedOut, text)
+	return refuseUntil(until, now, protocol.CodeTimedOut, protocol.ReasonTimedOut, text)
 }
 
 // refuseUntil returns an error if now is before until. The remaining seconds replace %d in text.
-func refuseUntil(until, now protocol.Instant, code protocol.Code, text string) error {
+func refuseUntil(until, now protocol.Instant, code protocol.Code, reason protocol.Reason, text string) error {
 	if until <= now {
 		return nil
 	}
 	wait := time.Duration(until-now) * time.Millisecond
 	seconds := int64((wait + time.Second - 1) / time.Second) // rounded up
-	return &protocol.Error{Code: code, Message: fmt.Sprintf(text, seconds), RetryAfter: wait}
+	return &protocol.Error{Code: code, Reason: reason, Message: fmt.Sprintf(text, seconds), RetryAfter: wait}
 }
 
 // Ranks decide who may ban, kick or time out whom in a community: a member may do that only to members of a lower rank.

@@ -11,7 +11,7 @@ func PictureID(text protocol.Patch[string]) (protocol.Patch[protocol.FileID], er
 	}
 	var id protocol.FileID
 	if err := id.UnmarshalText([]byte(*text.Value)); err != nil || id.IsZero() {
-		return picture, protocol.NotFound("File not found")
+		return picture, protocol.NotFound(protocol.ReasonFileNotFound, "File not found")
 	}
 	picture.Value = &id
 	return picture, nil

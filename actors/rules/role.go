@@ -43,7 +43,7 @@ const (
 
 // newDefaultRole returns a new default role. actions are separated by white space.
 func newDefaultRole(at protocol.Instant, name, actions string) protocol.Role {
-	id := protocol.RoleID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.RoleID]()
 	return protocol.Role{ID: id, Name: name, Actions: strings.Fields(actions), CreatedAt: at, IsDefault: true}
 }
 
@@ -87,7 +87,7 @@ func CheckInstanceActions(actions, before []string) error {
 	if len(refused) == 0 {
 		return nil
 	}
-	return protocol.BadRequest("Actions not valid for instance roles: " + strings.Join(refused, ", "))
+	return protocol.BadRequest(protocol.ReasonPermissionNotForServer, "Actions not valid for instance roles: "+strings.Join(refused, ", "))
 }
 
 // CheckRoleAssignment returns an error if the caller may not assign or remove an instance role. The caller needs
@@ -117,7 +117,7 @@ func CheckAccountChange(isInstanceOwner bool, callerRoles, accountRoles []protoc
 	for _, r := range accountRoles {
 		if CheckRoleAssignment(isInstanceOwner, callerRoles, r) != nil {
 			missing := strings.Join((actionsOf(accountRoles...) &^ actionsOf(callerRoles...)).Names(), ", ")
-			return protocol.Forbidden("Cannot change a user who has permissions that you do not have: " + missing)
+			return protocol.Forbidden(protocol.ReasonOutranked, "Cannot change a user who has permissions that you do not have: "+missing)
 		}
 	}
 	return nil
@@ -142,7 +142,7 @@ func CheckGrant(isInstanceOwner bool, callerActions protocol.ActionSet, actions 
 	if len(missing) == 0 {
 		return nil
 	}
-	return protocol.Forbidden("Cannot grant permissions you do not have: " + strings.Join(missing, ", "))
+	return protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: "+strings.Join(missing, ", "))
 }
 
 // Distinct returns a list without repeated values, in the same order. It never returns nil.

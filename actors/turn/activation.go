@@ -20,9 +20,9 @@ import (
 )
 
 const (
-	loadTimeout   = 10 * time.Second // for reading the state from Postgres
-	askTimeout    = 5 * time.Second  // for the answer of another actor, unless Ask.Timeout is set
-	commitTimeout = 30 * time.Second // for Outcome.Commit
+	loadTimeout = 10 * time.Second // for reading the state from Postgres
+	askTimeout  = 5 * time.Second  // for the answer of another actor, unless Ask.Timeout is set
+	taskTimeout = 30 * time.Second // for Outcome.Task
 )
 
 // Cluster returns the cluster.Kind with which a node starts the actors of this kind.

@@ -28,8 +28,8 @@
 // state. The relays deliver the event while package writebehind stores the row. After the commit, alice gets her reply.
 // If Postgres refuses the row, Outcome.OnRefused removes the message again.
 //
-// A structural handler stores first. Example: alice creates a channel. The handler returns Commit, which runs
-// on its own goroutine and inserts the channel. The function that Commit returns then runs as a turn and adds
+// A structural handler stores first. Example: alice creates a channel. The handler returns Task, which runs
+// on its own goroutine and inserts the channel. The function that Task returns then runs as a turn and adds
 // the channel to the state. Other structural requests of this actor wait until then, in order; hot requests do
 // not.
 //
@@ -52,6 +52,6 @@
 //
 // # Concurrency
 //
-// Only the goroutine of the actor touches the state, and it never waits. Loading and Commit run on their own
+// Only the goroutine of the actor touches the state, and it never waits. Loading and Task run on their own
 // goroutines. Their results, and the answers of other actors, arrive through the mailbox.
 package turn

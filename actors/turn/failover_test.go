@@ -22,7 +22,7 @@ func TestRepeatedCommandAfterFailover(t *testing.T) {
 		}
 		w.release("a")
 	}
-	if err := remove(2); !errors.Is(err, protocol.NotFound("deleted before")) {
+	if err := remove(2); !errors.Is(err, protocol.NotFound(protocol.ReasonNotFound, "deleted before")) {
 		t.Errorf("new command: %v", err)
 	}
 }

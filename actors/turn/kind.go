@@ -78,19 +78,19 @@ type Option uint8
 
 // Options of handlers.
 const (
-	// Structural handlers store before they change the state: they return Commit. An actor runs only one at a time.
+	// Structural handlers store before they change the state: they return Task. An actor runs only one at a time.
 	Structural Option = 1 << iota
 	// WritesRows marks handlers that return Rows. When the write queue is full, their requests are refused before
 	// the handler can change anything.
 	WritesRows
 	// NeedsAcknowledgement marks structural handlers whose change other actors or nodes must acknowledge, such as the
-	// removal of a member. The turn after Commit sends the change, and must reply with an error unless all acknowledge it.
+	// removal of a member. The turn after Task sends the change, and must reply with an error unless all acknowledge it.
 	// That turn must not set Outcome.Rows or Outcome.InvalidateAccounts, which make another goroutine send the reply.
 	// Sending the reply updates the list of unacknowledged changes, and only the actor's goroutine may touch that list.
 	NeedsAcknowledgement
 	// RunsOnce marks structural handlers whose change must not happen twice, such as moving a channel up by one place,
 	// and whose reply contains data. If a previous activation has already stored the command, the transaction fails with
-	// persistence.ErrAlreadyDone. Commit must catch this error and return a function that replies with the present state.
+	// persistence.ErrAlreadyDone. Task must catch this error and return a function that replies with the present state.
 	RunsOnce
 )
 

@@ -2,7 +2,6 @@ package turn
 
 import (
 	"context"
-	"encoding/json"
 	"time"
 
 	"github.com/rookery-chat/rookery/cluster/trace"
@@ -45,12 +44,12 @@ type Outcome struct {
 	// that reads from Postgres after the reply sees all changes that the actor has made.
 	ReplyWhenStored bool
 
-	// Commit and Asks each postpone the reply: a later turn returns a second Outcome, which has the reply.
+	// Task and Asks each postpone the reply: a later turn returns a second Outcome, which has the reply.
 
-	// Runs on its own goroutine, for example a transaction, and returns the function for the later turn. Commits of
+	// Runs on its own goroutine, for example a transaction, and returns the function for the later turn. Tasks of
 	// Structural handlers run one after the other, all others at the same time.
-	// With Commit, all other fields except Timers are ignored.
-	Commit func(ctx context.Context) (Continuation, error)
+	// With Task, all other fields except Timers are ignored.
+	Task func(ctx context.Context) (Continuation, error)
 	// Requests to other actors. With Asks, these fields take effect at once: Timers, Messages, InvalidatePages and the
 	// messages to the relays. All others except OnAnswers are ignored.
 	Asks      []Ask
@@ -65,26 +64,26 @@ type Outcome struct {
 	span trace.Span // of the request; this package sets it
 }
 
-// Continuation runs as a turn after a Commit, and changes the state.
+// Continuation runs as a turn after a Task, and changes the state.
 type Continuation func(t Turn) (Outcome, error)
 
-// CommitThen returns an outcome that calls the function work on its own goroutine. If it succeeds, the function next
+// Await returns an outcome that calls the function work on its own goroutine. If it succeeds, the function next
 // runs as a turn. Because work runs outside the actor, it must read only those parts of the state that never change.
-func CommitThen(work func(ctx context.Context) error, next Continuation) (Outcome, error) {
-	return Outcome{Commit: func(ctx context.Context) (Continuation, error) { return next, work(ctx) }}, nil
+func Await(work func(ctx context.Context) error, next Continuation) (Outcome, error) {
+	return Outcome{Task: func(ctx context.Context) (Continuation, error) { return next, work(ctx) }}, nil
 }
 
-// QueryThen is like CommitThen, but passes the result of work to next. Despite the name, work may also write.
-func QueryThen[R any](work func(ctx context.Context) (R, error), next func(t Turn, result R) (Outcome, error)) (Outcome, error) {
-	return Outcome{Commit: func(ctx context.Context) (Continuation, error) {
+// AwaitResult is like Await, but passes the result of work to next.
+func AwaitResult[R any](work func(ctx context.Context) (R, error), next func(t Turn, result R) (Outcome, error)) (Outcome, error) {
+	return Outcome{Task: func(ctx context.Context) (Continuation, error) {
 		result, err := work(ctx)
 		return func(t Turn) (Outcome, error) { return next(t, result) }, err
 	}}, nil
 }
 
-// QueryAndReply returns an outcome that runs work on its own goroutine and replies with the result.
-func QueryAndReply[R any](work func(ctx context.Context) (R, error)) (Outcome, error) {
-	return QueryThen(work, func(_ Turn, result R) (Outcome, error) { return Outcome{Reply: &result}, nil })
+// AwaitReply returns an outcome that runs work on its own goroutine and replies with the result.
+func AwaitReply[R any](work func(ctx context.Context) (R, error)) (Outcome, error) {
+	return AwaitResult(work, func(_ Turn, result R) (Outcome, error) { return Outcome{Reply: &result}, nil })
 }
 
 // AskThen returns an outcome that sends the asks. When all are answered or have failed, the outcome next is performed.
@@ -98,16 +97,6 @@ func AskThen(asks []Ask, next Outcome) Outcome {
 // ReplyWith returns a function that only replies. nil means *protocol.Done.
 func ReplyWith(value any) Continuation {
 	return func(Turn) (Outcome, error) { return Outcome{Reply: value}, nil }
-}
-
-// NewEvent returns an event for the sockets in the rooms of the topics. It panics if the payload cannot be encoded as
-// JSON, which no payload type of package protocol can cause.
-func NewEvent(name string, payload any, topics ...protocol.Topic) protocol.Event {
-	body, err := json.Marshal(payload)
-	if err != nil {
-		panic("turn: encode " + name + ": " + err.Error())
-	}
-	return protocol.Event{Name: name, Topics: topics, Payload: body}
 }
 
 // Ask is a request to another actor.

@@ -8,7 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A Commit that panics may have stored its change, so the actor reads its state again.
+// A Task that panics may have stored its change, so the actor reads its state again.
 func TestPanicInCommit(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -29,7 +29,7 @@ func TestPanicInCommit(t *testing.T) {
 func TestPanicInLoad(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	if _, err := w.ask("panics", &listLines{}); !errors.Is(err, protocol.ErrUnavailable) {
+	if _, err := w.ask("panics", &listLines{}); !protocol.HasCode(err, protocol.CodeUnavailable) {
 		t.Errorf("error %v", err)
 	}
 }

@@ -25,8 +25,8 @@ func (a *activation[S]) perform(out Outcome, err error, isStructural bool, reply
 		reply(nil, a.clientError(err))
 		return
 	}
-	if out.Commit != nil {
-		a.commit(out, isStructural, reply)
+	if out.Task != nil {
+		a.startTask(out, isStructural, reply)
 		return
 	}
 	if len(out.Asks) > 0 {
@@ -62,7 +62,7 @@ func (a *activation[S]) storeAndReply(out Outcome, reply replyFunc) {
 	if value == nil {
 		value = &protocol.Done{}
 	}
-	mayHaveUnstoredRows := a.pendingWork.Load() > 0 // pendingWork counts unfinished writes, Commits and Asks
+	mayHaveUnstoredRows := a.pendingWork.Load() > 0 // pendingWork counts unfinished writes, Tasks and Asks
 	if mustWait := len(out.Rows) > 0 || (out.ReplyWhenStored && mayHaveUnstoredRows); !mustWait {
 		a.send(out.MessagesWhenStored)
 		reply(value, nil)
@@ -114,30 +114,30 @@ func (a *activation[S]) handleRefusal(onRefused func(Turn, error) Outcome, err e
 	}
 }
 
-// commit runs the Commit of an outcome on another goroutine. Then finishCommit runs as a turn.
-func (a *activation[S]) commit(out Outcome, isStructural bool, reply replyFunc) {
+// startTask runs the Task of an outcome on another goroutine. Then finishTask runs as a turn.
+func (a *activation[S]) startTask(out Outcome, isStructural bool, reply replyFunc) {
 	if isStructural {
 		a.structuralRunning = true
 	}
 	a.pendingWork.Add(1)
-	work, span := out.Commit, out.span
+	work, span := out.Task, out.span
 	workers.Go(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
+		ctx, cancel := context.WithTimeout(context.Background(), taskTimeout)
 		defer cancel()
-		commitSpan := trace.Continue(span.AsParent(), "commit")
-		continuation, err := runCommit(ctx, work)
-		commitSpan.End(err)
-		a.post(func(a *activation[S]) { a.finishCommit(continuation, err, span, isStructural, reply) })
+		taskSpan := trace.Continue(span.AsParent(), "commit")
+		continuation, err := runRecovered(ctx, work)
+		taskSpan.End(err)
+		a.post(func(a *activation[S]) { a.finishTask(continuation, err, span, isStructural, reply) })
 	})
 }
 
-func runCommit(ctx context.Context, work func(context.Context) (Continuation, error)) (_ Continuation, err error) {
+func runRecovered(ctx context.Context, work func(context.Context) (Continuation, error)) (_ Continuation, err error) {
 	defer panics.Recover(&err)
 	return work(ctx)
 }
 
-// finishCommit runs the continuation of a Commit, or replies with its error. Then it serves waiting requests.
-func (a *activation[S]) finishCommit(continuation Continuation, err error, span trace.Span, isStructural bool, reply replyFunc) {
+// finishTask runs the continuation of a Task, or replies with its error. Then it serves waiting requests.
+func (a *activation[S]) finishTask(continuation Continuation, err error, span trace.Span, isStructural bool, reply replyFunc) {
 	if isStructural {
 		a.structuralRunning = false
 	}
@@ -160,7 +160,7 @@ func (a *activation[S]) finishCommit(continuation Continuation, err error, span 
 	a.serveWaitingStructural()
 }
 
-// serveWaitingStructural serves the waiting structural requests in order, until one of them starts a Commit.
+// serveWaitingStructural serves the waiting structural requests in order, until one of them starts a Task.
 func (a *activation[S]) serveWaitingStructural() {
 	for len(a.waitingForStructural) > 0 && !a.structuralRunning && !a.stopping.Load() {
 		next := a.waitingForStructural[0]

@@ -11,18 +11,18 @@ import (
 // redeliverAfter is the pause before an activation sends unacknowledged changes again.
 const redeliverAfter = 20 * time.Second
 
-// finishDeliveryAfterReply wraps commit and reply. If commit has stored the change with this number, the wrapped reply
+// finishDeliveryAfterReply wraps task and reply. If task has stored the change with this number, the wrapped reply
 // also calls finishDelivery. An error in that reply means that somebody has not acknowledged the change.
 func (a *activation[S]) finishDeliveryAfterReply(
-	change int64, commit func(context.Context) (Continuation, error), reply replyFunc,
-) (wrappedCommit func(context.Context) (Continuation, error), wrappedReply replyFunc) {
+	change int64, task func(context.Context) (Continuation, error), reply replyFunc,
+) (wrappedTask func(context.Context) (Continuation, error), wrappedReply replyFunc) {
 	isStored := false
-	wrappedCommit = func(ctx context.Context) (Continuation, error) {
-		continuation, err := commit(ctx)
+	wrappedTask = func(ctx context.Context) (Continuation, error) {
+		continuation, err := task(ctx)
 		isStored = err == nil
 		return continuation, err
 	}
-	return wrappedCommit, func(value any, err error) {
+	return wrappedTask, func(value any, err error) {
 		reply(value, err)
 		if isStored {
 			a.finishDelivery([]int64{change}, err)

@@ -13,7 +13,7 @@ import (
 // maxWaiting limits each queue of requests that wait.
 const maxWaiting = 4096
 
-var errQueueFull = protocol.Unavailable("Too many requests are waiting, please retry")
+var errQueueFull = protocol.Unavailable(protocol.ReasonServerBusy, "Too many requests are waiting, please retry")
 
 // serveWhenLoaded serves a request, or queues it until the state is loaded. A repeated command gets the answer of the
 // first one instead, and a stopping activation refuses requests.
@@ -69,7 +69,7 @@ func (a *activation[S]) serve(r request) {
 	case h.has(Structural) && a.structuralRunning:
 		a.waitingForStructural = enqueueOrRefuse(a.waitingForStructural, r)
 	case h.has(WritesRows) && a.env.Writer.Full():
-		r.reply(nil, protocol.Unavailable("The server can't store more at the moment, please retry"))
+		r.reply(nil, protocol.Unavailable(protocol.ReasonServerBusy, "The server can't store more at the moment, please retry"))
 	case h.has(Structural):
 		a.handleStructural(h, t, r)
 	default:
@@ -89,8 +89,8 @@ func (a *activation[S]) handleStructural(h *handler[S], t Turn, r request) {
 	span, reply := a.startSpan(r.msg, a.successIfStored(h, t.Owner, replyToAllRepeats))
 	out, err := h.run(a.state, t, r.msg)
 	out.span = span
-	if h.has(NeedsAcknowledgement) && out.Commit != nil { // after the reply: mark the change as acknowledged, or resend it
-		out.Commit, reply = a.finishDeliveryAfterReply(t.Owner.Change, out.Commit, reply)
+	if h.has(NeedsAcknowledgement) && out.Task != nil { // after the reply: mark the change as acknowledged, or resend it
+		out.Task, reply = a.finishDeliveryAfterReply(t.Owner.Change, out.Task, reply)
 	}
 	a.perform(out, err, structural, reply)
 }

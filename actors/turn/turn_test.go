@@ -61,7 +61,7 @@ func TestSendAfterStore(t *testing.T) {
 func TestTimersOfFailedRequest(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	if _, err := w.ask("a", &askAndFail{}); !errors.Is(err, protocol.Conflict("no")) {
+	if _, err := w.ask("a", &askAndFail{}); !errors.Is(err, protocol.Conflict(protocol.ReasonConflict, "no")) {
 		t.Errorf("error %v", err)
 	}
 	names := w.events(2)
@@ -113,7 +113,7 @@ func TestStructuralTurnsRunOneByOne(t *testing.T) {
 func TestPermission(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	invalid := protocol.BadRequest("bad")
+	invalid := protocol.BadRequest(protocol.ReasonBadRequest, "bad")
 	reader, outsider := protocol.UserID{1}, protocol.UserID{2}
 	for name, c := range map[string]struct {
 		user    protocol.UserID
@@ -136,7 +136,7 @@ func TestPermission(t *testing.T) {
 func TestLoadFailureIsRetryable(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	if _, err := w.ask("unreadable", &listLines{}); !errors.Is(err, protocol.ErrUnavailable) {
+	if _, err := w.ask("unreadable", &listLines{}); !protocol.HasCode(err, protocol.CodeUnavailable) {
 		t.Errorf("error %v", err)
 	}
 }
@@ -173,7 +173,7 @@ func TestUnacknowledgedChange(t *testing.T) {
 		redeliveries string // before the change
 	}{{false, "0"}, {true, ""}, {false, "1"}, {false, "1"}} {
 		reply, err := w.ask("a", &revoke{step.unanswered})
-		if errors.Is(err, protocol.ErrUnavailable) != step.unanswered {
+		if protocol.HasCode(err, protocol.CodeUnavailable) != step.unanswered {
 			t.Fatalf("step %d: %v", i, err)
 		}
 		if !step.unanswered && reply.(*linesReply).Lines[0] != step.redeliveries {
@@ -193,7 +193,7 @@ func TestUnknownCommitResult(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if _, err := w.ask("a", &shelve{"unknown result"}); !errors.Is(err, protocol.ErrUnavailable) {
+	if _, err := w.ask("a", &shelve{"unknown result"}); !protocol.HasCode(err, protocol.CodeUnavailable) {
 		t.Errorf("error %v", err)
 	}
 	if got := fmt.Sprint(w.lines("a")); got != "[stored left with []]" {

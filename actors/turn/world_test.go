@@ -31,7 +31,7 @@ type book struct {
 // Messages that books handle.
 type (
 	addLine    struct{ Text string } // hot: one row and one event with this name
-	shelve     struct{ Text string } // structural: adds a line after its Commit
+	shelve     struct{ Text string } // structural: adds a line after its Task
 	listLines  struct{}              // reply: *linesReply
 	linesReply struct{ Lines []string }
 	copyLine   struct{ Text, To string } // one row here and, when it is stored, one in another book
@@ -73,7 +73,7 @@ type world struct {
 	mu           sync.Mutex
 	invalidated  int    // requests to drop an account from the cache
 	onInvalidate func() // runs before such a request is answered; may be nil
-	onCommit     func() // runs inside Commit of structural handlers
+	onCommit     func() // runs inside Task of structural handlers
 }
 
 func newWorld(t *testing.T) *world {
@@ -196,7 +196,7 @@ func registerHot(k *turn.Kind[book]) {
 			Timers: []turn.Timer{{Msg: &addLine{Text: "asked"}}},
 			Asks:   []turn.Ask{{Kind: protocol.KindCommunity, ID: "directory", Msg: &askReader{}}},
 			OnAnswers: func(turn.Turn, []turn.Answer) (turn.Outcome, error) {
-				return turn.Outcome{Timers: []turn.Timer{{Msg: &addLine{Text: "failed"}}}}, protocol.Conflict("no")
+				return turn.Outcome{Timers: []turn.Timer{{Msg: &addLine{Text: "failed"}}}}, protocol.Conflict(protocol.ReasonConflict, "no")
 			},
 		}, nil
 	})
@@ -206,11 +206,11 @@ func registerHot(k *turn.Kind[book]) {
 func (w *world) registerStructural(k *turn.Kind[book]) {
 	turn.OnMessage(k, func(b *book, _ turn.Turn, m *shelve) (turn.Outcome, error) {
 		before := len(b.lines)
-		return turn.Outcome{Commit: func(context.Context) (turn.Continuation, error) {
+		return turn.Outcome{Task: func(context.Context) (turn.Continuation, error) {
 			w.onCommit()
 			switch m.Text {
 			case "fail":
-				return nil, protocol.Conflict("no")
+				return nil, protocol.Conflict(protocol.ReasonConflict, "no")
 			case "unknown result":
 				return nil, fmt.Errorf("commit: %w", persistence.ErrCommitUnknown)
 			}
@@ -222,7 +222,7 @@ func (w *world) registerStructural(k *turn.Kind[book]) {
 	}, turn.Structural)
 	// The position in the reply counts how often the command ran.
 	turn.On(k, protocol.ChannelMoveUp, func(b *book, _ turn.Turn, _ protocol.MoveChannelUp) (turn.Outcome, error) {
-		return turn.Outcome{Commit: func(context.Context) (turn.Continuation, error) {
+		return turn.Outcome{Task: func(context.Context) (turn.Continuation, error) {
 			w.onCommit()
 			return func(turn.Turn) (turn.Outcome, error) {
 				b.lines = append(b.lines, "moved")
@@ -233,9 +233,9 @@ func (w *world) registerStructural(k *turn.Kind[book]) {
 	// A book can be deleted once. The stored line stands for the deletion.
 	turn.On(k, protocol.ChannelDelete, func(b *book, t turn.Turn, _ protocol.DeleteChannel) (turn.Outcome, error) {
 		if slices.Contains(b.lines, "deleted") {
-			return turn.Outcome{}, protocol.NotFound("deleted before")
+			return turn.Outcome{}, protocol.NotFound(protocol.ReasonNotFound, "deleted before")
 		}
-		return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
+		return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 			return func(turn.Turn) (turn.Outcome, error) { return turn.Outcome{}, nil },
 				w.db.Fenced(ctx, t.Owner, func(tx pgx.Tx) error {
 					_, err := tx.Exec(ctx, `INSERT INTO line (book, text) VALUES ($1, 'deleted')`, t.Self.ID)
@@ -250,7 +250,7 @@ func (w *world) registerStructural(k *turn.Kind[book]) {
 func (w *world) registerRevoke(k *turn.Kind[book]) {
 	redeliveries := 0
 	k.Redeliver = func(*book, turn.Turn) (turn.Outcome, error) {
-		return turn.Outcome{Commit: func(context.Context) (turn.Continuation, error) {
+		return turn.Outcome{Task: func(context.Context) (turn.Continuation, error) {
 			return func(turn.Turn) (turn.Outcome, error) {
 				redeliveries++
 				return turn.Outcome{}, nil
@@ -258,11 +258,11 @@ func (w *world) registerRevoke(k *turn.Kind[book]) {
 		}}, nil
 	}
 	turn.OnMessage(k, func(_ *book, t turn.Turn, m *revoke) (turn.Outcome, error) {
-		return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
+		return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 			err := w.db.Fenced(ctx, t.Owner, func(pgx.Tx) error { return nil })
 			return func(turn.Turn) (turn.Outcome, error) {
 				if m.Unanswered {
-					return turn.Outcome{}, protocol.Unavailable("another actor did not answer")
+					return turn.Outcome{}, protocol.Unavailable(protocol.ReasonUnavailable, "another actor did not answer")
 				}
 				return turn.Outcome{Reply: &linesReply{[]string{fmt.Sprint(redeliveries)}}}, nil
 			}, err

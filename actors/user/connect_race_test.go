@@ -64,7 +64,7 @@ func TestDisconnectDuringConnect(t *testing.T) {
 	}
 	conn, connected := protocol.ConnID{1}, make(chan any, 1)
 	go func() { connected <- ask(&protocol.Connect{Conn: conn, Node: node.ID()}) }()
-	for reads := false; !reads; { // until the Commit of connect waits for the lock
+	for reads := false; !reads; { // until the Task of connect waits for the lock
 		if err := w.db.Pool().QueryRow(ctx, `SELECT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock')`).Scan(&reads); err != nil {
 			t.Fatal(err)
 		}

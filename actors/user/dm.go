@@ -2,7 +2,6 @@ package user
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -21,13 +20,13 @@ func (s *State) createGroup(t turn.Turn, req protocol.CreateDirect) (turn.Outcom
 	members := rules.Distinct(append([]protocol.UserID{s.id}, req.UserIDs...))
 	group := persistence.NewGroup{ID: req.ID, Creator: s.id, Members: members, Name: req.Name, At: t.Now}
 	if len(group.Members) > protocol.MaxGroupMembers {
-		return turn.Outcome{}, protocol.BadRequest(fmt.Sprintf("A DM group can have at most %d members", protocol.MaxGroupMembers))
+		return turn.Outcome{}, protocol.BadRequest(protocol.ReasonDMGroupFull, fmt.Sprintf("A DM group can have at most %d members", protocol.MaxGroupMembers))
 	}
 	group.IsGroup = len(group.Members) > 2 // two members get a one-to-one conversation by default
 	if req.IsGroup != nil {                // a client may also ask for a group with only one other user
 		group.IsGroup = *req.IsGroup
 	}
-	return turn.QueryThen(func(ctx context.Context) (protocol.GroupID, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.GroupID, error) {
 		return s.db.OpenGroup(ctx, group)
 	}, func(_ turn.Turn, id protocol.GroupID) (turn.Outcome, error) {
 		return admitMembers(id, group.Members), nil
@@ -40,7 +39,7 @@ func admitMembers(id protocol.GroupID, members []protocol.UserID) turn.Outcome {
 		Asks: []turn.Ask{{Kind: protocol.KindDM, ID: id.String(), Msg: &protocol.GroupOpened{Users: members}}},
 		OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 			err := answers[0].Err
-			if errors.Is(err, protocol.NotFound("")) { // the last member has just left the group; the client should retry
+			if protocol.HasCode(err, protocol.CodeNotFound) { // the last member has just left the group; the client should retry
 				err = protocol.ErrUnavailable
 			}
 			return turn.Outcome{Reply: &protocol.DirectGrant{ID: id}}, err // the grant allows the caller to read the group
@@ -54,7 +53,7 @@ func (s *State) notifyGroups(groups []protocol.GroupID, blocked bool) turn.Outco
 	out := turn.Outcome{Reply: success} // the reply if there is no group to ask; otherwise OnAnswers replies
 	out.OnAnswers = func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 		if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
-			return turn.Outcome{}, protocol.Unavailable("The change is stored, but not confirmed everywhere yet, please retry")
+			return turn.Outcome{}, protocol.Unavailable(protocol.ReasonNotConfirmed, "The change is stored, but not confirmed everywhere yet, please retry")
 		}
 		return turn.Outcome{Reply: success}, nil
 	}

@@ -8,11 +8,11 @@
 // # Turns
 //
 // Package turn runs the actor. A turn is one call of a handler, which returns a turn.Outcome. Its fields say what
-// happens next. Commit reads or writes Postgres on a goroutine of its own; turn.CommitThen, turn.QueryThen and
-// turn.QueryAndReply return an Outcome with a Commit. Asks are requests to other actors. The function that follows
-// Commit or Asks runs in a new turn without a Caller, and returns the next Outcome. Messages are sent to other actors
+// happens next. Task reads or writes Postgres on a goroutine of its own; turn.Await, turn.AwaitResult and
+// turn.AwaitReply return an Outcome with a Task. Asks are requests to other actors. The function that follows
+// Task or Asks runs in a new turn without a Caller, and returns the next Outcome. Messages are sent to other actors
 // and not answered. Timers are sent to this actor. Events go to the nodes with sockets of the user, or to all nodes if
-// ToAllNodes is set. A handler marked Structural waits until the previous such handler and its Commit have finished.
+// ToAllNodes is set. A handler marked Structural waits until the previous such handler and its Task have finished.
 // Turn.Owner identifies the writing actor and command to Postgres. Caller.Owner is unrelated: the user owns the instance.
 //
 // # Terms
@@ -24,7 +24,6 @@
 //   - A parked socket has lost its client, which may connect again and resume the session.
 //   - An activation is the actor from its loading on a node until it stops. After a failover a new activation knows no
 //     sockets. It is settled after 90 s (deadAfter), when all sockets have had time to register.
-//   - errors.Is compares only the codes of protocol errors. So protocol.NotFound("") stands for every "not found".
 //
 // # A user goes offline
 //
@@ -39,7 +38,7 @@
 //
 // # Concurrency
 //
-// Only turns touch State. The rooms of a new socket are read during a Commit. If the rooms change during it,
+// Only turns touch State. The rooms of a new socket are read during a Task. If the rooms change during it,
 // State.roomsVersion rises, and the actor reads them again.
 //
 // # What it does not do

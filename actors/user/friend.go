@@ -9,8 +9,8 @@ import (
 )
 
 var (
-	errNoRequest  = protocol.NotFound("Friend request not found")
-	errNotPending = protocol.Conflict("Friend request is not pending") // existing clients compare the texts of all Conflicts
+	errNoRequest  = protocol.NotFound(protocol.ReasonFriendRequestNotFound, "Friend request not found")
+	errNotPending = protocol.Conflict(protocol.ReasonFriendRequestNotFound, "Friend request is not pending") // existing clients compare the texts of all Conflicts
 )
 
 // In a friendship, user A has sent the friend request, and user B has received it.
@@ -21,7 +21,7 @@ func (s *State) isRecipient(f protocol.Friendship) bool { return f.UserBID == s.
 func requestConditions(allowed func(protocol.Friendship) bool, forbiddenText string) persistence.FriendChange {
 	return persistence.FriendChange{
 		Unknown: errNoRequest,
-		Allowed: allowed, Forbidden: protocol.Forbidden(forbiddenText),
+		Allowed: allowed, Forbidden: protocol.Forbidden(protocol.ReasonForbidden, forbiddenText),
 		RequiredStatus: protocol.FriendPending, Conflict: errNotPending,
 	}
 }
@@ -29,7 +29,7 @@ func requestConditions(allowed func(protocol.Friendship) bool, forbiddenText str
 // requestFriend sends a friend request, or accepts one that the other user has sent. A retry has the same req.ID.
 func (s *State) requestFriend(t turn.Turn, req protocol.RequestFriend) (turn.Outcome, error) {
 	if req.UserID == s.id {
-		return turn.Outcome{}, protocol.Forbidden("Cannot send friend request to yourself")
+		return turn.Outcome{}, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot send friend request to yourself")
 	}
 	request := protocol.Friendship{ID: req.ID, UserAID: s.id, UserBID: req.UserID, CreatedAt: t.Now, Status: protocol.FriendPending}
 	return publishFriendship(false /* deleted */, func(ctx context.Context) (protocol.Friendship, error) {
@@ -56,9 +56,9 @@ func (s *State) cancelFriend(t turn.Turn, req protocol.CancelFriend) (turn.Outco
 func (s *State) removeFriend(t turn.Turn, req protocol.RemoveFriend) (turn.Outcome, error) {
 	isParty := func(f protocol.Friendship) bool { return s.isSender(f) || s.isRecipient(f) }
 	return s.changeFriendship(t, req.ID, persistence.FriendChange{
-		Unknown: protocol.NotFound("Friendship not found"),
-		Allowed: isParty, Forbidden: protocol.Forbidden("Cannot remove this friendship"),
-		RequiredStatus: protocol.FriendAccepted, Conflict: protocol.Conflict("Not friends with this user"),
+		Unknown: protocol.NotFound(protocol.ReasonNotFriends, "Friendship not found"),
+		Allowed: isParty, Forbidden: protocol.Forbidden(protocol.ReasonForbidden, "Cannot remove this friendship"),
+		RequiredStatus: protocol.FriendAccepted, Conflict: protocol.Conflict(protocol.ReasonNotFriends, "Not friends with this user"),
 	})
 }
 
@@ -73,7 +73,7 @@ func (s *State) changeFriendship(t turn.Turn, id protocol.FriendshipID, change p
 // publishFriendship calls write, which stores or deletes a friendship or a request, and notifies both users. After a
 // deletion the reply is Success, otherwise the friendship.
 func publishFriendship(deleted bool, write func(context.Context) (protocol.Friendship, error)) (turn.Outcome, error) {
-	return turn.QueryThen(write, func(_ turn.Turn, f protocol.Friendship) (turn.Outcome, error) {
+	return turn.AwaitResult(write, func(_ turn.Turn, f protocol.Friendship) (turn.Outcome, error) {
 		out := turn.Outcome{Reply: &f, Events: friendshipEvents(f, deleted), ToAllNodes: true}
 		if deleted {
 			out.Reply = &protocol.Success{Success: true}
@@ -93,7 +93,7 @@ func friendshipEvents(f protocol.Friendship, deleted bool) []protocol.Event {
 		if !deleted && f.Status == protocol.FriendPending {
 			update.Direction = &direction // of the friend request, as this user sees it
 		}
-		return turn.NewEvent("friendshipUpdated", update, protocol.UserTopic(to))
+		return protocol.EventFriendshipUpdated.With(update).To(protocol.UserTopic(to))
 	}
 	return []protocol.Event{eventFor(f.UserAID, f.UserBID, "sent"), eventFor(f.UserBID, f.UserAID, "received")}
 }
@@ -101,7 +101,7 @@ func friendshipEvents(f protocol.Friendship, deleted bool) []protocol.Event {
 // blockUser ends a friendship, and prevents friend requests and direct messages from the other user.
 func (s *State) blockUser(t turn.Turn, req protocol.BlockUser) (turn.Outcome, error) {
 	if req.UserID == s.id {
-		return turn.Outcome{}, protocol.Forbidden("Cannot block yourself")
+		return turn.Outcome{}, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot block yourself")
 	}
 	update := protocol.BlockUpdated{UserID: req.UserID, Blocked: true}
 	return s.changeBlock(update, func(ctx context.Context) (*protocol.Friendship, error) {
@@ -121,7 +121,7 @@ func (s *State) unblockUser(_ turn.Turn, req protocol.UnblockUser) (turn.Outcome
 func (s *State) changeBlock(update protocol.BlockUpdated,
 	write func(context.Context) (*protocol.Friendship, error)) (turn.Outcome, error) {
 	var ended *protocol.Friendship
-	return turn.QueryThen(func(ctx context.Context) (groups []protocol.GroupID, err error) {
+	return turn.AwaitResult(func(ctx context.Context) (groups []protocol.GroupID, err error) {
 		if ended, err = write(ctx); err != nil {
 			return nil, err
 		}
@@ -132,7 +132,7 @@ func (s *State) changeBlock(update protocol.BlockUpdated,
 		if ended != nil {
 			out.Events = friendshipEvents(*ended, true /* deleted */)
 		}
-		out.Events = append(out.Events, s.event("blockUpdated", update))
+		out.Events = append(out.Events, s.toDevices(protocol.EventBlockUpdated.With(update)))
 		return out, nil
 	})
 }

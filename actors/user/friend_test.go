@@ -28,7 +28,7 @@ func (w *world) as(id protocol.UserID, do func(*State) (turn.Outcome, error)) re
 func (w *world) requestFriend(from, to protocol.UserID) result {
 	w.t.Helper()
 	return w.as(from, func(s *State) (turn.Outcome, error) {
-		return s.requestFriend(w.turn(), protocol.RequestFriend{UserID: to, ID: protocol.FriendshipID(protocol.NewID[struct{}]())})
+		return s.requestFriend(w.turn(), protocol.RequestFriend{UserID: to, ID: protocol.NewID[protocol.FriendshipID]()})
 	})
 }
 
@@ -36,7 +36,7 @@ func TestFriends(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	ada, bob, eve := w.s.user.ID, w.newUser("bob"), w.newUser("eve")
-	unknownUser := protocol.UserID(protocol.NewID[struct{}]())
+	unknownUser := protocol.NewID[protocol.UserID]()
 	friendship := func(r result) protocol.Friendship {
 		t.Helper()
 		if r.err != nil {
@@ -63,13 +63,13 @@ func TestFriends(t *testing.T) {
 		}
 	}
 
-	wantError(t, w.requestFriend(ada, ada).err, protocol.Forbidden("Cannot send friend request to yourself"))
-	wantError(t, w.requestFriend(ada, unknownUser).err, protocol.NotFound("User not found"))
+	wantError(t, w.requestFriend(ada, ada).err, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot send friend request to yourself"))
+	wantError(t, w.requestFriend(ada, unknownUser).err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
 	f := friendship(w.requestFriend(ada, bob))
 	if f.UserAID != ada || f.UserBID != bob || f.Status != protocol.FriendPending || f.CreatedAt == 0 {
 		t.Errorf("friendship = %+v", f)
 	}
-	wantError(t, w.requestFriend(ada, bob).err, protocol.Conflict("Friend request already sent"))
+	wantError(t, w.requestFriend(ada, bob).err, protocol.Conflict(protocol.ReasonFriendRequestSent, "Friend request already sent"))
 	asked, err := w.db.FriendRequests(t.Context(), bob, 9)
 	if err != nil || len(asked.Sent) != 0 || len(asked.Received) != 1 || asked.Received[0].ID != f.ID ||
 		asked.Received[0].UserA.Username != "ada" || asked.Received[0].UserB.Username != "bob" {
@@ -77,20 +77,20 @@ func TestFriends(t *testing.T) {
 	}
 
 	wantError(t, accept(bob, protocol.FriendshipID(unknownUser)).err, errNoRequest)
-	wantError(t, accept(ada, f.ID).err, protocol.Forbidden("Cannot accept this friend request"))
-	wantError(t, accept(eve, f.ID).err, protocol.Forbidden("Cannot accept this friend request"))
-	wantError(t, decline(ada, f.ID).err, protocol.Forbidden("Cannot decline this friend request"))
-	wantError(t, cancel(bob, f.ID).err, protocol.Forbidden("Cannot cancel this friend request"))
-	wantError(t, remove(eve, f.ID).err, protocol.Forbidden("Cannot remove this friendship"))
-	wantError(t, remove(bob, f.ID).err, protocol.Conflict("Not friends with this user"))
+	wantError(t, accept(ada, f.ID).err, protocol.Forbidden(protocol.ReasonForbidden, "Cannot accept this friend request"))
+	wantError(t, accept(eve, f.ID).err, protocol.Forbidden(protocol.ReasonForbidden, "Cannot accept this friend request"))
+	wantError(t, decline(ada, f.ID).err, protocol.Forbidden(protocol.ReasonForbidden, "Cannot decline this friend request"))
+	wantError(t, cancel(bob, f.ID).err, protocol.Forbidden(protocol.ReasonForbidden, "Cannot cancel this friend request"))
+	wantError(t, remove(eve, f.ID).err, protocol.Forbidden(protocol.ReasonForbidden, "Cannot remove this friendship"))
+	wantError(t, remove(bob, f.ID).err, protocol.Conflict(protocol.ReasonNotFriends, "Not friends with this user"))
 	if got := friendship(accept(bob, f.ID)); got.ID != f.ID || got.Status != protocol.FriendAccepted {
 		t.Errorf("accepted = %+v", got)
 	}
 	wantError(t, accept(bob, f.ID).err, errNotPending)
 	wantError(t, decline(bob, f.ID).err, errNotPending)
 	wantError(t, cancel(ada, f.ID).err, errNotPending)
-	wantError(t, w.requestFriend(ada, bob).err, protocol.Conflict("Already friends with this user"))
-	wantError(t, w.requestFriend(bob, ada).err, protocol.Conflict("Already friends with this user"))
+	wantError(t, w.requestFriend(ada, bob).err, protocol.Conflict(protocol.ReasonAlreadyFriends, "Already friends with this user"))
+	wantError(t, w.requestFriend(bob, ada).err, protocol.Conflict(protocol.ReasonAlreadyFriends, "Already friends with this user"))
 	for me, other := range map[protocol.UserID]string{ada: "bob", bob: "ada"} {
 		list, err := w.db.Friends(t.Context(), me, 9)
 		if err != nil || len(list) != 1 || list[0].Username != other || list[0].FriendshipID != f.ID {
@@ -98,7 +98,7 @@ func TestFriends(t *testing.T) {
 		}
 	}
 	done(remove(bob, f.ID))
-	wantError(t, remove(bob, f.ID).err, protocol.NotFound("Friendship not found"))
+	wantError(t, remove(bob, f.ID).err, protocol.NotFound(protocol.ReasonNotFriends, "Friendship not found"))
 
 	done(decline(bob, friendship(w.requestFriend(ada, bob)).ID))
 	done(cancel(ada, friendship(w.requestFriend(ada, bob)).ID))
@@ -121,8 +121,8 @@ func TestBlock(t *testing.T) {
 	if r := w.requestFriend(bob, ada); r.err != nil {
 		t.Fatal(r.err)
 	}
-	wantError(t, block(ada, ada).err, protocol.Forbidden("Cannot block yourself"))
-	wantError(t, block(ada, protocol.UserID(protocol.NewID[struct{}]())).err, protocol.NotFound("User to block not found"))
+	wantError(t, block(ada, ada).err, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot block yourself"))
+	wantError(t, block(ada, protocol.NewID[protocol.UserID]()).err, protocol.NotFound(protocol.ReasonUserNotFound, "User to block not found"))
 	for range 2 {
 		if r := block(ada, bob); r.err != nil || !r.reply.(*protocol.Success).Success {
 			t.Errorf("result = %+v", r)
@@ -131,7 +131,7 @@ func TestBlock(t *testing.T) {
 	if n := w.count(`SELECT count(*) FROM friendship`); n != 0 {
 		t.Error("the block did not delete the friend request")
 	}
-	refused := protocol.Forbidden("Cannot send friend request to this user")
+	refused := protocol.Forbidden(protocol.ReasonFriendRequestNotAllowed, "Cannot send friend request to this user")
 	wantError(t, w.requestFriend(ada, bob).err, refused)
 	wantError(t, w.requestFriend(bob, ada).err, refused)
 	list, err := w.db.BlockedUsers(t.Context(), ada, 9)
@@ -164,7 +164,7 @@ func TestFriendRace(t *testing.T) {
 	var all sync.WaitGroup
 	for i := range 60 {
 		n := protocol.Friendship{
-			ID: protocol.FriendshipID(protocol.NewID[struct{}]()), UserAID: ada, UserBID: bob, CreatedAt: w.now, Status: protocol.FriendPending,
+			ID: protocol.NewID[protocol.FriendshipID](), UserAID: ada, UserBID: bob, CreatedAt: w.now, Status: protocol.FriendPending,
 		}
 		if i%2 == 1 {
 			n.UserAID, n.UserBID = bob, ada

@@ -111,9 +111,9 @@ func (w *world) fire(r *result, msg any) {
 func (w *world) complete(r *result, out turn.Outcome, err error) {
 	w.t.Helper()
 	for {
-		if err == nil && out.Commit != nil {
+		if err == nil && out.Task != nil {
 			var then turn.Continuation
-			if then, err = out.Commit(w.t.Context()); err == nil {
+			if then, err = out.Task(w.t.Context()); err == nil {
 				out, err = then(w.turn())
 				continue
 			}
@@ -175,7 +175,7 @@ func (w *world) exec(sql string, args ...any) {
 // newUser creates another user.
 func (w *world) newUser(name string) protocol.UserID {
 	w.t.Helper()
-	id := protocol.UserID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.UserID]()
 	w.exec(`INSERT INTO app_user (id, username, display_name, password_hash) VALUES ($1, $2, $2, 'x')`, id, name)
 	return id
 }
@@ -183,9 +183,9 @@ func (w *world) newUser(name string) protocol.UserID {
 // newCommunity creates a community in which the user may read.
 func (w *world) newCommunity(name string) protocol.CommunityID {
 	w.t.Helper()
-	id := protocol.CommunityID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.CommunityID]()
 	w.exec(`INSERT INTO community (id, name) VALUES ($1, $2)`, id, name)
-	w.exec(`INSERT INTO membership (id, user_id, community_id) VALUES ($1, $2, $3)`, protocol.NewID[struct{}](), w.s.user.ID, id)
+	w.exec(`INSERT INTO membership (id, user_id, community_id) VALUES ($1, $2, $3)`, protocol.NewID[protocol.AnyID](), w.s.user.ID, id)
 	w.exec(`WITH reader AS (INSERT INTO role (id, name, community_id, actions) VALUES (gen_random_uuid(), 'Reader', $2, '{READ_MESSAGE}') RETURNING id)
 		INSERT INTO role_assignment (id, user_id, community_id, role_id) SELECT gen_random_uuid(), $1, $2, id FROM reader`, w.s.user.ID, id)
 	return id
@@ -196,7 +196,7 @@ const public, private = false, true // arguments of newChannel
 // newChannel creates a channel.
 func (w *world) newChannel(c protocol.CommunityID, name string, isPrivate bool) protocol.ChannelID {
 	w.t.Helper()
-	id := protocol.ChannelID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.ChannelID]()
 	w.exec(`INSERT INTO channel (id, name, community_id, is_private) VALUES ($1, $2, $3, $4)`, id, name, c, isPrivate)
 	return id
 }
@@ -204,9 +204,9 @@ func (w *world) newChannel(c protocol.CommunityID, name string, isPrivate bool) 
 // connect registers a new socket on a node.
 func (w *world) connect(node string) (protocol.ConnID, result) {
 	w.t.Helper()
-	conn := protocol.ConnID(protocol.NewID[struct{}]())
+	conn := protocol.NewID[protocol.ConnID]()
 	r := w.run(w.s.connect(w.turn(), &protocol.Connect{
-		Conn: conn, Node: node, Session: protocol.SessionID(protocol.NewID[struct{}]()),
+		Conn: conn, Node: node, Session: protocol.NewID[protocol.SessionID](),
 	}))
 	if r.err != nil {
 		w.t.Fatal(r.err)

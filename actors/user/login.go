@@ -20,11 +20,11 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 	if !req.EndOwnLogin { // the request comes from a node of the previous release, which issues no new tokens
 		change.KeptSession = ownSession // so the caller's login must stay valid
 	}
-	return turn.QueryThen(func(ctx context.Context) (bool, error) {
+	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
 		return s.db.ChangePassword(ctx, change)
 	}, func(later turn.Turn, changed bool) (turn.Outcome, error) {
 		if !changed { // the password was changed by another request after package dispatch verified it
-			return turn.Outcome{}, protocol.Forbidden("Current password is incorrect")
+			return turn.Outcome{}, protocol.Forbidden(protocol.ReasonPasswordIncorrect, "Current password is incorrect")
 		}
 		otherLogins := protocol.Logins{Except: ownSession}
 		out, err := s.endSessions(later, &protocol.EndSessions{Logins: otherLogins, Reason: "Password has been changed"})
@@ -73,7 +73,7 @@ func (s *State) closeDeletedAccount(t turn.Turn, m *protocol.AccountDeleted) (tu
 // leaveCalls removes the user from all calls. With OnlyOfEndedLogins, the user leaves only the calls that were joined
 // with a login that has ended. The actors of the calls find out which calls these are.
 func (s *State) leaveCalls(_ turn.Turn, m *protocol.LeaveCalls) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) ([]protocol.AnyID, error) {
+	return turn.AwaitResult(func(ctx context.Context) ([]protocol.AnyID, error) {
 		return s.db.CallsOf(ctx, s.id)
 	}, func(_ turn.Turn, calls []protocol.AnyID) (turn.Outcome, error) {
 		var out turn.Outcome
@@ -89,7 +89,7 @@ func (s *State) leaveCalls(_ turn.Turn, m *protocol.LeaveCalls) (turn.Outcome, e
 }
 
 // thenLeaveCalls adds a message to out that makes this actor run leaveCalls in a later turn. Running leaveCalls directly
-// would return a Commit, and package turn would then ignore the other effects of out.
+// would return a Task, and package turn would then ignore the other effects of out.
 func thenLeaveCalls(t turn.Turn, out turn.Outcome, leave *protocol.LeaveCalls) turn.Outcome {
 	out.Messages = append(out.Messages, turn.Message{Kind: t.Self.Kind, ID: t.Self.ID, Msg: leave})
 	return out

@@ -12,32 +12,32 @@ import (
 func (s *State) publishNotificationsRead(_ turn.Turn, m *protocol.NotificationsRead) (turn.Outcome, error) {
 	var out turn.Outcome
 	for _, id := range m.IDs {
-		out.Events = append(out.Events, s.event("notificationRead", protocol.NotificationWasRead{NotificationID: id}))
+		out.Events = append(out.Events, s.toDevices(protocol.EventNotificationRead.With(protocol.NotificationWasRead{NotificationID: id})))
 	}
 	return out, nil
 }
 
 func (s *State) markNotificationRead(_ turn.Turn, req protocol.ReadNotification) (turn.Outcome, error) {
-	return turn.QueryAndReply(func(ctx context.Context) (protocol.Notification, error) {
+	return turn.AwaitReply(func(ctx context.Context) (protocol.Notification, error) {
 		return s.db.ReadNotification(ctx, s.id, req.ID)
 	})
 }
 
 // dismissNotification removes a notification from the list that the user sees.
 func (s *State) dismissNotification(_ turn.Turn, req protocol.DismissNotification) (turn.Outcome, error) {
-	return turn.QueryAndReply(func(ctx context.Context) (protocol.Notification, error) {
+	return turn.AwaitReply(func(ctx context.Context) (protocol.Notification, error) {
 		return s.db.DismissNotification(ctx, s.id, req.ID)
 	})
 }
 
 func (s *State) deleteNotification(_ turn.Turn, req protocol.DeleteNotification) (turn.Outcome, error) {
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.DeleteNotification(ctx, s.id, req.ID)
 	}, turn.ReplyWith(&protocol.None{}))
 }
 
 func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotifications) (turn.Outcome, error) {
-	return turn.QueryAndReply(func(ctx context.Context) (protocol.Count, error) {
+	return turn.AwaitReply(func(ctx context.Context) (protocol.Count, error) {
 		markedAsRead, err := s.db.ReadNotifications(ctx, s.id)
 		return protocol.Count{Count: markedAsRead}, err
 	})
@@ -46,10 +46,10 @@ func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotification
 // updateNotificationSettings changes the notification settings. If the user now wants a notification for every message,
 // it notifies the user's communities. Their channels may have been creating notifications only for mentions.
 func (s *State) updateNotificationSettings(t turn.Turn, req protocol.UpdateNotificationSettings) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (protocol.NotificationSettings, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.NotificationSettings, error) {
 		return s.db.ChangeNotificationSettings(ctx, s.id, req, t.Now)
 	}, func(_ turn.Turn, settings protocol.NotificationSettings) (turn.Outcome, error) {
-		out := turn.Outcome{Reply: &settings, Events: []protocol.Event{s.event("notificationSettingsUpdated", settings)}}
+		out := turn.Outcome{Reply: &settings, Events: []protocol.Event{s.toDevices(protocol.EventNotificationSettingsUpdated.With(settings))}}
 		if settings.DefaultChannelLevel == protocol.LevelAll {
 			for _, c := range s.communities {
 				m := turn.Message{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.AllMessagesMayNotify{}}
@@ -63,14 +63,14 @@ func (s *State) updateNotificationSettings(t turn.Turn, req protocol.UpdateNotif
 // publishNotificationLevel publishes the user's notification level for a channel to the user's devices. The new level
 // is not in the message but read from Postgres, because messages about two changes may arrive in the wrong order.
 func (s *State) publishNotificationLevel(_ turn.Turn, m *protocol.ChannelLevelChanged) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (*protocol.ChannelOverride, error) {
+	return turn.AwaitResult(func(ctx context.Context) (*protocol.ChannelOverride, error) {
 		return s.db.ChannelOverride(ctx, s.id, m.Channel)
 	}, func(_ turn.Turn, override *protocol.ChannelOverride) (turn.Outcome, error) {
 		level := protocol.ChannelLevel{ChannelID: m.Channel}
 		if override != nil { // otherwise Level stays nil, which means that the user's default level applies
 			level.Level = &override.Level
 		}
-		return turn.Outcome{Events: []protocol.Event{s.event("notificationLevelUpdated", level)}}, nil
+		return turn.Outcome{Events: []protocol.Event{s.toDevices(protocol.EventNotificationLevelUpdated.With(level))}}, nil
 	})
 }
 
@@ -79,7 +79,7 @@ func (s *State) testNotification(t turn.Turn, req protocol.SendTestNotification)
 	if !t.Caller.Owner {
 		return turn.Outcome{}, protocol.ErrDebugOwners
 	}
-	return turn.QueryThen(func(ctx context.Context) (protocol.ShownNotification, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.ShownNotification, error) {
 		n, err := s.db.InsertTestNotification(ctx, s.id, req.Type, t.Now)
 		if err == nil {
 			err = s.sendPush(ctx, n.ID)
@@ -88,9 +88,9 @@ func (s *State) testNotification(t turn.Turn, req protocol.SendTestNotification)
 	}, func(_ turn.Turn, n protocol.ShownNotification) (turn.Outcome, error) {
 		return turn.Outcome{
 			Reply: &protocol.TestNotification{Success: true, Notification: n, Message: "Test " + n.Type + " notification created"},
-			Events: []protocol.Event{s.event("newNotification", protocol.NewNotification{
+			Events: []protocol.Event{s.toDevices(protocol.EventNewNotification.With(protocol.NewNotification{
 				NotificationID: n.ID, Type: n.Type, AuthorID: n.AuthorID, Author: &n.Author, CreatedAt: n.CreatedAt,
-			})},
+			}))},
 		}, nil
 	})
 }
@@ -100,7 +100,7 @@ func (s *State) clearNotifications(t turn.Turn, _ protocol.ClearNotifications) (
 	if !t.Caller.Owner {
 		return turn.Outcome{}, protocol.ErrDebugOwners
 	}
-	return turn.QueryAndReply(func(ctx context.Context) (protocol.ClearedNotifications, error) {
+	return turn.AwaitReply(func(ctx context.Context) (protocol.ClearedNotifications, error) {
 		return s.db.ClearNotifications(ctx, s.id)
 	})
 }

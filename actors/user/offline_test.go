@@ -69,7 +69,7 @@ func TestLeaveAfterReconnect(t *testing.T) {
 	first, _ := w.connect("n1")
 	session := w.s.findSocket(first).Session
 	w.disconnect(first)
-	back := &protocol.Connect{Conn: protocol.ConnID(protocol.NewID[struct{}]()), Node: "n1", Session: session}
+	back := &protocol.Connect{Conn: protocol.NewID[protocol.ConnID](), Node: "n1", Session: session}
 	if r := w.run(w.s.connect(w.turn(), back)); r.err != nil {
 		t.Fatal(r.err)
 	}

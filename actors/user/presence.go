@@ -124,11 +124,11 @@ func (s *State) publishAfterAnswers(online bool, communities []protocol.Communit
 		return s.endPublishing(turn.Outcome{})
 	}
 	// When the account is deleted, the handler adds CloseSockets to this outcome. Package turn would ignore that field in
-	// an outcome with a Commit, so friends and groups are not read. The actor that deletes the account notifies the groups.
+	// an outcome with a Task, so friends and groups are not read. The actor that deletes the account notifies the groups.
 	if s.noAccount {
 		return s.endPublishing(s.presenceEvent(online, topics))
 	}
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
+	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		friendsAndGroups, _ := s.db.PresenceAudience(ctx, s.id) // if this fails, at least the communities get the event
 		topics = append(topics, friendsAndGroups...)
 		return func(turn.Turn) (turn.Outcome, error) { return s.endPublishing(s.presenceEvent(online, topics)), nil }, nil
@@ -146,13 +146,13 @@ func (s *State) endPublishing(out turn.Outcome) turn.Outcome {
 }
 
 func (s *State) presenceEvent(online bool, topics []protocol.Topic) turn.Outcome {
-	name := "userOffline"
+	eventType := protocol.EventUserOffline
 	if online {
-		name = "userOnline"
+		eventType = protocol.EventUserOnline
 	}
-	return turn.Outcome{ToAllNodes: true, Events: []protocol.Event{turn.NewEvent(name, protocol.UserPresence{
+	return turn.Outcome{ToAllNodes: true, Events: []protocol.Event{eventType.With(protocol.UserPresence{
 		UserID: s.id, Username: s.user.Username, DisplayName: s.user.DisplayName, AvatarID: s.user.AvatarID,
-	}, topics...)}}
+	}).To(topics...)}}
 }
 
 // refreshPresence updates last_seen if lastSeenInterval has passed. If reportInterval has passed, it also

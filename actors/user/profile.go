@@ -25,7 +25,7 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 	if name := change.DisplayName.Value; name != nil { // package dispatch has already refused an empty name
 		*name = strings.TrimSpace(*name)
 	}
-	return turn.QueryThen(func(ctx context.Context) (persistence.Profile, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.Profile, error) {
 		return s.db.ChangeProfile(ctx, s.id, change)
 	}, s.publishProfile)
 }
@@ -33,9 +33,9 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 func (s *State) publishProfile(_ turn.Turn, p persistence.Profile) (turn.Outcome, error) {
 	user := p.User
 	s.setUser(user)
-	event := s.event("userProfileUpdated", protocol.ProfileUpdated{ // s.event addresses it to the user's own devices
+	event := s.toDevices(protocol.EventUserProfileUpdated.With(protocol.ProfileUpdated{
 		UserID: user.ID, DisplayName: user.DisplayName, AvatarID: user.AvatarID, BannerID: user.BannerID, Bio: user.Bio, Status: user.Status,
-	})
+	}))
 	for _, c := range p.Communities {
 		event.Topics = append(event.Topics, protocol.CommunityTopic(c))
 	}
@@ -47,7 +47,7 @@ func (s *State) publishProfile(_ turn.Turn, p persistence.Profile) (turn.Outcome
 
 // reloadProfile rereads the user's row after a change, and informs the communities whether the user is an instance owner.
 func (s *State) reloadProfile(turn.Turn, *protocol.ProfileChanged) (turn.Outcome, error) {
-	return turn.QueryThen(func(ctx context.Context) (persistence.UserRows, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.UserRows, error) {
 		return s.db.User(ctx, s.id)
 	}, func(_ turn.Turn, rows persistence.UserRows) (turn.Outcome, error) {
 		if rows.User == nil { // there is no such user
@@ -86,12 +86,12 @@ func trimmed(p protocol.Patch[string]) protocol.Patch[string] {
 
 // updateAppearance changes how the user's clients look, such as their colours, and replies with all such settings.
 func (s *State) updateAppearance(t turn.Turn, req protocol.UpdateAppearance) (turn.Outcome, error) {
-	return turn.QueryAndReply(func(ctx context.Context) (protocol.Appearance, error) {
+	return turn.AwaitReply(func(ctx context.Context) (protocol.Appearance, error) {
 		return s.db.ChangeAppearance(ctx, s.id, req, t.Now)
 	})
 }
 
 // publishLinkEvent tells the user's devices that somebody has created a reset link for the account.
 func (s *State) publishLinkEvent(_ turn.Turn, m *protocol.LinkEventAdded) (turn.Outcome, error) {
-	return turn.Outcome{Events: []protocol.Event{s.event("linkEventAdded", *m)}}, nil
+	return turn.Outcome{Events: []protocol.Event{s.toDevices(protocol.EventLinkEventAdded.With(*m))}}, nil
 }

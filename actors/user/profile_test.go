@@ -12,7 +12,7 @@ import (
 // newFile stores a file that a user has uploaded. kind says for what, such as USER_AVATAR.
 func (w *world) newFile(by protocol.UserID, kind string, size int) protocol.FileID {
 	w.t.Helper()
-	id := protocol.FileID(protocol.NewID[struct{}]())
+	id := protocol.NewID[protocol.FileID]()
 	w.exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, resource_type, storage_path, uploaded_by)
 		VALUES ($1, 'a.png', 'image/png', 'IMAGE', $4, 'x', $3, 'p', $2)`, id, by, kind, size)
 	return id
@@ -38,7 +38,7 @@ func TestProfile(t *testing.T) {
 	w := newWorld(t)
 	id := w.s.user.ID
 	nest := w.newCommunity("Nest")
-	group := protocol.GroupID(protocol.NewID[struct{}]())
+	group := protocol.NewID[protocol.GroupID]()
 	w.exec(`INSERT INTO direct_message_group (id) VALUES ($1)`, group)
 	w.exec(`INSERT INTO direct_message_group_member (id, group_id, user_id) VALUES (gen_random_uuid(), $1, $2)`, group, id)
 	w.activate(id)
@@ -111,18 +111,18 @@ func TestProfile(t *testing.T) {
 			"of another use": w.newFile(id, "MESSAGE_ATTACHMENT", 1).String(),
 			"a banner":       w.newFile(id, "USER_BANNER", 1).String(),
 			"deleted":        deleted.String(),
-			"unknown":        protocol.NewID[struct{}]().String(),
+			"unknown":        protocol.NewID[protocol.AnyID]().String(),
 			"no id":          "x",
 		} {
 			r := w.updateProfile(protocol.UpdateProfile{Avatar: protocol.To(file)})
-			if !errors.Is(r.err, protocol.NotFound("")) || len(r.events) != 0 {
+			if !errors.Is(r.err, &protocol.Error{Code: protocol.CodeNotFound}) || len(r.events) != 0 {
 				t.Errorf("%s: %+v", name, r)
 			}
 		}
 	})
 	t.Run("unknown user", func(t *testing.T) {
-		w.activate(protocol.UserID(protocol.NewID[struct{}]()))
-		if r := w.updateProfile(protocol.UpdateProfile{}); !errors.Is(r.err, protocol.NotFound("")) {
+		w.activate(protocol.NewID[protocol.UserID]())
+		if r := w.updateProfile(protocol.UpdateProfile{}); !errors.Is(r.err, &protocol.Error{Code: protocol.CodeNotFound}) {
 			t.Errorf("error = %v", r.err)
 		}
 	})

@@ -34,7 +34,7 @@ func (s *State) markReadBySending(t turn.Turn, m *protocol.AuthorHasRead) (turn.
 	if s.isSettled(t.Now) && len(s.sockets) == 0 { // no device would get the event
 		return turn.Outcome{}, nil
 	}
-	return turn.Outcome{Events: []protocol.Event{s.event("readReceiptUpdated", receiptEvent(m.In, m.Message, m.At))}}, nil
+	return turn.Outcome{Events: []protocol.Event{s.toDevices(protocol.EventReadReceiptUpdated.With(receiptEvent(m.In, m.Message, m.At)))}}, nil
 }
 
 // receiptEvent returns the event for the user's devices that says up to which message a place has been read.
@@ -47,7 +47,7 @@ func receiptEvent(place protocol.Place, message protocol.MessageID, at protocol.
 // countUnread counts unread messages in all conversations that the user may read.
 func (s *State) countUnread(t turn.Turn, _ protocol.ListUnread) (turn.Outcome, error) {
 	positions := slices.Clone(s.unstoredPositions) // they may be newer than the ones in Postgres
-	return turn.QueryAndReply(func(ctx context.Context) ([]protocol.Unread, error) {
+	return turn.AwaitReply(func(ctx context.Context) ([]protocol.Unread, error) {
 		return s.db.Unread(ctx, s.id, t.Caller.Owner, positions)
 	})
 }
@@ -59,7 +59,7 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 		return turn.Outcome{}, errNoUser
 	}
 	progress := persistence.ReadProgress{User: s.id, In: m.In, Message: m.Message, Seq: m.Seq, SentAt: m.SentAt, At: t.Now, MarkNotifications: true}
-	return turn.QueryThen(func(ctx context.Context) (persistence.AdvanceResult, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.AdvanceResult, error) {
 		return s.db.AdvanceReceipt(ctx, progress)
 	}, func(_ turn.Turn, stored persistence.AdvanceResult) (turn.Outcome, error) {
 		return s.publishRead(m, stored, stored.Event(progress)), nil
@@ -73,10 +73,10 @@ func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
-	return turn.QueryThen(func(ctx context.Context) (protocol.Unread, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.Unread, error) {
 		return s.db.MarkUnread(ctx, s.id, m.In, m.Seq, m.UnstoredPosition)
 	}, func(_ turn.Turn, unread protocol.Unread) (turn.Outcome, error) {
-		return turn.Outcome{Reply: &unread, Events: []protocol.Event{s.event("unreadUpdated", unread)}}, nil
+		return turn.Outcome{Reply: &unread, Events: []protocol.Event{s.toDevices(protocol.EventUnreadUpdated.With(unread))}}, nil
 	})
 }
 
@@ -87,7 +87,7 @@ func (s *State) publishRead(request *protocol.AdvanceReadPosition, stored persis
 	// Clients decrement a counter for each notification that is marked as read, and set it to 0 on readReceiptUpdated.
 	// So readReceiptUpdated must come last. If notifications were marked, package notice publishes it after their events.
 	if stored.MarkedNotifications == 0 {
-		out.Events = append(out.Events, s.event("readReceiptUpdated", event))
+		out.Events = append(out.Events, s.toDevices(protocol.EventReadReceiptUpdated.With(event)))
 	}
 	// ReadByWriting: the user has sent this or a later message, so the other members know that the user has read this far.
 	// A needless event would do harm: existing clients clear their own unread counters when another member has read.
@@ -95,9 +95,9 @@ func (s *State) publishRead(request *protocol.AdvanceReadPosition, stored persis
 	if isGroup && stored.Moved && !request.ReadByWriting {
 		reader := s.user
 		out.ToAllNodes = true
-		out.Events = append(out.Events, turn.NewEvent("readReceiptUpdated", protocol.PeerReadUpdated{
+		out.Events = append(out.Events, protocol.EventPeerReadUpdated.With(protocol.PeerReadUpdated{
 			ReadReceiptUpdated: event, UserID: reader.ID, Username: reader.Username, DisplayName: reader.DisplayName, AvatarID: reader.AvatarID,
-		}, request.In.Topic()))
+		}).To(request.In.Topic()))
 	}
 	return out
 }
@@ -108,7 +108,7 @@ func (s *State) getOverview(_ turn.Turn, m *protocol.AskOverview) (turn.Outcome,
 		return turn.Outcome{}, errNoUser
 	}
 	positions := slices.Clone(s.unstoredPositions) // they may be newer than the ones in Postgres
-	return turn.QueryThen(func(ctx context.Context) (*protocol.Overview, error) {
+	return turn.AwaitResult(func(ctx context.Context) (*protocol.Overview, error) {
 		return s.db.Overview(ctx, s.id, m, positions)
 	}, func(_ turn.Turn, o *protocol.Overview) (turn.Outcome, error) { return turn.Outcome{Reply: o}, nil })
 }
@@ -121,7 +121,7 @@ func (s *State) getFirstScreen(t turn.Turn, req protocol.GetStart) (turn.Outcome
 	var shown protocol.CommunityID                   // the community that the client shows
 	_ = shown.UnmarshalText([]byte(req.CommunityID)) // an invalid id leaves it zero, which means none
 	positions := slices.Clone(s.unstoredPositions)   // they may be newer than the ones in Postgres
-	return turn.QueryThen(func(ctx context.Context) (*protocol.Start, error) {
+	return turn.AwaitResult(func(ctx context.Context) (*protocol.Start, error) {
 		return s.db.FirstScreen(ctx, s.id, t.Caller.Owner, shown, positions, t.Now)
 	}, func(_ turn.Turn, start *protocol.Start) (turn.Outcome, error) { return turn.Outcome{Reply: start}, nil })
 }

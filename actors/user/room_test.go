@@ -57,7 +57,7 @@ func TestChannelOpened(t *testing.T) {
 func TestLastRead(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	m := &protocol.AuthorHasRead{In: protocol.InChannel(protocol.ChannelID(protocol.NewID[struct{}]())), Message: protocol.MessageID(protocol.NewID[struct{}]()), Seq: 4, At: w.now}
+	m := &protocol.AuthorHasRead{In: protocol.InChannel(protocol.NewID[protocol.ChannelID]()), Message: protocol.NewID[protocol.MessageID](), Seq: 4, At: w.now}
 	if r := w.run(w.s.markReadBySending(w.turn(), m)); len(r.events) != 1 {
 		t.Error("sockets that have not registered yet get no event")
 	}
@@ -79,7 +79,7 @@ func TestMemberLeft(t *testing.T) {
 	w := newWorld(t)
 	nest := w.newCommunity("Nest")
 	general := w.newChannel(nest, "general", public)
-	alias := protocol.AliasGroupID(protocol.NewID[struct{}]())
+	alias := protocol.NewID[protocol.AliasGroupID]()
 	w.activate(w.s.user.ID)
 	version := w.s.roomsVersion
 	w.exec(`DELETE FROM membership WHERE community_id = $1`, nest)

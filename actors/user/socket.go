@@ -24,7 +24,7 @@ func (s *State) connect(_ turn.Turn, m *protocol.Connect) (turn.Outcome, error) 
 // the reply. If the rooms change during the read, it reads them again, so that no socket joins outdated rooms.
 func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
 	version := s.roomsVersion
-	return turn.QueryThen(func(ctx context.Context) ([]protocol.Topic, error) {
+	return turn.AwaitResult(func(ctx context.Context) ([]protocol.Topic, error) {
 		return s.db.Topics(ctx, s.id)
 	}, func(t turn.Turn, topics []protocol.Topic) (turn.Outcome, error) {
 		if s.roomsVersion != version {
@@ -53,7 +53,7 @@ func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, 
 	sock := s.findSocket(request.Conn)
 	switch {
 	case sock == nil && len(s.sockets) >= maxSockets:
-		return turn.Outcome{}, protocol.Unavailable("Too many connections of this account")
+		return turn.Outcome{}, protocol.Unavailable(protocol.ReasonTooManyConnections, "Too many connections of this account")
 	case sock == nil:
 		s.sockets = append(s.sockets, socket{})
 		sock = &s.sockets[len(s.sockets)-1]
@@ -165,7 +165,7 @@ func (s *State) joinCommunity(_ turn.Turn, m *protocol.MemberJoined) (turn.Outco
 	}
 	out := turn.Outcome{
 		MoveSockets: s.moveSockets(protocol.MoveSockets{Join: topics}),
-		Events:      []protocol.Event{s.event("memberAddedToCommunity", protocol.MemberAdded{CommunityID: m.Community, UserID: s.id})},
+		Events:      []protocol.Event{s.toDevices(protocol.EventMemberAddedToCommunity.With(protocol.MemberAdded{CommunityID: m.Community, UserID: s.id}))},
 	}
 	if s.online {
 		out.Messages = []turn.Message{s.onlineReport(m.Community)} // reports to the community that the user is online
@@ -184,7 +184,7 @@ func (s *State) leaveCommunity(_ turn.Turn, m *protocol.MemberLeft) (turn.Outcom
 func (s *State) joinChannel(_ turn.Turn, m *protocol.ChannelOpened) (turn.Outcome, error) {
 	out := turn.Outcome{MoveSockets: s.moveSockets(protocol.MoveSockets{Join: []protocol.Topic{protocol.ChannelTopic(m.Channel.ID)}})}
 	if m.Announce { // clients do not know the channel yet
-		out.Events = []protocol.Event{s.event("channelCreated", protocol.ChannelChanged{CommunityID: m.Community, Channel: m.Channel})}
+		out.Events = []protocol.Event{s.toDevices(protocol.EventChannelCreated.With(protocol.ChannelChanged{CommunityID: m.Community, Channel: m.Channel}))}
 	}
 	return out, nil
 }
@@ -193,7 +193,7 @@ func (s *State) joinChannel(_ turn.Turn, m *protocol.ChannelOpened) (turn.Outcom
 func (s *State) leaveChannel(_ turn.Turn, m *protocol.ChannelClosed) (turn.Outcome, error) {
 	return turn.Outcome{ // for clients, a channel that the user may not read does not exist
 		MoveSockets: s.moveSockets(protocol.MoveSockets{Leave: []protocol.Topic{protocol.ChannelTopic(m.Channel)}}),
-		Events:      []protocol.Event{s.event("channelDeleted", protocol.ChannelDeleted{CommunityID: m.Community, ChannelID: m.Channel})},
+		Events:      []protocol.Event{s.toDevices(protocol.EventChannelDeleted.With(protocol.ChannelDeleted{CommunityID: m.Community, ChannelID: m.Channel}))},
 	}, nil
 }
 
@@ -204,7 +204,7 @@ func (s *State) recheckMembership(_ turn.Turn, m *protocol.NotMember) (turn.Outc
 		return turn.Outcome{}, nil
 	}
 	version := s.roomsVersion
-	return turn.QueryThen(func(ctx context.Context) (persistence.UserRows, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.UserRows, error) {
 		return s.db.User(ctx, s.id)
 	}, func(_ turn.Turn, rows persistence.UserRows) (turn.Outcome, error) {
 		if s.roomsVersion == version { // otherwise s.communities may be newer than rows

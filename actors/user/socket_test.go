@@ -15,11 +15,11 @@ func TestConnect(t *testing.T) {
 	nest, barn := w.newCommunity("Nest"), w.newCommunity("Barn")
 	open, inside := w.newChannel(nest, "open", public), w.newChannel(nest, "inside", private)
 	w.newChannel(nest, "closed", private)
-	other := protocol.CommunityID(protocol.NewID[struct{}]())
+	other := protocol.NewID[protocol.CommunityID]()
 	w.exec(`INSERT INTO community (id, name) VALUES ($1, 'Other')`, other)
 	stray := w.newChannel(other, "stray", private) // member of the channel but not of the community
 	w.newChannel(other, "foreign", public)
-	group, alias, strayAlias := protocol.GroupID(protocol.NewID[struct{}]()), protocol.AliasGroupID(protocol.NewID[struct{}]()), protocol.AliasGroupID(protocol.NewID[struct{}]())
+	group, alias, strayAlias := protocol.NewID[protocol.GroupID](), protocol.NewID[protocol.AliasGroupID](), protocol.NewID[protocol.AliasGroupID]()
 	id := w.s.user.ID
 	for _, c := range []protocol.ChannelID{inside, stray} {
 		w.exec(`INSERT INTO channel_membership (id, user_id, channel_id) VALUES (gen_random_uuid(), $1, $2)`, id, c)
@@ -46,12 +46,12 @@ func TestConnect(t *testing.T) {
 	}
 
 	t.Run("rooms that open during the read", func(t *testing.T) {
-		conn := protocol.ConnID(protocol.NewID[struct{}]())
+		conn := protocol.NewID[protocol.ConnID]()
 		out, err := w.s.connect(w.turn(), &protocol.Connect{Conn: conn, Node: "n1"})
 		if err != nil {
 			t.Fatal(err)
 		}
-		then, err := out.Commit(t.Context())
+		then, err := out.Task(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -82,7 +82,7 @@ func TestConnect(t *testing.T) {
 		}
 	})
 	t.Run("unknown user", func(t *testing.T) {
-		w.activate(protocol.UserID(protocol.NewID[struct{}]()))
+		w.activate(protocol.NewID[protocol.UserID]())
 		if r := w.run(w.s.connect(w.turn(), &protocol.Connect{})); !errors.Is(r.err, protocol.ErrUnauthorized) {
 			t.Errorf("error = %v", r.err)
 		}
@@ -108,8 +108,8 @@ func TestTooManySockets(t *testing.T) {
 	for range maxSockets {
 		conn, _ = w.connect("n1")
 	}
-	m := &protocol.Connect{Conn: protocol.ConnID(protocol.NewID[struct{}]()), Node: "n1"}
-	if r := w.run(w.s.connect(w.turn(), m)); !errors.Is(r.err, protocol.Unavailable("")) {
+	m := &protocol.Connect{Conn: protocol.NewID[protocol.ConnID](), Node: "n1"}
+	if r := w.run(w.s.connect(w.turn(), m)); !errors.Is(r.err, &protocol.Error{Code: protocol.CodeUnavailable}) {
 		t.Errorf("error = %v", r.err)
 	}
 	w.disconnect(conn)

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -112,9 +111,9 @@ func (s *State) countClients() (connected, active int) {
 	return connected, active
 }
 
-// event returns an event for the user's own devices.
-func (s *State) event(name string, payload any) protocol.Event {
-	return turn.NewEvent(name, payload, protocol.UserTopic(s.id))
+// toDevices addresses an event to the user's own devices.
+func (s *State) toDevices(e protocol.Event) protocol.Event {
+	return e.To(protocol.UserTopic(s.id))
 }
 
 // milliseconds converts a duration, so that it can be added to an Instant or compared with a difference of Instants.

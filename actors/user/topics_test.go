@@ -41,7 +41,7 @@ func (*counter) TraceBatchEnd(context.Context, *pgx.Conn, pgx.TraceBatchEndData)
 func TestAliasGroupChangesDuringConnect(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	nest, alias := w.newCommunity("Nest"), protocol.AliasGroupID(protocol.NewID[struct{}]())
+	nest, alias := w.newCommunity("Nest"), protocol.NewID[protocol.AliasGroupID]()
 	w.activate(w.s.user.ID)
 	conn, r := w.connect("n1")
 	w.exec(`INSERT INTO alias_group (id, name, community_id) VALUES ($1, 'birds', $2)`, alias, nest)

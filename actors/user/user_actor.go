@@ -25,11 +25,11 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 		SmallMailboxes:   true,            // saves memory, because many users are online at the same time
 	}
 	k.Load = func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
-		id, err := protocol.ParseID[struct{}](t.Self.ID) // an untyped UUID; the actor has the id of its user
+		id, err := protocol.ParseID[protocol.UserID](t.Self.ID)
 		if err != nil {
 			return nil, err
 		}
-		s, err := load(ctx, env.DB, protocol.UserID(id), t.Now)
+		s, err := load(ctx, env.DB, id, t.Now)
 		if err != nil {
 			return nil, err
 		}
@@ -41,7 +41,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.OnMessage(k, (*State).connect, turn.Structural)
 	turn.OnMessage(k, (*State).syncRooms, turn.Structural)
 	turn.OnMessage(k, (*State).heartbeat)
-	turn.OnMessage(k, (*State).disconnect, turn.Structural) // runs after the Commit of connect for the same socket
+	turn.OnMessage(k, (*State).disconnect, turn.Structural) // runs after the Task of connect for the same socket
 	turn.OnMessage(k, (*State).leaveCalls)
 	turn.OnMessage(k, (*State).endSessions)
 	turn.OnMessage(k, (*State).closeDeletedAccount)

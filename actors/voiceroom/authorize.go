@@ -39,8 +39,8 @@ func (s *State) authorize(ctx context.Context, users []protocol.UserID,
 
 // parseTicket returns the id of a ticket. For invalid text it returns the zero id, which matches no ticket.
 func parseTicket(text string) protocol.AnyID {
-	id, _ := protocol.ParseID[struct{}](text)
-	return protocol.AnyID(id)
+	id, _ := protocol.ParseID[protocol.AnyID](text)
+	return id
 }
 
 // setMuted mutes or unmutes a user for the rest of the call. A reconciliation then applies the change to the media server.
@@ -51,11 +51,11 @@ func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Out
 	absent := !shown || unlisted              // the media server has no microphone to mute
 	switch {
 	case absent && request.Mute:
-		return turn.Outcome{}, protocol.NotFound("Failed to mute participant")
+		return turn.Outcome{}, protocol.NotFound(protocol.ReasonParticipantNotFound, "Failed to mute participant")
 	case absent && !s.muted[request.User]: // a muted user can be unmuted while absent
-		return turn.Outcome{}, protocol.NotFound("Failed to unmute participant")
+		return turn.Outcome{}, protocol.NotFound(protocol.ReasonParticipantNotFound, "Failed to unmute participant")
 	}
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		return s.db.MuteInVoice(ctx, s.id, request.User, request.Mute)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		if request.Mute {

@@ -22,8 +22,8 @@ type claim struct {
 
 // handleReport starts a reconciliation. If the report says that an unconfirmed user has joined, that user gets a claim.
 func (s *State) handleReport(t turn.Turn, report *protocol.VoiceReport) (turn.Outcome, error) {
-	parsed, err := protocol.ParseID[struct{}](report.Participant.Identity) // the type parameter has no meaning
-	user, isUser := protocol.UserID(parsed), err == nil
+	parsed, err := protocol.ParseID[protocol.UserID](report.Participant.Identity)
+	user, isUser := parsed, err == nil
 	_, claimed := s.claims[user]
 	switch {
 	case report.IsRoomEmpty: // so the users with claims have left, too

@@ -72,7 +72,7 @@ func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome
 	r := &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now, toRemove: s.toRemove}
 	r.notRemoved = r.toRemove // nobody is removed yet; stays so if the reconciliation fails early
 	s.reconciling, s.repeat, s.toRemove = true, false, nil
-	return turn.Outcome{Commit: func(ctx context.Context) (turn.Continuation, error) {
+	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
 		defer cancel()
 		r.err = r.run(ctx)
@@ -140,11 +140,11 @@ func (r *reconciliation) participants(ctx context.Context) ([]protocol.VoicePart
 func (r *reconciliation) identify(participants []protocol.VoiceParticipant) (users []protocol.UserID) {
 	r.listed = map[protocol.UserID]protocol.VoiceParticipant{}
 	for _, p := range participants {
-		parsed, err := protocol.ParseID[struct{}](p.Identity)
+		parsed, err := protocol.ParseID[protocol.UserID](p.Identity)
 		if err != nil { // not a user of this server
 			continue
 		}
-		id := protocol.UserID(parsed)
+		id := parsed
 		wasInCall := indexOf(r.room.users, id) >= 0
 		if isConnecting := !p.Active; isConnecting && !wasInCall {
 			continue

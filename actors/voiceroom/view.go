@@ -102,9 +102,7 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 	var out turn.Outcome
 	isChannel := s.place.Group.IsZero()
 	topics := s.topics(before)
-	add := func(name string, payload any) {
-		out.Events = append(out.Events, turn.NewEvent(name, payload, topics...))
-	}
+	add := func(e protocol.Event) { out.Events = append(out.Events, e.To(topics...)) }
 	for _, u := range before {
 		if indexOf(users, u.ID) >= 0 { // still in the call
 			continue
@@ -116,15 +114,16 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 	}
 	for i, u := range users {
 		if old := indexOf(before, u.ID); old < 0 {
-			startsCall := len(before) == 0 && i == 0
-			name, payload := s.joinedEvent(u, startsCall)
-			add(name, payload)
-			if call, rings := payload.(protocol.CallStarted); rings {
+			if rings := !isChannel && len(before) == 0 && i == 0; rings {
+				call := s.callStartedBy(u)
+				add(protocol.EventDMVoiceCallStarted.With(call))
 				s.cfg.OnCallStarted(call)
+			} else {
+				add(s.joinedEvent(u))
 			}
 		} else if isChannel && (before[old].IsDeafened != u.IsDeafened || before[old].IsServerMuted != u.IsServerMuted) {
 			// Clients have no such event for group calls.
-			add("voiceChannelUserUpdated", protocol.VoiceChanged{ChannelID: s.place.Channel, UserID: u.ID, User: u})
+			add(protocol.EventVoiceChannelUserUpdated.With(protocol.VoiceChanged{ChannelID: s.place.Channel, UserID: u.ID, User: u}))
 		}
 	}
 	return out
@@ -145,23 +144,24 @@ func (s *State) topics(before []protocol.VoiceUser) []protocol.Topic {
 	return topics
 }
 
-func (s *State) joinedEvent(u protocol.VoiceUser, startsCall bool) (name string, payload any) {
-	switch {
-	case s.place.Group.IsZero():
-		return "voiceChannelUserJoined", protocol.VoiceJoined{ChannelID: s.place.Channel, User: u}
-	case startsCall:
-		return "dmVoiceCallStarted", protocol.CallStarted{GroupID: s.place.Group, StartedBy: u.ID, Starter: protocol.Starter{
-			ID: u.ID, Username: u.Username, DisplayName: u.DisplayName, AvatarID: u.AvatarID,
-		}}
-	}
-	return "dmVoiceUserJoined", protocol.CallJoined{GroupID: s.place.Group, User: u}
+func (s *State) callStartedBy(u protocol.VoiceUser) protocol.CallStarted {
+	return protocol.CallStarted{GroupID: s.place.Group, StartedBy: u.ID, Starter: protocol.Starter{
+		ID: u.ID, Username: u.Username, DisplayName: u.DisplayName, AvatarID: u.AvatarID,
+	}}
 }
 
-func (s *State) leftEvent(u protocol.VoiceUser) (name string, payload any) {
+func (s *State) joinedEvent(u protocol.VoiceUser) protocol.Event {
 	if s.place.Group.IsZero() {
-		return "voiceChannelUserLeft", protocol.VoiceChanged{ChannelID: s.place.Channel, UserID: u.ID, User: u}
+		return protocol.EventVoiceChannelUserJoined.With(protocol.VoiceJoined{ChannelID: s.place.Channel, User: u})
 	}
-	return "dmVoiceUserLeft", protocol.CallLeft{GroupID: s.place.Group, UserID: u.ID, User: u}
+	return protocol.EventDMVoiceUserJoined.With(protocol.CallJoined{GroupID: s.place.Group, User: u})
+}
+
+func (s *State) leftEvent(u protocol.VoiceUser) protocol.Event {
+	if s.place.Group.IsZero() {
+		return protocol.EventVoiceChannelUserLeft.With(protocol.VoiceChanged{ChannelID: s.place.Channel, UserID: u.ID, User: u})
+	}
+	return protocol.EventDMVoiceUserLeft.With(protocol.CallLeft{GroupID: s.place.Group, UserID: u.ID, User: u})
 }
 
 // Calls counts the calls whose actors run on this node.

@@ -15,7 +15,7 @@ func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, bui
 	}
 	s.emptySince = 0 // 0: the room does not count as empty, because somebody is about to join
 	keepsNode := s.node != "" && s.cfg.Media.IsUsable(s.node)
-	return turn.CommitThen(func(ctx context.Context) error {
+	return turn.Await(func(ctx context.Context) error {
 		if err := prepare(ctx); err != nil || keepsNode {
 			return err
 		}
@@ -102,5 +102,5 @@ func (s *State) endCall(_ turn.Turn, _ *protocol.EndVoice) (turn.Outcome, error)
 	}
 	s.node = "" // cleared first, so that a reconciliation during the commit does not use the ended call's media server
 	clear(s.muted)
-	return turn.CommitThen(func(ctx context.Context) error { return s.db.EndVoiceRoom(ctx, s.id) }, turn.ReplyWith(nil))
+	return turn.Await(func(ctx context.Context) error { return s.db.EndVoiceRoom(ctx, s.id) }, turn.ReplyWith(nil))
 }

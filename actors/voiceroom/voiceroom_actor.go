@@ -128,11 +128,11 @@ func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State,
 		connections: map[protocol.UserID]string{}, leaving: map[string]protocol.Instant{}, deafened: map[protocol.UserID]deafening{},
 		muted: map[protocol.UserID]bool{}, timeouts: map[protocol.UserID]protocol.Instant{}, claims: map[protocol.UserID]claim{},
 	}
-	id, err := protocol.ParseID[struct{}](t.Self.ID) // parses the actor's id as an untyped UUID
+	id, err := protocol.ParseID[protocol.AnyID](t.Self.ID)
 	if err != nil {
 		return s, nil //nolint:nilerr // an invalid id has no call
 	}
-	s.id = protocol.AnyID(id)
+	s.id = id
 	room, err := env.DB.VoiceRoom(ctx, s.id)
 	if err != nil {
 		return nil, err

@@ -159,7 +159,7 @@ func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
 				author = s.users[rareAuthor]
 			}
 			text := sentence(random) + suffix
-			id := protocol.NewID[anyRow]() // a UUID for both the message and its only span; anyRow is just a marker type
+			id := protocol.NewID[protocol.AnyID]() // a UUID for both the message and its only span
 			spans := protocol.AppendSpans(nil, []protocol.Span{{
 				ID: protocol.AnyID(id), MessageID: protocol.MessageID(id), Type: protocol.SpanPlaintext, Text: &text,
 			}})

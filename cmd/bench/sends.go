@@ -80,9 +80,6 @@ const insertMessage = `
 	INSERT INTO message (id, channel_id, seq, author_id, sent_at, pending_attachments, search_text, spans)
 	VALUES ($1, $2, $3, $4, now(), 0, $5, $6)`
 
-// anyRow is the type parameter of protocol.NewID for the rows that bench inserts.
-type anyRow struct{}
-
 // insertCost is the processor time for one INSERT in seconds.
 type insertCost struct{ postgres, bench float64 }
 
@@ -108,7 +105,7 @@ func (s *setup) measureInserts(ctx context.Context, server *server) (perSecond f
 			for time.Now().Before(end) {
 				lastSeq[i]++
 				must(conns[i].Exec(ctx, insertMessage,
-					protocol.NewID[anyRow](), s.plainSQLChannels[i], lastSeq[i], s.users[i].id, text, spans))
+					protocol.NewID[protocol.AnyID](), s.plainSQLChannels[i], lastSeq[i], s.users[i].id, text, spans))
 				done.Add(1)
 			}
 		})

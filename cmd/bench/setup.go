@@ -177,7 +177,7 @@ func (s *setup) tokenFile() string { return filepath.Join(s.dataDir, "tokens") }
 
 func username(i int) string { return fmt.Sprintf("bench%05d", i) }
 
-func newID() string { return protocol.NewID[struct{}]().String() }
+func newID() string { return protocol.NewID[protocol.AnyID]().String() }
 
 // progress prints what bench does.
 func progress(format string, args ...any) {

@@ -92,12 +92,12 @@ const semaphoreTimeout = 5 * time.Second
 func checkSemaphore(ctx context.Context, url string) (displayName string, err error) {
 	database, err := semaphore.ParseURL(url)
 	if err != nil {
-		return "", protocol.BadRequest(semaphore.Explain(err, nil /* no database */))
+		return "", protocol.BadRequest(protocol.ReasonImportSourceInvalid, semaphore.Explain(err, nil /* no database */))
 	}
 	ctx, cancel := context.WithTimeout(ctx, semaphoreTimeout)
 	defer cancel()
 	if err := semaphore.Check(ctx, database); err != nil {
-		return "", protocol.BadRequest(semaphore.Explain(err, database))
+		return "", protocol.BadRequest(protocol.ReasonImportSourceInvalid, semaphore.Explain(err, database))
 	}
 	return semaphore.Place(database), nil // "host:port/name"
 }

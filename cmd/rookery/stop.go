@@ -108,7 +108,7 @@ func (s *server) undoFailedStart() {
 	}
 }
 
-var errSlowDrain = protocol.Unavailable("Some clients or actors did not move in time. They move when the server " +
+var errSlowDrain = protocol.Unavailable(protocol.ReasonDrainIncomplete, "Some clients or actors did not move in time. They move when the server "+
 	"stops; its log says more")
 
 // localNode returns the functions that the dispatcher calls for requests about this node itself, such as how busy it is.

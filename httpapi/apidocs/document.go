@@ -359,7 +359,11 @@ func (d *document) components() object {
 			},
 			"error":      object{"type": "string", "description": "the name of the status; not in every error"},
 			"statusCode": object{"type": "integer"},
-			"limit":      object{"type": "integer", "description": "If the request body is too large: the allowed size in bytes"},
+			"errorCode": object{
+				"type": "string", "examples": protocol.Reasons(), // not an enum: generated clients would refuse new reasons
+				"description": "the reason for the error, which stays the same in later releases",
+			},
+			"limit": object{"type": "integer", "description": "If the request body is too large: the allowed size in bytes"},
 		},
 	}
 	for alias, name := range schemaAliases { // existing clients know some schemas by several names

@@ -8,14 +8,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-var ada = protocol.Caller{UserID: protocol.UserID(protocol.NewID[struct{}]())}
+var ada = protocol.Caller{UserID: protocol.NewID[protocol.UserID]()}
 
 // userIDTokens reads the id of a user as this user's refresh token.
 type userIDTokens struct{ Authenticator }
 
 func (userIDTokens) ReadRefresh(token string) (protocol.UserID, protocol.AnyID, error) {
-	id, err := protocol.ParseID[struct{}](token)
-	return protocol.UserID(id), protocol.AnyID{}, err
+	id, err := protocol.ParseID[protocol.UserID](token)
+	return id, protocol.AnyID{}, err
 }
 
 func newLimitedService(now *time.Time) *Service {
@@ -42,11 +42,11 @@ func TestRefreshesFromOneAddress(t *testing.T) {
 		})
 	}
 	for i := range 30 {
-		if !refresh(protocol.NewRandomID[struct{}]().String()) {
+		if !refresh(protocol.NewRandomID[protocol.AnyID]().String()) {
 			t.Fatalf("user %d is refused", i+1)
 		}
 	}
-	user := protocol.NewRandomID[struct{}]().String() // userIDTokens reads it as the token of this user
+	user := protocol.NewRandomID[protocol.AnyID]().String() // userIDTokens reads it as the token of this user
 	perMinute := func(limits []ratelimit.Limit) int { return limits[len(limits)-1].Max }
 	for token, want := range map[string]int{user: perMinute(ratelimit.Refreshes), "not a token": perMinute(ratelimit.ByClass[protocol.RateLogin])} {
 		allowed := 0

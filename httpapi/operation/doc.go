@@ -14,7 +14,7 @@
 //     provider usually has all addresses with the same first half.
 //   - Existing clients were written for another server, called Semaphore Chat.
 //
-// errors.Is compares only the Code of two protocol errors. The type parameter of protocol.NewRandomID[struct{}] has no
+// errors.Is compares only the Code of two protocol errors. The type parameter of protocol.NewRandomID[protocol.AnyID] has no
 // meaning. A protocol.AnyID names something that has no id type of its own, such as a token.
 //
 // # Concurrency

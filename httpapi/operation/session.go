@@ -3,7 +3,6 @@ package operation
 import (
 	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"log/slog"
 	"strings"
@@ -14,12 +13,12 @@ import (
 
 // Errors of login operations. Clients depend on their texts.
 var (
-	errBanned         = protocol.Unauthorized("Account has been banned")
-	errNoRefreshToken = protocol.Unauthorized("No refresh token provided")
-	errBadRefresh     = protocol.Unauthorized("Invalid refresh token")
-	errNoUser         = protocol.Unauthorized("Could not find user")
-	errNoSession      = protocol.NotFound("Session not found")
-	errUnknownSession = protocol.Unauthorized("Could not determine current session")
+	errBanned         = protocol.Unauthorized(protocol.ReasonAccountBanned, "Account has been banned")
+	errNoRefreshToken = protocol.Unauthorized(protocol.ReasonRefreshTokenInvalid, "No refresh token provided")
+	errBadRefresh     = protocol.Unauthorized(protocol.ReasonRefreshTokenInvalid, "Invalid refresh token")
+	errNoUser         = protocol.Unauthorized(protocol.ReasonUserNotFound, "Could not find user")
+	errNoSession      = protocol.NotFound(protocol.ReasonSessionNotFound, "Session not found")
+	errUnknownSession = protocol.Unauthorized(protocol.ReasonCurrentSessionUnknown, "Could not determine current session")
 )
 
 // maxAgent is how many bytes of a User-Agent are stored.
@@ -78,7 +77,7 @@ func (s *Service) startSession(
 	if err != nil {
 		return nil, err
 	}
-	row.Session = protocol.SessionID(protocol.NewRandomID[struct{}]())
+	row.Session = protocol.NewRandomID[protocol.SessionID]()
 	// The client's network is stored, because later logins of this user from there have less strict rate limits.
 	row.Network = c.Caller.Network()
 	if len(previous) > 0 {
@@ -293,4 +292,4 @@ func sessionEnd(reason string, sessions ...protocol.SessionID) protocol.EndSessi
 }
 
 // isNotFound reports whether err is a *protocol.Error with the code NotFound, whatever its text.
-func isNotFound(err error) bool { return errors.Is(err, protocol.NotFound("")) }
+func isNotFound(err error) bool { return protocol.HasCode(err, protocol.CodeNotFound) }

@@ -42,12 +42,12 @@ func (s *Service) currentSession(ctx context.Context, c *Call) (protocol.Session
 // revokeSession ends one session of the caller. Despite its name, the parameter sessionId is the id of the session's
 // refresh token.
 func (s *Service) revokeSession(ctx context.Context, c *Call) (*LoginReply, error) {
-	tokenID, err := protocol.ParseID[struct{}](c.Input.Path["sessionId"])
+	tokenID, err := protocol.ParseID[protocol.AnyID](c.Input.Path["sessionId"])
 	if err != nil {
 		return nil, protocol.ErrBadPathUUID
 	}
 	user, now := c.Caller.UserID, protocol.InstantOf(s.cfg.Now())
-	session, err := s.cfg.DB.SessionByTokenID(ctx, user, protocol.AnyID(tokenID), now)
+	session, err := s.cfg.DB.SessionByTokenID(ctx, user, tokenID, now)
 	switch {
 	case isNotFound(err):
 		return nil, errNoSession

@@ -23,7 +23,7 @@ func (s *Service) Start(op *protocol.Operation, caller protocol.Caller, in proto
 	}
 	c := newSocketCall(op, caller, in)
 	if login != nil {
-		c.RequestID = protocol.NewID[struct{}]().String()
+		c.RequestID = protocol.NewID[protocol.AnyID]().String()
 		go func() { onDone(s.runLogin(c, op, login)) }()
 		return nil
 	}

@@ -58,7 +58,7 @@ func (i *instance) texts(sql string) []string {
 }
 
 // ada uploads all files.
-var ada = protocol.NewID[struct{}]()
+var ada = protocol.NewID[protocol.AnyID]()
 
 // fill writes users, channels, messages and files into a new database. Users and files refer to each other.
 func (i *instance) fill(messages int) {
@@ -83,7 +83,7 @@ func (i *instance) fill(messages int) {
 // upload stores a file and its row.
 func (i *instance) upload(content []byte) protocol.FileID {
 	i.t.Helper()
-	id, path := protocol.FileID(protocol.NewID[struct{}]()), persistence.NewBlobPath()
+	id, path := protocol.NewID[protocol.FileID](), persistence.NewBlobPath()
 	i.write(path, content)
 	i.exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_type, storage_path)
 		VALUES ($1, 'a', 'text/plain', 'OTHER', $2, '', $3, 'CUSTOM_EMOJI', $4, $5)`, id, len(content), ada, i.blobs.NewFileStorageType(), path)

@@ -158,9 +158,9 @@ func newVideoStore(t *testing.T, db *persistence.DB) *videoStore {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = blobs.Close() })
-	user := protocol.UserID(protocol.NewID[struct{}]())
-	message := protocol.MessageID(protocol.NewID[struct{}]())
-	group := protocol.GroupID(protocol.NewID[struct{}]())
+	user := protocol.NewID[protocol.UserID]()
+	message := protocol.NewID[protocol.MessageID]()
+	group := protocol.NewID[protocol.GroupID]()
 	for _, insert := range []struct {
 		sql  string
 		args []any
@@ -179,7 +179,7 @@ func newVideoStore(t *testing.T, db *persistence.DB) *videoStore {
 // upload stores an uploaded video.
 func (s *videoStore) upload(t *testing.T, content []byte) protocol.FileID {
 	t.Helper()
-	f := protocol.File{ID: protocol.FileID(protocol.NewRandomID[struct{}]()), Filename: "a.mp4", MimeType: "video/mp4", FileType: "VIDEO", Size: int64(len(content)),
+	f := protocol.File{ID: protocol.NewRandomID[protocol.FileID](), Filename: "a.mp4", MimeType: "video/mp4", FileType: "VIDEO", Size: int64(len(content)),
 		Checksum: "x", UploadedByID: &s.user, UploadedAt: protocol.InstantOf(time.Now()), ResourceType: protocol.FileAttachment, MessageID: &s.message,
 		StorageType: s.blobs.NewFileStorageType()}
 	path := s.storeBytes(t, content)
@@ -194,7 +194,7 @@ func (s *videoStore) upload(t *testing.T, content []byte) protocol.FileID {
 func (s *videoStore) saveClip(t *testing.T, content []byte) protocol.FileID {
 	t.Helper()
 	c := persistence.NewClip{
-		ID: protocol.AnyID(protocol.NewID[struct{}]()), User: s.user, Seconds: 1, File: protocol.FileID(protocol.NewRandomID[struct{}]()),
+		ID: protocol.NewID[protocol.AnyID](), User: s.user, Seconds: 1, File: protocol.NewRandomID[protocol.FileID](),
 		Filename: "replay.mp4", Size: int64(len(content)), Checksum: "x", Storage: s.blobs.NewFileStorageType(), Path: s.storeBytes(t, content), At: protocol.InstantOf(time.Now()),
 	}
 	if err := s.db.InsertClip(t.Context(), c); err != nil {

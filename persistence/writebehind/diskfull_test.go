@@ -1,7 +1,6 @@
 package writebehind_test
 
 import (
-	"errors"
 	"testing"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -27,7 +26,7 @@ func TestFullDisk(t *testing.T) {
 	if err := w.Enqueue(writebehind.Write{Owner: owner, CanUndo: true, Done: func(err error) { refused <- err }, Rows: []persistence.Row{newEntry(owner, 2)}}); err != nil {
 		t.Fatal(err)
 	}
-	if err := <-refused; !errors.Is(err, protocol.ErrUnavailable) {
+	if err := <-refused; !protocol.HasCode(err, protocol.CodeUnavailable) {
 		t.Errorf("got %v, want an error that suggests a retry", err)
 	}
 	srv.Start()

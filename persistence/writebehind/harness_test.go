@@ -55,7 +55,7 @@ func (entry) Statement() *persistence.Statement { return insertEntry }
 func (e entry) Size() int                       { return 64 + len(e.text) }
 
 func newEntry(o persistence.Owner, n int) entry {
-	return entry{id: protocol.NewID[entry](), owner: o.ID, n: n}
+	return entry{id: protocol.NewID[protocol.ID[entry]](), owner: o.ID, n: n}
 }
 
 // edit is a row that updates the text of an entry.

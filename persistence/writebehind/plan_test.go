@@ -99,9 +99,9 @@ func TestPlanMergesStages(t *testing.T) {
 // A notice is stored after its message, even if another owner in the batch has a reply, which has a higher stage than
 // other messages.
 func TestNoticesAreStoredAfterMessages(t *testing.T) {
-	parent := protocol.MessageID(protocol.NewID[struct{}]())
+	parent := protocol.NewID[protocol.MessageID]()
 	write := func(owner string, m *protocol.Message) writebehind.Write {
-		m.ID = protocol.MessageID(protocol.NewID[struct{}]())
+		m.ID = protocol.NewID[protocol.MessageID]()
 		return writebehind.Write{
 			Owner: persistence.Owner{Kind: "channel", ID: owner, Epoch: 1},
 			Rows:  []persistence.Row{&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID}},

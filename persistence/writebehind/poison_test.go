@@ -100,7 +100,7 @@ func TestUsersDeletedDuringWrite(t *testing.T) {
 	t.Parallel()
 	db := newEntryDB(t)
 	w := newWriter(t, db, writebehind.Config{Lanes: 1})
-	channel := protocol.ChannelID(protocol.NewID[struct{}]())
+	channel := protocol.NewID[protocol.ChannelID]()
 	if _, err := db.Pool().Exec(t.Context(), `WITH c AS (INSERT INTO community (id, name) VALUES (gen_random_uuid(), 'c') RETURNING id)
 		INSERT INTO channel (id, name, community_id) SELECT $1, 'general', id FROM c`, channel); err != nil {
 		t.Fatal(err)
@@ -108,7 +108,7 @@ func TestUsersDeletedDuringWrite(t *testing.T) {
 	var rows []persistence.Row
 	var deletions []pgx.Tx
 	for n := range 4 {
-		user := protocol.UserID(protocol.NewID[struct{}]())
+		user := protocol.NewID[protocol.UserID]()
 		if _, err := db.Pool().Exec(t.Context(), `INSERT INTO app_user (id, username, password_hash) VALUES ($1, $2, '')`, user, user.String()); err != nil {
 			t.Fatal(err)
 		}

@@ -62,11 +62,10 @@ type Write struct {
 	Done func(error)
 }
 
-// errors.Is treats protocol errors with the same code as equal. Wrapping gives each of these errors its own identity.
 var (
-	errFull     = fmt.Errorf("%w", protocol.Unavailable("Too much is waiting to be stored, please retry"))
-	errClosing  = fmt.Errorf("%w", protocol.Unavailable("The server is shutting down, please retry"))
-	errDiskFull = fmt.Errorf("%w", protocol.Unavailable("The disk of the server is full, please retry later"))
+	errFull     = protocol.Unavailable(protocol.ReasonServerBusy, "Too much is waiting to be stored, please retry")
+	errClosing  = protocol.Unavailable(protocol.ReasonShuttingDown, "The server is shutting down, please retry")
+	errDiskFull = protocol.Unavailable(protocol.ReasonDiskFull, "The disk of the server is full, please retry later")
 )
 
 // Writer stores the rows of many actors in few transactions. See the package documentation.

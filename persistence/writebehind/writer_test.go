@@ -234,7 +234,7 @@ func TestCloseStoresAll(t *testing.T) {
 		t.Errorf("%d completed, failed %v", len(got.errs), got.failed())
 	}
 	err := w.Enqueue(writebehind.Write{Owner: persistence.Owner{Kind: "channel", ID: "a", Epoch: 1}})
-	if !errors.Is(err, protocol.ErrUnavailable) {
+	if !protocol.HasCode(err, protocol.CodeUnavailable) {
 		t.Errorf("enqueue after close: %v", err)
 	}
 	if err := w.Close(t.Context()); err != nil {
@@ -262,7 +262,7 @@ func TestCloseTimeout(t *testing.T) {
 	}
 	got.wait(t)
 	for n, err := range got.errs {
-		if !errors.Is(err, protocol.ErrUnavailable) {
+		if !protocol.HasCode(err, protocol.CodeUnavailable) {
 			t.Errorf("write %d: %v, want a retryable error", n, err)
 		}
 	}

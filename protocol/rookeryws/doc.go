@@ -51,11 +51,13 @@
 //
 //	C {"id":7,"op":"message.send","d":{"channelId":"..","spans":[{"type":"PLAINTEXT","text":"hi"}],"attachments":[],"nonce":"c-1"}}
 //	S {"id":7,"ok":{"id":"..","seq":42,"sentAt":".."}}
-//	S {"id":7,"err":{"code":"slow_mode","status":403,"message":"..","retryAfterMs":1800,"fields":{"spans":[".."]}}}
+//	S {"id":7,"err":{"code":"slow_mode","status":403,"message":"..","errorCode":"SLOWMODE","retryAfterMs":1800,
+//	   "fields":{"spans":[".."]}}}
 //
 // The server lists the operations at /api-docs. d contains the path, query and body fields of the REST route, and ok is
-// the body of its answer. err.status is the status that REST returns for the same error. If the field that names the
-// channel or community is missing or wrong, the error is "forbidden".
+// the body of its answer. err.status and err.errorCode are those that REST returns for the same error. To recognize an
+// error, use errorCode and not the message. If the field that names the channel or community is missing or wrong, the
+// error is "forbidden".
 //
 // The client chooses the id, from 1 to 2^53-1. A request without an id gets no reply.
 //

@@ -3,7 +3,6 @@ package rookeryws
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"reflect"
 	"regexp"
 	"strconv"
@@ -143,7 +142,9 @@ func TestManualListsEvents(t *testing.T) {
 	}
 	payloads := protocol.EventPayloads()
 	for name, payload := range payloads {
-		if got, ok := described[name]; !ok || got != fieldNames(payload) {
+		got, isListed := described[name]
+		hasExample := strings.Contains(text, `"ev":"`+name+`"`) // as the events of the native protocol have
+		if got != fieldNames(payload) && (isListed || !hasExample) {
 			t.Errorf("%s has the fields %s, the manual lists %q", name, fieldNames(payload), got)
 		}
 	}
@@ -152,37 +153,6 @@ func TestManualListsEvents(t *testing.T) {
 			t.Errorf("the manual lists %s, which is no event", name)
 		}
 	}
-	for name, file := range sentEvents(t) {
-		hasExample := strings.Contains(text, `{"ev":"`+name+`"`) // as events of sessions do, which the table does not list
-		if _, ok := payloads[name]; !ok && !hasExample {
-			t.Errorf("%s sends %s, which the manual does not list", file, name)
-		}
-	}
-}
-
-// sentEvents finds the names of the events that actors send, each with a file that sends it. It searches their source
-// for calls that have the name as an argument, such as publish("newMessage").
-func sentEvents(t *testing.T) map[string]string {
-	t.Helper()
-	calls := regexp.MustCompile(`\b(?:event|eventAbout|eventOf|tell|notify|send|publish|sendEvent)\((?:[^"\n]*, )?"(\w+)"`)
-	files, err := filepath.Glob("../../actors/*/*.go")
-	if err != nil || len(files) == 0 {
-		t.Fatal("no actors", err)
-	}
-	sent := map[string]string{}
-	for _, file := range files {
-		if strings.HasSuffix(file, "_test.go") {
-			continue
-		}
-		source, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, m := range calls.FindAllStringSubmatch(string(source), -1) {
-			sent[m[1]] = file
-		}
-	}
-	return sent
 }
 
 // fieldNames lists the JSON fields of a payload as the manual does.

@@ -30,6 +30,8 @@ func AppendErr(dst []byte, id int64, e *protocol.Error) []byte {
 	dst = strconv.AppendInt(dst, int64(e.Status()), 10)
 	dst = append(dst, `,"message":`...)
 	dst = jsontext.AppendString(dst, e.Message)
+	dst = append(dst, `,"errorCode":`...)
+	dst = jsontext.AppendString(dst, string(e.ErrorCode()))
 	if e.RetryAfter > 0 {
 		dst = append(dst, `,"retryAfterMs":`...)
 		dst = strconv.AppendInt(dst, max(1, e.RetryAfter.Milliseconds()), 10) // 0 would ask the client to retry at once

@@ -93,7 +93,7 @@ func (r *Recorder) storeClip(ctx context.Context, request *protocol.MakeClip) (*
 	now := protocol.InstantOf(time.Now())
 	row := persistence.NewClip{
 		ID: request.ID, User: request.User, Channel: request.Channel, Seconds: int(math.Round(clip.Duration.Seconds())),
-		File: protocol.FileID(protocol.NewRandomID[struct{}]()), Filename: "replay-" + strconv.FormatInt(int64(now), 10) + ".mp4",
+		File: protocol.NewRandomID[protocol.FileID](), Filename: "replay-" + strconv.FormatInt(int64(now), 10) + ".mp4",
 		Size: clip.Size, Checksum: checksum, Storage: r.cfg.Blobs.NewFileStorageType(), Path: path, At: now,
 	}
 	if err := r.cfg.DB.InsertClip(ctx, row); err != nil {

@@ -79,7 +79,7 @@ func (r *Recorder) readSegment(m *protocol.ReadRecording) (any, error) {
 	}
 	file, err := b.Open(m.Name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, protocol.NotFound("Segment " + m.Name + " not found.")
+		return nil, protocol.NotFound(protocol.ReasonReplaySegmentNotFound, "Segment "+m.Name+" not found.")
 	}
 	if err != nil {
 		return nil, err

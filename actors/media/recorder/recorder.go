@@ -208,7 +208,7 @@ func (r *Recorder) clientStartError(m *protocol.StartRecording, err error) error
 		return err
 	}
 	if codec, isCodecError := errors.AsType[replay.CodecError](err); isCodecError {
-		return protocol.BadRequest(codec.Error())
+		return protocol.BadRequest(protocol.ReasonCodecUnsupported, codec.Error())
 	}
 	r.cfg.Log.Warn("a screen share is not recorded", "session", m.Session.String(), "user", m.User.String(), "error", err)
 	return protocol.ErrReplayStart

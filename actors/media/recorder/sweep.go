@@ -74,8 +74,8 @@ func (r *Recorder) recordingsOnDisk() (ids []protocol.AnyID, err error) {
 		return nil, fmt.Errorf("look for recordings: %w", err)
 	}
 	for _, e := range entries {
-		if id, err := protocol.ParseID[struct{}](e.Name()); err == nil && e.IsDir() {
-			ids = append(ids, protocol.AnyID(id))
+		if id, err := protocol.ParseID[protocol.AnyID](e.Name()); err == nil && e.IsDir() {
+			ids = append(ids, id)
 		}
 	}
 	return ids, nil

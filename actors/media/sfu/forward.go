@@ -25,7 +25,7 @@ func (s *Server) Forwarder(locate func(context.Context, *Token) (string, error))
 		stopCounting := protocol.PeerOf(r.Context()).CountSocket() // counts toward the WebSocket limit of the address
 		defer stopCounting()
 		apiURL, locateErr := locate(r.Context(), &token)
-		if errors.Is(locateErr, protocol.ErrForbidden) {
+		if protocol.HasCode(locateErr, protocol.CodeForbidden) {
 			http.Error(w, "you may not be in this call", http.StatusForbidden)
 			return
 		}

@@ -18,8 +18,8 @@ const (
 )
 
 var (
-	errNoCredentials    = protocol.Forbidden("Webhook verification not configured - LIVEKIT_API_KEY and LIVEKIT_API_SECRET required")
-	errUnverifiedReport = protocol.BadRequest("Webhook verification failed")
+	errNoCredentials    = protocol.Forbidden(protocol.ReasonCallsNotConfigured, "Webhook verification not configured - LIVEKIT_API_KEY and LIVEKIT_API_SECRET required")
+	errUnverifiedReport = protocol.BadRequest(protocol.ReasonBadRequest, "Webhook verification failed")
 )
 
 // Report is an event that a media server sends to the webhook.

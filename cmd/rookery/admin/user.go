@@ -63,8 +63,8 @@ func onUser(run userAction) Action {
 // findUser finds a user by id, or by username ignoring case.
 func findUser(ctx context.Context, c *client, nameOrID string) (u protocol.AdminUser, err error) {
 	var userID protocol.UserID
-	if id, parseErr := protocol.ParseID[struct{}](nameOrID); parseErr == nil { // struct{}: an id of no particular kind
-		userID = protocol.UserID(id)
+	if id, parseErr := protocol.ParseID[protocol.UserID](nameOrID); parseErr == nil {
+		userID = id
 	} else {
 		request := protocol.GetUserByName{Name: strings.ToLower(nameOrID)}
 		named, err := call(ctx, c, protocol.UserByName, request)

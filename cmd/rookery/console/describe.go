@@ -107,11 +107,11 @@ func busiestChannels(all []activity.Channel) []protocol.ConsoleChannel {
 
 // channelID parses the id of a channel. It returns nil if text is not a valid id.
 func channelID(text string) *protocol.ChannelID {
-	id, err := protocol.ParseID[struct{}](text)
+	id, err := protocol.ParseID[protocol.ChannelID](text)
 	if err != nil {
 		return nil
 	}
-	channel := protocol.ChannelID(id)
+	channel := id
 	return &channel
 }
 

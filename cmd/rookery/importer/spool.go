@@ -289,7 +289,7 @@ func (w *recordWriter) convertText(m *MessageRow, list []Span) []protocol.Span {
 			*spans[last].Text += text
 			continue
 		}
-		s.ID, s.MessageID, s.Position = protocol.AnyID(protocol.NewRandomID[struct{}]()), m.ID, len(spans)
+		s.ID, s.MessageID, s.Position = protocol.NewRandomID[protocol.AnyID](), m.ID, len(spans)
 		spans = append(spans, s)
 	}
 	if isShortened {

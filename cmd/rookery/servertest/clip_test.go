@@ -22,8 +22,8 @@ func (s *stage) storeClip(t *testing.T, dir string, user, channel protocol.AnyID
 	db, blobs, done := openStores(t, s, dir)
 	defer done()
 	c := persistence.NewClip{
-		ID: protocol.AnyID(protocol.NewID[struct{}]()), User: protocol.UserID(user), Channel: protocol.ChannelID(channel), Seconds: 60,
-		File: protocol.FileID(protocol.NewRandomID[struct{}]()), Filename: "replay.mp4", Size: int64(len(content)), Checksum: "c",
+		ID: protocol.NewID[protocol.AnyID](), User: protocol.UserID(user), Channel: protocol.ChannelID(channel), Seconds: 60,
+		File: protocol.NewRandomID[protocol.FileID](), Filename: "replay.mp4", Size: int64(len(content)), Checksum: "c",
 		Storage: blobs.NewFileStorageType(), Path: persistence.NewBlobPath(), At: protocol.InstantOf(time.Now()),
 	}
 	w, err := blobs.Create(ctx, blobs.NewFileStorageType(), c.Path)

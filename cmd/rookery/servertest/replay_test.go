@@ -229,7 +229,7 @@ func (s *replayTest) endsWhenUserLeaves() {
 // addOrphan adds what a crash can leave behind: the directory of an unknown session. The server must delete it.
 func addOrphan(t *testing.T, n *node) (path string) {
 	t.Helper()
-	path = filepath.Join(n.data, replayDir, protocol.NewID[struct{}]().String())
+	path = filepath.Join(n.data, replayDir, protocol.NewID[protocol.AnyID]().String())
 	if err := os.MkdirAll(path, 0o700); err != nil {
 		t.Fatal(err)
 	}

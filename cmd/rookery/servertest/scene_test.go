@@ -127,7 +127,7 @@ type scene struct {
 }
 
 // newID returns a random id.
-func newID() protocol.AnyID { return protocol.AnyID(protocol.NewRandomID[struct{}]()) }
+func newID() protocol.AnyID { return protocol.NewRandomID[protocol.AnyID]() }
 
 // newScene creates a scene with a persona as its caller. The caller's name is "me".
 func (s *stage) newScene(t *testing.T, p persona) *scene {
@@ -174,11 +174,11 @@ func (s *scene) setVar(name string, id protocol.AnyID) protocol.AnyID {
 
 // id returns the id with a name.
 func (s *scene) id(name string) protocol.AnyID {
-	id, err := protocol.ParseID[struct{}](s.vars[name])
+	id, err := protocol.ParseID[protocol.AnyID](s.vars[name])
 	if err != nil {
 		panic("the scene has no id " + name)
 	}
-	return protocol.AnyID(id)
+	return id
 }
 
 // newDeletedScene creates a scene and deletes everything in it through the server. All its ids are unknown
@@ -210,8 +210,8 @@ func (s *stage) newDeletedScene(t *testing.T, rows []row) *scene {
 	s.purgeDeleted(t)
 	var ids []protocol.AnyID
 	for name := range scene.vars {
-		if id, err := protocol.ParseID[struct{}](scene.vars[name]); err == nil {
-			ids = append(ids, protocol.AnyID(id))
+		if id, err := protocol.ParseID[protocol.AnyID](scene.vars[name]); err == nil {
+			ids = append(ids, id)
 		}
 	}
 	for _, table := range []string{"direct_message_group", "role", "app_user", "file"} { // the server keeps some rows of these

@@ -45,8 +45,9 @@ func clientTypes() string {
 	}
 	payloads := protocol.EventPayloads()
 	for _, name := range slices.Sorted(maps.Keys(payloads)) {
-		fmt.Fprintf(&events, "  %s: %s;\n", name, w.reference(payloads[name], inReply))
+		fmt.Fprintf(&events, "  %q: %s;\n", name, w.reference(payloads[name], inReply))
 	}
+	w.declarations["Reason"] = "export type Reason = " + unionOf(protocol.Reasons()) + ";\n"
 	var declarations strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(w.declarations)) {
 		declarations.WriteString("\n" + w.declarations[name])
@@ -230,7 +231,7 @@ func enumOfRules(tag reflect.StructTag) []string {
 }
 
 // unionOf returns a TypeScript union such as "a" | "b".
-func unionOf(values []string) string {
+func unionOf[S ~string](values []S) string {
 	quoted := make([]string, len(values))
 	for i, v := range values {
 		quoted[i] = fmt.Sprintf("%q", v)

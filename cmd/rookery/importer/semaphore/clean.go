@@ -45,8 +45,8 @@ const (
 // idOf converts an id of the source to a UUID. The source stores ids as texts, so an id may not be a UUID. In that case
 // idOf derives a UUID from a hash, so that the same text always gets the same id.
 func (s *source) idOf(text string) protocol.AnyID {
-	if id, err := protocol.ParseID[struct{}](text); err == nil { // text is a UUID; the type parameter has no meaning
-		return protocol.AnyID(id)
+	if id, err := protocol.ParseID[protocol.AnyID](text); err == nil {
+		return id
 	}
 	sum := sha256.Sum256([]byte(s.origin + "\x00" + text)) // origin identifies the old server
 	id := protocol.AnyID(sum[:16])

@@ -175,11 +175,11 @@ func (s *source) copyContent(ctx context.Context, to *importer.Store, r *importe
 
 // copyThumbnail copies the thumbnail of a file and sets its new path in r. It skips a thumbnail that is no valid image.
 func (s *source) copyThumbnail(ctx context.Context, to *importer.Store, r *importer.Row, oldPath *string) error {
-	id, err := protocol.ParseID[struct{}](*r.Values[fileID]) // an untyped id, converted to a FileID below
+	id, err := protocol.ParseID[protocol.FileID](*r.Values[fileID])
 	if err != nil {
 		return err
 	}
-	thumbnailPath := persistence.ThumbnailPath(protocol.FileID(id))
+	thumbnailPath := persistence.ThumbnailPath(id)
 	_, err = s.copyBlob(ctx, to, oldPath, "" /* any type */, protocol.FileUserAvatar /* whose checks apply */, thumbnailPath)
 	if _, isMissing := errors.AsType[*importer.NoContentError](err); isMissing {
 		return nil // this server will make a new thumbnail

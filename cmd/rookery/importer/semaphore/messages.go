@@ -100,7 +100,7 @@ func (s *source) message(location string, values []*string) *importer.MessageRow
 	}
 	m.ID = protocol.MessageID(s.idOf(*get("id"))) // idOf keeps a UUID, and derives one from any other text
 	// This only tests whether the id is a UUID, so the type parameter does not matter.
-	if _, err := protocol.ParseID[struct{}](*get("id")); err != nil {
+	if _, err := protocol.ParseID[protocol.AnyID](*get("id")); err != nil {
 		m.Changes = append(m.Changes, "its id is not a UUID: it got a new one")
 	}
 	m.ChannelID = idOrNil[protocol.ChannelID](s, get("channelId"))

@@ -277,11 +277,11 @@ func freeRoleNames(ctx context.Context, to *importer.Store, tx pgx.Tx, rows []*i
 	for _, r := range rows {
 		idText, name, community := r.Values[0], r.Values[1], r.Values[2] // the id, and then the columns of the table Role above
 		if community == nil && name != nil {                             // a role without a community is instance-wide
-			id, err := protocol.ParseID[struct{}](*idText)
+			id, err := protocol.ParseID[protocol.RoleID](*idText)
 			if err != nil {
 				return err
 			}
-			names, ids = append(names, *name), append(ids, protocol.RoleID(id))
+			names, ids = append(names, *name), append(ids, id)
 		}
 	}
 	if len(names) == 0 {

@@ -76,7 +76,7 @@ func (m *move) create(url, path string) {
 		}
 		c.FileName, c.FileSize, c.FileModifiedAt = "uploads.zip", int64(len(content)), protocol.InstantOf(time.Now())
 	}
-	i, err := m.db.CreateSemaphoreImport(m.Context(), protocol.AnyID(protocol.NewID[struct{}]()), c, "localhost:5432/semaphore")
+	i, err := m.db.CreateSemaphoreImport(m.Context(), protocol.NewID[protocol.AnyID](), c, "localhost:5432/semaphore")
 	if err != nil {
 		m.Fatal(err)
 	}

@@ -73,7 +73,7 @@ func TestStopAfterImport(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer blobs.Close()
-	i, err := db.CreateImport(ctx, protocol.AnyID(protocol.NewID[struct{}]()), protocol.CreateImport{
+	i, err := db.CreateImport(ctx, protocol.NewID[protocol.AnyID](), protocol.CreateImport{
 		Source: "slack", FileName: "export.zip", FileSize: 1, FileModifiedAt: protocol.InstantOf(time.Now()),
 	})
 	if err != nil {

@@ -56,7 +56,7 @@ func Start(cfg Config) *Worker {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
 	ctx, cancel := context.WithCancel(context.Background())
-	id := protocol.AnyID(protocol.NewRandomID[struct{}]())
+	id := protocol.NewRandomID[protocol.AnyID]()
 	w := &Worker{Config: cfg, workerID: id, cancel: cancel, stopped: make(chan struct{})}
 	if err := os.RemoveAll(w.Dir); err != nil {
 		w.Log.Warn("exports that a stopped server was importing could not be deleted, and need disk space", "error", err)

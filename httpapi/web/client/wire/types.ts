@@ -245,59 +245,64 @@ export interface Operations {
 
 /** What each event carries. */
 export interface Events {
-  blockUpdated: BlockUpdated;
-  channelCreated: ChannelChanged;
-  channelDeleted: ChannelDeleted;
-  channelUpdated: ChannelChanged;
-  channelsReordered: ChannelsReordered;
-  communityDeleted: CommunityDeleted;
-  communityUpdated: CommunityUpdated;
-  deleteMessage: MessageDeleted;
-  deleteThreadReply: ThreadReplyDeleted;
-  dmGroupUpdated: GroupMembers;
-  dmVoiceCallDeclined: CallDeclined;
-  dmVoiceCallStarted: CallStarted;
-  dmVoiceUserJoined: CallJoined;
-  dmVoiceUserLeft: CallLeft;
-  egressSegmentsReady: ReplayReady;
-  friendshipUpdated: FriendshipUpdated;
-  linkEventAdded: LinkEventAdded;
-  memberAddedToCommunity: MemberAdded;
-  messagePinned: MessagePinned;
-  messageUnpinned: MessageUnpinned;
-  newDirectMessage: NewMessage;
-  newMessage: NewMessage;
-  newNotification: NewNotification;
-  newThreadReply: ThreadReplied;
-  notificationLevelUpdated: ChannelLevel;
-  notificationRead: NotificationWasRead;
-  notificationSettingsUpdated: NotificationSettings;
-  reactionAdded: ReactionAdded;
-  reactionRemoved: ReactionRemoved;
-  readReceiptUpdated: ReadReceiptUpdated;
-  replayBufferFailed: ReplayEnded;
-  replayBufferStopped: ReplayEnded;
-  roleAssigned: RoleAssigned;
-  roleCreated: RoleChanged;
-  roleDeleted: RoleDeleted;
-  roleUnassigned: RoleUnassigned;
-  roleUpdated: RoleChanged;
-  threadReplyCountUpdated: ThreadReplyCount;
-  timeoutRemoved: TimeoutRemoved;
-  unreadUpdated: Unread;
-  updateMessage: NewMessage;
-  updateThreadReply: ThreadReplied;
-  userBanned: UserBanned;
-  userDeleted: UserDeleted;
-  userKicked: UserKicked;
-  userOffline: UserPresence;
-  userOnline: UserPresence;
-  userProfileUpdated: ProfileUpdated;
-  userTimedOut: UserTimedOut;
-  userTyping: UserTyping;
-  voiceChannelUserJoined: VoiceJoined;
-  voiceChannelUserLeft: VoiceChanged;
-  voiceChannelUserUpdated: VoiceChanged;
+  "blockUpdated": BlockUpdated;
+  "channelCreated": ChannelChanged;
+  "channelDeleted": ChannelDeleted;
+  "channelUpdated": ChannelChanged;
+  "channelsReordered": ChannelsReordered;
+  "communityDeleted": CommunityDeleted;
+  "communityUpdated": CommunityUpdated;
+  "deleteMessage": MessageDeleted;
+  "deleteThreadReply": ThreadReplyDeleted;
+  "dmGroupUpdated": GroupMembers;
+  "dmVoiceCallDeclined": CallDeclined;
+  "dmVoiceCallStarted": CallStarted;
+  "dmVoiceUserJoined": CallJoined;
+  "dmVoiceUserLeft": CallLeft;
+  "egressSegmentsReady": ReplayReady;
+  "friendshipUpdated": FriendshipUpdated;
+  "gap": Gap;
+  "linkEventAdded": LinkEventAdded;
+  "memberAddedToCommunity": MemberAdded;
+  "memberWindow": MemberWindow;
+  "messagePinned": MessagePinned;
+  "messageUnpinned": MessageUnpinned;
+  "newDirectMessage": NewMessage;
+  "newMessage": NewMessage;
+  "newNotification": NewNotification;
+  "newThreadReply": ThreadReplied;
+  "notificationLevelUpdated": ChannelLevel;
+  "notificationRead": NotificationWasRead;
+  "notificationSettingsUpdated": NotificationSettings;
+  "presence.count": OnlineCount;
+  "presence.window": PresenceWindow;
+  "reactionAdded": ReactionAdded;
+  "reactionRemoved": ReactionRemoved;
+  "readReceiptUpdated": ReadReceiptUpdated;
+  "replayBufferFailed": ReplayEnded;
+  "replayBufferStopped": ReplayEnded;
+  "roleAssigned": RoleAssigned;
+  "roleCreated": RoleChanged;
+  "roleDeleted": RoleDeleted;
+  "roleUnassigned": RoleUnassigned;
+  "roleUpdated": RoleChanged;
+  "threadReplyCountUpdated": ThreadReplyCount;
+  "timeoutRemoved": TimeoutRemoved;
+  "unread": UnreadOutOfFocus;
+  "unreadUpdated": Unread;
+  "updateMessage": NewMessage;
+  "updateThreadReply": ThreadReplied;
+  "userBanned": UserBanned;
+  "userDeleted": UserDeleted;
+  "userKicked": UserKicked;
+  "userOffline": UserPresence;
+  "userOnline": UserPresence;
+  "userProfileUpdated": ProfileUpdated;
+  "userTimedOut": UserTimedOut;
+  "userTyping": UserTyping;
+  "voiceChannelUserJoined": VoiceJoined;
+  "voiceChannelUserLeft": VoiceChanged;
+  "voiceChannelUserUpdated": VoiceChanged;
 }
 
 export interface AcceptFriend {
@@ -1103,6 +1108,12 @@ export interface FriendshipUpdated {
   direction: "sent" | "received" | null;
 }
 
+export interface Gap {
+  messages: string[];
+  changes: string[];
+  others: boolean;
+}
+
 export interface GetAccount {
   id: string;
 }
@@ -1698,6 +1709,13 @@ export interface MemberCommunity {
   avatar: string | null;
 }
 
+export interface MemberWindow {
+  communityId: string;
+  count: number;
+  rows: WindowRow[];
+  groups?: unknown;
+}
+
 export interface Membership {
   id: string;
   userId: string;
@@ -1895,6 +1913,11 @@ export interface OnboardingStatus {
   setupTokenRequired?: boolean;
 }
 
+export interface OnlineCount {
+  communityId: string;
+  online: number;
+}
+
 export interface PeerRead {
   userId: string;
   lastReadAt: string;
@@ -1933,6 +1956,12 @@ export interface PinnedMessage {
 export interface PresenceOf {
   userId: string;
   isOnline: boolean;
+}
+
+export interface PresenceWindow {
+  communityId: string;
+  online: string[];
+  offline: string[];
 }
 
 export interface Presences {
@@ -2072,6 +2101,8 @@ export interface Reader {
   avatarUrl: string | null;
   readAt: string;
 }
+
+export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "CALLS_NOT_CONFIGURED" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_FOUND" | "DRAIN_INCOMPLETE" | "EMAIL_TAKEN" | "EXPORT_RUNNING" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GROUP_DM_REQUIRED" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_REQUIRED" | "INTERNAL" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "MALFORMED_BODY" | "MEMBERSHIP_REQUIRED" | "MEMBER_NOT_FOUND" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_CALL" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "PARTICIPANT_NOT_FOUND" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "PUSH_NOT_CONFIGURED" | "RATE_LIMITED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_FOUND" | "SEARCH_TOO_SLOW" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_CHANNELS" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_IMPORTS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_ROLES" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED";
 
 export interface Receipt {
   id: string;
@@ -2689,6 +2720,12 @@ export interface Unread {
   lastReadAt?: string;
 }
 
+export interface UnreadOutOfFocus {
+  lastSeq: number;
+  unread: number;
+  mentions: number;
+}
+
 export interface Unsubscribe {
   endpoint: string;
 }
@@ -2911,4 +2948,9 @@ export interface VoiceUser {
   joinedAt: string;
   isDeafened: boolean;
   isServerMuted: boolean;
+}
+
+export interface WindowRow {
+  index: number;
+  row: unknown;
 }

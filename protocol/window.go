@@ -1,0 +1,45 @@
+package protocol
+
+import "encoding/json"
+
+// Events about the part of a member list that a native client shows, and about the channels that it doesn't show.
+var (
+	EventMemberWindow   = DefineEvent[MemberWindow]("memberWindow")
+	EventPresenceWindow = DefineEvent[PresenceWindow]("presence.window")
+	EventPresenceCount  = DefineEvent[OnlineCount]("presence.count")
+	EventUnread         = DefineEvent[UnreadOutOfFocus]("unread")
+)
+
+// MemberWindow has the rows of a window that have changed.
+type MemberWindow struct {
+	CommunityID CommunityID     `json:"communityId"`
+	Count       int             `json:"count"` // rows in the window now
+	Rows        []WindowRow     `json:"rows"`
+	Groups      json.RawMessage `json:"groups,omitempty"` // only if changed
+}
+
+// WindowRow is a member at a position in a window.
+type WindowRow struct {
+	Index int             `json:"index"`
+	Row   json.RawMessage `json:"row"`
+}
+
+// PresenceWindow lists the members of a window who came online or went offline.
+type PresenceWindow struct {
+	CommunityID CommunityID `json:"communityId"`
+	Online      []UserID    `json:"online"`
+	Offline     []UserID    `json:"offline"`
+}
+
+// OnlineCount says how many members of a community are online.
+type OnlineCount struct {
+	CommunityID CommunityID `json:"communityId"`
+	Online      int         `json:"online"`
+}
+
+// UnreadOutOfFocus counts the messages of a channel that a client has not received, because the channel is not in focus.
+type UnreadOutOfFocus struct {
+	LastSeq  int64 `json:"lastSeq"`
+	Unread   int   `json:"unread"`
+	Mentions int   `json:"mentions"`
+}
