@@ -66,7 +66,6 @@ func messageCounts(ctx context.Context, s *setup) {
 	for i, step := range messageSteps {
 		s.compareSizes(ctx, fmt.Sprintf("%s, with %d messages", step.name, m.count), baseName, few[i], many[i])
 	}
-	m.measurePartitioning(ctx) // partitions the Postgres table of messages, and measures how long that delays a sender
 }
 
 // messageSteps are the requests to measure. Each step runs once per channel, given as an index into m.channels.
@@ -105,19 +104,14 @@ func (m *storedMessages) get(ctx context.Context, path string) {
 	check(m.reader.Call(ctx, "GET", path, nil, nil))
 }
 
-// connectReader sets m.reader and m.socket. The caller must close the socket.
-func (m *storedMessages) connectReader(ctx context.Context, server *server) {
-	m.reader = client.API{Base: "http://" + server.addr, Token: m.users[1].token}
-	m.socket = must(client.Dial(ctx, server.addr, client.Options{Token: m.users[1].token}))
-}
-
 // timeSteps stores messages until the database has the given count, and restarts the server. It returns the
 // durations by step and channel.
 func (m *storedMessages) timeSteps(ctx context.Context, count int) [][]time.Duration {
 	m.store(ctx, count)
 	server := m.startServer(ctx)
 	defer server.stop()
-	m.connectReader(ctx, server)
+	m.reader = client.API{Base: "http://" + server.addr, Token: m.users[1].token}
+	m.socket = must(client.Dial(ctx, server.addr, client.Options{Token: m.users[1].token}))
 	defer m.socket.Close()
 	times := make([][]time.Duration, len(messageSteps))
 	for i, step := range messageSteps {
