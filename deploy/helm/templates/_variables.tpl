@@ -65,7 +65,7 @@ has turned on and off into booleans, and numbers into floats, which templates wo
 {{- else if kindIs "slice" $value }}
 {{- join "," $value }}
 {{- else if kindIs "map" $value }}
-{{- fail (printf "settings.%s must be a text, number, boolean or list" $name) }}
+{{- fail (printf "settings.%s must be a string, number, boolean or list" $name) }}
 {{- else if and (kindIs "bool" $value) $saysOnOff }}
 {{- ternary "on" "off" $value }}
 {{- else }}

@@ -86,7 +86,7 @@ func TestRefusedValues(t *testing.T) {
 		"image is required":        {},
 		"put DATABASE_URL into":    {"image": "x", "replicas": 2},
 		"in both settings and":     {"image": "x", "settings": values{"A": "b"}, "secret": values{"name": "s", "keys": []any{"A"}}},
-		"must be a text":           {"image": "x", "settings": values{"A": values{"b": "c"}}},
+		"must be a string":         {"image": "x", "settings": values{"A": values{"b": "c"}}},
 		"needs secret.name":        {"image": "x", "secret": values{"keys": []any{"REDIS_URL"}}},
 		"set filesClaim, or put R": {"image": "x", "replicas": 2, "secret": values{"name": "s", "keys": []any{"DATABASE_URL"}}},
 	} {
