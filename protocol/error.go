@@ -60,6 +60,7 @@ type Error struct {
 	Fields       []FieldError  `json:"fields,omitempty"`     // only for CodeInvalid, in the order in which clients expect them
 	RetryAfter   time.Duration `json:"retryAfter,omitempty"` // 0: not known
 	Limit        int64         `json:"limit,omitempty"`      // only for CodeTooLarge: the allowed size in bytes
+	Details      *ErrorDetails `json:"details,omitempty"`    // see ShownDetails
 }
 
 // FieldError describes a field that breaks a rule.
@@ -67,6 +68,7 @@ type FieldError struct {
 	Field   string `json:"field"`
 	Rule    string `json:"rule"` // the name that Socket.IO clients see, such as isUuid or arrayMinLength
 	Message string `json:"message"`
+	Limit   int    `json:"limit,omitempty"` // of the rules min, max, minLength and maxLength
 }
 
 func (e *Error) Error() string { return string(e.Code) + ": " + e.Message }
@@ -166,14 +168,15 @@ var statusNames = map[int]string{
 // HTTPBody returns the body of a REST response.
 func (e *Error) HTTPBody() []byte {
 	type response struct {
-		Message    any    `json:"message"`
-		Error      string `json:"error,omitempty"`
-		StatusCode int    `json:"statusCode"`
-		Limit      int64  `json:"limit,omitempty"`
-		ErrorCode  Reason `json:"errorCode"`
+		Message    any           `json:"message"`
+		Error      string        `json:"error,omitempty"`
+		StatusCode int           `json:"statusCode"`
+		Limit      int64         `json:"limit,omitempty"`
+		ErrorCode  Reason        `json:"errorCode"`
+		Details    *ErrorDetails `json:"details,omitempty"`
 	}
 	status := e.Status()
-	b := response{Message: e.Message, StatusCode: status, Limit: e.Limit, ErrorCode: e.ErrorCode()}
+	b := response{Message: e.Message, StatusCode: status, Limit: e.Limit, ErrorCode: e.ErrorCode(), Details: e.ShownDetails()}
 	omitErrorKey := e.OmitErrorKey || e.Code == CodeTooLarge || status == 429 || status == 500 // as existing clients expect
 	if !omitErrorKey {
 		b.Error = statusNames[status]

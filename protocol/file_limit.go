@@ -38,7 +38,7 @@ func sizeLimit(mimeType string) int64 {
 func CheckFileType(resourceType, mimeType string, size int64) error {
 	if limit := sizeLimit(mimeType); size > limit {
 		return unprocessable(ReasonFileTooLarge, "File too large (%.2fMB). Maximum allowed size for %s is %.2fMB",
-			megabytes(size), mimeType, megabytes(limit))
+			megabytes(size), mimeType, megabytes(limit)).With(ErrorDetails{MaxBytes: limit})
 	}
 	if resourceType == FileAttachment {
 		return nil
@@ -56,7 +56,7 @@ func CheckFileType(resourceType, mimeType string, size int64) error {
 // accepts: a video, unless the limit in the instance's settings is lower.
 func ErrFileTooLarge(instanceLimit int64) error {
 	limit := min(instanceLimit, sizeLimit("video"))
-	return &Error{Code: CodeFileTooLarge, Reason: ReasonFileTooLarge, Message: "File too large. Maximum allowed size is " + formatBytes(limit)}
+	return exceedsLimit("File too large. Maximum allowed size is ", limit)
 }
 
 // CheckInstanceLimit checks the size of an upload against the limit in the instance's settings.
@@ -64,7 +64,13 @@ func CheckInstanceLimit(size, limit int64) error {
 	if size <= limit {
 		return nil
 	}
-	return &Error{Code: CodeFileTooLarge, Reason: ReasonFileTooLarge, Message: "File exceeds maximum size of " + formatBytes(limit)}
+	return exceedsLimit("File exceeds maximum size of ", limit)
+}
+
+func exceedsLimit(text string, limit int64) *Error {
+	return &Error{
+		Code: CodeFileTooLarge, Reason: ReasonFileTooLarge, Message: text + formatBytes(limit), Details: &ErrorDetails{MaxBytes: limit},
+	}
 }
 
 // ErrQuota returns the error for an upload that exceeds the user's quota. remainingBytes is negative if the quota was
@@ -108,7 +114,7 @@ func CheckResourceLimits(resourceType, mimeType string, size int64) error {
 	}
 	if r.maxSize > 0 && size > r.maxSize {
 		return unprocessable(ReasonFileTooLarge, "File too large (%.2fMB). Maximum allowed size is %.2fMB for %s",
-			megabytes(size), megabytes(r.maxSize), resourceType)
+			megabytes(size), megabytes(r.maxSize), resourceType).With(ErrorDetails{MaxBytes: r.maxSize})
 	}
 	return nil
 }
@@ -123,7 +129,8 @@ var ErrDamagedPicture = unprocessable(ReasonImageDamaged, "This picture is damag
 
 // ErrTypeRefused returns the error for a media type that the server's configuration refuses.
 func ErrTypeRefused(mimeType string) error {
-	return unprocessable(ReasonFileTypeNotAllowed, "This server does not accept files of type %s", mimeType)
+	return unprocessable(ReasonFileTypeNotAllowed, "This server does not accept files of type %s", mimeType).
+		With(ErrorDetails{MimeType: mimeType})
 }
 
 // CheckPixels refuses pictures larger than MaxPixels, and those with an unknown size.
@@ -135,7 +142,7 @@ func CheckPixels(width, height int) error {
 		width, height, MaxPixels/1_000_000)
 }
 
-func unprocessable(reason Reason, format string, args ...any) error {
+func unprocessable(reason Reason, format string, args ...any) *Error {
 	return &Error{Code: CodeUnprocessable, Reason: reason, Message: fmt.Sprintf(format, args...)}
 }
 

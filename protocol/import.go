@@ -84,11 +84,12 @@ type ImportedKind struct {
 
 // ImportReason says why records were repaired or left out.
 type ImportReason struct {
-	Kind    string   `json:"kind"`
-	LeftOut bool     `json:"leftOut"` // false: they were repaired
-	Text    string   `json:"text"`    // English
-	Count   int64    `json:"count"`
-	Places  []string `json:"places"` // locations in the export (not channels) of the first few of these records
+	Kind      string   `json:"kind"`
+	LeftOut   bool     `json:"leftOut"`   // false: they were repaired
+	Misplaced bool     `json:"misplaced"` // they are messages that appear below newer ones; LeftOut is false
+	Text      string   `json:"text"`      // English
+	Count     int64    `json:"count"`
+	Places    []string `json:"places"` // locations in the export (not channels) of the first few of these records
 }
 
 // Requests about imports.

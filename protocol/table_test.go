@@ -110,14 +110,17 @@ func TestErrorBodies(t *testing.T) {
 		{ErrTooLarge, `{"message":"request entity too large","statusCode":413,"errorCode":"PAYLOAD_TOO_LARGE"}`},
 		{ErrRateLimited, `{"message":"ThrottlerException: Too Many Requests","statusCode":429,"errorCode":"RATE_LIMITED"}`},
 		{ErrInternal, `{"message":"Internal server error","statusCode":500,"errorCode":"INTERNAL"}`},
-		{Invalid([]FieldError{{"a", "isUuid", "a must be a UUID"}, {"b", "isArray", "b must be an array"}}),
-			`{"message":["a must be a UUID","b must be an array"],"error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED"}`},
+		{Invalid([]FieldError{{"a", "isUuid", "a must be a UUID", 0}, {"b", "min", "b must not be less than 3", 3}}),
+			`{"message":["a must be a UUID","b must not be less than 3"],"error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED",` +
+				`"details":{"brokenRules":[{"field":"a","rule":"isUuid"},{"field":"b","rule":"min","limit":3}]}}`},
+		{Conflict(ReasonLastAdmin, "x").With(ErrorDetails{Communities: []string{"a, b", "c"}}),
+			`{"message":"x","error":"Conflict","statusCode":409,"errorCode":"LAST_ADMIN","details":{"communities":["a, b","c"]}}`},
 	} {
 		if got := string(c.err.HTTPBody()); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)
 		}
 	}
-	sameField := Invalid([]FieldError{{"a", "min", "1"}, {"a", "isInt", "2"}})
+	sameField := Invalid([]FieldError{{"a", "min", "1", 0}, {"a", "isInt", "2", 0}})
 	if got, want := string(sameField.Exception("x", nil)), `[{"property":"a","children":[],"constraints":{"isInt":"2","min":"1"}}]`; got != want {
 		t.Errorf("got %s", got)
 	}

@@ -363,7 +363,8 @@ func (d *document) components() object {
 				"type": "string", "examples": protocol.Reasons(), // not an enum: generated clients would refuse new reasons
 				"description": "the reason for the error, which stays the same in later releases",
 			},
-			"limit": object{"type": "integer", "description": "If the request body is too large: the allowed size in bytes"},
+			"details": d.schemas.of(reflect.TypeFor[protocol.ErrorDetails](), false /* in a reply */),
+			"limit":   object{"type": "integer", "description": "If the request body is too large: the allowed size in bytes"},
 		},
 	}
 	for alias, name := range schemaAliases { // existing clients know some schemas by several names

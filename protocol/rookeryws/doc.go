@@ -55,9 +55,9 @@
 //	   "fields":{"spans":[".."]}}}
 //
 // The server lists the operations at /api-docs. d contains the path, query and body fields of the REST route, and ok is
-// the body of its answer. err.status and err.errorCode are those that REST returns for the same error. To recognize an
-// error, use errorCode and not the message. If the field that names the channel or community is missing or wrong, the
-// error is "forbidden".
+// the body of its answer. err.status, err.errorCode and err.details are those that REST returns for the same error. To
+// recognize an error, use errorCode and not the message. Some errors have details, which repeat the facts of the message as
+// data. If the field that names the channel or community is missing or wrong, the error is "forbidden".
 //
 // The client chooses the id, from 1 to 2^53-1. A request without an id gets no reply.
 //

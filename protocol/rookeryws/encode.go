@@ -39,6 +39,11 @@ func AppendErr(dst []byte, id int64, e *protocol.Error) []byte {
 	if len(e.Fields) > 0 {
 		dst = appendFields(dst, e.Fields)
 	}
+	if details := e.ShownDetails(); details != nil {
+		if encoded, err := json.Marshal(details); err == nil { // strings and ints only: it cannot fail
+			dst = append(append(dst, `,"details":`...), encoded...)
+		}
+	}
 	return append(dst, "}}"...)
 }
 

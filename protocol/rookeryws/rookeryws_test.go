@@ -114,14 +114,16 @@ func TestEncodedFrames(t *testing.T) {
 	event := Event{Name: "newMessage", Stream: "channel:a", Epoch: 3, Seq: 42, D: json.RawMessage(`{"message":{}}`)}
 	slow := &protocol.Error{Code: protocol.CodeSlowMode, Message: `Slow "mode"`, RetryAfter: 1800 * time.Millisecond}
 	invalid := &protocol.Error{Code: protocol.CodeInvalid, Message: "Bad Request", Fields: []protocol.FieldError{
-		{Field: "spans", Message: "spans must be an array"}, {Field: "channelId", Message: "channelId must be a UUID"}, {Field: "spans", Message: "spans is short"},
+		{Field: "spans", Rule: "isArray", Message: "spans must be an array"},
+		{Field: "channelId", Rule: "isUuid", Message: "channelId must be a UUID"},
+		{Field: "spans", Rule: "minLength", Message: "spans is short", Limit: 2},
 	}}
 	for want, got := range map[string][]byte{
 		`{"id":7,"ok":{"seq":42}}`: AppendOK(nil, 7, json.RawMessage(`{"seq":42}`)),
 		`{"id":7,"ok":null}`:       AppendOK(nil, 7, nil),
-		`{"id":7,"err":{"code":"slow_mode","status":403,"message":"Slow \"mode\"","errorCode":"SLOWMODE","retryAfterMs":1800}}`:                                                                                          AppendErr(nil, 7, slow),
-		`{"id":8,"err":{"code":"invalid","status":400,"message":"Bad Request","errorCode":"VALIDATION_FAILED","fields":{"spans":["spans must be an array","spans is short"],"channelId":["channelId must be a UUID"]}}}`: AppendErr(nil, 8, invalid),
-		`{"n":4712,"ev":"newMessage","ch":"channel:a","ep":3,"seq":42,"d":{"message":{}}}`:                                                                                                                               AppendEventTail(AppendEventHead(nil, 4712), event),
+		`{"id":7,"err":{"code":"slow_mode","status":403,"message":"Slow \"mode\"","errorCode":"SLOWMODE","retryAfterMs":1800}}`: AppendErr(nil, 7, slow),
+		`{"id":8,"err":{"code":"invalid","status":400,"message":"Bad Request","errorCode":"VALIDATION_FAILED","fields":{"spans":["spans must be an array","spans is short"],"channelId":["channelId must be a UUID"]},"details":{"brokenRules":[{"field":"spans","rule":"isArray"},{"field":"channelId","rule":"isUuid"},{"field":"spans","rule":"minLength","limit":2}]}}}`: AppendErr(nil, 8, invalid),
+		`{"n":4712,"ev":"newMessage","ch":"channel:a","ep":3,"seq":42,"d":{"message":{}}}`: AppendEventTail(AppendEventHead(nil, 4712), event),
 		`{"n":1,"ev":"bare"}`:                                   AppendEventTail(AppendEventHead(nil, 1), Event{Name: "bare"}),
 		`{"ev":"ready","d":{"session":"s"}}`:                    AppendUnnumbered(nil, "ready", json.RawMessage(`{"session":"s"}`)),
 		`{"ev":"resumed","d":{"session":"s_9f","replayed":17}}`: AppendResumed(nil, "s_9f", 17),

@@ -15,7 +15,7 @@ import (
 // isLate reports whether a style file is late: it loads together with the script that imports it, not with the first
 // page. The lists name what the first page seldom or never needs, such as embeds (cards in messages).
 func isLate(style string) bool {
-	lateFolders := []string{"console", "import", "manage", "settings"}
+	lateFolders := []string{"account", "console", "import", "instance", "manage", "settings"}
 	lateFiles := []string{"embed.module.css", "cut.module.css", "clips.module.css"}
 	return slices.Contains(lateFolders, filepath.Base(filepath.Dir(style))) || slices.Contains(lateFiles, filepath.Base(style))
 }
@@ -33,8 +33,8 @@ var lateStyles = api.Plugin{Name: "late styles", Setup: func(b api.PluginBuild) 
 
 // localClass matches a class selector in the output of esbuild, which prefixes each class with its file name: .title in
 // embed.module.css becomes .embed_title. Group 1 is the whole name (embed_title), and group 2 the name in the source
-// (title).
-var localClass = regexp.MustCompile(`\.([a-z]+_([A-Za-z]+))`)
+// (title). A hyphen in the file name becomes an underscore.
+var localClass = regexp.MustCompile(`\.([a-z_]+_([A-Za-z]+))`)
 
 // styleScript returns a script that exports the class names of a CSS module and adds its rules to the page. It prefixes
 // each class with the name of the folder, because a module in another folder may have the same file name and classes.
@@ -48,9 +48,9 @@ func styleScript(path string) (string, error) {
 		return "", err
 	}
 	rules := strings.TrimSpace(string(result.OutputFiles[0].Contents))
-	// In the folder view, .embed_title becomes .viewembed_title, which localClass matches too.
+	// In the folder chat, .embed_title becomes .chatembed_title, which localClass matches too.
 	rules = localClass.ReplaceAllString(rules, "."+filepath.Base(folder)+"$1")
-	classes := map[string]string{} // for example "title": "viewembed_title"
+	classes := map[string]string{} // for example "title": "chatembed_title"
 	for _, match := range localClass.FindAllStringSubmatch(rules, -1) {
 		fullName, sourceName := match[1], match[2]
 		classes[sourceName] = fullName

@@ -1,0 +1,39 @@
+package protocol
+
+// ErrorDetails repeats as data what the text of an error says, so that clients can say it in their own words. The reason
+// of the error determines which fields are set.
+type ErrorDetails struct {
+	BrokenRules []BrokenRule `json:"brokenRules,omitempty"` // ReasonValidationFailed
+	Communities []string     `json:"communities,omitempty"` // ReasonLastAdmin: their names, if the caller may know them
+	MaxBytes    int64        `json:"maxBytes,omitempty"`    // ReasonFileTooLarge
+	MimeType    string       `json:"mimeType,omitempty"`    // ReasonFileTypeNotAllowed, if the server refuses it everywhere
+	Address     string       `json:"address,omitempty"`     // ReasonImportSourceUnreachable: host and port
+	Diagnosis   string       `json:"diagnosis,omitempty"`   // ReasonImportSourceUnreadable: the words of Postgres or its driver
+}
+
+// BrokenRule is a FieldError without its text.
+type BrokenRule struct {
+	Field string `json:"field"`
+	Rule  string `json:"rule"`
+	Limit int    `json:"limit,omitempty"`
+}
+
+// With returns a copy of the error that has these details.
+func (e *Error) With(details ErrorDetails) *Error {
+	detailed := *e
+	detailed.Details = &details
+	return &detailed
+}
+
+// ShownDetails returns the details that clients see, or nil if there are none.
+func (e *Error) ShownDetails() *ErrorDetails {
+	if len(e.Fields) == 0 {
+		return e.Details
+	}
+	details := ValueOr(e.Details, ErrorDetails{})
+	details.BrokenRules = make([]BrokenRule, len(e.Fields))
+	for i, f := range e.Fields {
+		details.BrokenRules[i] = BrokenRule{Field: f.Field, Rule: f.Rule, Limit: f.Limit}
+	}
+	return &details
+}
