@@ -1,9 +1,11 @@
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form, FormActions, type Values } from "../parts/form";
+import { LoadError } from "../parts/load-error";
 import { PasswordField } from "../parts/password";
 import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
+import { useLoad } from "../parts/use-load";
 import { fieldMessages } from "../parts/validity";
 import { Heading } from "../settings/heading";
 import { OwnLinkEvents } from "../settings/link-events";
@@ -81,15 +83,16 @@ function PasswordForm({ onChanged }: { onChanged: () => void }) {
 const listSessions = () => rest<Session[]>("GET", "/api/auth/sessions");
 
 function Devices() {
-  const [sessions, setSessions] = useState<Session[]>();
-  const load = () => listSessions().then(setSessions, toastFailure);
-  useEffect(() => void load(), []);
+  const list = useLoad("sessions", "", listSessions);
+  const sessions = list.value;
   /** Ends a login or, without an id, all others. */
-  const endLogin = (id = "") => rest("DELETE", `/api/auth/sessions/${id}`.replace(/\/$/, "")).then(load, toastFailure);
+  const endLogin = (id = "") =>
+    rest("DELETE", `/api/auth/sessions/${id}`.replace(/\/$/, "")).then(() => list.reload(), toastFailure);
   const others = sessions?.filter(({ isCurrent }) => !isCurrent) ?? [];
   return (
     <>
       <Heading note={texts.account.devicesNote}>{texts.account.devices}</Heading>
+      <LoadError of={list} />
       {sessions && (
         <Rows>
           {[...sessions.filter(({ isCurrent }) => isCurrent), ...others].map((session) => (

@@ -3,6 +3,7 @@ import { ChevronLeft, ChevronRight, Download, X, ZoomIn, ZoomOut } from "lucide"
 import { render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { fileUrl } from "../parts/avatar";
+import { OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { text } from "../text";
@@ -23,7 +24,12 @@ export function viewPictures(files: Attachment[], first: number) {
 }
 
 /** The viewer has a place of its own in the page, outside of the message. */
-const Host = () => shownPictures.value && <Viewer {...shownPictures.value} />;
+const Host = () =>
+  shownPictures.value && (
+    <OverlayBoundary resetOn={shownPictures.value}>
+      <Viewer {...shownPictures.value} />
+    </OverlayBoundary>
+  );
 
 function Viewer({ files, first }: { files: Attachment[]; first: number }) {
   const dialog = useRef<HTMLDialogElement>(null);

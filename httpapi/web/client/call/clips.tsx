@@ -1,14 +1,15 @@
 import { Clapperboard, Download, EllipsisVertical, Eye, EyeOff, Play, Share2, Trash2 } from "lucide";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { fileUrl } from "../parts/avatar";
 import { Nest } from "../parts/bird";
 import { Button, IconButton } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { Menu, MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
 import { channelOf } from "../state/channel";
-import { changeClip, clips, deleteClip, loadClips } from "../state/clip";
+import { changeClip, clips, deleteClip } from "../state/clip";
 import { text } from "../text";
 import { ago, bytes } from "../text/format";
 import type { Clip } from "../wire/types";
@@ -19,12 +20,6 @@ import { ShareClip } from "./share-clip";
 
 /** The page with the user's own clips. */
 export default function Clips() {
-  const [failed, setFailed] = useState(false);
-  const load = () => {
-    setFailed(false);
-    loadClips().catch(() => setFailed(true));
-  };
-  useEffect(load, []);
   const all = clips.value;
   return (
     <>
@@ -37,12 +32,7 @@ export default function Clips() {
           <p>{text.call.clipCount(all.length, bytes(all.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)))}</p>
         )}
       </header>
-      {failed && !all && (
-        <div class={css.none}>
-          <p>{text.call.clipsFailed}</p>
-          <Button onClick={load}>{text.common.retry}</Button>
-        </div>
-      )}
+      <LoadError of={clips} />
       {all?.length === 0 && (
         <div class={css.none}>
           <Nest />

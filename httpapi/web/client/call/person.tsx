@@ -23,7 +23,8 @@ interface Props {
 export function PersonMenu({ user, anchor, onClose }: Props) {
   const current = call.value;
   const name = nameOf(user);
-  const mayMute = current?.community && may("MUTE_PARTICIPANT", current.community);
+  const mayMute =
+    current?.community && may("MUTE_PARTICIPANT", { id: current.where.id, communityId: current.community });
   const isMuted = current && peopleInCall(current.where).find(({ id }) => id === user.id)?.isServerMuted;
   const toggleMuted = () => {
     if (!current) return;

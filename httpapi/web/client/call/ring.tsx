@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import { Pencil, Phone, PhoneOff, Video, X } from "lucide";
 import { render } from "preact";
 import { Avatar } from "../parts/avatar";
+import { OverlayBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { call } from "../state/call";
@@ -160,4 +161,9 @@ function MissedCall({ ring }: { ring: Ring }) {
   );
 }
 
-render(<Rings />, document.body.appendChild(document.createElement("div")));
+render(
+  <OverlayBoundary>
+    <Rings />
+  </OverlayBoundary>,
+  document.body.appendChild(document.createElement("div")),
+);

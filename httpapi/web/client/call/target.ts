@@ -1,5 +1,5 @@
-import { useEffect, useState } from "preact/hooks";
-import { channelsOf } from "../state/channel";
+import { useRead } from "../parts/use-load";
+import { channelsIn } from "../state/channel";
 import { communities } from "../state/community";
 import type { Conversation } from "../state/conversation";
 import { me } from "../state/me";
@@ -7,7 +7,6 @@ import { sendMessage } from "../state/outbox";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { list } from "../text/format";
-import { read } from "../wire/connection";
 import type { DirectGroup } from "../wire/types";
 
 /**
@@ -21,13 +20,10 @@ export interface Target {
 
 /** The text channels of a community, or of all communities, and the direct messages. */
 export function useTargets(communityId?: string): readonly Target[] {
-  const [groups, setGroups] = useState<readonly DirectGroup[]>([]);
-  useEffect(() => {
-    read("dm.list", {}).then(setGroups, () => undefined);
-  }, []);
+  const groups = useRead("directMessages", "dm.list", {}).value ?? [];
   const searched = communities.value?.filter(({ id }) => !communityId || id === communityId) ?? [];
   const channels = searched.flatMap(({ id, name }) =>
-    (channelsOf(id) ?? [])
+    (channelsIn(id).value ?? [])
       .filter(({ type }) => type === "TEXT")
       .map((channel) => ({
         value: `channel:${channel.id}`,

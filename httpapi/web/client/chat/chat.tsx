@@ -5,6 +5,7 @@ import { Composer } from "../composer/composer";
 import { writeFromAnywhere } from "../composer/write-from-anywhere";
 import { TimeoutNotice } from "../manage/notice";
 import { NotificationLevel } from "../notice/level";
+import { Boundary, OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { lazily } from "../parts/lazily";
@@ -21,6 +22,8 @@ import { openMessage, openTimeline, timelineOf } from "../state/timeline";
 import { timeoutIn } from "../state/timeout";
 import { endMarkedUnread, markRead } from "../state/unread";
 import { text } from "../text";
+import { explain } from "../text/failure";
+import type { Failure } from "../wire/failure";
 import * as css from "./chat.module.css";
 import { DeleteMessage } from "./delete-message";
 import { MessageList } from "./message-list";
@@ -44,7 +47,10 @@ export function Chat({ where, communityId, messageId }: Props) {
   const request = messageId && route.value; // changes when the user goes to the same message again
   useEffect(() => {
     if (phase.peek() !== "in") return;
-    if (messageId) openMessage(messages, messageId).catch(() => toast(text.chat.messageGone, "error"));
+    if (messageId)
+      openMessage(messages, messageId).catch((reason: Failure) =>
+        toast(reason.temporary ? explain(reason) : text.chat.messageGone, "error"),
+      );
     else void openTimeline(messages);
   }, [messages, request]);
   useEffect(writeFromAnywhere, []);
@@ -97,7 +103,9 @@ export function Chat({ where, communityId, messageId }: Props) {
       <div class={css.columns}>
         {/* biome-ignore lint/a11y/noStaticElementInteractions: only a shortcut for what scrolling does as well */}
         <div class={css.talk} onKeyDown={handleEscape}>
-          <MessageList key={where.id} messages={messages} communityId={communityId} />
+          <Boundary key={where.id}>
+            <MessageList messages={messages} communityId={communityId} />
+          </Boundary>
           <div class={css.dock}>
             {groupOf(where.id)?.otherUserDeleted && (
               <p class={css.hint} role="status">
@@ -107,18 +115,24 @@ export function Chat({ where, communityId, messageId }: Props) {
             {communityId && timeoutIn(communityId) ? (
               <TimeoutNotice communityId={communityId} />
             ) : (
-              <Composer key={where.id} where={where} name={communityId ? `#${name}` : name} />
+              <Boundary key={where.id}>
+                <Composer where={where} name={communityId ? `#${name}` : name} />
+              </Boundary>
             )}
             <Typing where={where} />
           </div>
         </div>
-        {openPanel?.show === "members" && <Members communityId={communityId} conversationId={where.id} />}
-        {openPanel?.show === "search" && <Search where={where} communityId={communityId} />}
-        {openPanel?.show === "pins" && communityId && <Pins channelId={where.id} communityId={communityId} />}
-        {openPanel?.show === "thread" && <Thread parentId={openPanel.parentId} communityId={communityId} />}
+        <Boundary resetOn={openPanel}>
+          {openPanel?.show === "members" && <Members communityId={communityId} conversationId={where.id} />}
+          {openPanel?.show === "search" && <Search where={where} communityId={communityId} />}
+          {openPanel?.show === "pins" && communityId && <Pins channelId={where.id} communityId={communityId} />}
+          {openPanel?.show === "thread" && <Thread parentId={openPanel.parentId} communityId={communityId} />}
+        </Boundary>
       </div>
-      <MessageTools />
-      <DeleteMessage />
+      <OverlayBoundary resetOn={where.id}>
+        <MessageTools />
+        <DeleteMessage />
+      </OverlayBoundary>
     </>
   );
 }

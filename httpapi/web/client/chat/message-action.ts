@@ -13,7 +13,7 @@ import { pathOf } from "../state/route";
 import { markUnreadFrom } from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
-import type { Message } from "../wire/types";
+import type { Action, Message } from "../wire/types";
 import { confirmDelete } from "./delete-message";
 
 /** An action that the user can do with a message. */
@@ -30,11 +30,11 @@ export interface MessageAction {
 /** The actions that the user may do with a message, in the order of the menu. */
 export function actionsFor(message: Message, messages: MessageWindow, communityId?: string): MessageAction[] {
   const own = message.authorId !== null && message.authorId === me.value?.id;
+  const channel = communityId === undefined ? undefined : { id: messages.conversation.id, communityId };
   // In direct messages every member may write, and nobody may moderate.
-  const allowed = (action: Parameters<typeof may>[0]) => !communityId || may(action, communityId);
+  const allowed = (permission: Action) => !channel || may(permission, channel);
   // Users who may delete any message have another entry in the menu, which asks for a reason (manage/moderate.tsx).
-  const mayDelete =
-    communityId !== undefined && may("DELETE_MESSAGE", communityId) && !may("DELETE_ANY_MESSAGE", communityId);
+  const mayDelete = channel && may("DELETE_MESSAGE", channel) && !may("DELETE_ANY_MESSAGE", channel);
   const isInThread = messages.parent !== undefined;
   const all: (MessageAction | false | undefined)[] = [
     allowed("CREATE_REACTION") && {
@@ -56,8 +56,8 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
     { icon: Copy, label: text.chat.copyText, key: "C", run: () => copyAndConfirm(plainText(message)) },
     { icon: Link, label: text.chat.copyLink, key: "L", run: () => copyAndConfirm(linkTo(message, communityId)) },
     message.parentMessageId === null &&
-      communityId !== undefined &&
-      may(message.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE", communityId) && {
+      channel &&
+      may(message.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE", channel) && {
         icon: message.pinned ? PinOff : Pin,
         label: message.pinned ? text.chat.unpin : text.chat.pin,
         key: "P",

@@ -2,7 +2,9 @@ import { useComputed, useSignal } from "@preact/signals";
 import { ArrowDown } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { MessageBoundary } from "../parts/boundary";
 import { Button } from "../parts/button";
+import { LoadError } from "../parts/load-error";
 import { BlockedMessages } from "../people/blocked";
 import { isFolded } from "../state/block";
 import { me } from "../state/me";
@@ -10,7 +12,6 @@ import { outbox } from "../state/outbox";
 import { endInView, isWatched, markRead, unreadOf } from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
-import { explain } from "../text/failure";
 import { Announcer } from "./announcer";
 import { Empty, Skeleton } from "./empty-list";
 import { DatedRow, followsOn } from "./message";
@@ -119,14 +120,7 @@ export function MessageList({ messages, communityId, head }: Props) {
           {messages.atEnd.value && <OutgoingRows messages={messages} />}
         </ol>
       </div>
-      {messages.failure.value && (
-        <p class={css.failure} role="alert">
-          {messages.loaded.value ? text.trouble.loadFailed : explain(messages.failure.value)}
-          <Button size="small" onClick={() => void messages.refresh()}>
-            {text.common.retry}
-          </Button>
-        </p>
-      )}
+      <LoadError of={{ subject: "messages", failure: messages.failure.value, retry: () => messages.refresh() }} />
       {!atBottom.value && messages.loaded.value && <ToEndButton messages={messages} onClick={scrollToEnd} />}
       <Announcer messages={messages} />
     </div>
@@ -152,7 +146,11 @@ function OutgoingRows({ messages }: { messages: MessageWindow }) {
     const current = { authorId: me.value?.id ?? "", sentAt: message.at };
     const follows = followsOn(current, before);
     before = current;
-    return <OutgoingRow key={message.nonce} message={message} follows={follows} />;
+    return (
+      <MessageBoundary key={message.nonce} resetOn={message}>
+        <OutgoingRow message={message} follows={follows} />
+      </MessageBoundary>
+    );
   });
 }
 

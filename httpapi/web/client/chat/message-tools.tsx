@@ -155,7 +155,11 @@ function MessageMenu({ target, anchor }: { target: MessageInList; anchor: Elemen
         </MenuItem>
       ))}
       {target.communityId && message.authorId && !isDeleted(message.authorId) && (
-        <ModerationItems communityId={target.communityId} userId={message.authorId} messageId={message.id} />
+        <ModerationItems
+          communityId={target.communityId}
+          userId={message.authorId}
+          message={{ id: message.id, channel: { id: message.channelId ?? "", communityId: target.communityId } }}
+        />
       )}
     </Menu>
   );

@@ -5,6 +5,7 @@ import { Attachments } from "../attachment/attachments";
 import { Markdown } from "../markdown/markdown";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
+import { MessageBoundary } from "../parts/boundary";
 import { Icon } from "../parts/icon";
 import { lazily } from "../parts/lazily";
 import { editing } from "../state/editing";
@@ -39,7 +40,13 @@ interface DatedProps {
 /**
  * A message. Above it stand the date, if it is the first of a day, and the line "New", if it is the first unread one.
  */
-export const DatedRow = memo(({ message, before, isFirst, isNew, messages }: DatedProps) => {
+export const DatedRow = memo((props: DatedProps) => (
+  <MessageBoundary id={props.message.id} resetOn={props.message}>
+    <Dated {...props} />
+  </MessageBoundary>
+));
+
+function Dated({ message, before, isFirst, isNew, messages }: DatedProps) {
   const newDay = before ? dayOf(before) !== dayOf(message) : isFirst;
   return (
     <>
@@ -52,7 +59,7 @@ export const DatedRow = memo(({ message, before, isFirst, isNew, messages }: Dat
       <MessageRow message={message} follows={!newDay && !isNew && followsOn(message, before)} />
     </>
   );
-});
+}
 
 const dayOf = (message: Said) => day(message.sentAt);
 

@@ -1,12 +1,15 @@
 import { X } from "lucide";
-import { useEffect } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 import { Markdown } from "../markdown/markdown";
 import { Avatar } from "../parts/avatar";
+import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
+import { LoadError } from "../parts/load-error";
 import { toastFailure } from "../parts/toast";
 import { panel } from "../state/panel";
+import type { ChannelRef } from "../state/permission";
 import { may } from "../state/permission";
-import { pins, unpin, watchPins } from "../state/pin";
+import { pinsIn, unpin } from "../state/pin";
 import { go, pathOf } from "../state/route";
 import { deletedUser, isDeleted, nameOf } from "../state/user";
 import { text } from "../text";
@@ -20,29 +23,32 @@ const close = () => {
 
 /** The panel with the pinned messages of a channel. */
 export function Pins({ channelId, communityId }: { channelId: string; communityId: string }) {
-  useEffect(() => watchPins(channelId), [channelId]);
+  const pins = pinsIn(channelId);
+  useLayoutEffect(() => () => pins.clear(), [pins]);
   return (
     <aside class={css.pins} aria-label={text.chat.pins} onKeyDown={(event) => event.key === "Escape" && close()}>
       <header class={css.head}>
         <h2>{text.chat.pins}</h2>
         <IconButton icon={X} label={text.common.close} onClick={close} />
       </header>
+      <LoadError of={pins} />
       {pins.value?.length === 0 && <p class={css.empty}>{text.chat.noPins}</p>}
       <ul class={css.list}>
         {pins.value?.map((message) => (
-          <PinnedRow key={message.id} message={message} communityId={communityId} />
+          <MessageBoundary key={message.id} resetOn={message}>
+            <PinnedRow message={message} channel={{ id: channelId, communityId }} />
+          </MessageBoundary>
         ))}
       </ul>
     </aside>
   );
 }
 
-function PinnedRow({ message, communityId }: { message: PinnedMessage; communityId: string }) {
-  const { channelId } = message;
+function PinnedRow({ message, channel }: { message: PinnedMessage; channel: ChannelRef }) {
   const author = message.author && !isDeleted(message.authorId) ? message.author : deletedUser();
   const show = () => {
     if (innerWidth <= 720) close();
-    go(pathOf.channel(communityId, channelId ?? "", message.id));
+    go(pathOf.channel(channel.communityId, channel.id, message.id));
   };
   return (
     <li class={css.pin}>
@@ -61,7 +67,7 @@ function PinnedRow({ message, communityId }: { message: PinnedMessage; community
         <Button size="small" onClick={show}>
           {text.chat.jump}
         </Button>
-        {may("UNPIN_MESSAGE", communityId) && (
+        {may("UNPIN_MESSAGE", channel) && (
           <Button size="small" kind="quiet" onClick={() => unpin(message).catch(toastFailure)}>
             {text.chat.unpin}
           </Button>

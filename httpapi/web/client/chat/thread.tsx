@@ -1,16 +1,18 @@
 import { Bell, BellOff, Hash, X } from "lucide";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { Composer } from "../composer/composer";
 import { TimeoutNotice } from "../manage/notice";
+import { MessageBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { toastFailure } from "../parts/toast";
+import { useLoad } from "../parts/use-load";
 import { channelOf } from "../state/channel";
 import { panel } from "../state/panel";
 import { closeThread, openThread, setSubscribed, subscribed, thread } from "../state/thread";
 import { timeoutIn } from "../state/timeout";
 import { text } from "../text";
-import { explain } from "../text/failure";
 import { MessageRow } from "./message";
 import { MessageList } from "./message-list";
 import * as css from "./thread.module.css";
@@ -21,12 +23,8 @@ const close = () => {
 
 /** The panel with a thread: its first message and the replies. */
 export function Thread({ parentId, communityId }: { parentId: string; communityId?: string }) {
-  const [failure, setFailure] = useState("");
-  useEffect(() => {
-    setFailure("");
-    openThread(parentId).catch((reason) => setFailure(explain(reason)));
-    return closeThread;
-  }, [parentId]);
+  const opening = useLoad("thread", parentId, () => openThread(parentId));
+  useLayoutEffect(() => () => closeThread(parentId), [parentId]);
   const panelElement = useRef<HTMLElement>(null);
   useEffect(() => {
     const previousFocus = document.activeElement as HTMLElement | null;
@@ -66,7 +64,7 @@ export function Thread({ parentId, communityId }: { parentId: string; communityI
         )}
         <IconButton icon={X} label={text.common.close} onClick={close} />
       </header>
-      {failure && <p class={css.failure}>{failure}</p>}
+      <LoadError of={opening} />
       {open && (
         <>
           <MessageList
@@ -75,7 +73,9 @@ export function Thread({ parentId, communityId }: { parentId: string; communityI
             communityId={communityId}
             head={
               <>
-                <MessageRow message={open.parent} open />
+                <MessageBoundary id={parentId} resetOn={open.parent}>
+                  <MessageRow message={open.parent} open />
+                </MessageBoundary>
                 <li class={css.count}>{text.chat.replyCount(open.parent.replyCount)}</li>
               </>
             }

@@ -1,8 +1,9 @@
 import { AtSign, Hash, type IconNode, Megaphone } from "lucide";
-import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
-import { findEmoji, loadEmoji } from "../emoji/data";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { findEmoji } from "../emoji/data";
 import { Avatar } from "../parts/avatar";
 import { Icon } from "../parts/icon";
+import { useLoadEffect } from "../parts/use-load";
 import type { Conversation } from "../state/conversation";
 import { findPeople, type Mentionable, mentionables } from "../state/suggestion";
 import { text } from "../text";
@@ -55,10 +56,9 @@ export function choicesFor(where: Conversation, prefix: TypedPrefix | undefined)
 /** Loads the names that may fit to the typed beginning. */
 export function useLoadedChoices(where: Conversation, prefix: TypedPrefix | undefined) {
   const { sign, word } = prefix ?? {};
-  useEffect(() => {
-    if (sign === "@") findPeople(where, word ?? "").catch(() => undefined); // the text stays as it was typed
-    if (sign === ":") void loadEmoji();
-  }, [where.id, sign, word]);
+  useLoadEffect("members", sign === "@" ? `${where.id} ${word}` : "", async () => {
+    if (sign === "@") await findPeople(where, word ?? "");
+  });
 }
 
 interface Props {

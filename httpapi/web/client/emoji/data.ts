@@ -1,5 +1,6 @@
-import { signal } from "@preact/signals";
 import type { CompactEmoji } from "emojibase";
+import { loadCode } from "../parts/code";
+import { loadable } from "../state/loader";
 import { language } from "../text";
 
 export interface Emoji {
@@ -13,18 +14,8 @@ export interface Emoji {
   tones: string[];
 }
 
-/** All emoji in their usual order; undefined until `loadEmoji` has loaded them. */
-export const emoji = signal<readonly Emoji[] | undefined>(undefined);
-
-let loading: Promise<void> | undefined;
-
-/** Loads all emoji, with names and search words in the user's language. */
-export function loadEmoji(): Promise<void> {
-  loading ??= load().catch(() => {
-    loading = undefined; // the next call tries again
-  });
-  return loading;
-}
+/** All emoji in their usual order, with names and search words in the user's language. */
+export const emoji = loadable<readonly Emoji[]>({ subject: "emoji", load: () => loadCode(load) });
 
 /** The Unicode group of parts such as skin tones, which are no emoji by themselves. */
 const componentGroup = 2;
@@ -35,7 +26,7 @@ async function load() {
     import("emojibase-data/en/shortcodes/github.json"), // names that people know from other programs: ":tada:"
   ]);
   const shortcodes: Record<string, string | string[]> = codes.default;
-  emoji.value = (list.default as CompactEmoji[])
+  return (list.default as CompactEmoji[])
     .filter(({ group }) => group !== undefined && group !== componentGroup)
     .sort((a, b) => (a.order ?? 0) - (b.order ?? 0))
     .map(({ unicode, label, tags = [], hexcode, group = 0, skins = [] }) => ({

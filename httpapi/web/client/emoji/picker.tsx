@@ -2,10 +2,12 @@ import { Apple, Bird, Clock, Flag, Hand, Heart, type IconNode, Lightbulb, Plane,
 import { render } from "preact";
 import { memo } from "preact/compat";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { text } from "../text";
-import { type Emoji, emoji, findEmoji, loadEmoji } from "./data";
+import { type Emoji, emoji, findEmoji } from "./data";
 import * as css from "./picker.module.css";
 import { addRecent, habits, storeTone } from "./recent";
 
@@ -25,7 +27,6 @@ const columns = 8;
 
 /** Opens the emoji picker beside an element. Returns the chosen emoji, or undefined if the user closes the picker. */
 export function openPicker(anchor: Element): Promise<string | undefined> {
-  void loadEmoji();
   const previousFocus = document.activeElement as HTMLElement | null;
   // If a modal dialog is open, the picker must be inside it, because the user can't reach anything outside.
   const host = (anchor.closest("dialog") ?? document.body).appendChild(document.createElement("div"));
@@ -37,7 +38,12 @@ export function openPicker(anchor: Element): Promise<string | undefined> {
       if (char) addRecent(char);
       resolve(char);
     };
-    render(<Picker anchor={anchor} onDone={close} />, host);
+    render(
+      <OverlayBoundary onClose={close}>
+        <Picker anchor={anchor} onDone={close} />
+      </OverlayBoundary>,
+      host,
+    );
   });
 }
 
@@ -151,7 +157,7 @@ function Picker({ anchor, onDone }: { anchor: Element; onDone: (char?: string) =
         {sections.map((section) => (
           <Group key={section.key} section={section} tone={tone} />
         ))}
-        {!emoji.value && <p class={css.none}>{text.common.loading}</p>}
+        {!emoji.value && (emoji.failure ? <LoadError of={emoji} /> : <p class={css.none}>{text.common.loading}</p>)}
         {emoji.value && sections.length === 0 && <p class={css.none}>{text.message.noEmoji}</p>}
       </div>
       <footer class={css.foot}>

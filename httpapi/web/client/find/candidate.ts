@@ -1,4 +1,4 @@
-import { channelsOf } from "../state/channel";
+import { channelsIn } from "../state/channel";
 import { communities } from "../state/community";
 import { groups, nameOfGroup, othersIn, writeTo } from "../state/group";
 import { me } from "../state/me";
@@ -43,7 +43,7 @@ export const signs: Record<string, Section> = { "#": "goTo", "@": "people", ">":
 
 const channelsAndCommunities = (): Candidate[] =>
   (communities.value ?? []).flatMap((community) => [
-    ...(channelsOf(community.id) ?? [])
+    ...(channelsIn(community.id).value ?? [])
       .filter(({ type }) => type === "TEXT")
       .map(
         (channel): Candidate => ({

@@ -2,7 +2,7 @@ import { CalendarDays, Hash, type IconNode, Paperclip, UserRound, X } from "luci
 import { useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { Menu, MenuItem } from "../parts/menu";
-import { channelsOf } from "../state/channel";
+import { channelsIn } from "../state/channel";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { PersonChooser } from "./person-chooser";
@@ -20,7 +20,7 @@ export function FilterChips({ communityId }: { communityId?: string }) {
   const { channel, author, files, age } = filters.value;
   const { finding } = text;
   const [isChoosingPerson, setIsChoosingPerson] = useState(false);
-  const channels = communityId ? (channelsOf(communityId) ?? []).filter(({ type }) => type === "TEXT") : [];
+  const channels = communityId ? (channelsIn(communityId).value ?? []).filter(({ type }) => type === "TEXT") : [];
   return (
     <div class={css.chips}>
       {communityId && (

@@ -2,6 +2,7 @@ import { Search } from "lucide";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
+import { useLoad, useSettled } from "../parts/use-load";
 import { panel } from "../state/panel";
 import { route } from "../state/route";
 import { combinationOf } from "../state/shortcut";
@@ -157,20 +158,10 @@ function searchHit(typed: string): Hit {
 
 /** Lets the server search for people when the user has stopped typing for a moment. */
 function useFoundPeople(typed: string): User[] {
-  const [found, setFound] = useState<User[]>([]);
   const sign = typed[0] ?? "";
   const wanted = (signs[sign] ? typed.slice(1) : typed).trim();
   const isNeeded = wanted.length > 1 && (signs[sign] ?? "people") === "people";
-  useEffect(() => {
-    if (!isNeeded) return;
-    let current = true;
-    const timer = setTimeout(() => {
-      read("user.search", { q: wanted, limit: 8 }).then((users) => current && setFound(users), toastFailure);
-    }, 120);
-    return () => {
-      current = false;
-      clearTimeout(timer);
-    };
-  }, [wanted, isNeeded]);
-  return isNeeded ? found : [];
+  const q = useSettled(isNeeded ? wanted : "", 120);
+  const search = useLoad<User[]>("users", q, async () => (q ? read("user.search", { q, limit: 8 }) : []));
+  return (isNeeded && search.value) || [];
 }

@@ -1,8 +1,9 @@
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Dialog } from "../parts/dialog";
 import { TextField } from "../parts/field";
-import { toastFailure } from "../parts/toast";
+import { LoadError } from "../parts/load-error";
+import { useLoad, useSettled } from "../parts/use-load";
 import { me } from "../state/me";
 import { nameOf, type User } from "../state/user";
 import { text } from "../text";
@@ -21,22 +22,11 @@ const maxResults = 8;
 /** A dialog in which the user finds a person by a part of the name. */
 export function PersonChooser({ communityId, onChoose, onClose }: Props) {
   const [typed, setTyped] = useState("");
-  const [found, setFound] = useState<User[]>([]);
-  useEffect(() => {
-    let current = true;
-    const timer = setTimeout(() => {
-      const q = typed.trim();
-      if (!q) return setFound(me.value ? [me.value] : []);
-      read("user.search", { q, communityId, limit: maxResults }).then(
-        (users) => current && setFound(users),
-        toastFailure,
-      );
-    }, 120);
-    return () => {
-      current = false;
-      clearTimeout(timer);
-    };
-  }, [typed, communityId]);
+  const q = useSettled(typed.trim(), 120);
+  const search = useLoad<User[]>("users", `${communityId} ${q}`, async () =>
+    q ? read("user.search", { q, communityId, limit: maxResults }) : me.value ? [me.value] : [],
+  );
+  const found = search.value ?? [];
   const choose = (user: User | undefined) => {
     if (!user) return;
     onChoose(user);
@@ -58,6 +48,7 @@ export function PersonChooser({ communityId, onChoose, onClose }: Props) {
           onInput={(event) => setTyped((event.currentTarget as HTMLInputElement).value)}
         />
       </form>
+      <LoadError of={search} />
       <ul class={css.people}>
         {found.map((user) => (
           <li key={user.id}>

@@ -2,6 +2,7 @@ import { signal } from "@preact/signals";
 import { Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { OverlayBoundary } from "../parts/boundary";
 import { loadCode } from "../parts/code";
 import { toastFailure } from "../parts/toast";
 import { logout } from "../state/me";
@@ -39,7 +40,11 @@ export function FinderDialogs() {
   const close = () => {
     if (open.peek() === opening) open.value = undefined;
   };
-  return <loaded.Dialog onClose={close} />;
+  return (
+    <OverlayBoundary onClose={close}>
+      <loaded.Dialog onClose={close} />
+    </OverlayBoundary>
+  );
 }
 
 export function openSwitcher() {

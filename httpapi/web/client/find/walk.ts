@@ -1,4 +1,4 @@
-import { channelsOf } from "../state/channel";
+import { channelsIn } from "../state/channel";
 import { communities, communityHere } from "../state/community";
 import { groups } from "../state/group";
 import { go, pathOf, route } from "../state/route";
@@ -10,8 +10,8 @@ interface ConversationLink {
   path: string;
 }
 
-const channelsIn = (communityId: string): ConversationLink[] =>
-  (channelsOf(communityId) ?? [])
+const textChannelsIn = (communityId: string): ConversationLink[] =>
+  (channelsIn(communityId).value ?? [])
     .filter(({ type }) => type === "TEXT")
     .map(({ id }) => ({ id, path: pathOf.channel(communityId, id) }));
 
@@ -21,12 +21,12 @@ const directMessages = (): ConversationLink[] =>
 /** Opens the conversation above (-1) or below (1) the open one in the sidebar. */
 export function openNext(step: 1 | -1) {
   const communityId = communityHere.peek();
-  openNextWanted(communityId ? channelsIn(communityId) : directMessages(), step, () => true);
+  openNextWanted(communityId ? textChannelsIn(communityId) : directMessages(), step, () => true);
 }
 
 /** Opens the next conversation with unread messages above (-1) or below (1) the open one, in all communities. */
 export function openNextUnread(step: 1 | -1) {
-  const all = [...directMessages(), ...(communities.peek() ?? []).flatMap(({ id }) => channelsIn(id))];
+  const all = [...directMessages(), ...(communities.peek() ?? []).flatMap(({ id }) => textChannelsIn(id))];
   openNextWanted(all, step, ({ id }) => peekUnread(id).messages + peekUnread(id).mentions > 0);
 }
 

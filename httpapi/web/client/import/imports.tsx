@@ -1,10 +1,10 @@
 import { useEffect } from "preact/hooks";
 import { useKeptFocus } from "../parts/kept-focus";
+import { LoadError } from "../parts/load-error";
 import { Heading } from "../settings/heading";
 import { PageHead } from "../settings/table";
-import { imports, importsFailure, watchImports } from "../state/import";
+import { imports, watchImports } from "../state/import";
 import { text } from "../text";
-import { explain } from "../text/failure";
 import { texts } from "../text/settings";
 import type { Import } from "../wire/types";
 import { ImportEntry } from "./entry";
@@ -23,8 +23,10 @@ export default function Imports() {
           <NewImport />
           {list.length > 0 && <List entries={list} />}
         </>
+      ) : imports.failure ? (
+        <LoadError of={imports} />
       ) : (
-        <p>{importsFailure.value ? explain(importsFailure.value) : text.common.loading}</p>
+        <p>{text.common.loading}</p>
       )}
     </>
   );

@@ -2,11 +2,11 @@ import { Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { Tile } from "../parts/tile";
-import { usePages, useSettled } from "../settings/answer";
+import { usePages, useSettled } from "../parts/use-load";
 import { Confirm } from "../settings/confirm";
 import { PageHead, SearchBox, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
-import { may } from "../state/permission";
+import { mayOnServer } from "../state/permission";
 import { date, number } from "../text/format";
 import { texts } from "../text/settings";
 import { command, read } from "../wire/connection";
@@ -17,7 +17,7 @@ export function Communities() {
   const [typed, setTyped] = useState("");
   const [deleting, setDeleting] = useState<CommunityStats>();
   const search = useSettled(typed.trim());
-  const communities = usePages<CommunityStats>(search, async (continuationToken) => {
+  const communities = usePages<CommunityStats>("communities", search, async (continuationToken) => {
     const page = await read("community.pages", { search: search || undefined, continuationToken });
     return { rows: page.communities, next: page.continuationToken };
   });
@@ -54,7 +54,7 @@ export function Communities() {
             <span class={css.end}>{number(community.memberCount)}</span>
             <span class={`${css.end} ${css.wide}`}>{number(community.channelCount)}</span>
             <span class={`${css.end} ${css.wide}`}>{date(community.createdAt)}</span>
-            {may("DELETE_COMMUNITY") && (
+            {mayOnServer("DELETE_COMMUNITY") && (
               <IconButton
                 icon={Trash2}
                 label={texts.instance.deleteCommunity(community.name)}

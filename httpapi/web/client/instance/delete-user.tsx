@@ -4,6 +4,7 @@ import { Dialog, DialogActions } from "../parts/dialog";
 import { Form } from "../parts/form";
 import { EraseMessages, explainLastAdmin } from "../settings/erase";
 import { me } from "../state/me";
+import { isServerOwner } from "../state/permission";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { texts } from "../text/settings";
@@ -35,7 +36,7 @@ export function DeleteUser({ user, onDelete, onClose }: Props) {
       <Form submit={submit} explainFields={explainLastAdmin}>
         {({ busy }) => (
           <>
-            {me.value?.role === "OWNER" ? (
+            {isServerOwner(me.value) ? (
               <EraseMessages value={deletesMessages} onChange={setDeletesMessages} />
             ) : (
               <p>{texts.instance.deleteNote}</p>

@@ -2,15 +2,15 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { TextArea, TextField } from "../parts/field";
 import { Form, FormActions, type Values } from "../parts/form";
+import { LoadError } from "../parts/load-error";
 import { Period } from "../parts/period";
 import { SelectField } from "../parts/select";
 import { toast } from "../parts/toast";
-import { useAnswer } from "../settings/answer";
+import { useRead } from "../parts/use-load";
 import { PageHead } from "../settings/table";
 import { instance } from "../state/me";
-import { may } from "../state/permission";
+import { mayOnServer } from "../state/permission";
 import { text } from "../text";
-import { explain } from "../text/failure";
 import { gigabyte, megabyte } from "../text/format";
 import { texts } from "../text/settings";
 import { command } from "../wire/connection";
@@ -20,11 +20,11 @@ const modes = ["OPEN", "INVITE_ONLY", "CLOSED"] as const;
 
 /** The page with the general settings of the server. */
 export function General() {
-  const { answer, failure } = useAnswer("instance.settings", {});
+  const settings = useRead("settings", "instance.settings", {});
   return (
     <>
       <PageHead title={texts.instance.settings} />
-      {failure ? <p>{explain(failure)}</p> : answer && <SettingsForm settings={answer} />}
+      {settings.value ? <SettingsForm settings={settings.value} /> : <LoadError of={settings} />}
     </>
   );
 }
@@ -34,7 +34,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
   const [messageRetentionDays, setMessageRetentionDays] = useState(settings.messageRetentionDays);
   const [fileRetentionDays, setFileRetentionDays] = useState(settings.fileRetentionDays);
   const [logRetentionDays, setLogRetentionDays] = useState(settings.logRetentionDays);
-  const isReadOnly = !may("UPDATE_INSTANCE_SETTINGS");
+  const isReadOnly = !mayOnServer("UPDATE_INSTANCE_SETTINGS");
   // The fields show rounded sizes. A size that the user does not change keeps its exact value.
   const quota = String(Math.round(settings.defaultStorageQuotaBytes / gigabyte));
   const largest = String(Math.round(settings.maxFileSizeBytes / megabyte));

@@ -2,6 +2,7 @@ import type { ComponentType } from "preact";
 import { lazily } from "../parts/lazily";
 import { Frame } from "../settings/frame";
 import { instanceGroup } from "../settings/sections";
+import { permissionsKnown } from "../state/permission";
 import { route } from "../state/route";
 import { text } from "../text";
 import { Communities } from "./communities";
@@ -39,7 +40,7 @@ export default function Instance() {
   const Page = here && pages[here.page];
   return (
     <Frame {...group} here={here?.page ?? ""} wide={!here || !narrowPages.includes(here.page)}>
-      {Page ? <Page key={here.page} /> : <p>{text.trouble.forbidden}</p>}
+      {Page ? <Page key={here.page} /> : permissionsKnown() && <p>{text.trouble.forbidden}</p>}
     </Frame>
   );
 }

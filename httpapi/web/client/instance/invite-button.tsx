@@ -4,7 +4,7 @@ import { openInvite } from "../manage/menu";
 import { Button } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
 import { communities } from "../state/community";
-import { may } from "../state/permission";
+import { mayOnServer } from "../state/permission";
 import { texts } from "../text/settings";
 
 /**
@@ -15,7 +15,7 @@ export function InviteButton() {
   const [anchor, setAnchor] = useState<Element>();
   const all = communities.value ?? [];
   const [first] = all;
-  if (!first || !may("CREATE_INSTANCE_INVITE")) return null;
+  if (!first || !mayOnServer("CREATE_INSTANCE_INVITE")) return null;
   return (
     <>
       <Button

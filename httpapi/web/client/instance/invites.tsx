@@ -1,13 +1,13 @@
 import { Copy, Trash2 } from "lucide";
 import { IconButton } from "../parts/button";
 import { copyAndConfirm } from "../parts/clipboard";
+import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { useAnswer } from "../settings/answer";
+import { useRead } from "../parts/use-load";
 import { PageHead } from "../settings/table";
 import { communityOf } from "../state/community";
-import { may } from "../state/permission";
-import { explain } from "../text/failure";
+import { mayOnServer } from "../state/permission";
 import { list, moment } from "../text/format";
 import { texts } from "../text/settings";
 import { command } from "../wire/connection";
@@ -16,16 +16,17 @@ import { InviteButton } from "./invite-button";
 
 /** The page with the invites to the server. */
 export function Invites() {
-  const { answer, failure, ask } = useAnswer("invite.list", {});
+  const invites = useRead("invites", "invite.list", {});
   return (
     <>
       <PageHead title={texts.instance.invites} note={texts.instance.invitesNote}>
         <InviteButton />
       </PageHead>
-      {failure ? <p>{explain(failure)}</p> : answer?.length === 0 && <p>{texts.instance.noInvites}</p>}
+      <LoadError of={invites} />
+      {invites.value?.length === 0 && <p>{texts.instance.noInvites}</p>}
       <Rows>
-        {answer?.map((invite) => (
-          <InviteRow key={invite.id} invite={invite} onDeleted={ask} />
+        {invites.value?.map((invite) => (
+          <InviteRow key={invite.id} invite={invite} onDeleted={() => invites.invalidate()} />
         ))}
       </Rows>
     </>
@@ -48,7 +49,7 @@ function InviteRow({ invite, onDeleted }: { invite: Invite; onDeleted: () => voi
   return (
     <Row title={list(communityNames as string[]) || texts.instance.title} hint={details.filter(Boolean).join(" · ")}>
       {!isInvalid && <IconButton icon={Copy} label={texts.instance.copyInvite(code)} onClick={copy} />}
-      {may("DELETE_INSTANCE_INVITE") && (
+      {mayOnServer("DELETE_INSTANCE_INVITE") && (
         <IconButton
           icon={Trash2}
           label={texts.instance.deleteInvite(code)}

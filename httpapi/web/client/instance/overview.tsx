@@ -1,35 +1,38 @@
 import { Activity } from "lucide";
 import type { ComponentChildren } from "preact";
 import { Button } from "../parts/button";
+import { LoadError } from "../parts/load-error";
 import { Tile } from "../parts/tile";
-import { useAnswer } from "../settings/answer";
+import { useLoad, useRead } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import * as css from "../settings/overview.module.css";
 import { PageHead, Table } from "../settings/table";
 import * as table from "../settings/table.module.css";
 import { instance } from "../state/me";
-import { may } from "../state/permission";
+import { mayOnServer } from "../state/permission";
 import { go } from "../state/route";
-import { explain } from "../text/failure";
 import { bytes, number, percent } from "../text/format";
 import { texts } from "../text/settings";
+import { read } from "../wire/connection";
 import type { InstanceStorage } from "../wire/types";
 import { Shares } from "./shares";
 
 /** The page with the numbers of users, messages and files, and the load of the server. */
 export function Overview() {
-  const { answer: stats, failure } = useAnswer("instance.stats", {});
-  const { answer: storage } = useAnswer("storage.instance", {});
+  const figures = useLoad("statistics", "", () =>
+    Promise.all([read("instance.stats", {}), read("storage.instance", {})]),
+  );
+  const [stats, storage] = figures.value ?? [];
   return (
     <>
       <PageHead title={instance.value?.name ?? ""} note={location.host}>
-        {may("READ_INSTANCE_SETTINGS") && (
+        {mayOnServer("READ_INSTANCE_SETTINGS") && (
           <Button icon={Activity} onClick={() => go("/instance/console")}>
             {texts.console.watch}
           </Button>
         )}
       </PageHead>
-      {failure !== undefined && <p>{explain(failure)}</p>}
+      <LoadError of={figures} />
       {stats && storage && (
         <div class={css.cards}>
           <Card title={texts.instance.users} value={number(stats.totalUsers)} href="/instance/users">
@@ -48,7 +51,7 @@ export function Overview() {
       )}
       <div class={css.halves}>
         {storage && <Machine storage={storage} />}
-        {may("READ_ALL_COMMUNITIES") && <Largest />}
+        {mayOnServer("READ_ALL_COMMUNITIES") && <Largest />}
       </div>
     </>
   );
@@ -122,13 +125,13 @@ const Gauge = ({ name, share }: { name: string; share: number }) => (
 const maxCommunities = 8;
 
 function Largest() {
-  const { answer, failure } = useAnswer("community.pages", { limit: maxCommunities });
+  const largest = useRead("communities", "community.pages", { limit: maxCommunities });
   return (
     <section>
       <Heading>
         <a href="/instance/communities">{texts.instance.communities}</a>
       </Heading>
-      <Table rows={answer?.communities} failure={failure} none={texts.instance.noCommunities}>
+      <Table rows={largest.value?.communities} source={largest} none={texts.instance.noCommunities}>
         {(community) => (
           <div key={community.id} class={`${table.row} ${css.community}`}>
             <Tile community={{ ...community, avatar: null }} size="small" />

@@ -4,13 +4,13 @@ import { Button, IconButton } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form } from "../parts/form";
-import { useAnswer, usePages } from "../settings/answer";
+import { LoadError } from "../parts/load-error";
+import { usePages, useRead } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { PageHead, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
-import { may } from "../state/permission";
+import { mayOnServer } from "../state/permission";
 import { text } from "../text";
-import { explain } from "../text/failure";
 import { bytes, gigabyte, percent } from "../text/format";
 import { texts } from "../text/settings";
 import { command, read } from "../wire/connection";
@@ -19,7 +19,8 @@ import { Shares } from "./shares";
 
 /** The page that shows the used storage by file type and by user. */
 export function Storage() {
-  const { answer, failure } = useAnswer("storage.instance", {});
+  const usage = useRead("statistics", "storage.instance", {});
+  const answer = usage.value;
   return (
     <>
       <PageHead
@@ -33,9 +34,9 @@ export function Storage() {
           )
         }
       />
-      {failure !== undefined && <p>{explain(failure)}</p>}
+      <LoadError of={usage} />
       {answer && <Shares types={answer.storageByType} whole={answer.totalStorageUsedBytes || 1} />}
-      {may("MANAGE_USER_STORAGE") && <UserList />}
+      {mayOnServer("MANAGE_USER_STORAGE") && <UserList />}
     </>
   );
 }
@@ -44,7 +45,7 @@ const perPage = 50;
 
 function UserList() {
   const [editedUser, setEditedUser] = useState<UserStorage>();
-  const users = usePages<UserStorage>("", async (from = "0") => {
+  const users = usePages<UserStorage>("users", "", async (from = "0") => {
     const skip = Number(from);
     const page = await read("storage.list", { skip, take: perPage });
     const end = skip + page.users.length;

@@ -11,7 +11,7 @@ import { LinkEventsOf, toastLinkFailure } from "../settings/link-events";
 import * as css from "../settings/user.module.css";
 import { UserRoles } from "../settings/user-roles";
 import { me } from "../state/me";
-import { may } from "../state/permission";
+import { isServerOwner, mayOnServer } from "../state/permission";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { date, moment } from "../text/format";
@@ -30,10 +30,10 @@ interface Props {
 /** The dialog in which administrators manage an account. */
 export function UserDialog({ user, onChange, onClose }: Props) {
   const [deleting, setDeleting] = useState(false);
-  const { id, role, banned } = user;
+  const { id, banned } = user;
   const name = nameOf(user);
   const own = id === me.value?.id;
-  const isOwner = me.value?.role === "OWNER";
+  const isOwner = isServerOwner(me.value);
   if (deleting) return <DeleteUser user={user} onDelete={onChange} onClose={() => setDeleting(false)} />;
   return (
     <Dialog title={name} onClose={onClose}>
@@ -70,15 +70,18 @@ export function UserDialog({ user, onChange, onClose }: Props) {
           <SwitchRow
             label={texts.instance.isOwner}
             hint={texts.instance.ownerNote}
-            checked={role === "OWNER"}
+            checked={isServerOwner(user)}
             onChange={(on) => command("user.role", { id, role: on ? "OWNER" : "USER" }).then(onChange, refused)}
           />
         )}
-        {role !== "OWNER" && !user.placeholder && may("UPDATE_USER") && may("READ_INSTANCE_SETTINGS") && (
-          <UserRoles user={id} />
+        {!isServerOwner(user) &&
+          !user.placeholder &&
+          mayOnServer("UPDATE_USER") &&
+          mayOnServer("READ_INSTANCE_SETTINGS") && <UserRoles user={id} />}
+        {mayOnServer("UPDATE_USER") && !own && !user.placeholder && (isOwner || !isServerOwner(user)) && (
+          <Reset user={id} />
         )}
-        {may("UPDATE_USER") && !own && !user.placeholder && (isOwner || role !== "OWNER") && <Reset user={id} />}
-        {may("BAN_USER") && !own && !user.placeholder && role !== "OWNER" && !user.deletingSince && (
+        {mayOnServer("BAN_USER") && !own && !user.placeholder && !isServerOwner(user) && !user.deletingSince && (
           <SwitchRow
             label={texts.instance.isBanned}
             hint={texts.instance.banNote}
@@ -86,7 +89,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
             onChange={(on) => command("user.ban", { id, banned: on }).then(onChange, refused)}
           />
         )}
-        {may("DELETE_USER") && !own && role !== "OWNER" && !user.deletingSince && (
+        {mayOnServer("DELETE_USER") && !own && !isServerOwner(user) && !user.deletingSince && (
           <Row title={texts.instance.delete} hint={texts.instance.deleteNote}>
             <Button size="small" onClick={() => setDeleting(true)}>
               {text.common.delete}

@@ -3,9 +3,10 @@ import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Choice } from "../parts/choice";
 import { Icon } from "../parts/icon";
-import { usePages, useSettled } from "../settings/answer";
+import { usePages, useSettled } from "../parts/use-load";
 import { PageHead, SearchBox, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
+import { isServerOwner } from "../state/permission";
 import { isOnline } from "../state/presence";
 import { nameOf } from "../state/user";
 import { ago, bytes } from "../text/format";
@@ -27,7 +28,7 @@ export function Users() {
   const [filter, setFilter] = useState<Filter>("all");
   const [openId, setOpenId] = useState<string>();
   const search = useSettled(typed.trim());
-  const users = usePages<AdminUser>(`${filter} ${search}`, async (continuationToken) => {
+  const users = usePages<AdminUser>("users", `${filter} ${search}`, async (continuationToken) => {
     const page = await read("user.adminList", { ...filters[filter], search: search || undefined, continuationToken });
     return { rows: page.users, next: page.continuationToken };
   });
@@ -95,5 +96,5 @@ const UserRow = ({ user, onOpen }: { user: AdminUser; onOpen: () => void }) => (
 function Tag({ user }: { user: AdminUser }) {
   if (user.deletingSince) return <span class={css.tagDanger}>{texts.instance.isDeleting}</span>;
   if (user.banned) return <span class={css.tagDanger}>{texts.instance.isBanned}</span>;
-  return user.role === "OWNER" ? <span class={css.tag}>{texts.instance.isOwner}</span> : <span />;
+  return isServerOwner(user) ? <span class={css.tag}>{texts.instance.isOwner}</span> : <span />;
 }

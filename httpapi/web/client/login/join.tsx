@@ -45,8 +45,8 @@ const longestWait = 3000;
 /** Waits until a community that the user has just joined is in his list. */
 const isInList = (communityId = "") =>
   new Promise<void>((resolve) => {
-    const stop = communities.subscribe((all) => {
-      if (!all?.some(({ id }) => id === communityId)) return;
+    const stop = communities.follow((all) => {
+      if (!all.some(({ id }) => id === communityId)) return;
       resolve();
       queueMicrotask(() => stop());
     });

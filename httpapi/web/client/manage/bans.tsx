@@ -1,8 +1,9 @@
-import { useCallback, useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
+import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { may } from "../state/permission";
+import { useLoad } from "../parts/use-load";
+import { mayInCommunity } from "../state/permission";
 import { keepUsers, nameOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
@@ -14,29 +15,27 @@ import { PersonRow } from "./person";
 
 /** The page with all current bans and timeouts. Moderators can end them here. */
 export function Bans({ communityId }: { communityId: string }) {
-  const [bans, setBans] = useState<Ban[]>();
-  const [timeouts, setTimeouts] = useState<Timeout[]>();
-  const load = useCallback(async () => {
-    const [banned, timedOut] = await Promise.all([
+  const sanctions = useLoad("bans", communityId, async () => {
+    const [bans, timeouts] = await Promise.all([
       read("moderation.bans", { communityId }),
       read("moderation.timeouts", { communityId }),
     ]);
-    keepUsers([...banned, ...timedOut].map(({ user }) => user));
-    setBans(banned);
-    setTimeouts(timedOut);
-  }, [communityId]);
-  useEffect(() => void load().catch(toastFailure), [load]);
+    keepUsers([...bans, ...timeouts].map(({ user }) => user));
+    return { bans, timeouts };
+  });
+  const { bans, timeouts } = sanctions.value ?? {};
   const endSanction = (op: "moderation.unban" | "moderation.removeTimeout", userId: string) =>
-    command(op, { communityId, userId }).then(load).catch(toastFailure);
+    command(op, { communityId, userId }).then(() => sanctions.reload(), toastFailure);
   return (
     <>
+      <LoadError of={sanctions} />
       <section class={css.section}>
         <h2>{manage.bans}</h2>
         {bans?.length === 0 && <p class={css.note}>{manage.noBans}</p>}
         <Rows>
           {bans?.map((ban) => (
             <PersonRow key={ban.id} userId={ban.userId} about={<SanctionDetails of={ban} />}>
-              {may("UNBAN_USER", communityId) && (
+              {mayInCommunity("UNBAN_USER", communityId) && (
                 <Button size="small" onClick={() => endSanction("moderation.unban", ban.userId)}>
                   {manage.unban}
                 </Button>
@@ -51,7 +50,7 @@ export function Bans({ communityId }: { communityId: string }) {
         <Rows>
           {timeouts?.map((timeout) => (
             <PersonRow key={timeout.id} userId={timeout.userId} about={<SanctionDetails of={timeout} />}>
-              {may("TIMEOUT_USER", communityId) && (
+              {mayInCommunity("TIMEOUT_USER", communityId) && (
                 <Button size="small" onClick={() => endSanction("moderation.removeTimeout", timeout.userId)}>
                   {manage.endTimeout}
                 </Button>

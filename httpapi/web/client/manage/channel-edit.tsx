@@ -24,7 +24,7 @@ export default function EditChannel({ channel, onClose }: { channel: Channel; on
   const [error, setError] = useState("");
   const [messageRetentionDays, setMessageRetentionDays] = useState(current.messageRetentionDays);
   const [fileRetentionDays, setFileRetentionDays] = useState(current.fileRetentionDays);
-  const mayChange = may("UPDATE_CHANNEL", channel.communityId);
+  const mayChange = may("UPDATE_CHANNEL", channel);
   const hasChanges =
     name !== current.name ||
     isPrivate !== current.isPrivate ||
@@ -58,7 +58,7 @@ export default function EditChannel({ channel, onClose }: { channel: Channel; on
           />
           <PrivateSwitch value={isPrivate} onChange={setPrivate} />
           {channel.type === "TEXT" && <SlowMode value={slowmodeSeconds} onChange={setSlowmodeSeconds} />}
-          {may("DELETE_CHANNEL", channel.communityId) && (
+          {may("DELETE_CHANNEL", channel) && (
             <>
               <KeepMessages value={messageRetentionDays} onChange={setMessageRetentionDays} />
               <KeepFiles value={fileRetentionDays} onChange={setFileRetentionDays} />

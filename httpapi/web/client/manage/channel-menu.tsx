@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
-import { channelsOf, moveChannel } from "../state/channel";
+import { channelsIn, moveChannel } from "../state/channel";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -23,10 +23,9 @@ export const confirmChannelDeletion = ({ id, name }: Channel) =>
 /** The menu button beside a channel. It is hidden if the user may do nothing in the menu. */
 export function ChannelMenu({ channel, class: name }: { channel: Channel; class?: string }) {
   const [anchor, setAnchor] = useState<Element>();
-  const communityId = channel.communityId;
-  const mayChange = may("UPDATE_CHANNEL", communityId);
-  const mayDelete = may("DELETE_CHANNEL", communityId);
-  const maySeePeople = channel.isPrivate && may("READ_MEMBER", communityId);
+  const mayChange = may("UPDATE_CHANNEL", channel);
+  const mayDelete = may("DELETE_CHANNEL", channel);
+  const maySeePeople = channel.isPrivate && may("READ_MEMBER", channel);
   if (!mayChange && !mayDelete && !maySeePeople) return null;
   return (
     <>
@@ -62,7 +61,7 @@ export function ChannelMenu({ channel, class: name }: { channel: Channel; class?
 
 /** The menu entries that move a channel up and down among the channels of its type. */
 function MoveItems({ channel }: { channel: Channel }) {
-  const sameType = (channelsOf(channel.communityId) ?? []).filter(({ type }) => type === channel.type);
+  const sameType = (channelsIn(channel.communityId).value ?? []).filter(({ type }) => type === channel.type);
   const index = sameType.findIndex(({ id }) => id === channel.id);
   const move = (to: number) => moveChannel(channel, to).catch(toastFailure);
   return (

@@ -1,9 +1,9 @@
 import { X } from "lucide";
-import { useEffect } from "preact/hooks";
 import { IconButton } from "../parts/button";
+import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { channelMembers, loadChannelMembers, maxChannelMembers } from "../state/channel-member";
+import { channelMembers, maxChannelMembers } from "../state/channel-member";
 import { me } from "../state/me";
 import { may } from "../state/permission";
 import { nameOf } from "../state/user";
@@ -17,25 +17,25 @@ import { PersonPicker, PersonRow } from "./person";
 /** The members of a private channel. Users with the permission can add and remove people. */
 export function ChannelPeople({ channel }: { channel: Channel }) {
   const { id: channelId, communityId } = channel;
-  const people = channelMembers(channelId);
-  const load = () => loadChannelMembers(channelId);
-  useEffect(() => void load().catch(toastFailure), [channelId]);
-  const add = (userId: string) => command("channelmember.add", { channelId, userId }).then(load).catch(toastFailure);
-  const remove = (userId: string) =>
-    command("channelmember.remove", { channelId, userId }).then(load).catch(toastFailure);
+  const members = channelMembers(channelId);
+  const people = members.value;
+  const reload = () => members.reload();
+  const add = (userId: string) => command("channelmember.add", { channelId, userId }).then(reload, toastFailure);
+  const remove = (userId: string) => command("channelmember.remove", { channelId, userId }).then(reload, toastFailure);
   const memberIds = new Set(people?.map(({ userId }) => userId));
   return (
     <section class={css.form}>
       <h3>
         <b>{manage.channelPeople}</b>
       </h3>
-      {may("CREATE_MEMBER", communityId) && (
+      {may("CREATE_MEMBER", channel) && (
         <PersonPicker label={manage.letIn} communityId={communityId} without={memberIds} onPick={add} />
       )}
+      <LoadError of={members} />
       <Rows>
         {people?.map(({ userId, user }) => (
           <PersonRow key={userId} userId={userId}>
-            {may("DELETE_MEMBER", communityId) && userId !== me.value?.id && (
+            {may("DELETE_MEMBER", channel) && userId !== me.value?.id && (
               <IconButton icon={X} label={manage.showOut(nameOf(user))} onClick={() => remove(userId)} />
             )}
           </PersonRow>

@@ -4,8 +4,8 @@ import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { Row } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { channelsOf, moveChannel } from "../state/channel";
-import { may } from "../state/permission";
+import { channelsIn, moveChannel } from "../state/channel";
+import { may, mayInCommunity } from "../state/permission";
 import { manage } from "../text/managing";
 import type { Channel } from "../wire/types";
 import { confirmChannelDeletion, openChannelSettings } from "./channel-menu";
@@ -16,7 +16,7 @@ import { Sortable } from "./sortable";
 
 /** The page on which the user edits and sorts the channels of a community. */
 export function Channels({ communityId }: { communityId: string }) {
-  const channels = channelsOf(communityId) ?? [];
+  const channels = channelsIn(communityId).value ?? [];
   const groups = [
     { name: manage.textChannels, channels: channels.filter(({ type }) => type === "TEXT") },
     { name: manage.voiceChannels, channels: channels.filter(({ type }) => type === "VOICE") },
@@ -26,7 +26,7 @@ export function Channels({ communityId }: { communityId: string }) {
     <>
       <div class={css.toolbar}>
         <p class={css.lead}>{manage.channelsLead}</p>
-        {may("CREATE_CHANNEL", communityId) && (
+        {mayInCommunity("CREATE_CHANNEL", communityId) && (
           <Button icon={Plus} kind="primary" onClick={() => openNewChannel(communityId)}>
             {manage.newChannel}
           </Button>
@@ -45,13 +45,13 @@ export function Channels({ communityId }: { communityId: string }) {
 }
 
 function ChannelRow({ channel, handle }: { channel: Channel; handle: ComponentChildren }) {
-  const { name, communityId, isPrivate, slowmodeSeconds } = channel;
+  const { name, isPrivate, slowmodeSeconds } = channel;
   const icon = isPrivate ? Lock : channel.type === "VOICE" ? Volume2 : Hash;
   const about = [
     isPrivate && manage.private,
     slowmodeSeconds > 0 && manage.slow(formatDuration(slowmodeSeconds)),
   ].filter(Boolean);
-  const mayChange = may("UPDATE_CHANNEL", communityId);
+  const mayChange = may("UPDATE_CHANNEL", channel);
   const start = (
     <>
       {mayChange && handle}
@@ -63,7 +63,7 @@ function ChannelRow({ channel, handle }: { channel: Channel; handle: ComponentCh
       {mayChange && (
         <IconButton icon={Settings} label={manage.settingsOf(name)} onClick={() => openChannelSettings(channel)} />
       )}
-      {may("DELETE_CHANNEL", communityId) && (
+      {may("DELETE_CHANNEL", channel) && (
         <IconButton icon={Trash2} label={manage.deleteNamed(name)} onClick={() => confirmChannelDeletion(channel)} />
       )}
     </Row>

@@ -1,7 +1,7 @@
 import { Plus, UserPlus } from "lucide";
 import { Button } from "../parts/button";
 import { communityOf } from "../state/community";
-import { may } from "../state/permission";
+import { mayInCommunity } from "../state/permission";
 import { manage } from "../text/managing";
 import { openInvite, openNewChannel } from "./menu";
 import * as css from "./notice.module.css";
@@ -18,7 +18,7 @@ export function FirstSteps({ communityId }: { communityId: string }) {
         <Button icon={UserPlus} kind="primary" onClick={() => openInvite(communityId)}>
           {manage.invite}
         </Button>
-        {may("CREATE_CHANNEL", communityId) && (
+        {mayInCommunity("CREATE_CHANNEL", communityId) && (
           <Button icon={Plus} onClick={() => openNewChannel(communityId)}>
             {manage.newChannel}
           </Button>

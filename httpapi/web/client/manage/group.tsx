@@ -1,16 +1,17 @@
 import { X } from "lucide";
-import { useCallback, useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
+import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { may } from "../state/permission";
+import { useLoad } from "../parts/use-load";
+import { mayInCommunity } from "../state/permission";
 import { keepUsers, nameOf } from "../state/user";
 import { text } from "../text";
 import { manage } from "../text/managing";
 import { command, read } from "../wire/connection";
-import type { AliasGroup } from "../wire/types";
 import { explainGroupName } from "./group-name";
 import { openDialog } from "./open";
 import * as css from "./page.module.css";
@@ -26,16 +27,20 @@ interface Props {
 
 /** The dialog for a group of members who can be mentioned together: its name and members. */
 export default function Group({ id: groupId, communityId, onChange, onClose }: Props) {
-  const [group, setGroup] = useState<AliasGroup>();
   const [error, setError] = useState("");
-  const load = useCallback(async () => {
+  const loaded = useLoad("mentionGroups", groupId, async () => {
     const found = await read("alias.get", { groupId });
     keepUsers(found.members);
-    setGroup(found);
-  }, [groupId]);
-  useEffect(() => void load().catch(toastFailure), [load]);
-  if (!group) return null;
-  const reloadAfter = (change: Promise<unknown>) => change.then(load).then(onChange).catch(toastFailure);
+    return found;
+  });
+  const group = loaded.value;
+  if (!group)
+    return loaded.failure ? (
+      <Dialog title={text.manage.pages.groups} onClose={onClose}>
+        <LoadError of={loaded} />
+      </Dialog>
+    ) : null;
+  const reloadAfter = (change: Promise<unknown>) => change.then(() => loaded.reload()).then(onChange, toastFailure);
   const rename = async (event: SubmitEvent) => {
     event.preventDefault();
     const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name")).trim();
@@ -58,7 +63,8 @@ export default function Group({ id: groupId, communityId, onChange, onClose }: P
   };
   return (
     <Dialog title={`@${group.name}`} onClose={onClose}>
-      {may("CREATE_ALIAS_GROUP_MEMBER", communityId) && (
+      <LoadError of={loaded} />
+      {mayInCommunity("CREATE_ALIAS_GROUP_MEMBER", communityId) && (
         <PersonPicker
           label={manage.addToGroup}
           communityId={communityId}
@@ -69,7 +75,7 @@ export default function Group({ id: groupId, communityId, onChange, onClose }: P
       <Rows>
         {group.members.map((member) => (
           <PersonRow key={member.id} userId={member.id}>
-            {may("DELETE_ALIAS_GROUP_MEMBER", communityId) && (
+            {mayInCommunity("DELETE_ALIAS_GROUP_MEMBER", communityId) && (
               <IconButton
                 icon={X}
                 label={manage.showOut(nameOf(member))}
@@ -80,16 +86,16 @@ export default function Group({ id: groupId, communityId, onChange, onClose }: P
         ))}
       </Rows>
       <form class={css.form} onSubmit={rename}>
-        {may("UPDATE_ALIAS_GROUP", communityId) && (
+        {mayInCommunity("UPDATE_ALIAS_GROUP", communityId) && (
           <TextField name="name" label={manage.groupName} value={group.name} error={error} required maxLength={50} />
         )}
         <DialogActions>
-          {may("DELETE_ALIAS_GROUP", communityId) && (
+          {mayInCommunity("DELETE_ALIAS_GROUP", communityId) && (
             <Button kind="quiet" onClick={confirmDeletion}>
               {manage.deleteGroup}
             </Button>
           )}
-          {may("UPDATE_ALIAS_GROUP", communityId) && (
+          {mayInCommunity("UPDATE_ALIAS_GROUP", communityId) && (
             <Button kind="primary" type="submit">
               {text.common.save}
             </Button>

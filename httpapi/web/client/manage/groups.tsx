@@ -1,25 +1,25 @@
 import { AtSign, Settings } from "lucide";
-import { useCallback, useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
-import { toastFailure } from "../parts/toast";
-import { may } from "../state/permission";
+import { mentionGroups } from "../state/mention-group";
+import { mayInCommunity } from "../state/permission";
 import { manage } from "../text/managing";
-import { command, read } from "../wire/connection";
-import type { AliasSummary } from "../wire/types";
+import { command } from "../wire/connection";
 import { explainGroupName } from "./group-name";
 import { openDialog } from "./open";
 import * as css from "./page.module.css";
 
 /** The page with the groups of members who can be mentioned together. */
 export function Groups({ communityId }: { communityId: string }) {
-  const [groups, setGroups] = useState<AliasSummary[]>();
+  const list = mentionGroups(communityId);
+  const groups = list.value;
   const [error, setError] = useState("");
-  const load = useCallback(() => read("alias.list", { communityId }).then(setGroups, toastFailure), [communityId]);
-  useEffect(() => void load(), [load]);
-  const openGroup = (id: string) => openDialog(() => import("./group"), { id, communityId, onChange: load });
+  const reload = () => list.reload();
+  const openGroup = (id: string) => openDialog(() => import("./group"), { id, communityId, onChange: reload });
   const create = async (event: SubmitEvent) => {
     event.preventDefault();
     const form = event.currentTarget as HTMLFormElement;
@@ -28,7 +28,7 @@ export function Groups({ communityId }: { communityId: string }) {
     try {
       const { id } = await command("alias.create", { communityId, name });
       form.reset();
-      await load();
+      await reload();
       void openGroup(id);
     } catch (reason) {
       setError(explainGroupName(reason));
@@ -37,7 +37,7 @@ export function Groups({ communityId }: { communityId: string }) {
   return (
     <>
       <p class={css.lead}>{manage.groupsLead}</p>
-      {may("CREATE_ALIAS_GROUP", communityId) && (
+      {mayInCommunity("CREATE_ALIAS_GROUP", communityId) && (
         <form class={css.section} onSubmit={create}>
           <TextField
             name="group"
@@ -56,6 +56,7 @@ export function Groups({ communityId }: { communityId: string }) {
         </form>
       )}
       <section class={css.section}>
+        <LoadError of={list} />
         {groups?.length === 0 && <p class={css.none}>{manage.noGroups}</p>}
         <Rows>
           {groups?.map(({ id, name, memberCount }) => (

@@ -7,7 +7,7 @@ import { Dialog } from "../parts/dialog";
 import { communityOf } from "../state/community";
 import { findOrCreateInvite, type InviteTerms, linkOf } from "../state/invite";
 import { instance } from "../state/me";
-import { may } from "../state/permission";
+import { mayInCommunity, mayOnServer } from "../state/permission";
 import { pathOf } from "../state/route";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -66,12 +66,12 @@ export default function InvitePeople({ communityId, onClose }: { communityId: st
             value={terms.days ?? 0}
             onChange={(value) => changeTerms({ days: value || undefined })}
           />
-          {!may("CREATE_INSTANCE_INVITE") && instance.value?.registrationMode !== "OPEN" && (
+          {!mayOnServer("CREATE_INSTANCE_INVITE") && instance.value?.registrationMode !== "OPEN" && (
             <p class={css.note}>{manage.accountsOnly}</p>
           )}
           <p class={css.note}>
             {invite?.validUntil ? manage.validUntil(moment(invite.validUntil)) : manage.validAlways}{" "}
-            {(may("CREATE_INVITE", communityId) || may("READ_INSTANCE_INVITE")) && (
+            {(mayInCommunity("CREATE_INVITE", communityId) || mayOnServer("READ_INSTANCE_INVITE")) && (
               <a href={pathOf.manage(communityId, "invites")} onClick={onClose}>
                 {manage.allInvites}
               </a>

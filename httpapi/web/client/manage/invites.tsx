@@ -1,11 +1,11 @@
 import { Copy, Trash2, UserPlus } from "lucide";
-import { useEffect } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
 import { copyAndConfirm } from "../parts/clipboard";
+import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { deleteInvite, invites, isValid, linkOf, loadInvites } from "../state/invite";
-import { may, mayInvite } from "../state/permission";
+import { deleteInvite, invitesFor, isValid, linkOf } from "../state/invite";
+import { mayInCommunity, mayInvite, mayOnServer } from "../state/permission";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
 import type { Invite } from "../wire/types";
@@ -14,8 +14,7 @@ import * as css from "./page.module.css";
 
 /** The page with the invites into a community. */
 export function Invites({ communityId }: { communityId: string }) {
-  const seesAll = may("READ_INSTANCE_INVITE");
-  useEffect(() => void loadInvites(communityId).catch(toastFailure), [communityId, seesAll]);
+  const invites = invitesFor(communityId);
   const communityInvites = invites.value?.filter((i) =>
     i.defaultCommunities.some((target) => target.communityId === communityId),
   );
@@ -29,6 +28,7 @@ export function Invites({ communityId }: { communityId: string }) {
           </Button>
         )}
       </div>
+      <LoadError of={invites} />
       {communityInvites?.length === 0 && <p class={css.none}>{manage.noInvites}</p>}
       <Rows>
         {communityInvites?.map((invite) => (
@@ -46,7 +46,7 @@ function InviteRow({ invite, communityId }: { invite: Invite; communityId: strin
   return (
     <Row title={invite.code} hint={`${manage.uses(invite.uses, invite.maxUses)} · ${valid ? until : manage.invalid}`}>
       {valid && <IconButton icon={Copy} label={manage.copyInvite(invite.code)} onClick={copy} />}
-      {(may("DELETE_INSTANCE_INVITE") || may("CREATE_INVITE", communityId)) && (
+      {(mayOnServer("DELETE_INSTANCE_INVITE") || mayInCommunity("CREATE_INVITE", communityId)) && (
         <IconButton
           icon={Trash2}
           label={manage.deleteNamed(invite.code)}

@@ -1,10 +1,11 @@
 import { Ban, DoorOpen, Pin, PinOff, Timer, TimerOff, Trash2, Undo2 } from "lucide";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
-import { toastFailure } from "../parts/toast";
+import { usePages } from "../parts/use-load";
 import { keepUsers, nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
@@ -32,20 +33,22 @@ const pageSize = 50;
 /** The page with the moderation log, newest entries first. */
 export function Log({ communityId }: { communityId: string }) {
   const [action, setAction] = useState<ModerationAction | "">("");
-  const [entries, setEntries] = useState<ModerationEntry[]>();
-  const [total, setTotal] = useState(0);
-  const load = async (offset: number) => {
-    const found = await read("moderation.logs", {
+  const {
+    rows: entries,
+    source,
+    more,
+  } = usePages("log", `${communityId} ${action}`, async (from = "0") => {
+    const offset = Number(from);
+    const { logs, total } = await read("moderation.logs", {
       communityId,
       limit: pageSize,
       offset,
       action: action || undefined,
     });
-    keepUsers(found.logs.flatMap(({ moderator, targetUser }) => [moderator, targetUser]));
-    setEntries((before) => (offset ? [...(before ?? []), ...found.logs] : found.logs));
-    setTotal(found.total);
-  };
-  useEffect(() => void load(0).catch(toastFailure), [communityId, action]);
+    keepUsers(logs.flatMap(({ moderator, targetUser }) => [moderator, targetUser]));
+    const end = offset + logs.length;
+    return { rows: logs, next: end < total ? String(end) : undefined };
+  });
   return (
     <>
       <div class={css.toolbar}>
@@ -59,15 +62,16 @@ export function Log({ communityId }: { communityId: string }) {
           ]}
         />
       </div>
+      <LoadError of={source} />
       {entries?.length === 0 && <p class={css.none}>{manage.noLog}</p>}
       <Rows>
         {entries?.map((entry) => (
           <Entry key={entry.id} entry={entry} />
         ))}
       </Rows>
-      {entries && entries.length < total && (
+      {more && (
         <p class={css.none}>
-          <Button onClick={() => load(entries.length).catch(toastFailure)}>{manage.showMore}</Button>
+          <Button onClick={more}>{manage.showMore}</Button>
         </p>
       )}
     </>

@@ -1,11 +1,12 @@
-import { useEffect, useState } from "preact/hooks";
 import { Dialog } from "../parts/dialog";
+import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
+import { useLoad } from "../parts/use-load";
 import { UserRoles } from "../settings/user-roles";
-import { may } from "../state/permission";
-import { isMemberRole, rolesOf } from "../state/role";
+import { isServerOwner, mayGrant, mayOnServer } from "../state/permission";
+import { isMemberRole, rolesIn } from "../state/role";
 import { nameOf, userOf } from "../state/user";
 import { manage } from "../text/managing";
 import { texts } from "../text/settings";
@@ -17,37 +18,36 @@ import { roleName } from "./role-name";
 /** The dialog that gives roles to a member and takes them away. */
 export default function MemberRoles(props: { communityId: string; userId: string; onClose: () => void }) {
   const { communityId, userId, onClose } = props;
-  const [memberRoleIds, setMemberRoleIds] = useState<ReadonlySet<string>>();
-  useEffect(() => {
-    read("role.ofMember", { communityId, userId }).then(
-      ({ roles }) => setMemberRoleIds(new Set(roles.map(({ id }) => id))),
-      toastFailure,
-    );
-  }, [communityId, userId]);
+  const assigned = useLoad("roles", `${communityId} ${userId}`, async () => {
+    const { roles } = await read("role.ofMember", { communityId, userId });
+    return roles.map(({ id }) => id);
+  });
+  const memberRoleIds = assigned.value;
+  const showRole = ({ id }: Role, has: boolean) =>
+    assigned.change((ids) => (has ? [...ids, id] : ids.filter((other) => other !== id)));
   const setRole = async (role: Role, give: boolean) => {
     const assignment = { communityId, userId, roleId: role.id };
-    const next = new Set(memberRoleIds);
-    if (give) next.add(role.id);
-    else next.delete(role.id);
-    setMemberRoleIds(next);
+    showRole(role, give);
     await command(give ? "role.assign" : "role.unassign", assignment).catch((reason) => {
-      setMemberRoleIds(memberRoleIds);
+      showRole(role, !give);
       toastFailure(reason);
     });
   };
-  const roles = rolesOf(communityId)?.filter((role) => !isMemberRole(role)) ?? [];
+  const roles = rolesIn(communityId).value?.filter((role) => !isMemberRole(role)) ?? [];
   // Inviting new people is a right on the whole server. It is set here as well, because moderators look for it here.
-  const mayLetInvite = may("UPDATE_USER") && may("READ_INSTANCE_SETTINGS") && userOf(userId)?.role !== "OWNER";
+  const mayLetInvite =
+    mayOnServer("UPDATE_USER") && mayOnServer("READ_INSTANCE_SETTINGS") && !isServerOwner(userOf(userId));
   return (
     <Dialog title={manage.rolesOf(nameOf(userOf(userId)))} onClose={onClose}>
+      <LoadError of={assigned.failure ? assigned : rolesIn(communityId)} />
       <Rows>
         {memberRoleIds &&
           roles.map((role) => (
             <SwitchRow
               key={role.id}
               label={roleName(role)}
-              checked={memberRoleIds.has(role.id)}
-              disabled={role.actions.some((action) => !may(action, communityId))}
+              checked={memberRoleIds.includes(role.id)}
+              disabled={!mayGrant(role, communityId)}
               onChange={(give) => setRole(role, give)}
             />
           ))}

@@ -1,11 +1,12 @@
 import { Ellipsis } from "lucide";
-import { useCallback, useEffect, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
 import { TextField } from "../parts/field";
+import { LoadError } from "../parts/load-error";
 import { Menu } from "../parts/menu";
 import { Rows } from "../parts/rows";
-import { toastFailure } from "../parts/toast";
-import { holdersOf, isMemberRole, rolesOf } from "../state/role";
+import { usePages, useSettled } from "../parts/use-load";
+import { holdersOf, isMemberRole, rolesIn } from "../state/role";
 import { keepUsers, nameOf, userOf } from "../state/user";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
@@ -21,22 +22,16 @@ const pageSize = 50;
 /** The page on which moderators find members and see their roles. */
 export function Members({ communityId }: { communityId: string }) {
   const [query, setQuery] = useState("");
-  const [members, setMembers] = useState<Membership[]>();
-  const [complete, setComplete] = useState(false);
-  const load = useCallback(
-    async (after?: string) => {
-      const wanted = { communityId, query: query.trim(), limit: pageSize, continuationToken: after };
-      const found = await read("member.search", wanted);
-      keepUsers(found.map(({ user }) => user));
-      setMembers((before) => (after ? [...(before ?? []), ...found] : found));
-      setComplete(found.length < pageSize);
-    },
-    [communityId, query],
-  );
-  useEffect(() => {
-    const timer = setTimeout(() => void load().catch(toastFailure), query ? 150 : 0);
-    return () => clearTimeout(timer);
-  }, [load, query]);
+  const search = useSettled(query.trim(), 150);
+  const {
+    rows: members,
+    source,
+    more,
+  } = usePages("members", `${communityId} ${search}`, async (continuationToken) => {
+    const rows = await read("member.search", { communityId, query: search, limit: pageSize, continuationToken });
+    keepUsers(rows.map(({ user }) => user));
+    return { rows, next: rows.length < pageSize ? undefined : rows.at(-1)?.userId };
+  });
   const departedIds = useDeparted(communityId);
   const shown = members?.filter(({ userId }) => !departedIds.has(userId));
   return (
@@ -51,15 +46,16 @@ export function Members({ communityId }: { communityId: string }) {
           onInput={(event) => setQuery(event.currentTarget.value)}
         />
       </div>
+      <LoadError of={source} />
       {shown?.length === 0 && <p class={css.none}>{manage.nobodyFound}</p>}
       <Rows>
         {shown?.map((member) => (
           <MemberRow key={member.userId} communityId={communityId} member={member} />
         ))}
       </Rows>
-      {members && !complete && (
+      {more && (
         <p class={css.none}>
-          <Button onClick={() => load(members.at(-1)?.userId).catch(toastFailure)}>{manage.showMore}</Button>
+          <Button onClick={more}>{manage.showMore}</Button>
         </p>
       )}
     </>
@@ -90,8 +86,8 @@ function MemberRow({ communityId, member }: { communityId: string; member: Membe
   const [anchor, setAnchor] = useState<Element>();
   const id = member.userId;
   const name = nameOf(userOf(id));
-  const roles = (rolesOf(communityId) ?? []).filter(
-    (role) => !isMemberRole(role) && holdersOf(communityId, role.id)?.some(({ userId }) => userId === id),
+  const roles = (rolesIn(communityId).value ?? []).filter(
+    (role) => !isMemberRole(role) && holdersOf(communityId, role.id).value?.some(({ userId }) => userId === id),
   );
   return (
     <PersonRow userId={id} about={manage.since(moment(member.joinedAt))}>

@@ -4,7 +4,7 @@ import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { Menu, MenuItem } from "../parts/menu";
 import { communityOf } from "../state/community";
-import { may, mayInvite } from "../state/permission";
+import { mayInCommunity, mayInvite } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -47,7 +47,7 @@ export function CommunityMenu({ communityId }: { communityId: string }) {
               {text.manage.invite}
             </MenuItem>
           )}
-          {may("CREATE_CHANNEL", communityId) && (
+          {mayInCommunity("CREATE_CHANNEL", communityId) && (
             <MenuItem icon={Plus} onClick={() => openNewChannel(communityId)}>
               {text.manage.newChannel}
             </MenuItem>

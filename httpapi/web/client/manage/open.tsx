@@ -1,4 +1,5 @@
 import { type ComponentType, render } from "preact";
+import { OverlayBoundary } from "../parts/boundary";
 import { loadCode } from "../parts/code";
 import { toastFailure } from "../parts/toast";
 
@@ -20,5 +21,10 @@ export async function openDialog<P extends { onClose: () => void }>(
     container.remove();
   };
   const Content = module.default;
-  render(<Content {...(props as P)} onClose={close} />, container);
+  render(
+    <OverlayBoundary onClose={close}>
+      <Content {...(props as P)} onClose={close} />
+    </OverlayBoundary>,
+    container,
+  );
 }

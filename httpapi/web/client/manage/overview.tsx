@@ -4,7 +4,7 @@ import { TextArea, TextField } from "../parts/field";
 import { Period } from "../parts/period";
 import { Tile } from "../parts/tile";
 import { communityOf } from "../state/community";
-import { may } from "../state/permission";
+import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
@@ -35,8 +35,8 @@ export function Overview({ communityId: id }: { communityId: string }) {
   if (!community) return null;
   return (
     <>
-      {may("UPDATE_COMMUNITY", id) && <About community={community} />}
-      {may("DELETE_COMMUNITY", id) && <DeleteSection community={community} />}
+      {mayInCommunity("UPDATE_COMMUNITY", id) && <About community={community} />}
+      {mayInCommunity("DELETE_COMMUNITY", id) && <DeleteSection community={community} />}
     </>
   );
 }
@@ -53,7 +53,9 @@ function About({ community }: { community: Community }) {
       uploadPicture(current.banner, community.id, "COMMUNITY_BANNER"),
     ]);
     const { id, name, description, messageRetentionDays, fileRetentionDays, logRetentionDays } = current;
-    const retention = may("DELETE_COMMUNITY", id) ? { messageRetentionDays, fileRetentionDays, logRetentionDays } : {};
+    const retention = mayInCommunity("DELETE_COMMUNITY", id)
+      ? { messageRetentionDays, fileRetentionDays, logRetentionDays }
+      : {};
     await command("community.update", { id, name: name.trim(), description, avatar, banner, ...retention });
     setDraft({});
   };
@@ -92,7 +94,7 @@ function About({ community }: { community: Community }) {
           onChange={(banner) => set({ banner })}
         />
       </div>
-      {may("DELETE_COMMUNITY", community.id) && (
+      {mayInCommunity("DELETE_COMMUNITY", community.id) && (
         <>
           <KeepMessages
             value={current.messageRetentionDays}

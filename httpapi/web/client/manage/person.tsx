@@ -3,12 +3,13 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { TextField } from "../parts/field";
 import { useKeptFocus } from "../parts/kept-focus";
+import { LoadError } from "../parts/load-error";
 import { Row } from "../parts/rows";
+import { useLoad, useSettled } from "../parts/use-load";
 import { keepUsers, nameOf, type User, userOf } from "../state/user";
 import { text } from "../text";
 import { manage } from "../text/managing";
 import { read } from "../wire/connection";
-import type { Membership } from "../wire/types";
 import * as css from "./person.module.css";
 
 interface RowProps {
@@ -46,23 +47,17 @@ const maxResults = 6;
 /** A search field for members. A click on a result picks the member, and Enter picks the first one. */
 export function PersonPicker({ label, communityId, without, onPick }: PickerProps) {
   const [query, setQuery] = useState("");
-  const [found, setFound] = useState<{ members: Membership[]; query: string }>();
   /** The text for which Enter was pressed before its results arrived. */
   const entered = useRef("");
   const wanted = query.trim();
-  useEffect(() => {
-    if (!wanted) return setFound(undefined);
-    let isCurrent = true;
-    const timer = setTimeout(async () => {
-      const members = await read("member.search", { communityId, query: wanted, limit: 20 }).catch(() => []);
-      keepUsers(members.map(({ user }) => user));
-      if (isCurrent) setFound({ members, query: wanted });
-    }, 150);
-    return () => {
-      isCurrent = false;
-      clearTimeout(timer);
-    };
-  }, [communityId, wanted]);
+  const settled = useSettled(wanted, 150);
+  const search = useLoad("members", `${communityId} ${settled}`, async () => {
+    if (!settled) return null;
+    const members = await read("member.search", { communityId, query: settled, limit: 20 });
+    keepUsers(members.map(({ user }) => user));
+    return { members, query: settled };
+  });
+  const found = wanted ? search.value : undefined;
   const results = found?.members.filter(({ userId }) => !without.has(userId)).slice(0, maxResults);
   const pick = (userId: string) => {
     onPick(userId);
@@ -95,6 +90,7 @@ export function PersonPicker({ label, communityId, without, onPick }: PickerProp
           setQuery(event.currentTarget.value);
         }}
       />
+      <LoadError of={search} />
       {results?.map(({ userId }) => (
         <SearchResult key={userId} userId={userId} onClick={() => pick(userId)} />
       ))}

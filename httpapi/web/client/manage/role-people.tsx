@@ -1,8 +1,9 @@
 import { X } from "lucide";
 import { IconButton } from "../parts/button";
+import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { may } from "../state/permission";
+import { mayGrant, mayInCommunity } from "../state/permission";
 import { holdersOf } from "../state/role";
 import { number } from "../text/format";
 import { manage } from "../text/managing";
@@ -16,9 +17,11 @@ const maxShown = 200;
 
 /** The members with a role. Users with the permission can give and take the role. */
 export function RolePeople({ communityId, role }: { communityId: string; role: Role }) {
-  const people = holdersOf(communityId, role.id) ?? [];
+  const holders = holdersOf(communityId, role.id);
+  const people = holders.value;
+  if (!people) return <LoadError of={holders} />;
   const roleFields = { communityId, roleId: role.id };
-  const mayGive = may("UPDATE_MEMBER", communityId) && role.actions.every((action) => may(action, communityId));
+  const mayGive = mayInCommunity("UPDATE_MEMBER", communityId) && mayGrant(role, communityId);
   return (
     <section class={css.people}>
       <h2>{manage.roleHolders(people.length)}</h2>

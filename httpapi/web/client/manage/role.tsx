@@ -2,7 +2,8 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Rows } from "../parts/rows";
-import { may } from "../state/permission";
+import { toastFailure } from "../parts/toast";
+import { mayGrant, mayInCommunity } from "../state/permission";
 import { createRole, holdersOf, isMemberRole } from "../state/role";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
@@ -35,8 +36,8 @@ export function RoleEditor({ communityId, role, initialActions, onCreate }: Prop
   const isChanged = (of: Action[]) => of.some((action) => actions.has(action) !== savedActions.has(action));
   const changes = all.filter((entry) => isChanged(entry.actions)).length + (name !== savedName ? 1 : 0);
   // The server refuses changes of a role that allows something which the user may not do himself.
-  const isAboveUser = [...savedActions].some((action) => !may(action, communityId));
-  const isLocked = isAboveUser || !may(role ? "UPDATE_ROLE" : "CREATE_ROLE", communityId);
+  const isAboveUser = !mayGrant(role ?? { actions: initialActions }, communityId);
+  const isLocked = isAboveUser || !mayInCommunity(role ? "UPDATE_ROLE" : "CREATE_ROLE", communityId);
   const undo = () => {
     setName(savedName);
     setActions(savedActions);
@@ -74,14 +75,14 @@ export function RoleEditor({ communityId, role, initialActions, onCreate }: Prop
                 entry={entry}
                 actions={actions}
                 changed={isChanged(entry.actions)}
-                disabled={isLocked || entry.actions.some((action) => !may(action, communityId))}
+                disabled={isLocked || !mayGrant(entry, communityId)}
                 onChange={(on) => setActions(withActions(actions, entry.actions, on))}
               />
             ))}
           </Rows>
         </section>
       ))}
-      {role && !role.isDefault && may("DELETE_ROLE", communityId) && (
+      {role && !role.isDefault && mayInCommunity("DELETE_ROLE", communityId) && (
         <div>
           <Button onClick={() => confirmDeletion(communityId, role)}>{manage.deleteRole}</Button>
         </div>
@@ -100,8 +101,10 @@ function withActions(actions: ReadonlySet<Action>, changed: Action[], on: boolea
   return next;
 }
 
-function confirmDeletion(communityId: string, role: Role) {
-  const people = holdersOf(communityId, role.id) ?? [];
+async function confirmDeletion(communityId: string, role: Role) {
+  const holders = holdersOf(communityId, role.id);
+  const people = await holders.settled();
+  if (!people) return toastFailure(holders.failure);
   return openDialog(() => import("./confirm"), {
     title: manage.deleteRoleTitle(role.name),
     note: manage.deleteRoleNote(people.length),

@@ -1,8 +1,9 @@
 import { Plus } from "lucide";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
-import { may } from "../state/permission";
-import { holdersOf, isMemberRole, rolesOf } from "../state/role";
+import { LoadError } from "../parts/load-error";
+import { mayInCommunity } from "../state/permission";
+import { holdersOf, isMemberRole, rolesIn } from "../state/role";
 import { manage } from "../text/managing";
 import type { Role } from "../wire/types";
 import { RoleEditor } from "./role";
@@ -16,8 +17,8 @@ const newRole = "new";
 /** The page with the roles of a community, and the permissions and members of the chosen one. */
 export function Roles({ communityId }: { communityId: string }) {
   const [chosen, setChosen] = useState<string>();
-  const roles = rolesOf(communityId);
-  if (!roles) return null;
+  const roles = rolesIn(communityId).value;
+  if (!roles) return <LoadError of={rolesIn(communityId)} />;
   const role = roles.find(({ id }) => id === chosen) ?? (chosen === newRole ? undefined : roles[0]);
   return (
     <div class={css.roles}>
@@ -28,7 +29,7 @@ export function Roles({ communityId }: { communityId: string }) {
             {!isMemberRole(r) && <HolderCount communityId={communityId} role={r} />}
           </button>
         ))}
-        {may("CREATE_ROLE", communityId) && (
+        {mayInCommunity("CREATE_ROLE", communityId) && (
           <Button icon={Plus} size="small" onClick={() => setChosen(newRole)}>
             {manage.newRole}
           </Button>
@@ -47,5 +48,5 @@ export function Roles({ communityId }: { communityId: string }) {
 }
 
 const HolderCount = ({ communityId, role }: { communityId: string; role: Role }) => (
-  <small>{holdersOf(communityId, role.id)?.length}</small>
+  <small>{holdersOf(communityId, role.id).value?.length}</small>
 );

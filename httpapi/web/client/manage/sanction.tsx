@@ -11,13 +11,16 @@ import {
   Ticket,
   Timer,
 } from "lucide";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { toast } from "../parts/toast";
-import { may } from "../state/permission";
+import { useLoad } from "../parts/use-load";
+import { mayInCommunity } from "../state/permission";
+import { isRefusal } from "../state/resource";
 import { isMemberRole } from "../state/role";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
@@ -77,7 +80,9 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
       setBusy(false);
     }
   };
-  const kinds = (Object.keys(icons) as Sanction[]).filter((option) => may(permissionFor[option], communityId));
+  const kinds = (Object.keys(icons) as Sanction[]).filter((option) =>
+    mayInCommunity(permissionFor[option], communityId),
+  );
   return (
     <Dialog title={name} onClose={onClose} wide>
       <form onSubmit={submit}>
@@ -153,17 +158,15 @@ function impose(kind: Sanction, target: { communityId: string; userId: string; r
 
 /** The member's roles, and since when he is a member. */
 function MemberSummary({ communityId, userId }: { communityId: string; userId: string }) {
-  const [line, setLine] = useState("");
-  useEffect(() => {
+  const summary = useLoad("members", `${communityId} ${userId}`, async () => {
     const who = { communityId, userId };
-    Promise.all([read("member.get", who), read("role.ofMember", who)]).then(
-      ([{ joinedAt }, { roles }]) => {
-        const special = roles.filter((role) => !isMemberRole(role)).map(roleName);
-        setLine(`${list(special) || manage.member} · ${manage.since(moment(joinedAt))}`);
-      },
-      () => setLine(manage.noMember),
-    );
-  }, [communityId, userId]);
+    const [{ joinedAt }, { roles }] = await Promise.all([read("member.get", who), read("role.ofMember", who)]);
+    const special = roles.filter((role) => !isMemberRole(role)).map(roleName);
+    return `${list(special) || manage.member} · ${manage.since(moment(joinedAt))}`;
+  });
+  const { value, failure } = summary;
+  if (failure && !isRefusal(failure)) return <LoadError of={summary} />;
+  const line = failure ? manage.noMember : value;
   return (
     <p class={css.about}>
       <Avatar user={userOf(userId) ?? { id: userId, avatarUrl: null }} size="small" />

@@ -2,6 +2,7 @@ import type { ComponentType } from "preact";
 import type { ManagePage } from "../settings/community-pages";
 import { communityGroup } from "../settings/community-sections";
 import { Frame } from "../settings/frame";
+import { permissionsKnown } from "../state/permission";
 import { route } from "../state/route";
 import { text } from "../text";
 import { Bans } from "./bans";
@@ -37,7 +38,7 @@ export default function CommunitySettings() {
       {Content ? (
         <Content key={currentRoute.communityId} communityId={currentRoute.communityId} />
       ) : (
-        <p>{text.trouble.forbidden}</p>
+        permissionsKnown(currentRoute.communityId) && <p>{text.trouble.forbidden}</p>
       )}
     </Frame>
   );

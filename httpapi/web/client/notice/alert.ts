@@ -5,16 +5,16 @@ import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import type { NewNotification } from "../wire/types";
 import { pathOfNotification } from "./place";
-import { isQuiet, loadPreference, timeOfDay } from "./preference";
+import { isQuiet, preference, timeOfDay } from "./preference";
 import { playSound } from "./sound";
 
 /** Plays a sound and shows a notification on the desktop, if the user wants that. */
 export async function alertUser(notice: NewNotification) {
-  const preference = await loadPreference();
-  if (isQuiet(preference, timeOfDay(new Date()))) return;
+  const settings = await preference.settled();
+  if (!settings || isQuiet(settings, timeOfDay(new Date()))) return; // without them, it may be a quiet hour
   if (!(await isFirst(notice.notificationId))) return;
-  if (preference.playSound) playSound(preference.soundType);
-  if (preference.desktopEnabled && !document.hasFocus()) await showOnDesktop(notice);
+  if (settings.playSound) playSound(settings.soundType);
+  if (settings.desktopEnabled && !document.hasFocus()) await showOnDesktop(notice);
 }
 
 /** Whether this is the first tab that alerts the user of a notification. The others must stay quiet. */

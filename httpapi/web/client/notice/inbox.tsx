@@ -2,15 +2,16 @@ import { CheckCheck, Inbox as InboxIcon, Settings } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Badge } from "../parts/badge";
 import { Nest } from "../parts/bird";
+import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { Choice } from "../parts/choice";
 import { Icon } from "../parts/icon";
 import { useKeptFocus } from "../parts/kept-focus";
+import { LoadError } from "../parts/load-error";
 import { toastFailure } from "../parts/toast";
 import { unreadNotifications } from "../state/notification";
 import { go } from "../state/route";
 import { text } from "../text";
-import { explain } from "../text/failure";
 import { day } from "../text/format";
 import type { ShownNotification } from "../wire/types";
 import * as css from "./inbox.module.css";
@@ -73,13 +74,7 @@ function firstFilter(): Filter {
 
 /** The list of notifications, or why there is none. */
 function List({ of: notifications }: { of: ShownNotification[] | undefined }) {
-  if (failure.value)
-    return (
-      <div class={css.empty} role="alert">
-        <p>{explain(failure.value)}</p>
-        <Button onClick={loadNewest}>{text.common.retry}</Button>
-      </div>
-    );
+  if (failure.value) return <LoadError of={{ subject: "notifications", failure: failure.value, retry: loadNewest }} />;
   if (!notifications) return null;
   if (notifications.length === 0 && complete.value)
     return (
@@ -121,7 +116,9 @@ function Day({ notices }: { notices: ShownNotification[] }) {
       </h2>
       <ul class={css.card} {...useKeptFocus<HTMLUListElement>()}>
         {notices.map((notice) => (
-          <NoticeRow key={notice.id} notice={notice} />
+          <MessageBoundary key={notice.id} resetOn={notice}>
+            <NoticeRow notice={notice} />
+          </MessageBoundary>
         ))}
       </ul>
     </section>

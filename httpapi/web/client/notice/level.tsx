@@ -1,11 +1,11 @@
 import { Bell, BellOff, BellRing } from "lucide";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
 import { type Level, levelOf, setLevel } from "../state/level";
 import { text } from "../text";
-import { loadPreference, preference } from "./preference";
+import { preference } from "./preference";
 
 const icons = { all: BellRing, mentions: Bell, none: BellOff };
 const levels: Level[] = ["all", "mentions", "none"];
@@ -29,7 +29,6 @@ export function NotificationLevel({ channelId }: { channelId: string }) {
 }
 
 function LevelMenu({ channelId, anchor, onClose }: { channelId: string; anchor: Element; onClose: () => void }) {
-  useEffect(() => void loadPreference().catch(toastFailure), []);
   const level = levelOf(channelId) ?? null;
   const choose = (next: Level | null) => () => {
     onClose();

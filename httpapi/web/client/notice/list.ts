@@ -55,7 +55,7 @@ const markAsRead = (isAffected: (id: string) => boolean) => {
 /** Updates the numbers in the sidebar. They depend on which notifications are unread. */
 function recount() {
   recountNotifications();
-  recountMentions().catch(() => undefined); // the next resync counts again
+  void recountMentions();
 }
 
 export async function markNoticeRead(id: string) {
@@ -95,4 +95,4 @@ function removeCausedBy({ userId }: { userId: string }) {
 on("newNotification", addNotification);
 on("userDeleted", removeCausedBy);
 on("notificationRead", ({ notificationId }) => markAsRead((id) => id === notificationId));
-onResync(() => void (notifications.peek() && loadNewest()));
+onResync(() => void ((notifications.peek() || failure.peek()) && loadNewest()));

@@ -1,46 +1,23 @@
-import { signal } from "@preact/signals";
-import { command, on, onResync, read } from "../wire/connection";
+import { loadable } from "../state/loader";
+import { command, on, read } from "../wire/connection";
 import type { NotificationSettings, UpdateNotificationSettings } from "../wire/types";
 
-/** The user's notification settings; undefined until they are loaded. */
-export const preference = signal<NotificationSettings | undefined>(undefined);
-
-let loading: Promise<NotificationSettings> | undefined;
-
-/** Returns the notification settings, and loads them if necessary. */
-export function loadPreference(): Promise<NotificationSettings> {
-  loading ??= read("notification.settings", {}).then(
-    (settings) => {
-      preference.value = settings;
-      return settings;
-    },
-    (reason) => {
-      loading = undefined;
-      throw reason;
-    },
-  );
-  return loading;
-}
+/** The user's notification settings. */
+export const preference = loadable({ subject: "settings", load: () => read("notification.settings", {}) });
 
 // The user may have changed the settings on another device.
-on("notificationSettingsUpdated", (settings) => {
-  preference.value = settings;
-});
-onResync(() => {
-  loading = undefined;
-  if (preference.peek()) loadPreference().catch(() => undefined);
-});
+on("notificationSettingsUpdated", (settings) => preference.set(settings));
 
 /** Changes settings at once, and undoes the change if the server refuses it. */
 export async function changePreference(change: UpdateNotificationSettings) {
   const before = preference.peek();
-  if (before) preference.value = { ...before, ...(change as Partial<NotificationSettings>) };
+  preference.change((settings) => ({ ...settings, ...(change as Partial<NotificationSettings>) }));
   try {
     // For the quiet hours, the server needs to know the user's time zone.
     const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
-    preference.value = await command("notification.updateSettings", { ...change, timeZone });
+    preference.set(await command("notification.updateSettings", { ...change, timeZone }));
   } catch (reason) {
-    preference.value = before;
+    if (before) preference.set(before);
     throw reason;
   }
 }

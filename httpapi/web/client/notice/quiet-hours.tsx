@@ -1,17 +1,21 @@
 import { Moon } from "lucide";
-import { useEffect } from "preact/hooks";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { Switch } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { text } from "../text";
-import { changePreference, defaultQuietHours, isQuiet, loadPreference, preference } from "./preference";
+import { changePreference, defaultQuietHours, isQuiet, preference } from "./preference";
 import * as css from "./quiet-hours.module.css";
 
 /** The panel beside the inbox that shows the quiet hours and turns them on and off. */
 export function QuietHours() {
-  useEffect(() => void loadPreference().catch(toastFailure), []);
   const settings = preference.value;
-  if (!settings) return <aside class={css.side} />;
+  if (!settings)
+    return (
+      <aside class={css.side}>
+        <LoadError of={preference} />
+      </aside>
+    );
   const hours = {
     dndStartTime: settings.dndStartTime ?? defaultQuietHours.dndStartTime,
     dndEndTime: settings.dndEndTime ?? defaultQuietHours.dndEndTime,

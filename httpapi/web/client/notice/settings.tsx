@@ -1,6 +1,7 @@
 import { Play } from "lucide";
 import { useEffect } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
+import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
@@ -11,7 +12,7 @@ import { text } from "../text";
 import { command } from "../wire/connection";
 import type { UpdateNotificationSettings } from "../wire/types";
 import { askPermission, disablePush, enablePush, notificationsAllowed, pushState, updatePushState } from "./device";
-import { changePreference, defaultQuietHours, loadPreference, preference } from "./preference";
+import { changePreference, defaultQuietHours, preference } from "./preference";
 import * as css from "./settings.module.css";
 import { playSound } from "./sound";
 
@@ -20,12 +21,11 @@ const change = (next: UpdateNotificationSettings) => void changePreference(next)
 /** The settings page for notifications. Every change applies at once. */
 export function NotificationSettings() {
   useEffect(() => {
-    loadPreference().catch(toastFailure);
-    updatePushState().catch(() => undefined);
+    updatePushState().catch(toastFailure);
   }, []);
   const settings = preference.value;
   const { notice } = text;
-  if (!settings) return null;
+  if (!settings) return <LoadError of={preference} />;
   return (
     <>
       <Heading>{notice.whatFor}</Heading>

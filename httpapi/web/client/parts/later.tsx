@@ -1,6 +1,7 @@
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { text } from "../text";
+import { Boundary } from "./boundary";
 import { Button } from "./button";
 import { Centered } from "./centered";
 import { loadCodeLater } from "./code";
@@ -20,7 +21,12 @@ export function Later({ load }: Props) {
       () => setFailed(true),
     );
   }, []);
-  if (Page) return <Page />;
+  if (Page)
+    return (
+      <Boundary>
+        <Page />
+      </Boundary>
+    );
   if (!failed) return null;
   return (
     <Centered>

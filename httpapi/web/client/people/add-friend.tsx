@@ -74,7 +74,7 @@ function refusalOf(user: User): string | undefined {
 
 /** People whose names contain the typed text. */
 function Suggestions({ part, onChoose }: { part: string; onChoose: (user: User) => void }) {
-  const people = useFoundPeople(part.trim().replace(/^@/, ""))?.filter(
+  const people = useFoundPeople(part.trim().replace(/^@/, "")).found?.filter(
     ({ id }) => relationTo(id) === "none" && !isBlocked(id),
   );
   if (!people?.length) return null;

@@ -1,6 +1,5 @@
-import { useEffect } from "preact/hooks";
-import { toastFailure } from "../parts/toast";
-import { channelMembers, loadChannelMembers, maxChannelMembers } from "../state/channel-member";
+import { LoadError } from "../parts/load-error";
+import { channelMembers, maxChannelMembers } from "../state/channel-member";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { number } from "../text/format";
@@ -11,10 +10,11 @@ import { SidePanel } from "./panel";
 
 /** The panel with the people who can read a private channel. */
 export function ChannelPeople({ channel: { id, communityId } }: { channel: Channel }) {
-  useEffect(() => void loadChannelMembers(id).catch(toastFailure), [id]);
-  const members = channelMembers(id);
+  const list = channelMembers(id);
+  const members = list.value;
   return (
     <SidePanel label={text.people.members}>
+      <LoadError of={list} />
       {members ? (
         <ul class={css.all}>
           <li class={css.title}>
@@ -27,7 +27,7 @@ export function ChannelPeople({ channel: { id, communityId } }: { channel: Chann
           })}
         </ul>
       ) : (
-        <Loading />
+        !list.failure && <Loading />
       )}
     </SidePanel>
   );

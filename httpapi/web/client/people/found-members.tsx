@@ -1,6 +1,7 @@
-import { useEffect, useState } from "preact/hooks";
+import { LoadError } from "../parts/load-error";
+import { useLoad, useSettled } from "../parts/use-load";
 import { VirtualList } from "../parts/virtual-list";
-import { keepUsers, type User, userOf } from "../state/user";
+import { keepUsers, userOf } from "../state/user";
 import { text } from "../text";
 import { read } from "../wire/connection";
 import * as css from "./member-list.module.css";
@@ -11,22 +12,15 @@ const maxResults = 100;
 
 /** The members whose names contain a text. */
 export function FoundMembers({ communityId, part }: { communityId: string; part: string }) {
-  const [found, setFound] = useState<readonly User[]>();
-  useEffect(() => {
-    let isCurrent = true;
-    const search = async () => {
-      const wanted = { communityId, query: part, limit: maxResults };
-      const users = (await read("member.search", wanted).catch(() => [])).map(({ user }) => user);
-      if (!isCurrent) return; // the text has changed since
-      keepUsers(users);
-      setFound(users.filter((user) => user !== undefined));
-    };
-    const timer = setTimeout(search, pause);
-    return () => {
-      isCurrent = false;
-      clearTimeout(timer);
-    };
-  }, [communityId, part]);
+  const query = useSettled(part, pause);
+  const search = useLoad("members", `${communityId} ${query}`, async () => {
+    const members = await read("member.search", { communityId, query, limit: maxResults });
+    const users = members.flatMap(({ user }) => user ?? []);
+    keepUsers(users);
+    return users;
+  });
+  const found = search.value;
+  if (search.failure) return <LoadError of={search} />;
   if (!found) return <Loading />;
   if (found.length === 0) return <p class={css.none}>{text.people.noMember(part)}</p>;
   return (

@@ -1,8 +1,9 @@
 import { Users } from "lucide";
 import { Nest } from "../parts/bird";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { blocked } from "../state/block";
-import { peopleWithRelation } from "../state/friend";
+import { peopleWithRelation, relations } from "../state/friend";
 import { presenceOf } from "../state/presence";
 import { text } from "../text";
 import { AddFriend } from "./add-friend";
@@ -24,6 +25,7 @@ export default function Friends() {
       <div class={css.page}>
         <div class={css.inside}>
           <AddFriend />
+          <LoadError of={relations} />
           <PeopleSection title={text.people.wantToBeFriends} ids={received} row={ReceivedRow} waiting />
           <PeopleSection title={text.people.asked} ids={sent} row={SentRow} />
           <PeopleSection title={text.people.hereNow} ids={friends?.filter((id) => presenceOf(id))} row={FriendRow} />
@@ -33,7 +35,7 @@ export default function Friends() {
             row={FriendRow}
           />
           {friends?.length === 0 && received.length + sent.length === 0 && <NoFriends />}
-          <PeopleSection title={text.people.blocked} ids={[...blocked.value]} row={BlockedRow} />
+          <PeopleSection title={text.people.blocked} ids={[...(blocked.value ?? [])]} row={BlockedRow} />
         </div>
       </div>
     </>

@@ -1,10 +1,11 @@
 import { LogOut, Pencil, UserPlus } from "lucide";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { openDialog } from "../manage/open";
 import { Avatar } from "../parts/avatar";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { toastFailure } from "../parts/toast";
+import { useLoadEffect } from "../parts/use-load";
 import { groupOf, leaveGroup, nameOfGroup, othersIn } from "../state/group";
 import { loadUser, nameOf, userOf } from "../state/user";
 import { text } from "../text";
@@ -29,7 +30,7 @@ export function GroupPeople({ groupId }: { groupId: string }) {
 
 /** The profile of the other person in a conversation of two. */
 function PersonProfile({ userId }: { userId: string }) {
-  useEffect(() => void loadUser(userId).catch(() => undefined), [userId]);
+  useLoadEffect("profiles", userId, () => loadUser(userId));
   const profile = userOf(userId);
   return (
     profile && (

@@ -1,7 +1,7 @@
 import { Search } from "lucide";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { VirtualList } from "../parts/virtual-list";
 import { follow, Roster } from "../state/member";
 import { userOf } from "../state/user";
@@ -39,34 +39,30 @@ function All({ communityId }: { communityId: string }) {
   const roster = useMemo(() => new Roster(communityId), [communityId]);
   useEffect(() => follow(roster), [roster]);
   const groups = roster.groups.value;
-  if (roster.failed.value && !groups)
-    return (
-      <p class={css.failed}>
-        {text.people.membersFailed}
-        <Button size="small" onClick={roster.refresh}>
-          {text.common.retry}
-        </Button>
-      </p>
-    );
-  if (!groups) return <Loading />;
+  if (!groups) return roster.failure ? <LoadError of={roster} /> : <Loading />;
   const places = placesOf(groups);
   const rows = groups.reduce((sum, { count }) => sum + count + 1, 0);
   /** The index of the member in a row, without counting the headings. */
   const memberAt = (row: number) => row - places.findLastIndex((first) => first <= row) - 1;
   return (
-    <VirtualList
-      count={rows}
-      label={text.people.members}
-      onRange={(from, to) => roster.show(Math.max(0, memberAt(from)), memberAt(to))}
-    >
-      {(row) => {
-        const group = groups[places.indexOf(row)];
-        if (group) return <Title key={`${group.roleId} ${group.online}`} group={group} />;
-        const member = roster.at(memberAt(row));
-        if (!member) return <BlankRow key={row} />;
-        return <MemberRow key={member.userId} user={userOf(member.userId) ?? member.user} communityId={communityId} />;
-      }}
-    </VirtualList>
+    <>
+      <LoadError of={roster} />
+      <VirtualList
+        count={rows}
+        label={text.people.members}
+        onRange={(from, to) => roster.show(Math.max(0, memberAt(from)), memberAt(to))}
+      >
+        {(row) => {
+          const group = groups[places.indexOf(row)];
+          if (group) return <Title key={`${group.roleId} ${group.online}`} group={group} />;
+          const member = roster.at(memberAt(row));
+          if (!member) return <BlankRow key={row} />;
+          return (
+            <MemberRow key={member.userId} user={userOf(member.userId) ?? member.user} communityId={communityId} />
+          );
+        }}
+      </VirtualList>
+    </>
   );
 }
 

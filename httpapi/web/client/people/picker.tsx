@@ -2,6 +2,7 @@ import { Check, X } from "lucide";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { isBlocked } from "../state/block";
 import { peopleWithRelation } from "../state/friend";
 import { nameOf, userOf } from "../state/user";
@@ -24,7 +25,7 @@ export function PeoplePicker({ chosen, onChange, without = [], name = "" }: Prop
   const field = useRef<HTMLInputElement>(null);
   const [part, setPart] = useState(name);
   const [active, setActive] = useState(0);
-  const found = useFoundPeople(part);
+  const { search, found } = useFoundPeople(part);
   const friends = part ? [] : (peopleWithRelation("friends") ?? []).map(userOf).filter((user) => user !== undefined);
   const people = (friends.length > 0 ? friends : found)?.filter(({ id }) => !without.includes(id) && !isBlocked(id));
   useEffect(() => document.getElementById(`${list}-${active}`)?.scrollIntoView({ block: "nearest" }), [active]);
@@ -81,6 +82,7 @@ export function PeoplePicker({ chosen, onChange, without = [], name = "" }: Prop
           onKeyDown={handleKey}
         />
       </label>
+      <LoadError of={search} />
       {people?.length === 0 && <p class={css.none}>{text.people.nobodyFound(part)}</p>}
       <div id={list} class={css.found} role="listbox" aria-label={text.people.foundPeople} aria-multiselectable="true">
         {people?.map((user, i) => (

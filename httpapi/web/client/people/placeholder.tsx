@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copy-field";
 import { toastLinkFailure } from "../settings/link-events";
-import { may } from "../state/permission";
+import { mayInCommunity, mayOnServer } from "../state/permission";
 import { nameOf, type User } from "../state/user";
 import { moment } from "../text/format";
 import { texts } from "../text/settings";
@@ -18,8 +18,8 @@ interface Props {
 /** In the place of what one can do with somebody: he has written imported messages, but has no account yet. */
 export function Placeholder({ user, community }: Props) {
   const [link, setLink] = useState<ClaimLink>();
-  const byServer = may("UPDATE_USER");
-  const mayInvite = byServer || (community !== undefined && may("UPDATE_COMMUNITY", community));
+  const byServer = mayOnServer("UPDATE_USER");
+  const mayInvite = byServer || (community !== undefined && mayInCommunity("UPDATE_COMMUNITY", community));
   const make = () =>
     (byServer || community === undefined
       ? command("placeholder.link", { id: user.id })

@@ -1,14 +1,13 @@
-import { useEffect, useState } from "preact/hooks";
 import { Avatar, fileUrl } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { lazily } from "../parts/lazily";
+import { useLoadEffect, useRead } from "../parts/use-load";
 import { isBlocked } from "../state/block";
 import { me } from "../state/me";
+import { isMemberRole } from "../state/role";
 import { loadUser, nameOf, type User, userOf } from "../state/user";
 import { text } from "../text";
 import { day } from "../text/format";
-import { read } from "../wire/connection";
-import type { Membership, Role } from "../wire/types";
 import { CardFrame } from "./card-frame";
 import * as css from "./profile.module.css";
 import { ProfileActions } from "./profile-actions";
@@ -25,7 +24,7 @@ interface Props {
 
 /** The profile card of a person. `about` is what the client knows about him. */
 export function Profile({ user, community, anchor }: Props) {
-  useEffect(() => void loadUser(user).catch(() => undefined), [user]);
+  useLoadEffect("profiles", user, () => loadUser(user));
   const about = userOf(user);
   if (!about) return null;
   return (
@@ -65,21 +64,12 @@ const Waves = () => (
   </svg>
 );
 
-const isForAll = ({ name, isDefault }: Role) => isDefault && name === "Member";
-
 /** The person's roles in a community, and since when he is a member. */
 function InCommunity({ user, community }: { user: User; community: string }) {
-  const [member, setMember] = useState<Membership>();
-  const [roles, setRoles] = useState<Role[]>([]);
-  useEffect(() => {
-    const about = { userId: user.id, communityId: community };
-    // Both requests may fail: the person may have left, and the user may not be allowed to see roles.
-    read("member.get", about).then(setMember, () => undefined);
-    read("role.ofMember", about).then(
-      (answer) => setRoles(answer.roles.filter((role) => !isForAll(role))),
-      () => undefined,
-    );
-  }, [user.id, community]);
+  const about = { userId: user.id, communityId: community };
+  // The server may refuse both: the person may have left, and the user may not be allowed to see roles.
+  const member = useRead("members", "member.get", about).value;
+  const roles = useRead("roles", "role.ofMember", about).value?.roles.filter((role) => !isMemberRole(role)) ?? [];
   if (!member) return null;
   return (
     <>

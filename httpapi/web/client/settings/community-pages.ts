@@ -1,4 +1,4 @@
-import { may } from "../state/permission";
+import { mayInCommunity, mayOnServer } from "../state/permission";
 import { text } from "../text";
 import type { Action } from "../wire/types";
 
@@ -21,8 +21,8 @@ export const pagesFor = (communityId: string) =>
   (Object.keys(permissionsByPage) as ManagePage[])
     .filter(
       (page) =>
-        permissionsByPage[page].some((action: Action) => may(action, communityId)) ||
-        (page === "invites" && may("READ_INSTANCE_INVITE")),
+        permissionsByPage[page].some((action: Action) => mayInCommunity(action, communityId)) ||
+        (page === "invites" && mayOnServer("READ_INSTANCE_INVITE")),
     )
     .map((page) => ({ page, name: text.manage.pages[page] }));
 

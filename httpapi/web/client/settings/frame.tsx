@@ -1,6 +1,7 @@
 import { ArrowLeft, ChevronDown, LogOut } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { logout } from "../state/me";
@@ -66,7 +67,9 @@ export function Frame({ here, wide, children, ...group }: Props) {
         </div>
       </nav>
       <main class={css.pane}>
-        <div class={`${css.inside} ${wide ? css.wide : ""}`}>{children}</div>
+        <div class={`${css.inside} ${wide ? css.wide : ""}`}>
+          <Boundary resetOn={currentRoute}>{children}</Boundary>
+        </div>
       </main>
     </div>
   );

@@ -1,17 +1,18 @@
 import { ShieldAlert, X } from "lucide";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
+import { useRead } from "../parts/use-load";
 import { dismissLinkNews, linkEventsSeenUntil } from "../state/link-event";
+import type { Loadable } from "../state/resource";
 import { go } from "../state/route";
 import { text } from "../text";
-import { explain } from "../text/failure";
 import { moment } from "../text/format";
 import { texts } from "../text/settings";
 import { Failure } from "../wire/failure";
 import type { LinkEvent } from "../wire/types";
-import { useAnswer } from "./answer";
 import { Heading } from "./heading";
 import * as css from "./linkevents.module.css";
 
@@ -22,8 +23,8 @@ const describe = ({ type, creatorUsername, fromCommandLine }: LinkEvent) =>
 
 /** Tells the user that a link for the account was created or used. */
 export function LinkNewsBar() {
-  const { answer, failure } = useAnswer("account.linkEvents", {});
-  const news = answer?.filter(({ createdAt }) => Date.parse(createdAt) > linkEventsSeenUntil.value) ?? [];
+  const { value: events, failure } = useRead("linkEvents", "account.linkEvents", {});
+  const news = events?.filter(({ createdAt }) => Date.parse(createdAt) > linkEventsSeenUntil.value) ?? [];
   const [newest] = news;
   if (!newest && !failure) return null;
   const others = news.length - 1;
@@ -43,19 +44,21 @@ export function LinkNewsBar() {
 
 /** The history of the links for the user's own account. */
 export const OwnLinkEvents = () => (
-  <LinkEvents {...useAnswer("account.linkEvents", {})} note={texts.account.linkEventsNote} />
+  <LinkEvents events={useRead("linkEvents", "account.linkEvents", {})} note={texts.account.linkEventsNote} />
 );
 
 /** The same for any account. Only owners can read it. */
 export const LinkEventsOf = ({ user }: { user: string }) => (
-  <LinkEvents {...useAnswer("account.linkEventsOf", { id: user })} />
+  <LinkEvents events={useRead("linkEvents", "account.linkEventsOf", { id: user })} />
 );
 
-function LinkEvents({ answer, failure, note }: { answer?: LinkEvent[]; failure: unknown; note?: string }) {
-  if (!answer?.length && !failure) return null;
+function LinkEvents({ events, note }: { events: Loadable<LinkEvent[]>; note?: string }) {
+  const answer = events.value;
+  if (!answer?.length && !events.failure) return null;
   return (
     <>
-      <Heading note={failure ? explain(failure) : note}>{texts.account.linkEvents}</Heading>
+      <Heading note={note}>{texts.account.linkEvents}</Heading>
+      <LoadError of={events} />
       {answer && (
         <Rows>
           {answer.map((event) => (

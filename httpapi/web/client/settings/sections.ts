@@ -15,7 +15,7 @@ import {
   UsersRound,
 } from "lucide";
 import { me } from "../state/me";
-import { may } from "../state/permission";
+import { isServerOwner, mayOnServer } from "../state/permission";
 import { texts } from "../text/settings";
 
 export interface Section {
@@ -50,13 +50,17 @@ export const instanceGroup = (): Group => ({
   title: texts.instance.title,
   base: "/instance",
   sections: [
-    may("READ_INSTANCE_STATS") && { page: "overview", name: texts.instance.overview, icon: Server },
-    may("READ_INSTANCE_SETTINGS") && { page: "console", name: texts.console.title, icon: Activity },
-    may("READ_USER") && { page: "users", name: texts.instance.users, icon: UsersRound },
-    may("READ_ALL_COMMUNITIES") && { page: "communities", name: texts.instance.communities, icon: Blocks },
-    may("READ_INSTANCE_INVITE") && { page: "invites", name: texts.instance.invites, icon: Ticket },
-    may("READ_INSTANCE_STATS") && { page: "storage", name: texts.instance.storage, icon: HardDrive },
-    me.value?.role === "OWNER" && { page: "import", name: texts.imports.title, icon: Import },
-    may("READ_INSTANCE_SETTINGS") && { page: "settings", name: texts.instance.settings, icon: SlidersHorizontal },
+    mayOnServer("READ_INSTANCE_STATS") && { page: "overview", name: texts.instance.overview, icon: Server },
+    mayOnServer("READ_INSTANCE_SETTINGS") && { page: "console", name: texts.console.title, icon: Activity },
+    mayOnServer("READ_USER") && { page: "users", name: texts.instance.users, icon: UsersRound },
+    mayOnServer("READ_ALL_COMMUNITIES") && { page: "communities", name: texts.instance.communities, icon: Blocks },
+    mayOnServer("READ_INSTANCE_INVITE") && { page: "invites", name: texts.instance.invites, icon: Ticket },
+    mayOnServer("READ_INSTANCE_STATS") && { page: "storage", name: texts.instance.storage, icon: HardDrive },
+    isServerOwner(me.value) && { page: "import", name: texts.imports.title, icon: Import },
+    mayOnServer("READ_INSTANCE_SETTINGS") && {
+      page: "settings",
+      name: texts.instance.settings,
+      icon: SlidersHorizontal,
+    },
   ].filter((section) => section !== false),
 });

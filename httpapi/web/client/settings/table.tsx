@@ -2,13 +2,14 @@ import { Search } from "lucide";
 import type { ComponentChildren } from "preact";
 import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { type Failing, LoadError } from "../parts/load-error";
 import { text } from "../text";
-import { explain } from "../text/failure";
 import * as css from "./table.module.css";
 
 interface Props<T> {
   rows: T[] | undefined;
-  failure?: unknown;
+  /** What loads the rows. */
+  source: Failing;
   /** Loads the next page, if there is one. */
   more?: () => void;
   /** The text for an empty table. */
@@ -19,12 +20,13 @@ interface Props<T> {
 }
 
 /** A table that loads page by page. It also shows when it is empty, loading or has failed. */
-export const Table = <T,>({ rows, failure, more, none, head, children }: Props<T>) => (
+export const Table = <T,>({ rows, source, more, none, head, children }: Props<T>) => (
   <div class={css.table}>
     {head}
     {rows?.map(children)}
     {rows?.length === 0 && <p class={css.none}>{none}</p>}
-    {!rows && <p class={css.none}>{failure ? explain(failure) : text.common.loading}</p>}
+    <LoadError of={source} />
+    {!rows && !source.failure && <p class={css.none}>{text.common.loading}</p>}
     {more && (
       <Button kind="quiet" wide onClick={more}>
         {text.common.more}

@@ -1,9 +1,10 @@
+import { LoadError } from "../parts/load-error";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
+import { useRead } from "../parts/use-load";
 import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { Role } from "../wire/types";
-import { useAnswer } from "./answer";
 
 type DefaultRole = keyof typeof texts.instance.roles;
 
@@ -19,16 +20,18 @@ interface Props {
 
 /** Switches for a user's roles on the whole server. */
 export function UserRoles({ user: userId, only }: Props) {
-  const { answer: allRoles } = useAnswer("instanceRole.list", {});
-  const { answer: userRoles, ask } = useAnswer("role.ofUser", { userId });
-  if (!allRoles || !userRoles) return null;
+  const all = useRead("roles", "instanceRole.list", {});
+  const assigned = useRead("roles", "role.ofUser", { userId });
+  const allRoles = all.value;
+  const userRoles = assigned.value;
+  if (!allRoles || !userRoles) return <LoadError of={allRoles ? assigned : all} />;
   const shown = only ? allRoles.filter(({ name }) => name === only) : allRoles;
   const change = async (roleId: string, on: boolean) => {
     const assignment = { roleId, userId };
     await (on ? command("instanceRole.assign", assignment) : command("instanceRole.unassign", assignment)).catch(
       toastFailure,
     );
-    await ask();
+    await assigned.reload();
   };
   return (
     <>

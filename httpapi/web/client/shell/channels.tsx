@@ -7,8 +7,9 @@ import { ChannelMenu } from "../manage/channel-menu";
 import { CommunityMenu } from "../manage/menu";
 import { Badge } from "../parts/badge";
 import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
 import { useScrolledIntoView } from "../parts/scrolled-into-view";
-import { channelsOf } from "../state/channel";
+import { channelsIn } from "../state/channel";
 import { isMuted } from "../state/level";
 import { unreadNotifications } from "../state/notification";
 import { go, pathOf, route } from "../state/route";
@@ -26,7 +27,8 @@ interface Props {
 
 /** The sidebar of a community: its name, the quick switcher, the inbox and its channels. */
 export function Channels({ communityId, openChannel }: Props) {
-  const channels = channelsOf(communityId);
+  const list = channelsIn(communityId);
+  const channels = list.value;
   const textChannels = channels?.filter(({ type }) => type === "TEXT") ?? [];
   const voiceChannels = channels?.filter(({ type }) => type === "VOICE") ?? [];
   useLastChannel(communityId, openChannel, textChannels);
@@ -46,7 +48,7 @@ export function Channels({ communityId, openChannel }: Props) {
       </button>
       <div class={css.list}>
         <InboxLink />
-        {!channels && <Loading />}
+        {!channels && (list.failure ? <LoadError of={list} /> : <Loading />)}
         {textChannels.length > 0 && (
           <Section id={`${communityId}:text`} name={text.chat.channels}>
             {(open) =>

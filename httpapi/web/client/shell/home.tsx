@@ -1,7 +1,7 @@
 import { useEffect } from "preact/hooks";
 import { Nest } from "../parts/bird";
 import { Centered } from "../parts/centered";
-import { channelsOf } from "../state/channel";
+import { channelsIn } from "../state/channel";
 import { communities, communityOf } from "../state/community";
 import { go, lastCommunity, pathOf, route } from "../state/route";
 import { text } from "../text";
@@ -19,7 +19,7 @@ export function Home() {
   }, [requested, next]);
   if (!joined) return null;
   if (requested && !communityOf(requested)) return <Note title={text.trouble.notFound} />;
-  if (requested) return channelsOf(requested)?.length === 0 ? <Note title={text.chat.noChannels} /> : null;
+  if (requested) return channelsIn(requested).value?.length === 0 ? <Note title={text.chat.noChannels} /> : null;
   return next ? null : <Note title={text.chat.noCommunities} more={text.chat.noCommunitiesText} />;
 }
 

@@ -9,10 +9,10 @@ import { Icon } from "../parts/icon";
 import { useScrolledIntoView } from "../parts/scrolled-into-view";
 import { Tile } from "../parts/tile";
 import { toastFailure } from "../parts/toast";
-import { channelsOf } from "../state/channel";
+import { channelsIn } from "../state/channel";
 import { communities, communityHere, createCommunity } from "../state/community";
 import { groups } from "../state/group";
-import { may } from "../state/permission";
+import { mayOnServer } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { unreadOf } from "../state/unread";
 import { text } from "../text";
@@ -29,7 +29,7 @@ export function Rail() {
       {communities.value?.map((community) => (
         <CommunityLink key={community.id} community={community} isOpen={communityHere.value === community.id} />
       ))}
-      {may("CREATE_COMMUNITY") && (
+      {mayOnServer("CREATE_COMMUNITY") && (
         <button
           type="button"
           class={css.add}
@@ -85,7 +85,7 @@ function DirectMessagesLink() {
 }
 
 function CommunityLink({ community, isOpen }: { community: Community; isOpen: boolean }) {
-  const sum = unreadSumOf(channelsOf(community.id) ?? []);
+  const sum = unreadSumOf(channelsIn(community.id).value ?? []);
   return (
     <a
       ref={useScrolledIntoView<HTMLAnchorElement>(isOpen)}

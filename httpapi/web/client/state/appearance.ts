@@ -1,5 +1,7 @@
 import { signal } from "@preact/signals";
-import { command, onResync, read } from "../wire/connection";
+import { command, read } from "../wire/connection";
+import type { Operations } from "../wire/types";
+import { loadable } from "./loader";
 import { recall, remember } from "./memory";
 
 export const accents = ["blue", "teal", "indigo", "purple", "rose", "slate"] as const;
@@ -56,8 +58,7 @@ export async function changeLook(change: Look) {
 }
 
 /** Applies the theme and the accent that the user has chosen on another device. */
-async function applyServerLook() {
-  const { themeMode, accentColor, createdAt, updatedAt } = await read("appearance.get", {});
+function applyServerLook({ themeMode, accentColor, createdAt, updatedAt }: Operations["appearance.get"]["out"]) {
   if (updatedAt === createdAt || updatedAt === recall(versionKey)) return; // never changed, or applied already
   remember(versionKey, updatedAt);
   const accent = accents.find((name) => name === accentColor);
@@ -68,5 +69,5 @@ async function applyServerLook() {
   });
 }
 
-onResync(() => void applyServerLook().catch(() => undefined)); // this device keeps its look
+loadable({ subject: "settings", load: () => read("appearance.get", {}) }).follow(applyServerLook);
 if (look.peek().theme) colourPhoneFrame();

@@ -1,25 +1,26 @@
 import { signal } from "@preact/signals";
-import { command, on, onResync, read } from "../wire/connection";
+import { command, on, read } from "../wire/connection";
 import type { Message } from "../wire/types";
+import { loadable } from "./loader";
 import { keepUsers } from "./user";
 
 /** The people whom the user has blocked. */
-export const blocked = signal<ReadonlySet<string>>(new Set());
+export const blocked = loadable<ReadonlySet<string>>({
+  subject: "blocks",
+  async load() {
+    const users = await read("block.list", {});
+    keepUsers(users);
+    return new Set(users.map(({ id }) => id));
+  },
+});
+blocked.follow(); // unread counts need it on every page
 
-export const isBlocked = (userId: string) => blocked.value.has(userId);
-
-async function load() {
-  const users = await read("block.list", {});
-  keepUsers(users);
-  blocked.value = new Set(users.map(({ id }) => id));
-}
-onResync(load);
+export const isBlocked = (userId: string) => blocked.value?.has(userId) ?? false;
 
 // The event arrives on all devices of the user, also on the one that blocks.
-on("blockUpdated", ({ userId, blocked: isBlockedNow }) => {
-  const otherIds = [...blocked.peek()].filter((id) => id !== userId);
-  blocked.value = new Set(isBlockedNow ? [...otherIds, userId] : otherIds);
-});
+on("blockUpdated", ({ userId, blocked: isBlockedNow }) =>
+  blocked.change((ids) => new Set(isBlockedNow ? [...ids, userId] : [...ids].filter((id) => id !== userId))),
+);
 
 export async function block(userId: string) {
   await command("block.add", { userId });

@@ -1,54 +1,30 @@
-import { type Signal, signal } from "@preact/signals";
 import { command, on, read } from "../wire/connection";
 import type { Channel } from "../wire/types";
-import { onInitialData } from "./initial-data";
+import { hasInitialData, onInitialData } from "./initial-data";
+import { resource } from "./loader";
 
-/** Before the initial data has arrived, no community has to load its channels: they may be part of that data. */
-let hasInitialData = false;
+const lists = resource<readonly Channel[]>({
+  subject: "channels",
+  enabled: hasInitialData,
+  load: async (communityId) => byPosition(await read("channel.list", { communityId })),
+});
 
-const lists = new Map<string, Signal<readonly Channel[] | undefined>>();
-/** How many lists there were when the last one was loaded. The map itself notifies no one when it grows. */
-const listCount = signal(0);
-
-/** The channels of a community that the user may see, in order; undefined until they are known. */
-export function channelsOf(communityId: string): readonly Channel[] | undefined {
-  let list = lists.get(communityId);
-  if (!list) {
-    list = signal(undefined);
-    lists.set(communityId, list);
-    if (hasInitialData) void load(communityId);
-  }
-  return list.value;
-}
+/** The channels of a community that the user may see, in order. */
+export const channelsIn = (communityId: string) => lists.at(communityId);
 
 /** A channel, if the channels of its community are loaded. */
 export function channelOf(id: string): Channel | undefined {
-  for (const list of lists.values()) {
-    const found = list.value?.find((channel) => channel.id === id);
+  for (const list of lists.all().values()) {
+    const found = list.peek()?.find((channel) => channel.id === id);
     if (found) return found;
   }
-  listCount.value; // subscribes the caller: the channel may be in a list that does not exist yet
   return undefined;
-}
-
-async function load(communityId: string) {
-  const channels = await read("channel.list", { communityId }).catch(() => []); // no longer a member
-  setChannels(communityId, channels);
-}
-
-function setChannels(communityId: string, channels: readonly Channel[]) {
-  const list = lists.get(communityId) ?? signal(undefined);
-  lists.set(communityId, list);
-  list.value = byPosition(channels);
-  listCount.value = lists.size;
 }
 
 const byPosition = (channels: readonly Channel[]) => [...channels].sort((a, b) => a.position - b.position);
 
-/** Changes the list of a community, if it is loaded. */
 function changeChannels(communityId: string, next: (channels: readonly Channel[]) => readonly Channel[]) {
-  const list = lists.get(communityId);
-  if (list?.peek()) list.value = byPosition(next(list.peek() ?? []));
+  channelsIn(communityId).change((channels) => byPosition(next(channels)));
 }
 
 /**
@@ -57,7 +33,7 @@ function changeChannels(communityId: string, next: (channels: readonly Channel[]
  */
 export async function moveChannel(channel: Channel, toIndex: number) {
   const { id, communityId, type } = channel;
-  const order = (lists.get(communityId)?.peek() ?? []).filter((c) => c.type === type);
+  const order = (channelsIn(communityId).peek() ?? []).filter((c) => c.type === type);
   const from = order.findIndex((c) => c.id === id);
   const steps = toIndex - from;
   if (from < 0 || steps === 0) return;
@@ -69,14 +45,12 @@ export async function moveChannel(channel: Channel, toIndex: number) {
     for (let step = 0; step < Math.abs(steps); step++)
       await command(steps < 0 ? "channel.moveUp" : "channel.moveDown", { id, communityId });
   } finally {
-    await load(communityId);
+    await channelsIn(communityId).reload();
   }
 }
 
 onInitialData(({ communities }) => {
-  hasInitialData = true;
-  for (const { id, channels } of communities) if (channels) setChannels(id, channels);
-  for (const id of lists.keys()) if (!communities.some((c) => c.id === id && c.channels)) void load(id);
+  for (const { id, channels } of communities) if (channels) channelsIn(id).fill(byPosition(channels));
 });
 const addOrReplace = ({ communityId, channel }: { communityId: string; channel: Channel }) =>
   changeChannels(communityId, (channels) => [...channels.filter(({ id }) => id !== channel.id), channel]);
@@ -89,6 +63,4 @@ on("channelDeleted", ({ communityId, channelId }) =>
 on("channelsReordered", ({ communityId, channels }) =>
   changeChannels(communityId, (all) => [...all.filter(({ id }) => !channels.some((c) => c.id === id)), ...channels]),
 );
-on("memberAddedToCommunity", ({ communityId }) => {
-  if (lists.has(communityId)) void load(communityId);
-});
+on("memberAddedToCommunity", ({ communityId }) => lists.find(communityId)?.invalidate());

@@ -1,12 +1,17 @@
 import { computed, signal } from "@preact/signals";
 import { command, on, read } from "../wire/connection";
 import type { Community, CreateCommunity } from "../wire/types";
-import { onInitialData } from "./initial-data";
+import { hasInitialData, onInitialData } from "./initial-data";
+import { loadable } from "./loader";
 import { me } from "./me";
 import { go, lastCommunity, route } from "./route";
 
-/** The communities of the user; undefined until they are known. */
-export const communities = signal<readonly Community[] | undefined>(undefined);
+/** The communities of the user. */
+export const communities = loadable<readonly Community[]>({
+  subject: "communities",
+  enabled: hasInitialData,
+  load: () => read("community.mine", {}),
+});
 
 /** The community whose channels the sidebar shows; undefined while it shows direct messages. */
 export const communityHere = computed(() => {
@@ -32,18 +37,14 @@ export const removal = signal<Removal | undefined>(undefined);
 
 export const communityOf = (id: string) => communities.value?.find((community) => community.id === id);
 
-async function load() {
-  communities.value = await read("community.mine", {});
-}
-
 export async function createCommunity(settings: CreateCommunity): Promise<Community> {
   const community = await command("community.create", settings);
-  await load();
+  await communities.reload();
   return community;
 }
 
 function removeCommunity(id: string) {
-  communities.value = communities.value?.filter((community) => community.id !== id);
+  communities.change((all) => all.filter((community) => community.id !== id));
   const currentRoute = route.peek();
   if ((currentRoute.at === "community" || currentRoute.at === "manage") && currentRoute.communityId === id)
     go("/", { replace: true });
@@ -67,13 +68,11 @@ function handleDeparture(event: Departure) {
   removeCommunity(community.id);
 }
 
-onInitialData((data) => {
-  communities.value = data.communities;
-});
-on("memberAddedToCommunity", load);
+onInitialData((data) => communities.fill(data.communities));
+on("memberAddedToCommunity", () => communities.reload());
 on("userKicked", (event) => handleDeparture({ ...event, banned: false }));
 on("userBanned", (event) => handleDeparture({ ...event, banned: true }));
 on("communityDeleted", ({ communityId }) => removeCommunity(communityId));
 on("communityUpdated", ({ communityId, ...change }) => {
-  communities.value = communities.value?.map((c) => (c.id === communityId ? { ...c, ...change } : c));
+  communities.change((all) => all.map((c) => (c.id === communityId ? { ...c, ...change } : c)));
 });

@@ -1,9 +1,13 @@
 import { signal } from "@preact/signals";
+import { systemClock } from "../wire/clock";
 import { read } from "../wire/connection";
+import type { Failure } from "../wire/failure";
 import type { Console, ConsoleEvent, ConsoleNode, ConsoleTimes } from "../wire/types";
+import { inBatches } from "./batch";
 import { communityOf } from "./community";
-import { Lookup } from "./lookup";
+import { resource } from "./loader";
 import { poll } from "./poll";
+import { isRefusal } from "./resource";
 
 /** A node on the page. One that left the cluster stays for a moment, so that one sees where its actors go. */
 export interface Place {
@@ -137,21 +141,22 @@ export interface ChannelName {
 }
 
 /** The server names a channel only to those who may see it. */
-const names = new Lookup<ChannelName | null>({
-  perRequest: 10,
-  fetch: (ids) =>
-    Promise.all(
-      ids.map(async (id) => {
-        try {
-          const { name, communityId } = await read("channel.get", { id });
-          const community = communityOf(communityId) ?? (await read("community.get", { id: communityId }));
-          return [id, { name, community: community.name }] as const;
-        } catch {
-          return [id, null] as const;
-        }
-      }),
-    ),
+const names = resource({
+  subject: "channels",
+  maxKeys: 5000,
+  load: inBatches(systemClock, 10, async (ids) => new Map(await Promise.all(ids.map(loadName)))),
 });
 
+async function loadName(id: string): Promise<[string, ChannelName | null]> {
+  try {
+    const { name, communityId } = await read("channel.get", { id });
+    const community = communityOf(communityId) ?? (await read("community.get", { id: communityId }));
+    return [id, { name, community: community.name }];
+  } catch (reason) {
+    if (!isRefusal(reason as Failure)) throw reason;
+    return [id, null];
+  }
+}
+
 /** The name of a channel; undefined until it is known, null if the user may not see the channel. */
-export const channelName = (id: string) => names.get(id);
+export const channelName = (id: string) => names.at(id).value;

@@ -1,6 +1,7 @@
-import { computed, signal, untracked } from "@preact/signals";
-import { command, on, onResync, read } from "../wire/connection";
+import { computed } from "@preact/signals";
+import { command, on, read } from "../wire/connection";
 import type { Friend, FriendRequests, PublicUser } from "../wire/types";
+import { loadable } from "./loader";
 import { keepUsers } from "./user";
 
 /** How the user and somebody else are related. "sent" and "received" are friend requests without an answer. */
@@ -13,29 +14,16 @@ interface Entry {
   user: PublicUser;
 }
 
-/** Friends and open requests by the ids of the people; undefined until they are loaded. */
-const relations = signal<ReadonlyMap<string, Entry> | undefined>(undefined);
-let loading: Promise<void> | undefined;
-
-/** Returns the relations, and loads them when they are read for the first time. */
-function loadedRelations() {
-  if (!relations.value && !loading) untracked(refresh);
-  return relations.value;
-}
-
-/** Fetches friends and requests. */
-function loadFriends(): Promise<void> {
-  loading ??= load().finally(() => {
-    loading = undefined;
-  });
-  return loading;
-}
-
-async function load() {
-  const [friends, { sent, received }] = await Promise.all([read("friend.list", {}), read("friend.requests", {})]);
-  relations.value = entriesByUser(friends, sent, received);
-  keepUsers([...relations.value.values()].map(({ user }) => user));
-}
+/** Friends and open requests by the ids of the people. */
+export const relations = loadable<ReadonlyMap<string, Entry>>({
+  subject: "friends",
+  async load() {
+    const [friends, { sent, received }] = await Promise.all([read("friend.list", {}), read("friend.requests", {})]);
+    const entries = entriesByUser(friends, sent, received);
+    keepUsers([...entries.values()].map(({ user }) => user));
+    return entries;
+  },
+});
 
 function entriesByUser(friends: Friend[], sent: FriendRequests["sent"], received: FriendRequests["received"]) {
   const entries: Entry[] = [
@@ -48,11 +36,11 @@ function entriesByUser(friends: Friend[], sent: FriendRequests["sent"], received
 
 /** The ids of all people with whom the user has this relation; undefined until they are loaded. */
 export function peopleWithRelation(relation: Relation): string[] | undefined {
-  const entries = loadedRelations();
+  const entries = relations.value;
   return entries && [...entries].filter(([, entry]) => entry.relation === relation).map(([id]) => id);
 }
 
-export const relationTo = (userId: string): Relation => loadedRelations()?.get(userId)?.relation ?? "none";
+export const relationTo = (userId: string): Relation => relations.value?.get(userId)?.relation ?? "none";
 
 /** How many friend requests wait for the user's answer. */
 export const openRequestCount = computed(() => peopleWithRelation("received")?.length ?? 0);
@@ -60,7 +48,7 @@ export const openRequestCount = computed(() => peopleWithRelation("received")?.l
 /** Sends a friend request, or accepts the one that the user has received. */
 export async function befriend(userId: string) {
   await command("friend.request", { userId });
-  await loadFriends();
+  await relations.reload();
 }
 
 /** Ends a friendship, withdraws a sent request, or declines a received one. */
@@ -71,14 +59,8 @@ export async function unfriend(userId: string) {
   if (entry.relation === "friends") await command("friend.remove", { id });
   else if (entry.relation === "sent") await command("friend.cancel", { id });
   else await command("friend.decline", { id });
-  const next = new Map(relations.peek());
-  next.delete(userId);
-  relations.value = next;
+  relations.change((all) => new Map([...all].filter(([, other]) => other.id !== id)));
 }
 
-const refresh = () => void loadFriends().catch(() => undefined); // the next resync tries again
-const refreshIfLoaded = () => relations.peek() && refresh();
-onResync(refreshIfLoaded);
-// A request in progress may return the relations from before this change, so another one follows it.
-on("friendshipUpdated", () => void (loading ? loading.then(refreshIfLoaded, refreshIfLoaded) : refreshIfLoaded()));
-on("userDeleted", ({ userId }) => relations.peek()?.has(userId) && refresh());
+on("friendshipUpdated", () => relations.invalidate());
+on("userDeleted", ({ userId }) => relations.peek()?.has(userId) && relations.invalidate());

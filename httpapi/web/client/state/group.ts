@@ -1,16 +1,22 @@
-import { computed, signal } from "@preact/signals";
+import { computed } from "@preact/signals";
 import { text } from "../text";
 import { list } from "../text/format";
 import { command, on, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { DirectGroup, Message } from "../wire/types";
-import { onInitialData } from "./initial-data";
+import { hasInitialData, onInitialData } from "./initial-data";
+import { loadable } from "./loader";
 import { me } from "./me";
+import { isRefusal } from "./resource";
 import { go, pathOf, route } from "./route";
 import { keepUsers, nameOf, userOf } from "./user";
 
-/** The user's direct message groups, those with the latest messages first; undefined until they are loaded. */
-export const groups = signal<readonly DirectGroup[] | undefined>(undefined);
+/** The user's direct message groups, those with the latest messages first. */
+export const groups = loadable<readonly DirectGroup[]>({
+  subject: "directMessages",
+  enabled: hasInitialData,
+  load: async () => received(await read("dm.list", {})),
+});
 
 const byId = computed(() => new Map(groups.value?.map((group) => [group.id, group])));
 
@@ -39,29 +45,30 @@ export function nameOfGroup(id: string): string {
 /** The time of the last message, or of the creation if there is none. */
 const lastActivity = ({ lastMessage, createdAt }: DirectGroup) => lastMessage?.sentAt ?? createdAt;
 
-function setSorted(all: readonly DirectGroup[]) {
-  groups.value = [...all].sort((a, b) => (lastActivity(a) < lastActivity(b) ? 1 : -1));
+const latestFirst = (all: readonly DirectGroup[]) =>
+  [...all].sort((a, b) => (lastActivity(a) < lastActivity(b) ? 1 : -1));
+
+/** Stores the members of groups that the server has sent, and sorts the groups. */
+function received(all: readonly DirectGroup[]) {
+  keepUsers(all.flatMap(({ members }) => members.map(({ user }) => user)));
+  return latestFirst(all);
 }
 
 function addOrReplace(group: DirectGroup): DirectGroup {
   keepUsers(group.members.map(({ user }) => user));
-  setSorted([group, ...(groups.peek() ?? []).filter(({ id }) => id !== group.id)]);
+  groups.change((all) => latestFirst([group, ...all.filter(({ id }) => id !== group.id)]));
   return group;
-}
-
-async function load() {
-  const all = await read("dm.list", {});
-  keepUsers(all.flatMap(({ members }) => members.map(({ user }) => user)));
-  setSorted(all);
 }
 
 /** Fetches a group again, and removes it from the list if the user is no longer in it. */
 export async function reloadGroup(id: string) {
-  await read("dm.get", { id }).then(addOrReplace, (reason: Failure) => reason.temporary || remove(id));
+  await read("dm.get", { id }).then(addOrReplace, (reason: Failure) =>
+    isRefusal(reason) ? remove(id) : groups.invalidate(),
+  );
 }
 
 function remove(id: string) {
-  groups.value = groups.peek()?.filter((group) => group.id !== id);
+  groups.change((all) => all.filter((group) => group.id !== id));
 }
 
 /** The user's conversation with a single person, if there is one. */
@@ -109,9 +116,8 @@ function handleMessage({ message }: { message: Message }) {
 const maxInitialGroups = 100;
 
 onInitialData(({ directMessages }) => {
-  keepUsers(directMessages.flatMap(({ members }) => members.map(({ user }) => user)));
-  setSorted(directMessages);
-  if (directMessages.length >= maxInitialGroups) void load();
+  groups.fill(received(directMessages));
+  if (directMessages.length >= maxInitialGroups) void groups.reload();
 });
 on("newDirectMessage", handleMessage);
 on("dmGroupUpdated", ({ directMessageGroupId: id, userIds }) => {

@@ -1,12 +1,13 @@
-import { signal } from "@preact/signals";
 import { command, read } from "../wire/connection";
 import type { Import, StartImport } from "../wire/types";
+import { loadable } from "./loader";
 import { poll } from "./poll";
 
-/** All imports, the newest first; undefined until they are loaded. */
-export const imports = signal<readonly Import[] | undefined>(undefined);
-/** Why the imports could not be loaded. */
-export const importsFailure = signal<unknown>(undefined);
+/** All imports, the newest first. */
+export const imports = loadable<readonly Import[]>({
+  subject: "imports",
+  load: async () => newestFirst(await read("import.list", {})),
+});
 
 /** The server allows this many imports that are not complete. */
 export const maxUnfinished = 10;
@@ -18,29 +19,18 @@ export const isRunning = ({ state }: Import) => state === "CHECKING" || state ==
 
 /** Loads the imports, and again while one of them runs and the page is visible. Returns a function that ends it. */
 export function watchImports(): () => void {
-  let isLoaded = false;
-  const load = async () => {
-    if (isLoaded && !imports.peek()?.some(isRunning)) return;
-    const before = imports.peek();
-    try {
-      const answer = await read("import.list", {});
-      if (imports.peek() !== before) return; // the answer may be older than this change
-      imports.value = newestFirst(answer);
-      importsFailure.value = undefined;
-      isLoaded = true;
-    } catch (reason) {
-      importsFailure.value = reason;
-    }
-  };
-  return poll(load, interval).stop;
+  let isFirst = true;
+  return poll(async () => {
+    if (isFirst || (imports.isCurrent && imports.peek()?.some(isRunning))) await imports.reload();
+    isFirst = false;
+  }, interval).stop;
 }
 
 const newestFirst = (list: readonly Import[]) => [...list].sort((a, b) => b.createdAt.localeCompare(a.createdAt));
 
 /** Adds an import to the list, or replaces its older state. */
 export function showImport(changed: Import) {
-  const others = (imports.peek() ?? []).filter(({ id }) => id !== changed.id);
-  imports.value = newestFirst([...others, changed]);
+  imports.change((all) => newestFirst([...all.filter(({ id }) => id !== changed.id), changed]));
 }
 
 /** Starts an import whose export was checked, or one that has failed. Then one from Semaphore needs `oldServer` again. */
@@ -50,5 +40,5 @@ export const startImport = async (id: string, oldServer?: Omit<StartImport, "id"
 /** Deletes an import with the uploaded export. */
 export async function deleteImport(id: string) {
   await command("import.delete", { id });
-  imports.value = imports.peek()?.filter((entry) => entry.id !== id);
+  imports.change((all) => all.filter((entry) => entry.id !== id));
 }

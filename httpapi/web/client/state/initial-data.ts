@@ -1,6 +1,6 @@
-import { batch } from "@preact/signals";
-import { onResync, read } from "../wire/connection";
+import { read } from "../wire/connection";
 import type { Start, StartChannel } from "../wire/types";
+import { loadable, loader } from "./loader";
 import { lastCommunity, route } from "./route";
 
 /** What the first screens need. With thousands of channels, the server leaves out those of some communities. */
@@ -18,11 +18,19 @@ export function onInitialData(handler: (data: InitialData) => void) {
   handlers.push(handler);
 }
 
-onResync(async () => {
-  const currentRoute = route.peek();
-  const communityId = (currentRoute.at === "community" ? currentRoute.communityId : lastCommunity()) ?? "";
-  const data = await read("start.get", { communityId });
-  batch(() => {
-    for (const handler of handlers) handler(data);
-  });
+const initialData = loadable<InitialData>({
+  subject: "account",
+  load() {
+    const currentRoute = route.peek();
+    const communityId = (currentRoute.at === "community" ? currentRoute.communityId : lastCommunity()) ?? "";
+    return read("start.get", { communityId });
+  },
+});
+
+/** The `enabled` of everything that may be part of the initial data, and that then needs no request of its own. */
+export const hasInitialData = () => initialData.isCurrent;
+
+initialData.follow((data) => {
+  for (const handler of handlers) handler(data);
+  loader.resume();
 });

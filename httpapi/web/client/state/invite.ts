@@ -1,18 +1,20 @@
-import { signal } from "@preact/signals";
 import { command, read } from "../wire/connection";
 import type { Invite } from "../wire/types";
+import { resource } from "./loader";
 import { me } from "./me";
-import { may } from "./permission";
+import { mayInCommunity, mayOnServer } from "./permission";
 
-/** The invites that the user may see, newest first; undefined until they are loaded. */
-export const invites = signal<readonly Invite[] | undefined>(undefined);
+const wholeServer = "";
+const lists = resource<readonly Invite[]>({
+  subject: "invites",
+  maxAge: 0,
+  load: (communityId) =>
+    communityId === wholeServer ? read("invite.list", {}) : read("communityInvite.list", { communityId }),
+});
 
-/** Loads the invites into a community, or all invites of the instance if the user may see them. */
-export async function loadInvites(communityId: string) {
-  invites.value = may("READ_INSTANCE_INVITE")
-    ? await read("invite.list", {})
-    : await read("communityInvite.list", { communityId });
-}
+/** The invites into a community, newest first, or all invites of the server if the user may see them. */
+export const invitesFor = (communityId: string) =>
+  lists.at(mayOnServer("READ_INSTANCE_INVITE") ? wholeServer : communityId);
 
 /** For how many people and days an invite is valid; undefined: without a limit. */
 export interface InviteTerms {
@@ -24,19 +26,22 @@ const dayMs = 86_400_000;
 
 /** Returns an invite of the user that is as good as a new one with these terms, or creates a new one. */
 export async function findOrCreateInvite(communityId: string, terms: InviteTerms): Promise<Invite> {
-  await loadInvites(communityId).catch(() => undefined); // the user may create invites, but not see them
+  const invites = invitesFor(communityId);
+  await invites.reload();
+  // Without a current list it creates a new invite: the user may be allowed to create invites, but not to see them.
+  const known = invites.isCurrent ? invites.peek() : [];
   // The list may have invites of others. Whether an invite lets people create an account depends on who has made it.
-  const own = invites.peek()?.filter(({ createdById }) => createdById === me.peek()?.id);
+  const own = known?.filter(({ createdById }) => createdById === me.peek()?.id);
   const same = own?.find((invite) => isValid(invite) && fits(invite, communityId, terms));
   if (same) return same;
   const limits = {
     maxUses: terms.uses,
     validUntil: terms.days ? new Date(Date.now() + terms.days * dayMs).toISOString() : undefined,
   };
-  const made = await (may("CREATE_INVITE", communityId)
+  const made = await (mayInCommunity("CREATE_INVITE", communityId)
     ? command("communityInvite.create", { communityId, ...limits })
     : command("invite.create", { communityIds: [communityId], ...limits }));
-  invites.value = [made, ...(invites.peek() ?? [])];
+  invites.change((all) => [made, ...all.filter(({ id }) => id !== made.id)]);
   return made;
 }
 
@@ -53,10 +58,10 @@ function fits(invite: Invite, communityId: string, { uses, days }: InviteTerms):
 }
 
 export async function deleteInvite({ code }: Invite, communityId: string) {
-  await (may("DELETE_INSTANCE_INVITE")
+  await (mayOnServer("DELETE_INSTANCE_INVITE")
     ? command("invite.delete", { code })
     : command("communityInvite.delete", { communityId, code }));
-  invites.value = invites.peek()?.filter((invite) => invite.code !== code);
+  invitesFor(communityId).change((all) => all.filter((invite) => invite.code !== code));
 }
 
 /** Whether people can still use the invite. */

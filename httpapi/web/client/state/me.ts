@@ -1,10 +1,11 @@
 import { effect, signal } from "@preact/signals";
 import { clearAccessToken, renewAccessToken, setAccessToken } from "../wire/access";
-import { command, connect, connectionState, disconnect, on, onResync, read } from "../wire/connection";
+import { command, connect, connectionState, disconnect, on, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../wire/types";
 import { onInitialData } from "./initial-data";
+import { loadable } from "./loader";
 import { recall, remember } from "./memory";
 import { setupToken } from "./setup-token";
 
@@ -95,8 +96,8 @@ export async function logout() {
 onInitialData(({ user }) => {
   me.value = user;
 });
-onResync(async () => {
-  instance.value = await read("instance.public", {});
+loadable({ subject: "settings", load: () => read("instance.public", {}) }).follow((settings) => {
+  instance.value = settings;
 });
 
 on("userProfileUpdated", (change) => {

@@ -1,5 +1,6 @@
 import { signal } from "@preact/signals";
 import { on, onResync, read } from "../wire/connection";
+import type { Failure } from "../wire/failure";
 import type { RosterGroup, RosterRow } from "../wire/types";
 import { setOnline } from "./presence";
 import { keepUsers } from "./user";
@@ -21,8 +22,9 @@ const refreshEvery = 10_000;
 export class Roster {
   /** The headings of the list, each with the number of members below it; undefined until they are loaded. */
   readonly groups = signal<readonly RosterGroup[] | undefined>(undefined);
-  readonly failed = signal(false);
+  readonly subject = "members";
 
+  private lastFailure = signal<Failure | undefined>(undefined);
   private pages = signal<ReadonlyMap<number, readonly RosterRow[]>>(new Map());
   /** The numbers of the pages that the user sees. */
   private inSight: number[] = [0];
@@ -36,6 +38,16 @@ export class Roster {
   constructor(communityId: string) {
     this.community = communityId;
     void this.fill();
+  }
+
+  /** Why the last page has failed to load. The next refresh tries again. */
+  get failure() {
+    return this.lastFailure.value;
+  }
+
+  retry() {
+    this.lastFailure.value = undefined;
+    this.refresh();
   }
 
   /** The member at an index of the whole list, if the member is loaded. */
@@ -77,9 +89,11 @@ export class Roster {
 
   private async load(page: number): Promise<boolean> {
     const where = { communityId: this.community, offset: page * perPage, limit: perPage };
-    const answer = await read("member.roster", where).catch(() => undefined);
-    this.failed.value = !answer;
+    const answer = await read("member.roster", where).catch((reason: Failure) => {
+      this.lastFailure.value = reason;
+    });
     if (!answer) return false;
+    this.lastFailure.value = undefined;
     keepUsers(answer.rows.map(({ user }) => user));
     for (const { userId, online } of answer.rows) setOnline(userId, online);
     this.groups.value = answer.groups;

@@ -1,24 +1,26 @@
 import { signal } from "@preact/signals";
-import { on, onResync, read } from "../wire/connection";
+import { on, read } from "../wire/connection";
 import type { NewNotification } from "../wire/types";
 import type { Conversation } from "./conversation";
+import { loadable } from "./loader";
 import { me } from "./me";
 import { route } from "./route";
 
 /** How many notifications the user has not read. */
 export const unreadNotifications = signal(0);
 
-/** Gets the number from the server, because reading a message on any device also reads its notifications. */
-async function fetchCount() {
-  unreadNotifications.value = (await read("notification.count", {})).count;
-}
+/** The number comes from the server, because reading a message on any device also reads its notifications. */
+const counted = loadable({ subject: "notifications", load: () => read("notification.count", {}) });
+counted.follow(({ count }) => {
+  unreadNotifications.value = count;
+});
 
 let timer = 0;
 
 /** Fetches the number again after a delay, once for all calls until then. */
 export function recountNotifications(delay = 200) {
   clearTimeout(timer);
-  timer = setTimeout(() => void fetchCount().catch(() => undefined), delay); // the next call tries again
+  timer = setTimeout(() => counted.invalidate(), delay);
 }
 
 /** Whether the user is looking at a conversation in this window. */
@@ -46,4 +48,3 @@ on("notificationRead", () => recountNotifications());
 on("readReceiptUpdated", (receipt) => {
   if (!("userId" in receipt) || receipt.userId === me.peek()?.id) recountNotifications();
 });
-onResync(() => recountNotifications(0));

@@ -1,9 +1,10 @@
 import { signal } from "@preact/signals";
 import { on, read } from "../wire/connection";
 import type { AliasSummary, SpanInput } from "../wire/types";
-import { channelOf, channelsOf } from "./channel";
+import { channelOf, channelsIn } from "./channel";
 import type { Conversation } from "./conversation";
 import type { Mentions } from "./draft";
+import { mentionGroups } from "./mention-group";
 import { keepUsers, nameOf, type User } from "./user";
 
 /** A person, channel or group that can be mentioned. */
@@ -22,7 +23,6 @@ const maxSuggestions = 8;
 // search.
 let searchedPlace = "";
 const people = signal<ReadonlyMap<string, readonly User[]>>(new Map());
-const aliases = signal<readonly AliasSummary[]>([]);
 
 /** Loads the people whom a word can mention. Afterwards `mentionables` returns them. */
 export async function findPeople(where: Conversation, word: string) {
@@ -31,8 +31,6 @@ export async function findPeople(where: Conversation, word: string) {
   if (searchedPlace !== place) {
     searchedPlace = place;
     people.value = new Map();
-    aliases.value = [];
-    if (communityId) void findAliases(communityId);
   }
   const query = fold(word);
   if (people.peek().has(query) || (!communityId && people.peek().size > 0)) return;
@@ -45,11 +43,6 @@ export async function findPeople(where: Conversation, word: string) {
   if (searchedPlace === place) people.value = new Map([...people.peek(), [query, users]]);
 }
 
-async function findAliases(communityId: string) {
-  const list = await read("alias.list", { communityId }).catch(() => []); // the user may not see the aliases
-  if (searchedPlace === communityId) aliases.value = list;
-}
-
 /** When somebody joins or leaves, the results are out of date. The next search starts anew. */
 const forgetResults = ({ communityId }: { communityId: string }) => {
   if (searchedPlace === communityId) searchedPlace = "";
@@ -59,13 +52,14 @@ on("userKicked", forgetResults);
 
 /** Everything loaded that a word after "@" or "#" can mention, the best matches first. */
 export function mentionables(where: Conversation, sign: string, word: string): Mentionable[] {
-  const all = sign === "#" ? channelsIn(where) : [...peopleIn(word), ...everybodyIn(where), ...aliasesIn()];
+  const all =
+    sign === "#" ? channelsOf(where) : [...peopleIn(word), ...everybodyIn(where), ...aliases(aliasesIn(where)?.value)];
   return rankByName(all, fold(word)).slice(0, maxSuggestions);
 }
 
 /** Finds the mentions that the user has typed completely instead of choosing them from the list. */
 export function mentionedIn(where: Conversation, text: string): Mentions {
-  const all = [...channelsIn(where), ...peopleIn(""), ...everybodyIn(where), ...aliasesIn()];
+  const all = [...channelsOf(where), ...peopleIn(""), ...everybodyIn(where), ...aliases(aliasesIn(where)?.peek())];
   const found = new Map<string, SpanInput>();
   for (const [name] of text.matchAll(/[@#][\p{L}\p{N}_.-]*[\p{L}\p{N}_]/gu)) {
     const mentioned = all.find(({ label, user }) => label === name || (user && `@${user.username}` === name));
@@ -91,15 +85,20 @@ function everybodyIn(where: Conversation): Mentionable[] {
   });
 }
 
-const aliasesIn = (): Mentionable[] =>
-  aliases.value.map(({ id, name, memberCount }) => {
+function aliasesIn(where: Conversation) {
+  const communityId = channelOf(where.id)?.communityId;
+  return communityId ? mentionGroups(communityId) : undefined;
+}
+
+const aliases = (all: readonly AliasSummary[] = []): Mentionable[] =>
+  all.map(({ id, name, memberCount }) => {
     const label = `@${name}`;
     return { label, count: memberCount, span: { type: "ALIAS_MENTION", text: label, aliasId: id } };
   });
 
-function channelsIn(where: Conversation): Mentionable[] {
+function channelsOf(where: Conversation): Mentionable[] {
   const communityId = channelOf(where.id)?.communityId;
-  return (communityId ? (channelsOf(communityId) ?? []) : []).map(({ id, name }) => {
+  return (communityId ? (channelsIn(communityId).value ?? []) : []).map(({ id, name }) => {
     const label = `#${name}`;
     // In the protocol, the field `communityId` of a mention may also contain the id of a channel.
     return { label, span: { type: "COMMUNITY_MENTION", text: label, communityId: id } };

@@ -21,19 +21,21 @@ let openedId: string | undefined;
 /** Loads a thread, and keeps `thread` up to date until `closeThread` is called. Fails if the user may not see it. */
 export async function openThread(id: string): Promise<void> {
   openedId = id;
+  if (thread.peek()?.parent.id === id) return;
   const [parent, details] = await Promise.all([
     read("message.get", { id }),
     read("thread.get", { parentMessageId: id }),
   ]);
-  if (openedId !== id) return;
+  if (openedId !== id || thread.peek()?.parent.id === id) return;
   subscribed.value = details.isSubscribed;
   const replies = new MessageWindow(conversationOf(parent), repliesOf(id), id);
   thread.value = { parent, replies };
   await replies.toEnd();
 }
 
-export function closeThread() {
-  openedId = thread.value = undefined;
+export function closeThread(id: string) {
+  if (openedId === id) openedId = undefined;
+  if (thread.peek()?.parent.id === id) thread.value = undefined;
 }
 
 export async function setSubscribed(isOn: boolean) {
@@ -86,9 +88,7 @@ on("newThreadReply", ({ reply, parentMessageId }) => replies(parentMessageId)?.a
 on("updateThreadReply", ({ reply, parentMessageId }) => replies(parentMessageId)?.change(reply.id, replaceBy(reply)));
 on("deleteThreadReply", ({ replyId, parentMessageId }) => replies(parentMessageId)?.remove(replyId));
 on("updateMessage", ({ message }) => changeParent(message.id, replaceBy(message)));
-on("deleteMessage", ({ messageId }) => {
-  if (thread.peek()?.parent.id === messageId) closeThread();
-});
+on("deleteMessage", ({ messageId }) => closeThread(messageId));
 on("threadReplyCountUpdated", ({ parentMessageId, replyCount }) =>
   changeParent(parentMessageId, (message) => ({ ...message, replyCount })),
 );

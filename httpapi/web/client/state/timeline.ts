@@ -106,7 +106,8 @@ on("reactionRemoved", (event) => timelineFor(event)?.change(event.messageId, wit
 
 onResync(() => {
   positions.clear();
-  for (const timeline of timelines.values()) if (timeline.loaded.peek()) void timeline.refresh();
+  for (const timeline of timelines.values())
+    if (timeline.loaded.peek() || timeline.failure.peek()) void timeline.refresh();
 });
 on("gap", ({ messages, changes }) => {
   const missed = new Set([...messages, ...changes].map((stream) => stream.slice(stream.indexOf(":") + 1)));

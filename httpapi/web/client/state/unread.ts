@@ -3,7 +3,8 @@ import { command, isInFocus, on, read } from "../wire/connection";
 import type { Unread as Counted, Message, StartChannel, StartGroup } from "../wire/types";
 import { blocked } from "./block";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
-import { onInitialData } from "./initial-data";
+import { hasInitialData, onInitialData } from "./initial-data";
+import { loadable } from "./loader";
 import { me } from "./me";
 
 /** How much of a conversation the user has not read. */
@@ -69,12 +70,27 @@ function setCounts(counts: Counted[]) {
   resolveKnown();
 }
 
-onInitialData(async ({ communities, directMessages }) => {
+/** Whether the initial data and the events since then aren't enough to know all counts. */
+let needsCounts = false;
+const allCounts = loadable({
+  subject: "unread",
+  enabled: () => needsCounts && hasInitialData(),
+  load: () => read("receipt.counts", {}),
+});
+allCounts.follow(setCounts);
+
+/** Loads all counts, with retries, after a request for some of them has failed. */
+function recountAll() {
+  needsCounts = true;
+  allCounts.invalidate();
+}
+
+onInitialData(({ communities, directMessages }) => {
   lastCounts.clear();
-  const complete = communities.every(({ channels }) => channels);
   // With thousands of channels, the initial data lacks those of some communities.
-  if (complete) setCounts([...communities.flatMap(({ channels }) => channels ?? []), ...directMessages].map(countOf));
-  else setCounts(await read("receipt.counts", {}));
+  needsCounts = communities.some(({ channels }) => !channels);
+  if (!needsCounts)
+    allCounts.fill([...communities.flatMap(({ channels }) => channels ?? []), ...directMessages].map(countOf));
 });
 
 const countOf = ({ id, unread, mentions, lastReadMessageId }: StartChannel | StartGroup): Counted => ({
@@ -105,7 +121,7 @@ export function restartCount(id: string) {
 /** Counts a new message as unread, unless the user sees it now, has written it or has blocked its author. */
 function countMessage({ message }: { message: Message }) {
   const { id } = conversationOf(message);
-  if (message.authorId === me.peek()?.id || isWatched(id) || blocked.peek().has(message.authorId ?? "")) return;
+  if (message.authorId === me.peek()?.id || isWatched(id) || blocked.peek()?.has(message.authorId ?? "")) return;
   const unread = unreadSignal(id);
   unread.value = { ...unread.peek(), messages: unread.peek().messages + 1 };
 }
@@ -190,12 +206,14 @@ on("readReceiptUpdated", ({ lastReadMessageId, ...place }) => {
   lastCounts.delete(id);
   void read("receipt.count", conversationFields(where)).then((count) => {
     unreadSignal(id).value = unreadFrom(count);
-  });
+  }, recountAll);
 });
 
 /** Fetches the number of mentions again, because the user can also read them in the inbox. */
-export async function recountMentions() {
-  const counts = await read("receipt.counts", {}); // conversations that are missing have no unread messages
+export const recountMentions = () => read("receipt.counts", {}).then(setMentions, recountAll);
+
+/** Conversations that are missing have no unread messages. */
+function setMentions(counts: Counted[]) {
   const mentionsIn = new Map(
     counts.map((count) => [count.channelId ?? count.directMessageGroupId, count.mentionCount]),
   );

@@ -1,15 +1,21 @@
 import { signal } from "@preact/signals";
 import { text } from "../text";
+import { systemClock } from "../wire/clock";
 import { on, read } from "../wire/connection";
 import type { PublicUser } from "../wire/types";
-import { Lookup } from "./lookup";
+import { inBatches } from "./batch";
+import { resource } from "./loader";
 
 /** What the client knows about a person. Most replies contain only some fields. */
 export type User = Pick<PublicUser, "id" | "username" | "displayName" | "avatarUrl"> & Partial<PublicUser>;
 
-const users = new Lookup<User>({
-  fetch: async (ids) => (await read("user.multi", { userIds: ids.join(",") })).map((user) => [user.id, user] as const),
-  perRequest: 100,
+const users = resource<User | null>({
+  subject: "profiles",
+  maxKeys: 5000,
+  load: inBatches(systemClock, 100, async (ids) => {
+    const found = await read("user.multi", { userIds: ids.join(",") });
+    return new Map(found.map((user) => [user.id, user]));
+  }),
 });
 
 /**
@@ -25,7 +31,10 @@ export const isDeleted = (id: string | null | undefined) => !id || deleted.value
 export const deletedUser = (): User => ({ id: "", username: "", displayName: text.chat.deletedUser, avatarUrl: null });
 
 /** A user by his id; undefined until he is loaded. Components that have read it are then rendered again. */
-export const userOf = (id: string): User | undefined => (deleted.value.has(id) ? deletedUser() : users.get(id));
+export function userOf(id: string): User | undefined {
+  if (!id) return undefined;
+  return deleted.value.has(id) ? deletedUser() : (users.at(id).value ?? undefined);
+}
 
 /** The author of a message; undefined until he is loaded. */
 export const authorOf = ({ authorId }: { authorId: string | null }) => (authorId ? userOf(authorId) : deletedUser());
@@ -35,7 +44,7 @@ export const nameOf = (user: Pick<User, "displayName" | "username"> | undefined)
 
 /** Stores users that were part of a reply. */
 export function keepUsers(received: (User | null | undefined)[]) {
-  for (const user of received) if (user) users.keep(user.id, (before) => ({ ...before, ...user }));
+  for (const user of received) if (user) users.at(user.id).merge((before) => ({ ...before, ...user }));
 }
 
 /** Loads the full public profile of a user. Other replies contain only a part of it. */
@@ -43,7 +52,9 @@ export async function loadUser(id: string) {
   keepUsers([await read("user.get", { id })]);
 }
 
-on("userProfileUpdated", ({ userId, ...change }) => users.change(userId, (user) => ({ ...user, ...change })));
+on("userProfileUpdated", ({ userId, ...change }) =>
+  users.find(userId)?.change((user) => user && { ...user, ...change }),
+);
 on("userDeleted", ({ userId }) => {
   deleted.value = new Set(deleted.peek()).add(userId);
 });

@@ -121,7 +121,11 @@ export class MessageWindow {
   refresh(): Promise<void> {
     return this.once("refresh", async () => {
       const { firstInView } = this;
-      const around = firstInView && this.source.around(firstInView).catch(() => undefined); // it may have been deleted
+      const around =
+        firstInView &&
+        this.source.around(firstInView).catch((reason: Failure) => {
+          if (reason.temporary) throw reason; // otherwise the message was deleted
+        });
       this.replace((around && (await around)) || (await this.source.end()));
     });
   }

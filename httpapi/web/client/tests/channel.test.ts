@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
 import { computed } from "@preact/signals";
-import { channelOf, channelsOf } from "../state/channel";
+import { channelOf, channelsIn } from "../state/channel";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
 import { FakeSocket } from "./server";
@@ -26,7 +26,7 @@ test("a reader gets a channel that it asked for before anyone asked for the chan
   await handled();
   assert.deepEqual(names.value, ["Quay", undefined]);
 
-  channelsOf("mill");
+  channelsIn("mill").value;
   socket.receive({ id: socket.requests("channel.list")[0]?.id, ok: [{ id: "wheel", name: "Wheel" }] });
   await handled();
   assert.deepEqual(names.value, ["Quay", "Wheel"]);

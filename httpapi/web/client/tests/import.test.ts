@@ -87,7 +87,7 @@ async function until<T>(value: () => T | undefined | false): Promise<T> {
 const nextPart = () => until(() => FakeRequest.sent.shift());
 
 test("the upload of the same file continues with the next part", async () => {
-  imports.value = [entry("other", { fileSize: 5 }), entry("garden", { receivedParts: 1 })];
+  imports.set([entry("other", { fileSize: 5 }), entry("garden", { receivedParts: 1 })]);
   assert.equal(interruptedImportOf(new File(["PK"], file.name)), undefined);
   const interrupted = interruptedImportOf(file);
   assert.equal(interrupted?.id, "garden");

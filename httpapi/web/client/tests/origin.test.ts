@@ -9,10 +9,10 @@ const setOrigin = (state: string | null) => Object.assign(globalThis, { history:
 
 test("leaving the settings opens the page before them or, if it was deleted, the nearest one that exists", () => {
   setOrigin("/c/c1/x1");
-  communities.value = [{ id: "c1" } as Community];
+  communities.set([{ id: "c1" } as Community]);
   assert.equal(originCommunity(), "c1");
   assert.equal(originPath(), "/c/c1", "the channel was deleted");
-  communities.value = [];
+  communities.set([]);
   assert.equal(originCommunity(), undefined);
   assert.equal(originPath(), "/", "the community was deleted");
   setOrigin("/dm/g1");

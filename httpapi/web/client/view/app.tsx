@@ -5,9 +5,11 @@ import { Chat } from "../chat/chat";
 import { FoundBar } from "../find/found-bar";
 import { FinderDialogs } from "../find/switcher";
 import { CommunityNotice } from "../manage/notice";
+import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Later } from "../parts/later";
 import { lazily } from "../parts/lazily";
+import { LoadErrorBar } from "../parts/load-error";
 import { Toasts } from "../parts/toast";
 import { ProfileCard } from "../people/card";
 import { Home } from "../shell/home";
@@ -35,7 +37,10 @@ export function App() {
   useTitle();
   return (
     <>
-      <Page />
+      <Boundary resetOn={phase.value}>
+        <Page />
+      </Boundary>
+      <LoadErrorBar />
       <Toasts />
     </>
   );
@@ -77,11 +82,15 @@ function LoggedIn() {
       <main class={css.main}>
         {narrow.value && <MenuButton />}
         <ConnectionBar />
-        {hasLinkNews.value && <LinkNewsBar key={lastLinkEventAt.value} />}
-        <CallStrip />
-        <FoundBar />
-        <CommunityNotice />
-        <Main />
+        <Boundary resetOn={currentRoute}>
+          {hasLinkNews.value && <LinkNewsBar key={lastLinkEventAt.value} />}
+          <CallStrip />
+          <FoundBar />
+          <CommunityNotice />
+        </Boundary>
+        <Boundary resetOn={currentRoute}>
+          <Main />
+        </Boundary>
       </main>
       <ProfileCard />
       <FinderDialogs />
@@ -93,8 +102,12 @@ function LoggedIn() {
 function Navigation() {
   const lists = (
     <>
-      <Rail />
-      <Sidebar />
+      <Boundary resetOn={route.value}>
+        <Rail />
+      </Boundary>
+      <Boundary resetOn={route.value}>
+        <Sidebar />
+      </Boundary>
     </>
   );
   return narrow.value ? <Drawer>{lists}</Drawer> : lists;

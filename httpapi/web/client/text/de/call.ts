@@ -120,7 +120,6 @@ export const call: Texts["call"] = {
   clip: "Clip",
   clipIn: (place) => `Aus ${place}`,
   clipCount: (n, size) => (n === 1 ? `1 Clip, ${size}` : `${n} Clips, ${size}`),
-  clipsFailed: "Die Clips wurden nicht geladen.",
   noClips: "Noch keine Clips",
   noClipsText:
     "Teile deinen Bildschirm in einem Sprachkanal und zeichne ihn auf. Dann mach aus dem besten Moment einen Clip.",

@@ -4,6 +4,7 @@ import { chat } from "./chat";
 import { common } from "./common";
 import { finding } from "./finding";
 import { form } from "./form";
+import { loading } from "./loading";
 import { manage } from "./manage";
 import { message } from "./message";
 import { notice } from "./notice";
@@ -17,6 +18,7 @@ export const texts: Texts = {
   common,
   finding,
   form,
+  loading,
   manage,
   message,
   notice,

@@ -88,6 +88,5 @@ export const people: Texts["people"] = {
   // Members
   members: "Mitglieder",
   findMember: "Mitglied finden",
-  membersFailed: "Die Mitglieder wurden nicht geladen.",
   noMember: (what) => `Kein Mitglied heißt „${what}“.`,
 };

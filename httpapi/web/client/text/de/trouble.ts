@@ -11,7 +11,6 @@ export const trouble: Texts["trouble"] = {
   reconnecting: "Verbindet neu",
   tryNow: "Jetzt versuchen",
   nextTry: (seconds) => `Nächster Versuch in ${seconds} s`,
-  loadFailed: "Die Nachrichten wurden nicht geladen.",
   notFound: "Das gibt es nicht, oder du darfst es nicht sehen.",
   waitingToSend: "Wartet auf Versand",
   refused: "Nicht gesendet",

@@ -116,7 +116,6 @@ export const call = {
   clip: "Clip",
   clipIn: (place: string) => `From ${place}`,
   clipCount: (n: number, size: string) => (n === 1 ? `1 clip, ${size}` : `${n} clips, ${size}`),
-  clipsFailed: "Couldn't load clips.",
   noClips: "No clips yet",
   noClipsText: "Share your screen in a voice channel, start a replay, then clip the best moment.",
   isPublic: "Public",

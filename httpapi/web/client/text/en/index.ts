@@ -3,6 +3,7 @@ import { chat } from "./chat";
 import { common } from "./common";
 import { finding } from "./finding";
 import { form } from "./form";
+import { loading } from "./loading";
 import { manage } from "./manage";
 import { message } from "./message";
 import { notice } from "./notice";
@@ -16,6 +17,7 @@ export const texts = {
   common,
   finding,
   form,
+  loading,
   manage,
   message,
   notice,

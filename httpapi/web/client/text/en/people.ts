@@ -85,6 +85,5 @@ export const people = {
   // Members
   members: "Members",
   findMember: "Search members",
-  membersFailed: "Couldn't load members.",
   noMember: (what: string) => `No one matches “${what}”.`,
 };

@@ -8,7 +8,6 @@ export const trouble = {
   reconnecting: "Reconnecting…",
   tryNow: "Retry now",
   nextTry: (seconds: number) => `Retrying in ${seconds}s`,
-  loadFailed: "Couldn't load messages.",
   notFound: "This doesn't exist, or you don't have access.",
   waitingToSend: "Waiting to send",
   refused: "Not sent",
