@@ -3,7 +3,6 @@ import { useEffect } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { narrow, panel } from "../state/panel";
-import { route } from "../state/route";
 import { text } from "../text";
 import * as css from "./found-bar.module.css";
 import { showNextResult } from "./go-to";
@@ -16,11 +15,12 @@ import { complete, results, shown, typed } from "./query";
 export function FoundBar() {
   const found = results.value ?? [];
   const index = found.findIndex(({ id }) => id === shown.value);
-  const currentRoute = route.value;
-  const target = "messageId" in currentRoute ? currentRoute.messageId : undefined;
-  useEffect(() => {
-    if (!target) shown.value = undefined; // the user went elsewhere
-  }, [target]);
+  useEffect(
+    () => () => {
+      shown.value = undefined; // the URL no longer names a message: the user went elsewhere
+    },
+    [],
+  );
   if (!narrow.value || index < 0 || panel.value) return null;
   return (
     <section class={css.bar} aria-label={text.finding.searchHere}>

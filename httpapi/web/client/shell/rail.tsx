@@ -2,22 +2,21 @@ import { Plus } from "lucide";
 import { useState } from "preact/hooks";
 import { Badge } from "../parts/badge";
 import { Mark } from "../parts/bird";
-import { Button } from "../parts/button";
-import { Dialog, DialogActions } from "../parts/dialog";
-import { TextField } from "../parts/field";
 import { Icon } from "../parts/icon";
+import { lazily } from "../parts/lazily";
 import { useScrolledIntoView } from "../parts/scrolled-into-view";
 import { Tile } from "../parts/tile";
-import { toastFailure } from "../parts/toast";
 import { channelsIn } from "../state/channel";
-import { communities, communityHere, createCommunity } from "../state/community";
+import { communities, communityHere } from "../state/community";
 import { groups } from "../state/group";
 import { mayOnServer } from "../state/permission";
-import { go, pathOf } from "../state/route";
+import { pathOf } from "../state/route";
 import { unreadOf } from "../state/unread";
 import { text } from "../text";
 import type { Community } from "../wire/types";
 import * as css from "./rail.module.css";
+
+const NewCommunity = lazily(() => import("./new-community").then((part) => part.NewCommunity));
 
 /** The narrow list of communities at the left edge. */
 export function Rail() {
@@ -98,27 +97,5 @@ function CommunityLink({ community, isOpen }: { community: Community; isOpen: bo
       <Tile community={community} />
       <Badge class={css.badge} count={sum.mentions} />
     </a>
-  );
-}
-
-function NewCommunity({ onClose }: { onClose: () => void }) {
-  const submit = async (event: SubmitEvent) => {
-    event.preventDefault();
-    const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name"));
-    const community = await createCommunity({ name });
-    onClose();
-    go(pathOf.community(community.id));
-  };
-  return (
-    <Dialog title={text.chat.addCommunity} onClose={onClose}>
-      <form onSubmit={(event) => submit(event).catch(toastFailure)}>
-        <TextField name="name" label={text.chat.communityName} required maxLength={100} />
-        <DialogActions>
-          <Button kind="primary" type="submit">
-            {text.chat.found}
-          </Button>
-        </DialogActions>
-      </form>
-    </Dialog>
   );
 }

@@ -68,57 +68,57 @@ export class Loadable<T> {
   /** Whether a component or an effect depends on the value now. */
   isWatched = false;
 
-  private readonly state = signal<{ value?: T; failure?: Failure }>(
+  readonly #state = signal<{ value?: T; failure?: Failure }>(
     {},
-    { watched: () => this.setWatched(true), unwatched: () => this.setWatched(false) },
+    { watched: () => this.#setWatched(true), unwatched: () => this.#setWatched(false) },
   );
-  private isStale = true;
-  private storedAt = 0;
+  #isStale = true;
+  #storedAt = 0;
   /** The only request whose answer counts. */
-  private request: Promise<void> | undefined;
+  #request: Promise<void> | undefined;
   /** The changes since the request. Its answer may be older than they are, so they are applied to it again. */
-  private changes: ((before: T | undefined) => T | undefined)[] = [];
-  private failures = 0;
-  private cancelTimer: Cancel | undefined;
+  #changes: ((before: T | undefined) => T | undefined)[] = [];
+  #failures = 0;
+  #cancelTimer: Cancel | undefined;
 
-  private readonly loader: Loader;
-  private readonly source: Source<T>;
-  private readonly key: string;
-  private readonly onStore: (() => void) | undefined;
+  readonly #loader: Loader;
+  readonly #source: Source<T>;
+  readonly #key: string;
+  readonly #onStore: (() => void) | undefined;
 
   constructor(loader: Loader, source: Source<T>, key = "", onStore?: () => void) {
-    this.loader = loader;
-    this.source = source;
-    this.key = key;
-    this.onStore = onStore;
+    this.#loader = loader;
+    this.#source = source;
+    this.#key = key;
+    this.#onStore = onStore;
     loader.loadables.add(this as Loadable<unknown>);
   }
 
   get subject(): Subject {
-    return this.source.subject;
+    return this.#source.subject;
   }
 
   /** Undefined until it is loaded, and after a refusal. After other failures it is the last known value. */
   get value(): T | undefined {
-    const { maxAge = Number.POSITIVE_INFINITY } = this.source;
-    if (!this.isWatched && !this.request && this.loader.clock.now() - this.storedAt >= maxAge) this.isStale = true;
-    this.loadIfStale();
-    return this.state.value.value;
+    const { maxAge = Number.POSITIVE_INFINITY } = this.#source;
+    if (!this.isWatched && !this.#request && this.#loader.clock.now() - this.#storedAt >= maxAge) this.#isStale = true;
+    this.#loadIfStale();
+    return this.#state.value.value;
   }
 
   /** Why the last request has failed. Without a value and without a failure, it is loading. */
   get failure(): Failure | undefined {
-    return this.state.value.failure;
+    return this.#state.value.failure;
   }
 
   /** Whether the value is up to date. It subscribes no one. */
   get isCurrent(): boolean {
-    return !this.isStale && !this.request && !this.state.peek().failure;
+    return !this.#isStale && !this.#request && !this.#state.peek().failure;
   }
 
   /** Returns the value without loading it and without subscribing the caller. */
   peek(): T | undefined {
-    return this.state.peek().value;
+    return this.#state.peek().value;
   }
 
   /**
@@ -131,8 +131,8 @@ export class Loadable<T> {
 
   /** Loads the value unless it is up to date, and waits for that. It never rejects: see `failure`. */
   async settled(): Promise<T | undefined> {
-    this.loadIfStale();
-    while (this.request) await this.request;
+    this.#loadIfStale();
+    while (this.#request) await this.#request;
     return this.peek();
   }
 
@@ -144,25 +144,25 @@ export class Loadable<T> {
 
   /** For a user who asks for it: shows that the value is loading again. */
   retry() {
-    this.store(this.peek());
+    this.#store(this.peek());
     this.invalidate();
   }
 
   /** Call it when the value has changed on the server. It loads now if the page shows it, or else when it is read. */
   invalidate() {
-    this.isStale = true;
-    this.request = undefined;
+    this.#isStale = true;
+    this.#request = undefined;
     this.resume();
   }
 
   resume() {
-    if (this.cancelTimer) this.isStale = true;
-    if (this.isWatched) this.loadIfStale();
+    if (this.#cancelTimer) this.#isStale = true;
+    if (this.isWatched) this.#loadIfStale();
   }
 
   /** Applies an event to the value, if there is one. The function can run again, so it must be idempotent. */
   change(next: (before: T) => T) {
-    this.apply((before) => (before === undefined ? undefined : next(before)));
+    this.#apply((before) => (before === undefined ? undefined : next(before)));
   }
 
   /** Stores a whole value from an event or from the reply to another request. */
@@ -172,155 +172,155 @@ export class Loadable<T> {
 
   /** Like `set`, for a value that depends on the one before. */
   merge(next: (before: T | undefined) => T) {
-    this.markCurrent();
-    this.store(this.peek());
-    this.apply(next);
+    this.#markCurrent();
+    this.#store(this.peek());
+    this.#apply(next);
   }
 
   /** Stores an answer. Changes that have arrived while it was pending still apply. */
   fill(answer: T) {
-    const value = this.changes.reduce<T | undefined>((before, change) => change(before), answer);
-    this.changes = [];
-    this.request = undefined;
-    this.markCurrent();
-    this.store(value);
+    const value = this.#changes.reduce<T | undefined>((before, change) => change(before), answer);
+    this.#changes = [];
+    this.#request = undefined;
+    this.#markCurrent();
+    this.#store(value);
   }
 
   /** Drops the value and the pending answer. */
   clear() {
-    this.cancelRetry();
-    this.changes = [];
-    this.request = undefined;
-    this.isStale = true;
-    this.store(undefined);
+    this.#cancelRetry();
+    this.#changes = [];
+    this.#request = undefined;
+    this.#isStale = true;
+    this.#store(undefined);
   }
 
   /** Call it when no one will read the value again. */
   dispose() {
-    this.loader.loadables.delete(this as Loadable<unknown>);
+    this.#loader.loadables.delete(this as Loadable<unknown>);
   }
 
-  private apply(change: (before: T | undefined) => T | undefined) {
-    if (this.request || !this.isEnabled()) this.changes = [...this.changes.slice(1 - maxPendingChanges), change];
-    const { value, failure } = this.state.peek();
-    this.store(change(value), failure);
+  #apply(change: (before: T | undefined) => T | undefined) {
+    if (this.#request || !this.#isEnabled()) this.#changes = [...this.#changes.slice(1 - maxPendingChanges), change];
+    const { value, failure } = this.#state.peek();
+    this.#store(change(value), failure);
   }
 
-  private markCurrent() {
-    this.cancelRetry();
-    this.isStale = false;
-    this.failures = 0;
-    this.storedAt = this.loader.clock.now();
+  #markCurrent() {
+    this.#cancelRetry();
+    this.#isStale = false;
+    this.#failures = 0;
+    this.#storedAt = this.#loader.clock.now();
   }
 
-  private isEnabled() {
-    return this.loader.isActive && (this.source.enabled?.() ?? true);
+  #isEnabled() {
+    return this.#loader.isActive && (this.#source.enabled?.() ?? true);
   }
 
-  private loadIfStale() {
-    if (!this.isStale || !this.isEnabled()) return;
-    this.cancelRetry();
-    this.isStale = false;
-    this.changes = [];
-    const request: Promise<void> = untracked(() => this.source.load(this.key)).then(
-      (answer) => void (this.request === request && this.fill(answer)),
-      (failure: Failure) => void (this.request === request && this.fail(failure)),
+  #loadIfStale() {
+    if (!this.#isStale || !this.#isEnabled()) return;
+    this.#cancelRetry();
+    this.#isStale = false;
+    this.#changes = [];
+    const request: Promise<void> = untracked(() => this.#source.load(this.#key)).then(
+      (answer) => void (this.#request === request && this.fill(answer)),
+      (failure: Failure) => void (this.#request === request && this.#fail(failure)),
     );
-    this.request = request;
+    this.#request = request;
   }
 
-  private fail(failure: Failure) {
-    this.request = undefined;
-    if (!this.isWatched) this.isStale = true;
+  #fail(failure: Failure) {
+    this.#request = undefined;
+    if (!this.isWatched) this.#isStale = true;
     else if (failure.temporary) {
       // The delay is random, so that the clients of an overloaded server don't all come back at the same moment.
-      const delay = Math.min(longestRetry, firstRetry * 2 ** this.failures++) * (1 - Math.random() / 2);
-      this.cancelTimer = this.loader.clock.after(Math.max(delay, failure.retryAfterMs), () => this.resume());
+      const delay = Math.min(longestRetry, firstRetry * 2 ** this.#failures++) * (1 - Math.random() / 2);
+      this.#cancelTimer = this.#loader.clock.after(Math.max(delay, failure.retryAfterMs), () => this.resume());
     }
-    this.store(isRefusal(failure) ? undefined : this.peek(), failure);
+    this.#store(isRefusal(failure) ? undefined : this.peek(), failure);
   }
 
-  private cancelRetry() {
-    this.cancelTimer?.();
-    this.cancelTimer = undefined;
+  #cancelRetry() {
+    this.#cancelTimer?.();
+    this.#cancelTimer = undefined;
   }
 
-  private setWatched(isWatched: boolean) {
+  #setWatched(isWatched: boolean) {
     this.isWatched = isWatched;
-    if (isWatched) this.loadIfStale();
-    else if (this.state.peek().failure) {
-      this.cancelRetry();
-      this.isStale = true;
+    if (isWatched) this.#loadIfStale();
+    else if (this.#state.peek().failure) {
+      this.#cancelRetry();
+      this.#isStale = true;
     }
-    this.report();
+    this.#report();
   }
 
-  private store(value: T | undefined, failure?: Failure) {
-    const before = this.state.peek();
+  #store(value: T | undefined, failure?: Failure) {
+    const before = this.#state.peek();
     if (value === before.value && failure === before.failure) return;
     batch(() => {
-      this.state.value = { value, failure };
-      this.report();
-      this.onStore?.();
+      this.#state.value = { value, failure };
+      this.#report();
+      this.#onStore?.();
     });
   }
 
-  private report() {
-    const { failure } = this.state.peek();
+  #report() {
+    const { failure } = this.#state.peek();
     const self = this as Loadable<unknown>;
-    const failed = this.loader.failed.peek();
+    const failed = this.#loader.failed.peek();
     const hasFailed = this.isWatched && !!failure && !isRefusal(failure);
     if (hasFailed === failed.includes(self)) return;
-    this.loader.failed.value = hasFailed ? [...failed, self] : failed.filter((other) => other !== self);
+    this.#loader.failed.value = hasFailed ? [...failed, self] : failed.filter((other) => other !== self);
   }
 }
 
 export class Resource<T> {
-  private readonly byKey = new Map<string, Loadable<T>>();
+  readonly #byKey = new Map<string, Loadable<T>>();
   /** Changes with every value. */
-  private readonly revision = signal(0);
-  private readonly loader: Loader;
-  private readonly source: Source<T>;
+  readonly #revision = signal(0);
+  readonly #loader: Loader;
+  readonly #source: Source<T>;
 
   constructor(loader: Loader, source: Source<T>) {
-    this.loader = loader;
-    this.source = source;
+    this.#loader = loader;
+    this.#source = source;
   }
 
   at(key: string): Loadable<T> {
-    let loadable = this.byKey.get(key);
+    let loadable = this.#byKey.get(key);
     if (!loadable) {
-      this.dropOldest();
-      loadable = new Loadable(this.loader, this.source, key, this.nextRevision);
-      this.byKey.set(key, loadable);
+      this.#dropOldest();
+      loadable = new Loadable(this.#loader, this.#source, key, this.#nextRevision);
+      this.#byKey.set(key, loadable);
     }
     return loadable;
   }
 
   /** Like `at`, but only for keys that were used before. Events about other keys need no memory. */
   find(key: string): Loadable<T> | undefined {
-    return this.byKey.get(key);
+    return this.#byKey.get(key);
   }
 
   /** All keys that were used. It loads nothing, and subscribes the caller to all values, even those of future keys. */
   all(): ReadonlyMap<string, Loadable<T>> {
-    this.revision.value;
-    return this.byKey;
+    this.#revision.value;
+    return this.#byKey;
   }
 
-  private nextRevision = () => {
-    this.revision.value = this.revision.peek() + 1;
+  #nextRevision = () => {
+    this.#revision.value = this.#revision.peek() + 1;
   };
 
   /** Drops a tenth of the keys at once, so that not every new key walks past those that the page shows. */
-  private dropOldest() {
-    const { maxKeys } = this.source;
-    if (!maxKeys || this.byKey.size < maxKeys) return;
-    for (const [key, loadable] of this.byKey) {
-      if (this.byKey.size <= maxKeys * 0.9) return;
+  #dropOldest() {
+    const { maxKeys } = this.#source;
+    if (!maxKeys || this.#byKey.size < maxKeys) return;
+    for (const [key, loadable] of this.#byKey) {
+      if (this.#byKey.size <= maxKeys * 0.9) return;
       if (loadable.isWatched) continue;
       loadable.dispose();
-      this.byKey.delete(key);
+      this.#byKey.delete(key);
     }
   }
 }

@@ -2,7 +2,6 @@ import { Menu } from "lucide";
 import { useEffect } from "preact/hooks";
 import { CallStrip } from "../call/bar";
 import { Chat } from "../chat/chat";
-import { FoundBar } from "../find/found-bar";
 import { FinderDialogs } from "../find/switcher";
 import { CommunityNotice } from "../manage/notice";
 import { Boundary } from "../parts/boundary";
@@ -27,6 +26,7 @@ import { text } from "../text";
 import * as css from "./app.module.css";
 
 const Drawer = lazily(() => import("../shell/drawer").then((part) => part.Drawer));
+const FoundBar = lazily(() => import("../find/found-bar").then((part) => part.FoundBar));
 const LinkNewsBar = lazily(() => import("../settings/link-events").then((part) => part.LinkNewsBar));
 
 const loadStart = () => import("../login/start").then(({ Start }) => ({ default: Start }));
@@ -85,7 +85,7 @@ function LoggedIn() {
         <Boundary resetOn={currentRoute}>
           {hasLinkNews.value && <LinkNewsBar key={lastLinkEventAt.value} />}
           <CallStrip />
-          <FoundBar />
+          {"messageId" in currentRoute && currentRoute.messageId && <FoundBar />}
           <CommunityNotice />
         </Boundary>
         <Boundary resetOn={currentRoute}>

@@ -1,1 +1,0 @@
-import{Xi as a,Yi as t}from"/assets/chunk-DKXO243F.js";var{managing:m}=await(t==="de"?import("/assets/managing-2XYVQX3G.js"):import("/assets/managing-BMRKPTC6.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{k as t,pc as s,u as r}from"/assets/chunk-DKXO243F.js";var a=200,i=new Map;function m(e){let n=i.get(e)??t(void 0);return i.set(e,n),n}var c=e=>m(e).value;async function g(e){let n=await r("channelmember.list",{channelId:e,limit:a});s(n.map(({user:o})=>o)),m(e).value=n}export{a,c as b,g as c};

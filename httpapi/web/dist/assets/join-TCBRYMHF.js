@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-YK2M2RZO.js";import"/assets/chunk-R3RCP56F.js";import"/assets/chunk-DUAK4G7C.js";import"/assets/chunk-IQ3A2LYJ.js";import"/assets/chunk-ID3AVUHX.js";import{Wi as c}from"/assets/chunk-DKXO243F.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-CQ33PYW5.js";import"/assets/chunk-B5KBQSTL.js";import"/assets/chunk-PHMVQTU7.js";import"/assets/chunk-E7RR46DX.js";import"/assets/chunk-EENQT7JH.js";import{Wi as e}from"/assets/chunk-DKXO243F.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-O7XFZ6R7.js";import"/assets/chunk-W3QUL2LV.js";import{Wi as c}from"/assets/chunk-DKXO243F.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-BAQK2VPQ.js";import"/assets/chunk-LJTJYFHK.js";import"/assets/chunk-CQ33PYW5.js";import"/assets/chunk-B5KBQSTL.js";import"/assets/chunk-PHMVQTU7.js";import"/assets/chunk-E7RR46DX.js";import"/assets/chunk-EENQT7JH.js";import{Wi as b}from"/assets/chunk-DKXO243F.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-GB2MFW5B.js";import"/assets/chunk-DUAK4G7C.js";import"/assets/chunk-IQ3A2LYJ.js";import"/assets/chunk-E7RR46DX.js";import"/assets/chunk-ID3AVUHX.js";import{Wi as b}from"/assets/chunk-DKXO243F.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
