@@ -22,7 +22,7 @@ const allowMissingFlag = "allow-missing"
 
 func backupCommand() *cli.Command {
 	return withConfig(cli.Command{
-		Name: "backup", Usage: "write the database and all files into an archive, also beside a running server",
+		Name: "backup", Usage: "back up the database and all files to an archive, even while the server is running",
 		ArgsUsage: "FILE | - | verify FILE",
 		Flags: []cli.Flag{
 			&cli.Uint32Flag{Name: allowMissingFlag, Usage: "`number` of uploaded files that are known to be lost", HideDefault: true},
@@ -69,7 +69,7 @@ func writeArchive(ctx context.Context, cfg *config, allowedMissing int64, to io.
 	defer db.close()
 	blobs, err := persistence.OpenBlobs(ctx, cfg.blobConfig())
 	if err != nil {
-		return nil, fmt.Errorf("open storage of files: %w", err)
+		return nil, fmt.Errorf("open file storage: %w", err)
 	}
 	defer func() { _ = blobs.Close() }()
 	progress := newProgressLine(os.Stderr)
@@ -159,7 +159,7 @@ func printSummary(out io.Writer, headline string, s *backup.Summary) error {
 			s.Missing, s.Files)
 	}
 	for _, table := range s.UnknownTables {
-		fmt.Fprintf(out, "table %s is not part of Rookery and was left out\n", table)
+		fmt.Fprintf(out, "table %s is not part of Rookery and was skipped\n", table)
 	}
 	return err
 }

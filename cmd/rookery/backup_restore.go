@@ -16,7 +16,7 @@ import (
 
 func restoreCommand() *cli.Command {
 	return withConfig(cli.Command{
-		Name: "restore", Usage: "fill a data directory or database that has no users from an archive", ArgsUsage: "FILE",
+		Name: "restore", Usage: "restore an archive into a data directory or database that has no users", ArgsUsage: "FILE",
 	}, restore, storageFlags...)
 }
 
@@ -61,7 +61,7 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	}
 	blobs, err := persistence.OpenBlobs(ctx, cfg.blobConfig())
 	if err != nil {
-		return fmt.Errorf("open storage of files: %w", err)
+		return fmt.Errorf("open file storage: %w", err)
 	}
 	defer func() { _ = blobs.Close() }()
 	if err := archive.Restore(ctx, db.DB, blobs); err != nil {

@@ -25,7 +25,7 @@ func verifyBackup(ctx context.Context, cfg *config, command *cli.Command, file s
 		return err
 	}
 	if err := archive.CheckMissing(int64(command.Uint32(allowMissingFlag))); err != nil {
-		return fmt.Errorf("%s is not a full backup, because %w: make a new one with the server's --files or --blob-url; "+
+		return fmt.Errorf("%s is not a full backup, because %w: create a new one with the server's --files or --blob-url; "+
 			"if the files are lost, add --%s %d to verify the rest", file, err, allowMissingFlag, archive.Missing)
 	}
 	if err := becomeServerUser(cfg); err != nil { // the embedded Postgres of a stopped server must be started as its user
@@ -61,11 +61,11 @@ func verifyRows(ctx context.Context, cfg *config, archive *backup.Archive) error
 func verifyInNewPostgres(ctx context.Context, archive *backup.Archive) error {
 	data, err := os.MkdirTemp("", "rookery-verify-*")
 	if err != nil {
-		return fmt.Errorf("make a temporary database: %w", err)
+		return fmt.Errorf("create a temporary database: %w", err)
 	}
 	defer func() { _ = os.RemoveAll(data) }()
 	if err := os.Chmod(data, 0o711); err != nil { // Postgres may run as another user
-		return fmt.Errorf("make a temporary database: %w", err)
+		return fmt.Errorf("create a temporary database: %w", err)
 	}
 	return verifyInPostgres(ctx, &config{data: data}, archive)
 }

@@ -114,7 +114,7 @@ func (c *config) clusterTLS() (*tls.Config, error) {
 	}
 	pem, err := os.ReadFile(c.clusterCA)
 	if err != nil {
-		return nil, fmt.Errorf("read cluster authority: %w", err)
+		return nil, fmt.Errorf("read cluster CA certificate: %w", err)
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(pem) {

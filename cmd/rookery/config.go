@@ -88,77 +88,79 @@ type config struct {
 //
 // The help shows the words in backquotes as the placeholder for the value: --listen host:port.
 func (c *config) define(s *settings.Set) {
-	s.Text(&c.listen, "listen", "ROOKERY_LISTEN", "127.0.0.1:3000", "`host:port` for clients")
+	s.Text(&c.listen, "listen", "ROOKERY_LISTEN", "127.0.0.1:3000", "`host:port` to listen on for clients")
 	s.Text(&c.publicURL, "public-url", "ROOKERY_PUBLIC_URL", "",
-		"`URL` at which browsers reach this server, such as https://chat.example.com; empty: taken from each request")
+		"public `URL` of this server, such as https://chat.example.com (default: taken from each request)")
 	c.https.define(s)
 	s.Text(&c.data, "data", "ROOKERY_DATA", "./data", "`directory` for the embedded Postgres and generated secrets")
-	s.Secret(&c.databaseURL, "database-url", "DATABASE_URL", "`URL` of a Postgres 14 or newer, to which this node opens "+
-		"20 connections, or ?pool_max_conns=N; empty: start one in the data directory")
-	s.Secret(&c.redisURL, "redis-url", "REDIS_URL", "`URL` of a Redis, or of a node of a Redis cluster, that nodes "+
-		"share for rate limits; empty: each node counts for itself")
+	s.Secret(&c.databaseURL, "database-url", "DATABASE_URL",
+		"`URL` of Postgres 14 or newer; each node opens 20 connections, or ?pool_max_conns=N (default: embedded Postgres)")
+	s.Secret(&c.redisURL, "redis-url", "REDIS_URL",
+		"`URL` of a Redis server or Redis Cluster node, to share rate limits between nodes (default: limits per node)")
 	c.defineCluster(s)
-	s.OnOff(&c.rateLimits, "rate-limits", "ROOKERY_RATE_LIMITS", "on", "`on or off`")
+	s.OnOff(&c.rateLimits, "rate-limits", "ROOKERY_RATE_LIMITS", "on", "`on or off`: enforce rate limits")
 	s.Text(&c.corsOrigin, "cors-origin", "CORS_ORIGIN", "",
-		"comma-separated `origins` that browsers may call from; if not set: http://localhost:5173, but only on this machine")
+		"comma-separated `origins` that browsers can call this server from "+
+			"(default: http://localhost:5173 if only this machine can reach the server)")
 	s.Text(&c.setupAccess, "setup-access", "ROOKERY_SETUP_ACCESS", string(httpapi.SetupLocal),
-		"`who` can create the first owner without the link that the server prints: local (visitors in a private network), "+
-			"anyone, or link (nobody)")
+		"`who` can create the first owner without the setup link: local (visitors on a private network), "+
+			"anyone, or link (no one)")
 	s.Text(&c.trustProxy, "trust-proxy", "TRUST_PROXY", "",
-		"how X-Forwarded-For is trusted: number of `hops`, true, false or networks")
+		"proxies trusted to set X-Forwarded-For: number of `hops`, loopback, networks, true or false")
 	s.OnOff(&c.apiDocs, "api-docs", "ROOKERY_API_DOCS", defaultDocs(),
-		"`on or off`: describe the API at /api-docs and /api/openapi.json; $ENABLE_SWAGGER works too")
+		"`on or off`: serve the API reference at /api-docs and /api/openapi.json; $ENABLE_SWAGGER also works")
 	s.Text(&c.web, "web", "ROOKERY_WEB", "",
-		"`directory` of another web client that was built, or off; empty: the client that is built in")
-	s.Text(&c.logLevel, "log-level", "ROOKERY_LOG_LEVEL", "info", "`level`: debug, info, warn or error")
-	s.Text(&c.logFormat, "log-format", "ROOKERY_LOG_FORMAT", "text", "`format`: text or json")
+		"`directory` of a prebuilt web client, or off (default: built-in client)")
+	s.Text(&c.logLevel, "log-level", "ROOKERY_LOG_LEVEL", "info", "log `level`: debug, info, warn or error")
+	s.Text(&c.logFormat, "log-format", "ROOKERY_LOG_FORMAT", "text", "log `format`: text or json")
 	s.Text(&c.profileListen, "profile-listen", "ROOKERY_PROFILE_LISTEN", "",
-		"`host:port` for Go profiles (keep it private); empty: none")
+		"`host:port` for Go profiles; keep it private (default: disabled)")
 	c.monitoring.define(s)
 	s.Text(&c.filesDir, "files", "FILE_UPLOAD_DEST", "",
-		"`directory` for uploaded files, which all nodes must share; empty: uploads in the data directory")
+		"`directory` for uploaded files, which all nodes must share (default: uploads in the data directory)")
 	s.Secret(&c.blobURL, "blob-url", "ROOKERY_BLOB_URL",
-		"`URL` of a bucket for uploaded files instead: s3://, azblob:// or gs://")
+		"`URL` of a bucket for uploaded files, instead of --files: s3://, azblob:// or gs://")
 	s.Text(&c.refusedTypes, "refuse-files", "ROOKERY_REFUSE_FILES", "",
-		"comma-separated `types` that nobody may upload, such as application/x-msdownload or video/*; empty: none")
+		"comma-separated media `types` that no one can upload, such as application/x-msdownload or video/*")
 	c.defineVoice(s)
 	c.defineReplay(s)
 	s.Int(&c.writeQueue, "write-queue", "ROOKERY_WRITE_QUEUE", 100_000,
-		"`rows` that may wait for Postgres before clients get errors and must retry")
+		"maximum `rows` waiting to be written to Postgres before clients get errors and must retry")
 	s.Duration(&c.resumeWindow, "resume-window", "ROOKERY_RESUME_WINDOW", 2*time.Minute,
-		"`time` for clients whose connection broke to come back without missing anything; 0: none")
+		"`time` a disconnected client has to reconnect without missing events; 0 disables")
 	s.Bool(&c.debugPanel, "debug-panel", "ADMIN_DEBUG_PANEL", false,
-		"let owners of the instance send events with /api/debug")
+		"let server owners send events through /api/debug")
 	s.Bool(&c.privatePush, "push-private", "ROOKERY_PUSH_PRIVATE", false,
 		"allow push services at private addresses, for tests")
 	s.Bool(&c.secureCookies, "secure-cookies", "ROOKERY_SECURE_COOKIES", os.Getenv("NODE_ENV") == "production",
-		"mark cookies Secure: clients use https")
-	s.Secret(&c.jwtSecret, "jwt-secret", "JWT_SECRET", "`key` of access tokens; empty: generated")
+		"mark cookies Secure, for clients that use HTTPS")
+	s.Secret(&c.jwtSecret, "jwt-secret", "JWT_SECRET", "`key` that signs access tokens (default: generated)")
 	s.Secret(&c.jwtRefreshSecret, "jwt-refresh-secret", "JWT_REFRESH_SECRET",
-		"`key` of logins; empty: generated. Changing the key logs everybody out")
+		"`key` that signs refresh tokens (default: generated); changing it logs everyone out")
 	s.Secret(&c.fileSecret, "file-signing-secret", "FILE_SIGNING_SECRET",
-		"`key` of links to files; empty: derived from that of access tokens")
-	s.Text(&c.vapidPublic, "vapid-public-key", "VAPID_PUBLIC_KEY", "", "public `key` of web push; empty: generated")
-	s.Secret(&c.vapidPrivate, "vapid-private-key", "VAPID_PRIVATE_KEY", "private `key` of web push")
+		"`key` that signs file URLs (default: derived from --jwt-secret)")
+	s.Text(&c.vapidPublic, "vapid-public-key", "VAPID_PUBLIC_KEY", "", "public `key` for Web Push (default: generated)")
+	s.Secret(&c.vapidPrivate, "vapid-private-key", "VAPID_PRIVATE_KEY", "private `key` for Web Push (default: generated)")
 	s.Text(&c.vapidSubject, "vapid-subject", "VAPID_SUBJECT", "",
-		"https or mailto `URL` with a public host name for push services; empty: the public URL")
+		"contact `URL` for push services: https or mailto, with a public host name (default: the public URL)")
 }
 
 func (c *config) defineCluster(s *settings.Set) {
 	s.Text(&c.nodeName, "node-name", "ROOKERY_NODE_NAME", "",
-		"`name` of this node for people who watch the cluster, at most 64 bytes; empty: the host name")
+		"`name` that identifies this node to operators, up to 64 bytes (default: the host name)")
 	s.Text(&c.clusterListen, "cluster-listen", "ROOKERY_CLUSTER_LISTEN", "",
-		"`host:port` for gossip at which other nodes reach this one, remoting takes the next free port; empty: a single node")
+		"`host:port` for cluster gossip; node-to-node traffic uses the next free port (default: single node)")
 	s.Text(&c.clusterAdvertise, "cluster-advertise", "ROOKERY_CLUSTER_ADVERTISE", "",
-		"`host[:port]` at which other nodes reach --cluster-listen through NAT or published ports; remoting is at the next "+
-			"port; empty: the same address")
+		"`host[:port]` at which other nodes reach --cluster-listen through NAT or published ports; "+
+			"node-to-node traffic uses the next port (default: --cluster-listen)")
 	s.Secret(&c.clusterSecret, "cluster-secret", "ROOKERY_CLUSTER_SECRET",
-		"`secret` from which all nodes derive the keys for their traffic; empty: taken from the database they share")
+		"`secret` from which all nodes derive the keys for node-to-node traffic (default: read from the shared database)")
 	s.Text(&c.clusterCert, "cluster-cert", "ROOKERY_CLUSTER_CERT", "",
-		"PEM `file` of this node's certificate for mutual TLS between nodes; empty: a key derived from the cluster secret")
-	s.Text(&c.clusterKey, "cluster-key", "ROOKERY_CLUSTER_KEY", "", "PEM `file` of its key")
+		"PEM `file` with this node's certificate for mutual TLS between nodes "+
+			"(default: a key derived from the cluster secret)")
+	s.Text(&c.clusterKey, "cluster-key", "ROOKERY_CLUSTER_KEY", "", "PEM `file` with the private key for --cluster-cert")
 	s.Text(&c.clusterCA, "cluster-ca", "ROOKERY_CLUSTER_CA", "",
-		"PEM `file` of the authority that signed the nodes' certificates")
+		"PEM `file` of the certificate authority (CA) that signed the nodes' certificates")
 	s.Text(&c.join, "join", "ROOKERY_JOIN", "", "comma-separated gossip `addresses` of other nodes")
 }
 

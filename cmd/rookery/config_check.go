@@ -87,8 +87,8 @@ func (c *config) checkPush() error {
 	// With only one of the two keys, the server would ignore it and use a generated pair. Browsers that subscribed to web
 	// push with the operator's public key would then receive nothing.
 	if (c.vapidPublic == "") != (c.vapidPrivate == "") {
-		return errors.New("$VAPID_PUBLIC_KEY and $VAPID_PRIVATE_KEY belong together: with other keys no browser gets what " +
-			"it subscribed to")
+		return errors.New("$VAPID_PUBLIC_KEY and $VAPID_PRIVATE_KEY must be set together: with different keys, existing " +
+			"push subscriptions stop working")
 	}
 	if c.vapidPublic == "" {
 		return nil
@@ -176,7 +176,7 @@ func (c *config) checkCluster() error {
 	hasAllTLSFiles := c.clusterCert != "" && c.clusterKey != "" && c.clusterCA != ""
 	hasAnyTLSFile := c.clusterCert != "" || c.clusterKey != "" || c.clusterCA != ""
 	if hasAnyTLSFile && !hasAllTLSFiles {
-		return errors.New("--cluster-cert, --cluster-key and --cluster-ca belong together")
+		return errors.New("--cluster-cert, --cluster-key and --cluster-ca must be set together")
 	}
 	return nil
 }

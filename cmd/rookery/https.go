@@ -37,17 +37,17 @@ type httpsConfig struct {
 // define adds the HTTPS settings to s.
 func (c *httpsConfig) define(s *settings.Set) {
 	s.Text(&c.domain, "domain", "ROOKERY_DOMAIN", "",
-		"`name` of this server, such as chat.example.com: serve HTTPS with a certificate that Let's Encrypt issues. You "+
-			"accept its terms at https://letsencrypt.org/repository with it")
+		"domain `name`, such as chat.example.com, to serve HTTPS with a Let's Encrypt certificate; "+
+			"setting it accepts the terms at https://letsencrypt.org/repository")
 	s.Text(&c.tlsCert, "tls-cert", "ROOKERY_TLS_CERT", "",
-		"PEM `file` of a certificate to serve HTTPS with instead, with all intermediate ones; read again when it changes")
-	s.Text(&c.tlsKey, "tls-key", "ROOKERY_TLS_KEY", "", "PEM `file` of its key")
+		"PEM `file` with your own HTTPS certificate and its intermediate certificates; reloaded when it changes")
+	s.Text(&c.tlsKey, "tls-key", "ROOKERY_TLS_KEY", "", "PEM `file` with the private key for --tls-cert")
 	s.Text(&c.httpsListen, "https-listen", "ROOKERY_HTTPS_LISTEN", ":443",
 		"`host:port` for HTTPS, with --domain or --tls-cert")
 	s.Text(&c.httpListen, "http-listen", "ROOKERY_HTTP_LISTEN", ":80",
-		"`host:port` that redirects to HTTPS, and where the authority checks the domain; empty: none")
+		"`host:port` that redirects to HTTPS and answers ACME challenges; empty disables")
 	s.Text(&c.acmeDirectory, "acme-directory", "ROOKERY_ACME_DIRECTORY", certificate.LetsEncrypt,
-		"`URL` of the ACME directory of another authority, whose terms you accept with it")
+		"ACME directory `URL` of another certificate authority (CA); setting it accepts that CA's terms")
 }
 
 func (c *httpsConfig) enabled() bool { return c.domain != "" || c.tlsCert != "" || c.tlsKey != "" }
@@ -126,14 +126,14 @@ func (c *config) checkHTTPS() error {
 		return nil
 	}
 	if (h.tlsCert == "") != (h.tlsKey == "") {
-		return errors.New("--tls-cert and --tls-key belong together")
+		return errors.New("--tls-cert and --tls-key must be set together")
 	}
 	public, err := url.Parse(c.publicURL)
 	if err != nil || public.Scheme != "https" {
 		return errors.New("HTTPS needs --domain, or a --public-url that begins with https://")
 	}
 	if h.domain != "" && h.domain != public.Hostname() {
-		return fmt.Errorf("--public-url %s has another host than --domain %s", c.publicURL, h.domain)
+		return fmt.Errorf("--public-url %s has a different host than --domain %s", c.publicURL, h.domain)
 	}
 	if h.tlsCert == "" { // an authority must issue the certificate
 		if err := certificate.Check(h.domain, h.acmeDirectory); err != nil {

@@ -33,22 +33,23 @@ type openSource func(ctx context.Context, command *cli.Command) (importSource, e
 // importCommand returns the command import, with a subcommand for each source.
 func importCommand() *cli.Command {
 	return &cli.Command{
-		Name: "import", Usage: "copy the data of another chat server into this one, also while it runs", Action: admin.NoSubcommand,
+		Name: "import", Usage: "import data from another chat server, even while this server is running",
+		Action: admin.NoSubcommand,
 		Commands: []*cli.Command{
-			newImport("semaphore", "copy everything from the database and the files of a Semaphore server", openSemaphore,
-				&cli.StringFlag{Name: "from", Usage: "`URL` of the Postgres of the old server, which is only read",
+			newImport("semaphore", "import a Semaphore server's database and files", openSemaphore,
+				&cli.StringFlag{Name: "from", Usage: "`URL` of the old server's Postgres database, which is only read",
 					Sources: cli.EnvVars(settings.ImportVariable)},
-				&cli.StringFlag{Name: "files", Usage: "`folder` or .zip file with the uploaded files of the old server"},
+				&cli.StringFlag{Name: "files", Usage: "`folder` or ZIP file with the old server's uploaded files"},
 				&cli.StringFlag{Name: "refresh-secret-file",
-					Usage: "`file` with the JWT_REFRESH_SECRET of the old server: users stay logged in"}),
-			newFileImport("discord", "copy the JSON exports of DiscordChatExporter", "FILE.zip | FOLDER | FILE.json",
+					Usage: "`file` with the old server's JWT_REFRESH_SECRET, to keep users logged in"}),
+			newFileImport("discord", "import DiscordChatExporter JSON exports", "FILE.zip | FOLDER | FILE.json",
 				&cli.BoolFlag{Name: "public",
-					Usage: "let every member read the channels; otherwise only users who wrote or reacted there can"}),
-			newFileImport("slack", "copy an export of a Slack workspace", "FILE.zip | FOLDER",
-				&cli.StringFlag{Name: "name", Usage: "`name` of the new community (default: from the name of the file)"}),
-			newFileImport("mattermost", "copy a bulk export of a Mattermost server", "FILE.zip | FOLDER | FILE.jsonl",
+					Usage: "let every member read the channels; otherwise only users who posted or reacted there can"}),
+			newFileImport("slack", "import a Slack workspace export", "FILE.zip | FOLDER",
+				&cli.StringFlag{Name: "name", Usage: "`name` of the new community (default: taken from the file name)"}),
+			newFileImport("mattermost", "import a Mattermost bulk export", "FILE.zip | FOLDER | FILE.jsonl",
 				&cli.StringFlag{Name: "server",
-					Usage: "`name` of the old server, if you import several: their users are kept apart"}),
+					Usage: "`name` of the old server, to keep users separate if you import several servers"}),
 		},
 	}
 }
@@ -57,8 +58,8 @@ func importCommand() *cli.Command {
 // this server. If a flag and a setting have the same name, the setting gets a prefix: --files becomes --server-files.
 func newImport(name, usage string, open openSource, flags ...cli.Flag) *cli.Command {
 	importFlags := slices.Concat(flags, []cli.Flag{
-		&cli.BoolFlag{Name: "dry-run", Usage: "only show what would be imported, left out or out of order"},
-		&cli.StringFlag{Name: "report", Usage: "append a line for each record that is repaired or left out to this `file`"},
+		&cli.BoolFlag{Name: "dry-run", Usage: "only show what would be imported, skipped or out of order"},
+		&cli.StringFlag{Name: "report", Usage: "append a line for each repaired or skipped record to this `file`"},
 	})
 	run := func(ctx context.Context, cfg *config, command *cli.Command) error {
 		return runImport(ctx, cfg, command, open)
@@ -83,7 +84,7 @@ func hasFlagNamed(flags []cli.Flag, name string) bool {
 func openSemaphore(ctx context.Context, command *cli.Command) (source importSource, err error) {
 	cfg := semaphore.Config{Files: command.String("files")}
 	if command.String("from") == "" {
-		return source, fmt.Errorf("--from is missing: the URL of the Postgres of the old server, %w", errUsage)
+		return source, fmt.Errorf("--from is missing: the URL of the old server's Postgres database, %w", errUsage)
 	}
 	if cfg.Database, err = pgx.ParseConfig(command.String("from")); err != nil {
 		return source, fmt.Errorf("--from: %w", persistence.OneLine(err))
@@ -217,7 +218,7 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 		}
 	}
 	if target.Blobs, err = persistence.OpenBlobs(ctx, blobs); err != nil {
-		return target, nil, fmt.Errorf("open storage of files: %w", err)
+		return target, nil, fmt.Errorf("open file storage: %w", err)
 	}
 	opened = append(opened, func() { _ = target.Blobs.Close() })
 	target.Reload = func(ctx context.Context) error { return reloadServer(ctx, cfg.data) }

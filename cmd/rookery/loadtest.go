@@ -26,17 +26,16 @@ const (
 func loadTestCommand() *cli.Command {
 	var cfg loadtest.Config
 	return &cli.Command{
-		Name: "loadtest", Usage: "find out how many users a server can carry", ArgsUsage: "URL",
-		Description: "It adds users who connect, read, type and send, until they wait too long, and deletes them " +
-			"afterwards.\n" +
-			"It asks for the name and password of an owner of the instance, unless they are in $" + ownerVariable +
+		Name: "loadtest", Usage: "measure how many users a server can handle", ArgsUsage: "URL",
+		Description: "Adds users who connect, read, type and send messages until latency is too high, then deletes them.\n" +
+			"Asks for a server owner's username and password, unless they are set in $" + ownerVariable +
 			" and $" + passwordVariable + ".",
 		Flags: []cli.Flag{
-			&cli.IntFlag{Name: "max-users", Value: 1000, Destination: &cfg.MaxUsers, Usage: "largest `number` of users"},
+			&cli.IntFlag{Name: "max-users", Value: 1000, Destination: &cfg.MaxUsers, Usage: "stop at this many `users`"},
 			&cli.DurationFlag{Name: "max-latency", Value: 500 * time.Millisecond, Destination: &cfg.MaxLatency,
-				Usage: "`time` that 99 % of all waits may take"},
+				Usage: "highest acceptable p99 `latency`"},
 			&cli.DurationFlag{Name: "interval", Value: 10 * time.Second, Destination: &cfg.Interval,
-				Usage: "average `time` between two messages of a user"},
+				Usage: "average `time` between each user's messages"},
 		},
 		Action: func(ctx context.Context, command *cli.Command) error {
 			if command.Args().Len() != 1 {
@@ -64,7 +63,7 @@ func askOwner(ctx context.Context, url string) (name, password string, err error
 	stdin := int(os.Stdin.Fd())
 	originalState, err := term.GetState(stdin)
 	if err != nil { // standard input is not a terminal
-		return "", "", fmt.Errorf("without a terminal, the login of an owner must be in $%s and $%s",
+		return "", "", fmt.Errorf("without a terminal, an owner's username and password must be in $%s and $%s",
 			ownerVariable, passwordVariable)
 	}
 	// A read from the terminal cannot be interrupted, so exit the process when ctx is cancelled (Ctrl-C). Restore the
@@ -76,9 +75,9 @@ func askOwner(ctx context.Context, url string) (name, password string, err error
 	})
 	defer stopWatching()
 	if name == "" {
-		fmt.Fprintf(os.Stderr, "Name of an owner of %s: ", url)
+		fmt.Fprintf(os.Stderr, "Username of an owner of %s: ", url)
 		if name, err = bufio.NewReader(os.Stdin).ReadString('\n'); err != nil {
-			return "", "", fmt.Errorf("read the name: %w", err)
+			return "", "", fmt.Errorf("read the username: %w", err)
 		}
 		name = strings.TrimSpace(name)
 	}
@@ -86,10 +85,10 @@ func askOwner(ctx context.Context, url string) (name, password string, err error
 	typed, err := term.ReadPassword(stdin)
 	fmt.Fprintln(os.Stderr)
 	if err == nil && (name == "" || len(typed) == 0) {
-		err = errors.New("the name or the password is empty")
+		err = errors.New("the username or password is empty")
 	}
 	if err != nil {
-		return "", "", fmt.Errorf("read the login: %w", err)
+		return "", "", fmt.Errorf("read the credentials: %w", err)
 	}
 	return name, string(typed), nil
 }

@@ -48,7 +48,7 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 		return strings.TrimSpace("--" + names[0] + " " + placeholder) // "--name value", or only "--name"
 	}
 	root := &cli.Command{
-		Name: "rookery", Usage: "a self-hosted realtime community server", Version: version, Writer: out,
+		Name: "rookery", Usage: "a self-hosted community chat server", Version: version, Writer: out,
 		HideHelpCommand: true, Commands: commands(), Action: noCommand,
 		OnUsageError: func(_ context.Context, _ *cli.Command, err error, _ bool) error {
 			return fmt.Errorf("%w, %w", err, errUsage)
@@ -68,7 +68,7 @@ func commands() []*cli.Command {
 			Name: "config", Usage: "print the settings that serve would use, as a configuration file",
 		}, printConfig),
 		withSettings(cli.Command{
-			Name: "postgres-url", Usage: "print the URL of the Postgres that lives in a data directory",
+			Name: "postgres-url", Usage: "print the URL of a data directory's embedded Postgres",
 		}, (*config).findDataDir, postgresURL),
 		backupCommand(),
 		restoreCommand(),

@@ -32,12 +32,12 @@ type monitoringConfig struct {
 
 func (m *monitoringConfig) define(s *settings.Set) {
 	s.Text(&m.listen, "metrics-listen", "ROOKERY_METRICS_LISTEN", "",
-		"`host:port` for Prometheus at /metrics (keep it private); empty: none")
+		"`host:port` for Prometheus metrics at /metrics; keep it private (default: disabled)")
 	s.Secret(&m.token, "metrics-token", "ROOKERY_METRICS_TOKEN",
-		"`token` with which Prometheus may read /metrics at the address for clients; empty: nobody may")
+		"bearer `token` that lets Prometheus read /metrics at the client address (default: disabled)")
 	s.Text(&m.accessLog, "access-log", "ROOKERY_ACCESS_LOG", "failures",
 		"`requests` to log: failures (and slow ones), all or off")
-	s.OnOff(&m.logAddresses, "log-addresses", "ROOKERY_LOG_ADDRESSES", "on", "`on or off`: log the addresses of clients")
+	s.OnOff(&m.logAddresses, "log-addresses", "ROOKERY_LOG_ADDRESSES", "on", "`on or off`: log clients' IP addresses")
 }
 
 // minMetricsToken is the minimum length of --metrics-token, so that nobody can guess it.

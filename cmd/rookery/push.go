@@ -16,7 +16,7 @@ func (s *server) openPush(ctx context.Context) error {
 	if keys.PublicKey == "" || keys.PrivateKey == "" {
 		proposed, err := push.NewKeys()
 		if err != nil {
-			return fmt.Errorf("make VAPID keys: %w", err)
+			return fmt.Errorf("generate VAPID keys: %w", err)
 		}
 		if keys, err = s.db.AgreeVAPID(ctx, proposed); err != nil { // stores proposed only if no keys are stored yet
 			return err

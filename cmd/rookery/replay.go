@@ -24,19 +24,18 @@ const (
 // Backquotes in a help text name the flag's value: with `number`, the help shows "--recordings number".
 func (c *config) defineReplay(s *settings.Set) {
 	s.Text(&c.replayMode, "replay-mode", "ROOKERY_REPLAY_MODE", modeRecorder,
-		"who records screen shares for replays: `recorder` means this server, and egress means LiveKit Egress next to the "+
-			"server of --livekit-url")
+		"replay recording `mode`: recorder (this server) or egress (LiveKit Egress next to the server at --livekit-url)")
 	s.Text(&c.replaySegments, "replay-segments", "REPLAY_SEGMENTS_PATH", "",
-		"`directory` that LiveKit Egress writes to, as this server sees it; all nodes must share it, and nothing else may "+
-			"lie in it")
+		"`directory` that LiveKit Egress writes to, as this server sees it; "+
+			"all nodes must share it, and it must contain nothing else")
 	s.Text(&c.replayOutput, "replay-egress-output", "REPLAY_EGRESS_OUTPUT_PATH", "/out",
-		"the same `directory` as LiveKit Egress sees it")
+		"the --replay-segments `directory` as LiveKit Egress sees it")
 	s.Int(&c.recordings, "recordings", "ROOKERY_RECORDINGS", 16,
-		"`number` of screen shares that a node records at the same time for replays; 0: none")
+		"maximum `number` of screen shares that a node records at the same time for replays; 0 disables")
 	s.Int(&c.recordingsPerCommunity, "recordings-per-community", "ROOKERY_RECORDINGS_PER_COMMUNITY", 8,
-		"`number` of screen shares that are recorded at the same time in one community")
+		"maximum `number` of screen shares recorded at the same time in one community")
 	s.Duration(&c.replaySegmentLength, "replay-segment-length", "ROOKERY_REPLAY_SEGMENT_LENGTH", replay.DefaultSegment,
-		"`length` of the files in which replays are recorded", "replay-segment" /* the flag's former name */)
+		"`length` of each segment file of a replay", "replay-segment" /* the flag's former name */)
 }
 
 func (c *config) checkReplay() error {
@@ -60,8 +59,7 @@ func (c *config) checkReplayMode() error {
 	case c.replayMode == modeRecorder:
 		return nil
 	case c.livekitURL == "":
-		return errors.New("--replay-mode egress needs a LiveKit server of yours (--livekit-url), with LiveKit Egress next " +
-			"to it")
+		return errors.New("--replay-mode egress needs your own LiveKit server (--livekit-url), with LiveKit Egress next to it")
 	case c.replaySegments == "":
 		return errors.New("--replay-mode egress needs the directory that LiveKit Egress writes to (--replay-segments)")
 	}

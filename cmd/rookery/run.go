@@ -109,7 +109,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 // directory but not list it. They must be able to enter it, because the embedded Postgres can run as another user.
 func makeDataDir(dir string) error {
 	if err := os.MkdirAll(dir, 0o711); err != nil {
-		return fmt.Errorf("make data directory: %w", err)
+		return fmt.Errorf("create data directory: %w", err)
 	}
 	probe, err := os.CreateTemp(dir, ".probe-*")
 	if err != nil {

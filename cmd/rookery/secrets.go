@@ -122,7 +122,7 @@ func (s *secrets) linkKey() ([]byte, error) {
 	}
 	key, err := hkdf.Key(sha256.New, []byte(s.Access), nil /* salt */, "rookery file links", 32 /* bytes */)
 	if err != nil {
-		return nil, fmt.Errorf("derive key of links to files: %w", err)
+		return nil, fmt.Errorf("derive signing key for file URLs: %w", err)
 	}
 	return key, nil
 }

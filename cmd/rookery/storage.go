@@ -42,12 +42,12 @@ func (c *config) blobConfig() persistence.BlobConfig {
 // openBlobs only logs a warning.
 func (s *server) openBlobs(ctx context.Context) (err error) {
 	if s.blobs, err = persistence.OpenBlobs(ctx, s.cfg.blobConfig()); err != nil {
-		return fmt.Errorf("open storage of files: %w", err)
+		return fmt.Errorf("open file storage: %w", err)
 	}
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
 	defer cancel()
 	if err := s.blobs.CheckAccess(ctx); err != nil {
-		s.log.Warn("the storage of files does not answer: uploads and downloads fail until it does", "error", err)
+		s.log.Warn("file storage does not answer: uploads and downloads fail until it does", "error", err)
 	}
 	return nil
 }

@@ -53,7 +53,7 @@ func (s *server) reportStorage(ctx context.Context) {
 	switch {
 	case ctx.Err() != nil, problem == previous:
 	case problem == "":
-		s.log.Info("the storage of files works again")
+		s.log.Info("file storage works again")
 	default:
 		s.log.Warn("this node can't serve all files: check --files and --blob-url, which all nodes must share", "problem", problem)
 	}

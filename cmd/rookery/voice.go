@@ -26,25 +26,26 @@ const (
 // and a help text. The help shows the words in backquotes as the flag's argument, as in "--livekit-url URL".
 func (c *config) defineVoice(s *settings.Set) {
 	s.OnOff(&c.voice, "voice", "ROOKERY_VOICE", "on",
-		"`on or off`: run a media server for voice, unless --livekit-url names one")
+		"`on or off`: run the built-in media server for voice, unless --livekit-url is set")
 	s.Text(&c.livekitURL, "livekit-url", "LIVEKIT_URL", "",
-		"`URL` of a LiveKit server, 1.7 or newer, as browsers reach it; empty: start one")
+		"`URL` of your own LiveKit server, 1.7 or newer, as browsers reach it (default: built-in media server)")
 	s.Text(&c.livekitInternalURL, "livekit-internal-url", "LIVEKIT_INTERNAL_URL", "",
-		"`URL` at which this server reaches that LiveKit server; empty: the same")
+		"`URL` at which this server reaches the LiveKit server (default: --livekit-url)")
 	s.Text(&c.livekitKey, "livekit-api-key", "LIVEKIT_API_KEY", "",
-		"API `key` of the LiveKit server; empty: generated, if this server starts it")
-	s.Secret(&c.livekitSecret, "livekit-api-secret", "LIVEKIT_API_SECRET", "API `secret` that belongs to the key")
+		"LiveKit API `key` (default: generated for the built-in media server)")
+	s.Secret(&c.livekitSecret, "livekit-api-secret", "LIVEKIT_API_SECRET", "LiveKit API `secret`")
 	s.Text(&c.mediaAddress, "media-address", "ROOKERY_MEDIA_ADDRESS", "",
-		"`IP address` at which browsers reach this machine for voice; empty: that of --listen, or the first of this machine")
+		"`IP address` at which browsers reach this machine for voice "+
+			"(default: the --listen address, or this machine's first address)")
 	s.Int(&c.mediaUDP, "media-udp-port", "ROOKERY_MEDIA_UDP_PORT", 0,
-		fmt.Sprintf("UDP `port` for voice, to be open in firewalls; 0: %d, or another one if that is taken",
+		fmt.Sprintf("UDP `port` for voice; open it in your firewall; 0 uses %d, or a free port if that is taken",
 			sfu.DefaultUDPPort))
 	s.Int(&c.mediaTCP, "media-tcp-port", "ROOKERY_MEDIA_TCP_PORT", 0,
-		"TCP `port` for voice of clients that can't use UDP, to be open in firewalls; 0: none")
+		"TCP `port` for voice, for clients that can't use UDP; open it in your firewall; 0 disables")
 	s.Duration(&c.voiceReconcile, "voice-reconcile-interval", "ROOKERY_VOICE_RECONCILE_INTERVAL",
 		voiceroom.DefaultReconcileInterval,
-		"`time` after which the participants of a call are compared with the media server again, in case a report of it "+
-			"was lost", "voice-look" /* the flag's former name */)
+		"`time` between checks of a call's participants against the media server, in case a webhook was lost",
+		"voice-look" /* the flag's former name */)
 }
 
 func (c *config) checkVoice() error {

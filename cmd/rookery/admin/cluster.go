@@ -17,9 +17,9 @@ import (
 
 func clusterCommand() cli.Command {
 	return cli.Command{
-		Name: "cluster", Usage: "list the nodes with what they run, or drain one", ArgsUsage: "[drain [NODE]]",
-		Description: "cluster drain moves the clients and actors of a node to the others, before you stop it.\n" +
-			"NODE is its name or the beginning of its id. The default is --node-name, or the node of this data directory.",
+		Name: "cluster", Usage: "list the cluster's nodes and their actors, or drain a node", ArgsUsage: "[drain [NODE]]",
+		Description: "cluster drain moves a node's clients and actors to the other nodes before you stop it.\n" +
+			"NODE is its name or a prefix of its ID. The default is --node-name, or the node of this data directory.",
 		Flags: []cli.Flag{yesFlag(), jsonFlag()},
 	}
 }
@@ -116,7 +116,7 @@ func drain(ctx context.Context, c *client, nodes []protocol.ClusterNode, command
 		return err
 	}
 	return printResult(command, protocol.Success{Success: true}, func(out io.Writer) {
-		fmt.Fprintf(out, "Node %s has no clients and actors anymore%s\n", label, next)
+		fmt.Fprintf(out, "Node %s has no clients or actors anymore%s\n", label, next)
 	})
 }
 

@@ -94,7 +94,7 @@ func (h *Host) connectOrStart(ctx context.Context) (c *client, closeServer func(
 	// when this command ends.
 	socketDir, err := os.MkdirTemp("", "rookery-")
 	if err != nil {
-		return nil, nil, fmt.Errorf("make directory for a socket: %w", err)
+		return nil, nil, fmt.Errorf("create directory for a socket: %w", err)
 	}
 	stop, err := h.Start(ctx, socketDir)
 	if err != nil {

@@ -51,8 +51,8 @@ func (e *examination) problem(subject, remedy, format string, args ...any) {
 
 func doctorCommand() cli.Command {
 	return cli.Command{
-		Name: "doctor", Usage: "find problems of this server and say what to do about them; exit code 1 if there is one",
-		Description: "It changes nothing, and works with the server running and stopped.", Flags: []cli.Flag{jsonFlag()},
+		Name: "doctor", Usage: "check this server for problems and suggest fixes; exits with code 1 if it finds any",
+		Description: "Changes nothing, and works whether the server is running or stopped.", Flags: []cli.Flag{jsonFlag()},
 	}
 }
 
@@ -109,20 +109,20 @@ func (e *examination) checkServer(ctx context.Context) {
 	c, err := connect(ctx, e.Data)
 	switch {
 	case errors.Is(err, errNoServer):
-		e.ok(subject, "none runs with the data directory %s", e.Data)
+		e.ok(subject, "not running with the data directory %s", e.Data)
 		return
 	case err != nil:
-		e.problem(subject, "run doctor as the user of the server, or restart the server", "%v", err)
+		e.problem(subject, "run doctor as the server's user, or restart the server", "%v", err)
 		return
 	}
 	e.server, e.Settings = c, c.Settings
 	if _, err := c.send(ctx, "GET", "/readyz", nil); err != nil {
-		e.problem(subject, "see its log", "it runs, but is not ready for clients: %s", firstLine(err))
+		e.problem(subject, "see its log", "running, but not ready for clients: %s", firstLine(err))
 	} else {
-		e.ok(subject, "it runs at %s", c.URL)
+		e.ok(subject, "running at %s", c.URL)
 	}
 	if c.Token == "" { // connect gets the token of an owner, if there is one
-		e.note(subject, "open "+cmp.Or(c.SetupLink, c.URL), "the instance has no owner yet")
+		e.note(subject, "open "+cmp.Or(c.SetupLink, c.URL), "the server has no owner yet")
 		return
 	}
 	if e.nodes, err = call(ctx, c, protocol.NodeList, protocol.None{}); err != nil {

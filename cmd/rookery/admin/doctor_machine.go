@@ -24,7 +24,7 @@ func (e *examination) checkFiles(context.Context) {
 		e.note(subject, "name the data directory with --data, unless this server is new", "%s does not exist", e.Data)
 		return
 	} else if err != nil {
-		e.problem(subject, "run doctor as the user of the server", "%v", err)
+		e.problem(subject, "run doctor as the server's user", "%v", err)
 		return
 	}
 	foreign, err := e.findForeignFile(serverUID)
@@ -40,7 +40,7 @@ func (e *examination) checkFiles(context.Context) {
 	const groupAndOthers = 0o077 // permission bits
 	secretsFile := e.Secrets
 	if info, err := os.Stat(secretsFile); err == nil && info.Mode().Perm()&groupAndOthers != 0 {
-		e.problem("secrets", "chmod 600 "+secretsFile, "other users of this machine may read the keys of all logins")
+		e.problem("secrets", "chmod 600 "+secretsFile, "other users of this machine can read the keys that sign all sessions")
 	}
 }
 
@@ -101,10 +101,10 @@ func (e *examination) checkOpenFiles(context.Context) {
 	}
 	if limit < minOpenFiles {
 		e.problem(subject, "set LimitNOFILE=1048576 in the systemd unit, or run ulimit -n 1048576 before the server",
-			"%s may have only %d, and each client needs one", who, limit)
+			"%s can have only %d, and each client needs one", who, limit)
 		return
 	}
-	e.ok(subject, "%s may have %d", who, limit)
+	e.ok(subject, "%s can have %d", who, limit)
 }
 
 // OpenFileLimit returns how many files and connections this process may have open, or 0 if that is unknown.

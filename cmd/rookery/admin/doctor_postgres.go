@@ -36,7 +36,7 @@ func (e *examination) checkPostgres(ctx context.Context) {
 	defer db.Close()
 	d, err := db.Diagnose(ctx)
 	if err != nil {
-		e.problem(subject, "see the log of Postgres", "%s", firstLine(err))
+		e.problem(subject, "see the Postgres log", "%s", firstLine(err))
 		return
 	}
 	e.ok(subject, "version %s answers", d.Version)
@@ -44,10 +44,10 @@ func (e *examination) checkPostgres(ctx context.Context) {
 	e.checkRights(ctx, db, &d)
 	e.checkConnections(db.Connections(), &d)
 	if difference := d.ClockAhead.Abs(); difference > maxClockDifference {
-		e.problem("clock", "let NTP set the clocks of both machines", "that of Postgres differs by %v from this machine's",
+		e.problem("clock", "let NTP set the clocks of both machines", "the Postgres clock differs by %v from this machine's",
 			difference.Round(time.Millisecond))
 	} else {
-		e.ok("clock", "that of Postgres agrees with this machine's")
+		e.ok("clock", "the Postgres clock matches this machine's")
 	}
 	keys := e.Push
 	if keys.PublicKey == "" { // the operator has set no keys, so the server generates and stores its own
@@ -92,7 +92,7 @@ func (e *examination) checkRights(ctx context.Context, db *persistence.DB, d *pe
 	const subject = "rights"
 	switch grants, err := db.MissingGrants(ctx); {
 	case err != nil:
-		e.problem(subject, "see the log of Postgres", "%s", firstLine(err))
+		e.problem(subject, "see the Postgres log", "%s", firstLine(err))
 	case len(grants) > 0:
 		e.problem(subject, "run this as the owner of the database: "+strings.Join(grants, "; "),
 			"the role can't create all tables, so the first start or an upgrade fails")
@@ -100,7 +100,7 @@ func (e *examination) checkRights(ctx context.Context, db *persistence.DB, d *pe
 		e.problem(subject, "REASSIGN OWNED BY their owner TO the role of --database-url",
 			"%d tables belong to another role, so new versions cannot migrate them", d.TablesOfOthers)
 	default:
-		e.ok(subject, "the role may write and migrate the database")
+		e.ok(subject, "the role can write and migrate the database")
 	}
 	if d.FoldsCase {
 		e.ok("collation", "the database knows upper and lower case in all scripts")
@@ -146,7 +146,7 @@ func (e *examination) checkPush(keys persistence.VAPID) {
 	contact := push.FirstValidSubject(e.Push.Subject, e.PublicURL, keys.Subject)
 	if contact == push.DefaultSubject { // the fallback if none of the three is valid
 		e.note(subject, "set --public-url or --vapid-subject",
-			"they are valid, but push services do not know whom to ask about this instance")
+			"they are valid, but push services have no contact for this server")
 		return
 	}
 	e.ok(subject, "they are valid")

@@ -13,10 +13,10 @@ import (
 )
 
 func inviteCommand() cli.Command {
-	return cli.Command{Name: "invite", Usage: "print a link with which new users register", Flags: []cli.Flag{
-		&cli.StringSliceFlag{Name: "community", Usage: "`name` or id of a community that they join; may be repeated"},
-		&cli.IntFlag{Name: "uses", Usage: "`number` of users who can register; 0: any number", Value: 1},
-		&cli.IntFlag{Name: "days", Usage: "`number` of days for which the link works; 0: for ever", Value: 7},
+	return cli.Command{Name: "invite", Usage: "create an invite link for new users", Flags: []cli.Flag{
+		&cli.StringSliceFlag{Name: "community", Usage: "`name` or ID of a community that the users join; can be repeated"},
+		&cli.IntFlag{Name: "uses", Usage: "maximum `number` of uses; 0 means no limit", Value: 1},
+		&cli.IntFlag{Name: "days", Usage: "number of `days` until the link expires; 0 means never", Value: 7},
 		jsonFlag(),
 	}}
 }

@@ -50,7 +50,7 @@ func Serve(ctx context.Context, dir string, cfg Config) (stop func(), err error)
 	paths.HandleFunc("POST "+statePath, func(w http.ResponseWriter, r *http.Request) {
 		state, err := cfg.State(r.Context())
 		if err != nil {
-			cfg.Log.Error("a command failed, because the owner of the instance could not be read", "error", err)
+			cfg.Log.Error("a command failed, because the server's owner could not be read", "error", err)
 			http.Error(w, `{"message":"the server cannot read its database"}`, http.StatusServiceUnavailable)
 			return
 		}

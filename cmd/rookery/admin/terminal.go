@@ -27,7 +27,7 @@ func confirm(command *cli.Command, question string) error {
 		return nil
 	}
 	if !term.IsTerminal(int(os.Stdin.Fd())) {
-		return fmt.Errorf("nobody can confirm this without a terminal: add --yes, %w", ErrUsage) // ErrUsage reads "see --help"
+		return fmt.Errorf("can't ask for confirmation without a terminal: add --yes, %w", ErrUsage) // ErrUsage reads "see --help"
 	}
 	fmt.Fprintf(os.Stderr, "%s [y/N] ", escapeLine(question))
 	answer, err := bufio.NewReader(os.Stdin).ReadString('\n')
@@ -48,7 +48,7 @@ func askPassword(username string) (string, error) {
 			ErrUsage)
 	}
 	var typed [2]string
-	for i, question := range []string{"New password of " + username, "The same again"} {
+	for i, question := range []string{"New password for " + username, "Repeat password"} {
 		fmt.Fprintf(os.Stderr, "%s: ", escapeLine(question))
 		password, err := term.ReadPassword(int(os.Stdin.Fd()))
 		fmt.Fprintln(os.Stderr)

@@ -19,21 +19,22 @@ func userCommands(configure func(cli.Command, Action) *cli.Command) []*cli.Comma
 		return configure(cli.Command{Name: name, Usage: usage, ArgsUsage: "USER", Flags: flags}, onUser(run))
 	}
 	return []*cli.Command{
-		configure(cli.Command{Name: "list", Usage: "list the users of the instance, the newest first", Flags: []cli.Flag{
-			&cli.StringFlag{Name: "search", Usage: "only users with this `text` in their names or e-mail address"},
-			&cli.BoolFlag{Name: "owners", Usage: "only owners of the instance"},
+		configure(cli.Command{Name: "list", Usage: "list users, newest first", Flags: []cli.Flag{
+			&cli.StringFlag{Name: "search",
+				Usage: "only users whose username, display name or email address contains this `text`"},
+			&cli.BoolFlag{Name: "owners", Usage: "only server owners"},
 			&cli.BoolFlag{Name: "banned", Usage: "only banned users"},
 			jsonFlag(),
 		}}, listUsers),
-		withUser("make-owner", "make a user an owner of the instance, who may do everything", setRole,
-			&cli.BoolFlag{Name: "undo", Usage: "make an owner an ordinary user again"}, jsonFlag()),
-		withUser("ban", "ban a user and end their logins", ban, yesFlag(), jsonFlag()),
-		withUser("unban", "end the ban of a user", unban, jsonFlag()),
-		withUser("delete", "delete a user; their messages stay, without their name", deleteUser, yesFlag()),
-		withUser("reset-password", "print a link with which a user sets a new password, and end their logins", resetPassword,
+		withUser("make-owner", "make a user a server owner, with every permission", setRole,
+			&cli.BoolFlag{Name: "undo", Usage: "make an owner a regular user again"}, jsonFlag()),
+		withUser("ban", "ban a user and log them out", ban, yesFlag(), jsonFlag()),
+		withUser("unban", "unban a user", unban, jsonFlag()),
+		withUser("delete", "delete a user; their messages stay, with no name attached", deleteUser, yesFlag()),
+		withUser("reset-password", "create a password reset link for a user, and log them out", resetPassword,
 			&cli.BoolFlag{Name: "set", Usage: "ask for the new password on this terminal instead"}, jsonFlag()),
-		withUser("sessions", "list the logins of a user", sessions,
-			&cli.BoolFlag{Name: "end", Usage: "end all of them"}, yesFlag(), jsonFlag()),
+		withUser("sessions", "list a user's sessions", sessions,
+			&cli.BoolFlag{Name: "end", Usage: "log out all of their sessions"}, yesFlag(), jsonFlag()),
 	}
 }
 
@@ -143,9 +144,9 @@ func localMinute(t protocol.Instant) string { return t.Time().Local().Format("20
 
 // setRole implements "rookery user make-owner".
 func setRole(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
-	role, text := protocol.RoleOwner, " is an owner of the instance now."
+	role, text := protocol.RoleOwner, " is now a server owner."
 	if command.Bool("undo") {
-		role, text = protocol.RoleUser, " is an ordinary user now."
+		role, text = protocol.RoleUser, " is now a regular user."
 	}
 	changed, err := call(ctx, c, protocol.UserRole, protocol.SetUserRole{ID: u.ID, Role: role})
 	if err != nil {
@@ -158,24 +159,24 @@ func setRole(ctx context.Context, c *client, u protocol.AdminUser, command *cli.
 // for confirmation.
 func refuseOwnerOrConfirm(command *cli.Command, u *protocol.AdminUser, question string) error {
 	if u.Role == protocol.RoleOwner {
-		return fmt.Errorf("%[1]s is an owner of the instance: first run rookery user make-owner --undo %[1]s", u.Username)
+		return fmt.Errorf("%[1]s is a server owner: first run rookery user make-owner --undo %[1]s", u.Username)
 	}
 	return confirm(command, question)
 }
 
 func ban(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
-	if err := refuseOwnerOrConfirm(command, &u, "Ban "+u.Username+" and end all their logins?"); err != nil {
+	if err := refuseOwnerOrConfirm(command, &u, "Ban "+u.Username+" and log them out?"); err != nil {
 		return err
 	}
 	request := protocol.SetUserBan{ID: u.ID, Banned: true}
-	return setBan(ctx, c, command, request, u.Username+" is banned, and their logins have ended.")
+	return setBan(ctx, c, command, request, u.Username+" is banned and logged out.")
 }
 
 func unban(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
 	if !u.Banned { // the server would refuse this for the owner as whom commands act
 		return printResult(command, u, func(out io.Writer) { fmt.Fprintln(out, u.Username+" is not banned.") })
 	}
-	return setBan(ctx, c, command, protocol.SetUserBan{ID: u.ID, Banned: false}, u.Username+" is not banned any more.")
+	return setBan(ctx, c, command, protocol.SetUserBan{ID: u.ID, Banned: false}, u.Username+" is no longer banned.")
 }
 
 // setBan bans or unbans a user. It then prints successText, or the changed user if --json is set.
@@ -188,7 +189,7 @@ func setBan(ctx context.Context, c *client, command *cli.Command, request protoc
 }
 
 func deleteUser(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
-	if err := refuseOwnerOrConfirm(command, &u, "Delete "+u.Username+" for ever?"); err != nil {
+	if err := refuseOwnerOrConfirm(command, &u, "Delete "+u.Username+" permanently?"); err != nil {
 		return err
 	}
 	if _, err := call(ctx, c, protocol.UserDelete, protocol.DeleteUser{ID: u.ID}); err != nil {
@@ -217,12 +218,12 @@ func resetPassword(ctx context.Context, c *client, u protocol.AdminUser, command
 	}
 	// End the user's logins now. Setting the new password ends them too, but the user may open the link much later.
 	if _, err := call(ctx, c, protocol.SessionRevokeAll, protocol.RevokeUserSessions{ID: u.ID}); err != nil {
-		return errors.Join(fmt.Errorf("the old logins of %s continue", u.Username), err)
+		return errors.Join(fmt.Errorf("%s's existing sessions are still logged in", u.Username), err)
 	}
 	result := passwordReset{Username: u.Username, URL: link.URL, ExpiresAt: &link.ExpiresAt}
 	return printResult(command, result, func(out io.Writer) {
-		fmt.Fprintf(out, "%s\n\nWhoever opens this link sets a new password for %s. It works once, until %s.\nAll earlier "+
-			"logins have ended.\n",
+		fmt.Fprintf(out, "%s\n\nAnyone who opens this link can set a new password for %s. It works once and expires %s.\n"+
+			"All their sessions have been logged out.\n",
 			link.URL, u.Username, localMinute(link.ExpiresAt))
 		c.warnIfLocalURL(out)
 	})
@@ -244,7 +245,7 @@ func askAndSetPassword(ctx context.Context, c *client, u protocol.AdminUser, com
 		return err
 	}
 	return printResult(command, passwordReset{Username: u.Username}, func(out io.Writer) {
-		fmt.Fprintf(out, "%s has a new password. All earlier logins have ended.\n", u.Username)
+		fmt.Fprintf(out, "%s has a new password. All their sessions have been logged out.\n", u.Username)
 	})
 }
 
@@ -258,7 +259,7 @@ func (c *client) warnIfLocalURL(out io.Writer) {
 // sessions implements "rookery user sessions". It lists the user's logins, or ends them all if --end is set.
 func sessions(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
 	if command.Bool("end") {
-		if err := confirm(command, "End all logins of "+u.Username+"?"); err != nil {
+		if err := confirm(command, "Log out all sessions of "+u.Username+"?"); err != nil {
 			return err
 		}
 		ended, err := call(ctx, c, protocol.SessionRevokeAll, protocol.RevokeUserSessions{ID: u.ID})
@@ -266,7 +267,7 @@ func sessions(ctx context.Context, c *client, u protocol.AdminUser, command *cli
 			return err
 		}
 		return printResult(command, ended, func(out io.Writer) {
-			fmt.Fprintf(out, "Ended %s of %s.\n", pluralize(ended.RevokedCount, "login"), u.Username)
+			fmt.Fprintf(out, "Logged out %s of %s.\n", pluralize(ended.RevokedCount, "session"), u.Username)
 		})
 	}
 	list, err := call(ctx, c, protocol.SessionListOf, protocol.ListUserSessions{ID: u.ID})

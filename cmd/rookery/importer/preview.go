@@ -42,7 +42,7 @@ func writePreview(ctx context.Context, target Target, job Job, options Options) 
 	if err := writePlan(options.Out, job); err != nil {
 		return err
 	}
-	s.report.writeAllReasons(options.Out, "Would be left out:", "Would be repaired:")
+	s.report.writeAllReasons(options.Out, "Would be skipped:", "Would be repaired:")
 	if damage := cmp.Or(job.damage(), s.report.truncation()); damage != nil {
 		return errors.New("the export is damaged, so an import would be incomplete: " + damage.Error())
 	}

@@ -79,7 +79,7 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 		t.Errorf("the dry run has stored %q", stored)
 	}
 	outputs["report"] = run(t, to, e)
-	_, leftOut, _ := strings.Cut(outputs["report"], "\nLeft out:")
+	_, leftOut, _ := strings.Cut(outputs["report"], "\nSkipped:")
 	leftOut, _, _ = strings.Cut(leftOut, "\n\n")
 	for name, out := range outputs {
 		for want := range cases {
@@ -87,7 +87,7 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 				t.Errorf("the %s does not say %q:\n%s", name, want, out)
 			}
 		}
-		if !strings.Contains(out, "eft out:"+leftOut+"\n\n") {
+		if !strings.Contains(out, "kipped:"+leftOut+"\n\n") {
 			t.Errorf("the %s leaves out other records than the import:\n%s\nwant:%s", name, out, leftOut)
 		}
 	}

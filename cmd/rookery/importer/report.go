@@ -120,7 +120,7 @@ func (r report) write(out io.Writer) error {
 	kinds := slices.Sorted(maps.Keys(r))
 	const minWidth, tabWidth, padding = 0, 0, 2
 	table := tabwriter.NewWriter(out, minWidth, tabWidth, padding, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(table, "\tFOUND\tIMPORTED\tALREADY HERE\tLEFT OUT\tREPAIRED\t")
+	fmt.Fprintln(table, "\tFOUND\tIMPORTED\tALREADY PRESENT\tSKIPPED\tREPAIRED\t")
 	for _, kind := range kinds {
 		c := r[kind]
 		if c.found() > 0 {
@@ -130,7 +130,7 @@ func (r report) write(out io.Writer) error {
 	if err := table.Flush(); err != nil {
 		return err
 	}
-	r.writeAllReasons(out, "Left out:", "Repaired:")
+	r.writeAllReasons(out, "Skipped:", "Repaired:")
 	return nil
 }
 

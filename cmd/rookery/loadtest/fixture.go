@@ -40,7 +40,7 @@ func logInOwner(ctx context.Context, api load.API, name string, onLimited func()
 	owner := &account{name: name, api: api, onLimited: onLimited}
 	if err := owner.login(ctx); err != nil {
 		if hasStatus(err, http.StatusUnauthorized) {
-			return nil, fmt.Errorf("%s does not accept the name and password: only an owner of the instance may test it",
+			return nil, fmt.Errorf("%s rejected the username or password: only a server owner can run a load test",
 				api.Base)
 		}
 		return nil, fmt.Errorf("log in at %s: %w", api.Base, err)
@@ -50,7 +50,7 @@ func logInOwner(ctx context.Context, api load.API, name string, onLimited func()
 		return nil, fmt.Errorf("read the role of %s: %w", name, err)
 	}
 	if profile.Role != "OWNER" {
-		return nil, fmt.Errorf("%s is no owner of the instance, and only an owner may test it", name)
+		return nil, fmt.Errorf("%s is not a server owner, and only an owner can run a load test", name)
 	}
 	return owner, nil
 }

@@ -78,7 +78,7 @@ type test struct {
 func Run(ctx context.Context, cfg Config) (err error) {
 	t := &test{cfg: cfg, begin: time.Now()}
 	onRateLimited := sync.OnceFunc(func() { // runs when a rate limit first refuses a request
-		t.print("The rate limits of the server slow the test down. For its time, start the server with --rate-limits off.")
+		t.print("Rate limits are slowing the test down. For load tests, start the server with --rate-limits off.")
 	})
 	// The users share connections for their requests. With the default pool size, most requests would open a new one.
 	client := &http.Client{Transport: &http.Transport{
@@ -91,9 +91,9 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	}
 	t.fixture, err = newFixture(ctx, owner, cfg.MaxUsers) // not nil even after an error, so that it can be cleared
 	defer func() {
-		t.print("Deleting the %d users of the test ...", len(t.fixture.users))
+		t.print("Deleting %d test users...", len(t.fixture.users))
 		if clearErr := t.fixture.clear(ctx); clearErr != nil {
-			err = errors.Join(err, fmt.Errorf("delete what has a name with %s yourself: %w", t.fixture.prefix, clearErr))
+			err = errors.Join(err, fmt.Errorf("manually delete everything with %s in its name: %w", t.fixture.prefix, clearErr))
 		}
 	}()
 	if err != nil {
@@ -110,7 +110,7 @@ func Run(ctx context.Context, cfg Config) (err error) {
 func (t *test) grow(ctx context.Context, add func(ctx context.Context, newUsers int) error,
 	measure func(ctx context.Context, users int) (result, error)) error {
 	// This is the head of a table, to which measure adds one row each time.
-	t.print("99 %% of all waits are at most so long:\n%8s %12s %12s %12s", "users", "a message", "storing", "a page")
+	t.print("p99 latency:\n%8s %12s %12s %12s", "users", "delivery", "storage", "page load")
 	var good result // the last round without a problem; zero if there was none yet
 	for users := firstUsers; ; users = t.nextUsers(good) {
 		err := add(ctx, users-good.users)
@@ -134,7 +134,7 @@ func (t *test) grow(ctx context.Context, add func(ctx context.Context, newUsers 
 		default:
 			good = current
 			if users == t.cfg.MaxUsers {
-				stopReason = "--max-users ends the test, so the server may carry more."
+				stopReason = "Stopped at --max-users, so the server may handle more."
 			}
 		}
 		if stopReason != "" {
@@ -158,7 +158,7 @@ func (t *test) nextUsers(good result) int {
 // conclude prints the result of the test. The argument is the last round without a problem.
 func (t *test) conclude(good result) {
 	if good.users > 0 {
-		t.print("\nThe server carries %d users who send a message every %s: 99 %% of all waits are at most %s.\n",
+		t.print("\nThe server handles %d users who each send a message every %s, with a p99 latency of %s.\n",
 			good.users, t.cfg.Interval, milliseconds(good.worst()))
 	}
 }
@@ -169,7 +169,7 @@ func (t *test) findProblem(r result) string {
 	case r.failed > 0:
 		return fmt.Sprintf("%d requests failed, the first one with: %v", r.failed, r.err)
 	case r.worst() > t.cfg.MaxLatency:
-		return fmt.Sprintf("some wait %s, and --max-latency is %s", milliseconds(r.worst()), t.cfg.MaxLatency)
+		return fmt.Sprintf("p99 latency is %s, and --max-latency is %s", milliseconds(r.worst()), t.cfg.MaxLatency)
 	default:
 		return ""
 	}

@@ -18,10 +18,10 @@ func TestLimit(t *testing.T) {
 		accepted   int // users that the server accepts
 		want       []string
 	}{
-		"latency":          {250 * time.Millisecond, 1000, 1000, []string{"30 users are too many: some wait 300 ms, and --max-latency is 250ms", "carries 20 users", "at most 200 ms"}},
-		"latency at first": {50 * time.Millisecond, 1000, 1000, []string{"10 users are too many: some wait 100 ms, and --max-latency is 50ms"}},
-		"refused users":    {time.Minute, 1000, 45, []string{"does not accept 67 users: full", "carries 45 users"}},
-		"number of users":  {time.Minute, 35, 1000, []string{"--max-users ends the test", "carries 35 users"}},
+		"latency":          {250 * time.Millisecond, 1000, 1000, []string{"30 users are too many: p99 latency is 300 ms, and --max-latency is 250ms", "handles 20 users", "p99 latency of 200 ms"}},
+		"latency at first": {50 * time.Millisecond, 1000, 1000, []string{"10 users are too many: p99 latency is 100 ms, and --max-latency is 50ms"}},
+		"refused users":    {time.Minute, 1000, 45, []string{"does not accept 67 users: full", "handles 45 users"}},
+		"number of users":  {time.Minute, 35, 1000, []string{"Stopped at --max-users", "handles 35 users"}},
 	} {
 		var out bytes.Buffer
 		test := &test{cfg: Config{MaxUsers: tt.maxUsers, MaxLatency: tt.maxLatency, Interval: time.Second, Out: &out}}
@@ -46,8 +46,8 @@ func TestLimit(t *testing.T) {
 				t.Errorf("%s: the output lacks %q:\n%s", name, text, out.String())
 			}
 		}
-		if len(tt.want) == 1 && strings.Contains(out.String(), "carries") {
-			t.Errorf("%s: the server carries nobody:\n%s", name, out.String())
+		if len(tt.want) == 1 && strings.Contains(out.String(), "handles") {
+			t.Errorf("%s: the server handles no one:\n%s", name, out.String())
 		}
 	}
 }

@@ -255,7 +255,7 @@ func TestDoctor(t *testing.T) {
 		t.Fatal(err)
 	}
 	running := n.succeed("doctor")
-	for _, want := range []string{"it runs at " + n.url(), "version 1", "may write and migrate", "agrees with this machine"} {
+	for _, want := range []string{"running at " + n.url(), "version 1", "can write and migrate", "matches this machine"} {
 		if !strings.Contains(running, want) {
 			t.Errorf("beside the server doctor does not say %q:\n%s", want, running)
 		}
@@ -264,7 +264,7 @@ func TestDoctor(t *testing.T) {
 		t.Fatal(err)
 	}
 	before := filesIn(t, n.data)
-	if stopped := n.succeed("doctor"); !strings.Contains(stopped, "none runs") {
+	if stopped := n.succeed("doctor"); !strings.Contains(stopped, "not running") {
 		t.Error(stopped)
 	}
 	if after := filesIn(t, n.data); !slices.Equal(after, before) {

@@ -60,7 +60,7 @@ func TestImportBeforeFirstStartAndAgain(t *testing.T) {
 	if out := runCommand(t, command(complete, "--dry-run")...); !strings.HasPrefix(out, "Warning: messages that would be out of order: 1 (in #quay)") {
 		t.Errorf("the dry run does not begin with a warning:\n%s", out)
 	}
-	if out := runCommand(t, command(complete, "--public")...); strings.Contains(out, "Left out:") {
+	if out := runCommand(t, command(complete, "--public")...); strings.Contains(out, "Skipped:") {
 		t.Errorf("the second import leaves something out:\n%s", out)
 	}
 	var stored struct{ IsPrivate bool }

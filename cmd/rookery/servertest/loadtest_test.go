@@ -50,14 +50,14 @@ func TestLoadTest(t *testing.T) {
 	}
 
 	whole, out := loadTest(t, n, "owner", load.Password, "--max-users", "15")
-	if err := whole.Run(); err != nil || !strings.Contains(out.String(), "carries 15 users") {
+	if err := whole.Run(); err != nil || !strings.Contains(out.String(), "handles 15 users") {
 		t.Errorf("%v\n%s", err, out)
 	}
 	t.Log(out)
 	expectNothingLeft(out.String())
 
 	limited, out := loadTest(t, n, "owner", load.Password, "--max-latency", "1ms") // a message takes longer to store
-	if err := limited.Run(); err != nil || !strings.Contains(out.String(), "10 users are too many: some wait") {
+	if err := limited.Run(); err != nil || !strings.Contains(out.String(), "10 users are too many: p99 latency is") {
 		t.Errorf("%v\n%s", err, out)
 	}
 	expectNothingLeft(out.String())
@@ -70,7 +70,7 @@ func TestLoadTest(t *testing.T) {
 	if err := stopped.Process.Signal(os.Interrupt); err != nil {
 		t.Fatal(err)
 	}
-	if err := stopped.Wait(); err != nil || !strings.Contains(out.String(), "Stopped") {
+	if err := stopped.Wait(); err != nil || !strings.Contains(out.String(), "Stopped.") {
 		t.Errorf("%v\n%s", err, out)
 	}
 	expectNothingLeft(out.String())

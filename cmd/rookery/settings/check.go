@@ -68,7 +68,7 @@ func (s *Set) checkVariables() error {
 		if !isForServer || slices.Contains(known, name) || kubernetesVariable.MatchString(name) {
 			continue
 		}
-		return fmt.Errorf("there is no variable %s%s", name, s.variableHint(name, known))
+		return fmt.Errorf("there is no environment variable %s%s", name, s.variableHint(name, known))
 	}
 	return nil
 }

@@ -36,7 +36,7 @@ func New() *Set {
 	s := &Set{}
 	s.flags = []cli.Flag{&cli.StringFlag{
 		Name: "config", Destination: &s.configPath, Sources: cli.EnvVars(configVariable),
-		Usage: "TOML `file` with settings, named like these flags",
+		Usage: "TOML configuration `file`, whose keys are the names of these flags",
 	}}
 	return s
 }

@@ -137,7 +137,7 @@ func TestPrintedSecretsAreComments(t *testing.T) {
 // TestMistakes: a setting that the server would ignore is an error of one line.
 func TestMistakes(t *testing.T) {
 	for _, c := range []struct{ name, value, want string }{
-		{"ROOKERY_LSTEN", ":3000", "there is no variable ROOKERY_LSTEN, did you mean ROOKERY_LISTEN?"},
+		{"ROOKERY_LSTEN", ":3000", "there is no environment variable ROOKERY_LSTEN, did you mean ROOKERY_LISTEN?"},
 		{"ROOKERY_DATABASE_URL", "postgres://db", "did you mean DATABASE_URL?"},
 		{"ROOKERY_JWT_SECRET_FILE", "/run/jwt", "did you mean JWT_SECRET_FILE?"},
 		{"JWT_SECRET", "********", "jwt-secret has ********"},

@@ -120,7 +120,7 @@ func readFile(path string) *file {
 			}
 			f.values[name] = strings.Join(list, ",")
 		default:
-			f.errs = append(f.errs, fmt.Errorf("--config: %s of %s is no text, integer, boolean or list", name, path))
+			f.errs = append(f.errs, fmt.Errorf("--config: %s of %s is not a string, integer, boolean or list", name, path))
 		}
 	}
 	return f
