@@ -27,6 +27,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -65,7 +66,8 @@ func newFileServer(t *testing.T) *fileServer {
 		t.Fatal(err)
 	}
 	key := protocol.FileSigner("key of links")
-	ops := dispatch.New(dispatch.Config{Cluster: noActors{}, DB: server.db, Files: key})
+	ops := dispatch.New(dispatch.Config{Cluster: noActors{}, DB: server.db})
+	service.New(ops, service.Config{Cluster: noActors{}, DB: server.db, Files: key})
 	cfg := Config{Service: serviceOf(ops.Do), Auth: testAuthenticator{}, DB: server.db, Blobs: blobs, Files: key}
 	server.http = New(cfg)
 	l, err := net.Listen("tcp", "127.0.0.1:0")

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/dispatch/validate"
 	"github.com/rookery-chat/rookery/cluster/trace"
 	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/persistence"
@@ -14,7 +15,7 @@ import (
 
 var (
 	errUnknownOperation = &protocol.Error{Code: protocol.CodeMethodNotFound, Reason: protocol.ReasonUnknownOperation, Message: "No such operation"}
-	errMustWait         = errors.New("the call must wait for Postgres or for the hash of a password")
+	errMustWait         = errors.New("the call must wait for Postgres or for a BeforeActor handler")
 )
 
 // call is one use of an operation. Do and Start both run its steps: prepare, ask the actor, finish and end.
@@ -23,7 +24,7 @@ type call struct {
 	ctx      context.Context // has the span, but not the deadline
 	deadline time.Time
 	span     trace.Span
-	plan     *plan
+	route    *route
 	caller   protocol.Caller
 	input    protocol.Input
 
@@ -34,8 +35,8 @@ type call struct {
 }
 
 func (d *Dispatcher) newCall(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) *call {
-	c := &call{d: d, ctx: ctx, plan: d.plans[op.Name], caller: caller, input: in}
-	c.deadline = time.Now().Add(c.plan.deadline)
+	c := &call{d: d, ctx: ctx, route: d.routes[op.Name], caller: caller, input: in}
+	c.deadline = time.Now().Add(c.route.deadline)
 	if isClient := caller != (protocol.Caller{}); isClient { // calls of the server itself, as in health checks, are not traced
 		c.ctx, c.span = trace.Start(ctx, op.Name)
 	}
@@ -53,6 +54,13 @@ func (d *Dispatcher) Do(ctx context.Context, op *protocol.Operation, caller prot
 		return c.end(nil, err)
 	}
 	return c.end(c.finish(ctx, reply))
+}
+
+// Authorize runs an operation only for its permission check: it asks the actor, and discards the reply. So op must
+// change nothing. Unlike Do, it returns internal errors as they are.
+func (d *Dispatcher) Authorize(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) error {
+	_, err := (&call{d: d, route: d.routes[op.Name], caller: caller, input: in}).prepareAndAsk(ctx)
+	return err
 }
 
 // prepareAndAsk returns the actor's reply, or nil for an edge operation.
@@ -85,7 +93,7 @@ func (d *Dispatcher) Start(op *protocol.Operation, caller protocol.Caller, in pr
 // prepare builds the command and finds its actor. It returns errMustWait if it would have to wait and may not.
 func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 	defer panics.Recover(&err)
-	op, caller := c.plan.op, c.caller
+	op, caller := c.route.op, c.caller
 	switch {
 	case op.Debug && !c.d.cfg.Debug:
 		return errUnknownOperation
@@ -97,11 +105,11 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 		return protocol.ErrDebugOwners
 	case op.OwnersOnly && !caller.Owner:
 		return protocol.ErrForbidden
-	case c.plan.hasPassword && !mayWait:
+	case c.route.beforeActor != nil && !mayWait:
 		return errMustWait
 	}
-	req := c.plan.decode(caller, c.input)
-	c.command, c.kind = req.command.Interface(), op.Home
+	req := c.route.decoder.Decode(caller, c.input)
+	c.command, c.kind = req.Command, op.Home
 	if op.Home == protocol.KindEdge {
 		return c.checkEdgeOperation(req)
 	}
@@ -111,18 +119,21 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 	if parent := trace.ParentOf(ctx); parent != "" { // the request is traced, see package trace
 		c.command.(protocol.AnyCommand).SetTraceParent(parent)
 	}
-	return c.d.hashPasswords(ctx, c.command) // here, because hashing is too slow for an actor
+	if c.route.beforeActor != nil {
+		return c.route.beforeActor(ctx, c.command)
+	}
+	return nil
 }
 
 // checkEdgeOperation checks what an actor would check, in the same order: first the permission, then the request.
-func (c *call) checkEdgeOperation(req decoded) error {
+func (c *call) checkEdgeOperation(req validate.Result) error {
 	switch {
-	case c.d.handlers[c.plan.op.Name] == nil: // a login operation, see package httpapi/operation
+	case c.route.handler == nil: // a login operation, see package httpapi/login
 		return errUnknownOperation
-	case !permitted(c.plan.op, c.caller):
+	case !permitted(c.route.op, c.caller):
 		return protocol.ErrForbidden
-	case req.fault != nil:
-		return req.fault
+	case req.Invalid != nil:
+		return req.Invalid
 	}
 	return nil
 }
@@ -152,7 +163,7 @@ func (c *call) askAsync(prepareErr error, onDone func(any, error)) (awaitSent fu
 // finish turns the actor's reply into the reply for the caller, or carries out an edge operation. Both may read Postgres.
 func (c *call) finish(ctx context.Context, reply any) (_ any, err error) {
 	defer panics.Recover(&err)
-	handle := c.d.handlers[c.plan.op.Name]
+	handle := c.route.handler
 	switch m := reply.(type) {
 	case *protocol.Message: // complete. Later requests, such as reactions, name only the message, so cache its place.
 		c.d.messages.Add(m.ID, m.Place())
@@ -167,7 +178,10 @@ func (c *call) finish(ctx context.Context, reply any) (_ any, err error) {
 			return nil, err
 		}
 	}
-	return reply, c.d.hideLastSeen(c.ctx, c.caller, reply)
+	if c.d.filterReply != nil {
+		err = c.d.filterReply(c.ctx, c.caller, reply)
+	}
+	return reply, err
 }
 
 // end ends the span, and replaces an error by the one that the caller may see.
@@ -181,7 +195,7 @@ func (c *call) end(reply any, err error) (any, error) {
 
 // publicError converts an error into the error that the caller gets. It logs internal errors and hides their text.
 func (c *call) publicError(err error) *protocol.Error {
-	op, log := c.plan.op, c.d.cfg.Log
+	op, log := c.route.op, c.d.cfg.Log
 	known, isKnown := errors.AsType[*protocol.Error](err)
 	switch {
 	case isKnown && known.Code == protocol.CodeForbidden && op.Name == protocol.ReceiptPeers.Name:

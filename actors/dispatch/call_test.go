@@ -1,4 +1,4 @@
-package dispatch
+package dispatch_test
 
 import (
 	"context"
@@ -8,11 +8,15 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
+	"github.com/rookery-chat/rookery/actors/service"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // start runs an operation with Start, and reports whether Start left a step to its caller.
-func start(d *Dispatcher, op *protocol.Operation, caller protocol.Caller, body string) (reply any, waited bool, err error) {
+func start(d *dispatch.Dispatcher, op *protocol.Operation, caller protocol.Caller, body string) (reply any, waited bool, err error) {
 	done := make(chan struct{})
 	waitAndSend := d.Start(op, caller, protocol.Input{Body: json.RawMessage(body)}, func(r any, e error) {
 		reply, err = r, e
@@ -27,31 +31,34 @@ func start(d *Dispatcher, op *protocol.Operation, caller protocol.Caller, body s
 
 // Start waits for Postgres only until the channel is cached.
 func TestStartLooksUpOnce(t *testing.T) {
-	d, stub := newDispatcher(t)
+	db := pgtest.New(t)
+	d, stub := newDispatcherOn(db)
 	community, channel := protocol.NewID[protocol.AnyID](), protocol.NewID[protocol.AnyID]()
-	exec := execOn(t, d)
+	exec := dispatchtest.ExecOn(t, db)
 	exec(`INSERT INTO community (id, name) VALUES ($1, 'c')`, community)
 	exec(`INSERT INTO channel (id, community_id, name, type) VALUES ($1, $2, 'general', 'TEXT')`, channel, community)
-	stub.reply = &protocol.Message{ChannelID: new(protocol.ChannelID(channel))}
+	stub.Reply = &protocol.Message{ChannelID: new(protocol.ChannelID(channel))}
 	body := `{"channelId":"` + channel.String() + `","spans":[{"type":"PLAINTEXT","text":"x"}],"attachments":[]}`
 	for i, wantWaited := range []bool{true, false} {
 		reply, waited, err := start(d, &protocol.MessageSend.Operation, ada, body)
-		if reply != stub.reply || waited != wantWaited || err != nil || stub.asked != i+1 {
-			t.Errorf("send %d: reply %v, waited %t, error %v, %d asks", i+1, reply, waited, err, stub.asked)
+		if reply != stub.Reply || waited != wantWaited || err != nil || stub.Asked != i+1 {
+			t.Errorf("send %d: reply %v, waited %t, error %v, %d asks", i+1, reply, waited, err, stub.Asked)
 		}
 	}
 }
 
 // For every operation, Start itself neither reads Postgres nor hashes a password: without both, it must not panic.
 func TestStartDoesNotWait(t *testing.T) {
-	d := New(Config{Cluster: &clusterStub{err: protocol.ErrDeadline}, Debug: true})
+	d := dispatch.New(dispatch.Config{Cluster: &dispatchtest.Cluster{Err: protocol.ErrDeadline}, Debug: true})
+	service.New(d, service.Config{})
 	for _, op := range protocol.Operations() {
 		if op.Home == protocol.KindEdge { // runs on another goroutine
 			continue
 		}
 		fields := map[string]string{}
-		for _, f := range d.plans[op.Name].fields {
-			fields[f.name] = someUUID // is valid as an id, a password and a token
+		for f := range op.Request().Fields() {
+			name, _, _ := strings.Cut(f.Tag.Get("json"), ",")
+			fields[name] = someUUID // is valid as an id, a password and a token
 		}
 		fields["username"], fields["adminUsername"] = "ada", "ada"
 		body, _ := json.Marshal(fields)
@@ -72,12 +79,12 @@ func TestStartMatchesDo(t *testing.T) {
 		}
 		for _, id := range []string{someUUID, noUUID, "malformed"} {
 			body := fmt.Sprintf(`{%q:%q}`, op.Key, id)
-			*stub = clusterStub{err: protocol.Conflict(protocol.ReasonConflict, "of the actor")}
+			*stub = dispatchtest.Cluster{Err: protocol.Conflict(protocol.ReasonConflict, "of the actor")}
 			_, wantErr := d.Do(t.Context(), op, ada, protocol.Input{Body: json.RawMessage(body)})
-			wantActor := stub.kind + "/" + stub.id
-			stub.kind, stub.id = "", ""
+			wantActor := stub.Kind + "/" + stub.ID
+			stub.Kind, stub.ID = "", ""
 			_, _, err := start(d, op, ada, body)
-			if actor := stub.kind + "/" + stub.id; fmt.Sprintf("%#v", err) != fmt.Sprintf("%#v", wantErr) || actor != wantActor {
+			if actor := stub.Kind + "/" + stub.ID; fmt.Sprintf("%#v", err) != fmt.Sprintf("%#v", wantErr) || actor != wantActor {
 				t.Errorf("%s %s: %v from %s, want %v from %s", op.Name, body, err, actor, wantErr, wantActor)
 			}
 		}
@@ -87,12 +94,31 @@ func TestStartMatchesDo(t *testing.T) {
 func TestPanicFailsOnlyTheCall(t *testing.T) {
 	d, _ := newDispatcher(t)
 	op := &protocol.OnboardingGet.Operation
-	d.handlers[op.Name] = func(context.Context, any, any) (any, error) { panic("secret") }
+	d.Handle(op, func(context.Context, any, any) (any, error) { panic("secret") })
 	_, _, ofStart := start(d, op, ada, `{}`)
 	_, ofDo := d.Do(t.Context(), op, ada, protocol.Input{})
 	for _, err := range []error{ofStart, ofDo} {
 		if !errors.Is(err, protocol.ErrInternal) || strings.Contains(err.Error(), "secret") {
 			t.Errorf("error = %v, want an internal error", err)
 		}
+	}
+}
+
+func TestSecondHandlerPanics(t *testing.T) {
+	op := &protocol.OnboardingGet.Operation
+	d := dispatch.New(dispatch.Config{})
+	for name, register := range map[string]func(){
+		"Handle":      func() { d.Handle(op, func(context.Context, any, any) (any, error) { return nil, nil }) },
+		"BeforeActor": func() { d.BeforeActor(op, func(context.Context, any) error { return nil }) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			register()
+			defer func() {
+				if text, _ := recover().(string); !strings.Contains(text, op.Name) {
+					t.Errorf("panic = %q, want the name of the operation", text)
+				}
+			}()
+			register()
+		})
 	}
 }

@@ -1,4 +1,4 @@
-package dispatch
+package dispatch_test
 
 import (
 	"context"
@@ -6,98 +6,32 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
+	"github.com/rookery-chat/rookery/actors/service"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// clusterStub replaces the cluster. It records the last message to an actor and answers with reply and err, or with the
-// fault of a command, as a real actor does.
-type clusterStub struct {
-	mu    sync.Mutex
-	kind  string // of the actor that was asked last
-	id    string
-	msg   any
-	asked int // number of messages
-	reply any
-	err   error
-}
-
-func (s *clusterStub) Ask(_ context.Context, kind, id string, msg any) (any, error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.kind, s.id, s.msg = kind, id, msg
-	s.asked++
-	if cmd, ok := msg.(protocol.AnyCommand); ok && cmd.ValidationError() != nil {
-		return nil, cmd.ValidationError()
-	}
-	return s.reply, s.err
-}
-
-func (s *clusterStub) AskAsync(kind, id string, msg any, _ time.Duration, onAnswer func(any, error)) func() {
-	onAnswer(s.Ask(context.Background(), kind, id, msg))
-	return nil
-}
-
-// plainHasher returns hashes that contain the password.
-type plainHasher struct{}
-
-func (plainHasher) Verify(_ context.Context, hash, password string) (ok, renew bool, err error) {
-	return hash == "hash of "+password, false, nil
-}
-
-func (plainHasher) Hash(_ context.Context, password string) (string, error) {
-	return "hash of " + password, nil
-}
-
-// voiceStub replaces the media server.
-type voiceStub struct{}
-
-func (voiceStub) Configured() bool  { return true }
-func (voiceStub) SignalURL() string { return "" }
-func (voiceStub) Token(string, string, string, *protocol.VoiceGrant, time.Time) (string, error) {
-	return "token", nil
-}
+const someUUID, noUUID = dispatchtest.SomeUUID, dispatchtest.NoUUID
 
 // newDispatcher returns a Dispatcher with an empty database and the stub that receives its messages to actors. For the
 // dispatcher, a channel and a community with the id someUUID exist.
-func newDispatcher(t testing.TB) (*Dispatcher, *clusterStub) {
+func newDispatcher(t *testing.T) (*dispatch.Dispatcher, *dispatchtest.Cluster) {
 	t.Helper()
-	r := &clusterStub{reply: &protocol.Done{}}
-	d := New(Config{
-		Cluster: r, DB: pgtest.New(t), Passwords: plainHasher{}, Voice: voiceStub{},
-		Machine: func() (m protocol.Machine) { return m },
-		Console: func(context.Context) (c protocol.Console) { return c },
-		CheckSemaphore: func(context.Context, string) (string, error) {
-			return "", protocol.BadRequest(protocol.ReasonBadRequest, "no database")
-		},
-	})
-	d.addKnownID(someUUID)
-	return d, r
+	return newDispatcherOn(pgtest.New(t))
 }
 
-// execOn returns a function that runs SQL on the dispatcher's database. Any goroutine may call it.
-func execOn(t *testing.T, d *Dispatcher) func(sql string, args ...any) {
-	return func(sql string, args ...any) {
-		t.Helper()
-		if _, err := d.cfg.DB.Pool().Exec(t.Context(), sql, args...); err != nil {
-			t.Errorf("%s: %v", sql, err)
-		}
-	}
-}
-
-// addKnownID caches the id as that of a channel and of a community, so that the dispatcher does not look for them in
-// Postgres.
-func (d *Dispatcher) addKnownID(id string) {
-	known, err := protocol.ParseID[protocol.AnyID](id)
-	if err != nil {
-		panic(err)
-	}
-	d.channels.Add(protocol.ChannelID(known), protocol.CommunityID(known))
-	d.communities.Add(protocol.CommunityID(known), protocol.CommunityID(known))
+func newDispatcherOn(db *persistence.DB) (*dispatch.Dispatcher, *dispatchtest.Cluster) {
+	stub := &dispatchtest.Cluster{Reply: &protocol.Done{}}
+	d := dispatch.New(dispatch.Config{Cluster: stub, DB: db})
+	service.New(d, service.Config{Cluster: stub, DB: db, Passwords: dispatchtest.Hasher{}})
+	d.AddKnownID(someUUID)
+	return d, stub
 }
 
 var (
@@ -148,16 +82,16 @@ func TestRouting(t *testing.T) {
 		{"operation without an actor, no permission", &protocol.InviteList.Operation, ada, protocol.Input{}, "", "", protocol.ErrForbidden},
 		{"operation for instance owners, all permissions", &protocol.SessionRevokeAll.Operation, administrator, path("id", someUUID), "", "", protocol.ErrForbidden},
 		{"operation for instance owners", &protocol.SessionRevokeAll.Operation, owner, path("id", someUUID), "instance", "instance", nil},
-		{"operations of sessions are carried out elsewhere", &protocol.SessionList.Operation, ada, protocol.Input{}, "", "", errUnknownOperation},
+		{"operations of sessions are carried out elsewhere", &protocol.SessionList.Operation, ada, protocol.Input{}, "", "", dispatch.ErrUnknownOperation},
 		{"presence, malformed id", &protocol.PresenceGet.Operation, ada, path("userId", "nobody"), "", "", nil},
 		{"presence of a user whom the caller may not see", &protocol.PresenceGet.Operation, ada, path("userId", someUUID), "", "", nil},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
-			*stub = clusterStub{reply: &protocol.Done{}}
+			*stub = dispatchtest.Cluster{Reply: &protocol.Done{}}
 			_, err := d.Do(context.Background(), tt.op, tt.caller, tt.in)
-			if stub.kind != tt.kind || stub.id != tt.id {
-				t.Errorf("asked %q %q, want %q %q", stub.kind, stub.id, tt.kind, tt.id)
+			if stub.Kind != tt.kind || stub.ID != tt.id {
+				t.Errorf("asked %q %q, want %q %q", stub.Kind, stub.ID, tt.kind, tt.id)
 			}
 			var got, want *protocol.Error
 			errors.As(err, &got)
@@ -178,23 +112,8 @@ func TestNewActorHasTheNewID(t *testing.T) {
 	if _, err := d.Do(context.Background(), &protocol.CommunityCreate.Operation, ada, protocol.Input{Body: json.RawMessage(`{"name":"n"}`)}); err != nil {
 		t.Fatal(err)
 	}
-	if id := stub.msg.(*protocol.Command[protocol.CreateCommunity]).Req.ID; id.IsZero() || stub.id != id.String() {
-		t.Errorf("actor %s got the new id %v", stub.id, id)
-	}
-}
-
-// TestPasswordsAreHashedAtTheEdge checks that no password reaches an actor, not even in an invalid command.
-func TestPasswordsAreHashedAtTheEdge(t *testing.T) {
-	d, stub := newDispatcher(t)
-	do := func(body string) *protocol.Command[protocol.RegisterUser] {
-		_, _ = d.Do(context.Background(), &protocol.UserRegister.Operation, protocol.Caller{}, protocol.Input{Body: json.RawMessage(body)})
-		return stub.msg.(*protocol.Command[protocol.RegisterUser])
-	}
-	if cmd := do(`{"code":"c","username":"ada","password":"longenough"}`); cmd.Req.Password != "" || cmd.Req.Hash != "hash of longenough" || cmd.Req.ID.IsZero() {
-		t.Errorf("command = %+v", cmd.Req)
-	}
-	if cmd := do(`{"code":"c","username":"a d a","password":"longenough"}`); cmd.Req.Password != "" || cmd.Req.Hash != "" || cmd.Invalid == nil {
-		t.Errorf("invalid command = %+v", cmd.Req)
+	if id := stub.Msg.(*protocol.Command[protocol.CreateCommunity]).Req.ID; id.IsZero() || stub.ID != id.String() {
+		t.Errorf("actor %s got the new id %v", stub.ID, id)
 	}
 }
 
@@ -204,8 +123,8 @@ func TestSendRemembersTheChannel(t *testing.T) {
 	d, stub := newDispatcher(t)
 	channel := protocol.NewID[protocol.ChannelID]()
 	m := &protocol.Message{ID: protocol.NewID[protocol.MessageID](), ChannelID: &channel}
-	stub.reply = m
-	d.addKnownID(channel.String())
+	stub.Reply = m
+	d.AddKnownID(channel.String())
 	send := `{"channelId":"` + channel.String() + `","spans":[{"type":"PLAINTEXT","text":"x"}],"attachments":[]}`
 	if _, err := d.Do(context.Background(), &protocol.MessageSend.Operation, ada, protocol.Input{Body: json.RawMessage(send)}); err != nil {
 		t.Fatal(err)
@@ -213,15 +132,15 @@ func TestSendRemembersTheChannel(t *testing.T) {
 	if _, err := d.Do(context.Background(), &protocol.MessageGet.Operation, ada, protocol.Input{Path: map[string]string{"id": m.ID.String()}}); err != nil {
 		t.Fatal(err)
 	}
-	if stub.id != channel.String() {
-		t.Errorf("asked %s, want %s", stub.id, channel)
+	if stub.ID != channel.String() {
+		t.Errorf("asked %s, want %s", stub.ID, channel)
 	}
 }
 
 // TestMessageIsFoundBeforeItIsStored reads messages that are published but not in Postgres.
 func TestMessageIsFoundBeforeItIsStored(t *testing.T) {
 	d, stub := newDispatcher(t)
-	stub.reply = &protocol.Message{}
+	stub.Reply = &protocol.Message{}
 	get := func(id protocol.MessageID) error {
 		_, err := d.Do(context.Background(), &protocol.MessageGet.Operation, ada, protocol.Input{Path: map[string]string{"id": id.String()}})
 		return err
@@ -230,16 +149,16 @@ func TestMessageIsFoundBeforeItIsStored(t *testing.T) {
 	for place, topic := range map[string]protocol.Topic{channel.String(): protocol.ChannelTopic(channel), group.String(): protocol.GroupTopic(group)} {
 		id := protocol.NewID[protocol.MessageID]()
 		d.RememberMessage(id, topic)
-		if err := get(id); err != nil || stub.id != place {
-			t.Errorf("asked %s, want %s: %v", stub.id, place, err)
+		if err := get(id); err != nil || stub.ID != place {
+			t.Errorf("asked %s, want %s: %v", stub.ID, place, err)
 		}
 	}
 	// Another node has published the message. The dispatcher repeats the lookup until it is stored.
 	id := protocol.NewID[protocol.MessageID]()
-	d.storeTimeout = time.Minute
-	time.AfterFunc(2*firstDelay, func() { d.RememberMessage(id, protocol.ChannelTopic(channel)) }) // instead of storing it
-	if err := get(id); err != nil || stub.id != channel.String() {
-		t.Errorf("asked %s, want %s: %v", stub.id, channel, err)
+	d.SetStoreTimeout(time.Minute)
+	time.AfterFunc(2*dispatch.FirstDelay, func() { d.RememberMessage(id, protocol.ChannelTopic(channel)) }) // instead of storing it
+	if err := get(id); err != nil || stub.ID != channel.String() {
+		t.Errorf("asked %s, want %s: %v", stub.ID, channel, err)
 	}
 }
 
@@ -266,57 +185,8 @@ func TestUnknownIDsStartNoActor(t *testing.T) {
 			t.Errorf("%s: %v, want %s", c.op.Name, err, c.want)
 		}
 	}
-	if stub.asked > 0 {
-		t.Errorf("%d actors were asked", stub.asked)
-	}
-}
-
-// TestPagesAreNotEncodedAgain checks that a page is returned as JSON, whether the owner or Postgres had it.
-func TestPagesAreNotEncodedAgain(t *testing.T) {
-	d, stub := newDispatcher(t)
-	stub.reply = &protocol.PageGrant{Page: json.RawMessage(`{"messages":[]}`)}
-	in := protocol.Input{Path: map[string]string{"channelId": someUUID}}
-	got, err := d.Do(context.Background(), &protocol.MessageList.Operation, ada, in)
-	if raw, ok := got.(json.RawMessage); err != nil || !ok || string(raw) != `{"messages":[]}` {
-		t.Errorf("page = %v, %v", got, err)
-	}
-	stub.reply = &protocol.PageGrant{Limit: 10}
-	got, err = d.Do(context.Background(), &protocol.MessageList.Operation, ada, in)
-	if raw, ok := got.(json.RawMessage); err != nil || !ok || string(raw) != `{"messages":[]}` {
-		t.Errorf("page from Postgres = %s, %v", got, err)
-	}
-}
-
-// TestEmptyReads reads from an empty database: lists are [] and never null, and a missing row is an error.
-func TestEmptyReads(t *testing.T) {
-	d, stub := newDispatcher(t)
-	stub.reply = &protocol.MembersGrant{}
-	instance := protocol.Caller{UserID: ada.UserID, Actions: protocol.NewActionSet(protocol.ActionReadInstanceInvite)}
-	for _, tt := range []struct {
-		op     *protocol.Operation
-		caller protocol.Caller
-		in     protocol.Input
-		want   string
-	}{
-		{&protocol.MemberList.Operation, ada, protocol.Input{Path: map[string]string{"communityId": someUUID}}, `[]`},
-		{&protocol.CommunityMine.Operation, ada, protocol.Input{}, `[]`},
-		{&protocol.InviteList.Operation, instance, protocol.Input{}, `[]`},
-		{&protocol.InviteList.Operation, owner, protocol.Input{}, `[]`},
-	} {
-		got, err := d.Do(context.Background(), tt.op, tt.caller, tt.in)
-		if err != nil {
-			t.Errorf("%s: %v", tt.op.Name, err)
-			continue
-		}
-		if b, err := json.Marshal(got); err != nil || string(b) != tt.want {
-			t.Errorf("%s = %s, %v, want %s", tt.op.Name, b, err, tt.want)
-		}
-	}
-	for op, text := range map[*protocol.Operation]string{&protocol.InvitePublic.Operation: "Invite not found", &protocol.UserProfile.Operation: "User not found"} {
-		_, err := d.Do(context.Background(), op, ada, protocol.Input{Path: map[string]string{"code": "x\xff"}})
-		if !protocol.HasCode(err, protocol.CodeNotFound) || !strings.Contains(err.Error(), text) {
-			t.Errorf("%s: error = %v, want %s", op.Name, err, text)
-		}
+	if stub.Asked > 0 {
+		t.Errorf("%d actors were asked", stub.Asked)
 	}
 }
 
@@ -328,7 +198,7 @@ func TestInternalErrorsAreNotShown(t *testing.T) {
 		{context.DeadlineExceeded, protocol.ErrDeadline},
 		{fmt.Errorf("wrapped: %w", protocol.Conflict(protocol.ReasonConflict, "taken")), protocol.Conflict(protocol.ReasonConflict, "taken")},
 	} {
-		stub.err = tt.err
+		stub.Err = tt.err
 		_, err := d.Do(context.Background(), &protocol.OnboardingGet.Operation, protocol.Caller{}, protocol.Input{})
 		if !errors.Is(err, tt.want) || strings.Contains(err.Error(), "secret") {
 			t.Errorf("error = %v, want %v", err, tt.want)

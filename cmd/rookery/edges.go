@@ -8,6 +8,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/connection"
 	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/cmd/rookery/console"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/operation"
@@ -22,10 +23,11 @@ func (s *server) openEdges(keys *secrets) error {
 	if err != nil {
 		return err
 	}
-	s.nodeDirectory = dispatch.NewNodeDirectory(s.node, s.log) // sends requests to all nodes of the cluster
-	s.dispatcher = dispatch.New(dispatch.Config{
+	s.nodeDirectory = service.NewNodeDirectory(s.node, s.log) // sends requests to all nodes of the cluster
+	s.dispatcher = dispatch.New(dispatch.Config{Cluster: s.node, DB: s.db, Log: s.log, Debug: s.cfg.debugPanel})
+	s.service = service.New(s.dispatcher, service.Config{
 		Cluster: s.node, Nodes: s.nodeDirectory, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log,
-		Version: version, Debug: s.cfg.debugPanel, Push: s.push, Voice: s.media, Recorders: s.recorder,
+		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder,
 		Files:          linkKey,
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does
 		Machine:        machine,                 // a function that returns the load of this machine
@@ -34,8 +36,11 @@ func (s *server) openEdges(keys *secrets) error {
 	if err := s.nodeDirectory.Serve(s.localNode()); err != nil { // answers what other nodes ask about this one
 		return err
 	}
-	// A client can refer to a message before it is in Postgres, so the dispatcher caches where each new message was posted.
-	s.relay.OnNewMessage(s.dispatcher.RememberMessage)
+	// A client can refer to a message before it is in Postgres, so both remember where each new message was posted.
+	s.relay.OnNewMessage(func(id protocol.MessageID, topic protocol.Topic) {
+		s.dispatcher.RememberMessage(id, topic)
+		s.service.RememberMessage(id, topic)
+	})
 	s.operations = s.newOperationService()
 	s.sockets = s.newSocketServer()
 	s.http, err = s.newHTTPServer(keys, linkKey)

@@ -15,11 +15,13 @@ import (
 	"github.com/rookery-chat/rookery/actors/auth"
 	"github.com/rookery-chat/rookery/actors/connection"
 	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/job"
 	"github.com/rookery-chat/rookery/actors/media"
 	"github.com/rookery-chat/rookery/actors/media/recorder"
 	"github.com/rookery-chat/rookery/actors/notice"
 	"github.com/rookery-chat/rookery/actors/push"
 	"github.com/rookery-chat/rookery/actors/relay"
+	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
@@ -38,9 +40,8 @@ const (
 	takeOverInterval = 10 * time.Second
 	// republishInterval is how often this node looks for stored changes that some node has not acknowledged.
 	republishInterval = 2 * time.Second
-	// Cron schedules of jobs that run once in the cluster.
+	// everyMinute is a cron schedule.
 	everyMinute = "* * * * *"
-	everyHour   = "50 * * * *" // any minute would do
 )
 
 // server holds the parts of this process, roughly in the order in which newServer makes them.
@@ -48,27 +49,28 @@ type server struct {
 	cfg           *config
 	log           *slog.Logger
 	db            *persistence.DB
-	writer        *writebehind.Writer     // queues rows for Postgres
-	socketPoller  *socket.Poller          // reads from all connections of clients
-	redis         redis.UniversalClient   // nil: rate limits are per node
-	blobs         *persistence.Blobs      // files of users
-	storage       storageCheck            // whether all nodes have the same files
-	media         *media.Servers          // voice and video
-	recorder      *recorder.Recorder      // records screen shares
-	node          *cluster.Node           // runs actors
-	authenticator *auth.Authenticator     // checks passwords and tokens
-	relay         *relay.Relay            // delivers events to connections
-	push          *push.Sender            // web push
-	nodeDirectory *dispatch.NodeDirectory // lists, drains and reloads the nodes of the cluster
-	dispatcher    *dispatch.Dispatcher    // sends requests of clients to actors
-	operations    *operation.Service      // logins and rate limits
-	sockets       *connection.Server      // Socket.IO and the native protocol
-	http          *httpapi.Server         // REST, files and the web client
-	profileServer *http.Server            // Go profiles; nil: --profile-listen is not set
-	monitor       monitoring              // metrics and traces
-	periodic      []func()                // the stop functions of the periodic tasks
-	jobs          *jobs.Runner            // scheduled work
-	imports       *worker.Worker          // imports that owners start in the web client
+	writer        *writebehind.Writer    // queues rows for Postgres
+	socketPoller  *socket.Poller         // reads from all connections of clients
+	redis         redis.UniversalClient  // nil: rate limits are per node
+	blobs         *persistence.Blobs     // files of users
+	storage       storageCheck           // whether all nodes have the same files
+	media         *media.Servers         // voice and video
+	recorder      *recorder.Recorder     // records screen shares
+	node          *cluster.Node          // runs actors
+	authenticator *auth.Authenticator    // checks passwords and tokens
+	relay         *relay.Relay           // delivers events to connections
+	push          *push.Sender           // web push
+	nodeDirectory *service.NodeDirectory // lists, drains and reloads the nodes of the cluster
+	dispatcher    *dispatch.Dispatcher   // sends requests of clients to actors
+	service       *service.Service       // the handlers that run outside actors
+	operations    *operation.Service     // logins and rate limits
+	sockets       *connection.Server     // Socket.IO and the native protocol
+	http          *httpapi.Server        // REST, files and the web client
+	profileServer *http.Server           // Go profiles; nil: --profile-listen is not set
+	monitor       monitoring             // metrics and traces
+	periodic      []func()               // the stop functions of the periodic tasks
+	jobs          *jobs.Runner           // scheduled work
+	imports       *worker.Worker         // imports that owners start in the web client
 
 	noticeService atomic.Pointer[notice.Service] // set by startJobs; atomic, because actors may read it before that
 	ready         atomic.Bool                    // the server accepts clients
@@ -138,7 +140,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 // node failure. Otherwise such an actor would be loaded only by its next request.
 func (s *server) startPeriodic() {
 	countSockets := func() int { return s.socketPoller.Stats().Open }
-	actorWork := &dispatch.Jobs{DB: s.db, Node: s.node, Log: s.log}
+	actorJobs := &job.Worker{DB: s.db, Node: s.node, Log: s.log}
 	s.periodic = []func(){
 		// Warn when the process is about to run out of file descriptors.
 		repeat(openFilesInterval, watchOpenFiles(s.log, admin.OpenFileLimit(), countSockets)),
@@ -148,21 +150,18 @@ func (s *server) startPeriodic() {
 		}),
 		// Load the actors that have stored a change, such as revoked access, that some node has not acknowledged. An actor
 		// publishes such changes again when it is loaded.
-		repeat(republishInterval, actorWork.LoadUnacknowledged),
+		repeat(republishInterval, actorJobs.LoadUnacknowledged),
 		repeat(storageCheckInterval, s.checkStorage),
 	}
 }
 
 // startJobs starts the job runner and the notice service. A chore is a scheduled job that runs on only one of the nodes.
 func (s *server) startJobs(ctx context.Context) (err error) {
-	actorWork := &dispatch.Jobs{DB: s.db, Node: s.node, Log: s.log} // its methods send requests to actors
+	actorJobs := &job.Worker{DB: s.db, Node: s.node, Log: s.log}
 	chores := append(jobs.Chores(s.db),
-		jobs.Chore{Name: "upload.expire", Schedule: everyMinute, Do: actorWork.ExpireUploads},
 		jobs.Chore{Name: "replay.expire", Schedule: everyMinute, Do: s.recorder.Expire},
-		jobs.Chore{Name: "file.gone", Schedule: everyMinute, Do: s.dispatcher.ContinueFileDeletions}, // the name is stored in the database: do not rename it
-		jobs.Chore{Name: "message.expire", Schedule: everyHour, Do: actorWork.ExpireMessages},
-		jobs.Chore{Name: "account.erase", Schedule: everyMinute, Do: actorWork.EraseAccounts},
 		jobs.MeasureFiles(s.db, s.blobs, httpapi.MeasureFile)) // finds the width and height of images and videos
+	chores = append(chores, actorJobs.Scheduled()...)
 	chores = append(chores, jobs.FileChores(s.db, s.blobs)...)
 	s.jobs, err = jobs.Start(ctx, jobs.Config{
 		DB: s.db, Chores: chores, Log: s.log,

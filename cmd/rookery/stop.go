@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -111,9 +111,9 @@ func (s *server) undoFailedStart() {
 var errSlowDrain = protocol.Unavailable(protocol.ReasonDrainIncomplete, "Some clients or actors did not move in time. They move when the server "+
 	"stops; its log says more")
 
-// localNode returns the functions that the dispatcher calls for requests about this node itself, such as how busy it is.
-func (s *server) localNode() dispatch.LocalNode {
-	return dispatch.LocalNode{
+// localNode returns the functions that the node directory calls for requests about this node itself, such as how busy it is.
+func (s *server) localNode() service.LocalNode {
+	return service.LocalNode{
 		Load: func() protocol.NodeLoad {
 			return protocol.NodeLoad{
 				Version: version, Sockets: s.socketPoller.Stats().Open, Actors: s.node.Stats().Activations,
@@ -123,7 +123,7 @@ func (s *server) localNode() dispatch.LocalNode {
 		Drain:  sync.OnceValue(s.drain), // runs once, because a node stays drained; later requests get the same result
 		Reload: s.reload,
 		// The channels and conversations with messages that are not in Postgres yet.
-		UnstoredPlaces: s.dispatcher.UnstoredPlaces,
+		UnstoredPlaces: s.service.UnstoredPlaces,
 	}
 }
 

@@ -1,0 +1,65 @@
+package validate
+
+import (
+	"encoding/json"
+	"reflect"
+	"strings"
+	"testing"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// TestNamesAreCleaned checks every request field that holds a name which other users see: it is cleaned, and
+// refused when it has no visible character.
+func TestNamesAreCleaned(t *testing.T) {
+	t.Parallel()
+	found := 0
+	for _, op := range protocol.Operations() {
+		p := NewDecoder(op)
+		for i := range p.fields {
+			f := &p.fields[i]
+			if !f.rules.visibleName {
+				if strings.HasSuffix(strings.ToLower(f.name), "name") && op.Method != "GET" && !notShown[op.Name+" "+f.name] {
+					t.Errorf("%s: %s is not cleaned", op.Name, f.name)
+				}
+				continue
+			}
+			found++
+			body, err := json.Marshal(map[string]string{f.name: " nest\u200b\n"})
+			if err != nil {
+				t.Fatal(err)
+			}
+			d := p.Decode(protocol.Caller{}, protocol.Input{Body: body})
+			if got := textOf(reflect.ValueOf(d.Command).Elem().Field(p.reqField).Field(f.index)); got != "nest" {
+				t.Errorf("%s: %s is %+q", op.Name, f.name, got)
+			}
+			failed := f.rules.failures(f.name, textValue("\u200b \u202e"))
+			if len(failed) != 1 || failed[0].Message != f.name+" must have characters that can be seen" {
+				t.Errorf("%s: an invisible %s gives %v", op.Name, f.name, failed)
+			}
+		}
+	}
+	if found < 12 {
+		t.Errorf("only %d names were found", found)
+	}
+}
+
+// notShown are fields for logging in, for a name that exists already, by which a client recognises its own file, or that the server ignores.
+var notShown = map[string]bool{
+	"user.register username": true, "onboarding.setup adminUsername": true, "session.login username": true,
+	"replay.start roomName": true, "voice.token name": true, "voice.tokenGroup name": true, "import.create fileName": true, "import.semaphore fileName": true,
+}
+
+// textOf returns the text in a string, a *string or a protocol.Patch.
+func textOf(v reflect.Value) string {
+	if v.Kind() == reflect.Struct { // a protocol.Patch
+		v = v.FieldByName("Value")
+	}
+	if v.Kind() == reflect.Pointer {
+		if v.IsNil() {
+			return ""
+		}
+		v = v.Elem()
+	}
+	return v.String()
+}

@@ -1,0 +1,35 @@
+package job
+
+import (
+	"log/slog"
+
+	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/jobs"
+)
+
+// Cron schedules.
+const (
+	everyMinute = "* * * * *"
+	everyHour   = "50 * * * *" // any minute would do
+)
+
+// Worker does the background jobs on one node.
+type Worker struct {
+	DB   *persistence.DB
+	Node *cluster.Node
+	Log  *slog.Logger
+
+	expiry expiryProgress
+}
+
+// Scheduled returns the jobs that one node of the cluster runs on a schedule. Postgres stores their names: do not change them.
+func (w *Worker) Scheduled() []jobs.Chore {
+	files := FileDeletions{DB: w.DB, Cluster: w.Node, Log: w.Log}
+	return []jobs.Chore{
+		{Name: "upload.expire", Schedule: everyMinute, Do: w.expireUploads},
+		{Name: "file.gone", Schedule: everyMinute, Do: files.Continue},
+		{Name: "message.expire", Schedule: everyHour, Do: w.expireMessages},
+		{Name: "account.erase", Schedule: everyMinute, Do: w.eraseAccounts},
+	}
+}

@@ -1,0 +1,58 @@
+package service
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/sha256"
+	"time"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+func init() {
+	atEdge(protocol.AccountResetLink, (*Service).createResetLink)
+}
+
+const (
+	resetLinkLifetime = 24 * time.Hour
+	linkEventTimeout  = 2 * time.Second // shorter than the operation's deadline, so that the caller still gets the link
+)
+
+// createResetLink creates a link for resetting another user's password, and stores a hash of its token. Anybody with
+// the link can take over the account, so the caller must have every permission that the account has.
+func (s *Service) createResetLink(c command[protocol.MakeResetLink]) (link protocol.ResetLink, err error) {
+	user, at := c.Req.ID, now()
+	account, err := s.cfg.DB.AccountState(c, user, at)
+	permissionsCallerLacks := account.Actions &^ c.Caller.Actions
+	switch {
+	case err != nil:
+		return link, err
+	case user == c.Caller.UserID && !c.Caller.Operator: // Operator: the request comes from the server's command line
+		return link, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Change your own password with the current one")
+	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || permissionsCallerLacks != 0):
+		return link, protocol.ErrForbidden
+	}
+	link = protocol.ResetLink{Token: newLinkToken(), ExpiresAt: at + protocol.Instant(resetLinkLifetime.Milliseconds())}
+	link.URL = "/reset?token=" + link.Token // package httpapi prepends the server's address
+	err = s.cfg.DB.StoreReset(c, persistence.NewReset{
+		User: user, By: c.Caller.UserID, ByOwner: c.Caller.Owner, TokenHash: sha256.Sum256([]byte(link.Token)),
+		At: at, Expires: link.ExpiresAt, FromCommandLine: c.Caller.Operator,
+	})
+	if err == nil {
+		s.publishLinkEvent(c, user, at)
+	}
+	return link, err
+}
+
+// publishLinkEvent tells the user's devices about a new link. If that fails, they learn of it when they start the next time.
+func (s *Service) publishLinkEvent(ctx context.Context, user protocol.UserID, at protocol.Instant) {
+	ctx, cancel := context.WithTimeout(ctx, linkEventTimeout)
+	defer cancel()
+	if _, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), user.String(), &protocol.LinkEventAdded{CreatedAt: at}); err != nil {
+		s.cfg.Log.Warn("devices of a user show a new reset link only when they connect again", "user", user, "error", err)
+	}
+}
+
+// newLinkToken returns a text with 256 random bits.
+func newLinkToken() string { return rand.Text() + rand.Text() }

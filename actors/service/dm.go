@@ -1,0 +1,43 @@
+package service
+
+import (
+	"encoding/json"
+
+	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+func init() {
+	atEdge(protocol.DirectList, (*Service).listGroups)
+	afterActorUntyped(protocol.DirectSend, (*Service).loadResentMessage)
+	afterActor(protocol.DirectHistory, (*Service).listGroupMessages)
+	afterActor(protocol.DirectMessages, (*Service).getDirectMessages)
+	afterActorUntyped(protocol.DirectCreate, (*Service).loadGroup)
+	afterActorUntyped(protocol.DirectGet, (*Service).loadGroup)
+	afterActorUntyped(protocol.DirectAdd, (*Service).loadGroup)
+	afterActorUntyped(protocol.DirectUpdate, (*Service).loadGroup)
+}
+
+// listGroups returns the groups of the caller with their last messages. It includes unstored messages, because clients
+// request the list when they receive a message in a group.
+func (s *Service) listGroups(c command[protocol.None]) ([]protocol.DirectGroup, error) {
+	s.awaitUnstored(c, c.Caller, false /* alsoChannels */)
+	return s.cfg.DB.DirectGroups(c, c.Caller.UserID, protocol.MaxGroups)
+}
+
+// loadGroup reads a group from Postgres, after its actor has created it, changed it or allowed the caller to read it.
+func (s *Service) loadGroup(c anyCommand, reply any) (any, error) {
+	grant, err := cluster.ReplyAs[protocol.DirectGrant](reply, nil) // a checked type assertion; nil: no earlier error
+	if err != nil {
+		return nil, err
+	}
+	return toReply(s.cfg.DB.DirectGroup(c, grant.ID))
+}
+
+func (s *Service) listGroupMessages(c command[protocol.ListGroupMessages], g *protocol.PageGrant) (json.RawMessage, error) {
+	return s.messagePage(c, protocol.InGroup(c.Req.GroupID), g)
+}
+
+func (s *Service) getDirectMessages(c command[protocol.GetDirectMessages], g *protocol.PageGrant) (json.RawMessage, error) {
+	return s.messagePage(c, protocol.InGroup(c.Req.ID), g)
+}

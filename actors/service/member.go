@@ -1,0 +1,37 @@
+package service
+
+import "github.com/rookery-chat/rookery/protocol"
+
+func init() {
+	atEdge(protocol.MemberMine, (*Service).ownMemberships)
+	atEdge(protocol.MemberOf, (*Service).membershipsOf)
+	afterActor(protocol.MemberList, (*Service).listMembers)
+	afterActor(protocol.MemberSearch, (*Service).searchMembers)
+	afterActor(protocol.MemberGet, (*Service).getMember)
+}
+
+func (s *Service) ownMemberships(c command[protocol.None]) ([]protocol.Membership, error) {
+	return s.cfg.DB.MembershipsOf(c, c.Caller.UserID)
+}
+
+func (s *Service) listMembers(c command[protocol.ListMembers], _ *protocol.MembersGrant) ([]protocol.Membership, error) {
+	return s.cfg.DB.Members(c, c.Req.CommunityID, protocol.ParseMemberCursor(c.Req.After), c.Req.Limit)
+}
+
+func (s *Service) searchMembers(c command[protocol.SearchMembers], _ *protocol.MembersGrant) ([]protocol.Membership, error) {
+	return readPage(c.Req.ContinuationToken, func(after protocol.UserID) ([]protocol.Membership, error) {
+		return s.cfg.DB.SearchMembers(c, c.Req.CommunityID, c.Req.Query, after, c.Req.Limit)
+	})
+}
+
+func (s *Service) getMember(c command[protocol.GetMember], _ *protocol.MembersGrant) (protocol.Membership, error) {
+	return s.cfg.DB.Membership(c, c.Req.CommunityID, c.Req.UserID)
+}
+
+// membershipsOf lists the communities of a user, who must be the caller.
+func (s *Service) membershipsOf(c command[protocol.ListMemberships]) ([]protocol.Membership, error) {
+	if c.Req.UserID != c.Caller.UserID {
+		return nil, protocol.Forbidden(protocol.ReasonForbidden, "Cannot view other users memberships")
+	}
+	return s.cfg.DB.MembershipsOf(c, c.Caller.UserID)
+}

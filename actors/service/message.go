@@ -1,0 +1,48 @@
+package service
+
+import (
+	"context"
+	"encoding/json"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+func init() {
+	afterActorUntyped(protocol.MessageSend, (*Service).loadResentMessage)
+	afterActorUntyped(protocol.MessageGet, (*Service).loadMessage)
+	afterActor(protocol.MessageList, (*Service).listMessages)
+}
+
+// loadResentMessage runs if the request was a retry of an old send, and the actor no longer has the message in memory.
+func (s *Service) loadResentMessage(c anyCommand, reply any) (any, error) {
+	if m, ok := reply.(*protocol.MessageNotInMemory); ok {
+		return toReply(s.cfg.DB.Message(c, m.ID)) // toReply converts a typed result to the form that Do returns
+	}
+	return reply, nil
+}
+
+// loadMessage reads a message from Postgres. It runs if the actor has replied with a grant and not with the message.
+func (s *Service) loadMessage(c anyCommand, _ any) (any, error) {
+	get := c.AnyCommand.(*protocol.Command[protocol.GetMessage])
+	m, err := s.cfg.DB.Message(c, get.Req.ID)
+	if protocol.HasCode(err, protocol.CodeNotFound) && !get.Caller.Owner { // only instance owners may learn that it does not exist
+		return nil, protocol.ErrForbidden
+	}
+	return toReply(m, err)
+}
+
+func (s *Service) listMessages(c command[protocol.ListMessages], g *protocol.PageGrant) (json.RawMessage, error) {
+	return s.messagePage(c, protocol.InChannel(c.Req.ChannelID), g)
+}
+
+// messagePage returns a page of messages: from the grant if the actor had them all in memory, otherwise from Postgres.
+func (s *Service) messagePage(ctx context.Context, place protocol.Place, grant *protocol.PageGrant) (json.RawMessage, error) {
+	if grant.Page != nil {
+		return grant.Page, nil
+	}
+	page, err := s.cfg.DB.MessagePage(ctx, place, *grant)
+	if err != nil {
+		return nil, err
+	}
+	return page.Text, nil // the page, encoded as JSON
+}

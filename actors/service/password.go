@@ -1,0 +1,100 @@
+package service
+
+import (
+	"context"
+	"crypto/sha256"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// No plaintext password may reach an actor. These handlers verify the caller's current password, and replace a new one
+// by its hash, because hashing is too slow for an actor.
+
+func init() {
+	beforeActor(protocol.UserRegister, (*Service).prepareRegistration)
+	beforeActor(protocol.OnboardingSetup, (*Service).prepareSetup)
+	beforeActor(protocol.AccountPassword, (*Service).preparePasswordChange)
+	beforeActor(protocol.AccountReset, (*Service).preparePasswordReset)
+	beforeActor(protocol.AccountDelete, (*Service).confirmDeletion)
+	beforeActor(protocol.AccountErase, (*Service).confirmErasure)
+}
+
+// Hasher hashes and verifies passwords. *auth.Passwords is one.
+type Hasher interface {
+	// Hash returns the hash of a new password. It refuses passwords that are too long.
+	Hash(ctx context.Context, password string) (string, error)
+	// Verify reports whether a password matches the hash. renew means that the hash is outdated and should be replaced.
+	Verify(ctx context.Context, hash, password string) (ok, renew bool, err error)
+}
+
+func (s *Service) prepareRegistration(c command[protocol.RegisterUser]) error {
+	return s.hashInto(c, &c.Req.Password, &c.Req.Hash, c.Invalid)
+}
+
+func (s *Service) prepareSetup(c command[protocol.SetupInstance]) error {
+	return s.hashInto(c, &c.Req.AdminPassword, &c.Req.Hash, c.Invalid)
+}
+
+func (s *Service) confirmDeletion(c command[protocol.DeleteAccount]) error {
+	_, err := s.verifyOwnPassword(c, c.Caller, &c.Req.CurrentPassword, c.Invalid)
+	return err
+}
+
+func (s *Service) confirmErasure(c command[protocol.EraseAccount]) error {
+	_, err := s.verifyOwnPassword(c, c.Caller, &c.Req.CurrentPassword, c.Invalid)
+	return err
+}
+
+// preparePasswordChange verifies the current password and hashes the new one. VerifiedHash is the stored hash that was
+// checked. The user actor refuses the command if the stored hash has changed since then.
+func (s *Service) preparePasswordChange(c command[protocol.ChangePassword]) (err error) {
+	if c.Req.VerifiedHash, err = s.verifyOwnPassword(c, c.Caller, &c.Req.CurrentPassword, c.Invalid); err != nil {
+		return err
+	}
+	c.Req.EndOwnLogin = true // log out the caller too; package login then gives them new tokens
+	return s.hashInto(c, &c.Req.NewPassword, &c.Req.Hash, c.Invalid)
+}
+
+// preparePasswordReset replaces the link's token and the new password by their hashes. It refuses unknown or used links.
+func (s *Service) preparePasswordReset(c command[protocol.ResetPassword]) error {
+	c.Req.TokenHash = sha256.Sum256([]byte(c.Req.Token))
+	c.Req.Token = ""
+	if c.Invalid == nil {
+		linkExists, err := s.cfg.DB.ResetPending(c, c.Req.TokenHash)
+		if err != nil {
+			return err
+		}
+		if !linkExists {
+			return protocol.BadRequest(protocol.ReasonResetLinkInvalid, "Invalid or expired reset link")
+		}
+	}
+	return s.hashInto(c, &c.Req.NewPassword, &c.Req.Hash, c.Invalid)
+}
+
+// hashInto empties *password. It stores the hash of the password in *hash, unless the request is invalid.
+func (s *Service) hashInto(ctx context.Context, password, hash *string, invalid *protocol.Error) (err error) {
+	if invalid == nil {
+		*hash, err = s.cfg.Passwords.Hash(ctx, *password)
+	}
+	*password = ""
+	return err
+}
+
+// verifyOwnPassword checks that *password is the caller's current password, and returns the stored hash. It always
+// empties *password. If the request is invalid, it checks nothing and returns the validation error.
+func (s *Service) verifyOwnPassword(ctx context.Context, caller protocol.Caller, password *string, invalid *protocol.Error) (string, error) {
+	plain := *password
+	*password = ""
+	if invalid != nil { // the caller may see the validation error at once, because users need no permission to change their own account
+		return "", invalid
+	}
+	hash, err := s.cfg.DB.PasswordHash(ctx, caller.UserID)
+	if err != nil {
+		return "", err
+	}
+	ok, _, err := s.cfg.Passwords.Verify(ctx, hash, plain) // renew is ignored: the hash will be replaced or deleted
+	if err == nil && !ok {
+		err = protocol.Forbidden(protocol.ReasonPasswordIncorrect, "Current password is incorrect")
+	}
+	return hash, err
+}

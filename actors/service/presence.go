@@ -1,0 +1,138 @@
+package service
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
+)
+
+func init() {
+	atEdge(protocol.PresenceGet, (*Service).userPresence)
+	atEdge(protocol.PresenceBulk, (*Service).allOnline)
+	atEdge(protocol.PresenceMulti, (*Service).presenceOfUsers)
+}
+
+const (
+	maxUsersAsked     = 200 // user actors that one client request may ask; users beyond this limit count as offline
+	maxConcurrentAsks = 16  // actors that one client request asks at the same time
+)
+
+// userPresence reports whether a user is online. A malformed id is never online.
+func (s *Service) userPresence(c command[protocol.GetPresence]) (protocol.PresenceOf, error) {
+	id, _ := protocol.ParseID[protocol.UserID](c.Req.UserID) // zero for a malformed id
+	online, err := s.onlineAmong(c, c.Caller.UserID, []protocol.UserID{id})
+	return protocol.PresenceOf{UserID: c.Req.UserID, IsOnline: online.has(id)}, err
+}
+
+// presenceOfUsers reports which users of a comma-separated list of ids are online. Malformed ids count as offline.
+func (s *Service) presenceOfUsers(c command[protocol.GetPresences]) (protocol.Presences, error) {
+	ids := map[string]protocol.UserID{} // the keys are the ids as the client wrote them
+	for text := range strings.SplitSeq(c.Req.UserIDs, ",") {
+		if text != "" && len(ids) < protocol.MaxPresences {
+			id, _ := protocol.ParseID[protocol.UserID](text) // zero for a malformed id
+			ids[text] = id
+		}
+	}
+	online, err := s.onlineAmong(c, c.Caller.UserID, slices.Collect(maps.Values(ids)))
+	presences := protocol.Presences{Presence: map[string]bool{}}
+	for text, id := range ids {
+		presences.Presence[text] = online.has(id)
+	}
+	return presences, err
+}
+
+// allOnline returns all users who are online and whose presence the caller may see: members of the same communities,
+// friends, and users with whom the caller shares a group.
+func (s *Service) allOnline(c command[protocol.ListOnline]) (presences protocol.Presences, err error) {
+	communities, err := s.cfg.DB.CommunitiesOf(c, c.Caller.UserID)
+	if err != nil {
+		return presences, err
+	}
+	friendsAndGroupMembers, err := s.cfg.DB.Acquaintances(c, c.Caller.UserID)
+	if err != nil {
+		return presences, err
+	}
+	found := &onlineUsers{}
+	work, ctx := errgroup.WithContext(c)
+	work.SetLimit(maxConcurrentAsks)
+	for _, community := range communities {
+		work.Go(func() error { return s.askMembers(ctx, community.ID, nil /* all members */, found) })
+	}
+	s.askUsers(ctx, work, friendsAndGroupMembers, found)
+	err = work.Wait()
+	presences.Presence = map[string]bool{}
+	for user := range found.Range {
+		presences.Presence[user.(protocol.UserID).String()] = true
+	}
+	return presences, err
+}
+
+// onlineUsers is a set of users who are online. Several goroutines may add users.
+type onlineUsers struct{ sync.Map } // the keys are of type protocol.UserID
+
+func (o *onlineUsers) has(user protocol.UserID) bool {
+	_, ok := o.Load(user)
+	return ok
+}
+
+// onlineAmong returns which of the users are online, omitting those whose presence the caller may not see. If several users
+// share a community with the caller, it asks that community about all of them. For the rest it asks each user's actor.
+func (s *Service) onlineAmong(ctx context.Context, caller protocol.UserID, ids []protocol.UserID) (*onlineUsers, error) {
+	found := &onlineUsers{}
+	visible, err := s.cfg.DB.UsersWithVisiblePresence(ctx, caller, ids)
+	if err != nil {
+		return found, err
+	}
+	byCommunity := map[protocol.CommunityID][]protocol.UserID{} // the key is a community shared with the caller
+	for _, v := range visible {
+		byCommunity[v.Community] = append(byCommunity[v.Community], v.User)
+	}
+	askDirectly := byCommunity[protocol.CommunityID{}] // the zero key has the users who share no community with the caller
+	delete(byCommunity, protocol.CommunityID{})
+	work, ctx := errgroup.WithContext(ctx)
+	work.SetLimit(maxConcurrentAsks)
+	for community, users := range byCommunity {
+		if len(users) == 1 { // one request either way, and the user actor is more up to date
+			askDirectly = append(askDirectly, users[0])
+			continue
+		}
+		work.Go(func() error { return s.askMembers(ctx, community, users, found) })
+	}
+	s.askUsers(ctx, work, askDirectly, found)
+	return found, work.Wait()
+}
+
+// askMembers asks a community which of the users are online, and adds them to found. If users is nil, it asks about all members.
+func (s *Service) askMembers(
+	ctx context.Context, community protocol.CommunityID, users []protocol.UserID, found *onlineUsers,
+) (err error) {
+	defer panics.Recover(&err)
+	reply, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindCommunity), community.String(), &protocol.AskOnlineMembers{Users: users})
+	if m, ok := reply.(*protocol.OnlineMembers); ok && err == nil {
+		for _, u := range m.Users {
+			found.Store(u, true)
+		}
+	}
+	return err
+}
+
+// askUsers starts goroutines in work that ask the first maxUsersAsked user actors and add the online users to found.
+func (s *Service) askUsers(ctx context.Context, work *errgroup.Group, users []protocol.UserID, found *onlineUsers) {
+	for _, u := range users[:min(len(users), maxUsersAsked)] {
+		work.Go(func() (err error) {
+			defer panics.Recover(&err)
+			reply, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), u.String(), &protocol.AskOnline{})
+			if status, ok := reply.(*protocol.IsOnline); ok && status.Online {
+				found.Store(u, true)
+			}
+			return err
+		})
+	}
+}

@@ -1,0 +1,65 @@
+package service
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+	"time"
+
+	lru "github.com/hashicorp/golang-lru/v2"
+
+	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/job"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Config holds what a Service needs. A field is required unless its comment says what nil means.
+type Config struct {
+	Cluster   dispatch.Asker
+	DB        *persistence.DB
+	Passwords Hasher
+	Log       *slog.Logger // nil: no logs
+
+	Machine   func() protocol.Machine                // returns the load and the disks of this node
+	Files     protocol.FileSigner                    // signs links to files
+	Voice     Voice                                  // issues tokens for calls
+	Push      Pusher                                 // nil: web push is disabled
+	Recorders Recorders                              // record the shared screens of calls
+	Nodes     *NodeDirectory                         // sends requests to all nodes; nil: to none, as in most tests
+	Console   func(context.Context) protocol.Console // describes what the cluster does at the moment
+
+	// Semaphore is another chat server, whose data can be imported. CheckSemaphore connects to its database at a URL
+	// that an instance owner has typed. It returns the address and name of the database without the password. Errors
+	// about the URL or the database are a *protocol.Error.
+	CheckSemaphore func(ctx context.Context, url string) (database string, err error)
+
+	Version string // of the server
+}
+
+// Service holds what the handlers need. Use New to create one.
+type Service struct {
+	cfg           Config
+	dispatcher    *dispatch.Dispatcher
+	fileDeletions job.FileDeletions
+
+	lastMessages *lru.Cache[protocol.Place, protocol.MessageID] // the last delivered message of each place; it may be unstored
+	storeTimeout time.Duration                                  // dispatch.StoreTimeout, except in tests
+}
+
+// New returns a Service and adds its handlers to d. Call it before d gets requests.
+func New(d *dispatch.Dispatcher, cfg Config) *Service {
+	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
+	s := &Service{
+		cfg: cfg, dispatcher: d, storeTimeout: dispatch.StoreTimeout,
+		fileDeletions: job.FileDeletions{DB: cfg.DB, Cluster: cfg.Cluster, Log: cfg.Log},
+	}
+	s.lastMessages, _ = lru.New[protocol.Place, protocol.MessageID](maxRecentPlaces) // fails only for sizes below one
+	for _, r := range registrations {
+		r.addTo(s)
+	}
+	d.FilterReplies(s.hideLastSeen)
+	return s
+}
+
+func now() protocol.Instant { return protocol.InstantOf(time.Now()) }

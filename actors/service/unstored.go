@@ -1,0 +1,60 @@
+package service
+
+import (
+	"context"
+	"sync"
+
+	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
+)
+
+// Clients receive messages before Postgres has stored them. Unread counts and the list of groups are read from
+// Postgres, so they would miss those messages. The functions below wait until the messages are stored.
+
+// maxRecentPlaces limits Service.lastMessages.
+const maxRecentPlaces = 4096
+
+// RememberMessage records a message that this node delivers to its clients, for UnstoredPlaces. topic is the channel or
+// group to which the message was published.
+func (s *Service) RememberMessage(id protocol.MessageID, topic protocol.Topic) {
+	s.lastMessages.Add(topic.Place(), id)
+}
+
+// UnstoredPlaces lists the places that the user may read and from which this node has received an unstored message.
+func (s *Service) UnstoredPlaces(ctx context.Context, user protocol.UserID) ([]protocol.Place, error) {
+	var candidates []protocol.Place
+	var lastMessages []protocol.MessageID
+	for _, place := range s.lastMessages.Keys() {
+		id, _ := s.lastMessages.Peek(place)
+		if !dispatch.MayBeUnstored(id) { // a message counts as stored once the timestamp in its id is a few seconds old
+			s.lastMessages.Remove(place)
+			continue
+		}
+		candidates, lastMessages = append(candidates, place), append(lastMessages, id)
+	}
+	if len(candidates) == 0 {
+		return nil, nil
+	}
+	return s.cfg.DB.PlacesWithUnstoredMessage(ctx, user, candidates, lastMessages)
+}
+
+// awaitUnstored waits until the unstored messages in the caller's groups are stored. With alsoChannels, it also waits
+// for those in channels. It reports whether there were any such messages.
+func (s *Service) awaitUnstored(ctx context.Context, caller protocol.Caller, alsoChannels bool) (waited bool) {
+	var asks sync.WaitGroup
+	for _, place := range s.cfg.Nodes.unstoredPlaces(ctx, caller.UserID) { // calls UnstoredPlaces on every node
+		if isChannel := place.Group.IsZero(); isChannel && !alsoChannels {
+			continue
+		}
+		waited = true
+		request := protocol.GetUnread{ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr()}
+		asks.Go(func() {
+			defer panics.Log(s.cfg.Log, "wait for unstored messages")
+			// The actor replies to GetUnread once its messages are stored. If the request fails, the caller may miss them.
+			_, _ = dispatch.AskPlace(ctx, s.cfg.Cluster, place, &protocol.Command[protocol.GetUnread]{Caller: caller, Req: request})
+		})
+	}
+	asks.Wait()
+	return waited
+}
