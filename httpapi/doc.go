@@ -12,7 +12,7 @@
 //   - An operation is a function that clients can call, such as channel.update. Most run in the actor that owns the
 //     data.
 //   - A session is one login of a user on one device. A login operation issues or revokes its tokens, see package
-//     operation.
+//     login.
 //   - A grant is an operation's reply that allows the caller to read or upload a file. This package then sends or
 //     stores the bytes.
 //   - The storage, a directory or a bucket, has the content of files. Postgres has a row for each file.

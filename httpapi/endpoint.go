@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rookery-chat/rookery/httpapi/operation"
+	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -36,7 +36,7 @@ func (s *Server) runHandler(x *exchange) (err error) {
 		_ = rc.SetWriteDeadline(time.Time{})                          // no deadline
 	}
 	if x.route.isLogin {
-		x.Cookies = operation.TokenCookies{Access: s.cookieValues(x.r, accessCookie), Refresh: s.cookieValues(x.r, refreshCookie)}
+		x.Cookies = login.Cookies{Access: s.cookieValues(x.r, accessCookie), Refresh: s.cookieValues(x.r, refreshCookie)}
 		x.TokensInBody = isDesktopClient(x.r.UserAgent()) // this client has no cookies
 	}
 	x.Input.Query = queryValues(x.r.URL)

@@ -73,7 +73,7 @@ func (s *Server) submitResetPage(x *exchange) error {
 			problems = append(problems, f.Message)
 		}
 	}
-	token, _ := x.BodyFields()["token"].(string)
+	token, _ := x.Input.BodyFields()["token"].(string)
 	return s.writeResetPage(x, clientErr.Status(), resetView{Token: token, Problem: strings.Join(problems, ", ")})
 }
 

@@ -112,7 +112,7 @@ func (s *Server) addRoutes() {
 			acceptsLinks: slices.Contains(linkedOperations, op.Name),          // a signed link can replace the token
 			rawBody:      op.Multipart != "" || op.Receives != "",             // the request contains a file
 		}
-		if login := s.cfg.Service.FindLogin(op); login != nil {
+		if login := s.cfg.Service.Logins().Handler(op); login != nil {
 			r.handler, r.isLogin = s.loginHandler(op, login), true
 		} else if special := s.specialHandler(op); special != nil {
 			r.handler = special

@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
@@ -28,7 +29,7 @@ var (
 
 // testAuthenticator accepts the token "good" as that of ada. The real Authenticator is used in
 // session_test.go.
-type testAuthenticator struct{ operation.Authenticator }
+type testAuthenticator struct{ login.Authenticator }
 
 func (testAuthenticator) Authenticate(_ context.Context, token string) (protocol.Caller, error) {
 	switch token {
@@ -67,16 +68,17 @@ type doCall struct {
 
 // serviceOf returns a Service without rate limits, whose operations do carries out.
 func serviceOf(do func(context.Context, *protocol.Operation, protocol.Caller, protocol.Input) (any, error)) *operation.Service {
-	return operation.New(operation.Config{Do: do, Auth: testAuthenticator{}})
+	return operation.New(operation.Config{Do: do, Logins: login.New(login.Config{Do: do, Auth: testAuthenticator{}})})
 }
 
 // limitedService returns a Service with rate limits, whose operations have no reply.
 func limitedService(now func() time.Time) *operation.Service {
+	limiter := ratelimit.NewInMemory(now)
+	do := func(context.Context, *protocol.Operation, protocol.Caller, protocol.Input) (any, error) {
+		return nil, nil
+	}
 	return operation.New(operation.Config{
-		Auth: testAuthenticator{}, Limiter: ratelimit.NewInMemory(now),
-		Do: func(context.Context, *protocol.Operation, protocol.Caller, protocol.Input) (any, error) {
-			return nil, nil
-		},
+		Do: do, Limiter: limiter, Logins: login.New(login.Config{Do: do, Auth: testAuthenticator{}, Limiter: limiter}),
 		Start: func(_ *protocol.Operation, _ protocol.Caller, _ protocol.Input, onDone func(any, error)) func() {
 			onDone(nil, nil)
 			return nil

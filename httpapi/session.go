@@ -5,19 +5,19 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/rookery-chat/rookery/httpapi/operation"
+	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // loginHandler returns the HTTP handler of a login operation. The handler sets the tokens as cookies.
-func (s *Server) loginHandler(op *protocol.Operation, run operation.Login) handler {
+func (s *Server) loginHandler(op *protocol.Operation, run login.Handler) handler {
 	return func(x *exchange) error {
 		if op.Name == protocol.SessionLogout.Name {
 			if err := s.authenticateLogout(x); err != nil {
 				return err
 			}
 		}
-		reply, err := run(x.r.Context(), &x.Call)
+		reply, err := run(x.r.Context(), x.LoginRequest())
 		if err != nil {
 			return err
 		}
@@ -42,7 +42,7 @@ func (s *Server) loginHandler(op *protocol.Operation, run operation.Login) handl
 //
 // The access token has SameSite=Lax, so that links from other sites work, for example to a file. The refresh token has
 // SameSite=Strict: browsers never send it with a request that comes from another site.
-func (s *Server) setTokenCookies(x *exchange, reply *operation.LoginReply) {
+func (s *Server) setTokenCookies(x *exchange, reply *login.Reply) {
 	if reply.AccessToken != "" {
 		s.setCookies(x, accessCookie, reply.AccessToken, protocol.AccessTokenLifetime, "Lax")
 		s.setCookies(x, refreshCookie, reply.RefreshToken, protocol.RefreshLifetime, "Strict")

@@ -24,6 +24,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/auth"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/httpapi"
+	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/persistence"
@@ -81,14 +82,14 @@ func newTestServerWith(t testing.TB, cfg httpapi.Config, newLimiter func(now fun
 	}
 	server.exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'ada', $2)`, server.ada, hash)
 	cfg.DB, cfg.Auth, cfg.Now = server.db, server.auth, server.now
-	operations := operation.Config{DB: server.db, Auth: server.auth, Now: server.now}
+	logins := login.Config{DB: server.db, Auth: server.auth, Now: server.now}
 	if newLimiter != nil {
-		operations.Limiter = newLimiter(server.now)
+		logins.Limiter = newLimiter(server.now)
 	}
-	operations.Do = func(_ context.Context, _ *protocol.Operation, caller protocol.Caller, _ protocol.Input) (any, error) {
+	logins.Do = func(_ context.Context, _ *protocol.Operation, caller protocol.Caller, _ protocol.Input) (any, error) {
 		return &protocol.Text{Message: caller.UserID.String()}, nil
 	}
-	operations.EndSockets = func(_ context.Context, user protocol.UserID, end protocol.EndSessions) error {
+	logins.EndSockets = func(_ context.Context, user protocol.UserID, end protocol.EndSessions) error {
 		server.mu.Lock()
 		defer server.mu.Unlock()
 		if user == server.ada {
@@ -96,7 +97,7 @@ func newTestServerWith(t testing.TB, cfg httpapi.Config, newLimiter func(now fun
 		}
 		return nil
 	}
-	server.service = operation.New(operations)
+	server.service = operation.New(operation.Config{Do: logins.Do, Limiter: logins.Limiter, Logins: login.New(logins)})
 	cfg.Service = server.service
 	srv := httptest.NewServer(httpapi.New(cfg))
 	t.Cleanup(srv.Close)

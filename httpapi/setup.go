@@ -46,7 +46,7 @@ func (s *Server) serveSetupStatus(x *exchange) error {
 // setUp accepts the token of the setup link in place of the instance's setup token. That one expires after minutes, and
 // the link must still work when the operator finds it in the log.
 func (s *Server) setUp(x *exchange) error {
-	if fields := x.BodyFields(); s.isSetupLinkToken(fields["setupToken"]) {
+	if fields := x.Input.BodyFields(); s.isSetupLinkToken(fields["setupToken"]) {
 		status, err := performAs[protocol.OnboardingStatus](x, &protocol.OnboardingGet.Operation)
 		if err != nil {
 			return err

@@ -50,3 +50,12 @@ func PeerOf(ctx context.Context) Peer {
 	}
 	return p
 }
+
+// BodyFields returns the fields of the body. It returns nil if the body is empty or an array.
+func (in Input) BodyFields() map[string]any {
+	var fields map[string]any
+	if json.Unmarshal(in.Body, &fields) != nil {
+		return nil
+	}
+	return fields
+}

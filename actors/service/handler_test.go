@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rookery-chat/rookery/httpapi/operation"
+	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -20,11 +20,11 @@ func TestEveryRowHasOneHandler(t *testing.T) {
 	for _, r := range registrations {
 		handlers[r.op.Name][r.stage]++
 	}
-	logins := operation.New(operation.Config{})
+	logins := login.New(login.Config{})
 	for _, op := range protocol.Operations() {
 		edge, before, after := handlers[op.Name][stageEdge], handlers[op.Name][stageBeforeActor], handlers[op.Name][stageAfterActor]
 		if op.Home == protocol.KindEdge {
-			if logins.FindLogin(op) != nil || op.Name == protocol.AccountExport.Name { // package httpapi streams the export
+			if logins.Handler(op) != nil || op.Name == protocol.AccountExport.Name { // package httpapi streams the export
 				edge++
 			}
 			if edge != 1 || before+after > 0 {

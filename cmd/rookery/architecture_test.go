@@ -20,6 +20,7 @@ var layers = []struct {
 	{"cmd/bench", []string{"cmd/load", "actors/socket", "cluster", "persistence", "protocol"}},
 	{"cmd/load", nil},
 	{"httpapi", []string{"httpapi", "persistence", "protocol"}},
+	{"httpapi/login", []string{"httpapi/ratelimit", "persistence", "protocol"}},
 	{"actors/socket", []string{"protocol"}},
 	{"actors/rules", []string{"protocol"}},
 	{"actors/turn", []string{"actors/auth", "cluster", "persistence", "protocol"}},

@@ -11,6 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/cmd/rookery/console"
 	"github.com/rookery-chat/rookery/httpapi"
+	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
@@ -57,15 +58,15 @@ func (s *server) newOperationService() *operation.Service {
 	default:
 		limiter = ratelimit.NewInMemory(time.Now)
 	}
-	return operation.New(operation.Config{
-		Do: s.dispatcher.Do, Start: s.dispatcher.Start,
-		Auth: s.authenticator, DB: s.db, Limiter: limiter, Log: s.log,
+	logins := login.New(login.Config{
+		Do: s.dispatcher.Do, Auth: s.authenticator, DB: s.db, Limiter: limiter, Log: s.log,
 		EndSockets: func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error {
 			// The user's actor closes the sockets of the ended logins.
 			_, err := s.node.Ask(ctx, string(protocol.KindUser), user.String(), &end)
 			return err
 		},
 	})
+	return operation.New(operation.Config{Do: s.dispatcher.Do, Start: s.dispatcher.Start, Logins: logins, Limiter: limiter})
 }
 
 // newSocketServer makes the WebSocket server. It speaks Socket.IO and Rookery's own (native) protocol.

@@ -2,9 +2,8 @@ package operation
 
 import (
 	"context"
-	"encoding/json"
-	"log/slog"
 
+	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -16,24 +15,16 @@ type Call struct {
 	Caller    protocol.Caller
 	Input     protocol.Input
 
-	Cookies TokenCookies // only for login operations over HTTP
+	Cookies login.Cookies // only for login operations over HTTP
 	// TokensInBody means that the client has no cookies, so it sends and receives its refresh token in the body.
 	TokensInBody bool
 }
 
-// TokenCookies are the tokens that a browser sent as cookies. There can be two of each kind, because the HTTP server
-// sets each cookie under two names.
-type TokenCookies struct {
-	Access, Refresh []string
-}
-
-// BodyFields returns the fields of the call's body. It returns nil if the body is empty or an array.
-func (c *Call) BodyFields() map[string]any {
-	var fields map[string]any
-	if json.Unmarshal(c.Input.Body, &fields) != nil {
-		return nil
+// LoginRequest returns the call in the form that a login.Handler takes.
+func (c *Call) LoginRequest() *login.Request {
+	return &login.Request{
+		Operation: c.Name, ID: c.RequestID, Caller: c.Caller, Input: c.Input, Cookies: c.Cookies, TokensInBody: c.TokensInBody,
 	}
-	return fields
 }
 
 // Perform passes a call to the dispatcher, which validates the input and asks the actor that owns the data.
@@ -58,19 +49,9 @@ func (s *Service) Count(ctx context.Context, c *Call, class protocol.RateClass) 
 	if c.Name == protocol.SessionRefresh.Name {
 		// The caller of a refresh is anonymous, but a valid refresh token names the user. Count per network and user,
 		// because everybody in an office shares one network and might refresh at once.
-		if user := s.refreshingUser(c); user != "" {
+		if user := s.cfg.Logins.RefreshingUser(c.LoginRequest()); user != "" {
 			client, limits = client+"|"+user, ratelimit.Refreshes
 		}
 	}
 	return s.cfg.Limiter.Hit(ctx, c.Name+"|"+client, limits)
-}
-
-// logCall logs a problem of a call.
-func (s *Service) logCall(ctx context.Context, c *Call, level slog.Level, text string, err error) {
-	user := ""
-	if !c.Caller.Anonymous() {
-		user = c.Caller.UserID.String()
-	}
-	s.cfg.Log.LogAttrs(ctx, level, text, slog.Any("error", err), slog.String("operation", c.Name),
-		slog.String("user", user), slog.String("request", c.RequestID))
 }

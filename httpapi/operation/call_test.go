@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -11,7 +12,7 @@ import (
 var ada = protocol.Caller{UserID: protocol.NewID[protocol.UserID]()}
 
 // userIDTokens reads the id of a user as this user's refresh token.
-type userIDTokens struct{ Authenticator }
+type userIDTokens struct{ login.Authenticator }
 
 func (userIDTokens) ReadRefresh(token string) (protocol.UserID, protocol.AnyID, error) {
 	id, err := protocol.ParseID[protocol.UserID](token)
@@ -19,7 +20,7 @@ func (userIDTokens) ReadRefresh(token string) (protocol.UserID, protocol.AnyID, 
 }
 
 func newLimitedService(now *time.Time) *Service {
-	return New(Config{Auth: userIDTokens{}, Limiter: ratelimit.NewInMemory(func() time.Time { return *now })})
+	return New(Config{Logins: login.New(login.Config{Auth: userIDTokens{}}), Limiter: ratelimit.NewInMemory(func() time.Time { return *now })})
 }
 
 // isAllowed counts a call of op and reports whether it is allowed.
@@ -38,7 +39,7 @@ func TestRefreshesFromOneAddress(t *testing.T) {
 	refresh := func(token string) bool {
 		now = now.Add(300 * time.Millisecond) // slow enough for the limits per second
 		return isAllowed(t, s, &protocol.SessionRefresh.Operation, Call{
-			Caller: protocol.Caller{Address: "192.0.2.1"}, Cookies: TokenCookies{Refresh: []string{token}},
+			Caller: protocol.Caller{Address: "192.0.2.1"}, Cookies: login.Cookies{Refresh: []string{token}},
 		})
 	}
 	for i := range 30 {

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -17,14 +18,14 @@ const loginTimeout = 65 * time.Second
 // Start begins an operation that a socket has requested. It does not block, and passes the result to onDone. If it
 // returns a function, the caller must run it. Only errors of type *protocol.Error may be shown to the client.
 func (s *Service) Start(op *protocol.Operation, caller protocol.Caller, in protocol.Input, onDone func(any, error)) (waitAndSend func()) {
-	login := s.FindLogin(op)
-	if login == nil && !ratelimit.AppliesToSockets(op.Rate) {
+	handler := s.cfg.Logins.Handler(op)
+	if handler == nil && !ratelimit.AppliesToSockets(op.Rate) {
 		return s.cfg.Start(op, caller, in, onDone)
 	}
 	c := newSocketCall(op, caller, in)
-	if login != nil {
+	if handler != nil {
 		c.RequestID = protocol.NewID[protocol.AnyID]().String()
-		go func() { onDone(s.runLogin(c, op, login)) }()
+		go func() { onDone(s.runLogin(c, op, handler)) }()
 		return nil
 	}
 	return func() { // counting may wait for Redis
@@ -47,7 +48,7 @@ func newSocketCall(op *protocol.Operation, caller protocol.Caller, in protocol.I
 }
 
 // runLogin runs a login operation for a socket.
-func (s *Service) runLogin(c *Call, op *protocol.Operation, login Login) (reply any, err error) {
+func (s *Service) runLogin(c *Call, op *protocol.Operation, handler login.Handler) (reply any, err error) {
 	defer panics.Recover(&err)
 	defer func() {
 		if err != nil && persistence.IsUnreachable(err) {
@@ -60,7 +61,7 @@ func (s *Service) runLogin(c *Call, op *protocol.Operation, login Login) (reply 
 	if _, err := s.Count(ctx, c, op.Rate); err != nil {
 		return nil, err
 	}
-	result, err := login(ctx, c)
+	result, err := handler(ctx, c.LoginRequest())
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +74,7 @@ func (s *Service) runLogin(c *Call, op *protocol.Operation, login Login) (reply 
 // pathParameters returns the parameters in the path of the operation's REST route, taken from the fields of the body.
 func pathParameters(c *Call, op *protocol.Operation) map[string]string {
 	parameters := map[string]string{}
-	for name, value := range c.BodyFields() {
+	for name, value := range c.Input.BodyFields() {
 		if text, ok := value.(string); ok && strings.Contains(op.Path, "{"+name+"}") {
 			parameters[name] = text
 		}

@@ -1,4 +1,4 @@
-package operation
+package login
 
 import (
 	"context"
@@ -8,30 +8,30 @@ import (
 
 // changePassword changes the caller's password and starts a new session for the caller. All earlier sessions of the
 // user end, including the one that sent this request, because somebody else might know its access token.
-func (s *Service) changePassword(ctx context.Context, c *Call) (*LoginReply, error) {
-	if _, err := s.Perform(ctx, c, &protocol.AccountPassword.Operation); err != nil {
+func (s *Service) changePassword(ctx context.Context, r *Request) (*Reply, error) {
+	if _, err := s.perform(ctx, r, &protocol.AccountPassword.Operation); err != nil {
 		return nil, err
 	}
 	// The operation has closed the sockets of the user's other sessions. Those of the caller's session close when the
 	// event oldSessionEnd is published.
-	oldSessionEnd := sessionEnd("Password has been changed", c.Caller.Session)
-	reply, err := s.startSessionAfterChange(ctx, c)
+	oldSessionEnd := sessionEnd("Password has been changed", r.Caller.Session)
+	reply, err := s.startSessionAfterChange(ctx, r)
 	if err != nil { // there is no new session, but the password has changed and the old session has ended
-		s.publishSessionEnd(ctx, c, c.Caller.UserID, oldSessionEnd)
+		s.publishSessionEnd(ctx, r, r.Caller.UserID, oldSessionEnd)
 		return nil, err
 	}
 	oldSessionEnd.HasNewLogin = true // the client connects again at once, so the user stays online
-	reply.EndOldSession = func() { s.publishSessionEnd(ctx, c, c.Caller.UserID, oldSessionEnd) }
+	reply.EndOldSession = func() { s.publishSessionEnd(ctx, r, r.Caller.UserID, oldSessionEnd) }
 	return reply, nil
 }
 
 // startSessionAfterChange starts a session for the caller after changePassword. Another request may have changed
 // the password again since then. So the caller gets a session only if the password that they have set is still valid.
-func (s *Service) startSessionAfterChange(ctx context.Context, c *Call) (*LoginReply, error) {
-	user := c.Caller.UserID
+func (s *Service) startSessionAfterChange(ctx context.Context, r *Request) (*Reply, error) {
+	user := r.Caller.UserID
 	// The operation normally ends the caller's old session. But during an upgrade it might have run on a node of the
 	// previous release, which does not.
-	sessions, accessTokens := []protocol.SessionID{c.Caller.Session}, []protocol.AnyID{c.Caller.Token}
+	sessions, accessTokens := []protocol.SessionID{r.Caller.Session}, []protocol.AnyID{r.Caller.Token}
 	err := s.cfg.DB.LogOut(ctx, user, sessions, accessTokens, protocol.InstantOf(s.cfg.Now()))
 	if err != nil {
 		return nil, err
@@ -40,7 +40,7 @@ func (s *Service) startSessionAfterChange(ctx context.Context, c *Call) (*LoginR
 	if err != nil {
 		return nil, err
 	}
-	password, _ := c.BodyFields()["newPassword"].(string)
+	password, _ := r.Input.BodyFields()["newPassword"].(string)
 	isCorrect, _, err := s.cfg.Auth.Verify(ctx, account.Hash, password)
 	switch {
 	case err != nil:
@@ -48,17 +48,17 @@ func (s *Service) startSessionAfterChange(ctx context.Context, c *Call) (*LoginR
 	case !isCorrect:
 		return nil, protocol.ErrUnauthorized
 	}
-	return s.startSession(ctx, c, account)
+	return s.startSession(ctx, r, account)
 }
 
-// deleteAccount returns a Login that performs op, which deletes the caller's account. It also makes the
+// deleteOwnAccount returns a Handler that performs op, which deletes the caller's account. It also makes the
 // browser delete its tokens.
-func (s *Service) deleteAccount(op *protocol.Operation) Login {
-	return func(ctx context.Context, c *Call) (*LoginReply, error) {
-		reply, err := s.Perform(ctx, c, op)
+func (s *Service) deleteOwnAccount(op *protocol.Operation) Handler {
+	return func(ctx context.Context, r *Request) (*Reply, error) {
+		reply, err := s.perform(ctx, r, op)
 		if err != nil {
 			return nil, err
 		}
-		return &LoginReply{Body: reply, ClearAccess: true, ClearRefresh: true}, nil
+		return &Reply{Body: reply, ClearAccess: true, ClearRefresh: true}, nil
 	}
 }

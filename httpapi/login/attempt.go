@@ -1,4 +1,4 @@
-package operation
+package login
 
 import (
 	"context"
@@ -9,23 +9,23 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// loginAttempt has the keys under which the limiter counts the attempts at an account.
-type loginAttempt struct {
+// attemptKeys has the keys under which the limiter counts the attempts at an account.
+type attemptKeys struct {
 	newNetworksKey string // for attempts from all new networks
 	networkKey     string // for attempts from one network
 }
 
-// countLoginAttempt counts an attempt to log in, and returns an error if there were too many. It must be called before
+// countAttempt counts an attempt to log in, and returns an error if there were too many. It must be called before
 // the password is checked, because otherwise parallel attempts would exceed the limits. If no account has the user
 // name, the parameter user must be zero. Such attempts are counted too, so that the errors do not reveal which accounts
 // exist.
-func (s *Service) countLoginAttempt(
-	ctx context.Context, c *Call, username string, user protocol.UserID,
-) (loginAttempt, error) {
+func (s *Service) countAttempt(
+	ctx context.Context, r *Request, username string, user protocol.UserID,
+) (attemptKeys, error) {
 	sum := sha256.Sum256([]byte(username))                // keeps the keys short, because clients may send long names
 	accountKey := "guess|" + hex.EncodeToString(sum[:16]) // password guesses; other limits have other prefixes
-	network := c.Caller.Network()
-	a := loginAttempt{newNetworksKey: accountKey, networkKey: accountKey + "|" + network}
+	network := r.Caller.Network()
+	a := attemptKeys{newNetworksKey: accountKey, networkKey: accountKey + "|" + network}
 	if s.cfg.Limiter == nil { // rate limits are switched off
 		return a, nil
 	}
@@ -38,7 +38,7 @@ func (s *Service) countLoginAttempt(
 	}
 	// A refresh token, even one whose session has ended, proves that this browser has logged in before. Such a
 	// browser is treated as if it came from a known network. It may send two tokens, because the cookie has two names.
-	for _, token := range c.Cookies.Refresh {
+	for _, token := range r.Cookies.Refresh {
 		tokenUser, _, err := s.cfg.Auth.ReadRefresh(token)
 		if err == nil && tokenUser == user {
 			isKnown = true

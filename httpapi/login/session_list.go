@@ -1,4 +1,4 @@
-package operation
+package login
 
 import (
 	"context"
@@ -7,14 +7,13 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// listSessions lists the caller's sessions and marks the current one. Like all functions in this file that return a
-// LoginReply, it is a login operation.
-func (s *Service) listSessions(ctx context.Context, c *Call) (*LoginReply, error) {
-	rows, err := s.cfg.DB.Sessions(ctx, c.Caller.UserID, protocol.InstantOf(s.cfg.Now()))
+// listSessions lists the caller's sessions and marks the current one.
+func (s *Service) listSessions(ctx context.Context, r *Request) (*Reply, error) {
+	rows, err := s.cfg.DB.Sessions(ctx, r.Caller.UserID, protocol.InstantOf(s.cfg.Now()))
 	if err != nil {
 		return nil, err
 	}
-	current, err := s.currentSession(ctx, c)
+	current, err := s.currentSession(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -23,30 +22,30 @@ func (s *Service) listSessions(ctx context.Context, c *Call) (*LoginReply, error
 		list[i] = row.Session
 		list[i].IsCurrent = row.SessionID == current
 	}
-	return &LoginReply{Body: list}, nil
+	return &Reply{Body: list}, nil
 }
 
 // currentSession returns the session of the refresh token that the client sent. A browser may send several in its
 // cookies; then the first valid one counts. Without a valid one, it returns the session of the access token.
-func (s *Service) currentSession(ctx context.Context, c *Call) (protocol.SessionID, error) {
-	presented, err := s.sessionsOfRefreshTokens(ctx, c, c.Caller.UserID)
+func (s *Service) currentSession(ctx context.Context, r *Request) (protocol.SessionID, error) {
+	presented, err := s.sessionsOfRefreshTokens(ctx, r, r.Caller.UserID)
 	switch {
 	case err != nil:
 		return protocol.SessionID{}, err
 	case len(presented) > 0:
 		return presented[0], nil
 	}
-	return c.Caller.Session, nil
+	return r.Caller.Session, nil
 }
 
 // revokeSession ends one session of the caller. Despite its name, the parameter sessionId is the id of the session's
 // refresh token.
-func (s *Service) revokeSession(ctx context.Context, c *Call) (*LoginReply, error) {
-	tokenID, err := protocol.ParseID[protocol.AnyID](c.Input.Path["sessionId"])
+func (s *Service) revokeSession(ctx context.Context, r *Request) (*Reply, error) {
+	tokenID, err := protocol.ParseID[protocol.AnyID](r.Input.Path["sessionId"])
 	if err != nil {
 		return nil, protocol.ErrBadPathUUID
 	}
-	user, now := c.Caller.UserID, protocol.InstantOf(s.cfg.Now())
+	user, now := r.Caller.UserID, protocol.InstantOf(s.cfg.Now())
 	session, err := s.cfg.DB.SessionByTokenID(ctx, user, tokenID, now)
 	switch {
 	case isNotFound(err):
@@ -54,41 +53,41 @@ func (s *Service) revokeSession(ctx context.Context, c *Call) (*LoginReply, erro
 	case err != nil:
 		return nil, err
 	}
-	current, err := s.currentSession(ctx, c)
+	current, err := s.currentSession(ctx, r)
 	if err != nil {
 		return nil, err
 	}
 	// A new login in a browser replaces the browser's earlier session, but the access tokens of that session still work.
 	// So EndSession also ends the sessions that the chosen one has replaced. It spares those that this request uses.
-	keep := []protocol.SessionID{current, c.Caller.Session} // of this request's refresh token and access token
+	keep := []protocol.SessionID{current, r.Caller.Session} // of this request's refresh token and access token
 	ended, err := s.cfg.DB.EndSession(ctx, user, session, keep, now)
 	if err != nil {
 		return nil, err
 	}
 	// Make all nodes reject the access tokens of the ended sessions, and close their sockets.
-	s.publishSessionEnd(ctx, c, user, sessionEnd("session revoked", ended...))
-	return &LoginReply{Body: protocol.Text{Message: "Session revoked successfully"}}, nil
+	s.publishSessionEnd(ctx, r, user, sessionEnd("session revoked", ended...))
+	return &Reply{Body: protocol.Text{Message: "Session revoked successfully"}}, nil
 }
 
 // revokeOtherSessions ends all sessions of the caller except the current one.
-func (s *Service) revokeOtherSessions(ctx context.Context, c *Call) (*LoginReply, error) {
-	current, err := s.currentSession(ctx, c)
+func (s *Service) revokeOtherSessions(ctx context.Context, r *Request) (*Reply, error) {
+	current, err := s.currentSession(ctx, r)
 	if err != nil {
 		return nil, err
 	}
 	if current.IsZero() { // no token names a session, so it is unknown which one to keep
 		return nil, errUnknownSession
 	}
-	user := c.Caller.UserID
+	user := r.Caller.UserID
 	count, err := s.cfg.DB.EndOtherSessions(ctx, user, current, protocol.InstantOf(s.cfg.Now()))
 	if err != nil {
 		return nil, err
 	}
 	allButCurrent := protocol.EndSessions{Logins: protocol.Logins{Except: current}, Reason: "session revoked"}
-	s.publishSessionEnd(ctx, c, user, allButCurrent)
+	s.publishSessionEnd(ctx, r, user, allButCurrent)
 	text := fmt.Sprintf("Revoked %d sessions", count)
 	if count == 1 {
 		text = "Revoked 1 session"
 	}
-	return &LoginReply{Body: protocol.RevokedSessions{Message: text, RevokedCount: count}}, nil
+	return &Reply{Body: protocol.RevokedSessions{Message: text, RevokedCount: count}}, nil
 }

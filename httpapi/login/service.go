@@ -1,0 +1,121 @@
+package login
+
+import (
+	"cmp"
+	"context"
+	"log/slog"
+	"time"
+
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Config configures a Service. A field is required unless its comment says what nil means.
+type Config struct {
+	// Do passes an operation to the dispatcher. It returns a *protocol.Error for every failure that the client may see.
+	Do func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error)
+	// EndSockets closes the sockets of ended sessions.
+	EndSockets func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error
+
+	Auth    Authenticator
+	DB      *persistence.DB    // stores sessions
+	Limiter *ratelimit.Limiter // nil: no rate limits
+	Log     *slog.Logger       // nil: no logs
+	Now     func() time.Time   // nil: time.Now
+}
+
+// Authenticator issues and checks tokens and passwords. *auth.Authenticator implements it and documents
+// the methods in detail.
+type Authenticator interface {
+	// ReadAccess verifies only the signature of an access token. It accepts expired and revoked tokens.
+	ReadAccess(token string) (caller protocol.Caller, expires time.Time, err error)
+	// ReadRefresh verifies the signature and lifetime of a refresh token. Its session may have ended.
+	ReadRefresh(token string) (user protocol.UserID, tokenID protocol.AnyID, err error)
+	IssueAccess(user protocol.UserID, username, role string, session protocol.SessionID) (token string, err error)
+	IssueRefresh(user protocol.UserID) (token string, tokenID protocol.AnyID, err error)
+	// Verify checks a password against a hash. No password matches an empty hash, but the check takes as long as with a
+	// real hash. isOutdated reports that the hash was made with an older method and should be replaced.
+	Verify(ctx context.Context, hash, password string) (ok, isOutdated bool, err error)
+	Hash(ctx context.Context, password string) (string, error)
+	// InvalidateAccount removes a user's account from the caches of all nodes.
+	InvalidateAccount(ctx context.Context, user protocol.UserID)
+}
+
+// Service runs the login operations for the HTTP server and for sockets.
+type Service struct {
+	cfg      Config
+	handlers map[string]Handler // by name of the operation
+}
+
+// New returns a Service.
+func New(cfg Config) *Service {
+	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
+	if cfg.Now == nil {
+		cfg.Now = time.Now
+	}
+	s := &Service{cfg: cfg}
+	s.handlers = map[string]Handler{
+		protocol.SessionLogin.Name:        s.logInWithPassword,
+		protocol.SessionRefresh.Name:      s.refresh,
+		protocol.SessionLogout.Name:       s.logout,
+		protocol.SessionList.Name:         s.listSessions,
+		protocol.SessionRevoke.Name:       s.revokeSession,
+		protocol.SessionRevokeOthers.Name: s.revokeOtherSessions,
+		protocol.AccountPassword.Name:     s.changePassword,
+		protocol.AccountDelete.Name:       s.deleteOwnAccount(&protocol.AccountDelete.Operation),
+		protocol.AccountErase.Name:        s.deleteOwnAccount(&protocol.AccountErase.Operation),
+	}
+	return s
+}
+
+// Handler runs a login operation. Browsers get its tokens as cookies, and other clients in the reply.
+type Handler func(ctx context.Context, r *Request) (*Reply, error)
+
+// Handler returns the handler of a login operation, or nil for any other operation.
+func (s *Service) Handler(op *protocol.Operation) Handler { return s.handlers[op.Name] }
+
+// Request is one call of a login operation.
+type Request struct {
+	Operation string // name, for logs
+	ID        string // for logs
+	Caller    protocol.Caller
+	Input     protocol.Input
+
+	Cookies Cookies // only over HTTP
+	// TokensInBody means that the client has no cookies, so it sends and receives its refresh token in the body.
+	TokensInBody bool
+}
+
+// Cookies are the tokens that a browser sent as cookies. There can be two of each kind, because the HTTP server
+// sets each cookie under two names.
+type Cookies struct {
+	Access, Refresh []string
+}
+
+// Reply is the result of a Handler.
+type Reply struct {
+	Body any
+	// AccessToken and RefreshToken are new tokens for the cookies of browsers; empty: the cookies stay.
+	AccessToken, RefreshToken string
+	// ClearAccess and ClearRefresh make browsers delete the cookie.
+	ClearAccess, ClearRefresh bool
+	// EndOldSession, unless it is nil, closes the sockets of the session that a change of the password has ended. The edge
+	// calls it, and makes sure that the client gets the reply first: it needs the new tokens to reconnect.
+	EndOldSession func()
+}
+
+// perform passes a request to the dispatcher, for the part of an operation that runs in an actor.
+func (s *Service) perform(ctx context.Context, r *Request, op *protocol.Operation) (any, error) {
+	return s.cfg.Do(protocol.WithRequestID(ctx, r.ID), op, r.Caller, r.Input)
+}
+
+// logProblem logs a problem of a request.
+func (s *Service) logProblem(ctx context.Context, r *Request, level slog.Level, text string, err error) {
+	user := ""
+	if !r.Caller.Anonymous() {
+		user = r.Caller.UserID.String()
+	}
+	s.cfg.Log.LogAttrs(ctx, level, text, slog.Any("error", err), slog.String("operation", r.Operation),
+		slog.String("user", user), slog.String("request", r.ID))
+}
